@@ -4,28 +4,9 @@ import {
   checkOnlyReplies,
   isJsonEqual,
 } from '../../../../exercises/0-warm-up/1-echo/checks/echo-replies.ts'
-import type { Run } from '../../../../lib/grading/checks/run.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
-import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { simulateProgram } from '../../../support/run.ts'
-
-const echoRequest = (echo: Json, client = 'c1', at = 100): PlannedOperation => ({
-  at,
-  client,
-  node: 'n1',
-  body: { type: 'echo', echo },
-})
-
-function simulate(main: ProgramMain, ...operations: PlannedOperation[]): Run {
-  return simulateProgram(main, { operations, contract: { echo: { echo: 'any' } } })
-}
-
-const replyWith =
-  (transform: (echo: Json) => unknown): ProgramMain =>
-  (node) => {
-    node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo: transform(echo) }))
-  }
+import { echoRequest, omitsInReplyTo, repliesWithLatest, replyWith, simulate } from './echoer.ts'
 
 describe('checkEchoedValues', () => {
   it('ignores the order of object keys', () => {
@@ -52,14 +33,8 @@ describe('checkEchoedValues', () => {
   })
 
   it("rejects another client's value and points to its request", () => {
-    let last: Json
-    const main: ProgramMain = (node) => {
-      node.on('echo', ({ echo }, message) => {
-        last = echo
-        node.after(5, () => node.reply(message, { type: 'echo_ok', echo: last }))
-      })
-    }
-    expect(checkEchoedValues(simulate(main, echoRequest('a'), echoRequest('b', 'c2', 101)))).toMatchObject({
+    const run = simulate(repliesWithLatest, echoRequest('a'), echoRequest('b', 'c2', 101))
+    expect(checkEchoedValues(run)).toMatchObject({
       reason: 'value-from-other-request',
       expected: 'a',
       actual: 'b',
@@ -92,11 +67,7 @@ describe('checkOnlyReplies', () => {
       (node) => node.on('echo', (body) => node.send('n2', { type: 'copy', echo: body.echo })),
       'not-a-reply',
     ],
-    [
-      'a message to a client without in_reply_to',
-      (node) => node.on('echo', ({ echo }, { src }) => node.send(src, { type: 'echo_ok', echo })),
-      'not-a-reply',
-    ],
+    ['a message to a client without in_reply_to', omitsInReplyTo, 'not-a-reply'],
     [
       'a second reply',
       (node) =>

@@ -7,12 +7,7 @@ import solution from '../../../../solutions/0-warm-up/1-echo/solution.ts'
 import manualReplyProgram from '../../../../solutions/0-warm-up/1-echo/variants/by-hand.ts'
 import plainProgram from '../../../../solutions/0-warm-up/1-echo/variants/plain.js'
 import { simulateProgram } from '../../../support/run.ts'
-import {
-  buildScenarioPlan,
-  diagnoseProgram,
-  loadBuggyPrograms,
-  testScenarios,
-} from '../../../support/task-grading.ts'
+import { buildScenarioPlan, testScenarios } from '../../../support/task-grading.ts'
 
 testScenarios(grader, {
   'the solution': solution,
@@ -30,24 +25,8 @@ describe('the one-client scenario', () => {
   })
 
   it('has the number of requests stated in task.md', () => {
-    const text = readFileSync(
-      new URL('../../../../exercises/0-warm-up/1-echo/task.md', import.meta.url),
-      'utf8',
-    )
+    const text = readFileSync('exercises/0-warm-up/1-echo/task.md', 'utf8')
     const { operations } = buildScenarioPlan(grader, 'one-client')
     expect(text).toContain(`one client sends ${operations.length} requests`)
-  })
-})
-
-describe('diagnosis', async () => {
-  const buggyProgram = await loadBuggyPrograms('0-warm-up/1-echo')
-  const scenarios = grader.scenarios.map(({ name }) => name)
-
-  it.each(grader.mistakes.map(({ slug }) => slug))('detects %s', (slug) => {
-    expect(diagnoseProgram(grader, scenarios, buggyProgram(slug))).toEqual([slug])
-  })
-
-  it('finds no mistakes in the solution', () => {
-    expect(diagnoseProgram(grader, scenarios, solution)).toEqual([])
   })
 })

@@ -5,8 +5,6 @@ import { evaluateRun } from '../../../../lib/grading/grade/evaluate.ts'
 import { fullMeshTopology, gridTopology, lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Topology } from '../../../../lib/simulator/trace/plan.ts'
-import solution from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
-import batchingProgram from '../../../../solutions/1-naive-broadcast/2-tree-topology/variants/kruskal-batches.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
@@ -50,13 +48,6 @@ const storesLate: ProgramMain = (node) => {
 }
 
 describe('diagnosis', () => {
-  it.each([
-    ['the solution', solution],
-    ['a correct program that batches', batchingProgram],
-  ])('finds no mistakes in %s', (_, main) => {
-    expect(detectMistakes(grader, simulate(main))).toEqual([])
-  })
-
   it.each(['plain-flooding', 'tree-per-origin', 'inconsistent-trees', 'echoes-to-parent', 'invented-edges'])(
     'detects only %s in its example program',
     (slug) => {
@@ -103,9 +94,11 @@ it.each([
 })
 
 describe('diagnosis does not report', () => {
+  const flood = createForwardingProgram(allNeighbors)
+
   it('stored-late if a node forwards every client request', () => {
     const run = simulate((node) => {
-      createForwardingProgram(allNeighbors)(node)
+      flood(node)
       node.on('broadcast', ({ message }, { src }) => {
         for (const to of ['n1', 'n2'])
           if (to !== node.id && to !== src) node.send(to, { type: 'broadcast', message })
@@ -115,16 +108,11 @@ describe('diagnosis does not report', () => {
     expect(evidence('stored-late', run)).toBeUndefined()
   })
 
-  it('plain-flooding if the topology is already a tree', () => {
-    expect(
-      evidence('plain-flooding', simulate(buggyProgram('plain-flooding'), lineTopology(5))),
-    ).toBeUndefined()
-  })
-
-  it('tree-per-origin if every value comes directly from its origin', () => {
-    expect(
-      evidence('tree-per-origin', simulate(buggyProgram('tree-per-origin'), fullMeshTopology(5))),
-    ).toBeUndefined()
+  it.each([
+    ['plain-flooding', 'the topology is already a tree', lineTopology(5)],
+    ['tree-per-origin', 'every value comes directly from its origin', fullMeshTopology(5)],
+  ])('%s if %s', (slug, _, topology) => {
+    expect(evidence(slug, simulate(buggyProgram(slug), topology))).toBeUndefined()
   })
 
   it('inconsistent-trees if values only travel down the tree', () => {
@@ -138,24 +126,18 @@ describe('diagnosis does not report', () => {
   })
 
   it('inconsistent-trees if no node relays values', () => {
-    const flood = createForwardingProgram(allNeighbors)
-    const run = simulateProgram(
-      (node) => {
-        flood(node)
-        const send = node.send
-        node.on('relay', ({ message }) => void message)
-        node.send = (to, body) => send(to, { ...body, type: 'relay' })
-      },
-      {
-        topology: fullMeshTopology(4),
-        operations: [broadcast(100, 'n1', 1000), broadcast(200, 'n2', 1001, 'c2')],
-      },
-    )
+    const main: ProgramMain = (node) => {
+      flood(node)
+      const send = node.send
+      node.on('relay', () => {})
+      node.send = (to, body) => send(to, { ...body, type: 'relay' })
+    }
+    const operations = [broadcast(100, 'n1', 1000), broadcast(200, 'n2', 1001, 'c2')]
+    const run = simulateProgram(main, { topology: fullMeshTopology(4), operations })
     expect(evidence('inconsistent-trees', run)).toBeUndefined()
   })
 
   it('echoes-to-parent for an ack that contains the value', () => {
-    const flood = createForwardingProgram(allNeighbors)
     const run = simulate((node) => {
       flood(node)
       node.on('ack', () => {})

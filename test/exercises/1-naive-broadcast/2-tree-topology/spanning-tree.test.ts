@@ -38,18 +38,14 @@ describe.each<[string, Topology, number]>([
   it('the solution forwards each value n − 1 times over one tree', () => {
     const run = simulate(solution, topology)
     expect(run.index.serverMessages).toHaveLength(forwards * values)
-    expect([checkTreeBudget(run, workload), checkSingleTree(run, workload)]).toEqual([
-      { kind: 'holds' },
-      { kind: 'holds' },
-    ])
+    expect(checkTreeBudget(run, workload)).toEqual({ kind: 'holds' })
+    expect(checkSingleTree(run, workload)).toEqual({ kind: 'holds' })
   })
 
   it('a batching program passes both checks', () => {
     const run = simulate(batchingProgram, topology)
-    expect([checkTreeBudget(run, workload), checkSingleTree(run, workload)]).toEqual([
-      { kind: 'holds' },
-      { kind: 'holds' },
-    ])
+    expect(checkTreeBudget(run, workload)).toEqual({ kind: 'holds' })
+    expect(checkSingleTree(run, workload)).toEqual({ kind: 'holds' })
   })
 })
 

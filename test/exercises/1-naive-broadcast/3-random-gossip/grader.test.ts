@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { checkDistinctPeers } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/round-peers.ts'
 import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader.ts'
 import { convergenceMs } from '../../../../exercises/1-naive-broadcast/3-random-gossip/scenarios.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { checkConvergenceDeadline } from '../../../../lib/grading/checks/values/convergence-deadline.ts'
 import { randInt } from '../../../../lib/grading/scenarios/sampling.ts'
 import { fullMeshTopology, gridTopology } from '../../../../lib/grading/scenarios/topologies.ts'
@@ -10,9 +11,8 @@ import type { Topology } from '../../../../lib/simulator/trace/plan.ts'
 import fixedNeighbors from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/fixed-neighbours.ts'
 import oneShot from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/one-shot.ts'
 import withReplacement from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/with-replacement.ts'
-import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { simulateProgram, workload } from '../../../support/run.ts'
-import { buildScenarioPlan } from '../../../support/task-grading.ts'
+import { measureFailureRate } from '../../../support/failure-rate.ts'
+import { workload } from '../../../support/run.ts'
 
 // Models the slowest programs allowed: synchronized rounds every 200 ms with two peers, so a value moves one hop per
 // round. After an initial wait of up to 200 ms and a final exchange of three 20 ms messages, 24 rounds fit in 5 s.
@@ -126,38 +126,22 @@ describe('the 5 s deadline', () => {
 })
 
 describe("detection rates on seeds that grading doesn't use", () => {
-  const seeds = Array.from({ length: 20 }, (_, index) => 7001 + index)
-  const fewSeeds = seeds.slice(0, 4)
-  const findFailingSeeds = (main: ProgramMain, name: string, candidates: number[]) =>
-    candidates.filter(
-      (seed) =>
-        checkConvergenceDeadline(
-          simulateProgram(main, buildScenarioPlan(grader, name, seed)),
-          workload,
-          convergenceMs,
-        ).kind === 'fails',
-    )
+  const checkDeadline = (run: Run) => checkConvergenceDeadline(run, workload, convergenceMs)
 
   // Three samples from four neighbors are distinct with probability 3/8, and a run has over 100 rounds.
   it('catches with-replacement in every 5-node run', () => {
-    const failingSeeds = fewSeeds.filter(
-      (seed) =>
-        checkDistinctPeers(simulateProgram(withReplacement, buildScenarioPlan(grader, 'complete-5', seed)))
-          .kind === 'fails',
-    )
-    expect(failingSeeds).toEqual(fewSeeds)
+    expect(measureFailureRate(grader, withReplacement, 'complete-5', checkDistinctPeers, 4)).toBe(1)
   })
 
-  it('catches fixed-neighbours in every 25-node run', () => {
-    expect(findFailingSeeds(fixedNeighbors, 'complete-25', fewSeeds)).toEqual(fewSeeds)
+  it.each([
+    ['fixed-neighbours', fixedNeighbors],
+    ['one-shot', oneShot],
+  ])('catches %s in every 25-node run', (_, main) => {
+    expect(measureFailureRate(grader, main, 'complete-25', checkDeadline, 4)).toBe(1)
   })
 
   // Grading uses two of these runs, plus five larger ones with higher detection rates.
   it('catches one-shot in most 2-node runs', () => {
-    expect(findFailingSeeds(oneShot, 'pair', seeds).length).toBeGreaterThan(seeds.length * 0.8)
-  })
-
-  it('catches one-shot in every 25-node run', () => {
-    expect(findFailingSeeds(oneShot, 'complete-25', fewSeeds)).toEqual(fewSeeds)
+    expect(measureFailureRate(grader, oneShot, 'pair', checkDeadline, 20)).toBeGreaterThan(0.8)
   })
 })

@@ -18,6 +18,7 @@ const plan: Partial<Plan> = {
   operations: [broadcast(300, 'n1', 1001, 'c1'), broadcast(320, 'n1', 1002, 'c2')],
   until: 8000,
 }
+const lossyPair = { topology: fullMeshTopology(2), loss: 1 }
 
 const buggyProgram = await loadBuggyPrograms('1-naive-broadcast/3-random-gossip')
 const diagnose = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
@@ -53,38 +54,20 @@ describe('diagnosis', () => {
         unsent = []
       })
     }
-    expect(
-      evidence('one-shot', simulateProgram(main, { ...plan, topology: fullMeshTopology(2), loss: 1 })),
-    ).toBeDefined()
+    expect(evidence('one-shot', simulateProgram(main, { ...plan, ...lossyPair }))).toBeDefined()
   })
 
   it('detects one-shot if the only message is lost', () => {
-    expect(detectInExample('one-shot', { topology: fullMeshTopology(2), loss: 1 })).toBeDefined()
+    expect(detectInExample('one-shot', lossyPair)).toBeDefined()
   })
 })
 
-describe('diagnosis does not report', () => {
-  it('fixed-neighbours after only a few rounds', () => {
-    expect(detectInExample('fixed-neighbours', { until: 1000 })).toBeUndefined()
-  })
-
-  it('fixed-neighbours if there are no other neighbors', () => {
-    expect(detectInExample('fixed-neighbours', { topology: fullMeshTopology(4) })).toBeUndefined()
-  })
-
-  it('one-shot if every message arrived', () => {
-    expect(detectInExample('one-shot', { topology: fullMeshTopology(2), loss: 0 })).toBeUndefined()
-  })
-
-  it('one-shot if the run was too short', () => {
-    expect(
-      detectInExample('one-shot', { topology: fullMeshTopology(2), loss: 1, until: 900 }),
-    ).toBeUndefined()
-  })
-
-  it('newest-only if there was only one value', () => {
-    expect(
-      detectInExample('newest-only', { operations: [broadcast(300, 'n1', 1001)], loss: 1 }),
-    ).toBeUndefined()
-  })
+it.each<[string, string, Partial<Plan>]>([
+  ['fixed-neighbours', 'there were only a few rounds', { until: 1000 }],
+  ['fixed-neighbours', 'there are no other neighbors', { topology: fullMeshTopology(4) }],
+  ['one-shot', 'every message arrived', { ...lossyPair, loss: 0 }],
+  ['one-shot', 'the run was too short', { ...lossyPair, until: 900 }],
+  ['newest-only', 'there was only one value', { operations: [broadcast(300, 'n1', 1001)], loss: 1 }],
+])('does not report %s if %s', (slug, _, overrides) => {
+  expect(detectInExample(slug, overrides)).toBeUndefined()
 })

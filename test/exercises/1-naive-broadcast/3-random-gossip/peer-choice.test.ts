@@ -15,6 +15,7 @@ import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.t
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { computeMoments } from '../../../support/moments.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
 
@@ -25,15 +26,11 @@ const plan = { topology: fullMeshTopology(25), until: 10_001 }
 /** Gossips every 200 ms to the peers that `select` returns. */
 const gossipWith = (select: (node: Node, neighbors: string[], round: number) => string[]) => (node: Node) => {
   let round = 0
-  let neighbors: string[] = []
   installBroadcastHandlers(node)
-  node.on('topology', ({ topology }) => {
-    neighbors = topology[node.id]
-    return { type: 'topology_ok' }
-  })
   node.on('gossip', () => {})
   node.every(200, () => {
-    for (const peer of select(node, neighbors, round++)) node.send(peer, { type: 'gossip' })
+    for (const peer of select(node, plan.topology[node.id] ?? [], round++))
+      node.send(peer, { type: 'gossip' })
   })
 }
 
@@ -128,19 +125,23 @@ describe('biased peer selection', () => {
 // can produce in the steady-load scenario, with k peers per round.
 const minSample = { nodes: 50, neighbors: 49, rounds: 59, k: 2 }
 
+/** Picks `k` distinct entries with a partial Fisher–Yates shuffle, which reorders `pool`. */
+function pickPeers(rng: Rng, pool: number[], k: number): number[] {
+  for (let draw = 0; draw < k; draw++) {
+    const other = draw + Math.floor(rng() * (pool.length - draw))
+    ;[pool[draw], pool[other]] = [pool[other] as number, pool[draw] as number]
+  }
+  return pool.slice(0, k)
+}
+
 function sampleStatistics(rng: Rng, { nodes, neighbors, rounds, k }: typeof minSample) {
   const bySender = Array.from({ length: nodes }, () => new Array<number>(neighbors).fill(0))
   const byRound = Array.from({ length: rounds }, () => new Array<number>(neighbors).fill(0))
   const pool = Array.from({ length: neighbors }, (_, index) => index)
-  for (let node = 0; node < nodes; node++) {
-    for (let round = 0; round < rounds; round++) {
-      for (let draw = 0; draw < k; draw++) {
-        const other = draw + Math.floor(rng() * (neighbors - draw))
-        ;[pool[draw], pool[other]] = [pool[other] as number, pool[draw] as number]
-        const peer = pool[draw] as number
-        for (const row of [bySender[node], byRound[round]])
-          if (row !== undefined) row[peer] = (row[peer] ?? 0) + 1
-      }
+  for (const senderRow of bySender) {
+    for (const roundRow of byRound) {
+      for (const peer of pickPeers(rng, pool, k))
+        for (const row of [senderRow, roundRow]) row[peer] = (row[peer] ?? 0) + 1
     }
   }
   return [bySender, byRound].map((table) => testUniformity(table.map(toHistogram)))
@@ -161,14 +162,11 @@ describe.each([2, 3])('the false positive rate with %i random peers', (k) => {
     const values = trials.map((trial) => trial[table]?.statistic ?? 0)
     const degreesOfFreedom = trials[0]?.[table]?.degreesOfFreedom ?? 0
     expect(degreesOfFreedom).toBeGreaterThan(0)
-    const mean = values.reduce((sum, value) => sum + value, 0) / values.length
-    const standardDeviation = Math.sqrt(
-      values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length,
-    )
+    const { mean, stdDev } = computeMoments(values)
     // Sampling without replacement lowers the mean by this factor.
     expect(mean / degreesOfFreedom).toBeCloseTo((minSample.neighbors - k) / (minSample.neighbors - 1), 2)
     // A normal variable exceeds 5.4 standard deviations once in 30 million. This tail is about five times heavier.
-    expect((chiSquareCriticalValue(degreesOfFreedom, alpha) - mean) / standardDeviation).toBeGreaterThan(5.4)
+    expect((chiSquareCriticalValue(degreesOfFreedom, alpha) - mean) / stdDev).toBeGreaterThan(5.4)
     expect(Math.max(...values)).toBeLessThan(chiSquareCriticalValue(degreesOfFreedom, 1e-3))
   })
 })
@@ -179,12 +177,7 @@ function sampleChiSquare(rng: Rng, draws: number, k: number): number {
   const counts = new Array<number>(neighbors).fill(0)
   const pool = counts.map((_, index) => index)
   for (let round = 0; round < draws; round++) {
-    for (let draw = 0; draw < k; draw++) {
-      const other = draw + Math.floor(rng() * (neighbors - draw))
-      ;[pool[draw], pool[other]] = [pool[other] as number, pool[draw] as number]
-      const peer = pool[draw] as number
-      counts[peer] = (counts[peer] ?? 0) + 1
-    }
+    for (const peer of pickPeers(rng, pool, k)) counts[peer] = (counts[peer] ?? 0) + 1
   }
   return testUniformity([toHistogram(counts)]).statistic
 }
@@ -221,8 +214,9 @@ it.each([
 )
 
 describe('statistical power', () => {
+  const { nodes, neighbors, rounds, k } = minSample
+
   it('puts χ² far above the critical value for fixed peers', () => {
-    const { nodes, neighbors, rounds, k } = minSample
     const fixed = toHistogram(Array.from({ length: neighbors }, (_, peer) => (peer < k ? rounds : 0)))
     const { statistic, degreesOfFreedom } = testUniformity(new Array<Histogram>(nodes).fill(fixed))
     expect(statistic).toBeGreaterThan(30 * chiSquareCriticalValue(degreesOfFreedom, alpha))
@@ -230,16 +224,10 @@ describe('statistical power', () => {
 
   it('gives p = 0 for peers that are sampled only once', () => {
     const rng = createRng(1, 'drawn once')
-    const rows = Array.from({ length: minSample.nodes }, () => {
-      const selected = new Set(
-        toShuffled(
-          rng,
-          Array.from({ length: minSample.neighbors }, (_, i) => i),
-        ).slice(0, minSample.k),
-      )
-      return toHistogram(
-        Array.from({ length: minSample.neighbors }, (_, peer) => (selected.has(peer) ? minSample.rounds : 0)),
-      )
+    const pool = Array.from({ length: neighbors }, (_, index) => index)
+    const rows = Array.from({ length: nodes }, () => {
+      const selected = pickPeers(rng, pool, k)
+      return toHistogram(pool.map((_, peer) => (selected.includes(peer) ? rounds : 0)))
     })
     expect(testUniformity(rows).p).toBe(0)
   })

@@ -36,13 +36,14 @@ const range = (from: number, to: number, step: number) =>
 describe('checkRoundInterval', () => {
   const check = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
     checkRoundInterval(simulateProgram(main, { ...plan, ...overrides }), 200)
+  const crash = { kind: 'crash', node: 'n3', at: 50, restartAt: 500 } as const
 
-  it('accepts a 200 ms timer when messages are lost', () => {
-    expect(check(gossipAt(range(200, 2000, 200)), { loss: 1 })).toEqual({ kind: 'holds' })
-  })
-
-  it('requires no rounds once the neighbors are up to date', () => {
-    expect(check(gossipAt([200]))).toEqual({ kind: 'holds' })
+  it.each<[string, ProgramMain, Partial<Plan>]>([
+    ['a 200 ms timer when messages are lost', gossipAt(range(200, 2000, 200)), { loss: 1 }],
+    ['stopping once the neighbors are up to date', gossipAt([200]), {}],
+    ['skipping a crashed neighbor', gossipAt([200], ['n2']), { faults: [crash] }],
+  ])('accepts %s', (_, main, overrides) => {
+    expect(check(main, overrides)).toEqual({ kind: 'holds' })
   })
 
   it('rejects a 250 ms timer when messages are lost', () => {
@@ -64,11 +65,6 @@ describe('checkRoundInterval', () => {
 
   it('measures to the planned end if the run goes idle early', () => {
     expect(check(gossipAt([200], ['n2']))).toMatchObject({ at: 400, actual: 1800 })
-  })
-
-  it('ignores a neighbor that crashed', () => {
-    const faults = [{ kind: 'crash' as const, node: 'n3', at: 50, restartAt: 500 }]
-    expect(check(gossipAt([200], ['n2']), { faults })).toEqual({ kind: 'holds' })
   })
 })
 

@@ -6,7 +6,6 @@ import {
 } from '../../../../exercises/1-naive-broadcast/4-batching/checks/batches.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
-import correctProgram from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
@@ -58,21 +57,12 @@ describe('checkBatchContents', () => {
     expect(checkBatchContents(run)).toMatchObject({ reason: 'batch-too-large', expected: 2, actual: 3 })
   })
 
-  it('rejects a duplicate value', () => {
-    expect(checkBatchContents(simulate(sendBatch([1, '1', 1])))).toMatchObject({
-      reason: 'duplicate-in-batch',
-      value: 1,
-    })
-  })
-
-  it.each<[string, Json]>([
-    ['a non-array', 42],
-    ['an array of objects', [{ value: 42 }]],
-  ])('rejects %s', (_, messages) => {
-    expect(checkBatchContents(simulate(sendBatch(messages)))).toMatchObject({
-      reason: 'malformed-batch',
-      at: 100,
-    })
+  it.each<[string, Json, object]>([
+    ['a duplicate value', [1, '1', 1], { reason: 'duplicate-in-batch', value: 1 }],
+    ['a non-array', 42, { reason: 'malformed-batch', at: 100 }],
+    ['an array of objects', [{ value: 42 }], { reason: 'malformed-batch', at: 100 }],
+  ])('rejects %s', (_, messages, failure) => {
+    expect(checkBatchContents(simulate(sendBatch(messages)))).toMatchObject(failure)
   })
 })
 
@@ -120,19 +110,5 @@ describe('checkValuesUseBatches', () => {
       })
     }
     expect(checkValuesUseBatches(simulate(main))).toEqual({ kind: 'holds' })
-  })
-})
-
-describe('a correct program', () => {
-  const run = simulateProgram(correctProgram, {
-    topology: { n1: ['n2'], n2: ['n1'] },
-    operations: Array.from({ length: 25 }, (_, index) =>
-      broadcast(100 + index, 'n1', index, `c${index + 1}`),
-    ),
-    until: 1000,
-  })
-
-  it.each([checkBatchContents, checkNoEmptyBatches, checkValuesUseBatches])('passes %o', (check) => {
-    expect(check(run)).toEqual({ kind: 'holds' })
   })
 })

@@ -4,6 +4,7 @@ import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.t
 import noBatching from '../../../../solutions/1-naive-broadcast/4-batching/mistakes/no-batching.ts'
 import correctProgram from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
 
 const simulate = (main: ProgramMain, values: number) =>
@@ -39,13 +40,10 @@ describe('checkMessageSavings', () => {
 
   it('ignores replies', () => {
     const usesRpc: ProgramMain = (node) => {
-      node.on('topology', () => ({ type: 'topology_ok' }))
-      node.on('read', () => ({ type: 'read_ok', messages: [] }))
-      node.on('batch', () => ({ type: 'batch_ok' }))
-      node.on('broadcast', ({ message }) => {
+      installBroadcastHandlers(node, (message) => {
         for (const peer of node.peers) node.rpc(peer, { type: 'batch', messages: [message] }).catch(() => {})
-        return { type: 'broadcast_ok' }
       })
+      node.on('batch', () => ({ type: 'batch_ok' }))
     }
     expect(checkMessageSavings(simulate(usesRpc, 10), workload, 4)).toEqual({ kind: 'holds' })
     expect(checkMessageSavings(simulate(usesRpc, 10), workload, 5).kind).toBe('fails')

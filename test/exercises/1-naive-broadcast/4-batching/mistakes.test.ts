@@ -9,6 +9,8 @@ import { broadcast, simulateProgram } from '../../../support/run.ts'
 import { createEvidenceFinder, detectMistakes, loadBuggyPrograms } from '../../../support/task-grading.ts'
 
 const evidence = createEvidenceFinder(grader)
+const detect = (slug: string, main: ProgramMain, plan: Partial<Plan>) =>
+  evidence(slug, simulateProgram(main, plan))
 
 /** A burst of 11 values at the middle node, then three more 40 ms apart. */
 const burstPlan: Partial<Plan> = {
@@ -69,19 +71,15 @@ describe('lost-while-waiting', () => {
   }
   const times = [100, 110, 200, 210, 300, 310, 400]
   const operations = times.map((at, index) => broadcast(at, 'n1', 1000 + index, `c${index + 1}`))
-  const detect = (requests: typeof operations) =>
-    evidence(
-      'lost-while-waiting',
-      simulateProgram(clearsOnAck, { topology: lineTopology(2), operations: requests }),
-    )
+  const plan = { topology: lineTopology(2), operations }
 
   it('is detected if three values are lost and later ones are sent', () => {
-    expect(detect(operations)).toBeDefined()
+    expect(detect('lost-while-waiting', clearsOnAck, plan)).toBeDefined()
   })
 
   it('is not detected if only two are lost', () => {
-    const fewer = operations.slice(0, 5)
-    expect(detect(fewer)).toBeUndefined()
+    const shortPlan = { ...plan, operations: operations.slice(0, 5) }
+    expect(detect('lost-while-waiting', clearsOnAck, shortPlan)).toBeUndefined()
   })
 })
 
@@ -93,19 +91,14 @@ describe('senders-left-out', () => {
 
   // A lone value goes to both neighbors, which shows that n2 normally sends to n1.
   const loneBroadcast = broadcast(2000, 'n2', 3000, 'c9')
-  const operations = [...pairs, loneBroadcast]
-  const detect = (main: ProgramMain) =>
-    evidence(
-      'senders-left-out',
-      simulateProgram(main, { topology: lineTopology(3), operations, until: 3000 }),
-    )
+  const plan = { topology: lineTopology(3), operations: [...pairs, loneBroadcast], until: 3000 }
 
   it('is detected if batches skip only the sender', () => {
-    expect(detect(buggyProgram('senders-left-out'))).toBeDefined()
+    expect(detect('senders-left-out', buggyProgram('senders-left-out'), plan)).toBeDefined()
   })
 
   it('is not detected in a correct program', () => {
-    expect(detect(correctProgram)).toBeUndefined()
+    expect(detect('senders-left-out', correctProgram, plan)).toBeUndefined()
   })
 })
 
@@ -124,11 +117,7 @@ describe('timer-reset-starvation', () => {
     }
     const pair = [broadcast(100, 'n1', 1, 'c1'), broadcast(110, 'n1', 1, 'c2')]
     const loneBroadcast = broadcast(500, 'n1', 2, 'c3')
-    expect(
-      evidence(
-        'timer-reset-starvation',
-        simulateProgram(main, { topology: lineTopology(2), operations: [...pair, loneBroadcast] }),
-      ),
-    ).toBeUndefined()
+    const plan = { topology: lineTopology(2), operations: [...pair, loneBroadcast] }
+    expect(detect('timer-reset-starvation', main, plan)).toBeUndefined()
   })
 })

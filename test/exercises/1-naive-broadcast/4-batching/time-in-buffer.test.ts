@@ -8,7 +8,7 @@ import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import resetsTimer from '../../../../solutions/1-naive-broadcast/4-batching/mistakes/timer-reset-starvation.ts'
 import correctProgram from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { installBroadcastHandlers, storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
 
 const burst = (size: number, at = 100): PlannedOperation[] =>
@@ -81,8 +81,11 @@ describe('checkFlushWhenFull', () => {
     expect(checkFlushWhenFull(simulate(correctProgram, burst(size)))).toEqual({ kind: 'holds' })
   })
 
-  it('ignores a buffer below max_batch', () => {
-    expect(checkFlushWhenFull(simulate(flushAfter(50), burst(9)))).toEqual({ kind: 'holds' })
+  it.each([
+    [50, 9],
+    [1, 10],
+  ])('accepts a flush after %i ms with %i of 10 values buffered', (ms, size) => {
+    expect(checkFlushWhenFull(simulate(flushAfter(ms), burst(size)))).toEqual({ kind: 'holds' })
   })
 
   it('rejects a full buffer that waits for the timer', () => {
@@ -93,13 +96,8 @@ describe('checkFlushWhenFull', () => {
     })
   })
 
-  it('allows a delay of 1 ms', () => {
-    expect(checkFlushWhenFull(simulate(flushAfter(1), burst(10)))).toEqual({ kind: 'holds' })
-  })
-
   it('rejects a full buffer that is never flushed', () => {
-    const main: ProgramMain = (node) => void installBroadcastHandlers(node)
-    expect(checkFlushWhenFull(simulate(main, burst(10)))).toMatchObject({
+    expect(checkFlushWhenFull(simulate(storeOnlyProgram, burst(10)))).toMatchObject({
       reason: 'full-buffer-never-flushed',
     })
   })

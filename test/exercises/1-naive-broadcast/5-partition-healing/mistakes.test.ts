@@ -1,45 +1,40 @@
 import { describe, expect, it } from 'vitest'
 import { checkRetryRate } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks/retry-rate.ts'
 import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
-import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { checkAckedValuesAfterHeal } from '../../../../lib/grading/checks/values/convergence-after-heal.ts'
+import { partitionOneWay } from '../../../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
-import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
 import pushOnly from '../../../../solutions/1-naive-broadcast/5-partition-healing/mistakes/push-only-to-one-side.ts'
-import { blockingProgram, createRetryingProgram, runPartitioned } from '../../../support/partitioned.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import {
+  blockingProgram,
+  createRetryingProgram,
+  runPartitioned,
+  twoNodePartition,
+} from '../../../support/partitioned.ts'
 import { installBroadcastHandlers, sendOnceProgram, storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, workload } from '../../../support/run.ts'
-import { createEvidenceFinder } from '../../../support/task-grading.ts'
+import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
 
 const evidence = createEvidenceFinder(grader)
 
+/** Two partitioned nodes both accept a write. */
 const plan = {
   topology: { n1: ['n2'], n2: ['n1'] },
   operations: [broadcast(2000, 'n1', 1001, 'c1'), broadcast(2000, 'n2', 1002, 'c2')],
 }
 
-/** For each mistake, a run in which two partitioned nodes both accept a write. */
-const runs: { [slug: string]: () => Run } = {
-  'fire-and-forget': () => runPartitioned(sendOnceProgram, plan),
-  'gives-up-retrying': () => runPartitioned(createRetryingProgram(500, 5), plan),
-  'retry-storm': () => runPartitioned(createRetryingProgram(100), plan),
-  'push-only-to-one-side': () => runPartitioned(pushOnly, plan),
-  'blocks-until-acked': () => runPartitioned(blockingProgram, plan),
-}
-
-describe.each(Object.keys(runs))('%s', (slug) => {
-  it.each(Object.keys(runs))('is detected in the %s run only if the slugs match', (other) => {
-    expect(evidence(slug, (runs[other] as () => Run)()) !== undefined).toBe(slug === other)
-  })
-
-  it('is not detected in a program that keeps retrying', () => {
-    expect(evidence(slug, runPartitioned(createRetryingProgram(1000), plan))).toBeUndefined()
-  })
-
-  it('is not detected in a program that never forwards', () => {
-    expect(evidence(slug, runPartitioned(storeOnlyProgram, plan))).toBeUndefined()
-  })
+it.each<[string, ProgramMain, string[]]>([
+  ['sends once', sendOnceProgram, ['fire-and-forget']],
+  ['retries five times', createRetryingProgram(500, 5), ['gives-up-retrying']],
+  ['retries every 100 ms', createRetryingProgram(100), ['retry-storm']],
+  ['repairs in one direction', pushOnly, ['push-only-to-one-side']],
+  ['waits for an ack', blockingProgram, ['blocks-until-acked']],
+  ['keeps retrying', createRetryingProgram(1000), []],
+  ['never forwards', storeOnlyProgram, []],
+])('classifies a program that %s', (_, main, slugs) => {
+  expect(detectMistakes(grader, runPartitioned(main, plan))).toEqual(slugs)
 })
 
 it('detects gives-up-retrying for uncapped exponential backoff', () => {
@@ -125,13 +120,7 @@ describe('diagnosis does not report', () => {
           )
       })
     }
-    const oneWay: Fault = {
-      kind: 'partition',
-      name: 'one-way',
-      from: 1000,
-      to: 6000,
-      links: [{ from: ['n1'], to: ['n2'] }],
-    }
+    const oneWay = { ...twoNodePartition, links: partitionOneWay(['n1'], ['n2']) }
     const operations = [...plan.operations, broadcast(5900, 'n2', 1003, 'c3')]
     const run = runPartitioned(main, { ...plan, operations, faults: [oneWay] })
     expect(checkAckedValuesAfterHeal(run, workload, 5000).kind).toBe('fails')
@@ -151,13 +140,7 @@ describe('diagnosis does not report', () => {
           for (const peer of node.peers) if (node.id === 'n1') node.send(peer, { type: 'gossip', message })
       })
     }
-    const oneWay: Fault = {
-      kind: 'partition',
-      name: 'one-way',
-      from: 1000,
-      to: 6000,
-      links: [{ from: ['n2'], to: ['n1'] }],
-    }
+    const oneWay = { ...twoNodePartition, links: partitionOneWay(['n2'], ['n1']) }
     const run = runPartitioned(main, { ...plan, faults: [oneWay] })
     expect(checkRetryRate(run, workload, { perValue: 3, withoutValue: 10 }).kind).toBe('fails')
     expect(evidence('retry-storm', run)).toBeUndefined()

@@ -12,17 +12,14 @@ const check = (main: ProgramMain, operations = createBurst(11)) =>
   checkPartitionTraffic(runPartitioned(main, { operations }), workload, { limit: 10, settleMs: 2000 })
 
 describe('checkPartitionTraffic', () => {
-  it('accepts traffic at the limit', () => {
-    expect(check(createRetryingProgram(1000), createBurst(10))).toEqual({ kind: 'holds' })
-  })
+  const laterWrites = [broadcast(3500, 'n1', 1, 'c20'), broadcast(5000, 'n1', 2, 'c21')]
 
-  it("doesn't apply while writes keep arriving", () => {
-    const operations = [...createBurst(11), broadcast(3500, 'n1', 1, 'c20'), broadcast(5000, 'n1', 2, 'c21')]
+  it.each([
+    ['at the limit', createBurst(10)],
+    ['while writes keep arriving', [...createBurst(11), ...laterWrites]],
+    ['after the heal', createBurst(11, 7000)],
+  ])('accepts traffic %s', (_, operations) => {
     expect(check(createRetryingProgram(1000), operations)).toEqual({ kind: 'holds' })
-  })
-
-  it('ignores traffic after the heal', () => {
-    expect(check(createRetryingProgram(1000), createBurst(11, 7000))).toEqual({ kind: 'holds' })
   })
 
   it('rejects a separate retry for each of 11 pending values', () => {

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest'
 import { checkRetryRate } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks/retry-rate.ts'
 import { partitionOneWay } from '../../../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
-import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createRetryingProgram, runPartitioned, twoNodePartition } from '../../../support/partitioned.ts'
 import { storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, workload } from '../../../support/run.ts'
 
-const check = (main: ProgramMain, plan: Parameters<typeof runPartitioned>[1] = {}) =>
+const check = (main: ProgramMain, plan: Partial<Plan> = {}) =>
   checkRetryRate(runPartitioned(main, plan), workload, { perValue: 3, withoutValue: 10 })
 
 /** n1 periodically sends n2 a message that carries no value. */
@@ -18,35 +18,23 @@ const pingEvery = (everyMs: number) => (node: Node) => {
 }
 
 describe('checkRetryRate accepts', () => {
-  it('three sends of a value per second', () => {
-    expect(check(createRetryingProgram(334))).toEqual({ kind: 'holds' })
-  })
+  const burst = Array.from({ length: 20 }, (_, i) => broadcast(2000 + i, 'n1', 9000 + i, `c${i + 1}`))
+  const oneWay = { faults: [{ ...twoNodePartition, links: partitionOneWay(['n2'], ['n1']) }] }
+  const pullsOften = (node: Node) => {
+    storeOnlyProgram(node)
+    node.on('pull', () => ({ type: 'pull_ok', messages: [4711] }))
+    if (node.id === 'n1') node.every(50, () => void node.rpc('n2', { type: 'pull' }).catch(() => {}))
+  }
 
-  it('10 messages without a value per second', () => {
-    expect(check(pingEvery(100))).toEqual({ kind: 'holds' })
-  })
-
-  it('many values that each stay within the limit', () => {
-    const operations = Array.from({ length: 20 }, (_, i) => broadcast(2000 + i, 'n1', 9000 + i, `c${i + 1}`))
-    expect(check(createRetryingProgram(500), { operations })).toEqual({ kind: 'holds' })
-  })
-
-  it('any rate in the unblocked direction or after the heal', () => {
-    const oneWayPartition: Fault = { ...twoNodePartition, links: partitionOneWay(['n2'], ['n1']) } as Fault
-    expect(check(createRetryingProgram(50), { faults: [oneWayPartition] })).toEqual({ kind: 'holds' })
-    expect(check(createRetryingProgram(50), { operations: [broadcast(6000, 'n1', 1)] })).toEqual({
-      kind: 'holds',
-    })
-  })
-
-  it('any number of replies', () => {
-    const oneWayPartition: Fault = { ...twoNodePartition, links: partitionOneWay(['n2'], ['n1']) } as Fault
-    const main = (node: Node) => {
-      storeOnlyProgram(node)
-      node.on('pull', () => ({ type: 'pull_ok', messages: [4711] }))
-      if (node.id === 'n1') node.every(50, () => void node.rpc('n2', { type: 'pull' }).catch(() => {}))
-    }
-    expect(check(main, { faults: [oneWayPartition] })).toEqual({ kind: 'holds' })
+  it.each<[string, ProgramMain, Partial<Plan>?]>([
+    ['three sends of a value per second', createRetryingProgram(334)],
+    ['10 messages without a value per second', pingEvery(100)],
+    ['many values that each stay within the limit', createRetryingProgram(500), { operations: burst }],
+    ['any rate in the unblocked direction', createRetryingProgram(50), oneWay],
+    ['any rate after the heal', createRetryingProgram(50), { operations: [broadcast(6000, 'n1', 1)] }],
+    ['any number of replies', pullsOften, oneWay],
+  ])('%s', (_, main, plan = {}) => {
+    expect(check(main, plan)).toEqual({ kind: 'holds' })
   })
 })
 

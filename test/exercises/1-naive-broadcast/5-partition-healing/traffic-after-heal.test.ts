@@ -17,18 +17,12 @@ const createSpikeProgram = (characters: number) => (node: Node) => {
   node.every(1000, () => node.send('n2', { type: 'ping' }))
 }
 
-describe('checkTrafficAfterHeal accepts', () => {
-  it('no traffic after the heal', () => {
-    expect(check(createRetryingProgram(1000, 6))).toEqual({ kind: 'holds' })
-  })
-
-  it('traffic below 5% of the peak', () => {
-    expect(check(createSpikeProgram(2000))).toEqual({ kind: 'holds' })
-  })
-
-  it('a run without partitions', () => {
-    expect(check(createRetryingProgram(1000), { faults: [] })).toEqual({ kind: 'holds' })
-  })
+it.each([
+  ['no traffic after the heal', createRetryingProgram(1000, 6), {}],
+  ['traffic below 5% of the peak', createSpikeProgram(2000), {}],
+  ['a run without partitions', createRetryingProgram(1000), { faults: [] }],
+])('checkTrafficAfterHeal accepts %s', (_, main, plan) => {
+  expect(check(main, plan)).toEqual({ kind: 'holds' })
 })
 
 describe('checkTrafficAfterHeal rejects', () => {

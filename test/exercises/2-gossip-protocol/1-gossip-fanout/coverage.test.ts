@@ -31,16 +31,14 @@ function sample(random: Rng, count: number, distribution: number[]): number[] {
 
 function measureRejectionRate(
   trials: number,
-  generate: (random: Rng) => number[],
-  significance: number,
-  rngLabel: string,
-): number {
-  const random = createRng(1, rngLabel)
-  let failed = 0
-  for (let trial = 0; trial < trials; trial++) {
-    if (check(generate(random), significance).kind === 'fails') failed++
-  }
-  return failed / trials
+  distribution: number[],
+  count: number,
+  rate: number,
+  label: string,
+) {
+  const random = createRng(1, label)
+  const findings = Array.from({ length: trials }, () => check(sample(random, count, distribution), rate))
+  return findings.filter(({ kind }) => kind === 'fails').length / trials
 }
 
 describe('measureCoverage', () => {
@@ -98,19 +96,17 @@ describe('checkCoverage', () => {
 
 describe('checkCoverage error rates', () => {
   it('stays below the requested false positive rate', () => {
-    const rate = measureRejectionRate(400, (random) => sample(random, 100, correct), 0.1, 'false alarm')
+    const rate = measureRejectionRate(400, correct, 100, 0.1, 'false alarm')
     expect(rate).toBeGreaterThan(0)
     expect(rate).toBeLessThan(0.1)
   })
 
   it('accepts 100 correct samples at the rate used for grading', () => {
-    expect(
-      measureRejectionRate(100, (random) => sample(random, 2000, correct), errorRate, 'at the level'),
-    ).toBe(0)
+    expect(measureRejectionRate(100, correct, 2000, errorRate, 'at the level')).toBe(0)
   })
 
   it('rejects all of 100 samples that echo to the source', () => {
-    expect(measureRejectionRate(100, (random) => sample(random, 2000, echoing), errorRate, 'power')).toBe(1)
+    expect(measureRejectionRate(100, echoing, 2000, errorRate, 'power')).toBe(1)
   })
 
   it('puts the threshold about 4 standard errors above the mean of an echoing program', () => {

@@ -5,7 +5,7 @@ import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
-import { broadcast } from '../../../support/run.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 
 /** Chooses the peers to forward a value to, and an optional delay. */
 export type PeerSelector = (
@@ -19,15 +19,11 @@ export type StatsHook = (
   isNew: boolean,
 ) => void
 
+type ForwarderOptions = { forwardsDuplicates?: boolean; corruptStats?: StatsHook | undefined }
+
 /** A gossip node that forwards each new value once. The options inject bugs. */
 export const createForwarder =
-  (
-    select: PeerSelector,
-    {
-      forwardsDuplicates = false,
-      corruptStats,
-    }: { forwardsDuplicates?: boolean; corruptStats?: StatsHook | undefined } = {},
-  ) =>
+  (select: PeerSelector, { forwardsDuplicates = false, corruptStats }: ForwarderOptions = {}) =>
   (node: Node) => {
     const stats = { received: 0, forwarded: 0, duplicates: 0 }
     const forward = (message: Value, src: string) => {
@@ -77,6 +73,12 @@ export function roundRobinBroadcasts(count: number, nodes: number, everyMs = 100
 
 export function buildMeshPlan(size: number, operations: PlannedOperation[]): Partial<Plan> {
   return { topology: fullMeshTopology(size), operations, contract }
+}
+
+/** Broadcasts `valueCount` values round-robin on a full mesh, leaving time for the last one to spread. */
+export function runLoad(select: PeerSelector, nodes: number, valueCount: number, everyMs = 100) {
+  const plan = buildMeshPlan(nodes, roundRobinBroadcasts(valueCount, nodes, everyMs))
+  return simulateProgram(createForwarder(select), { ...plan, until: everyMs * valueCount + 2000 })
 }
 
 export function configure(at: number, node: string, fanout: number, client = 'c9'): PlannedOperation {

@@ -7,18 +7,13 @@ import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistic
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { computeReachDistribution } from '../../../../lib/theory/forward-once.ts'
-import echoesToSource from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/echoes-to-source.ts'
-import firstKPeers from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/first-k-peers.ts'
-import fixedTargets from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/fixed-targets.ts'
-import forwardsEveryReceipt from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/forwards-every-receipt.ts'
-import sendsToSelf from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/sends-to-self.ts'
-import withReplacement from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/mistakes/with-replacement.ts'
-import solution from '../../../../solutions/2-gossip-protocol/1-gossip-fanout/solution.ts'
+import { getCheck, measureFailureRate } from '../../../support/failure-rate.ts'
 import { expectFailure } from '../../../support/finding.ts'
-import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { computeMoments } from '../../../support/moments.ts'
 import { simulateProgram } from '../../../support/run.ts'
-import { buildScenarioPlan, detectMistakes } from '../../../support/task-grading.ts'
+import { buildScenarioPlan, loadBuggyPrograms } from '../../../support/task-grading.ts'
 
+const buggyProgram = await loadBuggyPrograms('2-gossip-protocol/1-gossip-fanout')
 const taskText = readFileSync('exercises/2-gossip-protocol/1-gossip-fanout/task.md', 'utf8')
 
 function computeCoverage(fanout: number, excludesSource: boolean) {
@@ -58,27 +53,21 @@ describe('the numbers in task.md', () => {
   })
 })
 
-describe('detection on seeds outside the grading set', () => {
-  const seeds = Array.from({ length: 6 }, (_, index) => 7001 + index)
-  const findFailingSeeds = (main: ProgramMain, name: string, id: string) =>
-    seeds.filter((seed) => {
-      const run = simulateProgram(main, buildScenarioPlan(grader, name, seed))
-      return grader.checks.find((check) => check.id === id)?.evaluate(run).kind === 'fails'
-    })
-
-  it.each<[string, ProgramMain, string]>([
-    ['first-k-peers', firstKPeers, 'draws'],
-    ['fixed-targets', fixedTargets, 'draws'],
-    ['with-replacement', withReplacement, 'waves'],
-    ['sends-to-self', sendsToSelf, 'waves'],
-    ['echoes-to-source', echoesToSource, 'waves'],
-    ['forwards-every-receipt', forwardsEveryReceipt, 'waves'],
-  ])('catches %s in every five-node run', (_, main, check) => {
-    expect(findFailingSeeds(main, 'five-nodes', check)).toEqual(seeds)
+describe('the five-node scenario', () => {
+  it.each([
+    ['first-k-peers', 'draws'],
+    ['fixed-targets', 'draws'],
+    ['with-replacement', 'waves'],
+    ['sends-to-self', 'waves'],
+    ['echoes-to-source', 'waves'],
+    ['forwards-every-receipt', 'waves'],
+  ])('catches %s in every run', (slug, checkId) => {
+    const { evaluate } = getCheck(grader, checkId)
+    expect(measureFailureRate(grader, buggyProgram(slug), 'five-nodes', evaluate, 6)).toBe(1)
   })
 
   it('highlights the link in the direction of the echo for echoes-to-source', () => {
-    const run = simulateProgram(echoesToSource, buildScenarioPlan(grader, 'five-nodes'))
+    const run = simulateProgram(buggyProgram('echoes-to-source'), buildScenarioPlan(grader, 'five-nodes'))
     const { reason, steps, value } = expectFailure(checkWaves(run, 50))
     const receipt = steps.find(({ kind }) => kind === 'deliver')?.link
     expect(reason).toBe('echo-to-source')
@@ -88,12 +77,6 @@ describe('detection on seeds outside the grading set', () => {
       link: { from: receipt?.to, to: receipt?.from },
       value,
     })
-  })
-
-  it('detects no mistake in the solution', () => {
-    expect(
-      detectMistakes(grader, simulateProgram(solution, buildScenarioPlan(grader, 'five-nodes', 7001))),
-    ).toEqual([])
   })
 })
 
@@ -121,9 +104,7 @@ describe('the false positive rate of the peer uniformity test', () => {
   }
 
   it('is far below the nominal 10⁻⁷', () => {
-    const values = Array.from({ length: 4000 }, statistic)
-    const mean = values.reduce((sum, value) => sum + value, 0) / values.length
-    const stdDev = Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length)
+    const { mean, stdDev } = computeMoments(Array.from({ length: 4000 }, statistic))
     // Sampling without replacement scales the mean by ½ for 2 of 3 candidates, and by ⅔ for 2 of 4.
     expect(mean / degreesOfFreedom).toBeCloseTo(0.8 * 0.5 + 0.2 * (2 / 3), 1)
     // χ² with 15 degrees of freedom exceeds its mean by 15 standard deviations with probability below 10⁻¹².

@@ -20,6 +20,7 @@ import {
 const evidence = createEvidenceFinder(grader)
 
 const uniform = selectRandom(2)
+const singlePlan = buildMeshPlan(4, [broadcast(100, 'n1', 42)])
 const broadcasts = roundRobinBroadcasts(16, 1)
 const runWith = (select: PeerSelector, operations = broadcasts, nodes = 5) =>
   simulateProgram(createForwarder(select), { ...buildMeshPlan(nodes, operations), caps: { messages: 400 } })
@@ -54,13 +55,9 @@ describe('mistake detection', () => {
   })
 
   it('detects forwards-every-receipt when duplicates are forwarded', () => {
-    const plan = { ...buildMeshPlan(4, [broadcast(100, 'n1', 42)]), caps: { messages: 100 } }
-    expect(
-      evidence(
-        'forwards-every-receipt',
-        simulateProgram(createForwarder(selectFirst(1), { forwardsDuplicates: true }), plan),
-      ),
-    ).toBeDefined()
+    const main = createForwarder(selectFirst(1), { forwardsDuplicates: true })
+    const run = simulateProgram(main, { ...singlePlan, caps: { messages: 100 } })
+    expect(evidence('forwards-every-receipt', run)).toBeDefined()
   })
 
   it('does not report forwards-every-receipt for sends triggered by an ack or a client', () => {
@@ -78,12 +75,7 @@ describe('mistake detection', () => {
         seen.add(message)
       })
     }
-    expect(
-      evidence(
-        'forwards-every-receipt',
-        simulateProgram(forwardsOnAck, buildMeshPlan(4, [broadcast(100, 'n1', 42)])),
-      ),
-    ).toBeUndefined()
+    expect(evidence('forwards-every-receipt', simulateProgram(forwardsOnAck, singlePlan))).toBeUndefined()
     const forwardsClientDuplicates = (node: Node) => {
       const seen = new Set<number>()
       const forward = (message: number) => {

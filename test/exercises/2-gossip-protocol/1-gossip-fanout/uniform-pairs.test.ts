@@ -7,15 +7,8 @@ import { sum } from '../../../../lib/grading/checks/statistics/arithmetic.ts'
 import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
 import { pearsonChiSquare } from '../../../../lib/grading/checks/statistics/pearson.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
-import { simulateProgram } from '../../../support/run.ts'
-import {
-  buildMeshPlan,
-  createForwarder,
-  type PeerSelector,
-  peersExcept,
-  roundRobinBroadcasts,
-  selectRandom,
-} from './forwarder.ts'
+import { computeMoments } from '../../../support/moments.ts'
+import { type PeerSelector, peersExcept, runLoad, selectRandom } from './forwarder.ts'
 
 const errorRate = 1e-7
 /** Uniform over peers, but not over pairs. */
@@ -25,13 +18,7 @@ const selectAdjacent: PeerSelector = (node, src) => {
   return { peers: [...list, ...list].slice(start, start + 2) }
 }
 
-const runWith = (select: PeerSelector, valueCount = 120) => {
-  const operations = roundRobinBroadcasts(valueCount, 6, 20)
-  return simulateProgram(createForwarder(select), {
-    ...buildMeshPlan(6, operations),
-    until: 20 * valueCount + 1000,
-  })
-}
+const runWith = (select: PeerSelector, valueCount = 120) => runLoad(select, 6, valueCount, 20)
 
 describe('checkUniformPairs', () => {
   const run = runWith(selectRandom(2))
@@ -103,8 +90,7 @@ describe('the pair statistic under uniform sampling', () => {
 
   it('follows the χ² distribution', () => {
     const values = Array.from({ length: 150 }, statistic)
-    const mean = values.reduce((sum, value) => sum + value, 0) / values.length
-    const stdDev = Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length)
+    const { mean, stdDev } = computeMoments(values)
     expect(Math.abs(mean / degreesOfFreedom - 1)).toBeLessThan(0.02)
     expect(Math.abs(stdDev / Math.sqrt(2 * degreesOfFreedom) - 1)).toBeLessThan(0.2)
     expect(Math.max(...values)).toBeLessThan(chiSquareCriticalValue(degreesOfFreedom, 1e-4))

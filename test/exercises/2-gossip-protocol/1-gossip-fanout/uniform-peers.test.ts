@@ -4,28 +4,12 @@ import {
   countPeerSelections,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/uniform-peers.ts'
 import { sum } from '../../../../lib/grading/checks/statistics/arithmetic.ts'
-import { simulateProgram } from '../../../support/run.ts'
-import {
-  buildMeshPlan,
-  createForwarder,
-  type PeerSelector,
-  roundRobinBroadcasts,
-  selectByRandomSort,
-  selectFirst,
-  selectRandom,
-} from './forwarder.ts'
+import { type PeerSelector, runLoad, selectByRandomSort, selectFirst, selectRandom } from './forwarder.ts'
 
 const errorRate = 1e-7
-const runWith = (select: PeerSelector, valueCount = 80, nodes = 5) => {
-  const plan = {
-    ...buildMeshPlan(nodes, roundRobinBroadcasts(valueCount, nodes)),
-    until: 100 * valueCount + 2000,
-  }
-  return simulateProgram(createForwarder(select), plan)
-}
 
 describe('checkUniformPeers', () => {
-  const run = runWith(selectRandom(2))
+  const run = runLoad(selectRandom(2), 5, 80)
 
   it('accepts uniform sampling', () => {
     expect(checkUniformPeers(run, errorRate)).toEqual({ kind: 'holds' })
@@ -41,28 +25,28 @@ describe('checkUniformPeers', () => {
   })
 
   it('ignores waves where the node had no choice', () => {
-    const [first] = countPeerSelections(runWith(selectFirst(2), 10, 3))
+    const [first] = countPeerSelections(runLoad(selectFirst(2), 3, 10))
     expect(first).toMatchObject({ counts: [0, 0], expected: [0, 0] })
   })
 
   it('ignores waves with too many targets', () => {
     const oversized: PeerSelector = (node, src, value) =>
       selectRandom(Number(value) % 3 === 0 ? 5 : 2)(node, src, value)
-    expect(checkUniformPeers(runWith(oversized, 300, 8), errorRate)).toEqual({ kind: 'holds' })
+    expect(checkUniformPeers(runLoad(oversized, 8, 300), errorRate)).toEqual({ kind: 'holds' })
   })
 
   it('passes when the sample is too small', () => {
-    expect(checkUniformPeers(runWith(selectFirst(2), 8), errorRate)).toEqual({ kind: 'holds' })
+    expect(checkUniformPeers(runLoad(selectFirst(2), 5, 8), errorRate)).toEqual({ kind: 'holds' })
   })
 
   it('rejects always selecting the first peers', () => {
-    expect(checkUniformPeers(runWith(selectFirst(2)), errorRate)).toMatchObject({
+    expect(checkUniformPeers(runLoad(selectFirst(2), 5, 80), errorRate)).toMatchObject({
       reason: 'biased-peers',
       steps: [{ node: expect.any(String) }],
     })
   })
 
   it('rejects sorting with a random comparator', () => {
-    expect(checkUniformPeers(runWith(selectByRandomSort, 300, 8), errorRate).kind).toBe('fails')
+    expect(checkUniformPeers(runLoad(selectByRandomSort, 8, 300), errorRate).kind).toBe('fails')
   })
 })

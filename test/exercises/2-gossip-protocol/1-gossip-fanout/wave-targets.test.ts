@@ -74,11 +74,8 @@ describe('checkWaves', () => {
   it('shows the duplicate delivery that triggered a second wave', () => {
     const delayed: PeerSelector = (node, src, value) => ({ ...selectFirst(2)(node, src, value), afterMs: 5 })
     const plan = { ...buildMeshPlan(4, [broadcast(100, 'n1', 42)]), until: 140 }
-    expect(
-      expectFailure(
-        checkWaves(simulateProgram(createForwarder(delayed, { forwardsDuplicates: true }), plan), 50),
-      ).steps,
-    ).toMatchObject([
+    const run = simulateProgram(createForwarder(delayed, { forwardsDuplicates: true }), plan)
+    expect(expectFailure(checkWaves(run, 50)).steps).toMatchObject([
       { kind: 'deliver', at: 115, link: { from: 'n1', to: 'n2' } },
       { kind: 'deliver', at: 130, link: { from: 'n3', to: 'n2' } },
       { kind: 'send', at: 135, link: { from: 'n2', to: 'n1' } },
@@ -99,11 +96,9 @@ describe('checkWaves', () => {
 })
 
 describe('checkOnlyGossip', () => {
-  const createSender = (body: { type: string; message?: unknown }) => (node: Node) => {
-    installBroadcastHandlers(node, () => node.send('n2', body))
-  }
+  const plan = buildMeshPlan(2, [broadcast(100, 'n1', 42)])
   const runWith = (body: { type: string; message?: unknown }) =>
-    simulateProgram(createSender(body), buildMeshPlan(2, [broadcast(100, 'n1', 42)]))
+    simulateProgram((node) => void installBroadcastHandlers(node, () => node.send('n2', body)), plan)
 
   it('accepts gossip', () => {
     expect(checkOnlyGossip(runWith({ type: 'gossip', message: 42 }))).toEqual({ kind: 'holds' })
@@ -121,7 +116,7 @@ describe('checkOnlyGossip', () => {
       installBroadcastHandlers(node, () => void node.rpc('n2', { type: 'gossip', message: 42 }))
       node.on('gossip', () => ({ type: 'ack' }))
     }
-    expect(checkOnlyGossip(simulateProgram(program, buildMeshPlan(2, [broadcast(100, 'n1', 42)])))).toEqual({
+    expect(checkOnlyGossip(simulateProgram(program, plan))).toEqual({
       kind: 'holds',
     })
   })

@@ -4,12 +4,16 @@ import {
   checkIndependentFanouts,
   computeEpidemicMiss,
 } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/calculations.ts'
+import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { calc, runRequests } from './calculator.ts'
 
 const replyWith = (fanout: number, miss: number) => () => ({ min_fanout: fanout, miss_prob: miss })
 
 describe('the independent model', () => {
+  const check = (request: Body, fanout: number, miss: number) =>
+    checkIndependentFanouts(runRequests([request], replyWith(fanout, miss)))
+
   it('accepts the smallest fanout with a miss probability rounded to six places', () => {
     const requests = [calc(25, 0.99, 5), calc(25, 0.99, 5, 'independent')]
     expect(checkIndependentFanouts(runRequests(requests, replyWith(15, 0.007416)))).toEqual({ kind: 'holds' })
@@ -20,7 +24,7 @@ describe('the independent model', () => {
     [16, 0.0041152],
     [3, 0.512909],
   ])('rejects fanout %i', (fanout, miss) => {
-    expect(checkIndependentFanouts(runRequests([calc(25, 0.99, 5)], replyWith(fanout, miss)))).toMatchObject({
+    expect(check(calc(25, 0.99, 5), fanout, miss)).toMatchObject({
       reason: 'wrong-fanout',
       expected: { fanout: 15, miss: expect.closeTo(0.007415771, 8) },
       actual: { fanout, miss },
@@ -28,25 +32,24 @@ describe('the independent model', () => {
   })
 
   it('rejects a wrong miss probability', () => {
-    const run = runRequests([calc(25, 0.99, 5)], replyWith(15, 0.9926))
-    expect(checkIndependentFanouts(run)).toMatchObject({ reason: 'wrong-miss-probability' })
+    expect(check(calc(25, 0.99, 5), 15, 0.9926)).toMatchObject({ reason: 'wrong-miss-probability' })
   })
 
   it('treats a miss probability equal to the limit as sufficient', () => {
-    expect(checkIndependentFanouts(runRequests([calc(6, 0.936, 3)], replyWith(3, 0.064)))).toEqual({
+    expect(check(calc(6, 0.936, 3), 3, 0.064)).toEqual({
       kind: 'holds',
     })
-    const { expected, steps } = expectFailure(
-      checkIndependentFanouts(runRequests([calc(6, 0.936, 3)], replyWith(4, 0.008))),
-    )
+    const { expected, steps } = expectFailure(check(calc(6, 0.936, 3), 4, 0.008))
     expect(expected).toMatchObject({ fanout: 3 })
     // One note each for fanouts 3 and 2, and one about rounding.
     expect(steps.filter(({ kind }) => kind === 'note')).toHaveLength(3)
   })
 
   it('requires the maximum fanout for a target of 1', () => {
-    const run = runRequests([calc(1000, 1, 500)], replyWith(998, 0))
-    expect(checkIndependentFanouts(run)).toMatchObject({ reason: 'wrong-fanout', expected: { fanout: 999 } })
+    expect(check(calc(1000, 1, 500), 998, 0)).toMatchObject({
+      reason: 'wrong-fanout',
+      expected: { fanout: 999 },
+    })
   })
 
   it('ignores error replies and requests for the other model', () => {

@@ -1,7 +1,9 @@
+import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/fanout-requests.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { buildScriptPlan } from '../../../../lib/grading/scenarios/script.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
+import { findSingleSenderFanout } from '../../../../lib/theory/independent-fanout.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
 /** Returns the reply's fields, an error code, or undefined for no reply. */
@@ -20,13 +22,8 @@ export function runRequests(requests: Body[], respond: Responder): Run {
     }
     node.on('read', () => ({ type: 'read_ok', messages: [] }))
   }
-  return simulateProgram(
-    main,
-    buildScriptPlan(
-      requests.map((request) => ({ request })),
-      { contract: {} },
-    ),
-  )
+  const script = requests.map((request) => ({ request }))
+  return simulateProgram(main, buildScriptPlan(script, { contract: {} }))
 }
 
 export function calc(nodes: number, target: number, rounds: number, model?: string): Body {
@@ -36,4 +33,12 @@ export function calc(nodes: number, target: number, rounds: number, model?: stri
 
 export function simulate(nodes: number, fanout: number, rounds: number, trials: number): Body {
   return { type: 'simulate_gossip', nodes, fanout, rounds, trials }
+}
+
+export const correctFanout = (params: Calculation) => findSingleSenderFanout(params, params.target)
+
+export function findMinFanout({ nodes }: Calculation, isEnough: (fanout: number) => boolean): number {
+  let fanout = 1
+  while (fanout < nodes - 1 && !isEnough(fanout)) fanout++
+  return fanout
 }

@@ -9,24 +9,17 @@ import {
   generateTypicalCases,
 } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/scenarios/cases.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
-import {
-  computeSingleSenderMiss,
-  findSingleSenderFanout,
-  meetsTargetExactly,
-} from '../../../../lib/theory/independent-fanout.ts'
+import { computeSingleSenderMiss, meetsTargetExactly } from '../../../../lib/theory/independent-fanout.ts'
 import { solveInfectForever } from '../../../../lib/theory/infect-forever.ts'
 import averagesFailures from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/counts-failed-trials-in-average.ts'
 import forwardOnce from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
 import solution from '../../../../solutions/2-gossip-protocol/2-fanout-probability/solution.ts'
-import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { runPlan } from '../../../support/run.ts'
-import { buildScenarioPlan } from '../../../support/task-grading.ts'
+import { getCheck, measureFailureRate } from '../../../support/failure-rate.ts'
+import { correctFanout, findMinFanout } from './calculator.ts'
 
 const taskText = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/task.md', 'utf8')
-const hints = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/hints.md', 'utf8').replace(
-  /\s+/g,
-  ' ',
-)
+const hints = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/hints.md', 'utf8')
+const unwrap = (text: string) => text.replace(/\s+/g, ' ')
 const example: Calculation = { nodes: 25, target: 0.99, rounds: 5 }
 
 /** P(a single sender misses any of its 24 peers), by inclusion–exclusion. */
@@ -43,11 +36,7 @@ function missAnyPeer(fanout: number): number {
 }
 const missInEpidemic = (fanout: number) => computeEpidemicMiss(example, fanout)
 
-function minFanoutFor99(miss: (fanout: number) => number): number {
-  let fanout = 1
-  while (miss(fanout) > 0.01) fanout++
-  return fanout
-}
+const minFanoutFor99 = (miss: (fanout: number) => number) => findMinFanout(example, (k) => miss(k) <= 0.01)
 
 describe('the numbers in task.md and hints.md', () => {
   it.each([
@@ -66,11 +55,12 @@ describe('the numbers in task.md and hints.md', () => {
   })
 
   it('compare the union bound with the exact probability', () => {
-    const unwrapped = taskText.replace(/\s+/g, ' ')
     const [sum, exact] = [24 * computeSingleSenderMiss(example, 19), missAnyPeer(19)].map((probability) =>
       probability.toFixed(5),
     )
-    expect(unwrapped).toContain(`24 × (5/24)⁵ = ${sum}. Correcting for double counting gives ${exact}.`)
+    expect(unwrap(taskText)).toContain(
+      `24 × (5/24)⁵ = ${sum}. Correcting for double counting gives ${exact}.`,
+    )
   })
 
   it('give the probability of reaching every node in four and five rounds', () => {
@@ -78,7 +68,7 @@ describe('the numbers in task.md and hints.md', () => {
       [4, 5].map((rounds) => (1 - computeEpidemicMiss({ ...example, rounds }, fanout)).toFixed(5))
     const [fanout3, fanout2] = [formatSuccess(3), formatSuccess(2)]
     const miss = computeEpidemicMiss({ ...example, rounds: 5 }, 3).toFixed(5)
-    expect(taskText.replace(/\s+/g, ' ')).toContain(
+    expect(unwrap(taskText)).toContain(
       `reaching all 25 is ${fanout3[0]} after 4 rounds and ${fanout3[1]} after 5, for a miss probability of ${miss}. With K = 2, the probability of reaching all nodes is only ${fanout2[0]} after 4 rounds and ${fanout2[1]} after 5.`,
     )
   })
@@ -87,8 +77,7 @@ describe('the numbers in task.md and hints.md', () => {
     const reached = solveInfectForever({ nodes: 25, fanout: 3, loss: 0, crashed: 0 }, 4)
     const informed = reached.map(({ missed }) => Math.round(25 - missed))
     expect(informed).toEqual([1, 4, 13, 23, 25])
-    const unwrapped = taskText.replace(/\s+/g, ' ')
-    expect(unwrapped).toContain(informed.join(' → '))
+    expect(unwrap(taskText)).toContain(informed.join(' → '))
   })
 
   it('give the independent miss probability for fanout 3', () => {
@@ -107,103 +96,83 @@ describe('the numbers in task.md and hints.md', () => {
   })
 
   it('show the actual floating-point results and epidemic probabilities in the hints', () => {
-    expect(hints).toContain(`\`1 - 0.936\` is ${1 - 0.936} and (2/5)³ is ${(2 / 5) ** 3}.`)
+    expect(unwrap(hints)).toContain(`\`1 - 0.936\` is ${1 - 0.936} and (2/5)³ is ${(2 / 5) ** 3}.`)
     const formatSuccess = (rounds: number) => (1 - computeEpidemicMiss({ ...example, rounds }, 3)).toFixed(4)
-    expect(hints).toContain(`${formatSuccess(4)} after 4 rounds and ${formatSuccess(5)} after 5`)
+    expect(unwrap(hints)).toContain(`${formatSuccess(4)} after 4 rounds and ${formatSuccess(5)} after 5`)
   })
 })
 
 const maxMiss = ({ target }: Calculation) => 1 - target
 
+/** Decides whether fanout `k` meets the target. */
+type Criterion = (params: Calculation, k: number) => boolean
+
 /** Plausible implementations that ignore rounding errors. */
-const naiveFormulas: { [name: string]: (example: Calculation) => number } = {
-  'a power of a difference': (params) =>
-    findMinFanout(params, (k) => (1 - k / (params.nodes - 1)) ** params.rounds <= maxMiss(params)),
-  'a power of a quotient': (params) =>
-    findMinFanout(
-      params,
-      (k) => ((params.nodes - 1 - k) / (params.nodes - 1)) ** params.rounds <= maxMiss(params),
-    ),
-  'the complement': (params) =>
-    findMinFanout(params, (k) => 1 - (1 - k / (params.nodes - 1)) ** params.rounds >= params.target),
-  'a product in a loop': (params) =>
-    findMinFanout(params, (k) => {
-      let miss = 1
-      for (let round = 0; round < params.rounds; round++) miss *= 1 - k / (params.nodes - 1)
-      return miss <= maxMiss(params)
-    }),
-  logarithms: (params) =>
-    findMinFanout(
-      params,
-      (k) => params.rounds * Math.log(1 - k / (params.nodes - 1)) <= Math.log(maxMiss(params)),
-    ),
-  'the inverse': (params) =>
-    Math.max(1, Math.ceil((params.nodes - 1) * (1 - maxMiss(params) ** (1 / params.rounds)))),
+const naiveCriteria: { [name: string]: Criterion } = {
+  'a power of a difference': ({ nodes, rounds, target }, k) => (1 - k / (nodes - 1)) ** rounds <= 1 - target,
+  'a power of a quotient': ({ nodes, rounds, target }, k) =>
+    ((nodes - 1 - k) / (nodes - 1)) ** rounds <= 1 - target,
+  'the complement': ({ nodes, rounds, target }, k) => 1 - (1 - k / (nodes - 1)) ** rounds >= target,
+  'a product in a loop': ({ nodes, rounds, target }, k) => {
+    let miss = 1
+    for (let round = 0; round < rounds; round++) miss *= 1 - k / (nodes - 1)
+    return miss <= 1 - target
+  },
+  logarithms: ({ nodes, rounds, target }, k) =>
+    rounds * Math.log(1 - k / (nodes - 1)) <= Math.log(1 - target),
+  'the inverse': ({ nodes, rounds, target }, k) => k >= (nodes - 1) * (1 - (1 - target) ** (1 / rounds)),
+}
+
+function withTolerance(tolerance: number): Criterion {
+  return (params, k) => computeSingleSenderMiss(params, k) <= maxMiss(params) + tolerance
 }
 
 /** Implementations that allow for rounding errors. */
-const tolerantFormulas: typeof naiveFormulas = {
-  'a tolerance of 10⁻⁶': (params) =>
-    findMinFanout(params, (k) => computeSingleSenderMiss(params, k) <= maxMiss(params) + 1e-6),
-  'a tolerance of 10⁻⁹': (params) =>
-    findMinFanout(params, (k) => (1 - k / (params.nodes - 1)) ** params.rounds <= maxMiss(params) + 1e-9),
-  'a tolerance of 10⁻¹²': (params) =>
-    findMinFanout(params, (k) => 1 - computeSingleSenderMiss(params, k) >= params.target - 1e-12),
-  'a relative tolerance of 10⁻⁹': (params) =>
-    findMinFanout(params, (k) => computeSingleSenderMiss(params, k) <= maxMiss(params) * (1 + 1e-9)),
-  'rounding to 12 places': (params) =>
-    findMinFanout(
-      params,
-      (k) => Number(computeSingleSenderMiss(params, k).toFixed(12)) <= Number(maxMiss(params).toFixed(12)),
-    ),
+const tolerantCriteria: typeof naiveCriteria = {
+  'a tolerance of 10⁻⁶': withTolerance(1e-6),
+  'a tolerance of 10⁻⁹': ({ nodes, rounds, target }, k) =>
+    (1 - k / (nodes - 1)) ** rounds <= 1 - target + 1e-9,
+  'a tolerance of 10⁻¹²': (params, k) => 1 - computeSingleSenderMiss(params, k) >= params.target - 1e-12,
+  'a relative tolerance of 10⁻⁹': (params, k) =>
+    computeSingleSenderMiss(params, k) <= maxMiss(params) * (1 + 1e-9),
+  'rounding to 12 places': (params, k) =>
+    Number(computeSingleSenderMiss(params, k).toFixed(12)) <= Number(maxMiss(params).toFixed(12)),
 }
 
-function findMinFanout({ nodes }: Calculation, isEnough: (fanout: number) => boolean): number {
-  let fanout = 1
-  while (fanout < nodes - 1 && !isEnough(fanout)) fanout++
-  return fanout
+function measureErrorRate(cases: Calculation[], isEnough: Criterion): number {
+  const isWrong = (params: Calculation) =>
+    findMinFanout(params, (k) => isEnough(params, k)) !== correctFanout(params)
+  return cases.filter(isWrong).length / cases.length
 }
-
-const countErrors = (cases: Calculation[], formula: (example: Calculation) => number) =>
-  cases.filter((params) => formula(params) !== findSingleSenderFanout(params, params.target)).length
 
 describe('boundary cases', () => {
   const exact = generateExactCases(createRng(1, 'exact'), 400)
   const nearBoundary = generateNearBoundaryCases(createRng(1, 'close'), 400)
 
   it('are exactly on the boundary or within 10⁻⁴ of it', () => {
-    expect(
-      exact.every((params) =>
-        meetsTargetExactly(params, findSingleSenderFanout(params, params.target), params.target),
-      ),
-    ).toBe(true)
+    expect(exact.every((params) => meetsTargetExactly(params, correctFanout(params), params.target))).toBe(
+      true,
+    )
     const gap = (params: Calculation, k: number) =>
       Math.abs(computeSingleSenderMiss(params, k) - maxMiss(params))
     const nearest = nearBoundary.map((params) =>
-      Math.min(
-        gap(params, findSingleSenderFanout(params, params.target)),
-        gap(params, Math.max(1, findSingleSenderFanout(params, params.target) - 1)),
-      ),
+      Math.min(gap(params, correctFanout(params)), gap(params, Math.max(1, correctFanout(params) - 1))),
     )
     expect(Math.min(...nearest)).toBeGreaterThan(1e-6)
     expect(Math.max(...nearest)).toBeLessThan(1.01e-4)
   })
 
   // Grading uses 80 exact cases, and a naive program has to get all of them right to pass.
-  it.each(Object.entries(naiveFormulas))('catch %s with probability above 99.9%%', (_, formula) => {
-    const errorRate = countErrors(exact, formula) / exact.length
-    expect((1 - errorRate) ** 80).toBeLessThan(1e-3)
+  it.each(Object.entries(naiveCriteria))('catch %s with probability above 99.9%%', (_, criterion) => {
+    expect((1 - measureErrorRate(exact, criterion)) ** 80).toBeLessThan(1e-3)
   })
 
-  it.each(Object.entries(tolerantFormulas))('accept %s', (_, formula) => {
-    expect(countErrors([...exact, ...nearBoundary], formula)).toBe(0)
+  it.each(Object.entries(tolerantCriteria))('accept %s', (_, criterion) => {
+    expect(measureErrorRate([...exact, ...nearBoundary], criterion)).toBe(0)
   })
 
   it.each([1e-3, 1e-4])('catch a tolerance that is too large: %f', (tolerance) => {
-    const tooTolerant = (params: Calculation) =>
-      findMinFanout(params, (k) => computeSingleSenderMiss(params, k) <= maxMiss(params) + tolerance)
-    const errorRate = countErrors(nearBoundary, tooTolerant) / nearBoundary.length
-    expect((1 - errorRate) ** 40).toBeLessThan(1e-3)
+    expect((1 - measureErrorRate(nearBoundary, withTolerance(tolerance))) ** 40).toBeLessThan(1e-3)
   })
 })
 
@@ -217,23 +186,11 @@ describe('typical cases', () => {
   })
 })
 
-describe('the simulation check on seeds outside the grading set', () => {
-  const seeds = Array.from({ length: 4 }, (_, index) => 7001 + index)
-  const check = grader.checks.find(({ id }) => id === 'simulations')
-  const findFailingSeeds = (main: ProgramMain) =>
-    seeds.filter(
-      (seed) =>
-        check?.evaluate(runPlan(main, buildScenarioPlan(grader, 'simulations', seed))).kind === 'fails',
-    )
-
-  it('accepts the solution', () => {
-    expect(findFailingSeeds(solution)).toEqual([])
-  })
-
-  it.each<[string, ProgramMain]>([
-    ['simulates-forward-once', forwardOnce],
-    ['counts-failed-trials-in-average', averagesFailures],
-  ])('always catches %s', (_, main) => {
-    expect(findFailingSeeds(main)).toEqual(seeds)
-  })
+it.each([
+  ['never rejects the solution', solution, 0],
+  ['always catches simulates-forward-once', forwardOnce, 1],
+  ['always catches counts-failed-trials-in-average', averagesFailures, 1],
+])('the simulation check %s', (_, main, rate) => {
+  const { evaluate } = getCheck(grader, 'simulations')
+  expect(measureFailureRate(grader, main, 'simulations', evaluate, 4)).toBe(rate)
 })

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/fanout-requests.ts'
 import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
-import { computeSingleSenderMiss, findSingleSenderFanout } from '../../../../lib/theory/independent-fanout.ts'
+import { computeSingleSenderMiss } from '../../../../lib/theory/independent-fanout.ts'
 import { detectMistakes } from '../../../support/task-grading.ts'
-import { calc, runRequests } from './calculator.ts'
+import { calc, correctFanout, findMinFanout, runRequests } from './calculator.ts'
 
 const boundaryCase: Calculation = { nodes: 6, target: 0.936, rounds: 3 }
 const cases: Calculation[] = [
@@ -19,12 +19,11 @@ const cases: Calculation[] = [
   { nodes: 5, target: 0.75, rounds: 1 },
   { nodes: 9, target: 0.875, rounds: 3 },
 ]
-const correctFanout = (params: Calculation) => findSingleSenderFanout(params, params.target)
-const findMinFanout = ({ nodes, target }: Calculation, miss: (fanout: number) => number) => {
-  let fanout = 1
-  while (fanout < nodes - 1 && miss(fanout) > 1 - target) fanout++
-  return fanout
-}
+
+/** Finds the smallest fanout that meets the target according to the given miss probability. */
+const solveWith = (miss: (params: Calculation, fanout: number) => number) => (params: Calculation) =>
+  findMinFanout(params, (k) => miss(params, k) <= 1 - params.target)
+const dividesByN = solveWith(({ nodes, rounds }, k) => (1 - k / nodes) ** rounds)
 
 function runWith(solve: (params: Calculation) => number, subset = cases): Run {
   const requests = subset.map(({ nodes, target, rounds }) => calc(nodes, target, rounds))
@@ -36,27 +35,22 @@ function runWith(solve: (params: Calculation) => number, subset = cases): Run {
 
 const programs: [string, (params: Calculation) => number, string[]][] = [
   ['is correct', correctFanout, []],
-  [
-    'divides by N',
-    (params) => findMinFanout(params, (k) => (1 - k / params.nodes) ** params.rounds),
-    ['n-instead-of-n-minus-1'],
-  ],
+  ['divides by N', dividesByN, ['n-instead-of-n-minus-1']],
   [
     'uses the union bound over all peers',
-    (params) => findMinFanout(params, (k) => (params.nodes - 1) * computeSingleSenderMiss(params, k)),
+    solveWith((params, k) => (params.nodes - 1) * computeSingleSenderMiss(params, k)),
     ['per-node-for-all-nodes'],
   ],
   [
     'uses the probability of missing any peer',
-    (params) =>
-      findMinFanout(params, (k) => 1 - (1 - computeSingleSenderMiss(params, k)) ** (params.nodes - 1)),
+    solveWith((params, k) => 1 - (1 - computeSingleSenderMiss(params, k)) ** (params.nodes - 1)),
     ['per-node-for-all-nodes'],
   ],
   ['overshoots by one', (params) => Math.min(params.nodes - 1, correctFanout(params) + 1), ['off-by-one-k']],
   ['undershoots by one', (params) => Math.max(1, correctFanout(params) - 1), ['off-by-one-k']],
   [
     'ignores rounding errors',
-    (params) => findMinFanout(params, (k) => ((params.nodes - 1 - k) / (params.nodes - 1)) ** params.rounds),
+    solveWith((params, k) => ((params.nodes - 1 - k) / (params.nodes - 1)) ** params.rounds),
     ['float-drift'],
   ],
   [
@@ -82,9 +76,7 @@ describe('mistake detection', () => {
   })
 
   it('tolerates an outlier when matching a wrong formula', () => {
-    const run = runWith((params) =>
-      params === boundaryCase ? 1 : findMinFanout(params, (k) => (1 - k / params.nodes) ** params.rounds),
-    )
+    const run = runWith((params) => (params === boundaryCase ? 1 : dividesByN(params)))
     expect(detectMistakes(grader, run)).toEqual(['n-instead-of-n-minus-1'])
   })
 })

@@ -32,10 +32,8 @@ function createSimulator({ forwardsOnce = false, averagesFailures = false } = {}
       for (; informed.size < 5 && round < 4; round++) {
         const before = new Set(informed)
         for (const sender of senders) {
-          const [peer = 0] = toShuffled(
-            random,
-            nodes.filter((node) => node !== sender),
-          )
+          const others = nodes.filter((node) => node !== sender)
+          const [peer = 0] = toShuffled(random, others)
           informed.add(peer)
         }
         senders = [...informed].filter((node) => !forwardsOnce || !before.has(node))
@@ -116,14 +114,14 @@ describe('the simulation checks', () => {
     const run = runRequests(requests, replyWith(0.77, 3.46))
     expect(checkSimulations(run, errorRate)).toEqual({ kind: 'holds' })
     expect(checkResultsVary(run)).toMatchObject({ reason: 'identical-results', actual: 0.77 })
-    // Identical results are plausible with few requests, or when success is nearly certain.
-    expect(checkResultsVary(runRequests(requests.slice(0, 3), replyWith(0.77, 3.46)))).toEqual({
-      kind: 'holds',
-    })
-    const nearlyCertain = [simulate(9, 3, 6, 100), simulate(9, 3, 6, 100)]
-    expect(checkResultsVary(runRequests(nearlyCertain, replyWith(1, 2.6)))).toEqual({ kind: 'holds' })
-    const certain = Array.from({ length: 8 }, () => simulate(2, 1, 3, 500))
-    expect(checkResultsVary(runRequests(certain, replyWith(1, 1)))).toEqual({ kind: 'holds' })
+  })
+
+  it.each([
+    ['there are few requests', requests.slice(0, 3), 0.77, 3.46],
+    ['success is nearly certain', [simulate(9, 3, 6, 100), simulate(9, 3, 6, 100)], 1, 2.6],
+    ['success is certain', requests.map(() => simulate(2, 1, 3, 500)), 1, 1],
+  ])('accept identical results if %s', (_, repeated, rate, average) => {
+    expect(checkResultsVary(runRequests(repeated, replyWith(rate, average)))).toEqual({ kind: 'holds' })
   })
 
   it('distinguish impossible results from unlikely ones', () => {

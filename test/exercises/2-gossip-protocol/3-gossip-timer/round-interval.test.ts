@@ -12,40 +12,30 @@ import {
 } from '../../../support/gossiper.ts'
 import { request, simulateProgram } from '../../../support/run.ts'
 
+const runWith = (overrides: GossiperOverrides, plan: Partial<Plan>) =>
+  simulateProgram(createGossiper(overrides), { ...baseGossipPlan, ...plan })
 const checkInterval = (overrides: GossiperOverrides, plan: Partial<Plan> = {}) =>
-  checkRoundInterval(
-    simulateProgram(createGossiper(overrides), { ...baseGossipPlan, ...plan }),
-    gossipDefaults,
-    'gossip_sync',
-  )
-const checkIdle = (overrides: GossiperOverrides, plan: Partial<Plan> = {}) =>
-  checkIdleTraffic(
-    simulateProgram(createGossiper(overrides), { ...baseGossipPlan, ...plan }),
-    gossipDefaults,
-    'gossip_sync',
-  )
+  checkRoundInterval(runWith(overrides, plan), gossipDefaults, 'gossip_sync')
+const checkIdle = (overrides: GossiperOverrides, plan: Partial<Plan>) =>
+  checkIdleTraffic(runWith(overrides, plan), gossipDefaults, 'gossip_sync')
 const slower: Partial<Plan> = { operations: [configure(1000, 'n1', 2, 500)] }
 
 describe('checkRoundInterval', () => {
-  it('accepts a regular timer, before and after reconfiguration', () => {
-    expect(checkInterval({})).toEqual({ kind: 'holds' })
-    expect(checkInterval({}, slower)).toEqual({ kind: 'holds' })
-  })
-
-  it('accepts a node that starts late', () => {
-    const plan = { faults: [{ kind: 'crash' as const, node: 'n2', at: 1, restartAt: 1750 }] }
+  it.each<[string, Partial<Plan>]>([
+    ['a regular timer', {}],
+    ['a reconfigured timer', slower],
+    ['a node that starts late', { faults: [{ kind: 'crash', node: 'n2', at: 1, restartAt: 1750 }] }],
+    ['a slightly shorter interval from the start', { operations: [configure(0, 'n1', 2, 180)] }],
+    ['a slightly longer interval from the start', { operations: [configure(0, 'n1', 2, 220)] }],
+  ])('accepts %s', (_, plan) => {
     expect(checkInterval({}, plan)).toEqual({ kind: 'holds' })
   })
 
   it('allows a 10% deviation', () => {
-    for (const ms of [180, 220]) {
-      expect(checkInterval({}, { operations: [configure(0, 'n1', 2, ms)] })).toEqual({ kind: 'holds' })
-    }
-    const fixedInterval = { ignoresInterval: true }
-    expect(checkInterval(fixedInterval, { operations: [configure(1000, 'n1', 2, 182)] })).toEqual({
-      kind: 'holds',
-    })
-    expect(checkInterval(fixedInterval, { operations: [configure(1000, 'n1', 2, 181)] }).kind).toBe('fails')
+    const check = (ms: number) =>
+      checkInterval({ ignoresInterval: true }, { operations: [configure(1000, 'n1', 2, ms)] })
+    expect(check(182)).toEqual({ kind: 'holds' })
+    expect(check(181).kind).toBe('fails')
   })
 
   it('rejects a node without a timer', () => {
@@ -78,18 +68,14 @@ describe('checkRoundInterval', () => {
 })
 
 describe('checkIdleTraffic', () => {
-  it('accepts regular rounds', () => {
-    expect(checkIdle({})).toEqual({ kind: 'holds' })
-  })
+  const fanouts = [configure(10, 'n1', 1, 200), configure(12, 'n2', 9, 200)]
 
-  it('uses the configured fanout, capped at the peer count', () => {
-    expect(checkIdle({}, { operations: [configure(10, 'n1', 1, 200), configure(12, 'n2', 9, 200)] })).toEqual(
-      { kind: 'holds' },
-    )
-  })
-
-  it('ignores rounds requested by a client', () => {
-    expect(checkIdle({}, { operations: [request(3333, 'n1', 'gossip_round')] })).toEqual({ kind: 'holds' })
+  it.each<[string, Partial<Plan>]>([
+    ['regular rounds', {}],
+    ['the configured fanout, capped at the peer count', { operations: fanouts }],
+    ['a round requested by a client', { operations: [request(3333, 'n1', 'gossip_round')] }],
+  ])('accepts %s', (_, plan) => {
+    expect(checkIdle({}, plan)).toEqual({ kind: 'holds' })
   })
 
   it.each<[string, GossiperOverrides, string]>([

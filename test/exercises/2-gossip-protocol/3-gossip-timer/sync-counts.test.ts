@@ -13,21 +13,19 @@ const sync = (at: number, messages: (number | string)[]) => ({
   node: 'n1',
   body: { type: 'gossip_sync', messages },
 })
-const operations = [sync(10, [1, '1']), sync(20, [1, '1', 2, 2]), sync(30, [])]
+const checkSyncs = (
+  main: ProgramMain,
+  operations = [sync(10, [1, '1']), sync(20, [1, '1', 2, 2]), sync(30, [])],
+) => checkNewCounts(simulateProgram(main, { ...baseGossipPlan, operations }))
 
 describe('checkNewCounts', () => {
   it('accepts counting each new value once', () => {
-    expect(checkNewCounts(simulateProgram(createGossiper(), { ...baseGossipPlan, operations }))).toEqual({
-      kind: 'holds',
-    })
+    expect(checkSyncs(createGossiper())).toEqual({ kind: 'holds' })
   })
 
   it('rejects counting known values', () => {
-    const run = simulateProgram(createGossiper({ reportNewCount: (_, total) => total }), {
-      ...baseGossipPlan,
-      operations,
-    })
-    expect(checkNewCounts(run)).toMatchObject({ reason: 'wrong-new-count', at: 20, expected: 1, actual: 4 })
+    const finding = checkSyncs(createGossiper({ reportNewCount: (_, total) => total }))
+    expect(finding).toMatchObject({ reason: 'wrong-new-count', at: 20, expected: 1, actual: 4 })
   })
 })
 
@@ -47,12 +45,7 @@ describe('checkNewCounts with delayed processing', () => {
       })
     }
   const check = (count: (newValues: number) => number, at: number) =>
-    checkNewCounts(
-      simulateProgram(createSlowNode(count), {
-        ...baseGossipPlan,
-        operations: [sync(10, [1, 2]), sync(at, [1, 2, 3])],
-      }),
-    )
+    checkSyncs(createSlowNode(count), [sync(10, [1, 2]), sync(at, [1, 2, 3])])
 
   it('allows omitting values that another message delivered in the meantime', () => {
     expect(check((newValues) => newValues, 12)).toEqual({ kind: 'holds' })

@@ -46,11 +46,7 @@ describe('checkPushPull', () => {
   })
 
   it('passes when there are too few exchanges', () => {
-    const run = simulateProgram(createSyncer({ pushOnly: true }), {
-      ...plan,
-      nodes: ['n1', 'n2'],
-      operations: [broadcast(10, 'n1', 1)],
-    })
+    const run = simulateProgram(createSyncer({ pushOnly: true }), { operations: [broadcast(10, 'n1', 1)] })
     expect(checkPushPull(run)).toEqual({ kind: 'holds' })
   })
 })
@@ -60,18 +56,11 @@ describe('checkExchangeInterval', () => {
     expect(checkExchangeInterval(runWith({}), 500)).toEqual({ kind: 'holds' })
   })
 
-  it('rejects an exchange every 600 ms', () => {
-    expect(checkExchangeInterval(runWith({ everyMs: 600 }), 500)).toMatchObject({
-      reason: 'late-exchange',
-      at: 500,
-      actual: 600,
-    })
-  })
-
-  it('rejects a node that never initiates an exchange', () => {
-    expect(checkExchangeInterval(runWith({ everyMs: 10_000 }), 500)).toMatchObject({
-      reason: 'missing-exchange',
-    })
+  it.each([
+    [600, { reason: 'late-exchange', at: 500, actual: 600 }],
+    [10_000, { reason: 'missing-exchange' }],
+  ])('rejects an exchange every %i ms', (everyMs, failure) => {
+    expect(checkExchangeInterval(runWith({ everyMs }), 500)).toMatchObject(failure)
   })
 })
 
@@ -88,24 +77,15 @@ describe('digest_sync mistake detection', () => {
       operations: [broadcast(5, 'n1', 9), sync(10, [1, 2]), sync(20, [2, 3]), sync(30, null)],
     })
 
-  it('detects nothing in a correct program', () => {
-    expect(oneWayMerge.evidence(runSyncs({}))).toBeUndefined()
-    expect(transferredCountsAll.evidence(runSyncs({}))).toBeUndefined()
-  })
-
-  it('detects one-way-merge when no value is stored', () => {
-    expect(oneWayMerge.evidence(runSyncs({ shouldStore: () => false }))).toBeDefined()
-  })
-
-  it('does not report one-way-merge when some values are stored', () => {
-    expect(oneWayMerge.evidence(runSyncs({ shouldStore: (value) => value !== 1 }))).toBeUndefined()
-  })
-
-  it('detects transferred-counts-all', () => {
-    expect(transferredCountsAll.evidence(runSyncs({ transferred: (_, total) => total }))).toBeDefined()
-  })
-
-  it('does not report transferred-counts-all for other wrong counts', () => {
-    expect(transferredCountsAll.evidence(runSyncs({ transferred: () => 9 }))).toBeUndefined()
+  it.each<[string, SyncerOptions, string[]]>([
+    ['is correct', {}, []],
+    ['stores no value', { shouldStore: () => false }, ['one-way-merge']],
+    ['stores some values', { shouldStore: (value) => value !== 1 }, []],
+    ['counts every value as transferred', { transferred: (_, total) => total }, ['transferred-counts-all']],
+    ['reports another wrong count', { transferred: () => 9 }, []],
+  ])('classifies a program that %s', (_, options, slugs) => {
+    const run = runSyncs(options)
+    const detected = [oneWayMerge, transferredCountsAll].filter(({ evidence }) => evidence(run))
+    expect(detected.map(({ slug }) => slug)).toEqual(slugs)
   })
 })

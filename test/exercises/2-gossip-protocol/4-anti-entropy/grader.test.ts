@@ -8,6 +8,7 @@ import repeats from '../../../../solutions/2-gossip-protocol/4-anti-entropy/mist
 import stale from '../../../../solutions/2-gossip-protocol/4-anti-entropy/mistakes/stale-digest.ts'
 import threeWayExchange from '../../../../solutions/2-gossip-protocol/4-anti-entropy/variants/three-legs.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, testScenarios } from '../../../support/task-grading.ts'
 import { exactDigest } from './syncer.ts'
@@ -71,13 +72,8 @@ describe('the scripted scenario', () => {
   const createProgram =
     (sync: Sync): ProgramMain =>
     (node) => {
-      const seen = new Set<number | string>()
+      const seen = installBroadcastHandlers(node)
       const digest = () => exactDigest([...seen])
-      node.on('broadcast', ({ message }) => {
-        seen.add(message)
-        return { type: 'broadcast_ok' }
-      })
-      node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
       node.on('digest', () => ({ type: 'digest_ok', digest: digest(), count: seen.size }))
       node.on('digest_sync', ({ remote_digest, remote_messages }) => {
         const merge = () => {

@@ -82,8 +82,7 @@ describe('checkRepairCost', () => {
 
   it('derives the limit from the size of a full-state message', () => {
     const stateBytes = envelopeBytes('n1', 'n2', { type: 'sync', messages: [...values, 4711] })
-    const failure = expectFailure(checkRepairCost(runWith({}, partitioned), 0.2))
-    expect(failure).toMatchObject({
+    expect(checkRepairCost(runWith({}, partitioned), 0.2)).toMatchObject({
       reason: 'repair-too-expensive',
       at: 3000,
       expected: Math.floor(0.2 * stateBytes),

@@ -1,6 +1,7 @@
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
 
 /** Options for injecting bugs. */
 export type SyncerOptions = {
@@ -31,7 +32,7 @@ type PeerMessage = { digest: unknown; values: Value[] }
 export function createSyncer(options: SyncerOptions = {}): ProgramMain {
   const { digest = exactDigest, everyMs = 400, transferred = (newCount) => newCount } = options
   return (node: Node) => {
-    const seen = new Set<Value>()
+    const seen = installBroadcastHandlers(node)
     const localDigest = () => digest([...seen])
     const merge = (values: Value[]) => {
       const before = seen.size
@@ -66,10 +67,6 @@ export function createSyncer(options: SyncerOptions = {}): ProgramMain {
     })
     onPeer('chunk', ({ values }) => void merge(values))
     onPeer('state_reply', ({ values }) => void merge(values))
-    node.on('broadcast', ({ message }) => {
-      seen.add(message)
-      return { type: 'broadcast_ok' }
-    })
     node.on('digest', () => ({ type: 'digest_ok', digest: localDigest(), count: seen.size }))
     node.on('digest_sync', ({ remote_messages }) => {
       const list: Value[] = remote_messages ?? []
@@ -77,6 +74,5 @@ export function createSyncer(options: SyncerOptions = {}): ProgramMain {
       const count = transferred(newCount, list.length)
       return { type: 'digest_sync_ok', match: false, transferred: count, local_messages: [...seen] }
     })
-    node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
   }
 }

@@ -57,20 +57,15 @@ const plan = {
 }
 
 describe('checkStats', () => {
-  it('accepts counters that match the trace', () => {
-    expect(checkStats(simulateProgram(createProgram(), plan))).toEqual({ kind: 'holds' })
-  })
+  const roundRatio = (stats: Stats) => {
+    stats.messages_per_op = Math.round(Number(stats.messages_per_op))
+  }
 
-  it('excludes messages that a node sends to itself', () => {
-    expect(checkStats(simulateProgram(createProgram(undefined, { sendsToSelf: true }), plan))).toEqual({
-      kind: 'holds',
-    })
-  })
-
-  it('accepts a rounded ratio', () => {
-    const program = createProgram((stats) =>
-      Object.assign(stats, { messages_per_op: Math.round(Number(stats.messages_per_op)) }),
-    )
+  it.each([
+    ['counters that match the trace', createProgram()],
+    ['counters that exclude messages to the node itself', createProgram(undefined, { sendsToSelf: true })],
+    ['a rounded ratio', createProgram(roundRatio)],
+  ])('accepts %s', (_, program) => {
     expect(checkStats(simulateProgram(program, plan))).toEqual({ kind: 'holds' })
   })
 
@@ -122,22 +117,19 @@ describe('lossy-under-partition', () => {
     expect(lossyUnderPartition.evidence(runPartitioned(sendOnceProgram))).toBeDefined()
   })
 
-  it('is not reported when the node keeps retrying', () => {
-    expect(lossyUnderPartition.evidence(runPartitioned(createRetryingProgram(1000)))).toBeUndefined()
-  })
+  const sendsDigests: ProgramMain = (node) => {
+    sendOnceProgram(node)
+    node.on('digest', () => {})
+    node.every(1000, () => {
+      for (const peer of node.peers) node.send(peer, { type: 'digest', count: 1 })
+    })
+  }
 
-  it('is not reported when the node gives up after three attempts', () => {
-    expect(lossyUnderPartition.evidence(runPartitioned(createRetryingProgram(300, 3)))).toBeUndefined()
-  })
-
-  it('is not reported when the nodes attempt anti-entropy', () => {
-    const program: ProgramMain = (node) => {
-      sendOnceProgram(node)
-      node.on('digest', () => {})
-      node.every(1000, () => {
-        for (const peer of node.peers) node.send(peer, { type: 'digest', count: 1 })
-      })
-    }
+  it.each([
+    ['keeps retrying', createRetryingProgram(1000)],
+    ['gives up after three attempts', createRetryingProgram(300, 3)],
+    ['attempts anti-entropy', sendsDigests],
+  ])('is not reported when the node %s', (_, program) => {
     expect(lossyUnderPartition.evidence(runPartitioned(program))).toBeUndefined()
   })
 })

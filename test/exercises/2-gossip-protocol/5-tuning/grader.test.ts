@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { findMeasurementWindow } from '../../../../exercises/2-gossip-protocol/5-tuning/checks/configured-traffic.ts'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
 import { buildComparisonPlan } from '../../../../exercises/2-gossip-protocol/5-tuning/scenarios.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
@@ -42,6 +43,13 @@ describe('the load scenario', () => {
       buildScenarioPlan(grader, 'load', 2).operations,
     )
   })
+})
+
+it('generates comparable loads before and after reconfiguration for every seed', () => {
+  const seeds = Array.from({ length: 200 }, (_, index) => 1000 * (index + 1) + 1)
+  const hasWindow = (seed: number) =>
+    findMeasurementWindow(buildScenarioPlan(grader, 'knob', seed).operations, 5000)
+  expect(seeds.filter((seed) => !hasWindow(seed))).toEqual([])
 })
 
 describe('a hub without repair', () => {

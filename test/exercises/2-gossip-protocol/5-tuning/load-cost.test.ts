@@ -39,11 +39,13 @@ const createSender = (waitMs: number, extraDelayMs: (message: Value) => number =
     })
   }
 }
+const runSender = (waitMs: number, overrides: Partial<Plan> = {}) =>
+  simulateProgram(createSender(waitMs), { ...load, ...overrides })
 const limits = { medianMs: 100, maxMs: 200 }
 
 describe('measureCost', () => {
   it('reports messages per operation and propagation latency', () => {
-    expect(measureCost(simulateProgram(createSender(50), load), workload)).toEqual({
+    expect(measureCost(runSender(50), workload)).toEqual({
       operations: 500,
       messages: 750,
       perOp: 1.5,
@@ -53,10 +55,7 @@ describe('measureCost', () => {
   })
 
   it('returns undefined for fewer than 500 operations', () => {
-    const run = simulateProgram(createSender(0), {
-      ...load,
-      operations: load.operations?.slice(0, 499) ?? [],
-    })
+    const run = runSender(0, { operations: load.operations?.slice(0, 499) ?? [] })
     expect(measureCost(run, workload)).toBeUndefined()
     expect(checkMessagesPerOp(run, workload, 1)).toEqual({ kind: 'holds' })
   })
@@ -72,30 +71,27 @@ describe('measureCost', () => {
 
 describe('checkMessagesPerOp', () => {
   it('passes below the limit', () => {
-    expect(checkMessagesPerOp(simulateProgram(createSender(0), load), workload, 1.51)).toEqual({
+    expect(checkMessagesPerOp(runSender(0), workload, 1.51)).toEqual({
       kind: 'holds',
     })
   })
 
   it('fails at the limit', () => {
-    const failure = expectFailure(checkMessagesPerOp(simulateProgram(createSender(0), load), workload, 1.5))
+    const failure = expectFailure(checkMessagesPerOp(runSender(0), workload, 1.5))
     expect(failure).toMatchObject({ reason: 'too-many-messages', actual: 1.5, steps: [{ node: 'n1' }] })
   })
 })
 
 describe('checkLatency', () => {
   it('passes below both limits', () => {
-    expect(checkLatency(simulateProgram(createSender(50), load), workload, limits)).toEqual({ kind: 'holds' })
+    expect(checkLatency(runSender(50), workload, limits)).toEqual({ kind: 'holds' })
   })
 
   it.each([
     [100, limits],
     [50, { medianMs: 100, maxMs: 60 }],
   ])('fails with a %i ms delay and limits %j', (waitMs, caseLimits) => {
-    const failure = expectFailure(
-      checkLatency(simulateProgram(createSender(waitMs), load), workload, caseLimits),
-    )
-    expect(failure).toMatchObject({
+    expect(checkLatency(runSender(waitMs), workload, caseLimits)).toMatchObject({
       reason: 'latency-too-high',
       actual: { medianMs: waitMs + 10, maxMs: waitMs + 10 },
       steps: [{ value: 1000 }, { node: 'n1', at: 0 }, { link: { from: 'n1', to: 'n2' }, at: waitMs + 10 }],
@@ -129,19 +125,16 @@ describe('checkLatency', () => {
 
 describe('mistake detection', () => {
   it('detects too-lazy when nodes delay forwarding', () => {
-    expect(excessiveHopDelay.evidence(simulateProgram(createSender(500), load))).toBeDefined()
+    expect(excessiveHopDelay.evidence(runSender(500))).toBeDefined()
   })
 
   it('does not report too-lazy within the limits or under message loss', () => {
-    expect(excessiveHopDelay.evidence(simulateProgram(createSender(50), load))).toBeUndefined()
-    expect(
-      excessiveHopDelay.evidence(simulateProgram(createSender(500), { ...load, loss: 0.1 })),
-    ).toBeUndefined()
+    expect(excessiveHopDelay.evidence(runSender(50))).toBeUndefined()
+    expect(excessiveHopDelay.evidence(runSender(500, { loss: 0.1 }))).toBeUndefined()
   })
 
   it('does not report too-lazy when only a few values are slow', () => {
-    const uneven: ProgramMain = (node) =>
-      createSender(150, (message) => (Number(message) % 50 === 0 ? 900 : 0))(node)
+    const uneven = createSender(150, (message) => (Number(message) % 50 === 0 ? 900 : 0))
     const run = simulateProgram(uneven, load)
     expect(measureCost(run, workload)).toMatchObject({ medianMs: 160, maxMs: 1060 })
     expect(excessiveHopDelay.evidence(run)).toBeUndefined()
@@ -154,6 +147,6 @@ describe('mistake detection', () => {
       })
     }
     expect(unbatchedFlooding.evidence(simulateProgram(flooding, load))).toBeDefined()
-    expect(unbatchedFlooding.evidence(simulateProgram(createSender(0), load))).toBeUndefined()
+    expect(unbatchedFlooding.evidence(runSender(0))).toBeUndefined()
   })
 })
