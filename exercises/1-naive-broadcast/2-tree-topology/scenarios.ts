@@ -44,6 +44,10 @@ function buildBroadcasts(rng: Rng, topology: Topology, origins: number): Broadca
   }))
 }
 
+function buildOriginsPlan(rng: Rng, topology: Topology, origins: number): PlanDraft {
+  return buildPlan(topology, buildBroadcasts(rng, topology, origins))
+}
+
 export const scenarios: Scenario[] = [
   singleNodeScenario(script, broadcastContract, { caps }),
   {
@@ -74,29 +78,20 @@ export const scenarios: Scenario[] = [
     name: 'grid-5x5',
     title: 'A 5 × 5 grid; every node broadcasts a value.',
     seeds: 1,
-    plan(rng) {
-      const topology = gridTopology(5)
-      return buildPlan(topology, buildBroadcasts(rng, topology, 25))
-    },
+    plan: (rng) => buildOriginsPlan(rng, gridTopology(5), 25),
   },
   {
     name: 'complete-25',
     title: 'A full mesh of 25 nodes; 12 of them broadcast a value.',
     seeds: 1,
-    plan(rng) {
-      const topology = fullMeshTopology(25)
-      return buildPlan(topology, buildBroadcasts(rng, topology, 12))
-    },
+    plan: (rng) => buildOriginsPlan(rng, fullMeshTopology(25), 12),
   },
   {
     name: 'random-30',
     title: 'A random graph of 30 nodes with many cycles; 15 of them broadcast a value.',
     seeds: 10,
-    plan(rng) {
-      // A tree's 29 edges plus 10 to 50 extra give an average degree of about 2.5 to 5.
-      const topology = randomGraph(rng, 30, randInt(rng, 10, 50))
-      return buildPlan(topology, buildBroadcasts(rng, topology, 15))
-    },
+    // A tree's 29 edges plus 10 to 50 extra give an average degree of about 2.5 to 5.
+    plan: (rng) => buildOriginsPlan(rng, randomGraph(rng, 30, randInt(rng, 10, 50)), 15),
     coverageGoals: [
       {
         name: 'the topology has more than one spanning tree',

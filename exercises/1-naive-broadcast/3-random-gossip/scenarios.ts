@@ -55,27 +55,24 @@ function buildBroadcasts(
   return requests
 }
 
+function buildLossyPlan(rng: Rng, topology: Topology, valueCount: number): PlanDraft {
+  const requests = buildBroadcasts(rng, Object.keys(topology), randomDistinctValues(rng, valueCount), 300)
+  return buildBroadcastPlan(topology, requests, { ...planDefaults, loss })
+}
+
 export const scenarios: Scenario[] = [
   singleNodeScenario(script, broadcastContract, { caps }),
   {
     name: 'pair',
     title: 'Two nodes with 20% message loss; 12 values.',
     seeds: 2,
-    plan(rng) {
-      const topology = fullMeshTopology(2)
-      const requests = buildBroadcasts(rng, Object.keys(topology), randomDistinctValues(rng, 12), 300)
-      return buildBroadcastPlan(topology, requests, { ...planDefaults, loss })
-    },
+    plan: (rng) => buildLossyPlan(rng, fullMeshTopology(2), 12),
   },
   {
     name: 'complete-5',
     title: 'A full mesh of five nodes with 20% message loss; two values in quick succession.',
     seeds: 4,
-    plan(rng) {
-      const topology = fullMeshTopology(5)
-      const requests = buildBroadcasts(rng, Object.keys(topology), randomDistinctValues(rng, 2), 300)
-      return buildBroadcastPlan(topology, requests, { ...planDefaults, loss })
-    },
+    plan: (rng) => buildLossyPlan(rng, fullMeshTopology(5), 2),
   },
   {
     name: 'grid-5x5',

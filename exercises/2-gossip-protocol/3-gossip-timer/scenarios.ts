@@ -104,13 +104,15 @@ function scheduleBroadcasts(rng: Rng, nodes: string[], count: number, from: numb
   )
 }
 
+function roundRequest(at: number, node: string): TimedRequest {
+  return { at, node, body: { type: 'gossip_round' } }
+}
+
 /** `gossip_round` requests to random nodes, about 200 ms apart. */
 function scheduleRounds(rng: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
-  return Array.from({ length: count }, (_, index) => ({
-    at: from + 200 * index + randInt(rng, 0, 199),
-    node: pickRandom(rng, nodes),
-    body: { type: 'gossip_round' },
-  }))
+  return Array.from({ length: count }, (_, index) =>
+    roundRequest(from + 200 * index + randInt(rng, 0, 199), pickRandom(rng, nodes)),
+  )
 }
 
 function isolateAllNodes(nodes: string[], from: number, to: number): Fault {
@@ -216,11 +218,6 @@ export const scenarios: Scenario[] = [
       const nodes = nodeIds(6)
       const [a = '', b = '', c = '', d = '', e = ''] = toShuffled(rng, nodes)
       const jitter = () => randInt(rng, 0, 199)
-      const roundRequest = (at: number, node: string): TimedRequest => ({
-        at,
-        node,
-        body: { type: 'gossip_round' },
-      })
       return buildPlan(nodes, {
         requests: [
           ...scheduleBroadcasts(rng, nodes, 2, 300),

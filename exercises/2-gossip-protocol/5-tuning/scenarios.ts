@@ -20,6 +20,7 @@ import {
   pickRandom,
   type Rng,
   randInt,
+  randomBroadcasts,
   randomDistinctValues,
   readAllNodes,
   readStep,
@@ -119,10 +120,7 @@ export const scenarios: Scenario[] = [
     name: 'talk',
     title: 'A client sends scripted requests to a single node.',
     seeds: 1,
-    plan() {
-      const shared = { contract, observe: broadcastObserver }
-      return buildScriptPlan(script, shared, { caps, until: 20_000 })
-    },
+    plan: () => buildScriptPlan(script, { contract, observe: broadcastObserver }, { caps, until: 20_000 }),
   },
   {
     name: 'few',
@@ -131,13 +129,10 @@ export const scenarios: Scenario[] = [
     plan(rng) {
       const topology = fullMeshTopology(5)
       const nodes = Object.keys(topology)
-      const values = randomDistinctValues(rng, 20)
       return buildPlan(topology, {
         requests: [
           ...requestStats(7, nodes),
-          ...values.map((message, index) =>
-            broadcastRequest(500 + 101 * index, pickRandom(rng, nodes), message),
-          ),
+          ...randomBroadcasts(rng, nodes, { count: 20, from: 500, everyMs: 101 }),
           ...Array.from({ length: 12 }, (_, index) =>
             requestStats(600 + 203 * index + randInt(rng, 0, 99), [pickRandom(rng, nodes)]),
           ).flat(),

@@ -1,18 +1,26 @@
-type Sample = { at: number; amount: number }
-
-type Window = { from: number; total: number; items: number }
-
-/** Finds the earliest window [from, from + `widthMs`) with the highest total. `items` must be sorted by time. */
-export function findBusiestWindow(items: readonly Sample[], widthMs: number): Window {
-  let best: Window = { from: 0, total: 0, items: 0 }
+/**
+ * Finds the earliest window [from, from + `widthMs`) with the highest total weight, which defaults to the number of
+ * messages. `messages` must be sorted by time.
+ */
+export function findBusiestWindow<T extends { event: { at: number } }>(
+  messages: readonly T[],
+  widthMs: number,
+  weigh: (message: T) => number = () => 1,
+): { from: number; total: number; messages: T[] } {
+  let best = { from: 0, total: 0, start: 0, end: 0 }
   let end = 0
   let total = 0
-  for (const [start, { at, amount }] of items.entries()) {
-    for (let next = items[end]; next !== undefined && next.at < at + widthMs; next = items[++end]) {
-      total += next.amount
+  for (const [start, first] of messages.entries()) {
+    const from = first.event.at
+    for (
+      let next = messages[end];
+      next !== undefined && next.event.at < from + widthMs;
+      next = messages[++end]
+    ) {
+      total += weigh(next)
     }
-    if (total > best.total) best = { from: at, total, items: end - start }
-    total -= amount
+    if (total > best.total) best = { from, total, start, end }
+    total -= weigh(first)
   }
-  return best
+  return { from: best.from, total: best.total, messages: messages.slice(best.start, best.end) }
 }

@@ -32,27 +32,21 @@ export function checkPartitionTraffic(
         const sent = run.index.serverMessages.filter(
           ({ event }) => event.src === node && event.at >= from && event.at < to,
         )
-        const busiest = findBusiestWindow(
-          sent.map(({ event }) => ({ at: event.at, amount: 1 })),
-          secondMs,
-        )
-        if (busiest.items <= limit) continue
-        const inWindow = sent.filter(
-          ({ event }) => event.at >= busiest.from && event.at < busiest.from + secondMs,
-        )
+        const busiest = findBusiestWindow(sent, secondMs)
+        if (busiest.total <= limit) continue
         const valueCount = writesByValue.filter(([first]) => (first?.invokedAt ?? 0) < busiest.from).length
         return fail({
           reason: 'traffic-during-partition',
-          message: `${node} sent ${pluralize(busiest.items, 'message')} in one second during the partition "${partition.name}". Once writes stop, the limit is ${limit}, however many values are pending.`,
+          message: `${node} sent ${pluralize(busiest.total, 'message')} in one second during the partition "${partition.name}". Once writes stop, the limit is ${limit}, however many values are pending.`,
           at: busiest.from,
           expected: limit,
-          actual: busiest.items,
+          actual: busiest.total,
           steps: [
             step.note(
               Math.max(0, from - settleMs),
               `Clients had stopped after broadcasting ${pluralize(valueCount, 'value')}.`,
             ),
-            describeMostFrequent(inWindow),
+            describeMostFrequent(busiest.messages),
           ],
         })
       }

@@ -53,18 +53,11 @@ export function findRetryBurst(
 ): Burst | undefined {
   // The model checker (which sets `calmAt`) shifts messages by microseconds. Narrow the window to compensate.
   const windowMs = run.trace.plan.calmAt === undefined ? secondMs : secondMs - 0.5
-  const bursts = groupBlockedSends(run, workload, filter).flatMap(
-    ({ partition, value, messages }): Burst[] => {
-      const limit = value === undefined ? limits.withoutValue : limits.perValue
-      const { from, items } = findBusiestWindow(
-        messages.map(({ event }) => ({ at: event.at, amount: 1 })),
-        windowMs,
-      )
-      if (items <= limit) return []
-      const inWindow = messages.filter(({ event }) => event.at >= from && event.at < from + windowMs)
-      return [{ partition, value, from, limit, messages: inWindow }]
-    },
-  )
+  const bursts = groupBlockedSends(run, workload, filter).flatMap((group): Burst[] => {
+    const limit = group.value === undefined ? limits.withoutValue : limits.perValue
+    const { from, messages } = findBusiestWindow(group.messages, windowMs)
+    return messages.length > limit ? [{ ...group, from, limit, messages }] : []
+  })
   const [first] = bursts.sort((a, b) => a.from - b.from)
   return first
 }

@@ -25,20 +25,16 @@ export function checkTrafficAfterHeal(
   if (healedAt === undefined) return holds
   const traffic = run.index.serverMessages.map(({ event }) => ({
     event,
-    at: event.at,
-    amount: envelopeBytes(event.src, event.dest, event.body),
+    bytes: envelopeBytes(event.src, event.dest, event.body),
   }))
-  const peak = findBusiestWindow(traffic, secondMs)
-  const from = healedAt + afterMs
-  const latePeak = findBusiestWindow(
-    traffic.filter(({ at }) => at >= from),
-    secondMs,
-  )
+  const findPeak = (from: number) => {
+    const later = traffic.filter(({ event }) => event.at >= from)
+    return findBusiestWindow(later, secondMs, ({ bytes }) => bytes)
+  }
+  const peak = findPeak(0)
+  const latePeak = findPeak(healedAt + afterMs)
   if (latePeak.total === 0 || latePeak.total < maxFraction * peak.total) return holds
-  const inWindow = traffic.filter(({ at }) => at >= latePeak.from && at < latePeak.from + secondMs)
-  const { event, amount } = inWindow.reduce((largest, next) =>
-    next.amount > largest.amount ? next : largest,
-  )
+  const { event, bytes } = latePeak.messages.reduce((max, next) => (next.bytes > max.bytes ? next : max))
   return fail({
     reason: 'traffic-after-heal',
     message: `Traffic should fall below ${formatNumber(maxFraction * 100)}% of its peak within ${formatTime(afterMs)} of healing, but it was still ${formatNumber(latePeak.total)} bytes/s (${formatNumber((100 * latePeak.total) / peak.total)}%).`,
@@ -50,7 +46,7 @@ export function checkTrafficAfterHeal(
       step.note(healedAt, 'The last partition healed.'),
       step.event(
         event,
-        `${event.src} sent ${event.dest} ${formatType(event.body.type)} of ${formatNumber(amount)} bytes, the largest of ${pluralize(latePeak.items, 'message')} in that second.`,
+        `${event.src} sent ${event.dest} ${formatType(event.body.type)} of ${formatNumber(bytes)} bytes, the largest of ${pluralize(latePeak.messages.length, 'message')} in that second.`,
       ),
     ],
   })

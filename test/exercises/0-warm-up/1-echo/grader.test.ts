@@ -7,7 +7,12 @@ import solution from '../../../../solutions/0-warm-up/1-echo/solution.ts'
 import manualReplyProgram from '../../../../solutions/0-warm-up/1-echo/variants/by-hand.ts'
 import plainProgram from '../../../../solutions/0-warm-up/1-echo/variants/plain.js'
 import { simulateProgram } from '../../../support/run.ts'
-import { buildScenarioPlan, testScenarios } from '../../../support/task-grading.ts'
+import {
+  buildScenarioPlan,
+  diagnoseProgram,
+  loadBuggyPrograms,
+  testScenarios,
+} from '../../../support/task-grading.ts'
 
 testScenarios(grader, {
   'the solution': solution,
@@ -28,5 +33,15 @@ describe('the one-client scenario', () => {
     const text = readFileSync('exercises/0-warm-up/1-echo/task.md', 'utf8')
     const { operations } = buildScenarioPlan(grader, 'one-client')
     expect(text).toContain(`one client sends ${operations.length} requests`)
+  })
+})
+
+// Stricter than `dev check`, which allows secondary diagnoses.
+describe('diagnosis', async () => {
+  const buggyProgram = await loadBuggyPrograms('0-warm-up/1-echo')
+  const scenarios = grader.scenarios.map(({ name }) => name)
+
+  it.each(grader.mistakes.map(({ slug }) => slug))('detects only %s', (slug) => {
+    expect(diagnoseProgram(grader, scenarios, buggyProgram(slug))).toEqual([slug])
   })
 })

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { checkForwardRate } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/forward-rate.ts'
 import { checkIdleTraffic } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/idle-traffic.ts'
 import { checkRoundInterval } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/round-interval.ts'
+import { evenlySpacedTimes } from '../../../../lib/grading/scenarios/periodic.ts'
 import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
@@ -30,8 +31,7 @@ const plan: Partial<Plan> = {
   operations: [broadcast(100, 'n1', 42)],
   until: 2000,
 }
-const range = (from: number, to: number, step: number) =>
-  Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, index) => from + index * step)
+const range = (from: number, to: number, everyMs: number) => evenlySpacedTimes({ from, to, everyMs })
 
 describe('checkRoundInterval', () => {
   const check = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
@@ -101,16 +101,16 @@ describe('checkForwardRate', () => {
 })
 
 describe('checkIdleTraffic', () => {
+  const check = (main: ProgramMain, from: number) =>
+    checkIdleTraffic(simulateProgram(main, plan), from, 2000, 1)
   const chatty = gossipAt(range(100, 1900, 100), ['n2'])
 
   it('accepts an average below one message per node per second', () => {
-    expect(checkIdleTraffic(simulateProgram(gossipAt([1000, 1500], ['n2']), plan), 1000, 2000, 1)).toEqual({
-      kind: 'holds',
-    })
+    expect(check(gossipAt([1000, 1500], ['n2']), 1000)).toEqual({ kind: 'holds' })
   })
 
   it('rejects 10 messages per second among three nodes', () => {
-    expect(checkIdleTraffic(simulateProgram(chatty, plan), 1000, 2000, 1)).toMatchObject({
+    expect(check(chatty, 1000)).toMatchObject({
       reason: 'idle-traffic',
       actual: 10 / 3,
       steps: [{ at: 1000 }, { at: 1900, link: { from: 'n1', to: 'n2' } }],
@@ -118,6 +118,6 @@ describe('checkIdleTraffic', () => {
   })
 
   it('ignores messages before the window', () => {
-    expect(checkIdleTraffic(simulateProgram(chatty, plan), 1901, 2000, 1)).toEqual({ kind: 'holds' })
+    expect(check(chatty, 1901)).toEqual({ kind: 'holds' })
   })
 })

@@ -1,19 +1,20 @@
 import { expect, it } from 'vitest'
 import { findBusiestWindow } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks/busiest-window.ts'
 
-const samplesAt = (...times: number[]) => times.map((at) => ({ at, amount: 1 }))
+const sentAt = (times: number[]) => times.map((at) => ({ event: { at } }))
 
 it.each([
-  ['excludes an item at the end of the window', samplesAt(0, 500, 1000), { from: 0, total: 2, items: 2 }],
-  ['includes an item just before the end', samplesAt(0, 500, 999), { from: 0, total: 3, items: 3 }],
-  ['can start at any item', samplesAt(0, 900, 1000, 1100, 1800), { from: 900, total: 4, items: 4 }],
-  [
-    'maximizes the total amount rather than the item count',
-    [...samplesAt(0, 1, 2), { at: 5000, amount: 10 }],
-    { from: 5000, total: 10, items: 1 },
-  ],
-  ['prefers the earliest window in a tie', samplesAt(100, 5000), { from: 100, total: 1, items: 1 }],
-  ['returns an empty window for no items', [], { from: 0, total: 0, items: 0 }],
-])('findBusiestWindow %s', (_, items, window) => {
-  expect(findBusiestWindow(items, 1000)).toEqual(window)
+  ['excludes a message at the end of the window', [0, 500, 1000], [0, 500]],
+  ['includes a message just before the end', [0, 500, 999], [0, 500, 999]],
+  ['can start at any message', [0, 900, 1000, 1100, 1800], [900, 1000, 1100, 1800]],
+  ['prefers the earliest window in a tie', [100, 5000], [100]],
+  ['returns an empty window for no messages', [], []],
+])('findBusiestWindow %s', (_, times, busiest) => {
+  const window = findBusiestWindow(sentAt(times), 1000)
+  expect(window).toEqual({ from: busiest[0] ?? 0, total: busiest.length, messages: sentAt(busiest) })
+})
+
+it('findBusiestWindow maximizes the total weight rather than the message count', () => {
+  const window = findBusiestWindow(sentAt([0, 1, 2, 5000]), 1000, ({ event }) => (event.at < 5000 ? 1 : 10))
+  expect(window).toEqual({ from: 5000, total: 10, messages: sentAt([5000]) })
 })

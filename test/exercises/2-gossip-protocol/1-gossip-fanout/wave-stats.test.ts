@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { checkReceivedValues } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/received-values.ts'
 import { checkStats } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-stats.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import { expectFailure } from '../../../support/finding.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, read, request, simulateProgram } from '../../../support/run.ts'
 import { buildMeshPlan, configure, createForwarder, type StatsHook, selectFirst } from './forwarder.ts'
 
@@ -43,10 +45,7 @@ it('points at the configure request that reset the counters', () => {
       return { type: 'configure_ok' }
     })
     node.on('gossip', () => void received++)
-    node.on('broadcast', ({ message }) => {
-      node.send('n2', { type: 'gossip', message })
-      return { type: 'broadcast_ok' }
-    })
+    installBroadcastHandlers(node, (message) => node.send('n2', { type: 'gossip', message }))
     node.on('gossip_stats', () => ({ type: 'gossip_stats_ok', received, forwarded: 0, duplicates: 0 }))
   }
   const requests = [
@@ -60,25 +59,21 @@ it('points at the configure request that reset the counters', () => {
 })
 
 describe('checkReceivedValues', () => {
-  const createProgram = (onRead: (seen: number[]) => number[]) => (node: Node) => {
-    const seen: number[] = []
-    node.on('broadcast', ({ message }) => {
-      seen.push(message)
-      node.send('n2', { type: 'gossip', message })
-      return { type: 'broadcast_ok' }
-    })
-    node.on('gossip', ({ message }) => void seen.push(message))
-    node.on('read', () => ({ type: 'read_ok', messages: onRead(seen) }))
-  }
   const plan = buildMeshPlan(2, [broadcast(100, 'n1', 42), read(500, 'n2')])
-  const check = (onRead: (seen: number[]) => number[]) =>
-    checkReceivedValues(simulateProgram(createProgram(onRead), plan))
+  const check = (onRead: (seen: Value[]) => Value[]) => {
+    const main = (node: Node) => {
+      const seen = installBroadcastHandlers(node, (message) => node.send('n2', { type: 'gossip', message }))
+      node.on('gossip', ({ message }) => void seen.add(message))
+      node.on('read', () => ({ type: 'read_ok', messages: onRead([...seen]) }))
+    }
+    return checkReceivedValues(simulateProgram(main, plan))
+  }
 
   it('accepts a read of exactly the received values', () => {
     expect(check((seen) => seen)).toEqual({ kind: 'holds' })
   })
 
-  it.each<[string, (seen: number[]) => number[], number]>([
+  it.each<[string, (seen: Value[]) => Value[], number]>([
     ['missing-value', () => [], 42],
     ['phantom-value', (seen) => [...seen, 7], 7],
     ['duplicate-value', (seen) => [...seen, ...seen], 42],

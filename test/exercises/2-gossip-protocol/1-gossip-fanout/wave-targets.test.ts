@@ -116,8 +116,6 @@ describe('checkOnlyGossip', () => {
       installBroadcastHandlers(node, () => void node.rpc('n2', { type: 'gossip', message: 42 }))
       node.on('gossip', () => ({ type: 'ack' }))
     }
-    expect(checkOnlyGossip(simulateProgram(program, plan))).toEqual({
-      kind: 'holds',
-    })
+    expect(checkOnlyGossip(simulateProgram(program, plan))).toEqual({ kind: 'holds' })
   })
 })

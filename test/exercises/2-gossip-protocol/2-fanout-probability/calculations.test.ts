@@ -36,9 +36,7 @@ describe('the independent model', () => {
   })
 
   it('treats a miss probability equal to the limit as sufficient', () => {
-    expect(check(calc(6, 0.936, 3), 3, 0.064)).toEqual({
-      kind: 'holds',
-    })
+    expect(check(calc(6, 0.936, 3), 3, 0.064)).toEqual({ kind: 'holds' })
     const { expected, steps } = expectFailure(check(calc(6, 0.936, 3), 4, 0.008))
     expect(expected).toMatchObject({ fanout: 3 })
     // One note each for fanouts 3 and 2, and one about rounding.

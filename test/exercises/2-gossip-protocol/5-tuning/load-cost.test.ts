@@ -71,9 +71,7 @@ describe('measureCost', () => {
 
 describe('checkMessagesPerOp', () => {
   it('passes below the limit', () => {
-    expect(checkMessagesPerOp(runSender(0), workload, 1.51)).toEqual({
-      kind: 'holds',
-    })
+    expect(checkMessagesPerOp(runSender(0), workload, 1.51)).toEqual({ kind: 'holds' })
   })
 
   it('fails at the limit', () => {
