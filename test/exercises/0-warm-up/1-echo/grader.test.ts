@@ -30,24 +30,18 @@ describe('the one-client scenario', () => {
   })
 
   it('has the number of requests stated in task.md', () => {
-    const text = readFileSync(
-      new URL('../../../../exercises/0-warm-up/1-echo/task.md', import.meta.url),
-      'utf8',
-    )
+    const text = readFileSync('exercises/0-warm-up/1-echo/task.md', 'utf8')
     const { operations } = buildScenarioPlan(grader, 'one-client')
     expect(text).toContain(`one client sends ${operations.length} requests`)
   })
 })
 
+// Stricter than `dev check`, which allows secondary diagnoses.
 describe('diagnosis', async () => {
   const buggyProgram = await loadBuggyPrograms('0-warm-up/1-echo')
   const scenarios = grader.scenarios.map(({ name }) => name)
 
-  it.each(grader.mistakes.map(({ slug }) => slug))('detects %s', (slug) => {
+  it.each(grader.mistakes.map(({ slug }) => slug))('detects only %s', (slug) => {
     expect(diagnoseProgram(grader, scenarios, buggyProgram(slug))).toEqual([slug])
-  })
-
-  it('finds no mistakes in the solution', () => {
-    expect(diagnoseProgram(grader, scenarios, solution)).toEqual([])
   })
 })

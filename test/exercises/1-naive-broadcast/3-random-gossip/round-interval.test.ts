@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { checkForwardRate } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/forward-rate.ts'
 import { checkIdleTraffic } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/idle-traffic.ts'
 import { checkRoundInterval } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/round-interval.ts'
+import { evenlySpacedTimes } from '../../../../lib/grading/scenarios/periodic.ts'
 import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
@@ -30,19 +31,19 @@ const plan: Partial<Plan> = {
   operations: [broadcast(100, 'n1', 42)],
   until: 2000,
 }
-const range = (from: number, to: number, step: number) =>
-  Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, index) => from + index * step)
+const range = (from: number, to: number, everyMs: number) => evenlySpacedTimes({ from, to, everyMs })
 
 describe('checkRoundInterval', () => {
   const check = (main: ProgramMain, overrides: Partial<Plan> = {}) =>
     checkRoundInterval(simulateProgram(main, { ...plan, ...overrides }), 200)
+  const crash = { kind: 'crash', node: 'n3', at: 50, restartAt: 500 } as const
 
-  it('accepts a 200 ms timer when messages are lost', () => {
-    expect(check(gossipAt(range(200, 2000, 200)), { loss: 1 })).toEqual({ kind: 'holds' })
-  })
-
-  it('requires no rounds once the neighbors are up to date', () => {
-    expect(check(gossipAt([200]))).toEqual({ kind: 'holds' })
+  it.each<[string, ProgramMain, Partial<Plan>]>([
+    ['a 200 ms timer when messages are lost', gossipAt(range(200, 2000, 200)), { loss: 1 }],
+    ['stopping once the neighbors are up to date', gossipAt([200]), {}],
+    ['skipping a crashed neighbor', gossipAt([200], ['n2']), { faults: [crash] }],
+  ])('accepts %s', (_, main, overrides) => {
+    expect(check(main, overrides)).toEqual({ kind: 'holds' })
   })
 
   it('rejects a 250 ms timer when messages are lost', () => {
@@ -64,11 +65,6 @@ describe('checkRoundInterval', () => {
 
   it('measures to the planned end if the run goes idle early', () => {
     expect(check(gossipAt([200], ['n2']))).toMatchObject({ at: 400, actual: 1800 })
-  })
-
-  it('ignores a neighbor that crashed', () => {
-    const faults = [{ kind: 'crash' as const, node: 'n3', at: 50, restartAt: 500 }]
-    expect(check(gossipAt([200], ['n2']), { faults })).toEqual({ kind: 'holds' })
   })
 })
 
@@ -105,16 +101,16 @@ describe('checkForwardRate', () => {
 })
 
 describe('checkIdleTraffic', () => {
+  const check = (main: ProgramMain, from: number) =>
+    checkIdleTraffic(simulateProgram(main, plan), from, 2000, 1)
   const chatty = gossipAt(range(100, 1900, 100), ['n2'])
 
   it('accepts an average below one message per node per second', () => {
-    expect(checkIdleTraffic(simulateProgram(gossipAt([1000, 1500], ['n2']), plan), 1000, 2000, 1)).toEqual({
-      kind: 'holds',
-    })
+    expect(check(gossipAt([1000, 1500], ['n2']), 1000)).toEqual({ kind: 'holds' })
   })
 
   it('rejects 10 messages per second among three nodes', () => {
-    expect(checkIdleTraffic(simulateProgram(chatty, plan), 1000, 2000, 1)).toMatchObject({
+    expect(check(chatty, 1000)).toMatchObject({
       reason: 'idle-traffic',
       actual: 10 / 3,
       steps: [{ at: 1000 }, { at: 1900, link: { from: 'n1', to: 'n2' } }],
@@ -122,6 +118,6 @@ describe('checkIdleTraffic', () => {
   })
 
   it('ignores messages before the window', () => {
-    expect(checkIdleTraffic(simulateProgram(chatty, plan), 1901, 2000, 1)).toEqual({ kind: 'holds' })
+    expect(check(chatty, 1901)).toEqual({ kind: 'holds' })
   })
 })
