@@ -83,7 +83,7 @@ function configureHelp(command: Command, examples: UsageExamples, { notify }: Cl
 
 function createOption(name: OptionName): Option {
   const { flags, help, integer, probability, choices, conflicts = [] } = optionSpecs[name]
-  const option = new Option(flags, help).conflicts(conflicts)
+  const option = new Option(flags, help).conflicts([...conflicts])
   // Commander derives the name from the flag, but `task` and `tasks` share the flag --task.
   option.attributeName = () => name
   if (choices !== undefined) return option.choices(choices)

@@ -1,5 +1,4 @@
 import { loadTrack } from '../course/track/load.ts'
-import { findPackageRoot } from '../course/track/root.ts'
 import type { ExitReason } from '../grading/grade/exit-reason.ts'
 import type { CheckResult, Report } from '../grading/grade/report.ts'
 import type { TestResults } from '../grading/workloads/results.ts'
@@ -21,7 +20,7 @@ type CompletedTest = {
 export function openTestRun(test: CompletedTest, context: CliContext): Promise<number> {
   // Tests run outside any workspace, so there is no progress to watch.
   const services: TuiServices = {
-    ...createServices(context, loadTrack(findPackageRoot()), { folder: context.cwd }),
+    ...createServices(context, loadTrack(), { folder: context.cwd }),
     watchRecord: () => () => {},
   }
   const { stdin, stdout, stderr } = process

@@ -1,69 +1,22 @@
 import { topologyNames, workloadNames } from '../grading/workloads/settings.ts'
 
 /** The options of all commands. Each command lists the ones it accepts. */
-export type CliOptions = {
-  all?: true
-  availability?: string
-  bin?: string[]
-  clients?: number
-  concurrency?: string
-  crashed?: number
-  duplicate?: number
-  fanout?: number
-  faults?: number
-  file?: string
-  guess?: number
-  inline?: true
-  install?: true
-  latency?: number
-  latencyDist?: string
-  json?: true
-  k?: number
-  level?: number
-  logStderr?: true
-  loss?: number
-  map?: string
-  mine?: true
-  model?: string
-  nemesis?: string
-  nemesisInterval?: number
-  nodeCount?: number
-  nodes?: number
-  open?: true
-  out?: string
-  practice?: true
-  pull?: true
-  rate?: number
-  real?: true
-  replicas?: number
-  report?: string
-  reporter?: string
-  reproduce?: string
-  rounds?: number | 'inf'
-  run?: true
-  seconds?: number
-  seed?: number
-  seeds?: number
-  shard?: string
-  skew?: number
-  solve?: string
-  spoil?: true
-  target?: number
-  timeLimit?: number
-  topology?: string
-  workload?: string
-  task?: string
-  tasks?: string[]
-  trials?: number
-  uninstall?: true
-  values?: number
-  variants?: true
-  verbose?: true
-  watch?: true
-  writes?: number
-}
+export type CliOptions = { [Name in OptionName]?: OptionValue<(typeof specs)[Name]> }
 
-export type OptionName = keyof CliOptions
+export type OptionName = keyof typeof specs
+
+/** The value that Commander parses for an option. */
+type OptionValue<Spec> = Spec extends { integer: { keyword: infer Keyword } }
+  ? number | Keyword
+  : Spec extends { integer: object } | { probability: true }
+    ? number
+    : FlagValue<Spec>
+
+type FlagValue<Spec> = Spec extends { flags: `${string}<${infer Placeholder}>` }
+  ? Placeholder extends `${string}...`
+    ? string[]
+    : string
+  : true
 
 export type OptionSpec = {
   flags: string
@@ -72,8 +25,8 @@ export type OptionSpec = {
   integer?: { min: number; max: number; keyword?: string }
   /** Accepts a number from 0 to 1. */
   probability?: true
-  choices?: string[]
-  conflicts?: OptionName[]
+  choices?: readonly string[]
+  conflicts?: readonly OptionName[]
 }
 
 /** Run seeds start at 1,000 times this seed, and must remain safe integers. */
@@ -82,7 +35,7 @@ const maxSeed = 999_999_999_999
 /** 1,000 times the largest cluster that the formulas were tested with. */
 const maxNodes = 1_000_000_000
 
-export const optionSpecs: { [name in OptionName]: OptionSpec } = {
+const specs = {
   all: { flags: '--all', help: 'include everything', conflicts: ['file', 'task'] },
   availability: { flags: '--availability <p>', help: 'fraction of requests that must succeed, or "total"' },
   bin: {
@@ -210,13 +163,15 @@ export const optionSpecs: { [name in OptionName]: OptionSpec } = {
     help: 'how long clients send requests',
     integer: { min: 1, max: 3600 },
   },
-  topology: { flags: '--topology <name>', help: 'network topology', choices: [...topologyNames] },
+  topology: { flags: '--topology <name>', help: 'network topology', choices: topologyNames },
   trials: { flags: '--trials <n>', help: 'number of simulated runs', integer: { min: 1, max: 10_000_000 } },
   uninstall: { flags: '--uninstall', help: 'undo --install' },
   values: { flags: '--values <n>', help: 'number of client requests', integer: { min: 1, max: 9 } },
   variants: { flags: '--variants', help: 'also print alternative solutions' },
   verbose: { flags: '--verbose', help: 'show details of every check, plus metrics and a diagram' },
   watch: { flags: '--watch', help: 'regrade on every save', conflicts: ['json', 'all'] },
-  workload: { flags: '-w, --workload <name>', help: 'workload to run', choices: [...workloadNames] },
+  workload: { flags: '-w, --workload <name>', help: 'workload to run', choices: workloadNames },
   writes: { flags: '--writes <n>', help: 'writes per client', integer: { min: 1, max: 9 } },
-}
+} as const
+
+export const optionSpecs: Record<OptionName, OptionSpec> = specs

@@ -50,7 +50,7 @@ it("finds GitHub Classroom learners and their tasks by name, and doesn't guess b
     'hw-submissions/hw-joan/one.ts': passing,
     'hw-submissions/hw-joan/two.ts': failing,
   })
-  await runWorkbench(['class', 'hw-submissions', '--report', 'out'], { cwd })
+  await runWorkbench('class hw-submissions --report out', { cwd })
   expect(readCsv(cwd, 'out/grades.csv')).toMatchObject([
     { learner: 'ada', task: '0.1', verdict: 'passed' },
     { learner: 'grace-h', verdict: 'passed' },
@@ -84,7 +84,7 @@ it('counts an untouched stub as not submitted, with CRLF or from an earlier rele
   const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8')
   const cwd = createTempDir({
     'in/crlf.ts': read('../../exercises/0-warm-up/1-echo/stub.ts').replaceAll('\n', '\r\n'),
-    'in/earlier.ts': read('earlier-stub.txt'),
+    'in/earlier.ts': read('../course/workspace/old-stub.txt'),
   })
   expect((await gradeEcho(cwd)).verdicts).toEqual({ crlf: 'missing', earlier: 'missing' })
 })
@@ -106,7 +106,7 @@ it("treats a missing Go toolchain as the teacher's error, and grades the other l
 
 it("doesn't report a program as missing just because its task is unclear", async () => {
   const cwd = createTempDir({ 'in/ada/0.1.TS': passing, 'in/bob/main.ts': passing })
-  await runWorkbench(['class', 'in', '--task', '0.1', '1.1', '--report', 'out'], { cwd })
+  await runWorkbench('class in --task 0.1 1.1 --report out', { cwd })
   expect(readCsv(cwd, 'out/grades.csv').map((row) => row.verdict)).toEqual([
     'passed',
     'missing',

@@ -59,7 +59,7 @@ it("doesn't bring back a learner who left the class", async () => {
   await gradeEcho(cwd)
   rmSync(join(cwd, 'in/eve.ts'))
   await gradeEcho(cwd)
-  await runWorkbench(['class', 'merge', 'out', '--report', 'all'], { cwd })
+  await runWorkbench('class merge out --report all', { cwd })
   expect(readCsv(cwd, 'all/grades.csv')).toMatchObject([{ learner: 'ada' }])
 })
 

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { readTree } from './class-fixtures.ts'
-import { expectUsageError, runWorkbench } from './in-process.ts'
+import { expectSuccess, expectUsageError, runWorkbench } from './in-process.ts'
 import {
   type CommandResult,
   collapseWhitespace,
@@ -66,10 +66,7 @@ describe('class', () => {
       runWorkbench([...classArgs, `parts/${index}`, '--shard', shard], { cwd }),
     )
     await Promise.all(shards)
-    const { code } = await runWorkbench(['class', 'merge', 'parts/0', 'parts/1', '--report', 'merged'], {
-      cwd,
-    })
-    expect(code).toBe(0)
+    await expectSuccess('class merge parts/0 parts/1 --report merged', { cwd })
     expect(readReport('merged')).toEqual(readReport('out'))
   })
 })

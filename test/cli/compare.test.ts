@@ -1,17 +1,10 @@
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { readCodeBlock } from '../package/docs.ts'
-import { expectUsageError, runWorkbench } from './in-process.ts'
-
-const repository = fileURLToPath(new URL('../..', import.meta.url))
-
-async function compare(...args: string[]): Promise<string> {
-  const { code, stdout, stderr } = await runWorkbench(['compare', ...args])
-  expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-  return stdout
-}
+import { repository } from '../package/npm.ts'
+import { expectSuccess, runJson, runWorkbench } from './in-process.ts'
+import { measureWidth } from './workbench.ts'
 
 type ComparisonJson = {
   slug: string
@@ -25,20 +18,18 @@ type ComparisonJson = {
   }[]
 }
 
-const runJson = async (...args: string[]): Promise<ComparisonJson[]> =>
-  JSON.parse(await compare(...args, '--json'))
-const findResult = (comparison: ComparisonJson | undefined, trial: string, contender: string) =>
-  comparison?.trials
-    .find(({ name }) => name === trial)
-    ?.results.find((result) => result.contender === contender)
-
 describe('workbench compare', () => {
   let comparisons: ComparisonJson[] = []
   let text = ''
+  const findResult = (comparison: string, trial: string, contender: string) =>
+    comparisons
+      .find(({ slug }) => slug === comparison)
+      ?.trials.find(({ name }) => name === trial)
+      ?.results.find((result) => result.contender === contender)
 
   beforeAll(async () => {
-    comparisons = await runJson('--all')
-    text = await compare('spreading', 'push-pull')
+    comparisons = await runJson('compare --all')
+    text = await expectSuccess('compare spreading push-pull')
   })
 
   it("runs every comparison, and every contender's program exists", () => {
@@ -49,7 +40,7 @@ describe('workbench compare', () => {
   })
 
   it('lists every comparison in its help', async () => {
-    const help = await compare('--help')
+    const help = await expectSuccess('compare --help')
     for (const { slug } of comparisons) expect(help).toMatch(new RegExp(`[\\s,]${slug}\\b`))
   })
 
@@ -64,71 +55,62 @@ describe('workbench compare', () => {
   })
 
   it('counts 2E − (n − 1) messages for flooding and n − 1 for a tree', () => {
-    const [spreading] = comparisons
-    expect(findResult(spreading, 'calm', 'flood')?.messagesPerValue).toBe(2 * 40 - 24)
-    expect(findResult(spreading, 'calm', 'tree')?.messagesPerValue).toBe(24)
+    expect(findResult('spreading', 'calm', 'flood')?.messagesPerValue).toBe(2 * 40 - 24)
+    expect(findResult('spreading', 'calm', 'tree')?.messagesPerValue).toBe(24)
   })
 
   it('reaches the predicted 84.55% of 25 nodes when forwarding once with fanout 2', () => {
-    const forwarding = comparisons.find(({ slug }) => slug === 'forwarding')
-    const missing = Number(findResult(forwarding, 'calm', 'once to 2')?.copiesMissing)
+    const missing = Number(findResult('forwarding', 'calm', 'once to 2')?.copiesMissing)
     const copies = 60 * 25
     // Coverage varies by about 2 nodes per broadcast, so the mean of 60 is within a few percent.
     expect(Math.abs(missing / copies - (1 - 0.8455))).toBeLessThan(0.04)
-    expect(findResult(forwarding, 'calm', 'forever')?.valuesLost).toBe(0)
+    expect(findResult('forwarding', 'calm', 'forever')?.valuesLost).toBe(0)
   })
 
   it('shows that only designs that retransmit survive a partition', () => {
-    const [spreading] = comparisons
     for (const name of ['flood', 'tree']) {
-      expect(findResult(spreading, 'partition', name)).toMatchObject({ equalAgainMs: null })
-      expect(findResult(spreading, 'partition', name)?.valuesLost).toBeGreaterThan(0)
+      expect(findResult('spreading', 'partition', name)).toMatchObject({ equalAgainMs: null })
+      expect(findResult('spreading', 'partition', name)?.valuesLost).toBeGreaterThan(0)
     }
     for (const name of ['gossip', 'hybrid']) {
-      expect(findResult(spreading, 'partition', name)).toMatchObject({ valuesLost: 0 })
+      expect(findResult('spreading', 'partition', name)).toMatchObject({ valuesLost: 0 })
     }
   })
 
   it('shows that digests save bandwidth when replicas are in sync', () => {
-    const antiEntropy = comparisons.find(({ slug }) => slug === 'anti-entropy')
-    const idleBytes = (name: string) => Number(findResult(antiEntropy, 'few', name)?.idleBytesPerNodeSecond)
+    const idleBytes = (name: string) =>
+      Number(findResult('anti-entropy', 'few', name)?.idleBytesPerNodeSecond)
     expect(idleBytes('digest')).toBeLessThan(idleBytes('full state') / 4)
     expect(idleBytes('buckets')).toBeLessThan(idleBytes('full state') / 4)
   })
 
   it('shows how each CRDT set handles removals', () => {
-    const sets = comparisons.find(({ slug }) => slug === 'crdt-sets')
-    const sequentialResult = (name: string) => {
-      const result = findResult(sets, 'in-turn', name)
-      return { stillThere: result?.stillThere, gone: result?.gone }
-    }
-    expect(sequentialResult('G-Set')).toEqual({ stillThere: 5, gone: 0 })
-    expect(sequentialResult('2P-Set')).toEqual({ stillThere: 0, gone: 5 })
-    expect(sequentialResult('LWW-set')).toEqual({ stillThere: 0, gone: 0 })
-    expect(sequentialResult('OR-set')).toEqual({ stillThere: 0, gone: 0 })
-    expect(findResult(sets, 'at-once', '2P-Set')?.gone).toBe(10)
-    expect(findResult(sets, 'at-once', 'LWW-set')?.gone).toBeGreaterThan(0)
-    expect(findResult(sets, 'at-once', 'OR-set')?.gone).toBe(0)
+    const sequentialResult = (name: string) => findResult('crdt-sets', 'in-turn', name)
+    expect(sequentialResult('G-Set')).toMatchObject({ stillThere: 5, gone: 0 })
+    expect(sequentialResult('2P-Set')).toMatchObject({ stillThere: 0, gone: 5 })
+    expect(sequentialResult('LWW-set')).toMatchObject({ stillThere: 0, gone: 0 })
+    expect(sequentialResult('OR-set')).toMatchObject({ stillThere: 0, gone: 0 })
+    expect(findResult('crdt-sets', 'at-once', '2P-Set')?.gone).toBe(10)
+    expect(findResult('crdt-sets', 'at-once', 'LWW-set')?.gone).toBeGreaterThan(0)
+    expect(findResult('crdt-sets', 'at-once', 'OR-set')?.gone).toBe(0)
   })
 
   it('shows that LWW loses writes while version vectors keep siblings', () => {
-    const versions = comparisons.find(({ slug }) => slug === 'lww-vv')
     for (const trial of ['eight', 'skewed']) {
-      expect(findResult(versions, trial, 'last writer wins')?.writesLost).toBeGreaterThan(0)
-      expect(findResult(versions, trial, 'last writer wins')?.valuesToSettle).toBe(1)
-      expect(findResult(versions, trial, 'version vectors')?.writesLost).toBe(0)
-      expect(findResult(versions, trial, 'version vectors')?.valuesToSettle).toBeGreaterThan(1)
+      expect(findResult('lww-vv', trial, 'last writer wins')?.writesLost).toBeGreaterThan(0)
+      expect(findResult('lww-vv', trial, 'last writer wins')?.valuesToSettle).toBe(1)
+      expect(findResult('lww-vv', trial, 'version vectors')?.writesLost).toBe(0)
+      expect(findResult('lww-vv', trial, 'version vectors')?.valuesToSettle).toBeGreaterThan(1)
     }
   })
 
   it('is deterministic', async () => {
-    expect(await runJson('push-pull')).toEqual(comparisons.filter(({ slug }) => slug === 'push-pull'))
+    expect(await runJson('compare push-pull')).toEqual(comparisons.filter(({ slug }) => slug === 'push-pull'))
   })
 
   it('shows that a CRDT set oversells during a partition, unlike quorums and escrow', () => {
-    const seats = comparisons.find(({ slug }) => slug === 'seats')
     const [set, majority, escrow] = ['set', 'majority', 'escrow'].map((name) =>
-      findResult(seats, 'cut', name),
+      findResult('seats', 'cut', name),
     )
     expect(set?.soldTooMany).toBeGreaterThan(0)
     expect([majority?.soldTooMany, escrow?.soldTooMany]).toEqual([0, 0])
@@ -136,9 +118,8 @@ describe('workbench compare', () => {
   })
 
   it('prints tables within 80 columns', () => {
-    const lines = text.split('\n')
     expect(text).toMatch(/\n {2}push +\d/)
-    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80)
+    expect(measureWidth(text)).toBeLessThanOrEqual(80)
   })
 
   it('matches the sample output in the experiments guide', () => {
@@ -146,20 +127,14 @@ describe('workbench compare', () => {
   })
 
   it('only lists the comparisons when given no arguments', async () => {
-    const { code, stdout, stderr } = await runWorkbench(['compare'])
+    const { code, stdout, stderr } = await runWorkbench('compare')
     expect(code).toBe(0)
     for (const { slug, title, contenders, trials } of comparisons) {
       expect(stdout).toContain(`${slug}: ${title}\n`)
       expect(stdout).toMatch(new RegExp(`${contenders.length} programs\\D+${trials.length} `))
     }
     expect(stdout).not.toMatch(/\n {2}push +\d/)
-    expect(Math.max(...stdout.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
+    expect(measureWidth(stdout)).toBeLessThanOrEqual(80)
     expect(stderr).toMatch(/npx workbench compare spreading\n.*: npx workbench compare --all\n$/)
-  })
-
-  it('rejects names combined with --all', () => expectUsageError('compare lww-vv --all', 'names-and-all'))
-
-  it('suggests a correction for a typo', async () => {
-    expect(await expectUsageError('compare puhs-pull', 'unknown-comparison')).toContain('push-pull?')
   })
 })

@@ -5,7 +5,6 @@ import { afterAll, expect, it } from 'vitest'
 import { buildCompletionScript, type Shell } from '../../lib/cli/completion/scripts.ts'
 import { findExecutable } from '../support/find-executable.ts'
 import { killAllTerminals, startInTerminal } from '../ui/terminal/harness/terminal.ts'
-import { expectUsageError } from './in-process.ts'
 import { createCleanEnv, createTempDir, executable, spawnWorkbench } from './workbench.ts'
 
 afterAll(killAllTerminals)
@@ -20,6 +19,13 @@ const createHomeEnv = (home: string) => ({
   XDG_CONFIG_HOME: '',
 })
 
+async function startShell(shell: string, flags: string, home: string) {
+  const env = { ...createCleanEnv(), ...createHomeEnv(home) }
+  const terminal = startInTerminal(shell, [flags], { columns: 100, rows: 30 }, env, home)
+  await terminal.waitForText(/[>#$%]\s*$/)
+  return terminal
+}
+
 it.for(['bash', 'zsh', 'fish'])(
   '%s completes commands, tasks, options, option values and run IDs after npx',
   async (shell, { skip }) => {
@@ -29,14 +35,7 @@ it.for(['bash', 'zsh', 'fish'])(
     const { code, stdout } = await spawnWorkbench(['completion', shell, '--install'], { env })
     expect(code).toBe(0)
     expect(stdout).toContain(home)
-    const terminal = startInTerminal(
-      shell,
-      ['-i'],
-      { columns: 100, rows: 30 },
-      { ...createCleanEnv(), ...env },
-      home,
-    )
-    await terminal.waitForText(/[>#$%]\s*$/)
+    const terminal = await startShell(shell, '-i', home)
     terminal.press('npx workbench gr\t')
     await terminal.waitForText('npx workbench grade')
     terminal.press('anti\t')
@@ -72,23 +71,11 @@ it.each(['', 'alias l=ls\n', 'alias l=ls'])('--uninstall restores the rc file %j
   expect(remaining.map(({ name }) => readFileSync(join(home, name), 'utf8'))).toEqual([before])
 })
 
-it('rejects an unknown shell and lists the supported ones', async () => {
-  expect(await expectUsageError('completion tcsh', 'unknown-shell')).toContain('bash, zsh, fish')
-})
-
 it.for(['bash', 'zsh', 'fish'])('%s never executes typed text or candidates', async (shell, { skip }) => {
   skip(findExecutable(shell) === undefined)
   const home = createTempDir({ 'stub.sh': `printf '%s\\n' '$(touch candidate)' finished :4` })
   writeFileSync(join(home, 'script'), buildCompletionScript(shell as Shell, ['sh', join(home, 'stub.sh')]))
-  const env = { ...createCleanEnv(), ...createHomeEnv(home) }
-  const terminal = startInTerminal(
-    shell,
-    [shell === 'zsh' ? '-fi' : '-i'],
-    { columns: 100, rows: 30 },
-    env,
-    home,
-  )
-  await terminal.waitForText(/[>#$%]\s*$/)
+  const terminal = await startShell(shell, shell === 'zsh' ? '-fi' : '-i', home)
   // zsh's default Tab binding expands $(…) itself, for any command, before it calls a completion script.
   const bind = shell === 'zsh' ? "bindkey '^I' complete-word" : ''
   terminal.press(`source ./script; ${bind}\rnpx workbench first f\t`)

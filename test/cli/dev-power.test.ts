@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { expectUsageError, runWorkbench } from './in-process.ts'
+import { runWorkbench } from './in-process.ts'
 import { solutionPath } from './workbench.ts'
 
 it('dev power counts the seeds with which a program passes', async () => {
@@ -21,5 +21,3 @@ it('dev power counts the seeds with which a program passes', async () => {
     },
   ])
 })
-
-it('dev power requires --task with files', () => expectUsageError('dev power program.ts', 'no-task'))

@@ -1,17 +1,13 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { findPackageRoot } from '../../lib/course/track/root.ts'
 import type { Report } from '../../lib/grading/grade/report.ts'
-import { expectUsageError, runWorkbench } from './in-process.ts'
-import { collapseWhitespace, createTempDir } from './workbench.ts'
+import { runWorkbench } from './in-process.ts'
+import { collapseWhitespace, createTempDir, programPath } from './workbench.ts'
 
-const gsetProgram = (name: string) =>
-  path.join(findPackageRoot(), 'solutions', '4-epidemic-crdts', '1-gset', `${name}.ts`)
+const gsetProgram = (name: string) => programPath('4.1', `${name}.ts`)
 const explore = (name: string, ...flags: string[]) =>
-  runWorkbench(['explore', '4.1', '--file', gsetProgram(name), '--seconds', '100', ...flags], {
-    cwd: createTempDir(),
-  })
+  runWorkbench(['explore', '4.1', '--file', gsetProgram(name), '--seconds', '100', ...flags])
 
 describe('explore', () => {
   it('reports the sizes it verified', async () => {
@@ -28,9 +24,7 @@ describe('explore', () => {
     expect(found).toMatchObject({ nodes: 2, values: 1, faults: 1, replay: id })
     expect(report.verdict).toBe('violated')
     expect((await explore('mistakes/tells-once')).stdout).toContain(`npx workbench replay ${id}`)
-    const replayed = await runWorkbench(['replay', id, '--file', gsetProgram('mistakes/tells-once')], {
-      cwd: createTempDir(),
-    })
+    const replayed = await runWorkbench(['replay', id, '--file', gsetProgram('mistakes/tells-once')])
     expect(replayed.code).toBe(1)
   })
 
@@ -54,17 +48,10 @@ describe('explore', () => {
   })
 
   it("doesn't fail a program that sends exactly at the rate limit", async () => {
-    const file = path.join(
-      findPackageRoot(),
-      'solutions/1-naive-broadcast/5-partition-healing/variants/digest.js',
-    )
+    const file = programPath('1.5', 'variants/digest.js')
     const size = '--nodes 3 --values 1 --faults 1 --seconds 100'.split(' ')
     const { stdout } = await runWorkbench(['explore', '1.5', '--file', file, ...size, '--json'])
     expect(JSON.parse(stdout)).toMatchObject({ found: null, finished: [{ faults: 0 }, { faults: 1 }] })
-  })
-
-  it('rejects an unsupported task and lists the supported ones', async () => {
-    expect(await expectUsageError('explore 2.1', 'no-schedules')).toContain('4.1')
   })
 })
 
@@ -101,9 +88,7 @@ describe('the model-checking star', () => {
 
 /** Writes a copy of the 4.1 solution with one replacement, and returns its path. */
 function patchSolution(from: string | RegExp, to: string): string {
-  const file = path.join(createTempDir(), 'program.ts')
   const source = readFileSync(gsetProgram('solution'), 'utf8')
   expect(source).toMatch(from)
-  writeFileSync(file, source.replace(from, to))
-  return file
+  return path.join(createTempDir({ 'program.ts': source.replace(from, to) }), 'program.ts')
 }

@@ -1,19 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { wilsonInterval } from '../../lib/grading/checks/statistics/wilson-interval.ts'
-import { expectUsageError, runWorkbench } from './in-process.ts'
+import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
+import { measureWidth } from './workbench.ts'
 
-/** Runs `workbench fanout`, asserts that it succeeds, and returns its output. */
-async function fanout(line: string): Promise<string> {
-  const { code, stdout, stderr } = await runWorkbench(['fanout', ...line.split(' ')])
-  expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-  return stdout
-}
-
-const runJson = async (line: string) => JSON.parse(await fanout(`${line} --json`))
+const fanout = (args: string) => expectSuccess(`fanout ${args}`)
+const solve = (args: string) => runJson(`fanout ${args}`)
 
 describe('workbench fanout', () => {
   it('prints the documented JSON fields', async () => {
-    const result = await runJson('--nodes 25 --target 0.99 --rounds 5')
+    const result = await solve('--nodes 25 --target 0.99 --rounds 5')
     expect(Object.keys(result).join(' ')).toBe(
       'nodes target rounds loss crashed model method promise minFanout table',
     )
@@ -43,16 +38,16 @@ describe('workbench fanout', () => {
     expect(text).toMatch(/▸ 3 {2}0\.994726/)
     expect(text).toMatch(/0\.979813 +-0\.0149/)
     expect(text).toMatch(/^K = 3 .*25 nodes.*by fanout.*73\.3% +99\.4%/s)
-    expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
+    expect(measureWidth(text)).toBeLessThanOrEqual(80)
   })
 
   it('reports the defaults it assumes', async () => {
     const [implicit, explicit] = await Promise.all([
-      runWorkbench(['fanout', '--nodes', '25']),
-      runWorkbench(['fanout', '--nodes', '25', '--target', '0.99', '--rounds', '5']),
+      runWorkbench('fanout --nodes 25'),
+      runWorkbench('fanout --nodes 25 --target 0.99 --rounds 5'),
     ])
     expect(implicit).toEqual({ ...explicit, stderr: 'Assumed: --target 0.99 --rounds 5.\n' })
-    const { stderr } = await runWorkbench(['fanout', '--nodes', '25', '--model', 'once', '--target', '0.9'])
+    const { stderr } = await runWorkbench('fanout --nodes 25 --model once --target 0.9')
     expect(stderr).toBe('Assumed: --rounds inf.\n')
   })
 
@@ -67,7 +62,7 @@ describe('workbench fanout', () => {
     const spread = (lines: string[]) =>
       Math.max(...lines.slice(3, 10).map((line) => line.slice(2).trim().length))
     expect(spread(aligned)).toBeLessThan(spread(unaligned) / 3)
-    expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
+    expect(measureWidth(text)).toBeLessThanOrEqual(80)
   })
 
   it('prints an exact fraction for a small cluster', async () => {
@@ -75,7 +70,7 @@ describe('workbench fanout', () => {
   })
 
   it('supports --model once with unlimited rounds', async () => {
-    const result = await runJson('--nodes 100 --target 0.99 --rounds inf --model once')
+    const result = await solve('--nodes 100 --target 0.99 --rounds inf --model once')
     expect(result).toMatchObject({ rounds: 'inf', model: 'once', minFanout: 9, method: 'exact' })
     expect(result.table[2]).toMatchObject({ fanout: 9, independent: 0 })
     expect(result.table[2].messages).toBeCloseTo(900, 0)
@@ -83,8 +78,8 @@ describe('workbench fanout', () => {
 
   it('needs a higher fanout with message loss and crashes', async () => {
     const [healthy, faulty] = await Promise.all([
-      runJson('--nodes 100 --target 0.999 --rounds 6'),
-      runJson('--nodes 100 --target 0.999 --rounds 6 --loss 0.3 --crashed 30'),
+      solve('--nodes 100 --target 0.999 --rounds 6'),
+      solve('--nodes 100 --target 0.999 --rounds 6 --loss 0.3 --crashed 30'),
     ])
     expect(faulty).toMatchObject({ loss: 0.3, crashed: 30 })
     expect(faulty.minFanout).toBeGreaterThan(healthy.minFanout)
@@ -92,7 +87,7 @@ describe('workbench fanout', () => {
 
   it('reports error bounds for an approximate result', async () => {
     const line = '--nodes 1000000 --target 0.999 --rounds 12'
-    expect(await runJson(line)).toMatchObject({
+    expect(await solve(line)).toMatchObject({
       method: 'hybrid',
       promise: { pAll: 5e-6, pMiss: 1e-5 },
       minFanout: 6,
@@ -102,18 +97,18 @@ describe('workbench fanout', () => {
 
   it('confirms the result with a deterministic Monte Carlo simulation', async () => {
     const line = '--nodes 25 --target 0.9 --rounds 4 --trials 4000 --seed 5'
-    const { trials, minFanout, table } = await runJson(line)
+    const { trials, minFanout, table } = await solve(line)
     expect(trials).toMatchObject({ trials: 4000, fanout: minFanout, confidence: 0.99 })
     expect(wilsonInterval(trials.delivered, 4000, 0.01)).toEqual({ low: trials.low, high: trials.high })
     const { pAll } = table.find((row: { fanout: number }) => row.fanout === minFanout)
     // A correct simulation exceeds 6.2 standard errors with probability below 1e-9.
     expect(Math.abs(trials.share - pAll)).toBeLessThan(6.2 * Math.sqrt((pAll * (1 - pAll)) / 4000))
-    expect((await runJson(line)).trials).toEqual(trials)
+    expect((await solve(line)).trials).toEqual(trials)
     expect(await fanout(line)).toMatch(/4,000.*Wilson/s)
   })
 
   it('solves for the number of rounds', async () => {
-    const result = await runJson('--nodes 25 --target 0.99 --solve rounds --fanout 2')
+    const result = await solve('--nodes 25 --target 0.99 --solve rounds --fanout 2')
     expect(result).toMatchObject({ fanout: 2, minRounds: 7, method: 'exact' })
     expect(result.table[6].pAll).toBeCloseTo(0.9611, 4)
     const text = await fanout('--nodes 25 --target 0.99 --solve rounds --fanout 2')
@@ -122,10 +117,10 @@ describe('workbench fanout', () => {
 
   it('reports an unreachable target', async () => {
     const line = '--nodes 100 --target 0.99 --rounds 1 --loss 0.5'
-    expect((await runJson(line)).minFanout).toBeNull()
+    expect((await solve(line)).minFanout).toBeNull()
     expect(await fanout(line)).toContain('No K')
     const roundsArgs = '--nodes 100 --target 0.99 --solve rounds --fanout 3 --model once'
-    expect((await runJson(roundsArgs)).minRounds).toBeNull()
+    expect((await solve(roundsArgs)).minRounds).toBeNull()
     expect(await fanout(roundsArgs)).toMatch(/(never|not)\D+0\.99/)
   })
 
@@ -136,7 +131,7 @@ describe('workbench fanout', () => {
     ['--nodes 2 --target 0.5 --rounds 1', 1],
     ['--nodes 1 --target 1 --rounds 1 --loss 0.5', 0],
   ])('solves the edge case %s with fanout %i', async (line, expected) => {
-    expect((await runJson(line)).minFanout).toBe(expected)
+    expect((await solve(line)).minFanout).toBe(expected)
     expect(await fanout(line)).toMatch(new RegExp(`▸ +${expected} `))
   })
 

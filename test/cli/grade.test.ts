@@ -2,7 +2,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { expectUsageError, runWorkbench } from './in-process.ts'
+import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
 import {
   type CommandResult,
   collapseWhitespace,
@@ -10,6 +10,7 @@ import {
   createTempDir,
   escapeSequence,
   learnerProgramPath,
+  measureWidth,
   solutionPath,
   spawnWorkbench,
 } from './workbench.ts'
@@ -60,20 +61,17 @@ describe.concurrent('a correct program', () => {
   let json: CommandResult
 
   beforeAll(async () => {
-    await runWorkbench(['start'], { cwd })
+    await runWorkbench('start', { cwd })
     copyFileSync(solutionPath('solution.ts'), workspaceFile)
-    text = await runWorkbench(['grade', '1.1'], { cwd })
-    json = await runWorkbench(['grade', '1.1', '--json'], { cwd: join(cwd, 'gossip-workspace') })
+    text = await runWorkbench('grade 1.1', { cwd })
+    json = await runWorkbench('grade 1.1 --json', { cwd: join(cwd, 'gossip-workspace') })
   })
 
-  it('passes with exit code 0', () => {
+  it('passes, with a plain report that fits in 80 columns', () => {
     expect(text).toMatchObject({ code: 0, stderr: '' })
     expect(text.stdout).toMatch(/^✓ 1\.1 /)
     expect(text.stdout).not.toMatch(escapeSequence)
-  })
-
-  it('gets a report that fits in 80 columns', () => {
-    expect(text.stdout.split('\n').filter((line) => line.length > 80)).toEqual([])
+    expect(measureWidth(text.stdout)).toBeLessThanOrEqual(80)
   })
 
   it('gets a JSON report with the documented fields', () => {
@@ -84,20 +82,18 @@ describe.concurrent('a correct program', () => {
   })
 
   it('is marked as passed, with each attempt recorded', async () => {
-    const list = JSON.parse((await runWorkbench(['list', '--json'], { cwd })).stdout)
-    expect(list[0]).toMatchObject({ task: '1.1', status: 'passed', stars: 1 })
+    expect((await runJson('list', { cwd }))[0]).toMatchObject({ task: '1.1', status: 'passed', stars: 1 })
     const journal = readFileSync(join(cwd, 'gossip-workspace', '.workbench', 'attempts.jsonl'), 'utf8')
     expect(journal.match(/"kind":"attempt"/g)).toHaveLength(2)
   })
 
   it('saves a run for the `order` quiz', async () => {
-    const { code, stdout, stderr } = await runWorkbench(['order'], { cwd })
-    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+    const stdout = await expectSuccess(['order'], { cwd })
     expect(stdout).toMatch(/seed 1001\n.*\?\n\n\S/s)
   })
 
   it('unlocks the reference solution', async () => {
-    const { code, stdout } = await runWorkbench(['solution', '1.1'], { cwd })
+    const { code, stdout } = await runWorkbench('solution 1.1', { cwd })
     expect(code).toBe(0)
     expect(stdout).toContain(readFileSync(solutionPath('solution.ts'), 'utf8'))
   })
@@ -119,7 +115,7 @@ describe.concurrent('a buggy program', () => {
 
   it('gets the violated rule quoted from the task text', async () => {
     const [failed] = parseReport(result).checks.filter(({ status }) => status === 'failed')
-    const { stdout } = await runWorkbench(['show', '1.1', '--all'])
+    const { stdout } = await runWorkbench('show 1.1 --all')
     expect(failed?.rule).toMatch(/\.$/)
     expect(collapseWhitespace(stdout)).toContain(`### ${failed?.name} ${failed?.rule}`)
   })
@@ -158,7 +154,7 @@ describe.concurrent('a buggy program', () => {
 
   it('gets a code frame for a syntax error', async () => {
     const cwd = createTempDir({ 'broken.ts': 'export default function (node) {\n  node.on(\n}\n' })
-    const { code, stdout } = await runWorkbench(['grade', '1.1', '--file', 'broken.ts'], { cwd })
+    const { code, stdout } = await runWorkbench('grade 1.1 --file broken.ts', { cwd })
     expect(code).toBe(1)
     expect(stdout).toMatch(/broken\.ts:3:1: [\s\S]*\n> 3 \| \}/)
   })
@@ -181,9 +177,8 @@ describe.concurrent('grading in a workspace', () => {
 
   it("doesn't record an attempt for a non-workspace file", async () => {
     const cwd = await createDirWithWorkspace({ 'broken.ts': 'export default' })
-    await runWorkbench(['grade', '1.1', '--file', 'broken.ts'], { cwd })
-    const list = JSON.parse((await runWorkbench(['list', '--json'], { cwd })).stdout)
-    expect(list[0]).toMatchObject({ status: 'new', stars: 0 })
+    await runWorkbench('grade 1.1 --file broken.ts', { cwd })
+    expect((await runJson('list', { cwd }))[0]).toMatchObject({ status: 'new', stars: 0 })
   })
 
   it('fails the stub, records the attempt and saves the failing run', async () => {
@@ -192,8 +187,7 @@ describe.concurrent('grading in a workspace', () => {
     const { code, stdout } = await runWorkbench(['grade', '1.1', '--file', join(cwd, learnerProgramPath)])
     expect(code).toBe(1)
     expect(collapseWhitespace(stdout)).toContain('Not written yet')
-    const list = JSON.parse((await runWorkbench(['list', '--json'], { cwd })).stdout)
-    expect(list[0]).toMatchObject({ status: 'started', stars: 0 })
+    expect((await runJson('list', { cwd }))[0]).toMatchObject({ status: 'started', stars: 0 })
     const [, run = ''] = /workbench replay (\S+)/.exec(stdout) ?? []
     const savedRun = join(cwd, 'gossip-workspace', '.workbench', 'runs', `${run}.json`)
     expect(JSON.parse(readFileSync(savedRun, 'utf8'))).toMatchObject({ version: 1, plan: { observe: {} } })
@@ -209,7 +203,7 @@ describe.concurrent('grading in a workspace', () => {
       'gossip-workspace/.workbench/attempts.jsonl/in-the-way': '',
     })
     writeFileSync(join(cwd, learnerProgramPath), 'export default')
-    const result = await runWorkbench(['grade', '1.1', '--json'], { cwd })
+    const result = await runWorkbench('grade 1.1 --json', { cwd })
     expect(parseReport(result).verdict).toBe('build-error')
     expect(result).toMatchObject({ code: 2, errorCode: 'not-a-file' })
   })

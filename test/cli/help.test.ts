@@ -53,6 +53,6 @@ describe('--help', () => {
 
 describe('--version', () => {
   it('prints the version of the package', async () => {
-    expect(await runWorkbench(['--version'])).toEqual({ code: 0, stdout: `${version}\n`, stderr: '' })
+    expect(await runWorkbench('--version')).toEqual({ code: 0, stdout: `${version}\n`, stderr: '' })
   })
 })

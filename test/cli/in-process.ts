@@ -3,24 +3,42 @@ import { join } from 'node:path'
 import { expect, inject } from 'vitest'
 import { type CommandResult, createCleanEnv } from './workbench.ts'
 
+/** A string is split at spaces, so pass paths in an array. */
+type Args = string | string[]
+type RunOptions = { cwd?: string; env?: NodeJS.ProcessEnv }
+
 /**
  * Runs a command in this process, which is several times faster than spawning one. Use `spawnWorkbench` for tests that
  * depend on the process itself, such as its streams or PATH.
  */
 export async function runWorkbench(
-  args: string[],
-  { cwd = tmpdir(), env = {} }: { cwd?: string; env?: NodeJS.ProcessEnv } = {},
+  args: Args,
+  { cwd = tmpdir(), env = {} }: RunOptions = {},
 ): Promise<CommandResult> {
   const { run }: typeof import('./harness/main.ts') = await import(join(inject('harnesses'), 'cli.mjs'))
-  return run(args, cwd, { ...createCleanEnv(), ...env })
+  return run(splitArgs(args), cwd, { ...createCleanEnv(), ...env })
+}
+
+const splitArgs = (args: Args) => (typeof args === 'string' ? args.trim().split(/ +/) : args)
+
+/** Asserts that a command exits with 0 and writes nothing to stderr. Returns its output. */
+export async function expectSuccess(args: Args, options?: RunOptions): Promise<string> {
+  const { code, stdout, stderr } = await runWorkbench(args, options)
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+  return stdout
+}
+
+/** Like `expectSuccess`, but adds --json and parses the output. */
+export async function runJson(args: Args, options?: RunOptions) {
+  return JSON.parse(await expectSuccess([...splitArgs(args), '--json'], options))
 }
 
 /**
  * Asserts that a command exits with 2 and prints only a one-line error, which is returned. `expected` is a UserError
  * code, or a pattern for errors that come from Commander.
  */
-export async function expectUsageError(args: string | string[], expected: string | RegExp, cwd = tmpdir()) {
-  const result = await runWorkbench(typeof args === 'string' ? args.trim().split(' ') : args, { cwd })
+export async function expectUsageError(args: Args, expected: string | RegExp, cwd = tmpdir()) {
+  const result = await runWorkbench(args, { cwd })
   expect(result).toMatchObject({ code: 2, stdout: '', stderr: expect.stringMatching(/^.+\n$/) })
   if (typeof expected === 'string') expect(result.errorCode).toBe(expected)
   else expect(result.stderr.trimEnd()).toMatch(expected)

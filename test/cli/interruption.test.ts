@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { readAttempts } from '../../lib/course/workspace/record.ts'
 import {
   createDirWithWorkspace,
   learnerProgramPath,
@@ -12,22 +13,18 @@ import {
 
 const infiniteLoop = 'export default function () {\n  while (true) {}\n}\n'
 
-describe.concurrent('Ctrl-C during grading', () => {
-  it('exits with 130 and records nothing', async () => {
+describe.concurrent('grade --watch', () => {
+  it('exits with 130 on Ctrl-C during grading, and records nothing', async () => {
     const cwd = await createDirWithWorkspace()
     writeFileSync(join(cwd, learnerProgramPath), infiniteLoop)
     const child = startWorkbench(['grade', '1.1', '--watch'], { cwd })
     const exited = waitForExit(child)
     await waitForOutput(child.stderr, /^Watching /)
     child.kill('SIGINT')
-    const { code, stdout, stderr } = await exited
-    expect({ code, stdout }).toEqual({ code: 130, stdout: '' })
-    expect(stderr).toContain('Interrupted')
+    expect(await exited).toMatchObject({ code: 130, stdout: '' })
     expect(readdirSync(join(cwd, 'gossip-workspace', '.workbench'))).not.toContain('attempts.jsonl')
   })
-})
 
-describe.concurrent('grade --watch', () => {
   it('regrades on save, starting with the failed run, and records each attempt', async () => {
     const cwd = await createDirWithWorkspace()
     const file = join(cwd, learnerProgramPath)
@@ -40,8 +37,7 @@ describe.concurrent('grade --watch', () => {
     await waitForOutput(child.stdout, /^✓ .*1\.1-\S+.*\n✓ 1\.1 /)
     child.kill('SIGINT')
     expect((await exited).code).toBe(130)
-    const journal = readFileSync(join(cwd, 'gossip-workspace', '.workbench', 'attempts.jsonl'), 'utf8')
-    const entries = journal.trim().split('\n')
-    expect(entries.map((line) => JSON.parse(line).verdict)).toEqual(['violated', 'passed'])
+    const attempts = readAttempts({ folder: join(cwd, 'gossip-workspace') }, '1.1')
+    expect(attempts).toMatchObject([{ verdict: 'violated' }, { verdict: 'passed' }])
   })
 })

@@ -1,6 +1,7 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { readTree } from './class-fixtures.ts'
 import { createTempDir, solutionPath, spawnWorkbench } from './workbench.ts'
 
 const launcher = "node '/a $& b/workbench.js'"
@@ -32,10 +33,7 @@ it('uses the local form in the workspace README', async () => {
 it('keeps class reports independent of the machine', async () => {
   const cwd = createTempDir(files)
   await spawnWorkbench(['class', 'in', '--report', 'out'], { cwd, env })
-  const text = readdirSync(join(cwd, 'out'), { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'))
-    .join()
+  const text = readTree(join(cwd, 'out')).join()
   expect(text).toContain('npx workbench mistakes no-dedup')
   expect(text).not.toContain('workbench.js')
 })

@@ -2,12 +2,13 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { expectUsageError, runWorkbench } from './in-process.ts'
+import { expectUsageError, runJson, runWorkbench } from './in-process.ts'
 import {
   createDirWithWorkspace,
   createTempDir,
   escapeSequence,
   learnerProgramPath,
+  measureWidth,
   solutionPath,
   track,
 } from './workbench.ts'
@@ -16,20 +17,20 @@ const hintSchema = z.object({ task: z.literal('1.1'), level: z.int(), of: z.int(
 
 describe.concurrent('show', () => {
   it('prints plain text that fits in 80 columns', async () => {
-    const { code, stdout } = await runWorkbench(['show', 'basic-broadcast'])
+    const { code, stdout } = await runWorkbench('show basic-broadcast')
     expect(code).toBe(0)
     expect(stdout).toMatch(/^1\.1 Implement Basic Broadcast to All Nodes \(beginner\)\n\n/)
     expect(stdout).toMatch(/── .+ ──/)
     expect(stdout).not.toMatch(escapeSequence)
-    expect(stdout.split('\n').filter((line) => line.length > 80)).toEqual([])
+    expect(measureWidth(stdout)).toBeLessThanOrEqual(80)
   })
 
   it('fits in 24 rows, and shows the details only with --all', async () => {
-    const { stdout, stderr } = await runWorkbench(['show', '1.1'])
+    const { stdout, stderr } = await runWorkbench('show 1.1')
     expect(stdout).not.toContain('## Details')
     expect(stderr).toContain('npx workbench show 1.1 --all')
     expect(`${stdout}${stderr}`.trimEnd().split('\n').length).toBeLessThan(24)
-    const all = await runWorkbench(['show', '1.1', '--all'])
+    const all = await runWorkbench('show 1.1 --all')
     expect(all.stderr).toBe('')
     expect(all.stdout).toMatch(/── .+ ──.*## Details.*## Why it matters/s)
   })
@@ -38,25 +39,21 @@ describe.concurrent('show', () => {
 describe.concurrent('hint', () => {
   it('advances on each call, and prefers hints about failed checks', async () => {
     const cwd = await createDirWithWorkspace()
-    const nextHintLevel = async () => {
-      const { stdout } = await runWorkbench(['hint', '1.1', '--json'], { cwd })
-      return hintSchema.parse(JSON.parse(stdout)).level
-    }
+    const nextHintLevel = async () => hintSchema.parse(await runJson('hint 1.1', { cwd })).level
     expect([await nextHintLevel(), await nextHintLevel()]).toEqual([1, 2])
     copyFileSync(solutionPath('mistakes/forwards-to-all-nodes.ts'), join(cwd, learnerProgramPath))
-    await runWorkbench(['grade', '1.1'], { cwd })
-    const { stdout } = await runWorkbench(['hint', '1.1'], { cwd })
+    await runWorkbench('grade 1.1', { cwd })
+    const { stdout } = await runWorkbench('hint 1.1', { cwd })
     expect(stdout).toMatch(/^Hint \d .*\nFor ✗ Sends only to neighbors\n\n/)
     expect(await nextHintLevel()).not.toBe(3)
   })
 
   it('shows the requested level, even without a workspace', async () => {
-    const { stdout } = await runWorkbench(['hint', '1.1', '--level', '2', '--json'], { cwd: createTempDir() })
-    expect(hintSchema.parse(JSON.parse(stdout))).toMatchObject({ level: 2 })
+    expect(hintSchema.parse(await runJson('hint 1.1 --level 2')).level).toBe(2)
   })
 
   it('prints the hint number and the command for the next hint', async () => {
-    const { stdout, stderr } = await runWorkbench(['hint', '1.1'], { cwd: createTempDir() })
+    const { stdout, stderr } = await runWorkbench('hint 1.1', { cwd: createTempDir() })
     expect(stdout).toMatch(/^Hint 1 of \d+ for 1\.1 /)
     expect(stderr).toContain('npx workbench hint 1.1 --level 2')
   })
@@ -68,15 +65,15 @@ describe.concurrent('solution', () => {
   })
 
   it('prints a runnable program with --spoil', async () => {
-    const { stdout } = await runWorkbench(['solution', '1.1', '--spoil'])
+    const { stdout } = await runWorkbench('solution 1.1 --spoil')
     expect(stdout).toMatch(/^\/\/ 1\.1 Implement Basic Broadcast to All Nodes: solutions\/.*\/solution\.ts\n/)
     const cwd = createTempDir({ 'copied.ts': stdout })
-    const run = await runWorkbench(['replay', '1.1-ring-of-6-s1', '--file', 'copied.ts'], { cwd })
+    const run = await runWorkbench('replay 1.1-ring-of-6-s1 --file copied.ts', { cwd })
     expect(run.code).toBe(0)
   })
 
   it('includes alternative solutions with --variants', async () => {
-    const { stdout } = await runWorkbench(['solution', '1.1', '--spoil', '--variants'])
+    const { stdout } = await runWorkbench('solution 1.1 --spoil --variants')
     expect(stdout.match(/^\/\/ 1\.1 .*/gm)?.length).toBeGreaterThanOrEqual(3)
   })
 })
@@ -86,7 +83,7 @@ describe.concurrent('reset', () => {
     const cwd = await createDirWithWorkspace()
     const stub = readFileSync(join(cwd, learnerProgramPath), 'utf8')
     writeFileSync(join(cwd, learnerProgramPath), '// mine\n')
-    const { code, stdout } = await runWorkbench(['reset', '1.1'], { cwd })
+    const { code, stdout } = await runWorkbench('reset 1.1', { cwd })
     expect(code).toBe(0)
     expect(readFileSync(join(cwd, learnerProgramPath), 'utf8')).toBe(stub)
     const [backup = ''] = /\S+\.backup-\d+/.exec(stdout) ?? []
@@ -97,8 +94,8 @@ describe.concurrent('reset', () => {
 describe.concurrent('status', () => {
   it('shows progress and the next step', async () => {
     const cwd = await createDirWithWorkspace()
-    await runWorkbench(['hint', '1.1'], { cwd })
-    const { code, stdout } = await runWorkbench(['status'], { cwd })
+    await runWorkbench('hint 1.1', { cwd })
+    const { code, stdout } = await runWorkbench('status', { cwd })
     expect(code).toBe(0)
     const total = track.tasks.length
     expect(stdout).toContain(`${join(cwd, 'gossip-workspace')}\n0 of ${total} `)
@@ -108,9 +105,9 @@ describe.concurrent('status', () => {
 
   it('recovers from a corrupt progress file and warns about it', async () => {
     const cwd = await createDirWithWorkspace()
-    await runWorkbench(['hint', '1.1'], { cwd })
+    await runWorkbench('hint 1.1', { cwd })
     writeFileSync(join(cwd, 'gossip-workspace', '.workbench', 'progress.json'), '{"version": 1, "co')
-    const { code, stdout, stderr } = await runWorkbench(['status'], { cwd })
+    const { code, stdout, stderr } = await runWorkbench('status', { cwd })
     expect(code).toBe(0)
     expect(stderr).toContain('progress.json')
     expect(stdout).toMatch(/1 of \d+ hints seen/)

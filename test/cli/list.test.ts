@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
 import { allTasks } from '../../lib/course/track/load.ts'
-import { runWorkbench } from './in-process.ts'
+import { runJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, track } from './workbench.ts'
 
 const listSchema = z.array(
@@ -23,7 +23,7 @@ const firstLines =
 
 describe.concurrent('list', () => {
   it('lists all tasks by part, even without a workspace', async () => {
-    const { code, stdout, stderr } = await runWorkbench(['list'], { cwd: createTempDir() })
+    const { code, stdout, stderr } = await runWorkbench('list', { cwd: createTempDir() })
     expect(code).toBe(0)
     expect(stdout).toMatch(firstLines)
     expect(stdout.match(/^ {4}\d\.\d /gm)).toEqual(allTasks(track).map(({ number }) => `    ${number} `))
@@ -32,8 +32,7 @@ describe.concurrent('list', () => {
   })
 
   it('prints JSON of the documented shape', async () => {
-    const { stdout } = await runWorkbench(['list', '--json'], { cwd: createTempDir() })
-    const listed = listSchema.parse(JSON.parse(stdout))
+    const listed = listSchema.parse(await runJson('list', { cwd: createTempDir() }))
     expect(listed.map(({ task }) => task)).toEqual(track.tasks.map(({ number }) => number))
     expect(listed[0]).toMatchObject({ task: '1.1', slug: 'basic-broadcast', status: 'new', file: null })
   })
@@ -41,8 +40,7 @@ describe.concurrent('list', () => {
   it('finds the workspace from its parent, its root and a subfolder', async () => {
     const folder = await createDirWithWorkspace()
     const workingDirs = [folder, join(folder, 'gossip-workspace'), join(folder, learnerProgramPath, '..')]
-    const lists = await Promise.all(workingDirs.map((cwd) => runWorkbench(['list', '--json'], { cwd })))
-    const files = lists.map(({ stdout }) => listSchema.parse(JSON.parse(stdout))[0]?.file)
-    expect(files).toEqual(workingDirs.map(() => join(folder, learnerProgramPath)))
+    for (const cwd of workingDirs)
+      expect((await runJson('list', { cwd }))[0].file).toBe(join(folder, learnerProgramPath))
   })
 })

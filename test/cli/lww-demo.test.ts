@@ -1,21 +1,8 @@
 import { copyFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { expectUsageError, runWorkbench } from './in-process.ts'
-import { createTempDir } from './workbench.ts'
-
-const repository = fileURLToPath(new URL('../..', import.meta.url))
-const solution = path.join(repository, 'solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts')
-
-async function runDemo(args: string, cwd?: string): Promise<string> {
-  const result = await runWorkbench(
-    ['lww-demo', '--trials', '1', ...args.split(' ').filter(Boolean)],
-    cwd === undefined ? {} : { cwd },
-  )
-  expect(result).toMatchObject({ code: 0, stderr: '' })
-  return result.stdout
-}
+import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
+import { createTempDir, measureWidth, programPath } from './workbench.ts'
 
 type Write = { name: string; takenAt: number; fate: { kind: string } }
 type StoreResult = {
@@ -29,23 +16,23 @@ type Demo = {
   losses: { cells: { clients: number; acknowledged: number; lost: { lww: number; vv: number } }[] }
 }
 
-const runJson = async (args: string, cwd?: string): Promise<Demo> =>
-  JSON.parse(await runDemo(`${args} --json`, cwd))
+const runDemo = (args: string, options?: { cwd: string }): Promise<Demo> =>
+  runJson(`lww-demo --trials 1 ${args}`, options)
 const listLostWrites = ({ writes }: StoreResult) =>
   writes.filter(({ fate }) => fate.kind === 'lost').map(({ name }) => name)
 
 describe('workbench lww-demo', () => {
   it('shows a write that LWW loses and version vectors keep', async () => {
-    const text = await runDemo('')
-    const lost = listLostWrites((await runJson('')).race.lww)
+    const text = await expectSuccess('lww-demo --trials 1')
+    const lost = listLostWrites((await runDemo('')).race.lww)
     expect(lost).toHaveLength(1)
     expect(text).toMatch(/500\sms/)
     expect(text).toMatch(new RegExp(`^ +${lost[0]} .*LOST +sibling`, 'm'))
-    expect(Math.max(...text.split('\n').map((row) => row.length))).toBeLessThanOrEqual(80)
+    expect(measureWidth(text)).toBeLessThanOrEqual(80)
   })
 
   it('gives both stores the same requests at the same times', async () => {
-    const { race } = await runJson('--clients 3 --replicas 3')
+    const { race } = await runDemo('--clients 3 --replicas 3')
     const listWriteTimes = ({ writes }: StoreResult) =>
       writes.map(({ name, takenAt }) => `${name} ${takenAt}`)
     expect(listWriteTimes(race.vv)).toEqual(listWriteTimes(race.lww))
@@ -53,7 +40,7 @@ describe('workbench lww-demo', () => {
   })
 
   it('keeps one of four concurrent writes with LWW, and all four with version vectors', async () => {
-    const { race } = await runJson('--clients 4 --replicas 4 --writes 1 --skew 0 --seed 3')
+    const { race } = await runDemo('--clients 4 --replicas 4 --writes 1 --skew 0 --seed 3')
     expect(listLostWrites(race.lww)).toHaveLength(3)
     expect(listLostWrites(race.vv)).toEqual([])
     expect(Object.values(race.vv.settled)).toEqual(Array(4).fill(['a1', 'b1', 'd1', 'e1']))
@@ -64,13 +51,13 @@ describe('workbench lww-demo', () => {
   })
 
   it('loses nothing with a single client', async () => {
-    const { race, losses } = await runJson('--clients 1 --writes 3')
+    const { race, losses } = await runDemo('--clients 1 --writes 3')
     expect(race.lww.writes.map(({ fate }) => fate.kind)).toEqual(['built-on', 'built-on', 'kept'])
     for (const { clients, lost } of losses.cells) if (clients === 1) expect(lost).toEqual({ lww: 0, vv: 0 })
   })
 
   it('measures losses with LWW and none with version vectors', async () => {
-    const { cells } = (await runJson('')).losses
+    const { cells } = (await runDemo('')).losses
     expect(
       cells.filter(({ clients }) => clients > 1).reduce((sum, { lost }) => sum + lost.lww, 0),
     ).toBeGreaterThan(0)
@@ -89,7 +76,7 @@ describe('workbench lww-demo', () => {
   })
 
   it('is deterministic', async () => {
-    expect(await runJson('--seed 9')).toEqual(await runJson('--seed 9'))
+    expect(await runDemo('--seed 9')).toEqual(await runDemo('--seed 9'))
   })
 })
 
@@ -100,13 +87,13 @@ describe('workbench lww-demo --mine', () => {
 
   it('requires a workspace with a started store task', async () => {
     await expectUsageError('lww-demo --mine', 'no-workspace', folder)
-    await runWorkbench(['start'], { cwd: folder })
+    await runWorkbench('start', { cwd: folder })
     await expectUsageError('lww-demo --mine', 'no-own-store', workspace)
   })
 
   it("runs the learner's store", async () => {
-    copyFileSync(solution, file)
-    const { files, race } = await runJson('--mine', workspace)
+    copyFileSync(programPath('4.4', 'solution.ts'), file)
+    const { files, race } = await runDemo('--mine', { cwd: workspace })
     expect(files).toEqual({ lww: file, vv: file })
     expect(listLostWrites(race.lww)).toHaveLength(1)
   })

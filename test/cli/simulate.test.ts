@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { expectUsageError, runWorkbench } from './in-process.ts'
+import { measureWidth } from './workbench.ts'
 
 async function simulate(line: string): Promise<string> {
   const { code, stdout } = await runWorkbench(['simulate', ...line.split(' ')])
@@ -14,7 +15,7 @@ describe('workbench simulate', () => {
     const text = await simulate('--nodes 12 --fanout 2')
     expect(text).toMatch(/\n\s+0\s+1\s+0 {2}n1\n\s+1\s+3\s+2 {2}n\d+ from n1, n\d+ from n1\n/)
     expect(text).toMatch(/\d rounds\D+\d+ messages/)
-    expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
+    expect(measureWidth(text)).toBeLessThanOrEqual(80)
   })
 
   it('is determined by the seed', async () => {
@@ -75,7 +76,7 @@ describe('workbench simulate', () => {
     expect(text).toMatch(/s +paper +\.18 .*\n +\w+ +0\.1\d+/)
     expect(text).toMatch(/:\st_ave\./)
     expect(text).toMatch(/0\.2032,\s0\.0595,\s0\.0198,\s0\.0070,\s0\.0025/)
-    expect(Math.max(...text.split('\n').map((line) => line.length))).toBeLessThanOrEqual(80)
+    expect(measureWidth(text)).toBeLessThanOrEqual(80)
   })
 
   it('prints the Demers tables as JSON', async () => {

@@ -8,7 +8,7 @@ import { createDirWithWorkspace, createTempDir, learnerProgramPath, track } from
 describe.concurrent('start without a terminal', () => {
   it('creates a workspace, and prints its path and the task list', async () => {
     const folder = createTempDir()
-    const { code, stdout, stderr } = await runWorkbench(['start'], { cwd: folder })
+    const { code, stdout, stderr } = await runWorkbench('start', { cwd: folder })
     expect(code).toBe(0)
     expect(stderr).toContain(join(folder, 'gossip-workspace'))
     expect(stdout.match(/^ {2}. \d\.\d /gm)).toHaveLength(allTasks(track).length)
@@ -19,7 +19,7 @@ describe.concurrent('start without a terminal', () => {
   it('reuses an existing workspace, from its parent or a subfolder', async () => {
     const folder = await createDirWithWorkspace()
     for (const cwd of [folder, join(folder, learnerProgramPath, '..')]) {
-      expect(await runWorkbench(['start'], { cwd })).toMatchObject({ code: 0, stderr: '' })
+      expect(await runWorkbench('start', { cwd })).toMatchObject({ code: 0, stderr: '' })
     }
     expect(existsSync(join(folder, learnerProgramPath, '..', 'gossip-workspace'))).toBe(false)
   })
@@ -28,7 +28,7 @@ describe.concurrent('start without a terminal', () => {
     const folder = await createDirWithWorkspace()
     writeFileSync(join(folder, learnerProgramPath), '// mine\n')
     rmSync(join(folder, 'gossip-workspace', 'tsconfig.json'))
-    const { stderr } = await runWorkbench(['start'], { cwd: folder })
+    const { stderr } = await runWorkbench('start', { cwd: folder })
     expect(stderr).toMatch(/^.*tsconfig\.json.*\n$/)
     expect(readFileSync(join(folder, learnerProgramPath), 'utf8')).toBe('// mine\n')
   })

@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { closeSync, existsSync, openSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { runWorkbench } from './in-process.ts'
@@ -6,6 +6,7 @@ import {
   createTempDir,
   escapeSequence,
   executable,
+  measureWidth,
   solutionPath,
   spawnWorkbench,
   startWorkbench,
@@ -53,8 +54,8 @@ describe.concurrent('stdout', () => {
     ['wide', 80],
     ['', 80],
   ])('with COLUMNS=%j wraps at %i columns when piped', async (COLUMNS, width) => {
-    const { stdout } = await runWorkbench(['mistakes', 'no-dedup'], { env: { COLUMNS } })
-    const widest = Math.max(...stdout.split('\n').map(({ length }) => length))
+    const { stdout } = await runWorkbench('mistakes no-dedup', { env: { COLUMNS } })
+    const widest = measureWidth(stdout)
     expect(widest).toBeLessThanOrEqual(width)
     expect(widest).toBeGreaterThan(width - 10)
   })
@@ -69,11 +70,8 @@ describe.concurrent('a deleted working directory', () => {
   it.skipIf(process.platform === 'win32')('is a usage error', async () => {
     const folder = createTempDir()
     const script = 'mkdir gone && cd gone && rmdir ../gone && exec "$0" "$1" list'
-    const result = await new Promise<{ code: unknown; stderr: string }>((resolve) => {
-      execFile('sh', ['-c', script, process.execPath, executable], { cwd: folder }, (error, _, stderr) =>
-        resolve({ code: error?.code, stderr }),
-      )
-    })
-    expect(result).toEqual({ code: 2, stderr: expect.stringMatching(/^.*folder.*\n$/) })
+    const { status, stderr } = spawnSync('sh', ['-c', script, process.execPath, executable], { cwd: folder })
+    expect(status).toBe(2)
+    expect(stderr.toString()).toMatch(/^.*folder.*\n$/)
   })
 })

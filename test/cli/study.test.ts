@@ -7,12 +7,13 @@ import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { loadKeyMistakes } from '../../lib/course/track/study/key-mistakes.ts'
 import { loadPrerequisites } from '../../lib/course/track/study/prerequisites.ts'
 import { findOverflowingLines } from '../ui/text/overflow.ts'
-import { expectUsageError, runWorkbench } from './in-process.ts'
+import { expectSuccess, runJson, runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, escapeSequence, track } from './workbench.ts'
 
 const link = z.object({ text: z.string().min(1), url: z.url() })
 const text = z.string().min(1)
-const tasks = z.array(z.string().regex(/^\d\.\d$/)).min(1)
+const taskNumbers = z.array(z.string().regex(/^\d\.\d$/))
+const tasks = taskNumbers.min(1)
 const question = z.strictObject({
   question: text,
   tasks,
@@ -40,7 +41,6 @@ const prerequisite = z.strictObject({
   whoMaySkip: text,
   sources: z.array(link).min(1),
 })
-const taskNumbers = z.array(z.string().regex(/^\d\.\d$/))
 const taskDependencies = z.strictObject({
   task: text,
   slug: text,
@@ -66,96 +66,75 @@ const reading = z.strictObject({
   lookFor: text,
 })
 
-async function runJson<Entry>(schema: z.ZodType<Entry>, ...args: string[]): Promise<Entry[]> {
-  const { code, stdout, stderr } = await runWorkbench([...args, '--json'])
-  expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-  return z.array(schema).min(1).parse(JSON.parse(stdout))
+async function listEntries<Entry>(schema: z.ZodType<Entry>, args: string): Promise<Entry[]> {
+  return z
+    .array(schema)
+    .min(1)
+    .parse(await runJson(args))
 }
 
 describe.concurrent('interview', () => {
   it('prints one question and answer as plain text in 80 columns', async () => {
-    const { code, stdout, stderr } = await runWorkbench(['interview'])
-    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+    const stdout = await expectSuccess(['interview'])
     expect(stdout.match(/^Model answer$/gm)).toHaveLength(1)
     expect(stdout).not.toMatch(escapeSequence)
     expect(findOverflowingLines(stdout.split('\n'), 80)).toEqual([])
   })
 
   it('prints one or all questions as JSON', async () => {
-    expect(await runJson(question, 'interview')).toHaveLength(1)
-    expect((await runJson(question, 'interview', '--all')).length).toBeGreaterThanOrEqual(24)
+    expect(await listEntries(question, 'interview')).toHaveLength(1)
+    expect((await listEntries(question, 'interview --all')).length).toBeGreaterThanOrEqual(24)
   })
 
   it('filters by task slug', async () => {
-    const questions = await runJson(question, 'interview', '--task', 'anti-entropy')
+    const questions = await listEntries(question, 'interview --task anti-entropy')
     expect(questions.length).toBeGreaterThan(1)
     expect(questions.every(({ tasks }) => tasks.includes('2.4'))).toBe(true)
   })
-
-  it('requires a terminal for --practice', () => expectUsageError('interview --practice', 'no-terminal'))
-
-  it('rejects an unknown task', () => expectUsageError('interview --task 9.9', 'unknown-task'))
 })
 
 describe.concurrent('mistakes', () => {
   const keyMistakeCount = loadKeyMistakes(findPackageRoot(), track).length
 
   it('lists the key mistakes, then all mistakes by task, about one per line', async () => {
-    const { code, stdout } = await runWorkbench(['mistakes'])
+    const { code, stdout } = await runWorkbench('mistakes')
     expect(code).toBe(0)
     expect(stdout).toMatch(
       new RegExp(`^.*${keyMistakeCount}.*\n(  \\S.* \\(task \\d\\.\\d\\)\n){${keyMistakeCount}}\n`),
     )
     expect(stdout).toMatch(/^1\.1 .*\n( {2}\S.*\n)* {2}never-forwards +\S/m)
-    const all = await runJson(mistake, 'mistakes')
+    const all = await listEntries(mistake, 'mistakes')
     const indented = stdout.split('\n').filter((line) => line.startsWith('  '))
     expect(indented.length).toBeLessThan(1.05 * (keyMistakeCount + all.length))
     expect(indented.length).toBeGreaterThanOrEqual(keyMistakeCount + all.length)
   })
 
-  it('prints full details with --task', async () => {
-    const { stdout } = await runWorkbench(['mistakes', '--task', '1.2'])
-    const all = await runJson(mistake, 'mistakes', '--task', '1.2')
+  it('filters by task, and prints full details', async () => {
+    const { stdout } = await runWorkbench('mistakes --task 1.2')
+    const all = await listEntries(mistake, 'mistakes --task 1.2')
     expect(stdout.match(/^Cause$/gm)).toHaveLength(all.length)
+    for (const { task } of all) expect(task).toBe('1.2')
   })
 
   it('prints JSON, with `whyItMatters` for the key mistakes', async () => {
-    const all = await runJson(mistake, 'mistakes')
+    const all = await listEntries(mistake, 'mistakes')
     expect(all.filter(({ whyItMatters }) => whyItMatters !== null)).toHaveLength(keyMistakeCount)
     expect(all.every(({ program }) => existsSync(program))).toBe(true)
   })
 
-  it('filters by task', async () => {
-    for (const { task } of await runJson(mistake, 'mistakes', '--task', '1.2')) expect(task).toBe('1.2')
-  })
-
   it('shows one mistake and the command to run it', async () => {
-    const { code, stdout } = await runWorkbench(['mistakes', 'never-forwards'])
+    const { code, stdout } = await runWorkbench('mistakes never-forwards')
     expect(code).toBe(0)
     expect(stdout).toMatch(/^.+\nnever-forwards · Task 1\.1 /)
     expect(stdout).toContain('npx workbench mistakes never-forwards --task 1.1 --run')
   })
 
-  it('suggests a correction for a typo', async () => {
-    expect(await expectUsageError('mistakes no-dedupe', 'unknown-mistake')).toContain('no-dedup?')
-  })
-
-  it('requires --task for an ambiguous name', async () => {
-    expect(await expectUsageError('mistakes with-replacement --run', 'several-tasks')).toContain('1.3 or 2.1')
-  })
-
-  it('grades and diagnoses the example program with --run', async () => {
-    const { code, stdout } = await runWorkbench(['mistakes', 'never-forwards', '--run'], {
-      cwd: createTempDir(),
-    })
+  it('identifies, grades and diagnoses the example program with --run', async () => {
+    const cwd = createTempDir()
+    const { code, stdout } = await runWorkbench('mistakes never-forwards --run', { cwd })
     expect(code).toBe(0)
     expect(stdout).toMatch(/^✗ 1\.1 .*\(never-forwards\)/ms)
     expect(collapseWhitespace(stdout)).toMatch(/npx workbench replay 1\.1-\S+ --file /)
-  })
-
-  it('identifies the example program before its report', async () => {
-    const cwd = createTempDir()
-    const { stdout } = await runWorkbench(['mistakes', 'never-forwards', '--run'], { cwd })
     const [before = ''] = stdout.split(/^✗ 1\.1 /m)
     expect(before).toContain('example')
     const [, file = ''] = /^ {2}(\S+)$/m.exec(before) ?? []
@@ -164,52 +143,43 @@ describe.concurrent('mistakes', () => {
 
   it('includes the report with --run --json', async () => {
     const graded = mistake.extend({ report: z.looseObject({ verdict: z.literal('violated') }) })
-    const [entry] = await runJson(graded, 'mistakes', 'never-forwards', '--run')
+    const [entry] = await listEntries(graded, 'mistakes never-forwards --run')
     expect(entry?.slug).toBe('never-forwards')
   })
 })
 
 describe.concurrent('concepts', () => {
   it('lists all terms with their tasks', async () => {
-    const { code, stdout } = await runWorkbench(['concepts'])
+    const { code, stdout } = await runWorkbench('concepts')
     expect(code).toBe(0)
     expect(stdout).toMatch(/^Anti-entropy +\d\.\d/im)
   })
 
   it('ignores case and punctuation in a term', async () => {
-    const { stdout } = await runWorkbench(['concepts', 'g', 'set'])
+    const { stdout } = await runWorkbench('concepts g set')
     expect(stdout).toMatch(/^G-Set\n/)
     expect(stdout).toMatch(/https:\S+\n$/)
   })
 
-  it('suggests a correction for a typo', async () => {
-    expect(await expectUsageError('concepts fanuot', 'unknown-concept')).toContain('Fanout')
-  })
-
   it.each([
-    [['version', 'vector'], 'Version vectors'],
-    [['conflict-free', 'replicated', 'data', 'types'], 'CRDT'],
+    ['version vector', 'Version vectors'],
+    ['conflict-free replicated data types', 'CRDT'],
   ])('resolves %j to %s', async (words, term) => {
-    const { stdout } = await runWorkbench(['concepts', ...words])
-    expect(stdout.split('\n')[0]).toBe(term)
+    expect(await runJson(`concepts ${words}`)).toMatchObject([{ term }])
   })
 
   it('lists all matches for an ambiguous term', async () => {
-    const { code, stdout, stderr } = await runWorkbench(['concepts', 'LWW'])
+    const { code, stdout, stderr } = await runWorkbench('concepts LWW')
     expect(code).toBe(0)
     expect(stdout).toMatch(/\n\nLWW register .*\nLWW limitation .*\n$/)
     expect(stderr).toContain('npx workbench concepts lww register')
-    const terms = await runJson(concept, 'concepts', 'LWW')
+    const terms = await listEntries(concept, 'concepts LWW')
     expect(terms.map(({ term }) => term)).toEqual(['LWW register', 'LWW limitation'])
   })
 
-  it('points to definitions that mention an unknown term', async () => {
-    expect(await expectUsageError('concepts disease', 'unknown-concept')).toContain('Epidemic')
-  })
-
   it('filters the JSON by task', async () => {
-    const all = await runJson(concept, 'concepts')
-    const filtered = await runJson(concept, 'concepts', '--task', '2.4')
+    const all = await listEntries(concept, 'concepts')
+    const filtered = await listEntries(concept, 'concepts --task 2.4')
     expect(filtered.length).toBeLessThan(all.length)
   })
 })
@@ -219,15 +189,10 @@ describe.concurrent('prerequisites', () => {
     prerequisites: z.array(prerequisite).min(1),
     tasks: z.array(taskDependencies).min(1),
   })
-  const loadJson = async (...args: string[]) => {
-    const { code, stdout, stderr } = await runWorkbench(['prerequisites', '--json', ...args])
-    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
-    return outputSchema.parse(JSON.parse(stdout))
-  }
+  const loadJson = async (args = '') => outputSchema.parse(await runJson(`prerequisites ${args}`))
 
   it('prints every prerequisite, then the task dependencies', async () => {
-    const { code, stdout, stderr } = await runWorkbench(['prerequisites'])
-    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+    const stdout = await expectSuccess(['prerequisites'])
     expect(stdout).toMatch(/^Reading TypeScript\n/)
     for (const { title } of loadPrerequisites(findPackageRoot(), track))
       expect(stdout).toContain(`${title}\n`)
@@ -237,7 +202,7 @@ describe.concurrent('prerequisites', () => {
   })
 
   it('filters by task', async () => {
-    const { stdout } = await runWorkbench(['prerequisites', '--task', 'fanout-probability'])
+    const { stdout } = await runWorkbench('prerequisites --task fanout-probability')
     expect(stdout).toContain('A little probability\n')
     expect(stdout).not.toContain('Logical clocks')
     expect(stdout).toMatch(/2\.2 .*\n\n {2}1\.1 .*\n {2}1\.3 .*\n {2}2\.1 .*\n$/)
@@ -253,7 +218,7 @@ describe.concurrent('prerequisites', () => {
       'orset',
       'last-seat',
     ])
-    const { prerequisites, tasks } = await loadJson('--task', '4.4')
+    const { prerequisites, tasks } = await loadJson('--task 4.4')
     expect(prerequisites.map(({ title }) => title)).toContain('Logical clocks')
     expect(tasks).toMatchObject([
       { task: '4.4', buildsOn: ['4.3'], ground: ['1.1', '1.3', '2.1', '2.3', '4.1', '4.3'] },
@@ -262,14 +227,9 @@ describe.concurrent('prerequisites', () => {
 })
 
 describe.concurrent('reading', () => {
-  it('prints guidance for each entry', async () => {
-    const { code, stdout } = await runWorkbench(['reading'])
-    expect(code).toBe(0)
-    expect((stdout.match(/^What to look for$/gm) ?? []).length).toBeGreaterThanOrEqual(4)
-  })
-
-  it('prints JSON', async () => {
-    expect((await runJson(reading, 'reading')).length).toBeGreaterThanOrEqual(4)
+  it('prints every entry as text and as JSON', async () => {
+    const entries = await listEntries(reading, 'reading')
+    expect((await expectSuccess('reading')).match(/^What to look for$/gm)).toHaveLength(entries.length)
   })
 })
 

@@ -118,7 +118,7 @@ describe.concurrent('in a terminal', () => {
 
   it('the UI picks up results from another process, and flags a stale result on exit', async () => {
     const cwd = await createDirWithWorkspace()
-    const grade = () => runWorkbench(['grade', '1.1'], { cwd })
+    const grade = () => runWorkbench('grade 1.1', { cwd })
     copyFileSync(solutionPath('solution.ts'), join(cwd, learnerProgramPath))
     const size = { columns: 80, rows: 24 }
     const terminal = startInTerminal(process.execPath, [executable], size, createCleanEnv(), cwd)

@@ -13,13 +13,8 @@ it("prints the results under Maelstrom's names", async () => {
 })
 
 it('injects a partition even in a short test, and explains the lost value', async () => {
-  const { stdout, code } = await runWorkbench([
-    ...broadcastArgs,
-    '--nemesis',
-    'partition',
-    '--topology',
-    'line',
-  ])
+  const faults = ['--nemesis', 'partition', '--topology', 'line']
+  const { stdout, code } = await runWorkbench([...broadcastArgs, ...faults])
   expect(collapseWhitespace(stdout)).toMatch(/read.* partition .*dropped/)
   expect(code).toBe(1)
 })
@@ -37,10 +32,7 @@ it('enforces --availability', async () => {
 
 it('builds TypeScript for --real, and runs it as a process', async () => {
   const cwd = createTempDir({ 'node.ts': 'const code: number = 7\nprocess.exit(code)' })
-  const { stdout } = await runWorkbench(
-    ['test', '-w', 'echo', '--bin', 'node.ts', '--real', '--node-count', '1'],
-    { cwd },
-  )
+  const { stdout } = await runWorkbench('test -w echo --bin node.ts --real --node-count 1', { cwd })
   expect(collapseWhitespace(stdout)).toMatch(/real time.* n0 .*code 7/)
 })
 

@@ -37,6 +37,17 @@ const cases: [args: string, error: string | RegExp, detail?: string][] = [
   ['solution 1.1', 'not-passed', '--spoil'],
   ['reset 1.1', 'no-workspace'],
   ['status', 'no-workspace'],
+  ['compare lww-vv --all', 'names-and-all'],
+  ['compare puhs-pull', 'unknown-comparison', 'push-pull?'],
+  ['completion tcsh', 'unknown-shell', 'bash, zsh, fish'],
+  ['concepts fanuot', 'unknown-concept', 'Fanout'],
+  ['concepts disease', 'unknown-concept', 'Epidemic'],
+  ['dev power program.ts', 'no-task'],
+  ['explore 2.1', 'no-schedules', '4.1'],
+  ['interview --practice', 'no-terminal'],
+  ['interview --task 9.9', 'unknown-task'],
+  ['mistakes no-dedupe', 'unknown-mistake', 'no-dedup?'],
+  ['mistakes with-replacement --run', 'several-tasks', '1.3 or 2.1'],
 ]
 
 it.for(cases)('rejects %s', async ([args, error, detail]) => {

@@ -5,6 +5,8 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { inject } from 'vitest'
 import { loadTrack } from '../../lib/course/track/load.ts'
+import { requireTask } from '../../lib/course/track/resolve-task.ts'
+import { solutionsFolder } from '../../lib/course/track/solutions.ts'
 import { createWorkspace } from '../../lib/course/workspace/create.ts'
 import { addFiles } from '../course/track/exercises.ts'
 
@@ -18,7 +20,12 @@ export const { version } = JSON.parse(readFileSync(path.join(repository, 'packag
 
 /** Returns the path of a task 1.1 program, such as "mistakes/no-dedup.ts". */
 export function solutionPath(name: string): string {
-  return path.join(repository, 'solutions', '1-naive-broadcast', '1-basic-broadcast', name)
+  return programPath('1.1', name)
+}
+
+/** Returns the path of any task's program, such as "mistakes/tells-once.ts" for 4.1. */
+export function programPath(task: string, name: string): string {
+  return path.join(solutionsFolder(requireTask(track, task, repository)), name)
 }
 
 /** The workspace file for task 1.1, relative to the folder where `start` ran. */
@@ -100,4 +107,8 @@ export const escapeSequence = /\u001b/
 /** Undoes line wrapping and indentation. */
 export function collapseWhitespace(text: string): string {
   return text.split(/\s+/).join(' ')
+}
+
+export function measureWidth(text: string): number {
+  return Math.max(...text.split('\n').map((line) => line.length))
 }

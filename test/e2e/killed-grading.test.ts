@@ -1,51 +1,40 @@
-import { spawn } from 'node:child_process'
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { once } from 'node:events'
+import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { beforeAll, expect, test } from 'vitest'
+import { readAttempts } from '../../lib/course/workspace/record.ts'
 import { createRng } from '../../lib/simulator/random.ts'
+import {
+  type CommandResult,
+  createTempDir,
+  learnerProgramPath,
+  solutionPath,
+  startWorkbench,
+  waitForExit,
+} from '../cli/workbench.ts'
 
 // For a longer run: KILLS=200 npx vitest run test/e2e/killed-grading.test.ts
 const kills = Number(process.env.KILLS ?? 5)
-const root = findPackageRoot()
-const workbench = path.join(root, 'dist/workbench.js')
-const home = mkdtempSync(path.join(tmpdir(), 'gossip-killed-'))
-const workspace = path.join(home, 'gossip-workspace')
-
-type RunResult = { stdout: string; killed: boolean }
+const cwd = createTempDir()
+const workspace = path.join(cwd, 'gossip-workspace')
 
 /** Runs the CLI, and optionally kills it some time after it starts or first prints. */
-async function run(args: string[], killTime?: { after: 'start' | 'output'; ms: number }): Promise<RunResult> {
-  const child = spawn(process.execPath, [workbench, ...args], {
-    cwd: existsSync(workspace) ? workspace : home,
-    stdio: ['ignore', 'pipe', 'ignore'],
-  })
-  let stdout = ''
-  let onOutput = () => {}
-  const output = new Promise<void>((resolve) => {
-    onOutput = resolve
-  })
-  child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
-    stdout += chunk
-    onOutput()
-  })
-  const closed = new Promise<RunResult>((resolve) => {
-    child.on('close', (_code, signal) => resolve({ stdout, killed: signal === 'SIGKILL' }))
-  })
+async function run(
+  args: string[],
+  killTime?: { after: 'start' | 'output'; ms: number },
+): Promise<CommandResult> {
+  const child = startWorkbench(args, { cwd })
+  const exited = waitForExit(child)
   if (killTime !== undefined) {
-    if (killTime.after === 'output') await Promise.race([output, closed])
+    if (killTime.after === 'output' && child.stdout) await Promise.race([once(child.stdout, 'data'), exited])
     await wait(killTime.ms)
     child.kill('SIGKILL')
   }
-  return closed
+  return exited
 }
 
-function countAttempts(): number {
-  const lines = readFileSync(path.join(workspace, '.workbench/attempts.jsonl'), 'utf8').split('\n')
-  return lines.filter((line) => line.includes('"verdict"')).length
-}
+const countAttempts = () => readAttempts({ folder: workspace }, '1.1').length
 
 /** Ignores tmp/, which may hold partial files until the next write cleans it up. */
 function expectIntactFiles(): void {
@@ -58,13 +47,10 @@ function expectIntactFiles(): void {
 
 beforeAll(async () => {
   await run(['start'])
-  const task = '1-naive-broadcast/1-basic-broadcast'
   // Use a buggy program so that grading also saves failed runs.
-  cpSync(path.join(root, 'solutions', task, 'mistakes/never-forwards.ts'), path.join(workspace, `${task}.ts`))
+  cpSync(solutionPath('mistakes/never-forwards.ts'), path.join(cwd, learnerProgramPath))
   await run(['grade', '1.1'])
 }, 60_000)
-
-afterAll(() => rmSync(home, { recursive: true, force: true }))
 
 test(`grade, killed at ${kills} random moments, loses no recorded attempt and leaves no half-written file`, {
   timeout: 60_000 + kills * 8_000,
@@ -79,8 +65,8 @@ test(`grade, killed at ${kills} random moments, loses no recorded attempt and le
       kill % 2 === 0
         ? ({ after: 'start', ms: rng() * 1500 } as const)
         : ({ after: 'output', ms: rng() * 30 } as const)
-    const { killed } = await run(['grade', '1.1'], killTime)
-    if (killed) killedCount++
+    const { code } = await run(['grade', '1.1'], killTime)
+    if (code === null) killedCount++
     expect(countAttempts()).toBeGreaterThanOrEqual(recorded)
     recorded = countAttempts()
     expectIntactFiles()

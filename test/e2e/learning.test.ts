@@ -1,8 +1,7 @@
-import { copyFileSync, readdirSync } from 'node:fs'
+import { copyFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { createCleanEnv, createTempDir, executable } from '../cli/workbench.ts'
+import { createCleanEnv, createTempDir, executable, programPath } from '../cli/workbench.ts'
 import { expectAtEverySize, fitsWindow } from '../ui/terminal/harness/sizes.ts'
 import { killAllTerminals, startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
 
@@ -17,40 +16,18 @@ async function start(): Promise<{ terminal: Terminal; write(program: string): vo
   const env = { ...createCleanEnv(), EDITOR: `cp ${next}`, VISUAL: '' }
   const terminal = startInTerminal(process.execPath, [executable], { columns: 80, rows: 24 }, env, folder)
   await terminal.waitForText(/0 of \d+ passed/)
-  return { terminal, write: (program) => copyFileSync(resolveProgram(program), next) }
-}
-
-/** Resolves a name such as "1.1 mistakes/no-dedup" to a path in solutions/. */
-function resolveProgram(program: string): string {
-  const [number = '', name] = program.split(' ')
-  const findSubfolder = (folder: string, prefix: string | undefined) =>
-    path.join(folder, readdirSync(folder).find((entry) => entry.startsWith(`${prefix}-`)) ?? '')
-  const [part, task] = number.split('.')
-  return path.join(
-    findSubfolder(findSubfolder(path.join(findPackageRoot(), 'solutions'), part), task),
-    `${name}.ts`,
-  )
+  return { terminal, write: (program) => copyFileSync(program, next) }
 }
 
 const cases = [
-  {
-    task: '1.1',
-    next: '1.2',
-    mistake: 'never-forwards',
-    reason: /▸ \d\. 100 ms +n1 never sent \S+ to n2/,
-  },
+  { task: '1.1', next: '1.2', mistake: 'never-forwards', reason: /▸ \d\. 100 ms +n1 never sent \S+ to n2/ },
   {
     task: '3.2',
     next: '3.3',
     mistake: 'fallback-stops-at-children',
     reason: /▸ \d\. .*n\d (did not|didn't|never) sen[dt] .*to n\d/,
   },
-  {
-    task: '4.4',
-    next: '4.5',
-    mistake: 'arrival-order-wins',
-    reason: /▸ \d\. .*n\d .*"cart"/,
-  },
+  { task: '4.4', next: '4.5', mistake: 'arrival-order-wins', reason: /▸ \d\. .*n\d .*"cart"/ },
 ]
 
 describe('in a terminal', () => {
@@ -60,7 +37,7 @@ describe('in a terminal', () => {
       const { terminal, write } = await start()
       terminal.press('/', task, '\r')
       await expectAtEverySize(terminal, task, /g grade/)
-      write(`${task} mistakes/${mistake}`)
+      write(programPath(task, `mistakes/${mistake}.ts`))
       terminal.press('e')
       // Returning from the editor grades the changed file.
       await terminal.waitForText(/✗ \d+ of \d+ checks failed/)
@@ -83,7 +60,7 @@ describe('in a terminal', () => {
       await terminal.waitForFrame(({ lines }) => getStatus(lines) !== first)
       terminal.press('[')
       await terminal.waitForFrame(({ lines }) => getStatus(lines) === first)
-      write(`${task} solution`)
+      write(programPath(task, 'solution.ts'))
       terminal.press('e')
       await terminal.waitForText('✓ The last failing run is fixed.')
       await terminal.waitForText('✓ passed')

@@ -1,10 +1,8 @@
-import { readFile } from 'node:fs/promises'
-import path from 'node:path'
 import { expect, it } from 'vitest'
-import { repository } from './npm.ts'
+import { readDoc } from './docs.ts'
 
-it('every bundled package has a permissive license', async () => {
-  const text = await readFile(path.join(repository, 'dist', 'THIRD-PARTY-LICENSES.txt'), 'utf8')
+it('every bundled package has a permissive license', () => {
+  const text = readDoc('dist/THIRD-PARTY-LICENSES.txt')
   const licenses = [...text.matchAll(/^\S+ \d+\.\d+\.\d+\S* \((.+)\)$/gm)].map(([, license]) => license)
   const permissive = ['0BSD', 'Apache-2.0', 'BlueOak-1.0.0', 'BSD-2-Clause', 'BSD-3-Clause', 'ISC', 'MIT']
   expect(licenses).not.toEqual([])

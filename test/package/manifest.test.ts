@@ -1,13 +1,12 @@
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { repository } from './npm.ts'
+import { readDoc } from './docs.ts'
 
 type Manifest = { [kind in 'dependencies' | 'devDependencies' | 'optionalDependencies']?: Versions }
 type Versions = { [name: string]: string }
 
-const manifest: Manifest = readJson('package.json')
-const locked: { [folder: string]: Manifest } = readJson('package-lock.json').packages
+const manifest: Manifest = JSON.parse(readDoc('package.json'))
+const locked: { [folder: string]: Manifest } = JSON.parse(readDoc('package-lock.json')).packages
 
 it('every dependency is pinned to one version', () => {
   const versions = Object.entries({ ...manifest.dependencies, ...manifest.devDependencies })
@@ -29,8 +28,4 @@ function listLookupPaths(name: string, folder: string): string[] {
   const parent = folder.replace(/(^|\/)node_modules\/(@[^/]+\/)?[^/]+$/, '')
   const nearest = path.posix.join(folder, 'node_modules', name)
   return folder === '' ? [nearest] : [nearest, ...listLookupPaths(name, parent)]
-}
-
-function readJson(file: string) {
-  return JSON.parse(readFileSync(path.join(repository, file), 'utf8'))
 }

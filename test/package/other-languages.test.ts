@@ -1,20 +1,19 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { loadGrader } from '../../lib/grading/grade/load-grader.ts'
 import { RealTimeRunner } from '../../lib/runtime/process/real-time-runner.ts'
 import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
+import { createTempDir, executable } from '../cli/workbench.ts'
 import { realTime } from '../support/real-time.ts'
 import { buildScenarioPlan, findFailedChecks } from '../support/task-grading.ts'
 import { readCodeBlock } from './docs.ts'
 
 const root = findPackageRoot()
-const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-languages-'))
-afterAll(() => rmSync(folder, { recursive: true }))
+const folder = createTempDir()
 
 const canRun = (command: string, ...args: string[]) => spawnSync(command, args).status === 0
 
@@ -22,7 +21,7 @@ const canRun = (command: string, ...args: string[]) => spawnSync(command, args).
 function runWithGoProgram(command: string[], program: string): string {
   writeFileSync(join(folder, 'main.go'), program)
   const args = [...command, '--file', 'main.go']
-  return spawnSync(process.execPath, [join(root, 'dist/workbench.js'), ...args], {
+  return spawnSync(process.execPath, [executable, ...args], {
     cwd: folder,
     encoding: 'utf8',
   }).stdout

@@ -1,20 +1,17 @@
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { copyFileSync, existsSync, readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { commands } from '../../lib/cli/commands.ts'
+import { createTempDir, executable, learnerProgramPath } from '../cli/workbench.ts'
 import { readCodeBlock, readCodeBlocks, readDoc } from './docs.ts'
 import { repository } from './npm.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-readme-'))
-afterAll(() => rmSync(folder, { recursive: true }))
-
 const tutorial = 'docs/getting-started.md'
-beforeAll(() => writeFileSync(join(folder, 'tour.ts'), readCodeBlock(tutorial, 'ts')))
+const folder = createTempDir({ 'tour.ts': readCodeBlock(tutorial, 'ts') })
 
 function runCommand(command: string) {
-  const args = [join(repository, 'dist', 'workbench.js'), ...command.trim().split(' ')]
+  const args = [executable, ...command.trim().split(' ')]
   return spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' })
 }
 
@@ -29,11 +26,7 @@ describe('the README', () => {
     for (const [command] of script.matchAll(/(?<=npx workbench )[^#\n]+/g)) {
       // The README shows the report for the tutorial's buggy program.
       const isGrade = command.startsWith('grade')
-      if (isGrade)
-        copyFileSync(
-          join(folder, 'tour.ts'),
-          join(folder, 'gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts'),
-        )
+      if (isGrade) copyFileSync(join(folder, 'tour.ts'), join(folder, learnerProgramPath))
       const { status, stdout, stderr } = runCommand(command)
       expect(status, `${command}: ${stderr}`).toBe(isGrade ? 1 : 0)
       output += stdout

@@ -1,35 +1,29 @@
 import { execFile } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { readdir, symlink } from 'node:fs/promises'
 import path from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { createTempDir } from '../cli/workbench.ts'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { createTempDir, executable, version } from '../cli/workbench.ts'
+import { addFiles } from '../course/track/exercises.ts'
 import { createCleanEnv, npm, repository } from './npm.ts'
 
 const run = promisify(execFile)
 
 /** A temporary project with the tarball installed. */
-let folder = ''
+const folder = createTempDir({ 'package.json': '{ "private": true, "type": "module" }' })
 const packagePath = (...parts: string[]) => path.join(folder, 'node_modules', 'gossip-workbench', ...parts)
 
 beforeAll(async () => {
-  if (!existsSync(path.join(repository, 'dist', 'workbench.js')))
-    throw new Error('Run `npm run build` first.')
-  folder = await mkdtemp(path.join(tmpdir(), 'gossip-workbench-install-'))
+  if (!existsSync(executable)) throw new Error('Run `npm run build` first.')
   // Skip the prepare script: rebuilding dist/ would disrupt tests running in parallel.
   const { stdout } = await npm(repository, 'pack', '--json', '--ignore-scripts', '--pack-destination', folder)
   const tarball = `./${JSON.parse(stdout)[0].filename}`
-  await writeFile(path.join(folder, 'package.json'), '{ "private": true, "type": "module" }')
   await npm(folder, 'install', '--prefer-offline', '--no-audit', '--no-fund', tarball)
 }, 300_000)
 
-afterAll(() => rm(folder, { recursive: true, force: true }))
-
 describe('the installed package', () => {
   it('starts as npx workbench', async () => {
-    const { version } = JSON.parse(await readFile(path.join(repository, 'package.json'), 'utf8'))
     const { stdout } = await npm(folder, 'exec', '--no', '--', 'workbench', '--version')
     expect(stdout.trim()).toBe(version)
   })
@@ -70,20 +64,13 @@ describe('the installed package', () => {
   })
 
   it('provides types without any other package', async () => {
-    await write('src/right.ts', program('node.send(peer, { type: "gossip" })'))
-    await expect(typeCheck('src/right.ts')).resolves.toBe('')
-  })
-
-  it('reports an unknown node method as a type error', async () => {
-    await write('src/wrong.ts', program('node.shout(peer)'))
-    await expect(typeCheck('src/wrong.ts')).resolves.toContain(
-      "Property 'shout' does not exist on type 'Node'",
-    )
+    expect(await typeCheck('node.send(peer, { type: "gossip" })')).toBe('')
+    expect(await typeCheck('node.shout(peer)')).toContain("Property 'shout' does not exist on type 'Node'")
   })
 
   it('declares only the globals that the sandbox provides', async () => {
-    await write('src/outside.ts', program('console.log(peer); setTimeout(() => {}, 1); process.exit()'))
-    const problems = (await typeCheck('src/outside.ts')).trim().split('\n')
+    const output = await typeCheck('console.log(peer); setTimeout(() => {}, 1); process.exit()')
+    const problems = output.trim().split('\n')
     expect(problems.filter((line) => line.startsWith('src'))).toHaveLength(1)
     expect(problems[0]).toContain("'process'")
   })
@@ -107,7 +94,7 @@ describe.skipIf(process.platform === 'win32')('a suggested command runs when pas
   })
 
   it('under a local install', async () => {
-    await write('nested/package.json', '{}')
+    addFiles(folder, { 'nested/package.json': '{}' })
     expect(await pasteSuggestion('npx gossip-workbench', path.join(folder, 'nested'))).toMatch(
       /^npx workbench hint/,
     )
@@ -137,13 +124,10 @@ export default function (node: Node) {
 }
 `
 
-async function write(file: string, text: string): Promise<void> {
-  await mkdir(path.dirname(path.join(folder, file)), { recursive: true })
-  await writeFile(path.join(folder, file), text)
-}
-
 /** Returns the compiler's errors, or an empty string. */
-async function typeCheck(file: string): Promise<string> {
+async function typeCheck(statement: string): Promise<string> {
+  const file = 'src/program.ts'
+  addFiles(folder, { [file]: program(statement) })
   const tsc = path.join(repository, 'node_modules', 'typescript', 'bin', 'tsc')
   const flags = '--noEmit --strict --ignoreConfig --lib es2023 --target es2023 --module esnext'.split(' ')
   const resolution = ['--moduleResolution', 'bundler', '--types', '']

@@ -47,7 +47,7 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
       `"${options.shard}" isn't a shard. For the third of eight, use --shard 3/8.`,
     )
 
-  const track = loadTrack(findPackageRoot())
+  const track = loadTrack()
   const findTask = (name: string) => requireTask(track, name, cwd)
   const tempFolder = createTempFolder(context)
   const { manifest, submissions } = await planClass({

@@ -1,10 +1,8 @@
 import { loadTrack, type Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
-import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import { resolveSubmission, type TaskSubmission } from '../../course/workspace/submission.ts'
 import { watchChanges } from '../../course/workspace/watch.ts'
-import type { GradeResult } from '../../grading/grade/grade.ts'
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
 import { mapInOrder } from '../../grading/grade/map-in-order.ts'
 import type { Report } from '../../grading/grade/report.ts'
@@ -33,7 +31,7 @@ export async function run(invocation: Invocation): Promise<number> {
     return (await import('../grade-executable.ts')).gradeExecutable(invocation, options.bin)
   const submissions = selectSubmissions(invocation)
   const sandbox = openSandbox(context)
-  if (options.watch) return watchAndGrade(sandbox, submissions, options, seed, context)
+  if (options.watch && submissions[0]) return watchAndGrade(sandbox, submissions[0], seed, invocation)
   const reporter = createReporter(invocation)
   const reports: Report[] = []
   const recordErrors: unknown[] = []
@@ -75,7 +73,7 @@ export async function run(invocation: Invocation): Promise<number> {
 }
 
 function selectSubmissions({ args, options, context }: Invocation): TaskSubmission[] {
-  const tasks = selectTasks(loadTrack(findPackageRoot()), args, options.all === true, context)
+  const tasks = selectTasks(loadTrack(), args, options.all === true, context)
   if (tasks.length !== 1 && options.file !== undefined)
     throw new UserError('one-task', '--file requires exactly one task.')
   if (tasks.length !== 1 && options.watch)
@@ -105,14 +103,9 @@ async function renderExtras({ references, benchmark }: ExtraMeasurements, { styl
 }
 
 /** Records the attempt, and returns any error instead of throwing it. */
-function tryToRecord(
-  submission: TaskSubmission,
-  result: GradeResult,
-  seed: number,
-  context: CliContext,
-): unknown {
+function tryToRecord(...args: Parameters<typeof recordGrading>): unknown {
   try {
-    recordGrading(submission, result, seed, context)
+    recordGrading(...args)
     return undefined
   } catch (recordError) {
     return recordError
@@ -125,13 +118,10 @@ const taskLookahead = 2
 /** Regrades on every save until interrupted or stdout closes. A UserError doesn't stop it, since the next save may fix it. */
 async function watchAndGrade(
   sandbox: ProgramRunner,
-  submissions: TaskSubmission[],
-  options: Invocation['options'],
+  submission: TaskSubmission,
   seed: number,
-  context: CliContext,
+  { options, context }: Invocation,
 ): Promise<number> {
-  const [submission] = submissions
-  if (submission === undefined) return 0
   const progress = await showProgress(context)
   let passed = false
   let isFirstRun = true

@@ -1,5 +1,4 @@
 import { allTasks, loadTrack, type Track } from '../../course/track/load.ts'
-import { findPackageRoot } from '../../course/track/root.ts'
 import {
   buildTrackEntries,
   findLearner,
@@ -11,7 +10,7 @@ import { renderTrack } from '../../ui/text/track-text.ts'
 import type { Invocation } from '../command.ts'
 
 export async function run({ options, context }: Invocation): Promise<number> {
-  const track = loadTrack(findPackageRoot())
+  const track = loadTrack()
   const learner = findLearner(context)
   if (options.json) context.printJson(toJson(track, learner))
   else {

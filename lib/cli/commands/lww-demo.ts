@@ -1,5 +1,4 @@
 import { loadTrack } from '../../course/track/load.ts'
-import { findPackageRoot } from '../../course/track/root.ts'
 import { requireLearner } from '../../course/workspace/learner.ts'
 import { defaultRaceConfig, type RaceConfig } from '../../demos/lww/config.ts'
 import { type LwwDemo, measureLostWrites, runRace, StoreFailedError } from '../../demos/lww/demo.ts'
@@ -35,7 +34,7 @@ export async function run({ options, context }: Invocation): Promise<number> {
   const { trials = defaultTrials, json = false, mine = false } = options
   const config = parseRaceConfig(options)
   const sandbox = openSandbox(context)
-  const track = loadTrack(findPackageRoot())
+  const track = loadTrack()
   const reference = getReferenceStore(track)
   const stores = mine
     ? getLearnerStores(track, reference, requireLearner(context))

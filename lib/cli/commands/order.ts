@@ -1,5 +1,4 @@
 import { allTasks, loadTrack } from '../../course/track/load.ts'
-import { findPackageRoot } from '../../course/track/root.ts'
 import { requireWorkspace } from '../../course/workspace/learner.ts'
 import { loadLastRun } from '../../grading/submission/saved-runs.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
@@ -15,7 +14,7 @@ import { createLineReader } from '../line-reader.ts'
 /** Runs the happens-before quiz. Without a terminal, prints one question with its answer. */
 export async function run({ options, context }: Invocation): Promise<number> {
   const { style, print, notify, interactive } = context
-  const trace = loadLastRun(allTasks(loadTrack(findPackageRoot())), requireWorkspace(context))
+  const trace = loadLastRun(allTasks(loadTrack()), requireWorkspace(context))
   if (trace === undefined)
     throw new UserError(
       'no-run',

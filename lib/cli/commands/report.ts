@@ -1,7 +1,6 @@
 import { resolve } from 'node:path'
 import { loadTrack } from '../../course/track/load.ts'
 import { resolveTask } from '../../course/track/resolve-task.ts'
-import { findPackageRoot } from '../../course/track/root.ts'
 import { requireWorkspace } from '../../course/workspace/learner.ts'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import type { GradeResult } from '../../grading/grade/grade.ts'
@@ -40,9 +39,7 @@ async function loadResult(invocation: Invocation): Promise<Pick<GradeResult, 're
     throw new UserError('no-run', '--file requires a run ID. `npx workbench grade` lists the failed runs.')
   const workspace = requireWorkspace(context)
   const task =
-    name === undefined
-      ? findLastGradedTask(loadTrack(findPackageRoot()).tasks, workspace)
-      : resolveTask(name, context).number
+    name === undefined ? findLastGradedTask(loadTrack().tasks, workspace) : resolveTask(name, context).number
   const result = task === undefined ? undefined : loadLastResult(task, workspace)
   if (result === undefined)
     throw new UserError(

@@ -26,56 +26,38 @@ const legacyJsonKeys = {
 /** The JSON output omits per-node details for larger clusters. */
 const maxListedNodes = 1000
 
-export async function run({ options, context }: Invocation): Promise<number> {
-  const simulation = parseSimulationRequest(options)
-  const { seed = 1, json = false } = options
-  switch (simulation.kind) {
-    case 'epidemic':
-      await printEpidemic(simulation.epidemic, seed, json, context)
-      break
-    case 'rumor':
-      await printRumor(simulation.rumor, seed, json, context)
-      break
-    case 'demers':
-      await printDemers(simulation.runs, seed, json, context)
-      break
-  }
+export async function run(invocation: Invocation): Promise<number> {
+  const simulation = parseSimulationRequest(invocation.options)
+  const { seed = 1 } = invocation.options
+  if (simulation.kind === 'epidemic') await printEpidemic(simulation.epidemic, seed, invocation)
+  else if (simulation.kind === 'rumor') await printRumor(simulation.rumor, seed, invocation)
+  else await printDemers(simulation.runs, seed, invocation)
   return 0
 }
 
-async function printEpidemic(
-  epidemic: EpidemicConfig,
-  seed: number,
-  json: boolean,
-  context: CliContext,
-): Promise<void> {
+async function printEpidemic(epidemic: EpidemicConfig, seed: number, { options, context }: Invocation) {
   const result = await runToCompletion(iterateEpidemic(epidemic, createRng(seed, 'epidemic')), context)
-  if (json) context.printJson(epidemicToJson(epidemic, seed, result))
+  if (options.json) context.printJson(epidemicToJson(epidemic, seed, result))
   else {
     const { renderEpidemic } = await import('../../ui/text/epidemic/epidemic-text.ts')
     context.print(...renderEpidemic(epidemic, seed, result, context.style))
   }
 }
 
-async function printRumor(
-  rumor: RumorConfig,
-  seed: number,
-  json: boolean,
-  context: CliContext,
-): Promise<void> {
+async function printRumor(rumor: RumorConfig, seed: number, { options, context }: Invocation) {
   const result = await runToCompletion(new RumorSimulation(rumor).cycles(createRng(seed, 'rumor')), context)
-  if (json) context.printJson(renameKeys({ ...rumor, seed, ...result }, legacyJsonKeys))
+  if (options.json) context.printJson(renameKeys({ ...rumor, seed, ...result }, legacyJsonKeys))
   else {
     const { renderRumor } = await import('../../ui/text/epidemic/rumor-text.ts')
     context.print(...renderRumor(rumor, seed, result, context.style))
   }
 }
 
-async function printDemers(runs: number, seed: number, json: boolean, context: CliContext): Promise<void> {
+async function printDemers(runs: number, seed: number, { options, context }: Invocation) {
   const rowCount = demersPaper.tables.flatMap(({ rows }) => rows).length
   context.notify(`Simulating ${rowCount} rows of ${runs} runs each. Use --trials to change the run count.`)
   const result = await reproduceDemers(runs, seed, context.signal)
-  if (json) return context.printJson(renameKeys({ paper: 'demers', ...result }, legacyJsonKeys))
+  if (options.json) return context.printJson(renameKeys({ paper: 'demers', ...result }, legacyJsonKeys))
   const { renderDemersTables } = await import('../../ui/text/epidemic/demers-text.ts')
   context.print(...renderDemersTables({ ...result, assumedRuns: assumedPaperRuns }, context.style))
 }

@@ -1,5 +1,4 @@
 import { loadTrack } from '../../course/track/load.ts'
-import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
 import { buildTrackEntries, type Learner, requireLearner } from '../../course/workspace/learner.ts'
@@ -14,7 +13,7 @@ import type { CliContext } from '../context.ts'
 
 export async function run({ context }: Invocation): Promise<number> {
   const { style, print } = context
-  const track = loadTrack(findPackageRoot())
+  const track = loadTrack()
   const learner = requireLearner(context)
   const entries = buildTrackEntries(track.tasks, learner)
   print(...wrapIndented('Workspace: ', learner.workspace.folder, style.width))

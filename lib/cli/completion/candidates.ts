@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { type OptionHandler, RootCommand } from '@bomb.sh/tab'
 import { allTasks, loadTrack } from '../../course/track/load.ts'
-import { findPackageRoot } from '../../course/track/root.ts'
 import { locateWorkspace } from '../../course/workspace/learner.ts'
 import { statePath } from '../../course/workspace/workspace.ts'
 import { parseRunId } from '../../grading/grade/run-id.ts'
@@ -50,7 +49,7 @@ type Candidate = { value: string; description: string }
 
 /** Offers slugs if the user has typed a letter, and task numbers otherwise. */
 function listTasks(current: string): Candidate[] {
-  return allTasks(loadTrack(findPackageRoot())).map(({ number, slug, title }) => ({
+  return allTasks(loadTrack()).map(({ number, slug, title }) => ({
     value: /^[a-z]/.test(current) ? slug : number,
     description: title,
   }))

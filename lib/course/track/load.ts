@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ContentError } from './content-error.ts'
 import { parseFrontMatter, requireField } from './front-matter.ts'
+import { findPackageRoot } from './root.ts'
 import { isOptional, type Subtrack, type Task, type TaskLevel } from './task.ts'
 
 export type Track = {
@@ -13,7 +14,7 @@ export type Track = {
 }
 
 /** Loads `<root>/exercises`. Keep this fast: `workbench list` waits for it. */
-export function loadTrack(root: string): Track {
+export function loadTrack(root = findPackageRoot()): Track {
   const exercises = join(root, 'exercises')
   const track: Track = { subtracks: [], tasks: [], optional: [] }
   for (const subtrackFolder of listNumberedFolders(exercises, { minNumber: 0 })) {

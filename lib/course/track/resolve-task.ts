@@ -4,12 +4,11 @@ import { UserError } from '../../simulator/protocol/user-error.ts'
 import { didYouMean } from './did-you-mean.ts'
 import { findTask } from './find.ts'
 import { loadTrack, type Track } from './load.ts'
-import { findPackageRoot } from './root.ts'
 import type { Task } from './task.ts'
 
 /** Like `requireTask`, for the installed track. */
 export function resolveTask(name: string, { cwd }: { cwd: string }): Task {
-  return requireTask(loadTrack(findPackageRoot()), name, cwd)
+  return requireTask(loadTrack(), name, cwd)
 }
 
 /** Finds a task by number, slug or path. Throws a UserError with suggestions if none matches. */

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 
 /** Runs `action`, converting file system errors that the user can fix into UserErrors. Rethrows all others. */
@@ -5,6 +6,15 @@ export function withDiskErrors<T>(path: string, action: () => T): T {
   try {
     return action()
   } catch (error) {
+    throw toDiskError(error, path) ?? error
+  }
+}
+
+export function readIfExists(path: string): Buffer | undefined {
+  try {
+    return readFileSync(path)
+  } catch (error) {
+    if (getErrorCode(error) === 'ENOENT') return undefined
     throw toDiskError(error, path) ?? error
   }
 }

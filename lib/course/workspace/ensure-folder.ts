@@ -1,6 +1,7 @@
-import { mkdirSync, statSync } from 'node:fs'
+import { mkdirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { getErrorCode } from './disk-error.ts'
+import { isFolder } from './find.ts'
 
 /** Replaces recursive `mkdirSync`, which misreports a read-only disk as ENOENT on Node 20. */
 export function ensureFolder(path: string): void {
@@ -12,8 +13,4 @@ export function ensureFolder(path: string): void {
     ensureFolder(dirname(path))
     ensureFolder(path)
   }
-}
-
-function isFolder(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
 }

@@ -10,7 +10,7 @@ export function findWorkspace(from: string): Workspace | undefined {
   }
 }
 
-function isFolder(path: string): boolean {
+export function isFolder(path: string): boolean {
   try {
     return statSync(path).isDirectory()
   } catch {

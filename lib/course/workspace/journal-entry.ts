@@ -28,9 +28,10 @@ export function parseEntry(line: string): JournalEntry | undefined {
   }
 }
 
-function parseFields(line: string): { [field: string]: unknown } {
+/** Returns no fields if `text` isn't a JSON object. */
+export function parseFields(text: string): { [field: string]: unknown } {
   try {
-    return { ...JSON.parse(line) }
+    return { ...JSON.parse(text) }
   } catch {
     return {}
   }

@@ -1,7 +1,7 @@
-import { closeSync, fstatSync, fsyncSync, openSync, readFileSync, readSync, writeSync } from 'node:fs'
+import { closeSync, fstatSync, fsyncSync, openSync, readSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { assertWorkspaceExists } from './assert-exists.ts'
-import { createDiskFullError, getErrorCode, withDiskErrors } from './disk-error.ts'
+import { createDiskFullError, readIfExists, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './ensure-folder.ts'
 import { type JournalEntry, parseEntry } from './journal-entry.ts'
 import { statePath, type Workspace } from './workspace.ts'
@@ -33,8 +33,7 @@ export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
  * lines. A file shorter than `start` must have been replaced, so it's read from the beginning.
  */
 export function readJournal(workspace: Workspace, start = 0): { entries: JournalEntry[]; end: number } {
-  const path = journalPath(workspace)
-  const bytes = withDiskErrors(path, () => readOrEmpty(path))
+  const bytes = readIfExists(journalPath(workspace)) ?? Buffer.alloc(0)
   const from = start <= bytes.length ? start : 0
   const end = Math.max(from, bytes.lastIndexOf('\n') + 1)
   const lines = bytes.toString('utf8', from, end).split('\n')
@@ -43,15 +42,6 @@ export function readJournal(workspace: Workspace, start = 0): { entries: Journal
 
 export function journalPath(workspace: Workspace): string {
   return statePath(workspace, 'attempts.jsonl')
-}
-
-function readOrEmpty(path: string): Buffer {
-  try {
-    return readFileSync(path)
-  } catch (error) {
-    if (getErrorCode(error) === 'ENOENT') return Buffer.alloc(0)
-    throw error
-  }
 }
 
 /** Detects a torn write, after which the next entry must start on a new line. */

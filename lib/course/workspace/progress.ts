@@ -1,6 +1,6 @@
 import { isRecord } from '../../simulator/protocol/message.ts'
 import type { Task } from '../track/task.ts'
-import { isNonNegativeInteger, type JournalEntry } from './journal-entry.ts'
+import { isNonNegativeInteger, type JournalEntry, parseFields } from './journal-entry.ts'
 
 /** The contents of `progress.json`. */
 export type Progress = {
@@ -60,9 +60,9 @@ export type ParsedProgress = { kind: 'valid'; progress: Progress } | { kind: 'co
 
 /** Validates by hand, because importing zod would use up the startup budget of `workbench list`. */
 export function parseProgress(text: string): ParsedProgress {
-  const file = parseObject(text)
-  if (isNonNegativeInteger(file?.version) && file.version > 1) return { kind: 'newer' }
-  if (file?.version !== 1 || !isNonNegativeInteger(file.counted) || !isRecord(file.tasks))
+  const file = parseFields(text)
+  if (isNonNegativeInteger(file.version) && file.version > 1) return { kind: 'newer' }
+  if (file.version !== 1 || !isNonNegativeInteger(file.counted) || !isRecord(file.tasks))
     return { kind: 'corrupt' }
   for (const task of Object.values(file.tasks)) migrateHints(task)
   if (!Object.values(file.tasks).every(isTaskProgress)) return { kind: 'corrupt' }
@@ -77,15 +77,6 @@ function migrateHints(task: unknown): void {
 
 /** Stops a corrupt file from allocating a huge array. */
 const maxHintLevel = 100
-
-function parseObject(text: string): { [field: string]: unknown } | undefined {
-  try {
-    const value: unknown = JSON.parse(text)
-    return isRecord(value) ? value : undefined
-  } catch {
-    return undefined
-  }
-}
 
 function isTaskProgress(value: unknown): value is TaskProgress {
   return (

@@ -1,6 +1,6 @@
-import { existsSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, rmSync } from 'node:fs'
 import { backUpFile } from './back-up-file.ts'
-import { getErrorCode, toDiskError, withDiskErrors } from './disk-error.ts'
+import { readIfExists, toDiskError } from './disk-error.ts'
 import { readJournal } from './journal.ts'
 import { applyEntries, emptyProgress, type ParsedProgress, type Progress, parseProgress } from './progress.ts'
 import { statePath, type Workspace } from './workspace.ts'
@@ -14,7 +14,9 @@ export type ProgressResult = { progress: Progress; notice?: string }
  */
 export function readProgress(workspace: Workspace): ProgressResult {
   const cached = readProgressFile(workspace)
-  const { base, notice } = resolveBaseProgress(workspace, cached)
+  const base = cached.kind === 'valid' ? cached.progress : emptyProgress
+  const isUnusable = cached.kind === 'corrupt' || cached.kind === 'newer'
+  const notice = isUnusable ? quarantineProgressFile(workspace, cached.kind) : undefined
   const { entries, end } = readJournal(workspace, base.counted)
   const progress = applyEntries(base, entries, end)
   return notice === undefined ? { progress } : { progress, notice }
@@ -26,30 +28,8 @@ export function progressFilePath(workspace: Workspace): string {
 
 /** Reads `progress.json` without replaying the journal. */
 export function readProgressFile(workspace: Workspace): ParsedProgress | { kind: 'missing' } {
-  const path = progressFilePath(workspace)
-  return withDiskErrors(path, () => {
-    try {
-      return parseProgress(readFileSync(path, 'utf8'))
-    } catch (error) {
-      if (getErrorCode(error) === 'ENOENT') return { kind: 'missing' }
-      throw error
-    }
-  })
-}
-
-function resolveBaseProgress(
-  workspace: Workspace,
-  cached: ReturnType<typeof readProgressFile>,
-): { base: Progress; notice?: string } {
-  switch (cached.kind) {
-    case 'valid':
-      return { base: cached.progress }
-    case 'missing':
-      return { base: emptyProgress }
-    case 'corrupt':
-    case 'newer':
-      return { base: emptyProgress, notice: quarantineProgressFile(workspace, cached.kind) }
-  }
+  const bytes = readIfExists(progressFilePath(workspace))
+  return bytes === undefined ? { kind: 'missing' } : parseProgress(bytes.toString())
 }
 
 /** Tries to move `progress.json` to a backup, and returns a notice for the learner. */

@@ -38,22 +38,15 @@ function record(workspace: Workspace, entry: JournalEntry): ProgressResult {
 
 /** Returns a notice on failure instead of throwing, since the journal already has the entry. */
 function writeProgressFile(workspace: Workspace, progress: Progress): string | undefined {
-  switch (readProgressFile(workspace).kind) {
-    case 'corrupt':
-    case 'newer':
-      // The file couldn't be backed up, so don't overwrite it. readProgress already reported this.
-      return undefined
-    case 'valid':
-    case 'missing':
-      try {
-        writeFileAtomic(workspace, progressFilePath(workspace), `${JSON.stringify(progress, null, 2)}\n`, {
-          durable: true,
-        })
-        return undefined
-      } catch (error) {
-        if (error instanceof UserError)
-          return `Your progress was saved, but its cache wasn't. ${error.message}`
-        throw error
-      }
+  const { kind } = readProgressFile(workspace)
+  // The file couldn't be backed up, so don't overwrite it. readProgress already reported this.
+  if (kind === 'corrupt' || kind === 'newer') return undefined
+  const text = `${JSON.stringify(progress, null, 2)}\n`
+  try {
+    writeFileAtomic(workspace, progressFilePath(workspace), text, { durable: true })
+    return undefined
+  } catch (error) {
+    if (error instanceof UserError) return `Your progress was saved, but its cache wasn't. ${error.message}`
+    throw error
   }
 }

@@ -1,4 +1,4 @@
-import { closeSync, fsyncSync, openSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { assertWorkspaceExists } from './assert-exists.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
@@ -25,23 +25,13 @@ export function writeFileAtomic(
     removeOrphanedFiles(folder)
     const temporary = join(folder, `${process.pid}-${basename(path)}`)
     try {
-      writeContents(temporary, text, durable)
+      writeFileSync(temporary, text, { flush: durable })
       renameSync(temporary, path)
     } catch (error) {
       rmSync(temporary, { force: true })
       throw error
     }
   })
-}
-
-function writeContents(path: string, text: string, durable: boolean): void {
-  const file = openSync(path, 'w')
-  try {
-    writeFileSync(file, text)
-    if (durable) fsyncSync(file)
-  } finally {
-    closeSync(file)
-  }
 }
 
 function removeOrphanedFiles(folder: string): void {

@@ -1,15 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import { findDependencies, withDependents } from '../../../lib/course/track/dependencies.ts'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
+import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
 
-const tasks = allTasks(loadTrack(findPackageRoot()))
-const getTask = (number: string): Task => {
-  const task = tasks.find((task) => task.number === number)
-  if (task === undefined) throw new Error(`Unknown task ${number}`)
-  return task
-}
+const tasks = allTasks(loadTrack())
+const getTask = (number: string) => resolveTask(number, { cwd: '/' })
 
 describe('findDependencies', () => {
   it('lists each transitive dependency once, in track order', () => {

@@ -2,6 +2,8 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
+import { loadTrack } from '../../../lib/course/track/load.ts'
+import { requireTask } from '../../../lib/course/track/resolve-task.ts'
 
 /** Matches a ContentError by its reason and a regex for the end of its location. */
 export function contentError(reason: string, location: string) {
@@ -41,4 +43,10 @@ export const exercises = {
   'exercises/2-trees/1-tree-house/hints.md': '## Hint 1\n\nUp.\n',
   'exercises/2-trees/1-tree-house/stub.ts': 'export default function () {}\n',
   'exercises/study/concepts.md': 'Not a task.\n',
+}
+
+/** Loads a task of the small track, after replacing or adding `files`. */
+export function loadFixtureTask(number: string, files: { [path: string]: string } = {}) {
+  const root = createTempFolder({ ...exercises, ...files })
+  return requireTask(loadTrack(root), number, root)
 }

@@ -2,9 +2,8 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { findTask, type TaskLookup } from '../../../lib/course/track/find.ts'
 import { loadTrack } from '../../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 
-const track = loadTrack(findPackageRoot())
+const track = loadTrack()
 
 describe('findTask finds a task', () => {
   it.each([
@@ -22,30 +21,16 @@ describe('findTask finds a task', () => {
     expect(find(name)).toMatchObject({ kind: 'found', task: { number: '1.1' } })
   })
 
-  it('by file name, relative to cwd', () => {
-    const lookup = findTask(track, '1-basic-broadcast.ts', { cwd: '/ws/1-naive-broadcast' })
-    expect(lookup).toMatchObject({ kind: 'found', task: { number: '1.1' } })
-  })
-
-  it('by "." inside its folder', () => {
-    const lookup = findTask(track, '.', { cwd: '/repo/solutions/1-naive-broadcast/1-basic-broadcast' })
-    expect(lookup).toMatchObject({ kind: 'found', task: { number: '1.1' } })
+  it.each([
+    ['1-basic-broadcast.ts', '/ws/1-naive-broadcast'],
+    ['.', '/repo/solutions/1-naive-broadcast/1-basic-broadcast'],
+  ])('by the path %s, relative to %s', (name, cwd) => {
+    expect(findTask(track, name, { cwd })).toMatchObject({ kind: 'found', task: { number: '1.1' } })
   })
 })
 
-describe('findTask finds the warm-up', () => {
-  it.each([
-    ['by number', '0.1'],
-    ['by slug', 'echo'],
-    ['by folder name', '1-echo'],
-    ['by the path of its file', '0-warm-up/1-echo.ts'],
-  ])('%s', (_, name) => {
-    expect(find(name)).toMatchObject({ kind: 'found', task: { number: '0.1' } })
-  })
-
-  it('as a suggestion for a typo', () => {
-    expect(find('ecoh')).toMatchObject({ kind: 'unknown', suggestions: [{ number: '0.1' }] })
-  })
+it.each(['0.1', 'echo', '1-echo', '0-warm-up/1-echo.ts'])('findTask finds the warm-up as %s', (name) => {
+  expect(find(name)).toMatchObject({ kind: 'found', task: { number: '0.1' } })
 })
 
 describe('findTask with an unknown name', () => {
@@ -53,6 +38,8 @@ describe('findTask with an unknown name', () => {
     ['basic-brodcast', ['basic-broadcast']],
     ['gset-', ['gset']],
     ['twopest', ['twopset']],
+    ['ecoh', ['echo']],
+    ['2-basic-broadcast', ['basic-broadcast']],
     ['11', ['basic-broadcast']],
     ['1-naive-broadcast/1-basic-broadcats.ts', ['basic-broadcast']],
     ['hybrid', ['hybrid-gossip']],
@@ -65,28 +52,16 @@ describe('findTask with an unknown name', () => {
     expect(suggested.slice(0, expected.length)).toEqual(expected)
   })
 
-  it('suggests nothing if no task is similar', () => {
-    expect(find('quicksort')).toEqual({ kind: 'unknown', name: 'quicksort', suggestions: [] })
+  it.each(['quicksort', ''])('suggests nothing for %j', (name) => {
+    expect(find(name)).toEqual({ kind: 'unknown', name, suggestions: [] })
   })
 
-  it('rejects a file in the wrong subtrack', () => {
-    expect(find('2-gossip-protocol/1-basic-broadcast.ts').kind).toBe('unknown')
-  })
-
-  it('rejects a valid slug with the wrong number', () => {
-    expect(find('2-basic-broadcast')).toMatchObject({ kind: 'unknown', suggestions: [{ number: '1.1' }] })
-  })
-
-  it('rejects a subtrack folder', () => {
-    expect(find('1-naive-broadcast').kind).toBe('unknown')
-  })
-
-  it('rejects an Object.prototype property', () => {
-    expect(find('constructor').kind).toBe('unknown')
-  })
-
-  it('rejects an empty string', () => {
-    expect(find('')).toEqual({ kind: 'unknown', name: '', suggestions: [] })
+  it.each([
+    ['a file in the wrong subtrack', '2-gossip-protocol/1-basic-broadcast.ts'],
+    ['a subtrack folder', '1-naive-broadcast'],
+    ['an Object.prototype property', 'constructor'],
+  ])('rejects %s', (_, name) => {
+    expect(find(name).kind).toBe('unknown')
   })
 })
 

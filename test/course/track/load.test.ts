@@ -1,14 +1,14 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { isOptional } from '../../../lib/course/track/task.ts'
 import { contentError, createTempFolder, exercises } from './exercises.ts'
 
 describe('loadTrack', () => {
   it('loads subtracks and tasks in folder order', () => {
     const root = createTempFolder(exercises)
-    const { subtracks, tasks } = loadTrack(root)
+    const { subtracks, tasks, optional } = loadTrack(root)
+    expect(optional).toEqual([])
     expect(subtracks).toEqual([
       { number: 1, slug: 'rumors', title: 'Rumors' },
       { number: 2, slug: 'trees', title: 'Trees' },
@@ -77,10 +77,6 @@ describe('an optional task', () => {
     expect(allTasks(track).map(({ number }) => number)).toEqual(['0.1', '1.1', '1.2', '2.1', '5.2', '5.4'])
   })
 
-  it("isn't required for a valid track", () => {
-    expect(loadTrack(createTempFolder(exercises)).optional).toEqual([])
-  })
-
   it.each([
     ['be a dependency of a required task', '1-rumors/1-first-word', 'builds: 0.1', 'invalid-dependency'],
     ['share a slug with a required task', '2-trees/2-stretch', '', 'duplicate'],
@@ -129,14 +125,6 @@ describe('loadTrack rejects', () => {
   it('a track without tasks', () => {
     const root = createTempFolder({ 'exercises/study/concepts.md': '' })
     expect(() => loadTrack(root)).toThrow(contentError('no-tasks', 'exercises'))
-  })
-})
-
-describe('the real track', () => {
-  const { tasks } = loadTrack(findPackageRoot())
-
-  it('starts with a beginner task that has no dependencies', () => {
-    expect(tasks[0]).toMatchObject({ number: '1.1', slug: 'basic-broadcast', level: 'beginner', builds: [] })
   })
 })
 

@@ -3,13 +3,12 @@ import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
-import { findHeadingMismatches, readTaskSections } from '../../../lib/course/track/task-sections.ts'
+import { readTaskSections } from '../../../lib/course/track/task-sections.ts'
 import { readTaskHints } from '../../../lib/course/track/task-text.ts'
 import type { Grader } from '../../../lib/grading/grade/grader.ts'
 
-const tasks = allTasks(loadTrack(findPackageRoot()))
+const tasks = allTasks(loadTrack())
 
 async function loadGrader({ folder }: Task): Promise<Grader> {
   const { default: grader } = await import(pathToFileURL(join(folder, 'grader.ts')).href)
@@ -18,10 +17,6 @@ async function loadGrader({ folder }: Task): Promise<Grader> {
 
 describe.each(tasks)('task $number', (task) => {
   const sections = readTaskSections(task)
-
-  it('has headings that match its checks', async () => {
-    expect(findHeadingMismatches(sections, (await loadGrader(task)).checks)).toEqual([])
-  })
 
   it.each(sections.checks)('describes "$name" in one or two plain sentences', ({ rule }) => {
     const prose = rule.replace(/`[^`]*`/g, 'code')

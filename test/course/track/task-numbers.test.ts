@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { loadTrack } from '../../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { readTaskText } from '../../../lib/course/track/task-text.ts'
 import { computeExpectedRounds } from '../../../lib/theory/expected-rounds.ts'
 import { findMinFanout } from '../../../lib/theory/minimum-fanout.ts'
@@ -9,7 +8,7 @@ import { computeReachCurves, targetProbability } from '../../../lib/theory/reach
 
 // Verifies the explanatory numbers quoted from task.md files. Grading limits are tested with each grader.
 
-const { tasks } = loadTrack(findPackageRoot())
+const { tasks } = loadTrack()
 
 /** The fraction s of nodes reached by forward-once gossip: s = 1 − e^(−fanout · s). */
 function solveReach(fanout: number): number {

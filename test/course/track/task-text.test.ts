@@ -2,11 +2,9 @@ import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
-import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import type { Task } from '../../../lib/course/track/task.ts'
 import { readTaskHints, readTaskText } from '../../../lib/course/track/task-text.ts'
-import { contentError, createTempFolder, exercises } from './exercises.ts'
+import { contentError, loadFixtureTask } from './exercises.ts'
 
 describe('readTaskText', () => {
   it('strips the front matter', () => {
@@ -30,7 +28,8 @@ describe('readTaskHints', () => {
     ['a title in place of check IDs', '## Hint 1: Where to look\n\nText.\n', 'invalid-heading'],
     ['an empty hint', '## Hint 1\n\n## Hint 2\n\nText.\n', 'empty'],
   ])('rejects %s', (_, text, reason) => {
-    expect(() => readTaskHints(loadFixtureTask('1.1', text))).toThrow(contentError(reason, 'hints.md'))
+    const task = loadFixtureTask('1.1', { 'exercises/1-rumors/1-first-word/hints.md': text })
+    expect(() => readTaskHints(task)).toThrow(contentError(reason, 'hints.md'))
   })
 
   it('names the file if it is missing', () => {
@@ -59,21 +58,3 @@ describe('Markdown files in exercises/', () => {
     },
   )
 })
-
-describe('real tasks', () => {
-  it.each(allTasks(loadTrack(findPackageRoot())))(
-    '$number has a description and at least three hints',
-    (task) => {
-      expect(readTaskText(task)).not.toBe('')
-      expect(readTaskHints(task).length).toBeGreaterThanOrEqual(3)
-    },
-  )
-})
-
-function loadFixtureTask(number: string, hints?: string): Task {
-  const files = hints === undefined ? {} : { 'exercises/1-rumors/1-first-word/hints.md': hints }
-  const { tasks } = loadTrack(createTempFolder({ ...exercises, ...files }))
-  const task = tasks.find((task) => task.number === number)
-  if (task === undefined) throw new Error(`no task ${number}`)
-  return task
-}

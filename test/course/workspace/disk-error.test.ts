@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { chmodSync, existsSync, mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, it } from 'vitest'
+import { describe, expect } from 'vitest'
 import { createWorkspace } from '../../../lib/course/workspace/create.ts'
 import { toDiskError } from '../../../lib/course/workspace/disk-error.ts'
 import { appendEntry } from '../../../lib/course/workspace/journal.ts'
@@ -9,66 +9,56 @@ import { readProgress } from '../../../lib/course/workspace/read-progress.ts'
 import { readAttempts, recordAttempt } from '../../../lib/course/workspace/record.ts'
 import { resetTask } from '../../../lib/course/workspace/reset.ts'
 import { readRun, saveRun } from '../../../lib/course/workspace/runs.ts'
+import { getWorkspaceSubmission } from '../../../lib/course/workspace/submission.ts'
 import { statePath, taskFilePath } from '../../../lib/course/workspace/workspace.ts'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
-import { setUpWorkspace } from './fixture.ts'
+import { addFiles } from '../track/exercises.ts'
+import { it } from './fixture.ts'
 
 const attempt = { task: '1.1', at: '2026-01-01T10:00:00Z', verdict: 'passed', stars: 1, seed: 7 }
 
 describe('file system errors become UserErrors', () => {
-  it('when the workspace path is a file', () => {
-    const { root, track, types } = setUpWorkspace()
-    writeFileSync(join(root, 'notes'), '')
-    const error = catchUserError(() => createWorkspace(join(root, 'notes'), track, { types }))
+  it.for(['mine', 'mine/.workbench'])('when %s is a file', (file, { root, track, types }) => {
+    addFiles(root, { [file]: '' })
+    const error = catchUserError(() => createWorkspace(join(root, 'mine'), track, { types }))
     expect(error).toMatchObject({ code: 'not-a-folder', exitCode: 2 })
-    expect(error.message).toContain(join(root, 'notes'))
+    expect(error.message).toContain(join(root, 'mine'))
   })
 
-  it('when .workbench is a file', () => {
-    const { root, track, types } = setUpWorkspace()
-    mkdirSync(join(root, 'mine'))
-    writeFileSync(join(root, 'mine/.workbench'), '')
-    expect(catchUserError(() => createWorkspace(join(root, 'mine'), track, { types })).code).toBe(
-      'not-a-folder',
-    )
-  })
-
-  it('when the journal is a folder', () => {
-    const { workspace } = setUpWorkspace()
+  it('when the journal is a folder', ({ workspace }) => {
     mkdirSync(statePath(workspace, 'attempts.jsonl'))
     expect(catchUserError(() => recordAttempt(workspace, attempt)).code).toBe('not-a-file')
   })
 
-  it('when the learner’s file is a folder', () => {
-    const { workspace, task } = setUpWorkspace()
-    rmSync(taskFilePath(workspace, task))
-    mkdirSync(taskFilePath(workspace, task))
-    expect(catchUserError(() => resetTask(workspace, task)).code).toBe('not-a-file')
+  it('when the learner’s file is a folder', ({ workspace, firstTask }) => {
+    rmSync(taskFilePath(workspace, firstTask))
+    mkdirSync(taskFilePath(workspace, firstTask))
+    expect(catchUserError(() => resetTask(workspace, firstTask)).code).toBe('not-a-file')
   })
 
-  it.skipIf(process.platform === 'win32')("when the learner's file is a pipe with no writer", () => {
-    const { workspace, task } = setUpWorkspace()
-    rmSync(taskFilePath(workspace, task))
-    execFileSync('mkfifo', [taskFilePath(workspace, task)])
-    expect(catchUserError(() => resetTask(workspace, task)).code).toBe('not-a-file')
-  })
+  it.skipIf(process.platform === 'win32')(
+    "when the learner's file is a pipe with no writer",
+    ({ workspace, firstTask }) => {
+      rmSync(taskFilePath(workspace, firstTask))
+      execFileSync('mkfifo', [taskFilePath(workspace, firstTask)])
+      expect(catchUserError(() => resetTask(workspace, firstTask)).code).toBe('not-a-file')
+    },
+  )
 
-  it('when the workspace was moved, without recreating it', () => {
-    const { workspace, task } = setUpWorkspace()
+  it('when the workspace was moved, without recreating it', ({ workspace, firstTask }) => {
     renameSync(workspace.folder, `${workspace.folder}-moved`)
     expect(catchUserError(() => recordAttempt(workspace, attempt)).code).toBe('workspace-gone')
-    expect(catchUserError(() => resetTask(workspace, task)).code).toBe('workspace-gone')
+    expect(catchUserError(() => resetTask(workspace, firstTask)).code).toBe('workspace-gone')
+    expect(catchUserError(() => getWorkspaceSubmission(firstTask, workspace)).code).toBe('workspace-gone')
     expect(existsSync(workspace.folder)).toBe(false)
   })
 
-  it('when a saved run is a folder', () => {
-    const { workspace } = setUpWorkspace()
+  it('when a saved run is a folder', ({ workspace }) => {
     mkdirSync(statePath(workspace, 'runs/a.json'), { recursive: true })
     expect(catchUserError(() => readRun(workspace, 'a')).code).toBe('not-a-file')
   })
 
-  it('when a folder is read-only', () => {
-    const { root, track, types, workspace } = setUpWorkspace()
+  it('when a folder is read-only', ({ root, track, types, workspace }) => {
     const locked = join(root, 'locked')
     mkdirSync(locked)
     for (const folder of [locked, statePath(workspace), statePath(workspace, 'tmp')]) chmodSync(folder, 0o555)
@@ -105,8 +95,7 @@ describe('file system errors become UserErrors', () => {
 })
 
 describe.skipIf(!existsSync('/dev/full'))('a full disk', () => {
-  it('makes appendEntry throw disk-full', () => {
-    const { workspace } = setUpWorkspace()
+  it('makes appendEntry throw disk-full', ({ workspace }) => {
     symlinkSync('/dev/full', statePath(workspace, 'attempts.jsonl'))
     const error = catchUserError(() => appendEntry(workspace, { kind: 'attempt', ...attempt }))
     expect(error).toMatchObject({ code: 'disk-full', exitCode: 3 })
@@ -115,8 +104,7 @@ describe.skipIf(!existsSync('/dev/full'))('a full disk', () => {
 })
 
 describe('a recorded attempt', () => {
-  it('is not lost when progress.json cannot be written', () => {
-    const { workspace } = setUpWorkspace()
+  it('is not lost when progress.json cannot be written', ({ workspace }) => {
     rmSync(statePath(workspace, 'tmp'), { recursive: true })
     writeFileSync(statePath(workspace, 'tmp'), 'blocks the temporary folder')
     const { notice } = recordAttempt(workspace, attempt)
@@ -127,8 +115,7 @@ describe('a recorded attempt', () => {
 })
 
 describe('a corrupt progress.json in a read-only folder', () => {
-  it('stays in place while progress is rebuilt, with a notice', () => {
-    const { root, workspace } = setUpWorkspace()
+  it('stays in place while progress is rebuilt, with a notice', ({ root, workspace }) => {
     recordAttempt(workspace, attempt)
     writeFileSync(statePath(workspace, 'progress.json'), 'broken')
     chmodSync(statePath(workspace), 0o555)

@@ -8,11 +8,11 @@ import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
 import { uniformInt } from 'pure-rand/distribution/uniformInt'
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus'
-import { describe, expect, it } from 'vitest'
+import { describe, expect } from 'vitest'
 import { readProgress } from '../../../lib/course/workspace/read-progress.ts'
 import { readAttempts } from '../../../lib/course/workspace/record.ts'
 import { statePath, type Workspace } from '../../../lib/course/workspace/workspace.ts'
-import { setUpWorkspace } from './fixture.ts'
+import { it } from './fixture.ts'
 
 /** For a longer stress test, run with KILLS=200. */
 const killCount = Number(process.env.KILLS ?? 10)
@@ -21,8 +21,7 @@ const rng = xoroshiro128plus(20_260_101)
 describe('a writer killed at a random time', () => {
   it(
     `loses no recorded attempts and leaves no partial files (${killCount} kills)`,
-    async () => {
-      const { workspace, root } = setUpWorkspace()
+    async ({ workspace, root }) => {
       const writer = await bundleWriter(root)
       for (let kill = 0; kill < killCount; kill++) {
         const firstSeed = kill * 100_000
@@ -46,8 +45,7 @@ describe('a writer killed at a random time', () => {
 })
 
 describe('concurrent writers', () => {
-  it('record every attempt exactly once', async () => {
-    const { workspace, root } = setUpWorkspace()
+  it('record every attempt exactly once', async ({ workspace, root }) => {
     const writer = await bundleWriter(root)
     const count = 20
     const children = [0, 1_000, 2_000].map((firstSeed) => spawnWriter(writer, workspace, [firstSeed, count]))

@@ -1,63 +1,52 @@
 import { existsSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
-import { describe, expect, it } from 'vitest'
+import { describe, expect } from 'vitest'
 import { readRun, saveRun } from '../../../lib/course/workspace/runs.ts'
-import { statePath } from '../../../lib/course/workspace/workspace.ts'
-import { setUpWorkspace } from './fixture.ts'
+import { statePath, type Workspace } from '../../../lib/course/workspace/workspace.ts'
+import { it } from './fixture.ts'
 
 describe('a saved run', () => {
-  it('can be read back', () => {
-    const { workspace } = setUpWorkspace()
+  it('can be read back, and is overwritten by a run with the same ID', ({ workspace }) => {
+    saveRun(workspace, '1.1-ring-of-6-7', 1)
     saveRun(workspace, '1.1-ring-of-6-7', { events: [1, 'two'] })
-    expect(readRun(workspace, '1.1-ring-of-6-7')).toMatchObject({
-      kind: 'found',
-      data: { events: [1, 'two'] },
-    })
+    expect(readRun(workspace, '1.1-ring-of-6-7')).toEqual({ kind: 'found', data: { events: [1, 'two'] } })
   })
 
-  it('is overwritten by a run with the same ID', () => {
-    const { workspace } = setUpWorkspace()
-    saveRun(workspace, 'a', 1)
-    saveRun(workspace, 'a', 2)
-    expect(readRun(workspace, 'a')).toMatchObject({ kind: 'found', data: 2 })
-  })
-
-  it('is missing when nothing was saved', () => {
-    const { workspace } = setUpWorkspace()
+  it('is missing when nothing was saved', ({ workspace }) => {
     expect(readRun(workspace, 'a')).toEqual({ kind: 'missing' })
   })
 
-  it('is reported as damaged if its JSON is invalid', () => {
-    const { workspace } = setUpWorkspace()
+  it('is reported as damaged if its JSON is invalid', ({ workspace }) => {
     saveRun(workspace, 'a', 1)
     writeFileSync(statePath(workspace, 'runs/a.json'), '{"events": [')
     expect(readRun(workspace, 'a')).toEqual({ kind: 'damaged', file: statePath(workspace, 'runs/a.json') })
   })
 
-  it.each(['../progress', 'a/b', 'a\\b', '..', '.hidden', '', 'a:b', 'x'.repeat(5000)])(
-    'is reported as missing for the invalid ID "%.20s"',
-    (id) => {
-      const { workspace } = setUpWorkspace()
+  it.for(['../progress', 'a/b', 'a\\b', '..', '.hidden', '', 'a:b', 'x'.repeat(5000)])(
+    'is reported as missing for the invalid ID %#',
+    (id, { workspace }) => {
       writeFileSync(statePath(workspace, 'progress.json'), '{}')
       expect(readRun(workspace, id)).toEqual({ kind: 'missing' })
     },
   )
 
-  it('is not saved outside its folder', () => {
-    const { workspace } = setUpWorkspace()
+  it('is not saved outside its folder', ({ workspace }) => {
     expect(() => saveRun(workspace, '../progress', 1)).toThrow('../progress')
     expect(existsSync(statePath(workspace, 'progress.json'))).toBe(false)
   })
 })
 
 describe('pruning', () => {
-  it('keeps the newest 200 runs', () => {
-    const { workspace } = setUpWorkspace()
+  function addRuns(workspace: Workspace, getModifiedTime: (number: number) => number): void {
     saveRun(workspace, 'first', 0)
     for (let number = 1; number <= 203; number++) {
       const path = statePath(workspace, `runs/run-${number}.json`)
       writeFileSync(path, '0')
-      utimesSync(path, number, number)
+      utimesSync(path, getModifiedTime(number), getModifiedTime(number))
     }
+  }
+
+  it('keeps the newest 200 runs', ({ workspace }) => {
+    addRuns(workspace, (number) => number)
     saveRun(workspace, 'last', 0)
     const runs = readdirSync(statePath(workspace, 'runs'))
     expect(runs).toHaveLength(200)
@@ -66,14 +55,8 @@ describe('pruning', () => {
     expect(runs).not.toContain('run-5.json')
   })
 
-  it('keeps the run just saved, even if the clock moved backward', () => {
-    const { workspace } = setUpWorkspace()
-    saveRun(workspace, 'first', 0)
-    for (let number = 1; number <= 203; number++) {
-      const path = statePath(workspace, `runs/run-${number}.json`)
-      writeFileSync(path, '0')
-      utimesSync(path, 4_000_000_000, 4_000_000_000)
-    }
+  it('keeps the run just saved, even if the clock moved backward', ({ workspace }) => {
+    addRuns(workspace, () => 4_000_000_000)
     saveRun(workspace, 'last', 0)
     expect(readRun(workspace, 'last').kind).toBe('found')
   })

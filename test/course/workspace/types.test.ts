@@ -1,12 +1,10 @@
 import { execFile } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { buildDeclarations } from '../../../bin/build/declarations.mjs'
 import { resolvePackageBin } from '../../../bin/build/modules.mjs'
 import { loadTrack } from '../../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { createWorkspace } from '../../../lib/course/workspace/create.ts'
 import { addFiles, createTempFolder } from '../track/exercises.ts'
 
@@ -17,47 +15,32 @@ beforeAll(async () => {
 })
 
 describe('type checking in a new workspace', () => {
-  it('accepts every stub', async () => {
-    expect(await typeCheck(createTempWorkspace())).toBe('')
-  })
-
-  it("accepts the simulator's globals", async () => {
-    const folder = createTempWorkspace()
-    addFiles(folder, { 'globals.ts': usesEveryGlobal })
-    expect(await typeCheck(folder)).toBe('')
+  it("accepts every stub and the simulator's globals, and treats each file as a module", async () => {
+    const files = { 'globals.ts': usesEveryGlobal, 'a.ts': 'const seen = 1', 'b.ts': 'const seen = 2' }
+    expect(await typeCheck(files)).toBe('')
   })
 
   it("rejects globals that the simulator doesn't provide", async () => {
-    const folder = createTempWorkspace()
-    addFiles(folder, { 'unsupported.ts': "fetch('/')\nprocess.exit()\ndocument.title\nrequire('fs')\n" })
-    const problems = await typeCheck(folder)
+    const problems = await typeCheck({
+      'a.ts': "fetch('/')\nprocess.exit()\ndocument.title\nrequire('fs')\n",
+    })
     for (const name of ['fetch', 'process', 'document', 'require']) {
       expect(problems).toContain(`Cannot find name '${name}'`)
     }
   })
 
   it('rejects a misspelled Node method', async () => {
-    const folder = createTempWorkspace()
-    addFiles(folder, { 'typo.ts': misspelledMethod })
-    expect(await typeCheck(folder)).toContain("Property 'sned' does not exist on type 'Node'")
-  })
-
-  it('treats each file as a separate module', async () => {
-    const folder = createTempWorkspace()
-    addFiles(folder, { 'a.ts': 'const seen = 1\nseen\n', 'b.ts': 'const seen = 2\nseen\n' })
-    expect(await typeCheck(folder)).toBe('')
+    expect(await typeCheck({ 'a.ts': misspelledMethod })).toContain(
+      "Property 'sned' does not exist on type 'Node'",
+    )
   })
 })
 
-function createTempWorkspace(): string {
-  const folder = createTempFolder()
-  const types = join(folder, 'gossip-workbench.d.ts')
-  writeFileSync(types, declarations)
-  return createWorkspace(join(folder, 'learner'), loadTrack(findPackageRoot()), { types }).folder
-}
-
-/** Returns tsc's output, which is empty on success. */
-async function typeCheck(folder: string): Promise<string> {
+/** Returns tsc's output for a new workspace with extra `files`. It's empty on success. */
+async function typeCheck(files: { [path: string]: string }): Promise<string> {
+  const root = createTempFolder({ 'types.d.ts': declarations })
+  const { folder } = createWorkspace(join(root, 'learner'), loadTrack(), { types: join(root, 'types.d.ts') })
+  addFiles(folder, files)
   const argv = [resolvePackageBin('typescript', 'tsc'), '--noEmit', '-p', folder]
   return promisify(execFile)(process.execPath, argv, { cwd: folder }).then(
     ({ stdout }) => stdout,

@@ -18,31 +18,22 @@ export type Concept = {
 
 export function loadConcepts(root: string, track: Track): Concept[] {
   const schema = { fields: ['tasks'], optional: ['also'], sections: [] }
-  const { entries, file } = readStudyFile(root, 'concepts.md', schema)
-  const concepts = entries.map((entry) => {
-    const also = entry.fields.get('also')
-    return {
-      term: entry.title,
-      also: also === undefined ? [] : parseNames(also),
-      tasks: parseTaskNumbers(requireFragment(entry.fields, 'tasks'), file, track),
-      ...splitSources(entry, file),
-    }
-  })
+  const entries = readStudyFile(root, 'concepts.md', schema)
   const seen = new Set<string>()
-  for (const [index, { term, also }] of concepts.entries()) {
-    for (const name of [term, ...also]) {
+  return entries.map((entry) => {
+    const aliases = entry.fields.get('also')
+    const also = aliases === undefined ? [] : parseNames(aliases)
+    for (const name of [entry.title, ...also]) {
       if (seen.has(normalizeTerm(name)))
-        throw new ContentError('duplicate', `${file}:${entries[index]?.line}`, `duplicate term "${name}".`)
+        throw new ContentError('duplicate', entry.location, `duplicate term "${name}".`)
       seen.add(normalizeTerm(name))
     }
-  }
-  return concepts
+    const tasks = parseTaskNumbers(requireFragment(entry.fields, 'tasks'), track)
+    return { term: entry.title, also, tasks, ...splitSources(entry) }
+  })
 }
 
-function splitSources(
-  { title, line, text }: StudyEntry,
-  file: string,
-): { text: string; sources: SourceLink[] } {
+function splitSources({ title, location, text }: StudyEntry): { text: string; sources: SourceLink[] } {
   const lines = text.text.split('\n')
   const sources = lines.filter((line) => line.startsWith(sourcePrefix))
   const body = lines
@@ -50,10 +41,10 @@ function splitSources(
     .join('\n')
     .trim()
   if (sources.length === 0)
-    throw new ContentError('no-source', `${file}:${line}`, `"${title}" needs a "Source: [text](url)" line.`)
-  if (body === '') throw new ContentError('empty', `${file}:${line}`, `"${title}" has no definition.`)
+    throw new ContentError('no-source', location, `"${title}" needs a "Source: [text](url)" line.`)
+  if (body === '') throw new ContentError('empty', location, `"${title}" has no definition.`)
   const items = sources.map((line) => `- ${line.slice(sourcePrefix.length).trim()}`).join('\n')
-  return { text: body, sources: parseLinks({ text: items, line }, file) }
+  return { text: body, sources: parseLinks({ text: items, location }) }
 }
 
 const sourcePrefix = 'Source:'

@@ -1,12 +1,12 @@
 import { ContentError } from '../content-error.ts'
 
-/** `line` is the 1-based line where the fragment starts. */
-export type TextFragment = { text: string; line: number }
+/** `location` is the `file:line` where the fragment starts. */
+export type TextFragment = { text: string; location: string }
 
 /** A `## ` heading followed by `name: value` fields, text, and `### ` sections. */
 export type StudyEntry = {
   title: string
-  line: number
+  location: string
   fields: Map<string, TextFragment>
   text: TextFragment
   sections: Map<string, TextFragment>
@@ -32,32 +32,26 @@ export function parseEntries(source: string, file: string, schema: EntrySchema):
     const entry = entries.at(-1)
     if (hashes === '##') {
       if (entries.some(({ title }) => title === heading)) throw duplicateError(location, heading)
-      fragment = { text: '', line: index + 1 }
-      entries.push({
-        title: heading,
-        line: index + 1,
-        fields: new Map(),
-        text: fragment,
-        sections: new Map(),
-      })
+      fragment = { text: '', location }
+      entries.push({ title: heading, location, fields: new Map(), text: fragment, sections: new Map() })
       inFields = true
     } else if (entry === undefined) continue
     else if (hashes === '###') {
       assertAllowed('section', heading, schema.sections, location)
       if (entry.sections.has(heading)) throw duplicateError(location, heading)
-      fragment = { text: '', line: index + 1 }
+      fragment = { text: '', location }
       entry.sections.set(heading, fragment)
       inFields = false
     } else if (hashes !== undefined)
       throw new ContentError('invalid-heading', location, `unexpected heading "${line}".`)
-    else if (inFields && isField(line)) addField(entry, line, location, index + 1, schema)
+    else if (inFields && isField(line)) addField(entry, line, location, schema)
     else if (fragment !== undefined) {
       if (line.trim() !== '') inFields = false
       fragment.text += `${line}\n`
     }
   }
   if (entries.length === 0) throw new ContentError('no-entries', file, 'expected at least one "## " heading.')
-  for (const entry of entries) finalizeEntry(entry, file, schema)
+  for (const entry of entries) finalizeEntry(entry, schema)
   return entries
 }
 
@@ -71,20 +65,14 @@ function isField(line: string): boolean {
   return /^[a-z]+:/.test(line)
 }
 
-function addField(
-  { fields }: StudyEntry,
-  text: string,
-  location: string,
-  line: number,
-  schema: EntrySchema,
-): void {
+function addField({ fields }: StudyEntry, text: string, location: string, schema: EntrySchema): void {
   const colon = text.indexOf(':')
   const name = text.slice(0, colon)
   const value = text.slice(colon + 1).trim()
   assertAllowed('field', name, [...schema.fields, ...(schema.optional ?? [])], location)
   if (fields.has(name)) throw duplicateError(location, name)
   if (value === '') throw new ContentError('empty', location, `"${name}" is empty.`)
-  fields.set(name, { text: value, line })
+  fields.set(name, { text: value, location })
 }
 
 function assertAllowed(kind: string, name: string, allowed: readonly string[], location: string): void {
@@ -93,17 +81,13 @@ function assertAllowed(kind: string, name: string, allowed: readonly string[], l
   throw new ContentError(`unknown-${kind}`, location, message)
 }
 
-function finalizeEntry(
-  { title, line, fields, text, sections }: StudyEntry,
-  file: string,
-  schema: EntrySchema,
-): void {
+function finalizeEntry({ title, location, fields, text, sections }: StudyEntry, schema: EntrySchema): void {
   const missing =
     schema.fields.find((name) => !fields.has(name)) ?? schema.sections.find((name) => !sections.has(name))
-  if (missing) throw new ContentError('missing', `${file}:${line}`, `"${title}" is missing "${missing}".`)
+  if (missing) throw new ContentError('missing', location, `"${title}" is missing "${missing}".`)
   for (const fragment of [text, ...sections.values()]) fragment.text = fragment.text.trim()
-  for (const [name, { text, line }] of sections)
-    if (text === '') throw new ContentError('empty', `${file}:${line}`, `"${name}" is empty.`)
+  for (const [name, { text, location }] of sections)
+    if (text === '') throw new ContentError('empty', location, `"${name}" is empty.`)
 }
 
 const duplicateError = (location: string, name: string) =>

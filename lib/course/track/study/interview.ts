@@ -16,17 +16,17 @@ export type InterviewQuestion = {
 }
 
 export function loadInterviewQuestions(root: string, track: Track): InterviewQuestion[] {
-  const { entries, file } = readStudyFile(root, 'interview.md', {
+  const entries = readStudyFile(root, 'interview.md', {
     fields: ['tasks', 'concepts'],
     sections: ['Model answer', 'What a weak answer misses', 'Follow-up', 'Sources'],
   })
   return entries.map(({ title, fields, sections }) => ({
     question: title,
-    tasks: parseTaskNumbers(requireFragment(fields, 'tasks'), file, track),
+    tasks: parseTaskNumbers(requireFragment(fields, 'tasks'), track),
     concepts: parseNames(requireFragment(fields, 'concepts')),
     answer: requireFragment(sections, 'Model answer').text,
     weakAnswerMisses: requireFragment(sections, 'What a weak answer misses').text,
     followUp: requireFragment(sections, 'Follow-up').text,
-    sources: parseLinks(requireFragment(sections, 'Sources'), file),
+    sources: parseLinks(requireFragment(sections, 'Sources')),
   }))
 }

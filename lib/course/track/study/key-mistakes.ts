@@ -12,10 +12,9 @@ import { readStudyFile } from './study-file.ts'
 export type KeyMistake = { slug: string; tasks: string[]; whyItMatters: string }
 
 export function loadKeyMistakes(root: string, track: Track): KeyMistake[] {
-  const { entries, file } = readStudyFile(root, 'mistakes.md', { fields: ['tasks'], sections: [] })
-  return entries.map(({ title, line, fields, text }) => {
-    const location = `${file}:${line}`
-    const numbers = parseTaskNumbers(requireFragment(fields, 'tasks'), file, track)
+  const entries = readStudyFile(root, 'mistakes.md', { fields: ['tasks'], sections: [] })
+  return entries.map(({ title, location, fields, text }) => {
+    const numbers = parseTaskNumbers(requireFragment(fields, 'tasks'), track)
     for (const task of allTasks(track).filter(({ number }) => numbers.includes(number))) {
       if (!existsSync(mistakeFile(task, title)))
         throw new ContentError('no-program', location, `task ${task.number} has no mistakes/${title}.ts.`)

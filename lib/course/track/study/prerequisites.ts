@@ -20,23 +20,23 @@ export type Prerequisite = {
 }
 
 export function loadPrerequisites(root: string, track: Track): Prerequisite[] {
-  const { entries, file } = readStudyFile(root, 'prerequisites.md', {
+  const entries = readStudyFile(root, 'prerequisites.md', {
     fields: ['from'],
     optional: ['practice'],
     sections: ['When to skip this', 'What to read'],
   })
-  return entries.map(({ title, line, fields, text, sections }) => {
-    const from = parseTaskNumbers(requireFragment(fields, 'from'), file, track)
+  return entries.map(({ title, location, fields, text, sections }) => {
+    const from = parseTaskNumbers(requireFragment(fields, 'from'), track)
     const practice = fields.get('practice')
-    if (text.text === '') throw new ContentError('empty', `${file}:${line}`, `"${title}" has no description.`)
+    if (text.text === '') throw new ContentError('empty', location, `"${title}" has no description.`)
     return {
       title,
       from,
       tasks: withDependents(from, allTasks(track)),
-      practice: practice === undefined ? [] : parseTaskNumbers(practice, file, track),
+      practice: practice === undefined ? [] : parseTaskNumbers(practice, track),
       about: text.text,
       whoMaySkip: requireFragment(sections, 'When to skip this').text,
-      sources: parseLinks(requireFragment(sections, 'What to read'), file),
+      sources: parseLinks(requireFragment(sections, 'What to read')),
     }
   })
 }

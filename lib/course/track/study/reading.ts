@@ -17,21 +17,20 @@ export type ReadingItem = {
 }
 
 export function loadReadingList(root: string, track: Track): ReadingItem[] {
-  const { entries, file } = readStudyFile(root, 'reading.md', {
+  const entries = readStudyFile(root, 'reading.md', {
     fields: ['by', 'year', 'url', 'tasks'],
     sections: ['What to look for'],
   })
   return entries.map(({ title, fields, text, sections }) => {
     const year = requireFragment(fields, 'year')
-    const url = requireFragment(fields, 'url')
     if (!/^\d{4}$/.test(year.text))
-      throw new ContentError('invalid-year', `${file}:${year.line}`, `invalid year "${year.text}".`)
+      throw new ContentError('invalid-year', year.location, `invalid year "${year.text}".`)
     return {
       title,
       by: requireFragment(fields, 'by').text,
       year: Number(year.text),
-      url: parseUrl(url.text, file, url.line),
-      tasks: parseTaskNumbers(requireFragment(fields, 'tasks'), file, track),
+      url: parseUrl(requireFragment(fields, 'url')),
+      tasks: parseTaskNumbers(requireFragment(fields, 'tasks'), track),
       about: text.text,
       lookFor: requireFragment(sections, 'What to look for').text,
     }

@@ -5,12 +5,12 @@ import type { TextFragment } from './entries.ts'
 export type SourceLink = { text: string; url: string }
 
 /** Parses a list such as "2.1, 2.2" and checks that each task exists. */
-export function parseTaskNumbers(fragment: TextFragment, file: string, track: Track): string[] {
+export function parseTaskNumbers(fragment: TextFragment, track: Track): string[] {
   const numbers = parseNames(fragment)
   const tasks = allTasks(track)
   for (const number of numbers) {
     if (!tasks.some((task) => task.number === number))
-      throw new ContentError('unknown-task', `${file}:${fragment.line}`, `unknown task "${number}".`)
+      throw new ContentError('unknown-task', fragment.location, `unknown task "${number}".`)
   }
   return numbers
 }
@@ -20,17 +20,17 @@ export function parseNames({ text }: TextFragment): string[] {
 }
 
 /** Parses a Markdown list with one link per item. */
-export function parseLinks({ text, line }: TextFragment, file: string): SourceLink[] {
+export function parseLinks({ text, location }: TextFragment): SourceLink[] {
   return text.split('\n').map((item) => {
     const match = /^- \[([^\]]+)\]\((\S+)\)$/.exec(item.trim())
     if (match === null)
-      throw new ContentError('invalid-link', `${file}:${line}`, `expected "- [text](url)", got "${item}".`)
-    return { text: String(match[1]), url: parseUrl(String(match[2]), file, line) }
+      throw new ContentError('invalid-link', location, `expected "- [text](url)", got "${item}".`)
+    return { text: String(match[1]), url: parseUrl({ text: String(match[2]), location }) }
   })
 }
 
-export function parseUrl(text: string, file: string, line: number): string {
+export function parseUrl({ text, location }: TextFragment): string {
   if (!URL.canParse(text) || !/^https?:$/.test(new URL(text).protocol))
-    throw new ContentError('invalid-url', `${file}:${line}`, `"${text}" isn't an HTTP(S) URL.`)
+    throw new ContentError('invalid-url', location, `"${text}" isn't an HTTP(S) URL.`)
   return text
 }

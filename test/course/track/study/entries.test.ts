@@ -11,9 +11,9 @@ describe('parseEntries', () => {
     const [first, second] = parse(
       `# Title\n\nFor the reader.\n\n## One\n${body}\n\n## Two\ntasks: 2.1\nby: Bob\n\nText: here.\n\n### More\nM.\n### Answer\nA.\n`,
     )
-    expect(first).toMatchObject({ title: 'One', line: 5, text: { text: '' } })
-    expect(first?.fields.get('tasks')).toEqual({ text: '1.1', line: 6 })
-    expect(first?.sections.get('Answer')).toEqual({ text: 'Yes.', line: 9 })
+    expect(first).toMatchObject({ title: 'One', location: 'a.md:5', text: { text: '' } })
+    expect(first?.fields.get('tasks')).toEqual({ text: '1.1', location: 'a.md:6' })
+    expect(first?.sections.get('Answer')).toEqual({ text: 'Yes.', location: 'a.md:9' })
     expect(second?.text.text).toBe('Text: here.')
     expect(second?.sections.get('More')?.text).toBe('M.')
   })
@@ -27,7 +27,7 @@ describe('parseEntries', () => {
   it('supports optional fields', () => {
     const withYear = { ...schema, optional: ['year'] }
     const [first, second] = parseEntries(`## One\nyear: 1987\n${body}\n## Two\n${body}`, 'a.md', withYear)
-    expect(first?.fields.get('year')).toEqual({ text: '1987', line: 2 })
+    expect(first?.fields.get('year')).toEqual({ text: '1987', location: 'a.md:2' })
     expect(second?.fields.has('year')).toBe(false)
   })
 

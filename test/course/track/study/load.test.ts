@@ -51,11 +51,13 @@ describe('loadInterviewQuestions', () => {
   })
 
   it.each([
-    ['an unknown task', question.replace('2.1', '7.7'), contentError('unknown-task', 'interview.md:2')],
-    ['a source without a link', question.replace(link, 'X'), contentError('invalid-link', 'interview.md:11')],
-    ['an invalid URL', question.replace('https:', 'htps:'), contentError('invalid-url', 'interview.md:11')],
-  ])('rejects %s', (_, text, error) => {
-    expect(() => loadFixture(loadInterviewQuestions, 'interview.md', text)).toThrow(error)
+    ['an unknown task', question.replace('2.1', '7.7'), 'unknown-task', 2],
+    ['a source without a link', question.replace(link, 'X'), 'invalid-link', 11],
+    ['an invalid URL', question.replace('https:', 'htps:'), 'invalid-url', 11],
+  ])('rejects %s', (_, text, reason, line) => {
+    expect(() => loadFixture(loadInterviewQuestions, 'interview.md', text)).toThrow(
+      contentError(reason, `interview.md:${line}`),
+    )
   })
 })
 
@@ -99,20 +101,19 @@ describe('the glossary', () => {
   })
 
   it.each([
-    ['a missing source', concept.replace(/Source.*/, ''), contentError('no-source', 'concepts.md:1')],
-    ['an empty definition', concept.replace('A set that grows.', ''), contentError('empty', 'concepts.md:1')],
-    [
-      'a duplicate term',
-      concepts.replace('Spanning tree', 'GSet'),
-      contentError('duplicate', 'concepts.md:8'),
-    ],
+    ['a missing source', concept.replace(/Source.*/, ''), 'no-source', 1],
+    ['an empty definition', concept.replace('A set that grows.', ''), 'empty', 1],
+    ['a duplicate term', concepts.replace('Spanning tree', 'GSet'), 'duplicate', 8],
     [
       'an alias that duplicates a term',
       concepts.replace('tasks: 2.1', 'tasks: 2.1\nalso: g sets'),
-      contentError('duplicate', 'concepts.md:8'),
+      'duplicate',
+      8,
     ],
-  ])('rejects %s', (_, text, error) => {
-    expect(() => loadFixture(loadConcepts, 'concepts.md', text)).toThrow(error)
+  ])('rejects %s', (_, text, reason, line) => {
+    expect(() => loadFixture(loadConcepts, 'concepts.md', text)).toThrow(
+      contentError(reason, `concepts.md:${line}`),
+    )
   })
 })
 
@@ -136,10 +137,12 @@ describe('loadReadingList', () => {
   })
 
   it.each([
-    ['an invalid year', paper.replace('1987', 'long ago'), contentError('invalid-year', 'reading.md:3')],
-    ['an invalid URL', paper.replace('https://', ''), contentError('invalid-url', 'reading.md:4')],
-  ])('rejects %s', (_, text, error) => {
-    expect(() => loadFixture(loadReadingList, 'reading.md', text)).toThrow(error)
+    ['an invalid year', paper.replace('1987', 'long ago'), 'invalid-year', 3],
+    ['an invalid URL', paper.replace('https://', ''), 'invalid-url', 4],
+  ])('rejects %s', (_, text, reason, line) => {
+    expect(() => loadFixture(loadReadingList, 'reading.md', text)).toThrow(
+      contentError(reason, `reading.md:${line}`),
+    )
   })
 })
 
@@ -174,11 +177,13 @@ Talkers.
   })
 
   it.each([
-    ['an empty description', text.replace('Words.', ''), contentError('empty', 'prerequisites.md:1')],
-    ['an unknown task', text.replace('1.2', '7.7'), contentError('unknown-task', 'prerequisites.md:2')],
-    ['a missing source', text.replace(`- ${link}`, ''), contentError('empty', 'prerequisites.md:8')],
-  ])('rejects %s', (_, invalid, error) => {
-    expect(() => loadFixture(loadPrerequisites, 'prerequisites.md', invalid)).toThrow(error)
+    ['an empty description', text.replace('Words.', ''), 'empty', 1],
+    ['an unknown task', text.replace('1.2', '7.7'), 'unknown-task', 2],
+    ['a missing source', text.replace(`- ${link}`, ''), 'empty', 8],
+  ])('rejects %s', (_, invalid, reason, line) => {
+    expect(() => loadFixture(loadPrerequisites, 'prerequisites.md', invalid)).toThrow(
+      contentError(reason, `prerequisites.md:${line}`),
+    )
   })
 })
 
@@ -192,16 +197,11 @@ describe('loadKeyMistakes', () => {
     ])
   })
 
-  it('rejects a mistake without an example program', () => {
-    expect(() => loadFixture(loadKeyMistakes, 'mistakes.md', text)).toThrow(
-      contentError('no-program', 'mistakes.md:1'),
-    )
-  })
-
-  it('rejects a mistake without an explanation', () => {
-    const unexplained = text.replace('It costs.', '')
-    expect(() => loadFixture(loadKeyMistakes, 'mistakes.md', unexplained, program)).toThrow(
-      contentError('empty', 'mistakes.md:1'),
-    )
+  it.each([
+    ['an example program', text, {}, 'no-program'],
+    ['an explanation', text.replace('It costs.', ''), program, 'empty'],
+  ])('rejects a mistake without %s', (_, invalid, files, reason) => {
+    const load = () => loadFixture(loadKeyMistakes, 'mistakes.md', invalid, files)
+    expect(load).toThrow(contentError(reason, 'mistakes.md:1'))
   })
 })

@@ -29,8 +29,8 @@ type Claims = {
   limits: [sentence: string, task: string, limit: string][]
 }
 
-const solveOnce = (nodes: number) =>
-  findMinFanout({ nodes, target: 0.99, model: 'once', rounds: 'inf', loss: 0, crashed: 0 })
+const solveOnce = (nodes: number, target = 0.99) =>
+  findMinFanout({ nodes, target, model: 'once', rounds: 'inf', loss: 0, crashed: 0 })
 const solveForever = (rounds: number) =>
   findMinFanout({ nodes: 25, target: 0.99, model: 'forever', rounds, loss: 0, crashed: 0 })
 const formatPercent = (fraction: number, digits = 0) => `${(100 * fraction).toFixed(digits)}%`
@@ -49,14 +49,7 @@ const merkleHashes = 1 + 16 * 3 * (Math.log(1e6) / Math.log(16))
 
 function computeClaims(): string[] {
   const [k25, k100, k1000, k10000] = [25, 100, 1000, 10_000].map((nodes) => solveOnce(nodes).minFanout)
-  const lowTarget = findMinFanout({
-    nodes: 1000,
-    target: 0.7,
-    model: 'once',
-    rounds: 'inf',
-    loss: 0,
-    crashed: 0,
-  })
+  const lowTarget = solveOnce(1000, 0.7)
   const fiveRounds = solveForever(5)
   const [fanout2, fanout3] = [formatReach(2, false, [1, 0]), formatReach(3, false, [1, 0])]
   const [fanout2NoEcho, fanout3NoEcho] = [formatReach(2, true, [2, 2]), formatReach(3, true, [2, 2])]
