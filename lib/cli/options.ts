@@ -35,6 +35,21 @@ const maxSeed = 999_999_999_999
 /** 1,000 times the largest cluster that the formulas were tested with. */
 const maxNodes = 1_000_000_000
 
+/** The options of `fanout`, except for --guess. */
+export const fanoutQueryOptions = [
+  'nodes',
+  'target',
+  'rounds',
+  'loss',
+  'crashed',
+  'model',
+  'solve',
+  'fanout',
+  'trials',
+  'seed',
+  'json',
+] as const
+
 const specs = {
   all: { flags: '--all', help: 'include everything', conflicts: ['file', 'task'] },
   availability: { flags: '--availability <p>', help: 'fraction of requests that must succeed, or "total"' },
@@ -62,19 +77,7 @@ const specs = {
     flags: '--guess <k>',
     help: 'guess the fanout that 1,000 nodes need, then see the answer',
     integer: { min: 1, max: maxNodes },
-    conflicts: [
-      'nodes',
-      'target',
-      'rounds',
-      'loss',
-      'crashed',
-      'model',
-      'solve',
-      'fanout',
-      'trials',
-      'seed',
-      'json',
-    ],
+    conflicts: fanoutQueryOptions,
   },
   inline: { flags: '--inline', help: 'draw below the prompt and keep the output in the scrollback' },
   latency: { flags: '--latency <ms>', help: 'mean latency between nodes', integer: { min: 0, max: 60_000 } },

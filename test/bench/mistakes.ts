@@ -5,10 +5,12 @@ import { listPrograms } from '../../lib/course/track/solutions.ts'
 import { timeNodeStartup } from './commands.ts'
 import { print } from './measure.ts'
 
+type Timing = { firstFailure: number; report: number }
+
 /** Measures the time to the first failure and to the full report for every buggy program. */
 export async function benchMistakes(root: string): Promise<void> {
   const baselineMs = await timeNodeStartup()
-  const timings: { name: string; firstFailure: number; report: number }[] = []
+  const timings: ({ name: string } & Timing)[] = []
   for (const task of allTasks(loadTrack(root))) {
     for (const file of listPrograms(task, 'mistakes')) {
       const name = `${task.number} ${path.basename(file, path.extname(file))}`
@@ -29,11 +31,7 @@ export async function benchMistakes(root: string): Promise<void> {
   }
 }
 
-function gradeInTerminal(
-  root: string,
-  number: string,
-  file: string,
-): Promise<{ firstFailure: number; report: number }> {
+function gradeInTerminal(root: string, number: string, file: string): Promise<Timing> {
   const startedAt = performance.now()
   const elapsedMs = () => performance.now() - startedAt
   const args = [path.join(root, 'dist/workbench.js'), 'grade', number, '--file', file]

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { Report } from '../../lib/grading/grade/report.ts'
-import { runWorkbench } from './in-process.ts'
+import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, programPath } from './workbench.ts'
 
 const gsetProgram = (name: string) => programPath('4.1', `${name}.ts`)
@@ -57,8 +57,7 @@ describe('explore', () => {
 
 describe('the model-checking star', () => {
   const gradeStar = async (file: string) => {
-    const { stdout } = await runWorkbench(['grade', '4.1', '--file', file, '--json'])
-    const { verdict, stars, checks }: Report = JSON.parse(stdout).reports[0]
+    const { verdict, stars, checks } = (await gradeAsJson(['4.1', '--file', file])).report
     return { verdict, stars, ...checks.find(({ id }) => id === 'schedules') }
   }
 

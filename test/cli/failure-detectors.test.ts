@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { findCauseStep } from '../../lib/grading/checks/steps.ts'
-import type { CheckResult } from '../../lib/grading/grade/report.ts'
-import { runWorkbench } from './in-process.ts'
+import { gradeAsJson } from './in-process.ts'
 import { programPath } from './workbench.ts'
 
 it.each([
@@ -10,10 +9,8 @@ it.each([
 ])(
   '%s blames the observer, not the member that it misjudged',
   async (task, program, reason, observer, member) => {
-    const file = programPath(task, program)
-    const { stdout } = await runWorkbench(['grade', task, '--file', file, '--json'])
-    const checks: CheckResult[] = JSON.parse(stdout).reports[0].checks
-    const failure = checks.find((check) => check.reason === reason)
+    const { report } = await gradeAsJson([task, '--file', programPath(task, program)])
+    const failure = report.checks.find((check) => check.reason === reason)
     expect(findCauseStep(failure?.steps ?? [])?.node).toBe(observer)
     // The report uses `value` to choose which member to chart.
     expect(failure?.value).toBe(member)

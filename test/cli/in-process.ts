@@ -1,6 +1,7 @@
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, inject } from 'vitest'
+import type { Report } from '../../lib/grading/grade/report.ts'
 import { type CommandResult, createCleanEnv } from './workbench.ts'
 
 /** A string is split at spaces, so pass paths in an array. */
@@ -31,6 +32,13 @@ export async function expectSuccess(args: Args, options?: RunOptions): Promise<s
 /** Like `expectSuccess`, but adds --json and parses the output. */
 export async function runJson(args: Args, options?: RunOptions) {
   return JSON.parse(await expectSuccess([...splitArgs(args), '--json'], options))
+}
+
+/** Grades one task. Returns the exit code, the report and the run ID of the first failure. */
+export async function gradeAsJson(args: Args, options?: RunOptions) {
+  const { code, stdout } = await runWorkbench(['grade', ...splitArgs(args), '--json'], options)
+  const report: Report = JSON.parse(stdout).reports[0]
+  return { code, report, runId: report.checks.find(({ status }) => status === 'failed')?.replay ?? '' }
 }
 
 /**

@@ -1,7 +1,7 @@
 import { copyFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { runWorkbench } from './in-process.ts'
+import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, solutionPath } from './workbench.ts'
 
 /** Grades a buggy program. Returns its shrunk run's ID, with helpers to replace the program and to open that run. */
@@ -10,9 +10,8 @@ async function gradeBuggyProgram(folder: string, { file }: { file?: string } = {
   const setProgram = (name: string) => copyFileSync(solutionPath(name), path)
   const fileArgs = file === undefined ? [] : ['--file', file]
   setProgram('mistakes/never-forwards.ts')
-  const { stdout } = await runWorkbench(['grade', '1.1', ...fileArgs], { cwd: folder })
-  const [, id = ''] = /npx workbench replay (\S+-min)/.exec(stdout) ?? []
-  expect(id).toMatch(/^1\.1-/)
+  const { runId: id } = await gradeAsJson(['1.1', ...fileArgs], { cwd: folder })
+  expect(id).toMatch(/^1\.1-.*-min$/)
   return {
     id,
     setProgram,

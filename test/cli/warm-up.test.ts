@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { runJson, runWorkbench } from './in-process.ts'
+import { gradeAsJson, runJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, programPath, track } from './workbench.ts'
 
 const program = join('gossip-workspace', '0-warm-up', '1-echo.ts')
@@ -11,16 +11,13 @@ describe.concurrent('the warm-up', () => {
     const cwd = createTempDir()
     const task = await runWorkbench(['show', name], { cwd })
     expect(task.stdout).toMatch(/^0\.1 Echo What You Are Sent \(beginner\)\n/)
-    const hint = await runWorkbench(['hint', name], { cwd })
-    expect(hint.stdout).toMatch(/^Hint 1 of \d+ for 0\.1 Echo/)
+    expect(await runJson(['hint', name], { cwd })).toMatchObject({ task: '0.1', level: 1 })
   })
 
   it("can be passed but doesn't count toward progress", async () => {
     const cwd = await createDirWithWorkspace()
     copyFileSync(programPath('0.1', 'solution.ts'), join(cwd, program))
-    const result = await runWorkbench('grade 0.1', { cwd })
-    expect(result.code).toBe(0)
-    expect(result.stdout).toMatch(/^✓ 0\.1 /)
+    expect(await gradeAsJson('0.1', { cwd })).toMatchObject({ code: 0, report: { task: '0.1' } })
     const { stdout: list } = await runWorkbench('list', { cwd })
     expect(list).toMatch(/^ {2}✓ 0\.1 Echo What You Are Sent .* passed$/m)
     const nonePassed = `\n0 of ${track.tasks.length} tasks passed.\n`
@@ -35,12 +32,10 @@ describe.concurrent('the warm-up', () => {
   it('supports replay and reset', async () => {
     const cwd = await createDirWithWorkspace()
     copyFileSync(programPath('0.1', 'mistakes/same-type.ts'), join(cwd, program))
-    const { code, stdout } = await runWorkbench('grade echo --verbose', { cwd })
+    const { code, report, runId } = await gradeAsJson('echo', { cwd })
     expect(code).toBe(1)
-    expect(stdout).toContain('(same-type)')
-    const [, id = ''] = /npx workbench replay (\S+)/.exec(stdout) ?? []
-    expect(id).toMatch(/^0\.1-/)
-    expect((await runWorkbench(['replay', id], { cwd })).stdout).toMatch(/^✗ 0\.1 /m)
+    expect(report).toMatchObject({ task: '0.1', mistakes: [{ slug: 'same-type' }] })
+    expect((await runWorkbench(['replay', runId], { cwd })).code).toBe(1)
     await runWorkbench('reset echo', { cwd })
     expect(existsSync(join(cwd, `${program}.backup-1`))).toBe(true)
   })

@@ -1,4 +1,5 @@
 import type { CliCommand } from '../command.ts'
+import { fanoutQueryOptions } from '../options.ts'
 
 export const experimentCommands: CliCommand[] = [
   {
@@ -11,20 +12,7 @@ export const experimentCommands: CliCommand[] = [
     },
     description:
       'Calculates the smallest fanout that reaches every live node with the target probability, and compares it with textbook formulas. The result is exact unless an error bound is shown. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
-    options: [
-      'guess',
-      'nodes',
-      'target',
-      'rounds',
-      'loss',
-      'crashed',
-      'model',
-      'solve',
-      'fanout',
-      'trials',
-      'seed',
-      'json',
-    ],
+    options: ['guess', ...fanoutQueryOptions],
     load: () => import('../commands/fanout.ts'),
   },
   {

@@ -8,6 +8,7 @@ import {
 } from '../../../lib/course/workspace/progress.ts'
 
 const task = { number: '1.1' }
+const hint = (level: number): JournalEntry => ({ kind: 'hint', task: '1.1', at: '1', level })
 
 describe('task progress', () => {
   it('starts as new', () => {
@@ -22,7 +23,7 @@ describe('task progress', () => {
 
   it.each<[string, JournalEntry]>([
     ['a failed attempt', attempt('1', 'violated')],
-    ['a hint', { kind: 'hint', task: '1.1', at: '1', level: 1 }],
+    ['a hint', hint(1)],
     ['viewing the solution', { kind: 'solution', task: '1.1', at: '1' }],
   ])('is started after %s', (_, entry) => {
     expect(progressAfter(entry).status).toBe('started')
@@ -51,13 +52,10 @@ describe('task progress', () => {
   })
 
   it('stays passed when a hint is read later', () => {
-    expect(
-      progressAfter(attempt('1', 'passed'), { kind: 'hint', task: '1.1', at: '2', level: 1 }).status,
-    ).toBe('passed')
+    expect(progressAfter(attempt('1', 'passed'), hint(1)).status).toBe('passed')
   })
 
   it('lists each hint once, in viewing order', () => {
-    const hint = (level: number): JournalEntry => ({ kind: 'hint', task: '1.1', at: '1', level })
     expect(progressAfter(hint(2), hint(1), hint(2)).hintsSeen).toEqual([2, 1])
   })
 

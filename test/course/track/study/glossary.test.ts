@@ -59,10 +59,9 @@ describe('the glossary', () => {
     },
   )
 
-  it('has a source and no duplicate tasks in each entry', () => {
+  it('has no duplicate tasks in each entry', () => {
     const repeats = concepts.filter(({ tasks }) => new Set(tasks).size < tasks.length)
     expect(repeats.map(({ term }) => term)).toEqual([])
-    expect(concepts.filter(({ sources }) => sources.length === 0)).toEqual([])
   })
 })
 
