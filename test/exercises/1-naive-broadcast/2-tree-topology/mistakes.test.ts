@@ -5,6 +5,7 @@ import { evaluateRun } from '../../../../lib/grading/grade/evaluate.ts'
 import { fullMeshTopology, gridTopology, lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Topology } from '../../../../lib/simulator/trace/plan.ts'
+import batchingProgram from '../../../../solutions/1-naive-broadcast/2-tree-topology/variants/kruskal-batches.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
@@ -48,6 +49,10 @@ const storesLate: ProgramMain = (node) => {
 }
 
 describe('diagnosis', () => {
+  it('finds no mistakes in a correct program that batches', () => {
+    expect(detectMistakes(grader, simulate(batchingProgram))).toEqual([])
+  })
+
   it.each(['plain-flooding', 'tree-per-origin', 'inconsistent-trees', 'echoes-to-parent', 'invented-edges'])(
     'detects only %s in its example program',
     (slug) => {

@@ -13,6 +13,7 @@ import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { PlannedOperation, Topology } from '../../../../lib/simulator/trace/plan.ts'
 import treePerOrigin from '../../../../solutions/1-naive-broadcast/2-tree-topology/mistakes/tree-per-origin.ts'
 import solution from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
+import batchingProgram from '../../../../solutions/1-naive-broadcast/2-tree-topology/variants/kruskal-batches.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
 import { allNeighbors, createForwardingProgram } from '../../../support/tree-programs.ts'
@@ -37,6 +38,12 @@ describe.each<[string, Topology, number]>([
   it('the solution forwards each value n − 1 times over one tree', () => {
     const run = simulate(solution, topology)
     expect(run.index.serverMessages).toHaveLength(forwards * values)
+    expect(checkTreeBudget(run, workload)).toEqual({ kind: 'holds' })
+    expect(checkSingleTree(run, workload)).toEqual({ kind: 'holds' })
+  })
+
+  it('a batching program passes both checks', () => {
+    const run = simulate(batchingProgram, topology)
     expect(checkTreeBudget(run, workload)).toEqual({ kind: 'holds' })
     expect(checkSingleTree(run, workload)).toEqual({ kind: 'holds' })
   })

@@ -6,6 +6,7 @@ import {
 } from '../../../../exercises/1-naive-broadcast/4-batching/checks/batches.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
+import correctProgram from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
@@ -110,5 +111,19 @@ describe('checkValuesUseBatches', () => {
       })
     }
     expect(checkValuesUseBatches(simulate(main))).toEqual({ kind: 'holds' })
+  })
+})
+
+describe('a correct program', () => {
+  const run = simulateProgram(correctProgram, {
+    topology: { n1: ['n2'], n2: ['n1'] },
+    operations: Array.from({ length: 25 }, (_, index) =>
+      broadcast(100 + index, 'n1', index, `c${index + 1}`),
+    ),
+    until: 1000,
+  })
+
+  it.each([checkBatchContents, checkNoEmptyBatches, checkValuesUseBatches])('passes %o', (check) => {
+    expect(check(run)).toEqual({ kind: 'holds' })
   })
 })
