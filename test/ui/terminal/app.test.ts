@@ -3,18 +3,14 @@ import stringWidth from 'string-width'
 import { beforeAll, expect, it } from 'vitest'
 import { preloadMarkdown } from '../../../lib/ui/terminal/hooks/use-markdown.ts'
 import { fakeServices } from './fakes.ts'
+import { sizes } from './harness/sizes.ts'
 import { renderApp } from './render.tsx'
 
 beforeAll(preloadMarkdown)
 
 const anyKey = fc.constantFrom('enter', 'esc', 'tab', 'down', 'right', 'end', ...'ghos/?')
 
-it.each([
-  { columns: 40, rows: 12 },
-  { columns: 80, rows: 24 },
-  { columns: 120, rows: 40 },
-  { columns: 200, rows: 60 },
-])('stays within $columns × $rows after random keys', async (size) => {
+it.each(sizes)('stays within $columns × $rows after random keys', async (size) => {
   const { press } = await renderApp(fakeServices(), size)
   for (const key of ['enter', 'h', ...fc.sample(anyKey, { seed: size.rows, numRuns: 25 })]) {
     const lines = (await press(key)).split('\n')

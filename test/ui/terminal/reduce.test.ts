@@ -14,26 +14,20 @@ const start = initialState(
   entries,
 )
 const progress = { status: 'started' as const, stars: 0, attempts: 0, hints: [] }
-const opened = applyActions(start, {
-  kind: 'open',
-  task: {
-    task: basicBroadcast,
-    file: '/a.ts',
-    text,
-    hints,
-    progress,
-    isDetailed: false,
-    watching: false,
-  },
-})
-
-function applyActions(state: AppState, ...actions: AppAction[]): AppState {
-  return actions.reduce(reduce, state)
+const taskState = {
+  task: basicBroadcast,
+  file: '/a.ts',
+  text,
+  hints,
+  progress,
+  isDetailed: false,
+  watching: false,
 }
+const opened = reduce(start, { kind: 'open', task: taskState })
 
 function applyGradeEvents(...events: GradeEvent[]): AppState {
   const actions = events.map((event): AppAction => ({ kind: 'event', event, autoplay: true }))
-  return applyActions(opened, { kind: 'grade', at: 1000 }, ...actions)
+  return actions.reduce(reduce, reduce(opened, { kind: 'grade', at: 1000 }))
 }
 
 describe('grading', () => {
@@ -43,17 +37,13 @@ describe('grading', () => {
   })
 
   it('ignores a stop that arrives after the report', () => {
-    const state = applyActions(applyGradeEvents(...gradeEvents(passedReport)), {
-      kind: 'ended',
-      outcome: { kind: 'stopped' },
-    })
-    expect(state.run?.outcome.kind).toBe('graded')
+    const graded = applyGradeEvents(...gradeEvents(passedReport))
+    expect(reduce(graded, { kind: 'ended', outcome: { kind: 'stopped' } }).run?.outcome.kind).toBe('graded')
   })
 
   it('keeps its result only while the same task is reopened', () => {
     const state = applyGradeEvents(...gradeEvents(passedReport))
-    const reopen = (task = basicBroadcast) =>
-      applyActions(state, { kind: 'open', task: { ...(opened.task as NonNullable<AppState['task']>), task } })
+    const reopen = (task = basicBroadcast) => reduce(state, { kind: 'open', task: { ...taskState, task } })
     expect(reopen().run).toBeDefined()
     expect(reopen(track.tasks[1]).run).toBeUndefined()
   })
@@ -62,9 +52,9 @@ describe('grading', () => {
 describe('going back', () => {
   it('leads from the result to the task, and from the task to the list', () => {
     const state = applyGradeEvents(...gradeEvents(passedReport))
-    const task = applyActions(state, { kind: 'back' })
+    const task = reduce(state, { kind: 'back' })
     expect(task.screen).toBe('task')
-    expect(applyActions(task, { kind: 'show-run' }).screen).toBe('run')
-    expect(applyActions(task, { kind: 'back' })).toMatchObject({ screen: 'track', task: undefined })
+    expect(reduce(task, { kind: 'show-run' }).screen).toBe('run')
+    expect(reduce(task, { kind: 'back' })).toMatchObject({ screen: 'track', task: undefined })
   })
 })

@@ -5,7 +5,7 @@ import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/track/state.ts'
 import { passedReport, violatedReport } from '../text/report/reports.ts'
 import { gradeEvents, gradeImmediately, manualClock } from './fakes.ts'
-import { deferGrading, flushPromises, getOutcome, startSession } from './start-session.ts'
+import { deferGrading, flushPromises, getOutcome, startGraded, startSession } from './start-session.ts'
 
 describe('grading', () => {
   it('stores the result and refreshes progress', async () => {
@@ -23,14 +23,12 @@ describe('grading', () => {
 
   it('reports an internal error and can be retried', async () => {
     let attempts = 0
-    const { session, press } = startSession({
+    const { session, press } = await startGraded({
       grade: async (_task, onEvent) => {
         if (attempts++ === 0) throw new Error('no more processes')
         return gradeImmediately(passedReport, onEvent)
       },
     })
-    press('enter', 'g')
-    await flushPromises()
     expect(session.state.run?.outcome).toEqual({
       kind: 'error',
       message: 'Internal error: no more processes',
@@ -42,13 +40,11 @@ describe('grading', () => {
   })
 
   it('reports a user error', async () => {
-    const { session, press } = startSession({
+    const { session } = await startGraded({
       grade: async () => {
         throw new UserError('no-file', 'Your file is gone; `npx workbench reset 1.1` brings it back.')
       },
     })
-    press('enter', 'g')
-    await flushPromises()
     expect(session.state.run?.outcome).toMatchObject({
       isInternal: false,
       message: expect.stringContaining('reset 1.1'),
@@ -56,14 +52,12 @@ describe('grading', () => {
   })
 
   it('shows the result even if saving it fails', async () => {
-    const { session, press } = startSession({
+    const { session } = await startGraded({
       grade: async (_task, onEvent) => {
         gradeImmediately(passedReport, onEvent)
         throw new UserError('disk-full', 'The disk is full.')
       },
     })
-    press('enter', 'g')
-    await flushPromises()
     expect(session.state).toMatchObject({ notice: 'The disk is full.', run: { outcome: { kind: 'graded' } } })
     expect(session.lastReport).toBe(passedReport)
   })
@@ -85,14 +79,12 @@ describe('grading', () => {
 
   it('reruns the displayed failure first', async () => {
     const plans: (number | undefined)[] = []
-    const { session, press } = startSession({
+    const { session, press } = await startGraded({
       grade: async (_task, onEvent, _signal, _shrinkSignal, rerunPlan) => {
         plans.push(rerunPlan?.seed)
         return gradeImmediately(violatedReport, onEvent)
       },
     })
-    press('enter', 'g')
-    await flushPromises()
     const shown = session.state.run?.viewer?.network.trace.plan.seed
     press('r')
     await flushPromises()
@@ -156,9 +148,7 @@ describe('grading', () => {
 
   it('disables playback in screen-reader mode', async () => {
     const clock = manualClock()
-    const { session, press } = startSession({ clock }, { isScreenReader: true })
-    press('enter', 'g')
-    await flushPromises()
+    const { session, press } = await startGraded({ clock }, { isScreenReader: true })
     expect(clock.timerCount).toBe(0)
     expect(session.state.run?.viewer?.isPlaying).toBe(false)
     press('space')
@@ -170,24 +160,18 @@ describe('after a result', () => {
   const violated: TuiServices['grade'] = async (_task, onEvent) => gradeImmediately(violatedReport, onEvent)
 
   it('opens the next task once this one is passed', async () => {
-    const { session, press } = startSession()
-    press('enter', 'g')
-    await flushPromises()
+    const { session, press } = await startGraded()
     press('n')
     expect(session.state).toMatchObject({ screen: 'task', task: { task: { number: '1.2' } } })
     press('esc')
     expect(session.state).toMatchObject({ screen: 'track', track: { selected: '1.2' } })
-    const failing = startSession({ grade: violated })
-    failing.press('enter', 'g')
-    await flushPromises()
+    const failing = await startGraded({ grade: violated })
     failing.press('n')
     expect(failing.session.state.notice).toContain('Pass this task first')
   })
 
   it('opens the detected mistake, then returns to the result', async () => {
-    const { session, press } = startSession({ grade: violated })
-    press('enter', 'g')
-    await flushPromises()
+    const { session, press } = await startGraded({ grade: violated })
     press('x')
     await flushPromises()
     const { study } = session.state

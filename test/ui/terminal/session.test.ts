@@ -3,7 +3,7 @@ import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/track/state.ts'
 import { brokenReport, passedReport, violatedReport } from '../text/report/reports.ts'
 import { gradeImmediately, manualClock } from './fakes.ts'
-import { deferGrading, flushPromises, startSession } from './start-session.ts'
+import { deferGrading, flushPromises, startGraded, startSession } from './start-session.ts'
 
 describe('opening a task', () => {
   it('loads its file', () => {
@@ -74,7 +74,7 @@ describe('a grading in another terminal', () => {
   async function passElsewhere() {
     let report = violatedReport
     let emit = () => {}
-    const { session, services, press } = startSession({
+    const { session, services } = await startGraded({
       grade: async (_task, onEvent) => gradeImmediately(report, onEvent),
       lastResult: () => ({ report: structuredClone(report) }),
       watchRecord(onChange) {
@@ -82,8 +82,6 @@ describe('a grading in another terminal', () => {
         return () => {}
       },
     })
-    press('enter', 'g')
-    await flushPromises()
     const emitOwnResult = () => emit()
     const pass = () => {
       report = { ...passedReport, durationMs: 99 }

@@ -18,6 +18,14 @@ export function startSession(changes: Partial<TuiServices> = {}, { isScreenReade
   return { session, services, leaveRequests, press }
 }
 
+/** Opens the first task, grades it, and waits for the outcome. */
+export async function startGraded(...options: Parameters<typeof startSession>) {
+  const started = startSession(...options)
+  started.press('enter', 'g')
+  await flushPromises()
+  return started
+}
+
 /** A `grade` service whose calls stay pending until the test settles them. */
 export function deferGrading() {
   const gradings: {

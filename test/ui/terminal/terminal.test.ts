@@ -3,7 +3,7 @@ import path from 'node:path'
 import { afterEach, describe, expect, inject, it } from 'vitest'
 import { createTempDir } from '../../cli/workbench.ts'
 import { keys } from './harness/keys.ts'
-import { fitsWindow } from './harness/sizes.ts'
+import { fitsWindow, sizes } from './harness/sizes.ts'
 import { type Frame, killAllTerminals, startInTerminal, type Terminal } from './harness/terminal.ts'
 
 // Behavior that needs a real terminal. Each screen's content is tested with ink-testing-library.
@@ -45,12 +45,7 @@ async function quitAndCheckFrames(terminal: Terminal): Promise<void> {
   expect(terminal.frames.filter((frame) => !isIntact(frame))).toEqual([])
 }
 
-describe.each([
-  { columns: 40, rows: 12 },
-  { columns: 80, rows: 24 },
-  { columns: 120, rows: 40 },
-  { columns: 200, rows: 60 },
-])('at $columns by $rows, every frame fits the window', (size) => {
+describe.each(sizes)('at $columns by $rows, every frame fits the window', (size) => {
   it('while stepping through a failure and its tabs', async () => {
     const terminal = await start('violated', { size })
     await gradeTask(terminal)
@@ -103,7 +98,8 @@ describe.each([
 })
 
 describe('on exit', () => {
-  const expectRestored = (terminal: Terminal) => {
+  const expectCleanExit = async (terminal: Terminal, exitCode: number) => {
+    expect(await terminal.exited).toMatchObject({ exitCode })
     expect(terminal.isAlternateScreen()).toBe(false)
     const output = terminal.output()
     expect(output.lastIndexOf('\u001b[?25h')).toBeGreaterThan(output.lastIndexOf('\u001b[?25l'))
@@ -115,8 +111,7 @@ describe('on exit', () => {
     const terminal = await start('violated')
     expect(terminal.isAlternateScreen()).toBe(true)
     terminal.press('q')
-    expect(await terminal.exited).toMatchObject({ exitCode: 0 })
-    expectRestored(terminal)
+    await expectCleanExit(terminal, 0)
   })
 
   it.each([
@@ -126,8 +121,7 @@ describe('on exit', () => {
   ])('%s exits with %i', async (signal, exitCode) => {
     const terminal = await start('violated')
     terminal.signal(signal)
-    expect(await terminal.exited).toMatchObject({ exitCode })
-    expectRestored(terminal)
+    await expectCleanExit(terminal, exitCode)
   })
 
   it('Ctrl-C exits even if grading hangs', async () => {
@@ -136,15 +130,13 @@ describe('on exit', () => {
     terminal.press('g')
     await terminal.waitForText('✓✓✓✓✓✓✓✓✗✓✓✓')
     terminal.press(ctrlC)
-    expect(await terminal.exited).toMatchObject({ exitCode: 130 })
-    expectRestored(terminal)
+    await expectCleanExit(terminal, 130)
   })
 
   it('a rendering error is printed on the normal screen', async () => {
     const terminal = await start('throw')
     terminal.press(enter)
-    expect(await terminal.exited).toMatchObject({ exitCode: 3 })
-    expectRestored(terminal)
+    await expectCleanExit(terminal, 3)
     expect(terminal.screen().join('\n')).toContain('FAILED: TypeError')
   })
 
@@ -152,8 +144,7 @@ describe('on exit', () => {
     const terminal = await start('throw-later')
     await openTask(terminal)
     terminal.press('w')
-    expect(await terminal.exited).toMatchObject({ exitCode: 3 })
-    expectRestored(terminal)
+    await expectCleanExit(terminal, 3)
     expect(terminal.screen().join('\n')).toContain('FAILED: Error: thrown by a watcher')
   })
 
@@ -161,8 +152,7 @@ describe('on exit', () => {
     const terminal = await start('violated', { size: { columns: 80, rows: 50 } })
     await gradeTask(terminal)
     terminal.press('q')
-    await terminal.exited
-    expectRestored(terminal)
+    await expectCleanExit(terminal, 0)
     const text = terminal.screen().join('\n')
     expect(text).toContain('1 of 3 checks failed')
     expect(text).toContain('workbench replay 1.1-ring-of-6-3')
@@ -211,25 +201,21 @@ describe('resizing', () => {
   })
 })
 
-describe('--inline', () => {
-  it('stays on the normal screen', async () => {
-    const terminal = await start('violated', { args: ['--inline'] })
-    expect(terminal.isAlternateScreen()).toBe(false)
-    terminal.press('q')
-    expect(await terminal.exited).toMatchObject({ exitCode: 0 })
-    expect(terminal.output()).not.toContain('\u001b[?1049h')
-  })
+it('--inline stays on the normal screen', async () => {
+  const terminal = await start('violated', { args: ['--inline'] })
+  expect(terminal.isAlternateScreen()).toBe(false)
+  terminal.press('q')
+  expect(await terminal.exited).toMatchObject({ exitCode: 0 })
+  expect(terminal.output()).not.toContain('\u001b[?1049h')
 })
 
-describe('a grading error', () => {
-  it('is shown, and the UI keeps working', async () => {
-    const terminal = await start('reject')
-    await openTask(terminal)
-    terminal.press('g')
-    await terminal.waitForText('the disk is full')
-    terminal.press(esc)
-    await terminal.waitForText(/n1 ── n2.*g grade/s)
-  })
+it('a grading error is shown, and the UI keeps working', async () => {
+  const terminal = await start('reject')
+  await openTask(terminal)
+  terminal.press('g')
+  await terminal.waitForText('the disk is full')
+  terminal.press(esc)
+  await terminal.waitForText(/n1 ── n2.*g grade/s)
 })
 
 describe.skipIf(process.platform === 'win32')('the editor', () => {
@@ -265,29 +251,25 @@ describe.skipIf(process.platform === 'win32')('the editor', () => {
   })
 })
 
-describe('watch mode', () => {
-  it('grades when the file changes', async () => {
-    const file = path.join(folder, 'watched.ts')
-    writeFileSync(file, '')
-    const terminal = await start('passed', { env: { HARNESS_FILE: file } })
-    await openTask(terminal)
-    terminal.press('w')
-    await terminal.waitForText('Watch mode is on')
-    writeFileSync(file, 'changed')
-    await terminal.waitForText(/✓ passed ★/)
-  })
+it('watch mode grades when the file changes', async () => {
+  const file = path.join(folder, 'watched.ts')
+  writeFileSync(file, '')
+  const terminal = await start('passed', { env: { HARNESS_FILE: file } })
+  await openTask(terminal)
+  terminal.press('w')
+  await terminal.waitForText('Watch mode is on')
+  writeFileSync(file, 'changed')
+  await terminal.waitForText(/✓ passed ★/)
 })
 
-describe('accessibility', () => {
-  it('screen-reader mode prints static text without borders on the normal screen', async () => {
-    const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
-    await terminal.waitForText('started; in Naive broadcast')
-    expect(terminal.isAlternateScreen()).toBe(false)
-    await gradeTask(terminal)
-    await terminal.waitForText('Why tab, 1 of 6.')
-    await terminal.waitForText('at 40 ms, ring-of-6, seed 3')
-    terminal.press(' ')
-    await terminal.waitForText('Playback is off for screen readers.')
-    expect(terminal.output()).not.toMatch(/playing|[▶╭]/)
-  })
+it('screen-reader mode prints static text without borders on the normal screen', async () => {
+  const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
+  await terminal.waitForText('started; in Naive broadcast')
+  expect(terminal.isAlternateScreen()).toBe(false)
+  await gradeTask(terminal)
+  await terminal.waitForText('Why tab, 1 of 6.')
+  await terminal.waitForText('at 40 ms, ring-of-6, seed 3')
+  terminal.press(' ')
+  await terminal.waitForText('Playback is off for screen readers.')
+  expect(terminal.output()).not.toMatch(/playing|[▶╭]/)
 })

@@ -90,10 +90,9 @@ describe('mistake detection', () => {
         if (!seen.has(message)) forward(message)
       })
     }
-    const twice = [broadcast(100, 'n1', 42), broadcast(900, 'n1', 42, 'c2')]
-    expect(
-      evidence('forwards-every-receipt', simulateProgram(forwardsClientDuplicates, buildMeshPlan(4, twice))),
-    ).toBeUndefined()
+    const twice = buildMeshPlan(4, [broadcast(100, 'n1', 42), broadcast(900, 'n1', 42, 'c2')])
+    const run = simulateProgram(forwardsClientDuplicates, twice)
+    expect(evidence('forwards-every-receipt', run)).toBeUndefined()
   })
 
   it('detects with-replacement when a wave repeats a peer', () => {
@@ -151,30 +150,22 @@ describe('mistake detection', () => {
     expect(evidence('strikes-out-source', runWith(alwaysShort, operations))).toBeUndefined()
   })
 
-  describe('crashes-when-k-exceeds-peers', () => {
-    const throwOn =
-      (fatalValue: number): PeerSelector =>
-      (node, src, value) => {
-        if (value === fatalValue) throw new Error('oops')
-        return selectFirst(1)(node, src, value)
-      }
+  it.each([
+    ['reports a crash only after the fanout exceeds the peer count', 43, true],
+    ['ignores a crash with enough peers', 42, false],
+  ])('crashes-when-k-exceeds-peers %s', (_, fatalValue, isDetected) => {
+    const throwing: PeerSelector = (node, src, value) => {
+      if (value === fatalValue) throw new Error('oops')
+      return selectFirst(1)(node, src, value)
+    }
     const operations = [
       ...['n1', 'n2', 'n3'].map((node) => configure(50, node, 1)),
       broadcast(100, 'n1', 42),
       configure(500, 'n1', 5),
       broadcast(600, 'n1', 43),
     ]
-
-    it('is detected when the program throws only after the fanout exceeds the peer count', () => {
-      const run = runWith(throwOn(43), operations, 3)
-      expect(run.trace.end.kind).toBe('threw')
-      expect(evidence('crashes-when-k-exceeds-peers', run)).toBeDefined()
-    })
-
-    it('is not reported when the program throws despite having enough peers', () => {
-      const run = runWith(throwOn(42), operations, 3)
-      expect(run.trace.end.kind).toBe('threw')
-      expect(evidence('crashes-when-k-exceeds-peers', run)).toBeUndefined()
-    })
+    const run = runWith(throwing, operations, 3)
+    expect(run.trace.end.kind).toBe('threw')
+    expect(evidence('crashes-when-k-exceeds-peers', run) !== undefined).toBe(isDetected)
   })
 })

@@ -8,11 +8,11 @@ const check = (request: Body, respond: Responder) =>
   checkReplyShapes(runRequests([request], respond), 'independent')
 
 describe('checkReplyShapes', () => {
-  it('accepts well-formed replies', () => {
-    expect(check(calc(25, 0.99, 5), () => validReply)).toEqual({ kind: 'holds' })
-    expect(check(simulate(5, 1, 1, 1), () => ({ delivery_rate: 0, avg_rounds_to_all: null }))).toEqual({
-      kind: 'holds',
-    })
+  it.each([
+    [calc(25, 0.99, 5), validReply],
+    [simulate(5, 1, 1, 1), { delivery_rate: 0, avg_rounds_to_all: null }],
+  ])('accepts a well-formed reply to %o', (request, reply) => {
+    expect(check(request, () => reply)).toEqual({ kind: 'holds' })
   })
 
   it.each<[string, Responder, object]>([

@@ -6,6 +6,7 @@ import {
 } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/simulations.ts'
 import { countsFailedTrialsInAverage } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes/counts-failed-trials-in-average.ts'
 import { simulatesForwardOnce } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
@@ -49,6 +50,8 @@ function createSimulator({ forwardsOnce = false, averagesFailures = false } = {}
 
 const check = (request: Body, rate: number, average: number | null) =>
   checkSimulations(runRequests([request], replyWith(rate, average)), errorRate)
+const detect = (run: Run) =>
+  [simulatesForwardOnce, countsFailedTrialsInAverage].filter(({ evidence }) => evidence(run) !== undefined)
 
 describe('the simulation checks', () => {
   const run = runRequests(requests, createSimulator())
@@ -56,8 +59,7 @@ describe('the simulation checks', () => {
   it('accept a correct simulation', () => {
     expect(checkSimulations(run, errorRate)).toEqual({ kind: 'holds' })
     expect(checkResultsVary(run)).toEqual({ kind: 'holds' })
-    expect(simulatesForwardOnce.evidence(run)).toBeUndefined()
-    expect(countsFailedTrialsInAverage.evidence(run)).toBeUndefined()
+    expect(detect(run)).toEqual([])
   })
 
   it('pool requests with the same parameters', () => {
@@ -69,24 +71,13 @@ describe('the simulation checks', () => {
     expect(pool).toMatchObject({ successes: 625, averageRounds: 3.6 })
   })
 
-  it('reject and diagnose forwarding only once', () => {
-    const run = runRequests(requests, createSimulator({ forwardsOnce: true }))
-    expect(checkSimulations(run, errorRate)).toMatchObject({
-      reason: 'unlikely-rate',
-      expected: expect.closeTo(0.7697, 4),
-    })
-    expect(simulatesForwardOnce.evidence(run)).toBeDefined()
-    expect(countsFailedTrialsInAverage.evidence(run)).toBeUndefined()
-  })
-
-  it('reject and diagnose failed trials in the average', () => {
-    const run = runRequests(requests, createSimulator({ averagesFailures: true }))
-    expect(checkSimulations(run, errorRate)).toMatchObject({
-      reason: 'unlikely-mean',
-      expected: expect.closeTo(3.461, 3),
-    })
-    expect(countsFailedTrialsInAverage.evidence(run)).toBeDefined()
-    expect(simulatesForwardOnce.evidence(run)).toBeUndefined()
+  it.each([
+    [{ forwardsOnce: true }, 'unlikely-rate', expect.closeTo(0.7697, 4), simulatesForwardOnce],
+    [{ averagesFailures: true }, 'unlikely-mean', expect.closeTo(3.461, 3), countsFailedTrialsInAverage],
+  ])('reject and diagnose %o', (bug, reason, expected, mistake) => {
+    const run = runRequests(requests, createSimulator(bug))
+    expect(checkSimulations(run, errorRate)).toMatchObject({ reason, expected })
+    expect(detect(run)).toEqual([mistake])
   })
 
   it.each([

@@ -17,18 +17,15 @@ const syncs = [10, 20].map((at) => ({
   node: 'n2',
   body: { type: 'gossip_sync', messages: [1, 2] },
 }))
+const writes = baseGossipPlan.operations ?? []
 const plan: Partial<Plan> = {
   ...baseGossipPlan,
-  operations: [...(baseGossipPlan.operations ?? []), ...syncs, configure(1111, 'n1', 2, 500)],
+  operations: [...writes, ...syncs, configure(1111, 'n1', 2, 500)],
   loss: 0.3,
 }
 const detect = (overrides: GossiperOverrides, planOverrides: Partial<Plan> = {}) =>
   detectMistakes(grader, simulateProgram(createGossiper(overrides), { ...plan, ...planOverrides }))
-const totalLoss: Partial<Plan> = { loss: 1 }
-const sameIntervalPlan: Partial<Plan> = {
-  loss: 0,
-  operations: [...(baseGossipPlan.operations ?? []), ...syncs, configure(1111, 'n1', 2, 200)],
-}
+const sameIntervalPlan = { loss: 0, operations: [...writes, ...syncs, configure(1111, 'n1', 2, 200)] }
 
 describe('mistake detection', () => {
   it.each([1, 2, 3])('detects nothing in a correct program (seed %i)', (seed) => {
@@ -39,7 +36,7 @@ describe('mistake detection', () => {
     ['no-timer', { noTimer: true, leaksTimers: true, ignoresInterval: true }, {}],
     ['configure-ignored-by-running-timer', { ignoresInterval: true }, {}],
     ['timer-drift-pileup', { leaksTimers: true }, sameIntervalPlan],
-    ['pushes-only-new', { selectValues: (_, newValues) => newValues }, totalLoss],
+    ['pushes-only-new', { selectValues: (_, newValues) => newValues }, { loss: 1 }],
     ['new-count-counts-all', { reportNewCount: (_, total) => total }, {}],
   ])('detects only %s', (slug, overrides, planOverrides) => {
     expect(detect(overrides, planOverrides)).toEqual([slug])
@@ -62,8 +59,7 @@ describe('mistake detection', () => {
   })
 
   it('does not mistake a minimum interval for ignoring configure', () => {
-    const changes = [configure(1111, 'n1', 2, 100), configure(2999, 'n1', 2, 500)]
-    const operations = [...(baseGossipPlan.operations ?? []), ...changes]
+    const operations = [...writes, configure(1111, 'n1', 2, 100), configure(2999, 'n1', 2, 500)]
     expect(detect({ minIntervalMs: 200 }, { operations })).toEqual([])
     expect(detect({ ignoresInterval: true }, { operations })).toEqual(['configure-ignored-by-running-timer'])
   })

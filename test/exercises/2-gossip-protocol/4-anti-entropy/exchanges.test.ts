@@ -17,13 +17,10 @@ const plan: Partial<Plan> = {
 const runWith = (options: SyncerOptions) => simulateProgram(createSyncer(options), plan)
 
 describe('checkPushPull', () => {
-  it('passes when both sides learn', () => {
-    expect(checkPushPull(runWith({}))).toEqual({ kind: 'holds' })
-    expect(oneWayMerge.evidence(runWith({}))).toBeUndefined()
-  })
-
-  it('passes when responses are delayed', () => {
-    expect(checkPushPull(runWith({ delayMs: 5 }))).toEqual({ kind: 'holds' })
+  it.each([{}, { delayMs: 5 }])('passes when both sides learn: %o', (options) => {
+    const run = runWith(options)
+    expect(checkPushPull(run)).toEqual({ kind: 'holds' })
+    expect(oneWayMerge.evidence(run)).toBeUndefined()
   })
 
   it('fails when the initiator never learns', () => {

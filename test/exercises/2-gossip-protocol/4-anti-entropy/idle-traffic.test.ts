@@ -66,9 +66,8 @@ describe('traffic after convergence', () => {
   })
 
   it('is not checked if the nodes never converge', () => {
-    expect(checkIdleBandwidth(runWith({}, { loss: 1 }), { perSecond: 1, forMs: 2000 })).toEqual({
-      kind: 'holds',
-    })
+    const run = runWith({}, { loss: 1 })
+    expect(checkIdleBandwidth(run, { perSecond: 1, forMs: 2000 })).toEqual({ kind: 'holds' })
   })
 })
 

@@ -1,31 +1,29 @@
 import { describe, expect, it } from 'vitest'
 import { checkTrafficIncrease } from '../../../../exercises/2-gossip-protocol/5-tuning/checks/configured-traffic.ts'
 import { ignoresConfigure } from '../../../../exercises/2-gossip-protocol/5-tuning/mistakes/ignores-configure.ts'
-import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
-import { configure, createGossiper } from '../../../support/gossiper.ts'
+import { configure, createGossiper, type GossiperOverrides } from '../../../support/gossiper.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
 
-const plan: Partial<Plan> = {
-  operations: [
-    configure(10, 'n1', 1, 500),
-    configure(11, 'n2', 1, 500),
-    ...Array.from({ length: 80 }, (_, index) => broadcast(100 + 100 * index, 'n1', index, `c${index + 100}`)),
-    configure(4000, 'n1', 1, 100),
-    configure(4001, 'n2', 1, 100),
-  ],
-  until: 9000,
-}
+const operations = [
+  configure(10, 'n1', 1, 500),
+  configure(11, 'n2', 1, 500),
+  ...Array.from({ length: 80 }, (_, index) => broadcast(100 + 100 * index, 'n1', index, `c${index + 100}`)),
+  configure(4000, 'n1', 1, 100),
+  configure(4001, 'n2', 1, 100),
+]
+const runWith = (overrides: GossiperOverrides, requests = operations) =>
+  simulateProgram(createGossiper(overrides), { operations: requests, until: 9000 })
 
 describe('checkTrafficIncrease', () => {
   it('passes when traffic grows by the required factor', () => {
-    const run = simulateProgram(createGossiper(), plan)
+    const run = runWith({})
     expect(checkTrafficIncrease(run, 1.5)).toEqual({ kind: 'holds' })
     expect(checkTrafficIncrease(run, 6).kind).toBe('fails')
     expect(ignoresConfigure.evidence(run)).toBeUndefined()
   })
 
   it('fails and detects ignores-configure when traffic stays the same', () => {
-    const run = simulateProgram(createGossiper({ ignoresInterval: true }), plan)
+    const run = runWith({ ignoresInterval: true })
     expect(checkTrafficIncrease(run, 1.5)).toMatchObject({
       reason: 'traffic-increase-too-small',
       expected: expect.closeTo(14.48),
@@ -35,15 +33,12 @@ describe('checkTrafficIncrease', () => {
   })
 
   it('passes when the two phases have different loads', () => {
-    const uneven = (plan.operations ?? []).filter(({ at }) => at > 3990 || at < 50 || at % 200 === 0)
-    const run = simulateProgram(createGossiper({ ignoresInterval: true }), { ...plan, operations: uneven })
-    expect(checkTrafficIncrease(run, 1.5)).toEqual({ kind: 'holds' })
+    const uneven = operations.filter(({ at }) => at > 3990 || at < 50 || at % 200 === 0)
+    expect(checkTrafficIncrease(runWith({ ignoresInterval: true }, uneven), 1.5)).toEqual({ kind: 'holds' })
   })
 
   it('passes when there is only one configuration', () => {
-    const operations = (plan.operations ?? []).filter(({ at }) => at < 3000)
-    expect(checkTrafficIncrease(simulateProgram(createGossiper(), { ...plan, operations }), 9)).toEqual({
-      kind: 'holds',
-    })
+    const firstPhase = operations.filter(({ at }) => at < 3000)
+    expect(checkTrafficIncrease(runWith({}, firstPhase), 9)).toEqual({ kind: 'holds' })
   })
 })

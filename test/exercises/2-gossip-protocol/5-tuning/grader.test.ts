@@ -23,25 +23,22 @@ describe('the reference programs', () => {
 })
 
 describe('the load scenario', () => {
-  const types = buildScenarioPlan(grader, 'load').operations.map(({ body }) => body.type)
+  const plan = buildScenarioPlan(grader, 'load')
 
   it('has 2,000 operations, half of them reads', () => {
-    expect(types).toHaveLength(2000)
-    expect(types.filter((type) => type === 'read')).toHaveLength(1000)
+    expect(plan.operations).toHaveLength(2000)
+    expect(plan.operations.filter(({ body }) => body.type === 'read')).toHaveLength(1000)
   })
 
   it('lasts 20 seconds, plus two for traffic to drain', () => {
-    const { operations, until } = buildScenarioPlan(grader, 'load')
-    const times = operations.map(({ at }) => at)
+    const times = plan.operations.map(({ at }) => at)
     expect(Math.max(...times) - Math.min(...times)).toBe(19_990)
-    expect(until).toBe(Math.min(...times) + 22_000)
+    expect(plan.until).toBe(Math.min(...times) + 22_000)
   })
 
   it('differs from seed to seed', () => {
-    expect(buildScenarioPlan(grader, 'load')).toEqual(buildScenarioPlan(grader, 'load'))
-    expect(buildScenarioPlan(grader, 'load').operations).not.toEqual(
-      buildScenarioPlan(grader, 'load', 2).operations,
-    )
+    expect(buildScenarioPlan(grader, 'load')).toEqual(plan)
+    expect(buildScenarioPlan(grader, 'load', 2).operations).not.toEqual(plan.operations)
   })
 })
 

@@ -1,6 +1,6 @@
 import type { Frame, Size, Terminal } from './terminal.ts'
 
-const sizes: Size[] = [
+export const sizes: Size[] = [
   { columns: 40, rows: 12 },
   { columns: 120, rows: 40 },
   { columns: 200, rows: 60 },
