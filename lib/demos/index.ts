@@ -1,18 +1,8 @@
 // `#demos`, an entry point for exercises: design comparisons and the lost-write demo.
 
+export { broadcastMetrics, bytesPerNodeSecond, bytesToConvergeMetric } from './compare/broadcast-metrics.ts'
 export type { Comparison, ComparisonMetric, ComparisonTrial, Contender } from './compare/comparison.ts'
-export { bytesPerNodeSecond } from './compare/measurements.ts'
-export {
-  bytesPerValueMetric,
-  bytesToConvergeMetric,
-  convergenceTimeMetric,
-  halfCoverageTimeMetric,
-  lostValuesMetric,
-  maxLatencyMetric,
-  medianLatencyMetric,
-  messagesPerValueMetric,
-  missingCopiesMetric,
-} from './compare/metrics.ts'
+export { halvesFault } from './compare/halves.ts'
 export {
   findRequestedElements,
   lingeringElementsMetric,

@@ -14,12 +14,8 @@ export function enumerate(params: GossipParams, rounds: number, model: 'forever'
     const next = new Map<string, number>()
     for (const [key, probability] of states) {
       const { informed, newlyInformed } = decodeState(key)
-      for (const [after, weight] of enumerateRound(
-        informed,
-        model === 'once' ? newlyInformed : informed,
-        params,
-        live,
-      )) {
+      const senders = model === 'once' ? newlyInformed : informed
+      for (const [after, weight] of enumerateRound(informed, senders, params, live)) {
         const state = encodeState({ informed: after, newlyInformed: after & ~informed })
         next.set(state, (next.get(state) ?? 0) + probability * weight)
       }

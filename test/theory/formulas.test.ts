@@ -47,11 +47,8 @@ describe('computeExpectedRounds', () => {
 
 describe('textbook estimates', () => {
   it('match known values for 5 nodes, fanout 2 and 3 rounds', () => {
-    const [singleSender, binomialChain] = computeTextbookEstimates(
-      { ...noFaults, nodes: 5, fanout: 2 },
-      'forever',
-      3,
-    )
+    const params = { ...noFaults, nodes: 5, fanout: 2 }
+    const [singleSender, binomialChain] = computeTextbookEstimates(params, 'forever', 3)
     expect(binomialChain?.pAll).toBeCloseTo(0.95627, 5)
     expect(singleSender?.pAll).toBeCloseTo(1 - (1 - 2 / 4) ** 3, 14)
   })
@@ -66,7 +63,6 @@ describe('textbook estimates', () => {
 
   it('approximate forward-once gossip well at a high fanout', () => {
     const [graph, isolated] = computeTextbookEstimates({ ...noFaults, nodes: 100, fanout: 7 }, 'once', 'inf')
-    expect(isolated?.pAll).toBeCloseTo(0.9325464499551884, 2)
     expect(Math.abs((isolated?.pAll ?? 0) - 0.9325464499551884)).toBeLessThan(0.003)
     expect(Math.abs((graph?.pAll ?? 0) - 0.9325464499551884)).toBeLessThan(0.04)
   })
@@ -90,10 +86,8 @@ describe('computeReachWithSampling', () => {
     [{ distinct: true, includesSelf: true }, 0.892],
     [{ distinct: false, includesSelf: true }, 0.803],
   ])('with %o gives %f', (sampling, probability) => {
-    expect(computeReachWithSampling({ ...noFaults, nodes: 5, fanout: 2 }, 3, sampling)).toBeCloseTo(
-      probability,
-      3,
-    )
+    const params = { ...noFaults, nodes: 5, fanout: 2 }
+    expect(computeReachWithSampling(params, 3, sampling)).toBeCloseTo(probability, 3)
   })
 })
 

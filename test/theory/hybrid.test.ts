@@ -31,12 +31,8 @@ describe('the hybrid solver', () => {
   })
 
   it('keeps tiny probabilities precise with a million nodes', () => {
-    const { reach } = computeDelivery(
-      { nodes: 1_000_000, fanout: 8, loss: 0, crashed: 0 },
-      'forever',
-      12,
-      'hybrid',
-    )
+    const params = { nodes: 1_000_000, fanout: 8, loss: 0, crashed: 0 }
+    const { reach } = computeDelivery(params, 'forever', 12, 'hybrid')
     expect(reach.pMiss).toBeGreaterThan(0)
     // Missing two nodes is so unlikely that pMiss ≈ missed.
     expect(reach.pMiss / reach.missed).toBeCloseTo(1, 6)

@@ -1,21 +1,11 @@
-import {
-  bytesPerValueMetric,
-  type Comparison,
-  convergenceTimeMetric,
-  lostValuesMetric,
-  maxLatencyMetric,
-  medianLatencyMetric,
-  messagesPerValueMetric,
-} from '#demos'
+import { type Comparison, halvesFault, broadcastMetrics as metrics } from '#demos'
 import {
   buildPeriodicPlan,
   broadcastContract as contract,
   createRng,
   gridTopology,
-  partitionInHalf,
   pickRandom,
   randomBroadcasts,
-  broadcastWorkload as workload,
 } from '#scenarios'
 import type { Fault, PlanDraft } from '#trace'
 
@@ -82,19 +72,14 @@ const comparison: Comparison = {
       name: 'calm',
       title: `No faults. Measured until ${settleMs / 1000} s after the last value.`,
       plan: (seed) => buildPlan(seed, settleMs),
-      metrics: [
-        messagesPerValueMetric(workload),
-        bytesPerValueMetric(workload),
-        medianLatencyMetric(workload),
-        maxLatencyMetric(workload),
-      ],
+      metrics: [metrics.messagesPerValue, metrics.bytesPerValue, metrics.medianLatency, metrics.maxLatency],
     },
     {
       name: 'crash',
       title: 'Halfway through the writes, an interior tree node crashes permanently.',
       plan: (seed) =>
         buildPlan(seed, repairMs, [{ kind: 'crash', node: pickInteriorNode(seed), at: halfwayAt }]),
-      metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
+      metrics: [metrics.lostValues, metrics.convergenceTime],
     },
     {
       name: 'restart',
@@ -104,18 +89,13 @@ const comparison: Comparison = {
         const crash: Fault = { kind: 'crash', node: pickInteriorNode(seed), at: halfwayAt, restartAt }
         return buildPlan(seed, repairMs, [crash])
       },
-      metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
+      metrics: [metrics.lostValues, metrics.convergenceTime],
     },
     {
       name: 'partition',
       title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and both sides accept writes.`,
-      plan(seed) {
-        const faults: Fault[] = [
-          { kind: 'partition', name: 'halves', ...partition, links: partitionInHalf(nodes) },
-        ]
-        return buildPlan(seed, repairMs, faults, partition.to)
-      },
-      metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
+      plan: (seed) => buildPlan(seed, repairMs, [halvesFault(nodes, partition)], partition.to),
+      metrics: [metrics.lostValues, metrics.convergenceTime],
     },
   ],
 }

@@ -1,21 +1,5 @@
-import {
-  bytesPerValueMetric,
-  type Comparison,
-  convergenceTimeMetric,
-  halfCoverageTimeMetric,
-  lostValuesMetric,
-  maxLatencyMetric,
-  medianLatencyMetric,
-  messagesPerValueMetric,
-} from '#demos'
-import {
-  buildPeriodicPlan,
-  createRng,
-  nodeIds,
-  pickRandom,
-  randomBroadcasts,
-  broadcastWorkload as workload,
-} from '#scenarios'
+import { type Comparison, broadcastMetrics as metrics } from '#demos'
+import { buildPeriodicPlan, createRng, nodeIds, pickRandom, randomBroadcasts } from '#scenarios'
 import type { Plan, PlanDraft } from '#trace'
 
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
@@ -38,11 +22,7 @@ function buildPlan(seed: number, lingerMs: number, overrides: Partial<Plan> = {}
   })
 }
 
-const latencyMetrics = [
-  halfCoverageTimeMetric(workload),
-  medianLatencyMetric(workload),
-  maxLatencyMetric(workload),
-]
+const latencyMetrics = [metrics.halfCoverageTime, metrics.medianLatency, metrics.maxLatency]
 
 const comparison: Comparison = {
   slug: 'push-pull',
@@ -62,7 +42,7 @@ const comparison: Comparison = {
       name: 'calm',
       title: `No faults. Measured until ${settleMs / 1000} s after the last value.`,
       plan: (seed) => buildPlan(seed, settleMs),
-      metrics: [messagesPerValueMetric(workload), bytesPerValueMetric(workload), ...latencyMetrics],
+      metrics: [metrics.messagesPerValue, metrics.bytesPerValue, ...latencyMetrics],
     },
     {
       name: 'loss',
@@ -78,7 +58,7 @@ const comparison: Comparison = {
         const node = pickRandom(createRng(seed, 'crash'), nodes)
         return buildPlan(seed, 5000, { faults: [{ kind: 'crash', node, at, restartAt: at + downtimeMs }] })
       },
-      metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
+      metrics: [metrics.lostValues, metrics.convergenceTime],
     },
   ],
 }

@@ -1,15 +1,19 @@
-import { bytesPerNodeSecond, bytesToConvergeMetric, type Comparison, convergenceTimeMetric } from '#demos'
+import {
+  bytesPerNodeSecond,
+  bytesToConvergeMetric,
+  type Comparison,
+  halvesFault,
+  broadcastMetrics as metrics,
+} from '#demos'
 import {
   broadcastRequest,
   buildPeriodicPlan,
   createRng,
   nodeIds,
-  partitionInHalf,
   pickRandom,
   type Rng,
   randomDistinctValues,
   type TimedRequest,
-  broadcastWorkload as workload,
 } from '#scenarios'
 import type { Fault, PlanDraft } from '#trace'
 
@@ -21,13 +25,7 @@ const addedCount = { few: 3, many: 20 }
 const settledAt = 5000
 const divergeAt = 7000
 const endAt = 13_000
-const partition: Fault = {
-  kind: 'partition',
-  name: 'halves',
-  from: settledAt,
-  to: 7500,
-  links: partitionInHalf(nodes),
-}
+const partition = { from: settledAt, to: 7500 }
 
 /** Loads the initial values round-robin in the first 100 ms, then adds the trial's requests. */
 function buildPlan(
@@ -86,8 +84,8 @@ const comparison: Comparison = {
           winnerLabel: 'fewest bytes in sync',
           measure: (run) => bytesPerNodeSecond(run, settledAt, divergeAt),
         },
-        bytesToConvergeMetric(workload, divergeAt),
-        convergenceTimeMetric(workload),
+        bytesToConvergeMetric(divergeAt),
+        metrics.convergenceTime,
       ],
     },
     {
@@ -101,9 +99,9 @@ const comparison: Comparison = {
             added.map((message, index) =>
               broadcastRequest(partition.from + 50 + 100 * index, pickRandom(rng, nodes), message),
             ),
-          [partition],
+          [halvesFault(nodes, partition)],
         ),
-      metrics: [bytesToConvergeMetric(workload, partition.to), convergenceTimeMetric(workload)],
+      metrics: [bytesToConvergeMetric(partition.to), metrics.convergenceTime],
     },
   ],
 }

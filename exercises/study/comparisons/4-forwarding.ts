@@ -1,12 +1,4 @@
-import {
-  bytesPerValueMetric,
-  type Comparison,
-  type Contender,
-  lostValuesMetric,
-  medianLatencyMetric,
-  messagesPerValueMetric,
-  missingCopiesMetric,
-} from '#demos'
+import { type Comparison, type Contender, broadcastMetrics as metrics } from '#demos'
 import {
   buildPeriodicPlan,
   createRng,
@@ -14,7 +6,6 @@ import {
   periodicContract,
   randomBroadcasts,
   type TimedRequest,
-  broadcastWorkload as workload,
 } from '#scenarios'
 import type { Plan, PlanDraft } from '#trace'
 
@@ -44,12 +35,12 @@ function fanoutRequest(node: string, fanout: number): TimedRequest {
   return { at: 0, node, body: { type: 'configure', fanout } }
 }
 
-const metrics = [
-  messagesPerValueMetric(workload),
-  bytesPerValueMetric(workload),
-  lostValuesMetric(workload),
-  missingCopiesMetric(workload),
-  medianLatencyMetric(workload),
+const trialMetrics = [
+  metrics.messagesPerValue,
+  metrics.bytesPerValue,
+  metrics.lostValues,
+  metrics.missingCopies,
+  metrics.medianLatency,
 ]
 
 const comparison: Comparison = {
@@ -66,13 +57,13 @@ const comparison: Comparison = {
       name: 'calm',
       title: `No message loss. Measured until ${lingerMs / 1000} s after the last value.`,
       plan: (seed, contender) => buildPlan(seed, contender),
-      metrics,
+      metrics: trialMetrics,
     },
     {
       name: 'loss',
       title: `The network drops ${100 * loss}% of messages.`,
       plan: (seed, contender) => buildPlan(seed, contender, { loss }),
-      metrics,
+      metrics: trialMetrics,
     },
   ],
 }

@@ -1,20 +1,5 @@
-import {
-  bytesPerValueMetric,
-  type Comparison,
-  convergenceTimeMetric,
-  lostValuesMetric,
-  maxLatencyMetric,
-  medianLatencyMetric,
-  messagesPerValueMetric,
-} from '#demos'
-import {
-  buildPeriodicPlan,
-  createRng,
-  nodeIds,
-  partitionInHalf,
-  randomBroadcasts,
-  broadcastWorkload as workload,
-} from '#scenarios'
+import { type Comparison, halvesFault, broadcastMetrics as metrics } from '#demos'
+import { buildPeriodicPlan, createRng, nodeIds, randomBroadcasts } from '#scenarios'
 import type { Fault, Plan, PlanDraft } from '#trace'
 
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
@@ -58,29 +43,19 @@ const comparison: Comparison = {
       name: 'calm',
       title: `No faults. Measured until ${lingerMs / 1000} s after the last value.`,
       plan: (seed) => buildPlan(seed),
-      metrics: [
-        messagesPerValueMetric(workload),
-        bytesPerValueMetric(workload),
-        medianLatencyMetric(workload),
-        maxLatencyMetric(workload),
-      ],
+      metrics: [metrics.messagesPerValue, metrics.bytesPerValue, metrics.medianLatency, metrics.maxLatency],
     },
     {
       name: 'crash',
       title: 'Halfway through, n1 crashes permanently. Other nodes still acknowledge writes.',
       plan: (seed) => buildPlan(seed, [{ kind: 'crash', node: 'n1', at: lastWriteAt / 2 }]),
-      metrics: [lostValuesMetric(workload), convergenceTimeMetric(workload)],
+      metrics: [metrics.lostValues, metrics.convergenceTime],
     },
     {
       name: 'partition',
       title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and both sides accept writes.`,
-      plan(seed) {
-        const faults: Fault[] = [
-          { kind: 'partition', name: 'halves', ...partition, links: partitionInHalf(nodes) },
-        ]
-        return buildPlan(seed, faults, { until: partition.to + repairMs })
-      },
-      metrics: [lostValuesMetric(workload), medianLatencyMetric(workload), convergenceTimeMetric(workload)],
+      plan: (seed) => buildPlan(seed, [halvesFault(nodes, partition)], { until: partition.to + repairMs }),
+      metrics: [metrics.lostValues, metrics.medianLatency, metrics.convergenceTime],
     },
   ],
 }

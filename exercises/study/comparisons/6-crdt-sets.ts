@@ -1,6 +1,7 @@
 import {
   type Comparison,
   findRequestedElements,
+  halvesFault,
   lingeringElementsMetric,
   messageSizeMetric,
   missingElementsMetric,
@@ -9,7 +10,6 @@ import {
   buildPeriodicPlan,
   createRng,
   nodeIds,
-  partitionInHalf,
   pickRandom,
   type Rng,
   randInt,
@@ -31,13 +31,7 @@ const maxSkewMs = 1000
 const phases = { add: 100, remove: 2100, addAgain: 4100 }
 const phaseMs = 1000
 const endsAt = 7100
-const partition: Fault = {
-  kind: 'partition',
-  name: 'halves',
-  from: 2000,
-  to: 4000,
-  links: partitionInHalf(nodes),
-}
+const partition = halvesFault(nodes, { from: 2000, to: 4000 })
 
 const contract: Contract = { add: { element: 'value' }, remove: { element: 'value' }, read: {} }
 

@@ -1,12 +1,5 @@
-import type { Comparison, ComparisonMetric } from '#demos'
-import {
-  buildPeriodicPlan,
-  createRng,
-  evenlySpacedTimes,
-  nodeIds,
-  partitionInHalf,
-  pickRandom,
-} from '#scenarios'
+import { type Comparison, type ComparisonMetric, halvesFault } from '#demos'
+import { buildPeriodicPlan, createRng, evenlySpacedTimes, nodeIds, pickRandom } from '#scenarios'
 import type { Fault, PlanDraft } from '#trace'
 import { contract, observe } from '../../5-beyond-the-track/4-last-seat/bounds.ts'
 import { findBuyRequests, findSales } from '../../5-beyond-the-track/4-last-seat/checks/seats.ts'
@@ -16,12 +9,6 @@ const nodes = nodeIds(5)
 const seats = 50
 const buyers = { from: 100, to: 14_000, everyMs: 100 }
 const partition = { from: 1000, to: 10_000 }
-const partitionFault: Fault = {
-  kind: 'partition',
-  name: 'halves',
-  ...partition,
-  links: partitionInHalf(nodes),
-}
 
 function buildPlan(seed: number, faults: Fault[] = []): PlanDraft {
   const rng = createRng(seed, 'seats')
@@ -106,7 +93,7 @@ const comparison: Comparison = {
     {
       name: 'cut',
       title: `Two nodes are partitioned from the other three from ${partition.from / 1000} to ${partition.to / 1000} s.`,
-      plan: (seed) => buildPlan(seed, [partitionFault]),
+      plan: (seed) => buildPlan(seed, [halvesFault(nodes, partition)]),
       metrics,
       chart: {
         caption: 'seats sold',

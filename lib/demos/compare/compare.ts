@@ -2,7 +2,6 @@ import path from 'node:path'
 import { findPartitions } from '../../grading/checks/network/partitions.ts'
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace } from '../../simulator/trace/trace-index.ts'
 import type { Comparison, ComparisonChartData, ComparisonResult, Contender } from './comparison.ts'
@@ -26,10 +25,11 @@ export async function runComparison({
   const valuesByContender: (number | null)[][][] = []
   const charts = new Map<number, ComparisonChartData>()
   for (const contender of contenders) {
-    const bundle = await bundleContender(contender, root)
+    const bundled = await bundleProgram(path.join(root, contender.program))
+    if (bundled.kind === 'build-error') throw new Error(`${contender.name}: ${bundled.problem.message}`)
     const plans = trials.map(({ name, plan }) => ({ scenario: name, seed, ...plan(seed, contender) }))
     const values: (number | null)[][] = []
-    await sandbox.run(bundle, plans, (trace, index) => {
+    await sandbox.run(bundled.bundle, plans, (trace, index) => {
       if (trace.end.kind !== 'finished') throw new Error(describeFailure(contender, trace))
       const run = { trace, index: indexTrace(trace) }
       values[index] = trials[index]?.metrics.map(({ measure }) => measure(run) ?? null) ?? []
@@ -65,12 +65,6 @@ export async function runComparison({
       }
     }),
   }
-}
-
-async function bundleContender({ name, program }: Contender, root: string): Promise<Bundle> {
-  const bundled = await bundleProgram(path.join(root, program))
-  if (bundled.kind === 'build-error') throw new Error(`${name}: ${bundled.problem.message}`)
-  return bundled.bundle
 }
 
 function describeFailure({ name, program }: Contender, { plan, end }: Trace): string {

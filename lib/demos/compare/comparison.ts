@@ -49,14 +49,7 @@ export type ComparisonMetric = {
   measure(run: Run): number | undefined
 }
 
-export type ComparisonResult = {
-  slug: string
-  title: string
-  question: string
-  seed: number
-  contenders: Contender[]
-  trials: ComparisonTrialResult[]
-}
+export type ComparisonResult = Omit<Comparison, 'trials'> & { seed: number; trials: ComparisonTrialResult[] }
 
 export type ComparisonTrialResult = {
   name: string

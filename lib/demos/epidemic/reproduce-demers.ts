@@ -17,17 +17,12 @@ export async function reproduceDemers(runs: number, seed: number, signal: AbortS
   const z = Math.sqrt(chiSquareCriticalValue(1, 1 - confidence))
   const tables: ComparedTable[] = []
   for (const { direction, feedbackMode, stopRule, rows } of demersPaper.tables) {
-    const table: ComparedTable = { direction, feedbackMode, stopRule, rows: [] }
+    const variant = { direction, feedbackMode, stopRule }
+    const table: ComparedTable = { ...variant, rows: [] }
     for (const [index, paper] of rows.entries()) {
       const k = index + 1
       const rng = createRng(seed, `${direction}/${feedbackMode}/${stopRule}/${k}`)
-      const experiment = new RumorExperiment({
-        nodes: demersPaper.nodes,
-        direction,
-        feedbackMode,
-        stopRule,
-        k,
-      })
+      const experiment = new RumorExperiment({ nodes: demersPaper.nodes, ...variant, k })
       for (let run = 0; run < runs; run++) {
         experiment.run(rng)
         if (run % runsPerAbortCheck > 0) continue

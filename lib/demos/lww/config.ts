@@ -13,6 +13,29 @@ export const defaultRaceConfig: RaceConfig = { clients: 2, writes: 2, replicas: 
 
 export const raceKey = 'cart'
 
+export type PlannedWrite = { name: string; client: string; node: string; at: number }
+
+/**
+ * Divides the interval into one slot per write and returns every client's writes in time order. `pickPosition` places
+ * a write within its slot: between `slot` and `slot + 1`.
+ */
+export function planWrites(
+  { clients, writes, replicas }: Pick<RaceConfig, 'clients' | 'writes' | 'replicas'>,
+  { writesFrom, writesTo }: { writesFrom: number; writesTo: number },
+  pickPosition: (slot: number) => number,
+): PlannedWrite[] {
+  const slotMs = (writesTo - writesFrom) / writes
+  const planned = Array.from({ length: clients }, (_, client) =>
+    Array.from({ length: writes }, (_, write) => ({
+      name: formatWriteName(client, write),
+      client: `c${client + 1}`,
+      node: replicaForClient(client, replicas),
+      at: Math.round(writesFrom + pickPosition(write) * slotMs),
+    })),
+  )
+  return planned.flat().sort((a, b) => a.at - b.at)
+}
+
 /** The first client writes a1, a2 and so on; the second writes b1, b2. */
 export function formatWriteName(client: number, write: number): string {
   return `${letters.charAt(client)}${write + 1}`

@@ -2,7 +2,6 @@ import type { Run } from '../../grading/checks/run.ts'
 import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { indexTrace } from '../../simulator/trace/trace-index.ts'
@@ -101,21 +100,16 @@ async function runStore<Result>(
   sandbox: ProgramRunner,
   analyze: (run: Run) => Result,
 ): Promise<Result[]> {
-  const bundle = await bundleStore(store)
+  const bundled = await bundleProgram(store.file)
+  if (bundled.kind === 'build-error')
+    throw new StoreFailedError(store, `it does not build: ${bundled.problem.message}`)
   const results: Result[] = []
   let failure: RunEnd | undefined
-  await sandbox.run(bundle, plans, (trace, index) => {
+  await sandbox.run(bundled.bundle, plans, (trace, index) => {
     if (trace.end.kind === 'finished') results[index] = analyze({ trace, index: indexTrace(trace) })
     else failure ??= trace.end
   })
   if (failure !== undefined)
     throw new StoreFailedError(store, `the run ended early (${failure.kind} at ${failure.at} ms)`)
   return results
-}
-
-async function bundleStore(store: DemoStore): Promise<Bundle> {
-  const bundled = await bundleProgram(store.file)
-  if (bundled.kind === 'build-error')
-    throw new StoreFailedError(store, `it does not build: ${bundled.problem.message}`)
-  return bundled.bundle
 }

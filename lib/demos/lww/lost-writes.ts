@@ -9,12 +9,11 @@ import { nodeIds } from '../../grading/scenarios/topologies.ts'
 import { buildVersionsPlan, VersionedWorkload } from '../../grading/scenarios/versions.ts'
 import { createRng } from '../../simulator/random.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { formatWriteName, raceKey, replicaForClient } from './config.ts'
+import { planWrites, raceKey } from './config.ts'
 
 // Measures how often writes are lost on a healthy network.
 
-const writesFrom = 500
-const writesTo = 2500
+const timeline = { writesFrom: 500, writesTo: 2500 }
 /** Replicas that gossip every 200 ms converge well before this time. */
 const finalReadAt = 5000
 
@@ -51,19 +50,8 @@ export function buildLostWritePlan(
   const workload = new VersionedWorkload(nodes)
   workload.setMode(mode)
   const skew = Object.fromEntries(nodes.map((node) => [node, Math.round(rng() * skewMs)]))
-  const spanMs = (writesTo - writesFrom) / writes
-  const requests = Array.from({ length: clients }, (_, client) =>
-    Array.from({ length: writes }, (_, write) => {
-      const at = Math.round(writesFrom + (write + 0.8 * rng()) * spanMs)
-      return {
-        at,
-        client: `c${client + 1}`,
-        node: replicaForClient(client, replicas),
-        value: formatWriteName(client, write),
-      }
-    }),
-  ).flat()
-  for (const { at, client, node, value } of requests.sort((a, b) => a.at - b.at)) {
+  const planned = planWrites({ clients, writes, replicas }, timeline, (slot) => slot + 0.8 * rng())
+  for (const { at, client, node, name: value } of planned) {
     workload.operations.push({ at, client, node, body: { type: 'vv_read', key: raceKey } })
     const body = { type: 'vv_write', key: raceKey, value, context: {} }
     workload.operations.push({ at, client, node, body, copies: { context: 'context' } })

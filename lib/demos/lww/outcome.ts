@@ -1,8 +1,8 @@
 import type { Run } from '../../grading/checks/run.ts'
 import { isVersionVector, type VersionVector } from '../../grading/checks/versions/version-vector.ts'
 import { createClockReader, epochMs } from '../../simulator/trace/clock.ts'
-import type { Operation } from '../../simulator/trace/trace-index.ts'
-import { type PlannedRace, type PlannedWrite, raceTimeline } from './race.ts'
+import type { PlannedWrite } from './config.ts'
+import { type PlannedRace, raceTimeline } from './race.ts'
 
 /** A write's status after the replicas converge. */
 export type WriteOutcome =
@@ -68,7 +68,9 @@ function analyzeWrite(
   settledValues: RaceOutcome['settledValues'],
   changes: ReplicaChange[],
 ): RaceWrite {
-  const operation = findOperation(write, run)
+  const operation = run.index.operations.find(
+    ({ client, request }) => client === write.client && request.value === write.name,
+  )
   const arrival = operation?.sent.deliveries[0]
   const receivedAt = arrival?.at ?? write.at
   const localTime =
@@ -81,10 +83,6 @@ function analyzeWrite(
     vc: isVersionVector(operation?.reply?.body.vc) ? operation.reply.body.vc : undefined,
     outcome: isAcked ? classifyWrite(write, writes, settledValues, changes) : { kind: 'refused' },
   }
-}
-
-function findOperation({ client, name }: PlannedWrite, { index }: Run): Operation | undefined {
-  return index.operations.find((operation) => operation.client === client && operation.request.value === name)
 }
 
 function classifyWrite(
@@ -125,7 +123,10 @@ function findReplicaChanges({ trace }: Run): ReplicaChange[] {
   return changes
 }
 
-function getLatestValues(nodes: readonly string[], changes: ReplicaChange[]): { [node: string]: string[] } {
+export function getLatestValues(
+  nodes: readonly string[],
+  changes: ReplicaChange[],
+): { [node: string]: string[] } {
   return Object.fromEntries(
     nodes.map((node) => [node, changes.findLast((change) => change.node === node)?.values ?? []]),
   )

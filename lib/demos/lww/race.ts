@@ -4,7 +4,7 @@ import { buildVersionsPlan, VersionedWorkload } from '../../grading/scenarios/ve
 import { createRng } from '../../simulator/random.ts'
 import type { PartitionLinks } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { fastClockNode, formatWriteName, type RaceConfig, raceKey, replicaForClient } from './config.ts'
+import { fastClockNode, type PlannedWrite, planWrites, type RaceConfig, raceKey } from './config.ts'
 
 /** Times are in simulated milliseconds. */
 export const raceTimeline = {
@@ -21,8 +21,6 @@ export const raceTimeline = {
 /** The gap between a client's read and its write, long enough for the reply to arrive. */
 const readLeadMs = 20
 
-export type PlannedWrite = { name: string; client: string; node: string; at: number }
-
 /** In `vv` mode, `resolution` is a final write by a client that has read every sibling. */
 export type PlannedRace = { plan: Plan; writes: PlannedWrite[]; resolution: PlannedWrite | undefined }
 
@@ -35,7 +33,9 @@ export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
   const nodes = nodeIds(replicas)
   const workload = new VersionedWorkload(nodes)
   workload.setMode(mode)
-  const writes = planWrites(config)
+  const rng = createRng(seed, 'lww race')
+  // Stay clear of the slot's edges so that a client's consecutive requests never overlap.
+  const writes = planWrites(config, raceTimeline, (slot) => slot + 0.2 + 0.7 * rng())
   const addWrite = ({ name, client, node, at }: PlannedWrite) =>
     workload.write({
       at,
@@ -71,25 +71,6 @@ export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
     until: raceTimeline.endsAt + 100,
   })
   return { plan: { scenario: `race-${mode}`, seed, ...draft }, writes, resolution }
-}
-
-function planWrites({ clients, writes, replicas, seed }: RaceConfig): PlannedWrite[] {
-  const rng = createRng(seed, 'lww race')
-  const { writesFrom, writesTo } = raceTimeline
-  const slotMs = (writesTo - writesFrom) / writes
-  const planned = Array.from({ length: clients }, (_, client) =>
-    Array.from({ length: writes }, (_, write): PlannedWrite => {
-      // Stay clear of the slot's edges so that a client's consecutive requests never overlap.
-      const at = Math.round(writesFrom + (write + 0.2 + 0.7 * rng()) * slotMs)
-      return {
-        name: formatWriteName(client, write),
-        client: `c${client + 1}`,
-        node: replicaForClient(client, replicas),
-        at,
-      }
-    }),
-  ).flat()
-  return planned.sort((a, b) => a.at - b.at)
 }
 
 /** Each write supersedes the previous one at its replica, so the siblings are each replica's last write. */

@@ -1,6 +1,6 @@
 import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
 import type { LwwDemo } from './demo.ts'
-import type { RaceOutcome, RaceWrite, ReplicaChange } from './outcome.ts'
+import { getLatestValues, type RaceOutcome, type RaceWrite, type ReplicaChange } from './outcome.ts'
 import { raceTimeline } from './race.ts'
 
 type PerMode<T> = { [mode in ConflictMode]: T }
@@ -81,11 +81,9 @@ function findAddedValues(changes: ReplicaChange[], node: string, at: number): st
 
 function getStateAt({ lww, vv }: PerMode<RaceOutcome>, at: number): PerMode<ValuesByReplica> {
   const snapshot = ({ settledValues, replicaChanges }: RaceOutcome): ValuesByReplica =>
-    Object.fromEntries(
-      Object.keys(settledValues).map((node) => [
-        node,
-        replicaChanges.findLast((change) => change.node === node && change.at <= at)?.values ?? [],
-      ]),
+    getLatestValues(
+      Object.keys(settledValues),
+      replicaChanges.filter((change) => change.at <= at),
     )
   return { lww: snapshot(lww), vv: snapshot(vv) }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createRng } from '../../../lib/simulator/random.ts'
-import type { EpidemicConfig, GossipMode } from '../../../lib/theory/epidemic/epidemic.ts'
+import type { EpidemicConfig } from '../../../lib/theory/epidemic/epidemic.ts'
 import { iterateEpidemic, runEpidemic } from '../../../lib/theory/epidemic/run-epidemic.ts'
 import { addTrials } from '../../../lib/theory/epidemic/trials.ts'
 import { computeExpectedRounds } from '../../../lib/theory/expected-rounds.ts'
@@ -9,8 +9,9 @@ import { solveExact } from '../solve-exact.ts'
 /** A correct simulation exceeds this z-score in fewer than 1 in 10⁹ tests. */
 const maxZScore = 6.2
 
+const defaults: EpidemicConfig = { nodes: 25, fanout: 2, loss: 0, crashed: 0, mode: 'push', rounds: 100 }
+
 function simulate(config: Partial<EpidemicConfig>, seed = 1) {
-  const defaults = { nodes: 25, fanout: 2, loss: 0, crashed: 0, mode: 'push' as GossipMode, rounds: 100 }
   return runEpidemic({ ...defaults, ...config }, createRng(seed, 'test'))
 }
 
@@ -34,12 +35,8 @@ describe('simulated epidemics', () => {
   it.each(['push', 'pull', 'push-pull'] as const)('match the expected number of rounds: %s', (mode) => {
     const random = createRng(3, mode)
     const runs = 3000
-    const rounds = Array.from(
-      { length: runs },
-      () =>
-        runEpidemic({ nodes: 50, fanout: 1, loss: 0, crashed: 0, mode, rounds: 1000 }, random).informed
-          .length - 1,
-    )
+    const config = { ...defaults, nodes: 50, fanout: 1, mode, rounds: 1000 }
+    const rounds = Array.from({ length: runs }, () => runEpidemic(config, random).informed.length - 1)
     const mean = rounds.reduce((sum, round) => sum + round, 0) / runs
     const variance = rounds.reduce((sum, round) => sum + (round - mean) ** 2, 0) / (runs - 1)
     expect(Math.abs(mean - computeExpectedRounds(50, mode)) / Math.sqrt(variance / runs)).toBeLessThan(
@@ -82,10 +79,7 @@ describe('simulated epidemics', () => {
   })
 
   it('yield after each round', () => {
-    const rounds = iterateEpidemic(
-      { nodes: 25, fanout: 2, loss: 0, crashed: 0, mode: 'push', rounds: 3 },
-      createRng(1, 'test'),
-    )
+    const rounds = iterateEpidemic({ ...defaults, rounds: 3 }, createRng(1, 'test'))
     const steps = [rounds.next(), rounds.next(), rounds.next(), rounds.next()]
     expect(steps.map(({ done }) => done)).toEqual([false, false, false, true])
   })

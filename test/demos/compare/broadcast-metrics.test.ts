@@ -1,21 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import {
   bytesPerNodeSecond,
-  bytesPerValue,
-  bytesToConverge,
-  countLostValues,
-  countMissingCopies,
-  messagesPerValue,
-  timeToConverge,
+  bytesToConvergeMetric,
+  broadcastMetrics as metrics,
   timeToCoverage,
-} from '../../../lib/demos/compare/measurements.ts'
+} from '../../../lib/demos/compare/broadcast-metrics.ts'
 import { isolateNode } from '../../../lib/grading/scenarios/partitions.ts'
 import { envelopeBytes } from '../../../lib/simulator/trace/metrics.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
 import { createFullStateProgram } from '../../simulator/model-checker/programs.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
 import { sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
-import { broadcast, simulateProgram, workload } from '../../support/run.ts'
+import { broadcast, simulateProgram } from '../../support/run.ts'
 
 const nodes = ['n1', 'n2', 'n3', 'n4']
 const writes = [broadcast(1000, 'n1', 1001, 'c1'), broadcast(2000, 'n2', 1002, 'c2')]
@@ -38,18 +34,18 @@ const copies = 9
 
 describe('traffic', () => {
   it('counts messages per value', () => {
-    expect(messagesPerValue(simulate(sendOnceProgram), workload)).toBe(copies)
+    expect(metrics.messagesPerValue.measure(simulate(sendOnceProgram))).toBe(copies)
   })
 
   it('counts envelope bytes per value', () => {
     const messageBytes = envelopeBytes('n1', 'n2', { type: 'broadcast', message: 1001 })
-    expect(bytesPerValue(simulate(sendOnceProgram), workload)).toBe(copies * messageBytes)
+    expect(metrics.bytesPerValue.measure(simulate(sendOnceProgram))).toBe(copies * messageBytes)
   })
 
   it('ignores unacknowledged values', () => {
     const earlyCrash: Fault = { kind: 'crash', node: 'n2', at: 1500 }
     const run = simulate(sendOnceProgram, { faults: [earlyCrash] })
-    expect(messagesPerValue(run, workload)).toBe(copies)
+    expect(metrics.messagesPerValue.measure(run)).toBe(copies)
   })
 
   it('computes bytes per node per second over an interval', () => {
@@ -64,20 +60,20 @@ describe('traffic', () => {
 
 describe('timeToCoverage', () => {
   it('measures the time to reach a fraction of the live nodes', () => {
-    expect(timeToCoverage(simulate(sendOnceProgram), workload, 1, 'worst')).toBe(10)
-    expect(timeToCoverage(simulate(sendOnceProgram), workload, 0.25, 'worst')).toBe(0)
+    expect(timeToCoverage(simulate(sendOnceProgram), 1, 'worst')).toBe(10)
+    expect(timeToCoverage(simulate(sendOnceProgram), 0.25, 'worst')).toBe(0)
   })
 
   it('reports the median or the slowest value', () => {
     const operations = [...writes, broadcast(4100, 'n1', 1003, 'c3')]
     const run = simulate(gossiper, { operations })
     // Rounds run every 500 ms. Two values just miss a round, and the third waits 400 ms.
-    expect(timeToCoverage(run, workload, 1, 'worst')).toBe(510)
-    expect(timeToCoverage(run, workload, 1, 'median')).toBe(510)
+    expect(timeToCoverage(run, 1, 'worst')).toBe(510)
+    expect(timeToCoverage(run, 1, 'median')).toBe(510)
   })
 
   it('is undefined if the values never spread', () => {
-    expect(timeToCoverage(simulate(storeOnlyProgram), workload, 1, 'median')).toBeUndefined()
+    expect(timeToCoverage(simulate(storeOnlyProgram), 1, 'median')).toBeUndefined()
   })
 })
 
@@ -86,15 +82,15 @@ describe('under faults', () => {
     ['a partition', partition, 1],
     ['a restart', crash, 2],
   ])('counts the values lost in %s', (_name, fault, lost) => {
-    expect(countLostValues(simulate(sendOnceProgram, { faults: [fault] }), workload)).toBe(lost)
-    expect(countLostValues(simulate(gossiper, { faults: [fault] }), workload)).toBe(0)
+    expect(metrics.lostValues.measure(simulate(sendOnceProgram, { faults: [fault] }))).toBe(lost)
+    expect(metrics.lostValues.measure(simulate(gossiper, { faults: [fault] }))).toBe(0)
   })
 
   it('counts missing copies', () => {
     // n4 misses the value that was written during the partition.
-    expect(countMissingCopies(simulate(sendOnceProgram, { faults: [partition] }), workload)).toBe(1)
-    expect(countMissingCopies(simulate(storeOnlyProgram), workload)).toBe(6)
-    expect(countMissingCopies(simulate(gossiper, { faults: [partition] }), workload)).toBe(0)
+    expect(metrics.missingCopies.measure(simulate(sendOnceProgram, { faults: [partition] }))).toBe(1)
+    expect(metrics.missingCopies.measure(simulate(storeOnlyProgram))).toBe(6)
+    expect(metrics.missingCopies.measure(simulate(gossiper, { faults: [partition] }))).toBe(0)
   })
 
   it.each<[string, ProgramMain, Fault, number | undefined]>([
@@ -103,14 +99,14 @@ describe('under faults', () => {
     ['the heal, if the nodes never converge', sendOnceProgram, partition, undefined],
     ['the heal, if they already have', sendOnceProgram, { ...partition, from: 3000 } as Fault, 0],
   ])('measures convergence from %s', (_name, main, fault, ms) => {
-    expect(timeToConverge(simulate(main, { faults: [fault] }), workload)).toBe(ms)
+    expect(metrics.convergenceTime.measure(simulate(main, { faults: [fault] }))).toBe(ms)
   })
 
   it('counts the bytes sent until convergence', () => {
     const healed = simulate(gossiper, { faults: [partition] })
     const sent = healed.index.serverMessages.filter(({ event }) => event.at >= 4000 && event.at <= 4010)
     const bytes = sent.reduce((sum, { event }) => sum + envelopeBytes(event.src, event.dest, event.body), 0)
-    expect(bytesToConverge(healed, workload, 4000)).toBe(bytes)
-    expect(bytesToConverge(simulate(storeOnlyProgram), workload, 0)).toBeUndefined()
+    expect(bytesToConvergeMetric(4000).measure(healed)).toBe(bytes)
+    expect(bytesToConvergeMetric(0).measure(simulate(storeOnlyProgram))).toBeUndefined()
   })
 })

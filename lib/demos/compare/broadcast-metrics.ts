@@ -1,0 +1,153 @@
+import type { Run } from '../../grading/checks/run.ts'
+import { getReplicaHistory } from '../../grading/checks/values/replica-history.ts'
+import { getWritesByValue } from '../../grading/checks/values/set-workload.ts'
+import { broadcastWorkload } from '../../grading/scenarios/broadcast.ts'
+import { envelopeBytes } from '../../simulator/trace/metrics.ts'
+import type { ComparisonMetric } from './comparison.ts'
+
+/** Only acknowledged values and traffic between nodes count, including replies. */
+export const broadcastMetrics = {
+  messagesPerValue: {
+    id: 'messagesPerValue',
+    heading: 'messages/value',
+    unit: 'count',
+    winnerLabel: 'fewest messages',
+    measure: (run) => run.index.serverMessages.length / findAckedWrites(run).length,
+  },
+  bytesPerValue: {
+    id: 'bytesPerValue',
+    heading: 'bytes/value',
+    unit: 'bytes',
+    winnerLabel: 'fewest bytes',
+    measure: (run) => bytesBetween(run, 0, Number.POSITIVE_INFINITY) / findAckedWrites(run).length,
+  },
+  halfCoverageTime: {
+    id: 'halfMs',
+    heading: 'to half',
+    unit: 'ms',
+    winnerLabel: 'fastest to half the nodes',
+    measure: (run) => timeToCoverage(run, 0.5, 'median'),
+  },
+  medianLatency: {
+    id: 'medianMs',
+    heading: 'latency',
+    unit: 'ms',
+    winnerLabel: 'lowest median latency',
+    measure: (run) => timeToCoverage(run, 1, 'median'),
+  },
+  maxLatency: {
+    id: 'maxMs',
+    heading: 'maximum',
+    unit: 'ms',
+    winnerLabel: 'lowest maximum latency',
+    measure: (run) => timeToCoverage(run, 1, 'worst'),
+  },
+  lostValues: {
+    id: 'valuesLost',
+    heading: 'values lost',
+    unit: 'count',
+    winnerLabel: 'fewest values lost',
+    measure: (run) => findMissingCopies(run).filter((nodes) => nodes.length > 0).length,
+  },
+  missingCopies: {
+    id: 'copiesMissing',
+    heading: 'copies missing',
+    unit: 'count',
+    winnerLabel: 'fewest copies missing',
+    measure: (run) => findMissingCopies(run).flat().length,
+  },
+  convergenceTime: {
+    id: 'equalAgainMs',
+    heading: 'convergence',
+    unit: 'ms',
+    winnerLabel: 'fastest convergence',
+    measure: timeToConverge,
+  },
+} satisfies { [name: string]: ComparisonMetric }
+
+/** Bytes sent between `from` and convergence, or undefined if the nodes never converge. */
+export function bytesToConvergeMetric(from: number): ComparisonMetric {
+  return {
+    id: 'bytesUntilEqual',
+    heading: 'bytes to converge',
+    unit: 'bytes',
+    winnerLabel: 'fewest bytes to converge',
+    measure(run) {
+      const convergedAt = findConvergenceTime(run)
+      return convergedAt === undefined ? undefined : bytesBetween(run, from, convergedAt)
+    },
+  }
+}
+
+export function bytesPerNodeSecond(run: Run, from: number, to: number): number {
+  return bytesBetween(run, from, to) / run.trace.plan.nodes.length / ((to - from) / 1000)
+}
+
+/**
+ * Milliseconds for a value to spread from its first node to `fraction` of the live nodes, as the median or maximum
+ * over all acknowledged values. Undefined if that value never spread that far.
+ */
+export function timeToCoverage(
+  run: Run,
+  fraction: number,
+  statistic: 'median' | 'worst',
+): number | undefined {
+  const { liveNodes, replicaState } = run.index
+  const targetCount = Math.ceil(fraction * liveNodes.size)
+  const times = findAckedWrites(run)
+    .map(({ key }) => {
+      const arrivalTimes = [...(replicaState.get(key)?.learned ?? [])]
+        .map(([, { at }]) => at)
+        .sort((a, b) => a - b)
+      return (arrivalTimes[targetCount - 1] ?? Number.POSITIVE_INFINITY) - (arrivalTimes[0] ?? 0)
+    })
+    .sort((a, b) => a - b)
+  const time = statistic === 'median' ? times[Math.floor(times.length / 2)] : times.at(-1)
+  return time === undefined || !Number.isFinite(time) ? undefined : time
+}
+
+/** For each acknowledged value, lists the live nodes that lack it at the end. */
+function findMissingCopies(run: Run): string[][] {
+  const { liveNodes, replicaState } = run.index
+  return findAckedWrites(run).map(({ key }) =>
+    [...liveNodes].filter((node) => !replicaState.get(key)?.holders.has(node)),
+  )
+}
+
+/** Milliseconds from the last write, heal or restart to convergence. Undefined if the nodes never converge. */
+function timeToConverge(run: Run): number | undefined {
+  const convergedAt = findConvergenceTime(run)
+  if (convergedAt === undefined) return undefined
+  const lastWrite = Math.max(...findAckedWrites(run).map(({ at }) => at))
+  const recoveryTimes = run.trace.events.flatMap((event) =>
+    event.kind === 'heal' || (event.kind === 'start' && event.again) ? [event.at] : [],
+  )
+  return Math.max(0, convergedAt - Math.max(lastWrite, ...recoveryTimes))
+}
+
+/** The time after which every live node always holds every acknowledged value. */
+function findConvergenceTime(run: Run): number | undefined {
+  const history = getReplicaHistory(run)
+  const arrivalTimes = findAckedWrites(run).flatMap(({ key }) =>
+    [...run.index.liveNodes].map((node) => {
+      const last = history.spans(node, key).at(-1)
+      return last === undefined || last.endEvent !== undefined ? Number.POSITIVE_INFINITY : last.startEvent.at
+    }),
+  )
+  const latest = Math.max(...arrivalTimes)
+  return Number.isFinite(latest) ? latest : undefined
+}
+
+function findAckedWrites(run: Run): { key: string; at: number }[] {
+  return [...getWritesByValue(run, broadcastWorkload)].flatMap(([key, operations]) => {
+    const ack = operations.find((operation) => operation.reply?.body.type === 'broadcast_ok')?.reply
+    return ack === undefined ? [] : [{ key, at: ack.at }]
+  })
+}
+
+function bytesBetween({ index }: Run, from: number, to: number): number {
+  let bytes = 0
+  for (const { event } of index.serverMessages)
+    if (from <= event.at && event.at <= to) bytes += envelopeBytes(event.src, event.dest, event.body)
+  return bytes
+}
