@@ -37,7 +37,7 @@ export function planWrites(
 }
 
 /** The first client writes a1, a2 and so on; the second writes b1, b2. */
-export function formatWriteName(client: number, write: number): string {
+function formatWriteName(client: number, write: number): string {
   return `${letters.charAt(client)}${write + 1}`
 }
 

@@ -77,11 +77,9 @@ export class Sandbox {
       if (shouldStop !== undefined) reportTraces()
     }
     const reportTraces = () => {
-      for (
-        let trace = unreported.get(reported);
-        trace !== undefined && reported < limit;
-        trace = unreported.get(reported)
-      ) {
+      while (reported < limit) {
+        const trace = unreported.get(reported)
+        if (trace === undefined) return
         unreported.delete(reported)
         onTrace(trace, reported++)
         if (shouldStop?.()) limit = reported

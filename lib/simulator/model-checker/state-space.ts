@@ -67,15 +67,8 @@ export class StateSpace {
   }
 
   /** True if no choices remain. */
-  isTerminal({
-    faultsLeft,
-    delayed,
-    requestTimes,
-    sentPerLink,
-    pending,
-    histories,
-    now,
-  }: ClusterState): boolean {
+  isTerminal(state: ClusterState): boolean {
+    const { faultsLeft, delayed, requestTimes, sentPerLink, pending, histories, now } = state
     const { maxMessagesPerLink, settleMs, network } = this.#config
     if (histories.some(({ effects }) => effects.hasFailed)) return true
     // Past the bound, the only remaining choices concern messages that were sent within it.

@@ -1,7 +1,6 @@
 // Entry point of the child process that ConfinedBuilder starts.
 
 import { bundleProgram } from '../bundle.ts'
-import type { BundleResult } from '../source-location.ts'
 import type { BuildReply, BuildRequest } from './builder.ts'
 import { submissionLimits } from './files.ts'
 import { buildConfinedGo } from './go.ts'
@@ -18,7 +17,7 @@ async function build({ file, root }: BuildRequest): Promise<BuildReply> {
     )
   }
   const inputs = new Set<string>()
-  const bundled: BundleResult = await bundleProgram(
+  const bundled = await bundleProgram(
     file,
     confineImports(file, root, (input) => inputs.add(input)),
   )

@@ -23,14 +23,15 @@ function enclose(begin: string, items: string[], end: string): string {
 
 /** Approximates `util.format`. */
 export function format(...parts: unknown[]): string {
+  if (parts.length === 0) return ''
   const [first, ...args] = parts
   const text =
     typeof first === 'string' && args.length > 0
       ? first.replace(/%[sdifjoOc%]/g, (specifier) =>
           specifier === '%%' ? '%' : substitute(specifier, args),
         )
-      : formatArg(first, parts.length)
-  return [text, ...args.map((part) => formatArg(part, 1))].join(' ')
+      : formatArg(first)
+  return [text, ...args.map(formatArg)].join(' ')
 }
 
 function substitute(specifier: string, args: unknown[]): string {
@@ -38,10 +39,9 @@ function substitute(specifier: string, args: unknown[]): string {
   const value = args.shift()
   if (specifier === '%c') return ''
   if (specifier === '%j') return JSON.stringify(value)
-  return specifier === '%s' ? formatArg(value, 1) : inspect(value)
+  return specifier === '%s' ? formatArg(value) : inspect(value)
 }
 
-function formatArg(part: unknown, argCount: number): string {
-  if (argCount === 0) return ''
+function formatArg(part: unknown): string {
   return typeof part === 'string' ? part : inspect(part)
 }

@@ -11,7 +11,7 @@ import { createNodeJsShim } from './modules.ts'
 // Entry point of the Node.js shim. It's bundled into one script and evaluated for each node incarnation.
 
 /** Split evenly among the nodes. Maelstrom programs log every message, which would dominate the run time. */
-const maxLogLines = 1000
+const maxClusterLogLines = 1000
 
 /** Runs the program over stdin and stdout, unless it exports a function and doesn't read stdin. */
 export function run(
@@ -20,11 +20,9 @@ export function run(
   runtime: NodeRuntime,
   wasm: WasmContext | undefined,
 ): LoadedProgram {
+  const maxLogLines = maxClusterLogLines / port.nodeIds.length
   if (wasm !== undefined)
-    return {
-      kind: 'stdio',
-      receiver: runGo(program, port, runtime, { wasm, maxLogLines: maxLogLines / port.nodeIds.length }),
-    }
+    return { kind: 'stdio', receiver: runGo(program, port, runtime, { wasm, maxLogLines }) }
   let exported: unknown
   let logLineCount = 0
   let activity = startupLabel
@@ -39,7 +37,7 @@ export function run(
     id: port.id,
     onStdoutLine: (line) => node.handleLine(line),
     log: port.log,
-    shouldLog: () => logLineCount++ < maxLogLines / port.nodeIds.length,
+    shouldLog: () => logLineCount++ < maxLogLines,
     defer: (task) => queueMicrotask(() => runGuarded(task)),
     exit(call) {
       const error = new Error(`called ${call}, but a node must keep running`)

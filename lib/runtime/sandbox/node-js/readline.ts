@@ -2,7 +2,7 @@ import { AsyncQueue, EventEmitter } from './events.ts'
 import type { StdinShim } from './streams.ts'
 
 /** A subset of `readline.Interface`. Buffers lines until there is a listener. */
-class Interface extends EventEmitter {
+export class Interface extends EventEmitter {
   readonly #input: StdinShim
   #partialLine = ''
   #lines: string[] = []
@@ -69,5 +69,3 @@ class Interface extends EventEmitter {
 export function createInterface(source: StdinShim | { input: StdinShim }): Interface {
   return new Interface('input' in source ? source.input : source)
 }
-
-export { Interface }
