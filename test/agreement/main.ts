@@ -36,7 +36,6 @@ async function compare(task: Task, file: string): Promise<string[]> {
   const runs = planRealTimeRuns(job.grader, job.seed)
   const simulated = await gradeRuns({ ...job, grader: toRealTimeGrader(job.grader), sandbox }, runs, {
     shouldShrink: false,
-    shouldStop: () => true,
   })
   const passes = simulated.report.verdict === 'passed'
   if (kind === 'mistakes' && passes) return ['needs the simulation']

@@ -5,7 +5,8 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { solutionsFolder } from '../../lib/course/track/solutions.ts'
-import { diagnose, evaluateRun, isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
+import { findMistake } from '../../lib/grading/grade/diagnose.ts'
+import { evaluateRun, isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
 import type { Grader } from '../../lib/grading/grade/grader.ts'
 import { bundleProgram } from '../../lib/runtime/sandbox/bundle.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
@@ -89,7 +90,12 @@ describe('a program with an injected bug', () => {
       const evaluations = await gradeMutant(file, from, to, runs)
       expect(grader.mistakes.map(({ slug }) => slug)).toContain(wrongSlug)
       expect(evaluations.some(({ findings }) => findings.some(isRequiredFailure))).toBe(true)
-      expect(diagnose(grader, evaluations).map(({ slug }) => slug)).not.toContain(wrongSlug)
+      const failures = evaluations.flatMap(({ run, findings }) => {
+        const finding = findings.find(isRequiredFailure)?.finding
+        return finding?.kind === 'fails' ? [{ run, finding }] : []
+      })
+      const failedRuns = failures.map(({ run }) => run)
+      expect(findMistake(grader.mistakes, failures, failedRuns)?.mistake.slug).not.toBe(wrongSlug)
     },
   )
 })

@@ -1,8 +1,10 @@
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import type { Evidence } from '../../lib/grading/checks/evidence.ts'
 import type { Run } from '../../lib/grading/checks/run.ts'
+import { findMistake } from '../../lib/grading/grade/diagnose.ts'
 import { evaluateRun, isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
-import type { Grader, Scenario } from '../../lib/grading/grade/grader.ts'
+import type { Grader, Mistake, Scenario } from '../../lib/grading/grade/grader.ts'
 import { buildSeededPlan } from '../../lib/grading/grade/planned-runs.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from './in-process-program.ts'
@@ -21,17 +23,29 @@ export function findFailedChecks(grader: Grader, run: Run): string[] {
     .map(({ check }) => check.id)
 }
 
-/** Returns the slugs of the mistakes detected in the run. */
+/** Returns the slugs of the detectors that observe anything in the run, whether or not it's about a failure. */
 export function detectMistakes(grader: Grader, run: Run): string[] {
-  return grader.mistakes.filter(({ evidence }) => evidence(run) !== undefined).map(({ slug }) => slug)
+  return grader.mistakes
+    .filter((mistake) => observe(mistake, grader, run) !== undefined)
+    .map(({ slug }) => slug)
 }
 
-export function createEvidenceFinder({ mistakes }: Grader): (slug: string, run: Run) => string | undefined {
+export function createEvidenceFinder(grader: Grader): (slug: string, run: Run) => Evidence | undefined {
   return (slug, run) => {
-    const mistake = mistakes.find((candidate) => candidate.slug === slug)
+    const mistake = grader.mistakes.find((candidate) => candidate.slug === slug)
     if (mistake === undefined) throw new Error(`no mistake ${slug}`)
-    return mistake.evidence(run)
+    return observe(mistake, grader, run)
   }
+}
+
+function observe(mistake: Mistake, grader: Grader, run: Run): Evidence | undefined {
+  const [first] = mistake.evidence(run, findViolation(grader, run))
+  return first
+}
+
+function findViolation(grader: Grader, run: Run) {
+  const finding = evaluateRun(grader, run).findings.find(isRequiredFailure)?.finding
+  return finding?.kind === 'fails' ? finding : undefined
 }
 
 /** Loads the buggy programs of a task such as "0-warm-up/1-echo", and returns a lookup by slug. */
@@ -49,12 +63,18 @@ export async function loadBuggyPrograms(task: string): Promise<(slug: string) =>
   }
 }
 
-/** Returns the slugs of the mistakes detected in these scenarios, excluding superseded ones. */
+/** Returns the slug of the mistake, if any, that explains the first failed check in one of these scenarios. */
 export function diagnoseProgram(grader: Grader, scenarios: string[], main: ProgramMain): string[] {
-  const runs = scenarios.map((name) => runPlan(main, buildScenarioPlan(grader, name, 77)))
-  const detected = grader.mistakes.filter(({ evidence }) => runs.some((run) => evidence(run) !== undefined))
-  const superseded = new Set(detected.flatMap(({ supersedes = [] }) => supersedes))
-  return detected.map(({ slug }) => slug).filter((slug) => !superseded.has(slug))
+  const failures = scenarios
+    .map((name) => runPlan(main, buildScenarioPlan(grader, name, 77)))
+    .map((run) => ({ run, finding: findViolation(grader, run) }))
+    .filter(({ run, finding }) => finding !== undefined || run.trace.end.kind !== 'finished')
+  const found = findMistake(
+    grader.mistakes,
+    failures,
+    failures.map(({ run }) => run),
+  )
+  return found === undefined ? [] : [found.mistake.slug]
 }
 
 /** Tests that correct programs pass each scenario and meet its coverage goals. */

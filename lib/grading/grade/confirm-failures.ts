@@ -2,7 +2,8 @@ import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
 import { toRun } from '../checks/run.ts'
-import { diagnose, evaluateRun, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
+import { findMistake } from './diagnose.ts'
+import { evaluateRun, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
 import type { Grader } from './grader.ts'
 
 /** Runs the plans concurrently. */
@@ -95,9 +96,14 @@ function findConfirmedFailure(attempts: FailedAttempt[], grader: Grader): Failed
       ({ invokedAt, reply }) => reply !== undefined && reply.at - invokedAt <= 2 * defaultSlackMs,
     )
     // If every reply was on time, lag explains neither a single-node failure nor a known mistake that fails every attempt.
-    const isKnownMistake = () => failureCount === maxAttempts && diagnose(grader, [evaluation]).length > 0
+    const isKnownMistake = () => failureCount === maxAttempts && showsKnownMistake(grader, evaluation)
     return repliedOnTime && (trace.plan.nodes.length === 1 || isKnownMistake())
   })
+}
+
+function showsKnownMistake({ mistakes }: Grader, { run, findings }: RunEvaluation): boolean {
+  const finding = findings.find(isRequiredFailure)?.finding
+  return finding?.kind === 'fails' && findMistake(mistakes, [{ run, finding }], [run]) !== undefined
 }
 
 function batchPlans(plans: Plan[]): Plan[][] {

@@ -70,7 +70,7 @@ async function findPassingSeeds(
       if (hasFailed(evaluateRun(grader, toRun(trace)))) failedScenario ??= trace.plan.scenario
     }
     await sandbox.run(bundled.bundle, [...first, ...others], onTrace, {
-      shouldStop: () => failedScenario !== undefined,
+      getRunLimit: () => (failedScenario === undefined ? plans.length : 0),
     })
     if (failedScenario === undefined) passed.push(seed)
     else lastFailedScenario = failedScenario

@@ -2,16 +2,14 @@ import type { RunSize } from '../../simulator/trace/plan.ts'
 import type { Finding, Violation } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
 import { toFailureDetails } from './failure-details.ts'
-import type { Check, Grader, Mistake } from './grader.ts'
-import type { CheckResult, Diagnosis } from './report.ts'
+import type { Check, Grader } from './grader.ts'
+import type { CheckResult } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
 
 /** The findings of all checks that apply to one run. */
 export type RunEvaluation = {
   run: Run
   findings: { check: Check; finding: Finding }[]
-  /** Caches each mistake's evidence by slug, because detection can cost more than the run. */
-  evidence: Map<string, string | undefined>
 }
 
 export function canEvaluate(
@@ -41,7 +39,7 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
     }
     return { check, finding }
   })
-  return { run, findings, evidence: new Map() }
+  return { run, findings }
 }
 
 /** One check's results across runs. `evaluated` and `planned` are run counts. */
@@ -61,7 +59,7 @@ export function summarizeCheck(
   task: string,
   { evaluated, skipReasons, planned, failingRuns }: CheckTally,
 ): CheckResult {
-  const smallest = findSmallestFailure(failingRuns)
+  const [smallest] = sortBySize(failingRuns)
   if (smallest !== undefined) return buildFailedResult(check, task, smallest)
   const skip = (message: string) => buildResult(check, 'skipped', message)
   if (evaluated < planned || evaluated === 0) {
@@ -96,33 +94,6 @@ export function buildFailedResult(check: Check, task: string, { run, finding }: 
   }
 }
 
-/** Detects known mistakes in the failing runs, omitting any that a more specific mistake supersedes. */
-export function diagnose(grader: Grader, evaluations: RunEvaluation[]): Diagnosis[] {
-  const failures = evaluations.filter(hasFailed).sort((a, b) => getComplexity(a.run) - getComplexity(b.run))
-  const detected = grader.mistakes.flatMap((mistake) => {
-    for (const evaluation of failures) {
-      const { run } = evaluation
-      if (hasCrashed(run) && mistake.explainsCrashes !== true) continue
-      const evidence = getEvidence(mistake, evaluation)
-      if (evidence === undefined) continue
-      return failures.some((other) => mistake.isRefutedBy?.(other.run)) ? [] : [{ mistake, evidence, run }]
-    }
-    return []
-  })
-  const superseded = new Set(detected.flatMap(({ mistake }) => mistake.supersedes ?? []))
-  return detected
-    .filter(({ mistake }) => !superseded.has(mistake.slug))
-    .map(({ mistake: { slug, title, cause, fix }, evidence, run }) => {
-      const { scenario, seed } = run.trace.plan
-      return { slug, title, evidence, cause, fix, scenario, seed, size: getRunSize(run) }
-    })
-}
-
-function getEvidence(mistake: Mistake, { run, evidence }: RunEvaluation): string | undefined {
-  if (!evidence.has(mistake.slug)) evidence.set(mistake.slug, mistake.evidence(run))
-  return evidence.get(mistake.slug)
-}
-
 export function isRequiredFailure({ check, finding }: RunEvaluation['findings'][number]): boolean {
   return check.gold !== true && finding.kind === 'fails'
 }
@@ -132,15 +103,9 @@ export function hasFailed({ run, findings }: RunEvaluation): boolean {
   return run.trace.end.kind !== 'finished' || findings.some(isRequiredFailure)
 }
 
-/** Ties go to the earliest run, because graders list their simplest scenarios first. */
-export function findSmallestFailure(failing: FailingRun[]): FailingRun | undefined {
-  const [first] = failing.toSorted((a, b) => getComplexity(a.run) - getComplexity(b.run))
-  return first
-}
-
-/** A crashed or hung run stops mid-handler, so a missing event in it proves nothing. */
-function hasCrashed({ trace: { end } }: Run): boolean {
-  return end.kind !== 'finished' && end.kind !== 'capped'
+/** Smallest first. Ties keep their order, because graders list their simplest scenarios first. */
+export function sortBySize(failing: FailingRun[]): FailingRun[] {
+  return failing.toSorted((a, b) => getComplexity(a.run) - getComplexity(b.run))
 }
 
 export function getRunSize({ trace, index }: Run): RunSize {

@@ -13,15 +13,15 @@ import {
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { buildFailedResult, diagnose, type FailingRun } from './evaluate.ts'
+import { buildFailedResult, type FailingRun } from './evaluate.ts'
 import { describeExitContext } from './exit-context.ts'
 import { getExitReason } from './exit-reason.ts'
 import type { GradeEvent } from './grade-event.ts'
 import type { Grader } from './grader.ts'
 import { type PlannedRun, planRuns } from './planned-runs.ts'
-import type { CheckResult, Diagnosis, Report } from './report.ts'
+import type { CheckResult, Report } from './report.ts'
 import { rerunAndEvaluate } from './rerun.ts'
-import { ResultCollector } from './result-collector.ts'
+import { type FeaturedFailure, ResultCollector } from './result-collector.ts'
 import { runIdForPlan } from './run-id.ts'
 import { runSearchCheck } from './search-check.ts'
 import { shrinkFailure } from './shrink.ts'
@@ -66,15 +66,13 @@ type GradingMode = {
   shouldShrink: boolean
   /** Runs the schedule search if the program passes. */
   shouldSearch?: boolean
-  /** Called after a failing run with the mistakes diagnosed so far. Returning true skips the remaining runs. */
-  shouldStop?: (mistakes: Diagnosis[]) => boolean
   isRealTime?: boolean
 }
 
 export async function gradeRuns(
   options: GradeOptions,
   runs: PlannedRun[],
-  { shouldShrink, shouldSearch, shouldStop, isRealTime = false }: GradingMode,
+  { shouldShrink, shouldSearch, isRealTime = false }: GradingMode,
 ): Promise<GradeResult> {
   const { task, grader, file, sandbox, now, rerunPlan, onEvent = () => {} } = options
   const startedAt = now()
@@ -88,20 +86,21 @@ export async function gradeRuns(
   if (bundled.kind === 'built') {
     if (rerunPlan !== undefined) onEvent(await rerunAndEvaluate(options, bundled.bundle, rerunPlan))
     const plans = runs.map(({ plan }) => plan)
-    let diagnosedRuns = 0
-    const onTrace = (trace: Trace, index: number) => {
+    let done = 0
+    const onTrace = (trace: Trace) => {
       const failed = collector
         .addRun(trace)
         .map((failure) => buildFailedResult(failure.check, task.number, failure.failingRun))
-      onEvent({ kind: 'run', done: index + 1, runs: runs.length, trace, failed })
+      onEvent({ kind: 'run', done: ++done, runs: runs.length, trace, failed })
     }
-    const shouldStopEarly = () => {
-      if (collector.failedRuns.length === diagnosedRuns) return false
-      diagnosedRuns = collector.failedRuns.length
-      return shouldStop?.(diagnose(grader, collector.failedRuns)) === true
-    }
-    await sandbox.run(bundled.bundle, plans, onTrace, shouldStop && { shouldStop: shouldStopEarly })
-    if (shouldShrink) await shrinkFirstFailure(options, bundled.bundle, collector)
+    // One failure decides the verdict. Each scenario still runs once, so that every check gets a result.
+    const scenarioCount = new Set(runs.map(({ scenario }) => scenario)).size
+    const getRunLimit = () => (collector.hasFailedRun ? scenarioCount : runs.length)
+    await sandbox.run(bundled.bundle, plans, onTrace, { getRunLimit })
+    if (collector.fatalTrace === undefined && done >= scenarioCount) collector.cancelRuns(runs.slice(done))
+    const failure = collector.selectFailure()
+    if (shouldShrink && failure !== undefined && collector.fatalTrace === undefined)
+      collector.setFailure({ ...failure, failingRun: await shrink(options, bundled.bundle, failure) })
   }
   const fatalError =
     bundled.kind === 'built'
@@ -120,6 +119,7 @@ export async function gradeRuns(
       failed: [searchResult],
     })
   const checks = scenarioResults.map((check) => (check.id === searchResult?.id ? searchResult : check))
+  const diagnosis = collector.diagnose()
   const report: Report = {
     task: task.number,
     slug: task.slug,
@@ -132,7 +132,7 @@ export async function gradeRuns(
     ...(shouldSearch && hasPassed && grader.schedules && { explorable: true }),
     durationMs: Math.round(now() - startedAt),
     checks,
-    mistakes: diagnose(grader, collector.failedRuns),
+    mistakes: diagnosis ? [diagnosis] : [],
     metrics: collector.metrics,
     ...(collector.measuredRun && { measured: collector.measuredRun }),
   }
@@ -155,23 +155,17 @@ export async function gradeRuns(
   }
 }
 
-async function shrinkFirstFailure(
-  options: GradeOptions,
-  program: Bundle,
-  collector: ResultCollector,
-): Promise<void> {
-  const first = collector.firstFailure()
-  if (first === undefined) return
+async function shrink(options: GradeOptions, program: Bundle, failure: FeaturedFailure): Promise<FailingRun> {
   const reference = await bundleProgram(solutionFile(options.task))
   if (reference.kind === 'build-error') throw new HarnessFailure(reference.problem.message)
   const { task, grader, sandbox, onEvent = () => {}, shrinkSignal } = options
-  const { check } = first
+  const { check } = failure
   const onShrink = (failingRun: FailingRun) => {
     const failed = buildFailedResult(check, task.number, failingRun)
     onEvent({ kind: 'shrinking', trace: failingRun.run.trace, failed })
   }
-  const shrunk = await shrinkFailure({
-    ...first,
+  return shrinkFailure({
+    ...failure,
     grader,
     sandbox,
     program,
@@ -179,7 +173,6 @@ async function shrinkFirstFailure(
     onShrink,
     shrinkSignal,
   })
-  collector.replaceFailure(first.check, first.failingRun, shrunk)
 }
 
 type FatalError = Pick<Report, 'verdict' | 'problem' | 'line' | 'sourceLine' | 'frame' | 'endedIn'>

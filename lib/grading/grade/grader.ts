@@ -4,8 +4,10 @@ import type { Body } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
 import type { StoreRequestTypes } from '../../simulator/trace/writes.ts'
-import type { Finding } from '../checks/finding.ts'
+import type { Evidence } from '../checks/evidence.ts'
+import type { Finding, Violation } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
+import type { FaultModel } from '../scenarios/fault-model.ts'
 
 /** Defines how a task is graded, using only data and pure functions. */
 export type Grader = {
@@ -16,7 +18,7 @@ export type Grader = {
   writeType?: string
   scenarios: Scenario[]
   checks: Check[]
-  /** Detectors run in this order. */
+  /** Only the first mistake with evidence is reported, so list the most specific ones first. */
   mistakes: Mistake[]
   references?: ReferenceSpec
   schedules?: ScheduleSpace
@@ -91,6 +93,8 @@ export type Scenario = {
   plan(rng: Rng, seed: number): PlanDraft
   /** If a passing program misses one of these, the scenario is at fault and grading throws a HarnessFailure. */
   coverageGoals?: CoverageGoal[]
+  /** Set by `generatedScenario`. `workbench fuzz` runs these scenarios. */
+  faultModel?: FaultModel
 }
 
 /** A situation that the scenario must exercise, such as "two values are in flight at once". */
@@ -127,8 +131,11 @@ export type Check = {
 export type Mistake = {
   slug: string
   title: string
-  /** Describes the evidence for this mistake, if any. Only called on runs that failed a check or hit a cap. */
-  evidence(run: Run): string | undefined
+  /**
+   * Yields each observation of this mistake in a failing run. The grader reports the first one that is about the failure
+   * on display (see `createRelevanceTest`). `finding` is undefined if the run ended abnormally.
+   */
+  evidence(run: Run, finding?: Violation): Iterable<Evidence>
   /** Rules the mistake out. Called on every failing run once one of them has evidence. */
   isRefutedBy?(run: Run): boolean
   /** Also calls `evidence` on runs in which the program threw or hung. */
@@ -137,6 +144,4 @@ export type Mistake = {
   needsExactTiming?: boolean
   cause: string
   fix: string
-  /** Slugs of less specific mistakes to omit when this one is detected. */
-  supersedes?: string[]
 }

@@ -29,6 +29,7 @@ export type Report = {
   realTime?: { scenarios: number; of: number }
   /** In declaration order. */
   checks: CheckResult[]
+  /** At most one: the likely cause of the fatal error or, without one, of the first failed check. */
   mistakes: Diagnosis[]
   metrics: { [name: string]: number }
   /** The run that `metrics` describes. */
@@ -77,10 +78,14 @@ export type CheckResult = {
 export type Diagnosis = {
   slug: string
   title: string
+  /** What was observed, and the trace events that show it. Reports saved by older versions lack the IDs. */
   evidence: string
+  eventIds?: number[]
   cause: string
   fix: string
-  /** The run that the evidence comes from. It may differ from the failed checks' runs. */
+  /** The ID of the failed check that it explains. Absent if it explains a fatal error. */
+  check?: string
+  /** The run of that failure. */
   scenario: string
   seed: number
   size: RunSize

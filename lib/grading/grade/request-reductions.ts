@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { PlanReduction } from './reduction.ts'
@@ -35,8 +36,15 @@ export const sharedItemReduction: PlanReduction = {
   },
 }
 
-export function withOperations(plan: Plan, operations: PlannedOperation[]): Plan[] {
-  return operations.length === 0 ? [] : [{ ...plan, operations }]
+/** Keeps the plan's setup requests as they are. Returns no candidate if no other request is left, or nothing changed. */
+export function withOperations(plan: Plan, remaining: PlannedOperation[]): Plan[] {
+  const others = remaining.filter(({ isSetup }) => !isSetup)
+  const isUnchanged = isDeepStrictEqual(
+    others,
+    plan.operations.filter(({ isSetup }) => !isSetup),
+  )
+  if (others.length === 0 || isUnchanged) return []
+  return [{ ...plan, operations: [...plan.operations.filter(({ isSetup }) => isSetup), ...others] }]
 }
 
 /** The request bodies, as JSON, that are sent to more than one node. */

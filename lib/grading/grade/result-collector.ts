@@ -1,27 +1,31 @@
 import { computeMetrics } from '../../simulator/trace/metrics.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { toRun } from '../checks/run.ts'
+import { type Run, toRun } from '../checks/run.ts'
+import { buildDiagnosis, findMistake } from './diagnose.ts'
 import {
   buildResult,
   type CheckTally,
   evaluateRun,
   type FailedCheck,
   type FailingRun,
-  findSmallestFailure,
   hasFailed,
-  type RunEvaluation,
+  sortBySize,
   summarizeCheck,
 } from './evaluate.ts'
-import type { Check, Grader } from './grader.ts'
+import type { Check, Grader, Mistake } from './grader.ts'
 import type { PlannedRun } from './planned-runs.ts'
-import type { CheckResult } from './report.ts'
+import type { CheckResult, Diagnosis } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
+
+/** The failure that a report leads with, and the mistake that explains it. */
+export type FeaturedFailure = FailedCheck & { mistake: Mistake | undefined }
 
 /** Aggregates check results across runs. Discards most passing traces to save memory. */
 export class ResultCollector {
   readonly #grader: Grader
   readonly #tallies: Map<string, CheckTally>
-  readonly failedRuns: RunEvaluation[] = []
+  readonly #failedRuns: Run[] = []
+  #featuredFailure: FeaturedFailure | undefined
   metrics: { [name: string]: number } = {}
   /** The run that `metrics` describes. */
   measuredRun: { scenario: string; seed: number } | undefined
@@ -43,6 +47,18 @@ export class ResultCollector {
     )
   }
 
+  get hasFailedRun(): boolean {
+    return this.#failedRuns.length > 0
+  }
+
+  /** Stops expecting these runs, so that checks are judged on the others. */
+  cancelRuns(runs: PlannedRun[]): void {
+    for (const check of this.#grader.checks)
+      this.#getTally(check).planned -= runs.filter(({ scenario }) =>
+        check.scenarios.includes(scenario.name),
+      ).length
+  }
+
   /** Evaluates a run and returns the checks that it failed. */
   addRun(trace: Trace): FailedCheck[] {
     const run = toRun(trace)
@@ -59,7 +75,7 @@ export class ResultCollector {
         failed.push({ check, failingRun })
       }
     }
-    if (hasFailed(evaluation)) this.failedRuns.push(evaluation)
+    if (hasFailed(evaluation)) this.#failedRuns.push(run)
     this.#lastTrace = trace
     if (trace.plan.scenario === this.#grader.featuredScenario && this.#featuredTrace === undefined) {
       this.#featuredTrace = trace
@@ -74,7 +90,7 @@ export class ResultCollector {
   }
 
   results(task: string): CheckResult[] {
-    const hasFailure = this.firstFailure() !== undefined
+    const hasFailure = this.#featuredFailure !== undefined
     const results = this.#grader.checks.map((check) => {
       const tally = this.#getTally(check)
       // If nothing failed, a check that had nothing to test counts as passed.
@@ -93,24 +109,42 @@ export class ResultCollector {
     )
   }
 
-  /** The first required check that failed, and the smallest of its failing runs. */
-  firstFailure(): FailedCheck | undefined {
-    for (const check of this.#grader.checks) {
-      const failingRun = findSmallestFailure(this.#getTally(check).failingRuns)
-      if (check.gold !== true && failingRun !== undefined) return { check, failingRun }
-    }
-    return undefined
+  /**
+   * Call this after the last run. Picks the first required check that failed, and the smallest of its failing runs that
+   * shows a known mistake, or else the smallest.
+   */
+  selectFailure(): FeaturedFailure | undefined {
+    const { checks, mistakes } = this.#grader
+    const check = checks.find((other) => !other.gold && this.#getTally(other).failingRuns.length > 0)
+    if (check === undefined) return undefined
+    const failingRuns = sortBySize(this.#getTally(check).failingRuns)
+    const found = this.fatalTrace ? undefined : findMistake(mistakes, failingRuns, this.#failedRuns)
+    const failingRun = found?.failure ?? (failingRuns[0] as FailingRun)
+    return this.setFailure({ check, failingRun, mistake: found?.mistake })
   }
 
-  replaceFailure(check: Check, original: FailingRun, shrunk: FailingRun): void {
-    const tally = this.#getTally(check)
-    tally.failingRuns = tally.failingRuns.map((failingRun) => (failingRun === original ? shrunk : failingRun))
+  /** Makes this the only counterexample of its check. */
+  setFailure(failure: FeaturedFailure): FeaturedFailure {
+    this.#getTally(failure.check).failingRuns = [failure.failingRun]
+    this.#featuredFailure = failure
+    return failure
+  }
+
+  /** Explains the failure that the report leads with. A fatal error takes the place of the first failed check. */
+  diagnose(): Diagnosis | undefined {
+    const fatalRun = this.#failedRuns.find(({ trace }) => trace === this.fatalTrace)
+    if (fatalRun !== undefined) {
+      const found = findMistake(this.#grader.mistakes, [{ run: fatalRun }], this.#failedRuns)
+      return found && buildDiagnosis(found.mistake, found.failure)
+    }
+    const failure = this.#featuredFailure
+    return failure?.mistake && buildDiagnosis(failure.mistake, failure.failingRun, failure.check)
   }
 
   /** The most useful run to display. */
   featuredRun(): Trace | undefined {
     return (
-      this.firstFailure()?.failingRun.run.trace ?? this.fatalTrace ?? this.#featuredTrace ?? this.#lastTrace
+      this.fatalTrace ?? this.#featuredFailure?.failingRun.run.trace ?? this.#featuredTrace ?? this.#lastTrace
     )
   }
 
@@ -118,7 +152,7 @@ export class ResultCollector {
   failures(task: string): { id: string; trace: Trace }[] {
     const byId = new Map<string, Trace>()
     for (const check of this.#grader.checks) {
-      const failingRun = findSmallestFailure(this.#getTally(check).failingRuns)
+      const [failingRun] = sortBySize(this.#getTally(check).failingRuns)
       if (failingRun === undefined) continue
       const { trace } = failingRun.run
       byId.set(runIdForPlan(task, trace.plan), trace)

@@ -3,17 +3,21 @@ import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { type Run, toRun } from '../checks/run.ts'
+import { findEvidence } from './diagnose.ts'
 import { canEvaluate, type FailingRun, getRunSize } from './evaluate.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
-import type { Check, Grader } from './grader.ts'
+import type { Check, Grader, Mistake } from './grader.ts'
 import { nodeReduction, reductions, requestReduction, simplifyNetwork } from './plan-reductions.ts'
 import type { PlanReduction } from './reduction.ts'
 import { runBundle } from './run-plans.ts'
+import { timeReduction } from './time-reduction.ts'
 
 export type ShrinkOptions = {
   grader: Grader
   check: Check
   failingRun: FailingRun
+  /** The diagnosed mistake. A smaller run must still have evidence for it. */
+  mistake?: Mistake | undefined
   program: Bundle
   /** The reference solution. A smaller plan is only accepted if the reference passes the check on it. */
   reference: Bundle
@@ -44,7 +48,8 @@ export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun>
   if (areNodesIsolated(shrinker.best.run)) await shrinker.reduce(nodeReduction)
   for (let improved = true; improved; ) {
     improved = false
-    for (const reduction of reductions) if (await shrinker.reduce(reduction)) improved = true
+    for (const reduction of shrinker.isGenerated ? [...reductions, timeReduction] : reductions)
+      if (await shrinker.reduce(reduction)) improved = true
     if (await shrinker.simplifyNetwork()) improved = true
   }
   return shrinker.best
@@ -53,14 +58,20 @@ export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun>
 class Shrinker {
   best: FailingRun
   readonly #options: ShrinkOptions
-  readonly #mistake: string
+  /** Generated runs are longer than hand-written ones, and their timing carries no meaning. */
+  readonly isGenerated: boolean
+  readonly #eventBudget: number
   readonly #shrunkFrom: RunSize
   #eventsUsed = 0
 
   constructor(options: ShrinkOptions) {
     this.#options = options
     this.best = options.failingRun
-    this.#mistake = findMistakeSlug(options.grader, options.failingRun.run)
+    const { scenario } = options.failingRun.run.trace.plan
+    this.isGenerated = options.grader.scenarios.some(
+      ({ name, faultModel }) => name === scenario && faultModel,
+    )
+    this.#eventBudget = this.isGenerated ? 4 * eventBudget : eventBudget
     this.#shrunkFrom = getRunSize(options.failingRun.run)
   }
 
@@ -69,7 +80,7 @@ class Shrinker {
   }
 
   get #shouldStop(): boolean {
-    return this.#eventsUsed >= eventBudget || this.#options.shrinkSignal?.aborted === true
+    return this.#eventsUsed >= this.#eventBudget || this.#options.shrinkSignal?.aborted === true
   }
 
   /** A shortcut: most failures involve one value among many, so first try dropping everything else. */
@@ -124,7 +135,7 @@ class Shrinker {
     const traces = await runBundle(sandbox, program, candidates)
     this.#eventsUsed += traces.reduce((sum, { events }) => sum + events.length + runOverhead, 0)
     // Give up after a storm, hang or crash: further attempts would be slow and no easier to read.
-    if (traces.some(({ end }) => end.kind !== 'finished')) this.#eventsUsed = eventBudget
+    if (traces.some(({ end }) => end.kind !== 'finished')) this.#eventsUsed = this.#eventBudget
     for (const [index, trace] of traces.entries()) {
       const failingRun = await this.#confirmFailure(trace)
       if (failingRun === undefined) continue
@@ -136,12 +147,12 @@ class Shrinker {
   }
 
   async #confirmFailure(trace: Trace): Promise<FailingRun | undefined> {
-    const { check, grader, sandbox, reference } = this.#options
+    const { check, mistake, sandbox, reference } = this.#options
     const run = toRun(trace)
     if (!canEvaluate(check, run)) return undefined
     const finding = check.evaluate(run)
     if (finding.kind !== 'fails' || finding.reason !== this.best.finding.reason) return undefined
-    if (findMistakeSlug(grader, run) !== this.#mistake) return undefined
+    if (mistake !== undefined && findEvidence(mistake, { run, finding }) === undefined) return undefined
     const [referenceTrace] = await runBundle(sandbox, reference, [trace.plan])
     if (referenceTrace?.end.kind !== 'finished') return undefined
     return check.evaluate(toRun(referenceTrace)).kind === 'holds' ? { run, finding } : undefined
@@ -150,8 +161,4 @@ class Shrinker {
 
 function areNodesIsolated({ index: { serverMessages } }: Run): boolean {
   return serverMessages.length > 0 && serverMessages.every(({ deliveries }) => deliveries.length === 0)
-}
-
-function findMistakeSlug(grader: Grader, run: Run): string {
-  return grader.mistakes.find(({ evidence }) => evidence(run) !== undefined)?.slug ?? ''
 }

@@ -7,7 +7,7 @@ import { grade, gradeRuns } from './grade.ts'
 import type { GradeEvent } from './grade-event.ts'
 import { loadGrader } from './load-grader.ts'
 import { planRuns } from './planned-runs.ts'
-import type { Diagnosis, Report } from './report.ts'
+import type { Report } from './report.ts'
 import { validateSteps } from './validate-steps.ts'
 
 export type VerifyOptions = {
@@ -98,7 +98,6 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
   const verifyBuggy = async (file: string): Promise<BuggyProgramResult> => {
     const slug = path.parse(file).name
     const runs = planRuns(grader, 1)
-    const shouldStop = (diagnoses: Diagnosis[]) => isQuick && diagnoses[0]?.slug === slug
     const stepProblems = new Set<string>()
     const onEvent = (event: GradeEvent) => {
       if (event.kind !== 'run') return
@@ -109,7 +108,6 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     }
     const { report } = await gradeRuns({ ...getGradeOptions(file, 1), onEvent }, runs, {
       shouldShrink: false,
-      shouldStop,
     })
     const [failed, diagnoses] = [report.verdict !== 'passed', getMistakeSlugs(report)]
     onProgram(`${task.number} ${slug}`)

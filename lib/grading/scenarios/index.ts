@@ -14,6 +14,9 @@ export {
   edgeCaseValues,
   readStep,
 } from './broadcast.ts'
+export type { FaultModel } from './fault-model.ts'
+export type { FaultSchedule } from './fault-schedule.ts'
+export { drawRequestBursts, generatedScenario } from './generated.ts'
 export { buildIsolatedPlan, type HistoryRequest, permutations, withDuplicates } from './isolated.ts'
 export {
   isolateNode,
@@ -43,7 +46,7 @@ export {
   replicaLossRate,
   replyWithinMs,
 } from './replicas.ts'
-export { pickRandom, randInt, randomDistinctValues, toShuffled } from './sampling.ts'
+export { drawLogUniform, pickRandom, randInt, randomDistinctValues, toShuffled } from './sampling.ts'
 export { buildScriptPlan } from './script.ts'
 export {
   fullMeshTopology,

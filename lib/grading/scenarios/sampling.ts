@@ -1,4 +1,5 @@
 import type { Rng } from '../../simulator/random.ts'
+import type { Range } from './fault-model.ts'
 
 export function pickRandom<T>(rng: Rng, items: readonly T[]): T {
   return items[Math.floor(rng() * items.length)] as T
@@ -24,4 +25,13 @@ export function randomDistinctValues(rng: Rng, count: number): number[] {
   const chosen = new Set<number>()
   while (chosen.size < count) chosen.add(randInt(rng, 1000, 999_999))
   return [...chosen]
+}
+
+/** Maps a quantile in [0, 1) to an integer in the range, so that each order of magnitude is equally likely. */
+export function scaleLogarithmically({ min, max }: Range, quantile: number): number {
+  return Math.round(min * (max / min) ** quantile)
+}
+
+export function drawLogUniform(rng: Rng, range: Range): number {
+  return scaleLogarithmically(range, rng())
 }

@@ -10,7 +10,7 @@ import { type RunnerSearchOptions, type RunnerSearchResult, searchInRunner } fro
 import type { Bundle } from './source-location.ts'
 import { type RunListeners, runTrial } from './trial.ts'
 
-export type SandboxRunOptions = { stopAtFailure?: boolean; shouldStop?: () => boolean } & RunListeners
+export type SandboxRunOptions = { stopAtFailure?: boolean; getRunLimit?: () => number } & RunListeners
 
 /** Real-time runners don't support `search`. */
 export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search'>>
@@ -43,8 +43,8 @@ export class Sandbox {
 
   /**
    * Runs the plans concurrently and calls `onTrace` in plan order. Skips the remaining plans after an abnormal exit
-   * (unless `stopAtFailure` is false) or once `shouldStop` returns true. Timing never affects which traces are reported.
-   * Earlier calls take priority over later ones.
+   * (unless `stopAtFailure` is false) or beyond `getRunLimit`, which is called after each trace. Timing never affects
+   * which traces are reported. Earlier calls take priority over later ones.
    */
   async run(
     bundle: Bundle,
@@ -60,7 +60,7 @@ export class Sandbox {
     bundle: Bundle,
     plans: Plan[],
     onTrace: (trace: Trace, index: number) => void,
-    { stopAtFailure = true, shouldStop, ...listeners }: SandboxRunOptions = {},
+    { stopAtFailure = true, getRunLimit, ...listeners }: SandboxRunOptions = {},
   ): Promise<void> {
     const unreported = new Map<number, Trace>()
     let next = 0
@@ -73,8 +73,6 @@ export class Sandbox {
       if (this.#closed) return
       unreported.set(index, trace)
       if (stopAtFailure && trace.end.kind !== 'finished') limit = Math.min(limit, index + 1)
-      // Let `shouldStop` decide before another run starts.
-      if (shouldStop !== undefined) reportTraces()
     }
     const reportTraces = () => {
       while (reported < limit) {
@@ -82,7 +80,7 @@ export class Sandbox {
         if (trace === undefined) return
         unreported.delete(reported)
         onTrace(trace, reported++)
-        if (shouldStop?.()) limit = reported
+        limit = Math.min(limit, getRunLimit?.() ?? limit)
       }
     }
     const runAndReport = async () => {

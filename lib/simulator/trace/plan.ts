@@ -85,6 +85,8 @@ export type PlannedOperation = {
   notAfter?: number
   /** Maps request fields to the fields of the client's last reply that supply their values. */
   copies?: { [field: string]: string }
+  /** Every node is promised this request, so shrinking removes it only together with its node. */
+  isSetup?: boolean
 }
 
 /**

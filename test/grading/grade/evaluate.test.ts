@@ -1,17 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { fail } from '../../../lib/grading/checks/finding.ts'
-import { detectMissingDeduplication } from '../../../lib/grading/checks/mistakes/missing-deduplication.ts'
-import { detectNoForwarding } from '../../../lib/grading/checks/mistakes/no-forwarding.ts'
 import type { Run } from '../../../lib/grading/checks/run.ts'
 import { checkReadsArePure } from '../../../lib/grading/checks/values/reads.ts'
-import {
-  type CheckTally,
-  diagnose,
-  evaluateRun,
-  summarizeCheck,
-} from '../../../lib/grading/grade/evaluate.ts'
+import { type CheckTally, evaluateRun, summarizeCheck } from '../../../lib/grading/grade/evaluate.ts'
 import { formatStep } from '../../../lib/grading/grade/failure-details.ts'
-import type { Check, Mistake } from '../../../lib/grading/grade/grader.ts'
+import type { Check } from '../../../lib/grading/grade/grader.ts'
 import noDedup from '../../../solutions/1-naive-broadcast/1-basic-broadcast/mistakes/no-dedup.ts'
 import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { expectFailure } from '../../support/finding.ts'
@@ -24,7 +17,6 @@ import {
 } from '../../support/grader.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
-import { workload } from '../../support/run.ts'
 
 const throwing = () => {
   throw new Error('oops')
@@ -150,93 +142,5 @@ describe('summarizeCheck', () => {
 
   it.each([0, 2])('skips a check if only %i of 3 runs were evaluated', (evaluated) => {
     expect(summarize(passing.slice(0, evaluated), 3).status).toBe('skipped')
-  })
-})
-
-describe('diagnose', () => {
-  const createMistake = (
-    slug: string,
-    evidence: Mistake['evidence'],
-    supersedes: string[] = [],
-  ): Mistake => ({
-    slug,
-    title: `Title of ${slug}`,
-    evidence,
-    cause: 'the cause',
-    fix: 'the fix',
-    supersedes,
-  })
-  const mistakes = [
-    createMistake('never-forwards', (run) => detectNoForwarding(run, workload)),
-    createMistake('no-dedup', (run) => detectMissingDeduplication(run, workload)),
-  ]
-  const diagnoseRuns = (runs: Run[], known = mistakes) => {
-    const grader = createTestGrader(known)
-    return diagnose(
-      grader,
-      runs.map((run) => evaluateRun(grader, run)),
-    )
-  }
-
-  it('reports a detected mistake with its evidence', () => {
-    expect(diagnoseRuns([runSmallScenario(storeOnlyProgram)])).toEqual([
-      {
-        slug: 'never-forwards',
-        title: 'Title of never-forwards',
-        evidence: detectNoForwarding(runSmallScenario(storeOnlyProgram), workload),
-        cause: 'the cause',
-        fix: 'the fix',
-        scenario: 'small',
-        seed: 1,
-        size: { nodes: 2, requests: 1, faults: 0, messages: 0 },
-      },
-    ])
-  })
-
-  it('detects a mistake in a run that hit a cap', () => {
-    expect(diagnoseRuns([runLargeScenario(noDedup)]).map(({ slug }) => slug)).toEqual(['no-dedup'])
-  })
-
-  it('considers only mistakes with explainsCrashes if the program threw', () => {
-    const evidence = ({ trace }: Run) =>
-      trace.end.kind === 'threw' ? trace.end.error : 'something is missing'
-    const known = [
-      createMistake('unrelated', evidence),
-      { ...createMistake('crash', evidence), explainsCrashes: true },
-    ]
-    expect(
-      diagnoseRuns([runSmallScenario(throwing)], known).map(({ slug, evidence: text }) => [slug, text]),
-    ).toEqual([['crash', 'Error: oops']])
-  })
-
-  it('takes its evidence from the smallest run', () => {
-    const [diagnosis] = diagnoseRuns([runLargeScenario(storeOnlyProgram), runSmallScenario(storeOnlyProgram)])
-    expect(diagnosis?.size.nodes).toBe(2)
-  })
-
-  it('drops a mistake that another failing run refutes', () => {
-    const suspected = createMistake('never-forwards', ({ trace }) =>
-      trace.plan.scenario === 'small' ? 'evidence' : undefined,
-    )
-    const refuted = { ...suspected, isRefutedBy: ({ trace }: Run) => trace.plan.scenario === 'large' }
-    expect(diagnoseRuns([runSmallScenario(storeOnlyProgram)], [refuted])).toHaveLength(1)
-    expect(
-      diagnoseRuns([runSmallScenario(storeOnlyProgram), runLargeScenario(storeOnlyProgram)], [refuted]),
-    ).toEqual([])
-  })
-
-  it('ignores passing runs', () => {
-    const alwaysDetected = [createMistake('always', () => 'evidence')]
-    expect(diagnoseRuns([runSmallScenario(solution), runLargeScenario(solution)], alwaysDetected)).toEqual([])
-  })
-
-  it('omits a superseded mistake', () => {
-    const both = [
-      createMistake('vague', () => 'evidence'),
-      createMistake('exact', () => 'evidence', ['vague']),
-    ]
-    expect(diagnoseRuns([runSmallScenario(storeOnlyProgram)], both).map(({ slug }) => slug)).toEqual([
-      'exact',
-    ])
   })
 })

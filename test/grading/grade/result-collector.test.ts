@@ -17,6 +17,7 @@ import { storeOnlyProgram } from '../../support/programs.ts'
 function collect(runs: Run[], grader = createTestGrader()) {
   const collector = new ResultCollector(grader, planRuns(grader, 1))
   for (const { trace } of runs) collector.addRun(trace)
+  collector.selectFailure()
   return collector
 }
 
@@ -69,14 +70,14 @@ describe('the featured run', () => {
     expect(collect([other, featured]).featuredRun()).toBe(featured.trace)
   })
 
-  it('is the shrunk run after replaceFailure', () => {
+  it('is the shrunk run after setFailure', () => {
     const collector = collect([runLargeScenario(storeOnlyProgram)])
-    const first = collector.firstFailure()
+    const first = collector.selectFailure()
     if (first === undefined) throw new Error('nothing failed')
     const shrunk = markShrunkFrom(first.failingRun.run, runSmallScenario(storeOnlyProgram))
-    collector.replaceFailure(first.check, first.failingRun, {
-      run: shrunk,
-      finding: expectFailure(lostValuesCheck.evaluate(shrunk)),
+    collector.setFailure({
+      ...first,
+      failingRun: { run: shrunk, finding: expectFailure(lostValuesCheck.evaluate(shrunk)) },
     })
     expect(collector.featuredRun()).toBe(shrunk.trace)
     expect(collector.failures('1.1').map(({ id }) => id)).toEqual(['1.1-small-s1-min'])

@@ -32,7 +32,7 @@ it('rejects pending and later runs when it is closed', async () => {
   await expect(sandbox.run(stuck, [createPlan()], () => {})).rejects.toThrow('closed')
 })
 
-it('reports no more traces after shouldStop returns true', async () => {
+it('reports no more traces than the run limit', async () => {
   const sandbox = openSandbox(3)
   const reported: number[] = []
   const plans = [1, 2, 3, 4, 5, 6].map((seed) => createPlan({ seed }))
@@ -40,7 +40,7 @@ it('reports no more traces after shouldStop returns true', async () => {
     expect(trace.plan.seed).toBe(index + 1)
     reported.push(index)
   }
-  await sandbox.run(correct, plans, onTrace, { shouldStop: () => reported.length === 2 })
+  await sandbox.run(correct, plans, onTrace, { getRunLimit: () => 2 })
   expect(reported).toEqual([0, 1])
   await sandbox.run(correct, plans, onTrace)
   expect(reported).toEqual([0, 1, 0, 1, 2, 3, 4, 5])

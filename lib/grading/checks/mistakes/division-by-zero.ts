@@ -1,4 +1,5 @@
 import { getHandlerLabel } from '../../../simulator/trace/event.ts'
+import { type Evidence, observed } from '../evidence.ts'
 import { formatTime, formatType, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 
@@ -6,12 +7,13 @@ import type { Run } from '../run.ts'
 export type RatioSpec = { requestType: string; ratioField: string; denominatorType: string }
 
 /** Detects a ratio that came out as NaN or Infinity because its denominator was still zero. */
-export function detectDivisionByZero(
+export function* detectDivisionByZero(
   { trace, index }: Run,
   { requestType, ratioField: field, denominatorType }: RatioSpec,
-): string | undefined {
+): Iterable<Evidence> {
   const { end } = trace
-  for (const { request, node, sent, reply } of index.operations) {
+  for (const operation of index.operations) {
+    const { request, node, sent, reply } = operation
     const [arrival] = sent.deliveries
     if (request.type !== requestType || arrival === undefined) continue
     const hasDenominator = index.operations.some(
@@ -25,11 +27,10 @@ export function detectDivisionByZero(
     const handlerThrew =
       end.kind === 'threw' && end.node === node && end.while === getHandlerLabel(requestType)
     if (handlerThrew && /NaN|Infinity|finite|not a number/i.test(end.error)) {
-      return `${context} Its handler threw: ${end.error}.`
+      yield observed([operation], `${context} Its handler threw: ${end.error}.`)
     }
     const ratio = reply?.body[field]
     if (reply !== undefined && (ratio === null || /^(nan|-?infinity)$/i.test(String(ratio))))
-      return `${context} Its ${field} was ${formatValue(ratio)}.`
+      yield observed([operation], `${context} Its ${field} was ${formatValue(ratio)}.`)
   }
-  return undefined
 }

@@ -1,3 +1,4 @@
+import { type Evidence, observed } from '../evidence.ts'
 import { formatTime, formatValue, pluralize } from '../format.ts'
 import { findEchoes } from '../network/echoes.ts'
 import { Forest } from '../network/graph.ts'
@@ -6,17 +7,17 @@ import { findValueForwards } from '../values/forwarded-values.ts'
 import type { SetWorkload } from '../values/set-workload.ts'
 
 /** Detects values that follow a single tree but are also sent back to the node they came from. */
-export function detectEchoToSender(run: Run, workload: SetWorkload): string | undefined {
+export function* detectEchoToSender(run: Run, workload: SetWorkload): Iterable<Evidence> {
   const forwards = findValueForwards(run, workload)
   const forest = new Forest()
-  if (forwards.some(({ forward: { event } }) => forest.add(event.src, event.dest) !== undefined))
-    return undefined
+  if (forwards.some(({ forward: { event } }) => forest.add(event.src, event.dest) !== undefined)) return
   // An echo with a different message type is probably an ack.
   const echoes = findEchoes(run, workload, forwards).filter(
     ({ incoming, outgoing }) => incoming.body.type === outgoing.body.type,
   )
-  const [first] = echoes
-  if (first === undefined) return undefined
-  const { value, arrival, outgoing } = first
-  return `${outgoing.src} received ${formatValue(value)} from ${outgoing.dest} at ${formatTime(arrival.at)} and sent it back at ${formatTime(outgoing.at)}. Echoes made up ${echoes.length} of ${pluralize(forwards.length, 'forward')}.`
+  for (const { value, arrival, outgoing } of echoes)
+    yield observed(
+      [arrival, outgoing],
+      `${outgoing.src} received ${formatValue(value)} from ${outgoing.dest} at ${formatTime(arrival.at)} and sent it back at ${formatTime(outgoing.at)}. Echoes made up ${echoes.length} of ${pluralize(forwards.length, 'forward')}.`,
+    )
 }

@@ -1,5 +1,6 @@
 import { isForward } from '../../../simulator/trace/trace-index.ts'
-import { formatTime, formatType, pluralize } from '../format.ts'
+import { type Evidence, observed } from '../evidence.ts'
+import { formatTime, pluralize } from '../format.ts'
 import { findPartitions, lastHealTime } from '../network/partitions.ts'
 import { type Run, runEndTime } from '../run.ts'
 import { treeMessageType } from '../values/first-arrivals.ts'
@@ -8,10 +9,10 @@ import { treeMessageType } from '../values/first-arrivals.ts'
 const gracePeriodMs = 5000
 
 /** Detects peers that were evicted during a partition: after the heal, gossip continues only within each side. */
-export function detectEvictedPeers(run: Run): string | undefined {
+export function* detectEvictedPeers(run: Run): Iterable<Evidence> {
   const partitions = findPartitions(run)
   const healedAt = lastHealTime(partitions)
-  if (healedAt === undefined || runEndTime(run) < healedAt + gracePeriodMs) return undefined
+  if (healedAt === undefined || runEndTime(run) < healedAt + gracePeriodMs) return
   const crossesPartition = ({ src, dest }: { src: string; dest: string }) =>
     partitions.some(({ links }) => links.has(`${src}>${dest}`))
   const gossip = run.index.serverMessages.filter(
@@ -22,9 +23,14 @@ export function detectEvictedPeers(run: Run): string | undefined {
   const sameSide = gossip.filter(
     ({ event }) => event.at > healedAt + gracePeriodMs && !crossesPartition(event),
   )
+  if (sameSide.length === 0) return
+  if (crossing.some(({ event }) => event.at >= healedAt)) return
   const last = lost.at(-1)
-  if (last === undefined || sameSide.length === 0) return undefined
-  if (crossing.some(({ event }) => event.at >= healedAt)) return undefined
-  const { src, dest, at, body } = last.event
-  return `The partition dropped ${pluralize(lost.length, 'gossip message')}, ending with ${formatType(body.type)} from ${src} to ${dest} at ${formatTime(at)}. No gossip crossed after it healed at ${formatTime(healedAt)}, although nodes sent ${pluralize(sameSide.length, 'message')} within their own side after ${formatTime(healedAt + gracePeriodMs)}.`
+  if (last === undefined) return
+  // Cite each value's origin, because gossip may carry only digests.
+  for (const { learned } of run.index.replicaState.values())
+    yield observed(
+      [learned.values().next().value],
+      `The partition dropped ${pluralize(lost.length, 'gossip message')}, the last at ${formatTime(last.event.at)}. No gossip crossed after it healed at ${formatTime(healedAt)}, although nodes sent ${pluralize(sameSide.length, 'message')} within their own side after ${formatTime(healedAt + gracePeriodMs)}.`,
+    )
 }

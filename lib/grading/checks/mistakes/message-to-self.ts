@@ -1,12 +1,12 @@
-import { formatTime, pluralize } from '../format.ts'
+import { type Evidence, observed } from '../evidence.ts'
+import { formatTime, formatType, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
 
-export function detectMessageToSelf({ index }: Run): string | undefined {
+export function* detectMessageToSelf({ index }: Run): Iterable<Evidence> {
   const selfSends = index.serverMessages.filter(({ event }) => event.src === event.dest)
-  const [first] = selfSends
-  if (first === undefined) return undefined
-  const { src, at } = first.event
-  const nodeSelfSends = selfSends.filter(({ event }) => event.src === src)
-  const nodeSends = index.serverMessages.filter(({ event }) => event.src === src)
-  return `${src} sent ${nodeSelfSends.length} of its ${pluralize(nodeSends.length, 'message')} to itself, starting at ${formatTime(at)}.`
+  for (const { event } of selfSends)
+    yield observed(
+      [event],
+      `${event.src} sent ${formatType(event.body.type)} to itself at ${formatTime(event.at)}. The run had ${pluralize(selfSends.length, 'such message')}.`,
+    )
 }

@@ -1,5 +1,6 @@
 import { isClient } from '../../../simulator/protocol/message.ts'
-import { containsValue, isForward } from '../../../simulator/trace/trace-index.ts'
+import { containsValue, isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { type Evidence, observed } from '../evidence.ts'
 import { formatOccurrences, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { getWritesByValue, parseValueKey, type SetWorkload } from '../values/set-workload.ts'
@@ -8,13 +9,13 @@ import { getWritesByValue, parseValueKey, type SetWorkload } from '../values/set
  * Detects a node that forwards a value again each time a peer sends it. Repeated client requests don't count, because
  * a node may forward those and still deduplicate messages from its peers.
  */
-export function detectMissingDeduplication(run: Run, workload: SetWorkload): string | undefined {
+export function* detectMissingDeduplication(run: Run, workload: SetWorkload): Iterable<Evidence> {
   for (const key of getWritesByValue(run, workload).keys()) {
     const value = parseValueKey(key)
-    const sendTimes = new Map<string, number[]>()
+    const sendsByLink = new Map<string, SentMessage[]>()
     const counted = new Set<string>()
     for (const sent of run.index.serverMessages) {
-      const { src, dest, body, at, cause } = sent.event
+      const { src, dest, body, cause } = sent.event
       if (!isForward(sent) || !containsValue(body, value)) continue
       const trigger = run.trace.events[cause ?? -1]
       if (trigger?.kind !== 'deliver' || isClient(trigger.src)) continue
@@ -23,12 +24,17 @@ export function detectMissingDeduplication(run: Run, workload: SetWorkload): str
       // Several sends for one delivery indicate a different mistake.
       if (counted.has(`${description} ${cause}`)) continue
       counted.add(`${description} ${cause}`)
-      sendTimes.set(description, [...(sendTimes.get(description) ?? []), at])
+      const sends = sendsByLink.get(description) ?? []
+      sends.push(sent)
+      sendsByLink.set(description, sends)
     }
-    const [busiest] = [...sendTimes].sort(([, a], [, b]) => b.length - a.length)
+    const [busiest] = [...sendsByLink].sort(([, a], [, b]) => b.length - a.length)
     if (busiest === undefined || busiest[1].length < 3) continue
-    const [description, times] = busiest
-    return `${description} ${formatOccurrences(times.length)} between ${formatTime(times[0] ?? 0)} and ${formatTime(times.at(-1) ?? 0)}, each time in response to receiving it.`
+    const [description, sends] = busiest
+    const times = sends.map(({ event }) => event.at)
+    yield observed(
+      [sends[0], sends[1], sends[2]],
+      `${description} ${formatOccurrences(times.length)} between ${formatTime(times[0] ?? 0)} and ${formatTime(times.at(-1) ?? 0)}, each time in response to receiving it.`,
+    )
   }
-  return undefined
 }

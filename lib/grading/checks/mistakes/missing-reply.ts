@@ -1,16 +1,19 @@
+import { type Evidence, observed } from '../evidence.ts'
 import { formatTime, formatType } from '../format.ts'
 import { couldReply, findLateReply } from '../requests/replies.ts'
 import type { Run } from '../run.ts'
 
 /** Detects a request of one of these types that was delivered but never got a reply. */
-export function detectMissingReply(run: Run, types: string[]): string | undefined {
+export function* detectMissingReply(run: Run, types: string[]): Iterable<Evidence> {
   const { end } = run.trace
   for (const operation of run.index.operations) {
     const { request, sent, reply, client, node, invokedAt } = operation
     if (!types.includes(request.type) || reply !== undefined || sent.drops.length > 0) continue
     if (!couldReply(run, operation) || findLateReply(operation) !== undefined) continue
     if (end.kind === 'capped' && end.at < invokedAt + 1000) continue
-    return `${client} sent ${node} ${formatType(request.type)} at ${formatTime(invokedAt)}, and ${node} never replied.`
+    yield observed(
+      [operation],
+      `${client} sent ${node} ${formatType(request.type)} at ${formatTime(invokedAt)}, and ${node} never replied.`,
+    )
   }
-  return undefined
 }

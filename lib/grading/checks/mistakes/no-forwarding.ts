@@ -1,24 +1,25 @@
+import { type Evidence, observed } from '../evidence.ts'
 import { formatValue, pluralize } from '../format.ts'
 import { findPartitions } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
 import { getWritesByValue, isAcknowledged, parseValueKey, type SetWorkload } from '../values/set-workload.ts'
 
 /** Detects a cluster that acknowledges values but never sends a message between nodes. */
-export function detectNoForwarding(run: Run, workload: SetWorkload): string | undefined {
+export function* detectNoForwarding(run: Run, workload: SetWorkload): Iterable<Evidence> {
   const { topology, nodes, until } = run.trace.plan
   const linkCount = nodes.length * (nodes.length - 1)
   // Without a topology, every node can send to every other.
   const hasNeighbors = nodes.some((node) => (topology?.[node] ?? nodes.slice(1)).length > 0)
-  const [acknowledged] = [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
-    const write = operations.find(isAcknowledged)
-    return write === undefined ? [] : [{ key, node: write.node }]
-  })
-  if (!hasNeighbors || acknowledged === undefined || run.index.serverMessages.length > 0) return undefined
+  if (!hasNeighbors || run.index.serverMessages.length > 0) return
   // Nodes that are isolated for the whole run have no reason to send.
   if (findPartitions(run).some(({ from, to, links }) => from === 0 && to >= until && links.size >= linkCount))
-    return undefined
-  const { key, node } = acknowledged
-  return `${node} acknowledged ${formatValue(parseValueKey(key))}, but none of the ${pluralize(nodes.length, 'node')} ever sent a message to another node.`
+    return
+  for (const [key, operations] of getWritesByValue(run, workload))
+    for (const write of operations.filter(isAcknowledged))
+      yield observed(
+        [write.sent],
+        `${write.node} acknowledged ${formatValue(parseValueKey(key))}, but none of the ${pluralize(nodes.length, 'node')} ever sent a message to another node.`,
+      )
 }
 
 export function hasServerMessages({ index }: Run): boolean {

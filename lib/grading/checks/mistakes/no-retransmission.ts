@@ -1,4 +1,5 @@
-import { isForward } from '../../../simulator/trace/trace-index.ts'
+import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { type Evidence, observed } from '../evidence.ts'
 import { formatList, formatTime, formatValue } from '../format.ts'
 import { type Run, runEndTime } from '../run.ts'
 import { getReplicaHistory } from '../values/replica-history.ts'
@@ -10,12 +11,12 @@ const retryWindowMs = 1000
  * Detects a value that didn't reach every node, in a run where no node ever resent a value.
  * With `requireDrop`, a message that carried the value to one of the missing nodes must have been dropped.
  */
-export function detectNoRetransmission(run: Run, { requireDrop = false } = {}): string | undefined {
+export function* detectNoRetransmission(run: Run, { requireDrop = false } = {}): Iterable<Evidence> {
   const { index } = run
   const history = getReplicaHistory(run)
   const firstSends = new Map<
     string,
-    { node: string; key: string; at: number; to: string[]; lost: string[] }
+    { sent: SentMessage; node: string; key: string; at: number; to: string[]; lost: string[] }
   >()
   const lastAt = new Map<string, number>()
   const payloadTypes = new Set<string>()
@@ -28,9 +29,10 @@ export function detectNoRetransmission(run: Run, { requireDrop = false } = {}): 
     if (keys.size > 0 || !payloadTypes.has(body.type)) lastAt.set(body.type, at)
     for (const key of keys) {
       const previous = firstSends.get(`${src} ${key}`)
-      if (previous !== undefined && previous.at !== at) return undefined
+      if (previous !== undefined && previous.at !== at) return
       const lost = sent.deliveries.length === 0 ? [dest] : []
-      if (previous === undefined) firstSends.set(`${src} ${key}`, { node: src, key, at, to: [dest], lost })
+      if (previous === undefined)
+        firstSends.set(`${src} ${key}`, { sent, node: src, key, at, to: [dest], lost })
       else {
         previous.to.push(dest)
         previous.lost.push(...lost)
@@ -38,15 +40,17 @@ export function detectNoRetransmission(run: Run, { requireDrop = false } = {}): 
     }
   }
   const endAt = runEndTime(run)
-  if (endAt < Math.max(...lastAt.values()) + retryWindowMs) return undefined
-  for (const { node, key, at, to, lost } of firstSends.values()) {
+  if (endAt < Math.max(...lastAt.values()) + retryWindowMs) return
+  for (const { sent, node, key, at, to, lost } of firstSends.values()) {
     const replicas = index.replicaState.get(key)
     const missing = [...index.liveNodes].filter((other) => replicas?.holders.has(other) === false)
     if (replicas === undefined || missing.length === 0) continue
     // A node that no longer has the value can't resend it.
     if (!replicas.holders.has(node)) continue
     if (requireDrop && !missing.some((other) => lost.includes(other))) continue
-    return `${node} sent ${formatValue(replicas.value)} to ${formatList(to)} at ${formatTime(at)}, and no node ever resent a value. ${formatList(missing)} still didn't have it at the end.`
+    yield observed(
+      [sent],
+      `${node} sent ${formatValue(replicas.value)} to ${formatList(to)} at ${formatTime(at)}, and no node ever resent a value. ${formatList(missing)} still didn't have it at the end.`,
+    )
   }
-  return undefined
 }

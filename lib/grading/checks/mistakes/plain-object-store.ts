@@ -2,6 +2,7 @@ import { modifiedPrototypeMessage } from '../../../simulator/protocol/json-copy.
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { StoreWrite } from '../../../simulator/trace/writes.ts'
+import { type Evidence, observed } from '../evidence.ts'
 import { formatTime, formatType, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
@@ -22,13 +23,11 @@ export function plainObjectStoreMistake(
     cause:
       'Entries are stored or sent in a plain object. Every object inherits "constructor" and "toString", and assigning to "__proto__" changes the prototype instead of adding a key.',
     fix: 'Keep entries in a Map, and send it as [...store] or Object.fromEntries(store). Object.entries(…) is safe too; entries[key] = … is not.',
-    evidence(run: Run) {
+    *evidence(run: Run) {
       const writes = getWrites(run)
-      return (
-        detectCrash(run, writes) ??
-        detectWrongRead(run, writes, readType) ??
-        detectUnreplicatedKey(run, writes)
-      )
+      yield* detectCrash(run, writes)
+      yield* detectWrongRead(run, writes, readType)
+      yield* detectUnreplicatedKey(run, writes)
     },
   }
 }
@@ -37,24 +36,31 @@ function isInherited(key: Json | undefined): boolean {
   return typeof key === 'string' && key in Object.prototype
 }
 
-function detectCrash(
+function* detectCrash(
   { trace: { end }, index: { operations } }: Run,
   writes: StoreWrite[],
-): string | undefined {
-  if (end.kind !== 'threw') return undefined
-  if (writes.some(({ key }) => key === '__proto__') && end.error.includes(modifiedPrototypeMessage))
-    return `After a client wrote the key "__proto__", ${end.node} failed to send a message at ${formatTime(end.at)}: ${end.error}`
+): Iterable<Evidence> {
+  if (end.kind !== 'threw') return
+  const prototypeWrite = writes.find(({ key }) => key === '__proto__')
+  if (prototypeWrite !== undefined && end.error.includes(modifiedPrototypeMessage))
+    yield observed(
+      [prototypeWrite.operation],
+      `After a client wrote the key "__proto__", ${end.node} failed to send a message at ${formatTime(end.at)}: ${end.error}`,
+    )
   const last = operations.findLast(({ node, sent }) => node === end.node && sent.deliveries[0]?.at === end.at)
-  if (last === undefined || !isInherited(last.request.key)) return undefined
+  if (last === undefined || !isInherited(last.request.key)) return
   const { type, key, value } = last.request
   // Rule out a handler that throws on null values, or on every request.
-  if (value === null || writes.some((write) => write.key === key && write.value === null)) return undefined
-  if (!operations.some(({ request, reply }) => request.type === type && reply !== undefined)) return undefined
-  return `At ${formatTime(end.at)}, ${end.node} received ${formatType(type)} for the key ${formatValue(key)} and threw: ${end.error}`
+  if (value === null || writes.some((write) => write.key === key && write.value === null)) return
+  if (!operations.some(({ request, reply }) => request.type === type && reply !== undefined)) return
+  yield observed(
+    [last],
+    `At ${formatTime(end.at)}, ${end.node} received ${formatType(type)} for the key ${formatValue(key)} and threw: ${end.error}`,
+  )
 }
 
 /** Reads find a key that was never written, or miss one that was, but only for inherited names. */
-function detectWrongRead({ index }: Run, writes: StoreWrite[], readType: string): string | undefined {
+function* detectWrongRead({ index }: Run, writes: StoreWrite[], readType: string): Iterable<Evidence> {
   const reads = index.operations.filter(
     ({ request, reply }) => request.type === readType && reply !== undefined,
   )
@@ -66,21 +72,28 @@ function detectWrongRead({ index }: Run, writes: StoreWrite[], readType: string)
     return isKeyNotFound(read) && Boolean(earlier.findLast(({ node }) => node === read.node)?.value)
   })
   const hasOrdinaryKey = ({ request }: Operation) => !isInherited(request.key)
-  const [first] = wrongReads
-  if (first === undefined || wrongReads.some(hasOrdinaryKey) || !reads.some(hasOrdinaryKey)) return undefined
-  const status = isKeyNotFound(first) ? 'had been written to that node' : 'was never written'
-  return `At ${formatTime(first.invokedAt)}, ${first.client} read the key ${formatValue(first.request.key)}, which ${status}. ${step.replied(first).text} Ordinary keys were not affected.`
+  if (wrongReads.some(hasOrdinaryKey) || !reads.some(hasOrdinaryKey)) return
+  for (const read of wrongReads) {
+    const status = isKeyNotFound(read) ? 'had been written to that node' : 'was never written'
+    yield observed(
+      [read],
+      `At ${formatTime(read.invokedAt)}, ${read.client} read the key ${formatValue(read.request.key)}, which ${status}. ${step.replied(read).text} Ordinary keys were not affected.`,
+    )
+  }
 }
 
 /** Ordinary keys converge, but writes to inherited names never leave their node. */
-function detectUnreplicatedKey(run: Run, writes: StoreWrite[]): string | undefined {
+function* detectUnreplicatedKey(run: Run, writes: StoreWrite[]): Iterable<Evidence> {
   const { end, plan } = run.trace
-  if (end.kind !== 'finished') return undefined
+  if (end.kind !== 'finished') return
   const isReplicated = (write: StoreWrite) =>
     plan.nodes.some((node) => node !== write.node && getStoreHistory(run).everStored(node, write))
   const diverged = writes.filter(({ key }) => hasDiverged(run, key))
-  const example = diverged.findLast(({ value }) => Boolean(value))
-  if (example === undefined || !writes.some(isReplicated)) return undefined
-  if (diverged.some((write) => !isInherited(write.key) || isReplicated(write))) return undefined
-  return `${describeWrite(example).text} No other node ever stored it, although all ordinary keys converged.`
+  if (!writes.some(isReplicated)) return
+  if (diverged.some((write) => !isInherited(write.key) || isReplicated(write))) return
+  for (const write of diverged.filter(({ value }) => Boolean(value)))
+    yield observed(
+      [write.operation],
+      `${describeWrite(write).text} No other node ever stored it, although all ordinary keys converged.`,
+    )
 }

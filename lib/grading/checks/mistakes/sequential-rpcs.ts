@@ -1,4 +1,5 @@
 import { isForward } from '../../../simulator/trace/trace-index.ts'
+import { type Evidence, observed } from '../evidence.ts'
 import { formatOccurrences, formatTime, formatType } from '../format.ts'
 import type { Run } from '../run.ts'
 
@@ -6,7 +7,7 @@ import type { Run } from '../run.ts'
 const minOccurrences = 5
 
 /** Detects a node that waits for one peer's reply before it sends to the next. */
-export function detectSequentialRpcs({ trace, index }: Run): string | undefined {
+export function* detectSequentialRpcs({ trace, index }: Run): Iterable<Evidence> {
   for (const node of trace.plan.nodes) {
     const requests = index.serverMessages.filter((sent) => sent.event.src === node && isForward(sent))
     // Two requests with the same cause were sent concurrently.
@@ -16,12 +17,13 @@ export function detectSequentialRpcs({ trace, index }: Run): string | undefined 
       if (trigger?.kind !== 'deliver' || trigger.src === event.dest) return []
       return index.sent[trigger.message]?.isReply ? [{ event, previousPeer: trigger.src }] : []
     })
-    const [first] = chained
-    if (first === undefined || chained.length < minOccurrences) continue
-    const { event, previousPeer } = first
-    return `${node} never sent to two nodes at once. It sent ${event.dest} ${formatType(event.body.type)} only when ${previousPeer}'s reply arrived at ${formatTime(event.at)}. This happened ${formatOccurrences(chained.length)}.`
+    if (chained.length < minOccurrences) continue
+    for (const { event, previousPeer } of chained)
+      yield observed(
+        [event],
+        `${node} never sent to two nodes at once. It sent ${event.dest} ${formatType(event.body.type)} only when ${previousPeer}'s reply arrived at ${formatTime(event.at)}. This happened ${formatOccurrences(chained.length)}.`,
+      )
   }
-  return undefined
 }
 
 export const sequentialRpcsMistake = {

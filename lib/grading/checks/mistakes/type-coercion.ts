@@ -1,4 +1,5 @@
 import { valueKey } from '../../../simulator/protocol/message.ts'
+import { type Evidence, observed } from '../evidence.ts'
 import { formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import {
@@ -11,15 +12,18 @@ import {
 } from '../values/set-workload.ts'
 
 /** Detects a node that converts between numbers and strings, or treats 1 and "1" as the same value. */
-export function detectTypeCoercion(run: Run, workload: SetWorkload): string | undefined {
+export function* detectTypeCoercion(run: Run, workload: SetWorkload): Iterable<Evidence> {
   const writes = getWritesByValue(run, workload)
   for (const { value, learned } of run.index.replicaState.values()) {
     const coerced = coerceToOtherType(value)
     if (coerced === undefined || writes.has(valueKey(value)) || !writes.has(valueKey(coerced))) continue
-    const [[node, event] = ['', { at: 0 }]] = learned
-    return `A client sent ${formatValue(coerced)}, but at ${formatTime(event.at)} ${node} stored ${formatValue(value)} instead.`
+    for (const [node, event] of learned)
+      yield observed(
+        [event],
+        `A client sent ${formatValue(coerced)}, but at ${formatTime(event.at)} ${node} stored ${formatValue(value)} instead.`,
+      )
   }
-  if (losesUnrelatedValues(run, workload)) return undefined
+  if (losesUnrelatedValues(run, workload)) return
   for (const [key, [operation]] of writes) {
     const value = parseValueKey(key)
     const coerced = coerceToOtherType(value)
@@ -27,9 +31,11 @@ export function detectTypeCoercion(run: Run, workload: SetWorkload): string | un
     if (!isAcknowledged(operation) || run.index.replicaState.get(key)?.learned.has(operation.node)) continue
     const hasCoerced = run.index.replicaState.get(valueKey(coerced))?.holders.has(operation.node)
     if (hasCoerced)
-      return `${operation.node} received both ${formatValue(value)} and ${formatValue(coerced)}, but kept only ${formatValue(coerced)}.`
+      yield observed(
+        [operation],
+        `${operation.node} received both ${formatValue(value)} and ${formatValue(coerced)}, but kept only ${formatValue(coerced)}.`,
+      )
   }
-  return undefined
 }
 
 /** Whether a node also lost a value that coercion, falsiness or an `Object.prototype` key can't account for. */

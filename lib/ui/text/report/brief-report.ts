@@ -73,10 +73,11 @@ function renderFinding(check: CheckResult, style: RenderOptions): string[] {
 
 function renderCause(mistake: Diagnosis | undefined, { paint, width }: RenderOptions): string[] {
   if (mistake === undefined) return []
-  return wrap(
-    `${paint('warn', 'Likely cause:')} ${paint('strong', sanitize(mistake.title))}. ${sanitize(mistake.fix)}`,
-    width,
-  )
+  const { evidence, title, fix } = mistake
+  return [
+    ...wrap(`${paint('strong', 'Observed:')} ${sanitize(evidence)}`, width),
+    ...wrap(`${paint('warn', 'Likely cause:')} ${paint('strong', sanitize(title))}. ${sanitize(fix)}`, width),
+  ]
 }
 
 function renderReplay(check: CheckResult, style: ReportRenderOptions): string[] {

@@ -18,7 +18,6 @@ import {
 import {
   failedChecks,
   formatReplayCommand,
-  formatRunSize,
   type ReportRenderOptions,
   renderCheck,
 } from './check-text.ts'
@@ -146,18 +145,18 @@ export function renderProblem(
   return [...lines, '', ...command]
 }
 
-function renderDiagnosis(mistake: Diagnosis, { task, checks }: Report, style: RenderOptions): string[] {
+function renderDiagnosis(mistake: Diagnosis, { task }: Report, style: RenderOptions): string[] {
   const { slug, title, evidence, cause, fix } = mistake
   const { width, paint } = style
   const renderField = (name: string, text: string) =>
-    wrapIndented(`  ${paint('strong', padEnd(name, 9))}`, sanitize(text), width)
+    wrapIndented(`  ${paint('strong', padEnd(name, 10))}`, sanitize(text), width)
   return [
-    ...wrapIndented(paint('warn', 'Mistake  '), `${paint('strong', sanitize(title))} (${slug})`, width),
-    ...renderField('Seen', `${evidence}${describeEvidenceRun(mistake, checks)}`),
-    ...renderField('Cause', cause),
+    ...wrapIndented(paint('warn', 'Likely cause: '), `${paint('strong', sanitize(title))} (${slug})`, width),
+    ...renderField('Observed', evidence),
+    ...renderField('Why', cause),
     ...renderField('Fix', fix),
     ...renderSuggestedCommand(
-      `  ${paint('strong', padEnd('More', 8))}`,
+      `  ${paint('strong', padEnd('More', 9))}`,
       formatMistakeCommand({ slug, task }),
       style,
     ),
@@ -165,17 +164,6 @@ function renderDiagnosis(mistake: Diagnosis, { task, checks }: Report, style: Re
 }
 
 /** Identifies the run that the evidence comes from, unless a failed check already shows that run. */
-function describeEvidenceRun({ scenario, seed, size }: Diagnosis, checks: CheckResult[]): string {
-  const isShown = failedChecks({ checks }).some(
-    (check) =>
-      check.scenario === scenario &&
-      check.seed === seed &&
-      check.size?.nodes === size.nodes &&
-      check.size.requests === size.requests,
-  )
-  return isShown ? '' : ` (Seen in ${scenario}, seed ${seed}, with ${formatRunSize(size)}.)`
-}
-
 export function renderMetrics({ metrics, measured }: Report, { width, paint }: RenderOptions): string[] {
   const entries = Object.entries(metrics)
     .filter(([name]) => metrics.writes !== 0 || !writeMetrics.includes(name))

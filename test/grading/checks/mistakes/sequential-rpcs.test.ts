@@ -22,9 +22,9 @@ const createProgram = (isConcurrent: boolean) => (node: Node) => {
 const plan = { nodes: ['n1', 'n2', 'n3'], until: 2000 }
 
 it('detects a node that waits for one peer before contacting the next', () => {
-  expect(detectSequentialRpcs(simulateProgram(createProgram(false), plan))).toBeDefined()
+  expect([...detectSequentialRpcs(simulateProgram(createProgram(false), plan))]).not.toEqual([])
 })
 
 it('ignores a node that contacts its peers concurrently', () => {
-  expect(detectSequentialRpcs(simulateProgram(createProgram(true), plan))).toBeUndefined()
+  expect([...detectSequentialRpcs(simulateProgram(createProgram(true), plan))]).toEqual([])
 })

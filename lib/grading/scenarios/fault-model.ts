@@ -1,0 +1,29 @@
+import type { Latency } from '../../simulator/trace/plan.ts'
+
+/** Both bounds are inclusive. */
+export type Range = { min: number; max: number }
+
+/**
+ * The faults that a task's text promises. Omit a field to rule that fault out. Durations are in simulated ms, and are
+ * drawn on a log scale, so `min` must be positive.
+ */
+export type FaultModel = {
+  nodes: Range
+  latency: Latency
+  /** When the first phase may start. Leave time for any setup requests. */
+  startMs: Range
+  /** The most phases in a run. Each phase has at most one partition, pause or crash. Defaults to 4. */
+  maxPhases?: number
+  /** The fault-free time between phases. Without it, half of the phases follow each other immediately. */
+  gapMs?: Range
+  partitions?: { durationMs: Range; oneWay?: boolean }
+  pauses?: { durationMs: Range }
+  /** Without `downMs`, a crashed node never restarts. */
+  crashes?: { maxCount: number; downMs?: Range }
+  /** The probability of losing a message. Loss stops when the last phase ends. */
+  loss?: number
+  duplicate?: number
+  reorder?: { probability: number; maxDelayMs: number }
+  /** Each node's clock offset is drawn uniformly from this range. */
+  clockSkewMs?: Range
+}

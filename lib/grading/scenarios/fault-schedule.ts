@@ -1,0 +1,129 @@
+import type { Rng } from '../../simulator/random.ts'
+import type { Fault, Plan } from '../../simulator/trace/plan.ts'
+import type { FaultModel, Range } from './fault-model.ts'
+import { isolateNode, majoritiesRing, partitionBetween, partitionOneWay } from './partitions.ts'
+import { drawLogUniform, pickRandom, randInt, scaleLogarithmically, toShuffled } from './sampling.ts'
+import { nodeIds } from './topologies.ts'
+
+/** A half-open interval with at most one fault. `liveNodes` are neither paused nor down during it. */
+export type FaultPhase = { from: number; to: number; fault: Fault | undefined; liveNodes: string[] }
+
+/** One run's cluster and faults. Phases are in order and don't overlap. */
+export type FaultSchedule = {
+  nodes: string[]
+  phases: FaultPhase[]
+  /** The end of the last phase. By then partitions have healed, loss has stopped and no more nodes crash. */
+  endsAt: number
+  network: Pick<Plan, 'latency' | 'faults' | 'duplicate' | 'reorder' | 'reorderMs' | 'skew'>
+}
+
+type PhaseKind = 'partitions' | 'pauses' | 'crashes'
+
+const quietPhaseMs: Range = { min: 200, max: 3000 }
+const defaultGapMs: Range = { min: 20, max: 6000 }
+
+/**
+ * Draws a schedule from a fault model. Each run enables a random subset of the fault types, because one fault can mask
+ * the bug that another exposes (Groce et al., "Swarm Testing", 2012).
+ */
+export function drawFaultSchedule(model: FaultModel, rng: Rng, seed: number): FaultSchedule {
+  const { min, max } = model.nodes
+  const nodes = nodeIds(min + Math.floor(spreadEvenly(seed, Math.SQRT2) * (max - min + 1)))
+  const phases = drawPhases(model, rng, seed, nodes)
+  const endsAt = Math.max(...phases.map(({ to }) => to))
+  const network: FaultSchedule['network'] = {
+    latency: model.latency,
+    faults: phases.flatMap(({ fault }) => fault ?? []),
+  }
+  const { loss, duplicate, reorder, clockSkewMs } = model
+  if (loss !== undefined && rng() < 0.5)
+    network.faults.push({ kind: 'loss', from: 0, to: endsAt, probability: loss })
+  if (duplicate !== undefined && rng() < 0.5) network.duplicate = duplicate
+  if (reorder !== undefined && rng() < 0.5) {
+    network.reorder = reorder.probability
+    network.reorderMs = reorder.maxDelayMs
+  }
+  if (clockSkewMs !== undefined && rng() < 0.5)
+    network.skew = Object.fromEntries(
+      nodes.map((node) => [node, randInt(rng, clockSkewMs.min, clockSkewMs.max)]),
+    )
+  return { nodes, phases, endsAt, network }
+}
+
+function drawPhases(model: FaultModel, rng: Rng, seed: number, nodes: string[]): FaultPhase[] {
+  const kinds = drawPhaseKinds(model, rng)
+  const count = randInt(rng, 1, model.maxPhases ?? 4)
+  // Most faults hit the same node, because many bugs show only the second time that it fails.
+  const favorite = pickRandom(rng, nodes)
+  const evenlySpreadPhase = randInt(rng, 0, count - 1)
+  const phases: FaultPhase[] = []
+  let upNodes = nodes
+  let from = randInt(rng, model.startMs.min, model.startMs.max)
+  for (let index = 0; index < count; index++) {
+    const crashCount = phases.filter(({ fault }) => fault?.kind === 'crash').length
+    const canCrash = crashCount < (model.crashes?.maxCount ?? 0) && upNodes.length > 2
+    const available = kinds.filter((kind) => kind !== 'crashes' || canCrash)
+    const kind = available.length === 0 ? undefined : pickRandom(rng, available)
+    const quantile = index === evenlySpreadPhase ? spreadEvenly(seed, goldenRatio) : rng()
+    const to = from + scaleLogarithmically(getDurationRange(model, kind), quantile)
+    const node = upNodes.includes(favorite) && rng() < 0.75 ? favorite : pickRandom(rng, upNodes)
+    const others = upNodes.filter((other) => other !== node)
+    switch (kind) {
+      case undefined:
+        phases.push({ from, to, fault: undefined, liveNodes: upNodes })
+        break
+      case 'partitions': {
+        const links = drawPartitionLinks(rng, nodes, model.partitions?.oneWay === true)
+        const fault: Fault = { kind: 'partition', name: `partition ${index + 1}`, from, to, links }
+        phases.push({ from, to, fault, liveNodes: upNodes })
+        break
+      }
+      case 'pauses':
+        phases.push({ from, to, fault: { kind: 'pause', node, from, to }, liveNodes: others })
+        break
+      case 'crashes': {
+        const restarts = model.crashes?.downMs !== undefined
+        const fault: Fault = { kind: 'crash', node, at: from, ...(restarts && { restartAt: to }) }
+        phases.push({ from, to, fault, liveNodes: others })
+        if (!restarts) upNodes = others
+        break
+      }
+    }
+    const isBackToBack = model.gapMs === undefined && rng() < 0.5
+    from = isBackToBack ? to : to + drawLogUniform(rng, model.gapMs ?? defaultGapMs)
+  }
+  return phases
+}
+
+/** One run in eight has no phase faults, so that loss, duplication and skew are also tested on their own. */
+function drawPhaseKinds(model: FaultModel, rng: Rng): PhaseKind[] {
+  const allowed = (['partitions', 'pauses', 'crashes'] as const).filter((kind) => model[kind] !== undefined)
+  return rng() < 1 / 8 ? [] : toShuffled(rng, allowed).slice(0, randInt(rng, 1, allowed.length))
+}
+
+function getDurationRange(model: FaultModel, kind: PhaseKind | undefined): Range {
+  if (kind === undefined) return quietPhaseMs
+  return (kind === 'crashes' ? model.crashes?.downMs : model[kind]?.durationMs) ?? quietPhaseMs
+}
+
+function drawPartitionLinks(rng: Rng, nodes: string[], allowOneWay: boolean) {
+  const order = toShuffled(rng, nodes)
+  const size = randInt(rng, 1, nodes.length - 1)
+  const [left, right] = [order.slice(0, size), order.slice(size)]
+  const split = partitionBetween(left, right)
+  const shapes = [split, split, split]
+  if (nodes.length > 2) shapes.push(left.flatMap((node) => isolateNode(nodes, node)))
+  if (nodes.length > 3) shapes.push(majoritiesRing(order))
+  if (allowOneWay) shapes.push(partitionOneWay(left, right))
+  return pickRandom(rng, shapes)
+}
+
+const goldenRatio = (1 + Math.sqrt(5)) / 2
+
+/**
+ * Maps consecutive seeds to fractions that cover [0, 1) evenly (a Weyl sequence). Independent draws would let a grading
+ * with a dozen runs miss the longest faults or the largest cluster.
+ */
+function spreadEvenly(seed: number, irrational: number): number {
+  return ((seed % 1_000_003) * irrational) % 1
+}
