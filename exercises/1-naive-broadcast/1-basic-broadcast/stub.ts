@@ -2,18 +2,19 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   const seen = new Set<Value>()
 
-  // topology: { n1: ['n2'], … }
+  // The request's `topology` field maps each node ID to a list of that node's neighbors.
   node.on('topology', () => {
     return { type: 'topology_ok' }
   })
 
-  // message: 42, from a client, or from a neighbor that forwards it with
-  // node.send(neighbor, { type: 'broadcast', message })
+  // A client or a neighbor sends a value in the request's `message` field. To forward the value, call:
+  //   node.send(neighbor, { type: 'broadcast', message })
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the value and forward it to the neighbors.')
   })

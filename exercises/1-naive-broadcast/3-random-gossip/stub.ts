@@ -2,24 +2,26 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   const seen = new Set<Value>()
   let neighbors: string[] = []
 
-  // topology: { n1: ['n2'], … }
+  // The request's `topology` field maps each node ID to a list of that node's neighbors.
   node.on('topology', ({ topology }) => {
     neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
-  // message: 42
+  // A client sends a value to broadcast in the request's `message` field.
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the value and gossip it to random neighbors.')
   })
 
-  // One gossip round: send this node's values to 2 or 3 random neighbors. The message format is up to you.
+  // This timer runs one gossip round every 200 ms. In each round, send this node's values to 2 or 3 random
+  // neighbors. You can choose the message format.
   node.every(200, () => {
     if (neighbors.length === 0) return
   })

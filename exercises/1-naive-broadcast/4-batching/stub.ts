@@ -2,8 +2,9 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   const seen = new Set<Value>()
   let maxBatch = 10
@@ -15,12 +16,12 @@ export default function (node: Node) {
     return { type: 'configure_ok' }
   })
 
-  // topology: { n1: ['n2'], … }
+  // The request's `topology` field maps each node ID to a list of that node's neighbors.
   node.on('topology', () => {
     return { type: 'topology_ok' }
   })
 
-  // message: 42, from a client
+  // A client sends a value to broadcast in the request's `message` field.
   node.on('broadcast', () => {
     throw node.error(
       10,
@@ -28,7 +29,8 @@ export default function (node: Node) {
     )
   })
 
-  // messages: [42, 'x', 7], from a neighbor: node.send(neighbor, { type: 'batch', messages })
+  // A neighbor sends an array of values in the `messages` field. To send a batch, call:
+  //   node.send(neighbor, { type: 'batch', messages })
   node.on('batch', () => {})
 
   node.on('read', () => {

@@ -2,25 +2,27 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   const seen = new Set<Value>()
   const stats = { received: 0, forwarded: 0, duplicates: 0 }
   let fanout = 2
 
-  // fanout: 3
+  // The request's `fanout` field sets how many peers this node gossips each value to.
   node.on('configure', (body) => {
     fanout = body.fanout
     return { type: 'configure_ok' }
   })
 
-  // message: 42, from a client
+  // A client sends a value to broadcast in the request's `message` field.
   node.on('broadcast', ({ message }) => {
     throw node.error(10, `Not written yet: store ${message} and gossip it to ${fanout} random peers.`)
   })
 
-  // message: 42, from a node: node.send(peer, { type: 'gossip', message })
+  // Another node gossips a value to this node in the `message` field. To gossip a value, call:
+  //   node.send(peer, { type: 'gossip', message })
   node.on('gossip', () => {})
 
   node.on('read', () => {

@@ -1,9 +1,12 @@
 import type { Node } from 'gossip-workbench'
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
-  // nodes: 25, target_prob: 0.99, rounds: 5 → min_fanout: 15, miss_prob: 0.007416
+  // Reply with the smallest fanout that meets the target, and the miss probability at that fanout. For
+  // example, with 25 nodes, a target of 0.99 and 5 rounds, the reply is:
+  //   { type: 'calc_fanout_ok', min_fanout: 15, miss_prob: 0.007416 }
   node.on('calc_fanout', ({ nodes, target_prob, rounds }) => {
     throw node.error(
       10,
@@ -11,7 +14,9 @@ export default function (node: Node) {
     )
   })
 
-  // nodes: 25, fanout: 3, rounds: 5, trials: 100 → delivery_rate: 0.99, avg_rounds_to_all: 4.05
+  // Reply with the fraction of trials that reach every node, and the mean number of rounds that those trials
+  // took. For example, 100 trials with 25 nodes, a fanout of 3 and 5 rounds might produce:
+  //   { type: 'simulate_gossip_ok', delivery_rate: 0.99, avg_rounds_to_all: 4.05 }
   node.on('simulate_gossip', ({ nodes, fanout, rounds, trials }) => {
     throw node.error(
       10,

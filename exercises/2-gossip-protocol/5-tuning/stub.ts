@@ -2,25 +2,28 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   const seen = new Set<Value>()
-  // Broadcasts received from clients, and messages sent to other nodes (excluding replies).
+  // Use `received` to count broadcasts from clients, and `sent` to count messages to other nodes. Don't count
+  // replies.
   let received = 0
   let sent = 0
 
-  // topology: { n1: ['n2', 'n6'], … }
+  // The request's `topology` field maps each node ID to a list of that node's neighbors.
   node.on('topology', () => {
     return { type: 'topology_ok' }
   })
 
-  // message: 42
+  // A client sends a value to broadcast in the request's `message` field.
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the value and deliver it to every node efficiently.')
   })
 
-  // fanout: 5, gossip_interval_ms: 100
+  // The request's `fanout` field sets the number of peers per round, and `gossip_interval_ms` sets the time
+  // between rounds.
   node.on('configure', () => {
     return { type: 'configure_ok' }
   })

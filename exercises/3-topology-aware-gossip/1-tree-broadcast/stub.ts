@@ -2,11 +2,12 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   const seen = new Set<Value>()
-  // This node's parent and children in your tree over node.nodeIds.
+  // Build a tree from `node.nodeIds`, and store this node's parent and children here.
   const treeNeighbors: string[] = []
   let messageCount = 0
 
@@ -14,8 +15,8 @@ export default function (node: Node) {
     return { type: 'topology_ok' }
   })
 
-  // Request: { message: 42 }, from a client or a neighbor. Forward it with
-  // node.send(neighbor, { type: 'broadcast', message })
+  // A client or a neighbor sends a value in the request's `message` field. To forward the value, call:
+  //   node.send(neighbor, { type: 'broadcast', message })
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the value and forward it to your tree neighbors.')
   })

@@ -2,11 +2,12 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   const seen = new Set<Value>()
-  // Reuse your tree from task 3.1.
+  // Reuse your tree from task 3.1, and store this node's parent and children here.
   const treeNeighbors: string[] = []
   let totalFailures = 0
   let directDeliveries = 0
@@ -15,15 +16,17 @@ export default function (node: Node) {
     return { type: 'topology_ok' }
   })
 
-  // Request: { message: 42 }, from a client or a neighbor.
-  // A neighbor expects { type: 'broadcast_ack', message } in return.
+  // A client or a neighbor sends a value in the request's `message` field. A neighbor expects this
+  // acknowledgment (ack) in return:
+  //   { type: 'broadcast_ack', message }
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the value, forward it along the tree, and ack it.')
   })
 
   node.on('broadcast_ack', () => {})
 
-  // An ack times out after 500 ms. Send its value directly to that neighbor's side of the tree.
+  // If a neighbor hasn't acknowledged a value within 500 ms, count a timeout. Then send the value directly to
+  // every node that this node normally reaches through that neighbor.
   node.on('check_acks', () => {
     return { type: 'check_acks_ok', pending: 0, timed_out: 0, direct_sent: 0 }
   })

@@ -2,8 +2,9 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   const seen = new Set<Value>()
 
@@ -11,7 +12,8 @@ export default function (node: Node) {
     return { type: 'topology_ok' }
   })
 
-  // Request: { blocked: ['n3'] }. Replaces the previous blocklist.
+  // The request's `blocked` field lists the IDs of the peers to block. The new list replaces the previous
+  // one.
   node.on('partition', () => {
     throw node.error(10, 'Not written yet: store the blocklist and drop messages to and from those peers.')
   })
@@ -20,12 +22,14 @@ export default function (node: Node) {
     throw node.error(10, 'Not written yet: clear the blocklist.')
   })
 
-  // Reply: { blocked: ['n3'], is_partitioned: true, messages_dropped: 2 }
+  // Reply with the blocklist, whether this node is partitioned, and the number of messages it has dropped, as
+  // in this example:
+  //   { type: 'partition_status_ok', blocked: ['n3'], is_partitioned: true, messages_dropped: 2 }
   node.on('partition_status', () => {
     throw node.error(10, 'Not written yet: return the blocklist and the drop count.')
   })
 
-  // Request: { message: 42 }
+  // A client sends a value to broadcast in the request's `message` field.
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the value and gossip it to your peers.')
   })

@@ -2,17 +2,19 @@ import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   const elements = new Set<Element>()
 
-  // element: 'x' → add_ok
+  // A client sends the element to add in the request's `element` field. Reply with `add_ok`.
   node.on('add', () => {
     throw node.error(10, 'Not written yet: store the element and gossip it to the other replicas.')
   })
 
-  // elements: ['a', 'b'] → merge_ok, new_count: 2 (how many were new to this replica)
+  // The request's `elements` field is an array of elements to merge into the set. In the reply, set
+  // `new_count` to the number of elements that were new to this replica.
   node.on('merge', () => {
     return { type: 'merge_ok', new_count: 0 }
   })

@@ -2,22 +2,25 @@ import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   const added = new Set<Element>()
 
-  // element: 'x' → add_ok
+  // A client sends the element to add in the request's `element` field. Reply with `add_ok`.
   node.on('add', () => {
     throw node.error(10, 'Not written yet: store the element and gossip it to the other replicas.')
   })
 
-  // element: 'x' → remove_ok. If it isn't in the set, throw node.error(20, …).
+  // A client sends the element to remove in the request's `element` field. Reply with `remove_ok`, or throw
+  // `node.error(20, …)` if the element isn't in the set.
   node.on('remove', () => {
     return { type: 'remove_ok' }
   })
 
-  // add_set: [1], remove_set: [2] → merge_ok
+  // The request contains an array of added elements in `add_set` and an array of removed elements in
+  // `remove_set`. Merge both arrays into this replica's state, and reply with `merge_ok`.
   node.on('merge', () => {
     return { type: 'merge_ok' }
   })

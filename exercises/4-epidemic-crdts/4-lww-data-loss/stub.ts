@@ -1,28 +1,32 @@
 import type { Node } from 'gossip-workbench'
 
-/** A version vector: how many writes from each client are in a version's causal history. */
+/** A version vector counts how many writes from each client are in a version's causal history. */
 type Vector = { [client: string]: number }
 type Version = { value: unknown; vc: Vector }
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
   let mode: 'lww' | 'vv' = 'vv'
   const store = new Map<string, Version[]>()
 
-  // mode: 'lww' or 'vv' → set_mode_ok
+  // The request's `mode` field is 'lww' for last-writer-wins or 'vv' for version vectors.
   node.on('set_mode', (body) => {
     mode = body.mode
     return { type: 'set_mode_ok' }
   })
 
-  // key, value, context: {} → vv_write_ok, vc: { c1: 1 }
-  // The client ID (c1) is the src of the message: ({ key, value, context }, { src }) => …
+  // A client sends a `key`, a `value` and a version vector called `context`, which may be empty. The client's
+  // ID is the `src` field of the handler's second argument. Reply with the write's version vector, as in this
+  // example for client c1:
+  //   { type: 'vv_write_ok', vc: { c1: 1 } }
   node.on('vv_write', () => {
     throw node.error(10, `Not written yet: store the value with its version vector (${mode} mode).`)
   })
 
-  // key → vv_read_ok, values: [{ value, vc }, …], conflict: true if there are siblings
+  // Reply with the stored versions of the requested key in `values`. Set `conflict` to true if the key has
+  // several concurrent versions (siblings).
   node.on('vv_read', ({ key }) => {
     const versions = store.get(key)
     if (versions === undefined) throw node.error(20, 'Key not found')

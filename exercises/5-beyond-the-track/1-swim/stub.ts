@@ -1,14 +1,17 @@
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
-  // → members_ok, members: [{ node: 'n1', state: 'alive', incarnation: 0 }, …]
-  // Every node in node.nodeIds starts like this. The state is 'alive' or 'suspect'; omit dropped nodes.
+  // Reply with one entry per member, and omit members that this node has dropped. A member's state is 'alive'
+  // or 'suspect'. Every node in `node.nodeIds` starts as alive with incarnation 0, as in this example:
+  //   { type: 'members_ok', members: [{ node: 'n1', state: 'alive', incarnation: 0 }, …] }
   node.on('members', () => {
     throw node.error(10, 'Not written yet: return the membership list.')
   })
 
   node.every(1000, async () => {
-    // Ping a peer. node.rpc(peer, body, { timeoutMs: 300 }) rejects on a timeout.
-    // node.id is this node, node.peers lists the others, and node.after(ms, callback) sets a timer.
+    // Ping a peer here. This node's ID is `node.id`, and `node.peers` lists the other nodes. You can set a
+    // timer with `node.after(ms, callback)`. The following call sends a request, and throws an error if no
+    // reply arrives within 300 ms:
+    //   await node.rpc(peer, body, { timeoutMs: 300 })
   })
 }

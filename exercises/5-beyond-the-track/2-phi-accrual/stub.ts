@@ -1,17 +1,22 @@
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
-  // node.now() survives a crash, but may jump. performance.now() restarts at 0, and never jumps.
+  // A node has two clocks. The time from `node.now()` isn't reset by a crash, but it may jump. The time from
+  // `performance.now()` never jumps, but it starts again from 0 when the node restarts.
 
   node.every(1000, () => {
-    // Send one peer the table, including your own entry: { type: 'heartbeats', table }
+    // Send the heartbeat table, including this node's own entry, to one peer:
+    //   node.send(peer, { type: 'heartbeats', table })
   })
 
-  // table: { n1: [generation, version], … }
+  // A peer sends its heartbeat table in the `table` field. The table maps each node ID to a
+  // `[generation, version]` pair.
   node.on('heartbeats', () => {})
 
-  // threshold: 8 → suspicion_ok, phi: { n2: 0.31, n3: 9.2 }, suspects: ['n3']
-  // phi has an entry for every peer whose heartbeat has reached this node.
+  // In the reply, `phi` holds the suspicion level (φ) of every peer whose heartbeat has reached this node,
+  // and `suspects` lists the peers that are suspected at the request's `threshold`. For example, with a
+  // threshold of 8, the reply might be:
+  //   { type: 'suspicion_ok', phi: { n2: 0.31, n3: 9.2 }, suspects: ['n3'] }
   node.on('suspicion', () => {
     throw node.error(10, 'Not written yet: compute φ for each peer and list the suspects.')
   })

@@ -5,12 +5,13 @@ type Element = number | string
 export default function (node: Node) {
   const elements = new Set<Element>()
 
-  // element: 'x' → add_ok
+  // A client sends the element to add in the request's `element` field. Reply with `add_ok`.
   node.on('add', () => {
     throw node.error(10, 'Not written yet: store the element with a unique tag and replicate it.')
   })
 
-  // element: 'x' → remove_ok. If it isn't in the set, throw node.error(20, …).
+  // A client sends the element to remove in the request's `element` field. Reply with `remove_ok`, or throw
+  // `node.error(20, …)` if the element isn't in the set.
   node.on('remove', () => {
     return { type: 'remove_ok' }
   })

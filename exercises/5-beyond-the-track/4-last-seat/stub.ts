@@ -1,26 +1,26 @@
 import type { Node } from 'gossip-workbench'
 
-/** This starter code oversells: nothing stops two nodes from selling the same seat concurrently. */
+/** This starter code oversells, because nothing stops two nodes from selling the same seat at once. */
 export default function (node: Node) {
   let seats = 0
-  // The IDs of all sales, in a grow-only set (task 4.1).
+  // This grow-only set (see task 4.1) holds the ID of every sale that this node knows about.
   const sales = new Set<string>()
   const seatsLeft = () => Math.max(0, seats - sales.size)
 
-  // seats: 50 → open_ok
+  // The request's `seats` field is the total number of seats for sale.
   node.on('open', (body) => {
     seats = body.seats
     return { type: 'open_ok' }
   })
 
-  // → buy_ok, or error 22: none left
+  // A client asks to buy one seat. Reply with `buy_ok`, or throw error 22 if no seats are left.
   node.on('buy', () => {
     if (seatsLeft() === 0) throw node.error(22, 'none left')
     sales.add(`${node.id}-${sales.size}`)
     return { type: 'buy_ok' }
   })
 
-  // → left_ok, left: 10
+  // The reply's `left` field is the number of seats left.
   node.on('left', () => ({ type: 'left_ok', left: seatsLeft() }))
 
   node.on('sales', ({ names }) => {

@@ -1,9 +1,11 @@
 import type { Node } from 'gossip-workbench'
 
-// A handler receives the message body and the full message: ({ message }, { src }) => …
-// The node API is documented in ../.workbench/types/gossip-workbench.d.ts
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
 export default function (node: Node) {
-  // → hello_ok, node: 'n1'
+  // Reply with this node's ID, as in this example:
+  //   { type: 'hello_ok', node: 'n1' }
   node.on('hello', () => {
     throw node.error(10, 'Not written yet: reply with a "hello_ok" that contains the node ID.')
   })
