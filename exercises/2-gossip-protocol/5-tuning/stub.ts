@@ -22,8 +22,7 @@ export default function (node: Node) {
     throw node.error(10, 'Not written yet: store the value and deliver it to every node efficiently.')
   })
 
-  // The request's `fanout` field sets the number of peers per round, and `gossip_interval_ms` sets the time
-  // between rounds.
+  // A client sends new gossip settings in the request's `fanout` and `gossip_interval_ms` fields.
   node.on('configure', () => {
     return { type: 'configure_ok' }
   })
