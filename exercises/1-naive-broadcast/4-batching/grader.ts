@@ -104,7 +104,7 @@ const checks: Check[] = [
   neighborsOnlyCheck(clusterScenarios),
   {
     id: 'forwards',
-    name: `${savingsFactor}× fewer forwards than flooding`,
+    name: `At most 1/${savingsFactor} the cost of flooding`,
     scenarios: ['complete-5'],
     // Tolerates extra lag in real-time runs, because a program that floods causes lag itself.
     slackMs: 250,
@@ -113,7 +113,7 @@ const checks: Check[] = [
   },
   {
     id: 'few-forwards',
-    name: `${goldSavingsFactor}× fewer forwards than flooding`,
+    name: `At most 1/${goldSavingsFactor} the cost of flooding`,
     gold: true,
     scenarios: ['complete-5'],
     evaluate: (run) => checkMessageSavings(run, workload, goldSavingsFactor),

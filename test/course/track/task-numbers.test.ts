@@ -63,7 +63,7 @@ const sentences: [task: string, sentence: string][] = [
   ],
   ['2.3', `is ${push} with push, ${pull} with pull, and ${pushPull} with both`],
   ['3.2', `1 / (1 − 1/e) ≈ ${(1 / (1 - 1 / Math.E)).toFixed(2)} periods`],
-  ['3.2', `8 · ln 10 ≈ ${(8 * Math.LN10).toFixed(1)} mean gaps`],
+  ['3.2', `8 · ln 10 ≈ ${(8 * Math.LN10).toFixed(1)} times the mean gap`],
   ['4.3', `adding ${lostIncrement?.toFixed(7)} has no effect`],
 ]
 
