@@ -93,7 +93,11 @@ const specs = {
     help: 'when a node stops spreading a rumor: after k contacts (counter) or with probability 1/k (coin)',
     integer: { min: 1, max: 1000 },
   },
-  level: { flags: '--level <n>', help: 'hint number; later hints reveal more', integer: { min: 1, max: 99 } },
+  level: {
+    flags: '--level <n>',
+    help: 'hint level; higher levels reveal more',
+    integer: { min: 1, max: 99 },
+  },
   logStderr: { flags: '--log-stderr', help: 'print the first lines that nodes wrote to stderr' },
   loss: { flags: '--loss <p>', help: 'probability of dropping a message', probability: true },
   map: { flags: '--map <csv>', help: '"learner,task,file" rows for files that can\'t be identified by name' },

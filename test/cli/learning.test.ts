@@ -48,6 +48,16 @@ describe.concurrent('hint', () => {
     expect(await nextHintLevel()).not.toBe(3)
   })
 
+  it('numbers hints in the order that they were seen, like the terminal UI', async () => {
+    const cwd = await createDirWithWorkspace()
+    copyFileSync(solutionPath('mistakes/forwards-to-all-nodes.ts'), join(cwd, learnerProgramPath))
+    await runWorkbench('grade 1.1', { cwd })
+    const first = await runWorkbench('hint 1.1', { cwd })
+    expect(first.stdout).toMatch(/^Hint 1 of .*\nFor ✗ Sends only to neighbors/)
+    expect(first.stderr).toMatch(/Next hint: npx workbench hint 1\.1$/m)
+    expect((await runWorkbench('hint 1.1 --level 1', { cwd })).stdout).toMatch(/^Hint 2 of /)
+  })
+
   it('shows the requested level, even without a workspace', async () => {
     expect(hintSchema.parse(await runJson('hint 1.1 --level 2')).level).toBe(2)
   })

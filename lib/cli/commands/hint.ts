@@ -1,4 +1,4 @@
-import { pickNextHint } from '../../course/track/next-hint.ts'
+import { orderHints, pickNextHint } from '../../course/track/next-hint.ts'
 import { resolveTask } from '../../course/track/resolve-task.ts'
 import type { Task } from '../../course/track/task.ts'
 import { type Hint, readTaskHints } from '../../course/track/task-text.ts'
@@ -26,10 +26,14 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
   if (options.json) context.printJson({ task: task.number, level, of: hints.length, text: hint.text })
   else {
     const relatedCheck = failed.find(({ id }) => hint.checks.includes(id))
-    await printHint(task, hint, hints, relatedCheck, context)
     const nowSeen = [...seen, hint.level]
+    // Without a workspace there's no reading order to number the hints by.
+    const number = learner ? orderHints(hints, nowSeen, failed).indexOf(hint) + 1 : level
+    const heading = `Hint ${number} of ${hints.length} for ${task.number} ${task.title}`
+    await printHint(heading, hint, relatedCheck, context)
     const isLast = hints.every(({ level }) => nowSeen.includes(level))
-    const nextCommand = `npx workbench hint ${task.number} --level ${pickNextHint(hints, nowSeen, failed)?.level}`
+    const levelOption = learner ? '' : ` --level ${pickNextHint(hints, nowSeen, failed)?.level}`
+    const nextCommand = `npx workbench hint ${task.number}${levelOption}`
     context.notify(isLast ? '\nThat was the last hint.' : `\nNext hint: ${nextCommand}`)
   }
   if (learner !== undefined) {
@@ -44,14 +48,12 @@ function loadFailedChecks({ number }: Task, learner: Learner | undefined): Check
 }
 
 async function printHint(
-  task: Task,
-  { level, text }: Hint,
-  hints: Hint[],
+  heading: string,
+  { text }: Hint,
   relatedCheck: CheckResult | undefined,
   { style, print }: CliContext,
 ): Promise<void> {
   const render = await loadMarkdownRenderer()
-  const heading = `Hint ${level} of ${hints.length} for ${task.number} ${task.title}`
   print(...wrap(style.paint('title', heading), style.width))
   if (relatedCheck !== undefined)
     print(...wrapIndented(`For ${style.symbols.failed} `, relatedCheck.name, style.width))

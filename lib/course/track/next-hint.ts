@@ -14,3 +14,14 @@ export function pickNextHint(
     failed.flatMap(({ id }) => candidates.filter(({ checks }) => checks.includes(id)))
   return filterRelevant(unseen)[0] ?? unseen[0] ?? filterRelevant(hints).at(-1) ?? hints.at(-1)
 }
+
+/** The hints in the order that they were seen, then the rest in the order that they will be. "Hint N" is the Nth. */
+export function orderHints(
+  hints: readonly Hint[],
+  seen: readonly number[],
+  failed: readonly { id: string }[],
+): Hint[] {
+  const levels = new Set(seen.filter((level) => hints[level - 1]))
+  while (levels.size < hints.length) levels.add(pickNextHint(hints, [...levels], failed)?.level ?? 0)
+  return [...levels].flatMap((level) => hints[level - 1] ?? [])
+}

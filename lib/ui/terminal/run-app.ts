@@ -69,6 +69,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
       })
       ink.waitUntilExit().catch(onError)
       const reason = await exits.next()
+      session.events.emit('suspend')
       ink.unmount()
       // In screen-reader mode, Ink leaves the cursor at the end of its last line.
       if (isScreenReader) stdout.write('\n')

@@ -41,7 +41,9 @@ export function createSession(
   { size, isScreenReader, only, onLeave }: SessionOptions,
 ) {
   // `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text.
-  const events = new EventEmitter<{ change: []; input: []; scroll: [ScrollCommand] }>()
+  const events = new EventEmitter<{ change: []; input: []; scroll: [ScrollCommand]; suspend: [] }>()
+  /** Ink is unmounted while the editor runs, so views leave their scroll positions here until the next key or grading. */
+  const savedScroll = new Map<string, number>()
   const environment = { size, isScreenReader, editorError: services.editorError, baseFolder: services.base }
   let state = initialState(environment, services.track.subtracks, [])
   let unwatch: (() => void) | undefined
@@ -50,6 +52,7 @@ export function createSession(
   const dispatch = (...actions: AppAction[]) => {
     for (const action of actions) state = reduce(state, action)
     setTicking((isAnimating(state.run) || state.lww?.shownSince !== undefined) && !isScreenReader)
+    if (actions.some(({ kind }) => kind === 'grade')) savedScroll.clear()
     events.emit('change')
     void loadRace()
     if (state.screen !== 'explore') cancelSearch?.()
@@ -219,6 +222,7 @@ export function createSession(
       return state
     },
     events,
+    savedScroll,
     /** The newest report for the task last graded here, even if another terminal has graded it since. */
     get lastReport() {
       const report = grading.lastReport
@@ -227,6 +231,7 @@ export function createSession(
     previewTask: (task: Task) => attempt(() => services.readTask(task)),
     grade,
     press(key: KeyName) {
+      savedScroll.clear()
       events.emit('input')
       if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
       if (isShrinking(state.run)) grading.stopShrinking()

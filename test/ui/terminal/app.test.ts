@@ -24,6 +24,12 @@ it('explains disabled keys in the help', async () => {
   expect(await press('enter', '?', 'end')).toContain('Show the last result. No result yet.')
 })
 
+it('scrolls the help, and names the keys for that', async () => {
+  const { press } = await renderApp(fakeServices())
+  expect(await press('?')).toMatch(/Actions.*↓ \d+ more.*↑ ↓ scroll/s)
+  expect(await press('end')).toMatch(/Symbols.*↑ \d+ more/s)
+})
+
 it('wraps a long notice, and keeps the help key in a narrow footer', async () => {
   const { press } = await renderApp(fakeServices(), { columns: 40, rows: 12 })
   expect(await press('enter', 'enter')).toMatch(/No result yet.*program\..*\? help/s)

@@ -219,7 +219,7 @@ it('a grading error is shown, and the UI keeps working', async () => {
 })
 
 describe.skipIf(process.platform === 'win32')('the editor', () => {
-  it('gets all input, then returns to the same screen', async () => {
+  it('gets all input, then returns to the same screen and scroll position', async () => {
     const [editor, saved] = [path.join(folder, 'editor.sh'), path.join(folder, 'saved')]
     writeFileSync(
       editor,
@@ -230,14 +230,17 @@ describe.skipIf(process.platform === 'win32')('the editor', () => {
     await openTask(terminal)
     terminal.press(tab)
     await terminal.waitForText('tab overview')
+    await terminal.waitForText('Paragraph 1 ')
+    terminal.press(down, down)
+    await terminal.waitForText('↑ 2 more')
     terminal.press('e')
     await terminal.waitForText('editing 1-basic-broadcast.ts:')
     expect(terminal.isAlternateScreen()).toBe(false)
     terminal.press('all of this\r')
-    await terminal.waitForText(/Paragraph 1 .*The file is unchanged/s)
+    await terminal.waitForText(/↑ 2 more.*The file is unchanged/s)
     expect(readFileSync(saved, 'utf8')).toBe('all of this\n')
     terminal.press(down)
-    await terminal.waitForText('↑ 1 more')
+    await terminal.waitForText('↑ 3 more')
     expect(terminal.isAlternateScreen()).toBe(true)
   })
 
@@ -272,4 +275,35 @@ it('screen-reader mode prints static text without borders on the normal screen',
   terminal.press(' ')
   await terminal.waitForText('Playback is off for screen readers.')
   expect(terminal.output()).not.toMatch(/playing|[▶╭]/)
+})
+
+it('screen-reader mode reads the lost write as sentences, and steps only on request', async () => {
+  const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
+  terminal.press('l')
+  await terminal.waitForText('Step 1/13')
+  terminal.press('p')
+  await terminal.waitForText(/Step 1\/13.*Playback is off for screen readers/s)
+  terminal.press(right.repeat(7))
+  await terminal.waitForText(/Last writer wins.*n1 has b2.*a2 lost.*Version vectors.*n1 has a2 \{c1:2\}/s)
+  terminal.press(end)
+  await terminal.waitForText(/a2, [^\n]*c1 at n1[^\n]*LOST/)
+  expect(terminal.output()).not.toMatch(/Timeline|[─│╭◆]/)
+})
+
+it('draws the lost write in ASCII outside a UTF-8 locale', async () => {
+  const terminal = await start('violated', { env: { LC_ALL: 'C' } })
+  terminal.press('l')
+  await terminal.waitForText('Step 1/13')
+  terminal.press(right.repeat(7))
+  await terminal.waitForText(/Timeline.*x a2 lost/s)
+  terminal.press(end)
+  await terminal.waitForText('LOST')
+  expect(terminal.frames.flatMap(({ lines }) => lines).filter((line) => /[^ -~]/.test(line))).toEqual([])
+})
+
+it('screen-reader mode reads the whole help without scrolling', async () => {
+  const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
+  terminal.press('?')
+  await terminal.waitForText('ctrl-c: Quit immediately')
+  expect(terminal.output()).toContain(': Open the task')
 })

@@ -1,7 +1,7 @@
 import { Box, Text } from 'ink'
 import { type ReactNode, useMemo } from 'react'
 import type { RenderOptions } from '../../text/render-options.ts'
-import { useBoxSize } from '../hooks/use-box-size.ts'
+import { type BoxSize, useBoxSize } from '../hooks/use-box-size.ts'
 import { type ScrollOptions, useScroll } from '../hooks/use-scroll.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { Lines } from './lines.tsx'
@@ -30,12 +30,16 @@ export function ScrollView({ children, ...options }: ScrollOptions & { children:
 /** An array of rows, or an object that renders rows on demand. */
 type RowSource = { length: number; slice(start: number, end: number): string[] }
 
-type ScrollTextProps = ScrollOptions & { render: (style: RenderOptions) => RowSource }
+type ScrollTextProps = ScrollOptions & {
+  render: (style: RenderOptions) => RowSource
+  /** If correct, this saves drawing a second frame after the view is measured. */
+  estimatedSize?: BoxSize
+}
 
 /** A `ScrollView` for long text and lists, which lays out only the visible rows. Memoize `render` if it's slow. */
-export function ScrollText({ render, ...options }: ScrollTextProps) {
+export function ScrollText({ render, estimatedSize, ...options }: ScrollTextProps) {
   const theme = useTheme()
-  const [ref, { width, height }] = useBoxSize()
+  const [ref, { width, height }] = useBoxSize(estimatedSize)
   const lines = useMemo(() => (width > 0 ? render({ ...theme, width }) : []), [render, theme, width])
   const visibleRows = countVisibleRows(lines.length, height)
   const first = useScroll(lines.length, visibleRows, options)

@@ -66,6 +66,6 @@ function summarize(
     return ['bad', `${failed} Found a counterexample with ${formatSearchSize(end.size)}.`]
   if (finished.length === 0) return ['warn', 'Time ran out before any size was verified.']
   const sizes = pluralize(finished.length, 'size')
-  const limit = end.kind === 'timeout' ? ' Time ran out before the rest.' : ''
-  return ['good', `${passed} Every schedule passes at ${sizes}.${limit}`]
+  if (end.kind === 'timeout') return ['warn', `Time ran out after ${sizes}, with no counterexample so far.`]
+  return ['good', `${passed} Every schedule passes at ${sizes}.`]
 }

@@ -1,4 +1,4 @@
-import { type HelpRow, listStatusGlyphs } from '../../text/help-legend.ts'
+import { type HelpSection, listStatusGlyphs } from '../../text/help-text.ts'
 import type { Theme } from '../hooks/use-theme.ts'
 import { getScreenKeymap } from '../keys/current-keymap.ts'
 import { formatKeys, getDisabledReason, type Intent, type KeyBinding } from '../keys/keymap.ts'
@@ -18,12 +18,12 @@ function getSection({ intent, keys: [key = ''] }: KeyBinding): string {
   return Object.entries(intentsBySection).find(([, kinds]) => kinds.includes(kind))?.[0] ?? 'Actions'
 }
 
-export function listHelpSections(state: AppState, theme: Theme): { title: string; rows: HelpRow[] }[] {
+export function listHelpSections(state: AppState, theme: Theme): HelpSection[] {
   const { paint, symbols } = theme
   const rows = getScreenKeymap(state).bindings.map((binding) => {
     const label = formatKeys(binding.keys, symbols).replace(/^1 [\d ]+ /, '1-')
     const reason = getDisabledReason(binding, state)
-    if (reason) return { section: 'Unavailable', label, text: paint('quiet', `${binding.help}. ${reason}`) }
+    if (reason) return { section: 'Unavailable', label, text: `${binding.help}. ${reason}`, isDisabled: true }
     return { section: getSection(binding), label: paint('title', label), text: binding.help }
   })
   const sections = ['Actions', ...Object.keys(intentsBySection), 'Unavailable']

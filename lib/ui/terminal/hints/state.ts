@@ -1,4 +1,4 @@
-import { pickNextHint } from '../../../course/track/next-hint.ts'
+import { orderHints, pickNextHint } from '../../../course/track/next-hint.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import { listFailedChecks } from '../run/failures.ts'
 import type { AppState } from '../state.ts'
@@ -26,11 +26,6 @@ export function chooseHint({ task, run, hintLevel }: AppState): Hint | undefined
   return seen.findLast(isRelevant) ?? (next && isRelevant(next) ? next : (seen.at(-1) ?? next))
 }
 
-/** The hints in the order that they were revealed, followed by the rest in the order that they will be. */
 export function listHints({ task, run }: AppState): Hint[] {
-  if (!task) return []
-  const levels = new Set(task.progress.hints)
-  while (levels.size < task.hints.length)
-    levels.add(pickNextHint(task.hints, [...levels], listFailedChecks(run))?.level ?? 0)
-  return [...levels].flatMap((level) => task.hints[level - 1] ?? [])
+  return task ? orderHints(task.hints, task.progress.hints, listFailedChecks(run)) : []
 }

@@ -9,10 +9,12 @@ const observers = new Set<() => void>()
 /** Longer than Ink's render throttle (`maxFps` in run-app.ts). */
 const redrawMs = 8
 
-/** The size that Ink's layout gave the `<Box>` with the returned ref. It's 0×0 until the first layout. */
-export function useBoxSize(): [RefObject<DOMElement | null>, BoxSize] {
+/** The size that Ink's layout gave the `<Box>` with the returned ref. It's `estimate` until the first layout. */
+export function useBoxSize(
+  estimate: BoxSize = { width: 0, height: 0 },
+): [RefObject<DOMElement | null>, BoxSize] {
   const ref = useRef<DOMElement>(null)
-  const [size, setSize] = useState({ width: 0, height: 0 })
+  const [size, setSize] = useState(estimate)
   const { stdout } = useStdout()
   // Ink draws a new box once before it's measured. Holding that frame back until the next one avoids a flicker.
   useInsertionEffect(() => {

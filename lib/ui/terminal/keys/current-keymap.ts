@@ -12,7 +12,10 @@ import { bind, type Keymap } from './keymap.ts'
 import { interrupt, quit, scrolling } from './shared-bindings.ts'
 
 const closeHelp = bind('esc ? enter', { kind: 'help', open: false }, 'Close this list', { label: 'close' })
-const helpKeys: Keymap = { bindings: [closeHelp, quit, ...scrolling, interrupt] }
+const scrollHelp = scrolling.map((binding) =>
+  binding.keys.includes('up') ? { ...binding, label: 'scroll', footerKeys: ['up', 'down'] } : binding,
+)
+const helpKeys: Keymap = { bindings: [closeHelp, ...scrollHelp, quit, interrupt] }
 
 const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
   track: ({ track }) => (track.searching ? searchKeys : trackKeys),

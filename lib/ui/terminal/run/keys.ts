@@ -48,20 +48,15 @@ const selectNode = bindViewerPair('up down', 'node', 'Previous or next node', {
     return !showsRounds || 'Press t to show the nodes.'
   },
 })
-const selectValue = bindViewerPair('V v', 'value', 'Previous or next value (or node, in a chart)', {
+const selectValue = bindViewerPair('V v', 'value', 'Previous or next value or charted node', {
   label: 'value',
   footerKeys: ['v'],
 })
-const selectFailure = bindViewerPair(
-  '[ ]',
-  'cycle-failure',
-  'Previous or next failure, including gold checks',
-  {
-    label: (state) => (hasPassed(state) === true ? 'missed star' : 'failure'),
-    footerKeys: [']'],
-    enabled: hasOtherFindings,
-  },
-)
+const selectFailure = bindViewerPair('[ ]', 'cycle-failure', 'Previous or next failure or missed star', {
+  label: (state) => (hasPassed(state) === true ? 'missed star' : 'failure'),
+  footerKeys: [']'],
+  enabled: hasOtherFindings,
+})
 
 const play = bind('space', 'play', 'Play or pause the run', {
   label: ({ run }) => (run?.viewer?.isPlaying ? 'pause' : 'play'),
@@ -70,7 +65,7 @@ const play = bind('space', 'play', 'Play or pause the run', {
 const openDetails = bind(
   'enter',
   { kind: 'run-overlay', overlay: { kind: 'details' } },
-  "Show the selected node's state and the full message bodies",
+  'Show node state and full message bodies',
   { label: 'details', enabled: hasViewer },
 )
 const closeOverlay = bind('esc enter', { kind: 'run-overlay', overlay: undefined }, 'Return to the run', {
@@ -86,16 +81,11 @@ const toggleRounds = bind('t', 'table-mode', 'Switch the table between nodes and
   enabled: ({ run }) => (run?.viewer && hasRounds(run.viewer.network)) || 'This run has no gossip rounds.',
 })
 
-const showRerun = bind(
-  'd',
-  'show-rerun',
-  'Show how your edit changed the failing run (side by side in a wide window)',
-  {
-    label: ({ size }) => (size.columns >= minSplitColumns ? 'compare' : 'rerun'),
-    enabled: ({ run }) =>
-      run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',
-  },
-)
+const showRerun = bind('d', 'show-rerun', 'Show how your edit changed the failing run', {
+  label: ({ size }) => (size.columns >= minSplitColumns ? 'compare' : 'rerun'),
+  enabled: ({ run }) =>
+    run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',
+})
 
 const navigationKeys: KeyBinding[] = [
   {

@@ -34,7 +34,16 @@ describe('explore screen', () => {
     const { text } = await startExploring(async () => ({
       exploration: { finished, model, end: { kind: 'timeout', size } },
     }))
-    expect(text()).toMatch(/passes at 1 size.*Time ran out.*Not proved/s)
+    expect(text()).toMatch(/Time ran out after 1 size.*Not proved/s)
+    expect(text().match(/✓[^│]*/g)).toEqual([expect.stringMatching(/^✓ +2 +1 +0 +12 +$/)])
+  })
+
+  it('marks a complete search as passed', async () => {
+    const { text } = await startExploring(async () => ({
+      exploration: { finished, model, end: { kind: 'complete' } },
+    }))
+    expect(text()).toContain('✓ Every schedule passes at 1 size.')
+    expect(text()).not.toContain('Not proved')
   })
 
   it('opens a counterexample in the run screen', async () => {

@@ -1,0 +1,67 @@
+import stringWidth from 'string-width'
+import type { RenderOptions } from './render-options.ts'
+import { padEnd, padStart, wrapPlain } from './text.ts'
+
+/** Only `label` may contain ANSI styles. */
+type HelpRow = { label: string; text: string; isDisabled?: boolean }
+
+export type HelpSection = { title: string; rows: HelpRow[] }
+
+const minTwoColumnWidth = 100
+const columnGap = 4
+
+/** The sections in order, in one column or in two of similar height. */
+export function renderHelp(sections: HelpSection[], style: RenderOptions): string[] {
+  const isWide = style.width >= minTwoColumnWidth
+  const width = isWide ? Math.floor((style.width - columnGap) / 2) : style.width
+  const renderColumn = (column: HelpSection[]) => {
+    const labelWidth = Math.max(...column.flatMap(({ rows }) => rows.map(({ label }) => stringWidth(label))))
+    return column
+      .flatMap((section) => ['', ...renderSection(section, labelWidth, { ...style, width })])
+      .slice(1)
+  }
+  if (!isWide) return renderColumn(sections)
+  const countRows = (column: HelpSection[]) => column.reduce((sum, { rows }) => sum + rows.length + 2, 0)
+  const heights = sections.map((_, index) =>
+    Math.max(countRows(sections.slice(0, index + 1)), countRows(sections.slice(index + 1))),
+  )
+  const split = heights.indexOf(Math.min(...heights)) + 1
+  const [left, right] = [renderColumn(sections.slice(0, split)), renderColumn(sections.slice(split))]
+  const height = Math.max(left.length, right.length)
+  return Array.from(
+    { length: height },
+    (_, row) => padEnd(left[row] ?? '', width + columnGap) + (right[row] ?? ''),
+  )
+}
+
+function renderSection(
+  { title, rows }: HelpSection,
+  labelWidth: number,
+  { width, paint, symbols }: RenderOptions,
+) {
+  const heading = `${paint('strong', title)} ${paint('quiet', symbols.rule.repeat(Math.max(0, width - title.length - 1)))}`
+  const lines = rows.flatMap(({ label, text, isDisabled }) =>
+    wrapPlain(text, width - labelWidth - 2).map(
+      (line, index) =>
+        `${padStart(index === 0 ? label : '', labelWidth)}  ${isDisabled ? paint('quiet', line) : line}`,
+    ),
+  )
+  return [heading, ...lines]
+}
+
+/** Unaligned and unwrapped, for screen readers. */
+export function describeHelpSection({ title, rows }: HelpSection): string[] {
+  return [title, ...rows.map(({ label, text }) => `${label}: ${text}`)]
+}
+
+/** The status glyphs that the screens share. Diagrams have their own legends. */
+export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'>): HelpRow[] {
+  return [
+    { label: `${paint('good', symbols.passed)} ${paint('bad', symbols.failed)}`, text: 'Passed, failed' },
+    {
+      label: paint('gold', `${symbols.star} ${symbols.noStar}`),
+      text: 'Optional check: star earned, not earned',
+    },
+    { label: `${symbols.empty} ${symbols.skipped}`, text: 'Not graded yet, skipped' },
+  ]
+}
