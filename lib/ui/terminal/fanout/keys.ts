@@ -4,7 +4,9 @@ import type { FanoutState } from './state.ts'
 
 const calculator: KeyBinding[] = [
   bindPair('up down k j', 'fanout-field', 'Select an input', { label: 'select' }),
-  bindPair('left right h l', 'fanout-adjust', 'Decrease or increase the input', { label: 'change' }),
+  bindPair('left right h l', 'fanout-adjust', 'Decrease or increase the selected number', {
+    label: 'change',
+  }),
   bind('f', { kind: 'fanout-view', view: 'formulas' }, 'Show formulas', { label: 'formulas' }),
   bind('g', { kind: 'fanout-view', view: 'quiz' }, 'Guess how the fanout scales', { label: 'quiz' }),
   bind('r', 'fanout-sample', 'Simulate another run', { label: 'resample' }),

@@ -10,7 +10,11 @@ const getDirection = (key: string) => (['up', 'k', 'page-up', 'home'].includes(k
 export const scrolling: KeyBinding[] = [
   bind('up down k j', (key) => ({ kind: 'scroll', rows: getDirection(key) }), 'Scroll'),
   bind('page-up page-down', (key) => ({ kind: 'scroll', pages: getDirection(key) }), 'Scroll by a page'),
-  bind('home end', (key) => ({ kind: 'scroll', rows: getDirection(key) * Infinity }), 'Top or bottom'),
+  bind(
+    'home end',
+    (key) => ({ kind: 'scroll', rows: getDirection(key) * Infinity }),
+    'Jump to the top or bottom',
+  ),
 ]
 
 export const back = bind('esc', 'back', 'Go back', { label: 'back' })
@@ -26,6 +30,6 @@ export function bindSelection(kind: 'track-select' | 'study-select', { isTyping 
   return [
     bind(isTyping ? 'up down' : 'up down k j', move(1), 'Move up or down'),
     bind('page-up page-down', move(itemsPerPage), 'Move by a page'),
-    bind('home end', move(Infinity), 'Top or bottom'),
+    bind('home end', move(Infinity), 'Jump to the top or bottom'),
   ]
 }

@@ -34,12 +34,12 @@ const studyKeys: KeyBinding[] = [
   bind('c', { kind: 'read-about', tab: 'concepts' }, "Look up this task's concepts", { enabled: isFinished }),
 ]
 
-const switchTab = bindViewerPair('shift-tab tab', 'cycle-tab', 'Previous or next tab', {
+const switchTab = bindViewerPair('shift-tab tab', 'cycle-tab', 'Open the previous or next tab', {
   label: 'view',
   footerKeys: ['tab'],
 })
 const stepClock = bindViewerPair('left right', 'step', 'Step backward or forward in time', { label: 'step' })
-const selectNode = bindViewerPair('up down', 'node', 'Previous or next node', {
+const selectNode = bindViewerPair('up down', 'node', 'Select the previous or next node', {
   label: 'node',
   enabled: ({ run }) => {
     const network = run?.viewer?.network
@@ -48,11 +48,11 @@ const selectNode = bindViewerPair('up down', 'node', 'Previous or next node', {
     return !showsRounds || 'Press t to show the nodes.'
   },
 })
-const selectValue = bindViewerPair('V v', 'value', 'Previous or next value or charted node', {
+const selectValue = bindViewerPair('V v', 'value', 'Select another value, or another node in a chart', {
   label: 'value',
   footerKeys: ['v'],
 })
-const selectFailure = bindViewerPair('[ ]', 'cycle-failure', 'Previous or next failure or missed star', {
+const selectFailure = bindViewerPair('[ ]', 'cycle-failure', 'Select another failure or missed star', {
   label: (state) => (hasPassed(state) === true ? 'missed star' : 'failure'),
   footerKeys: [']'],
   enabled: hasOtherFindings,
@@ -96,7 +96,7 @@ const navigationKeys: KeyBinding[] = [
   },
   bind('b', 'go-to-violation', 'Go to the violation', { enabled: showsFailure }),
   bind('m', { kind: 'show-tab', tab: 'Messages' }, 'Open the Messages tab'),
-  bindViewerPair('{ }', 'cycle-run', 'Previous or next run'),
+  bindViewerPair('{ }', 'cycle-run', 'Select the previous or next run'),
   bindViewerPair('< >', 'speed', 'Halve or double the playback speed'),
   { ...orderQuiz, enabled: hasViewer },
 ]
