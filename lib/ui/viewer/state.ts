@@ -11,7 +11,8 @@ import {
   type NetworkView,
   type ValueFlow,
 } from '../text/network/network.ts'
-import type { PropagatedValue } from '../text/propagation/propagation.ts'
+import type { TableCursor } from '../text/propagation/model.ts'
+import { type PropagatedValue, presenceAt } from '../text/propagation/propagation.ts'
 import { buildDiagramEvents, type DiagramEvent } from '../text/space-time/events.ts'
 import { buildDiagram, type SpaceTimeDiagram } from '../text/space-time/playback.ts'
 import { findKeyframes } from '../text/timeline/keyframes.ts'
@@ -121,6 +122,15 @@ export function getHighlightStart({ timeline, at, isPlaying }: RunViewerState): 
     ? positionToTime(timeline, timeToPosition(timeline, at) - 1 / 10)
     : findAdjacentKeyframe(timeline, at, -1)
   return start < at ? start : -1
+}
+
+/** The failure as the propagation table shows it, or undefined until the clock reaches it. */
+export function getTableFailure({ explanation, at }: RunViewerState): TableCursor['failure'] {
+  if (explanation === undefined || at < explanation.violation.at) return undefined
+  const { violation, value, check } = explanation
+  const node = findUnreachedNode(explanation) ?? violation.node ?? ''
+  const isMissing = node !== '' && value?.written !== undefined && !presenceAt(value, node, violation.at)
+  return { at: violation.at, check: check.name, node, missing: isMissing ? value : undefined }
 }
 
 /** The selected step, or else the last one at or before the clock. */

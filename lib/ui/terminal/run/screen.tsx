@@ -15,6 +15,7 @@ import { hasPlot, NetworkPane, NodePane, TablePane } from './tabs/network.tsx'
 import { WhyPane } from './tabs/why.tsx'
 
 const minTimelineRows = 18
+const minDetailsRows = 24
 /** The rows that the screen needs, besides one per node, to fit the network below the table. */
 const minStackedRows = 30
 
@@ -95,7 +96,7 @@ function TabPanes({ run, viewer, isSplit }: { run: RunState; viewer: RunViewerSt
       return (
         <>
           <MessagesPane viewer={viewer} isFocused />
-          {rows >= minStackedRows && viewer.diagram.rows.length < rows / 3 && (
+          {rows >= minDetailsRows && viewer.diagram.rows.length < rows / 3 && (
             <DetailsPane viewer={viewer} isFocused={false} />
           )}
         </>

@@ -116,7 +116,8 @@ function drawEdges(
   ])
   const unsent = directedLinks.filter(({ from, to }) => isUnsent(flow, from, to, at))
   if (focus?.unsent === true) unsent.push(focus)
-  for (const link of unsent) drawMarker(drawEdge(link, 'missing', 'bad'), 0.5, 'unsent', glyphs.unsent)
+  // The link stays idle: a red or dashed line means that a message was sent and dropped.
+  for (const link of unsent) drawMarker(drawEdge(link, 'idle', 'quiet'), 0.5, 'unsent', glyphs.unsent)
   const findPartition = (from: string, to: string) => findPartitionOnLink(network.partitions, from, to, at)
   for (const link of links.filter(({ from, to }) => findPartition(from, to) ?? findPartition(to, from)))
     drawMarker(drawEdge(link, 'idle', 'warn'), 0.5, 'partition', glyphs.partition)

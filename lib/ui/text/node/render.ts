@@ -2,6 +2,7 @@ import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView, ValueFlow } from '../network/network.ts'
+import { describeDelivery } from '../propagation/describe.ts'
 import {
   formatValueLabel,
   hasDroppedValue,
@@ -17,11 +18,12 @@ import { padEnd, sanitize, truncate, wrapIndented } from '../text.ts'
 
 /** Lists the values that a node has, lacks and has dropped at time `at`, and its latest log line. */
 export function renderNodeDetails(
-  { trace, index, propagation }: NetworkView,
+  network: NetworkView,
   { value: selected }: ValueFlow,
   { node, at, stateSummary }: { node: string; at: number; stateSummary?: string | undefined },
   style: RenderOptions,
 ): string[] {
+  const { trace, index, propagation } = network
   const { width, paint, symbols } = style
   const isStore = trace.plan.observe !== undefined && 'keys' in trace.plan.observe
   const selectedFirst = valuesAt(propagation, at).sort(
@@ -41,13 +43,20 @@ export function renderNodeDetails(
   const title = `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` ${healthLabels[state]}`)}`
   const logs = renderField('logs', lastLog(trace.events, node, at))
   if (stateSummary !== undefined) return [title, ...renderField('holds', sanitize(stateSummary)), ...logs]
+  const reason =
+    selected && missing.includes(selected)
+      ? `${formatValueLabel(selected)}: ${describeDelivery(network, selected, { node, at, arrow: symbols.arrows.right })}`
+      : ''
+  const lacking = isStore ? [] : missing.filter((value) => value !== selected)
   return [
     title,
+    // The selected value comes first, because a short pane shows only a few lines.
+    ...renderField('lacks', reason),
     // Skip this field if the run tracks no values.
     ...(propagation.values.length === 0
       ? []
       : renderField(isStore ? 'holds' : 'knows', joinTruncated(known) || 'nothing')),
-    ...(isStore ? [] : renderField('lacks', paint('bad', joinTruncated(missing.map(describeMissing))))),
+    ...renderField('lacks', paint('bad', joinTruncated(lacking.map(describeMissing)))),
     ...renderField('had', joinTruncated(dropped.map((value) => describeDropped(value, node, at)))),
     ...(isStore || selected === undefined
       ? describeLastRequest(index.operations, node, at).flatMap(([name, text]) =>

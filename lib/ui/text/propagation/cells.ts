@@ -14,6 +14,7 @@ const appearances: Record<CellState | 'new', { tone: Tone; glyph(symbols: Symbol
   absent: { tone: 'quiet', glyph: ({ empty }) => empty },
   'in flight': { tone: 'warn', glyph: ({ network }) => network.arrowheads.right },
   dropped: { tone: 'bad', glyph: ({ network }) => network.lost },
+  missing: { tone: 'bad', glyph: ({ network }) => network.never },
   removed: { tone: 'accent', glyph: ({ network }) => network.forgot },
   forgotten: { tone: 'bad', glyph: ({ network }) => network.forgot },
   siblings: { tone: 'accent', glyph: () => '&' },

@@ -5,8 +5,9 @@ import type { Tone } from '../paint.ts'
 import type { Canvas } from '../render-options.ts'
 import { formatExactTime } from '../space-time/row.ts'
 import { formatTable } from '../table.ts'
-import { truncate } from '../text.ts'
+import { sanitize, truncate } from '../text.ts'
 import { getOriginTime } from './describe.ts'
+import type { TableCursor } from './model.ts'
 import { formatStored, listHolders, type PropagatedValue } from './propagation.ts'
 import { carriesValue, listInbound } from './traffic.ts'
 
@@ -14,18 +15,20 @@ import { carriesValue, listInbound } from './traffic.ts'
 export type ColumnEvent = { at: number; label: string; tone: Tone; details: string[] }
 
 /** A title and the latest events that fit. */
-export function renderHistory(subject: string, events: ColumnEvent[], canvas: Canvas): string[] {
+export function renderHistory(subject: string, events: ColumnEvent[], canvas: Canvas, failure?: TableCursor['failure']): string[] {
   const { width, height, paint, symbols } = canvas
   if (height < 2 || events.length === 0) return []
+  const verdict = failure ? [paint('bad', `${formatExactTime(failure.at).padStart(8)}  ${symbols.failed} ${sanitize(failure.check)}`)] : []
   const rows = events
-    .slice(1 - height)
+    .slice(1 + verdict.length - height)
     .map(({ at, label, tone, details }) => [formatExactTime(at).padStart(8), paint(tone, label), ...details])
   const columns = (rows[0] ?? []).map(() => ({ heading: '' }))
   const count = rows.length < events.length ? ` (last ${rows.length} of ${events.length})` : ''
   return [
-    ...(rows.length + 1 < height ? [''] : []),
+    ...(rows.length + verdict.length + 1 < height ? [''] : []),
     paint('strong', `History of ${subject}`) + count,
     ...formatTable({ columns, rows }, canvas).slice(1),
+    ...verdict,
   ].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
 }
 
@@ -38,7 +41,7 @@ export function listEventsUntil(events: ColumnEvent[], at: number): ColumnEvent[
   return events.filter((event) => event.at <= at).sort((a, b) => a.at - b.at)
 }
 
-/** The value's arrivals, the partitions, and the last dropped attempt for each node that lacks the value. */
+/** The value's arrivals, the faults, and the last dropped attempt for each node that lacks the value. */
 export function listValueEvents(network: NetworkView, value: PropagatedValue, at: number): ColumnEvent[] {
   const partitions = network.partitions.flatMap(({ name, from, to }) => [
     createEvent(from, 'warn', 'partition', `"${name}" began`),
@@ -59,7 +62,10 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
       ) ?? []
     )
   })
-  return [...partitions, ...deliveries]
+  const faults = [...network.propagation.health].flatMap(([node, changes]) =>
+    changes.map((change) => createEvent(change.at, change.state === 'up' ? 'good' : 'bad', change.state, node)),
+  )
+  return [...partitions, ...faults, ...deliveries]
 }
 
 /** A write to a key, with its timestamp and its outcome as of `at`. */
@@ -82,7 +88,7 @@ export function describeWrite(
   ]
   const time = getOriginTime(write)
   const holders = listHolders(write, at).length
-  if (holders > 0) return createEvent(time, 'good', `held by ${holders}/${nodes.length}`, ...details)
+  if (holders > 0) return createEvent(time, holders === nodes.length ? 'good' : 'warn', `held by ${holders}/${nodes.length}`, ...details)
   return presence.size > 0
     ? createEvent(time, 'warn', 'overwritten', ...details)
     : createEvent(time, 'bad', 'never stored', ...details)

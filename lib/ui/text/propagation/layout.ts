@@ -46,6 +46,13 @@ export function chooseLayout(
   return cropColumns(layout, model.focusColumn, width)
 }
 
+/** The headings of the counters that didn't fit. */
+export function listHiddenCounters(model: PropagationModel, { counters }: PropagationLayout): string[] {
+  return listCounters(model, 'dups')
+    .slice(counters.length)
+    .map(({ heading }) => heading)
+}
+
 export const sumWidths = (columns: { width: number }[]) => columns.reduce((sum, { width }) => sum + width, 0)
 
 const measureTable = ({ labelWidth, columns, counters }: PropagationLayout) =>

@@ -9,6 +9,8 @@ export type TableCursor = {
   value?: PropagatedValue | undefined
   /** Replaces `value` in a membership table. */
   member?: string | undefined
+  /** Set once the clock reaches a failure. `missing` is the value that `node` should have had by then. */
+  failure?: { at: number; check: string; node: string; missing: PropagatedValue | undefined } | undefined
 }
 
 export type CellState =
@@ -17,6 +19,7 @@ export type CellState =
   | 'absent'
   | 'in flight'
   | 'dropped'
+  | 'missing'
   | 'removed'
   | 'forgotten'
   | 'siblings'

@@ -7,7 +7,7 @@ import { listEventsUntil, listValueEvents, renderHistory } from './history.ts'
 import type { TableCursor } from './model.ts'
 import { formatValueLabel } from './propagation.ts'
 import { detectSchedule, listRounds } from './rounds.ts'
-import { formatOverflow, type PropagationView, sliceAround } from './view.ts'
+import { formatHidden, formatOverflow, type PropagationView, sliceAround } from './view.ts'
 
 /** The width of all columns except the bar, with their full headings. */
 const numbersWidth = 53
@@ -98,11 +98,10 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
   const columns = Object.values(headings).map((heading): TableColumn => ({ heading, align: 'right' }))
   return {
     summary: `Value ${truncate(formatValueLabel(value), 20, symbols.ellipsis)} reached ${reached} of ${nodes.length} nodes`,
-    overflow: formatOverflow(
-      'round',
-      [symbols.arrows.up, before.length],
-      [symbols.arrows.down, after.length],
-    ),
+    overflow: [
+      formatOverflow('round', [symbols.arrows.up, before.length], [symbols.arrows.down, after.length]),
+      formatHidden(isNarrow ? ['new', 'dropped'] : []),
+    ].join('  ').trim(),
     caption: height < minHeightForNotes ? [] : [''],
     table: { columns, rows: visible },
     notes,

@@ -19,7 +19,7 @@ const maxSiblingsWidth = 18
 /** For key-value stores: one column per key. A cell is stale if another node holds a later write or an unseen sibling. */
 export function buildStoreModel(
   network: NetworkView,
-  { at, value: selected }: TableCursor,
+  { at, value: selected, failure }: TableCursor,
 ): PropagationModel {
   const { nodes, values } = network.propagation
   const { observe } = network.trace.plan
@@ -34,11 +34,14 @@ export function buildStoreModel(
     const siblings = writes.filter((write) => holders.some((node) => presenceAt(write, node, at)))
     return { key, writes, latest, siblings }
   })
+  const lost = failure?.missing
   const listHeld = (node: string, column: number) =>
     keys[column]?.writes.filter((write) => presenceAt(write, node, at)) ?? []
 
   function findMissing(node: string, column: number): PropagatedValue | undefined {
-    const { latest, siblings = [] } = keys[column] ?? {}
+    const { latest, siblings = [], writes = [] } = keys[column] ?? {}
+    // Replica state alone can't tell a lost write from an overwritten one, but the failed check can.
+    if (lost && writes.includes(lost) && !presenceAt(lost, node, at)) return lost
     return siblings.findLast(
       (write) => !presenceAt(write, node, at) && (write === latest || !hasDroppedValue(write, node, at)),
     )
@@ -49,11 +52,12 @@ export function buildStoreModel(
 
   function getCell(node: string, column: number): PropagationCell {
     const held = listHeld(node, column)
-    if (held.length === 0) return { state: 'absent' }
+    const isMissing = lost !== undefined && findMissing(node, column) === lost
+    if (held.length === 0) return { state: isMissing ? 'missing' : 'absent' }
     const intervals = held.flatMap((write) => presenceAt(write, node, at) ?? [])
     const text = held.map(formatStored).join(' | ')
     const cell = { text, shortText: text, changedAt: Math.max(...intervals.map(({ from }) => from)) }
-    if (!isUpToDate(node, column)) return { ...cell, state: 'stale' }
+    if (!isUpToDate(node, column)) return { ...cell, state: isMissing ? 'missing' : 'stale' }
     if (held.length > 1) return { ...cell, state: 'siblings' }
     return { ...cell, state: intervals[0]?.hops === 0 ? 'origin' : 'present' }
   }
@@ -78,6 +82,9 @@ export function buildStoreModel(
   function summarize(): string {
     if (selected?.presence.size === 0 && getOriginTime(selected) <= at)
       return `No node stored the write of ${formatStored(selected)}`
+    const lacking = lost ? nodes.filter((node) => !presenceAt(lost, node, at)).length : 0
+    if (lost && lacking > 0)
+      return `The write of ${formatStored(lost)} is missing from ${lacking} of ${pluralize(nodes.length, 'node')}`
     if (written.length === 0) return 'No keys written yet'
     const count = pluralize(written.length, 'key')
     return nodes.length === 1

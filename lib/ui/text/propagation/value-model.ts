@@ -12,7 +12,7 @@ const latencyWidth = '999 ms'.length
 /** For broadcasts and sets: one column per value. */
 export function buildValueModel(
   network: NetworkView,
-  { at, value: selected }: TableCursor,
+  { at, value: selected, failure }: TableCursor,
 ): PropagationModel {
   const { nodes, values } = network.propagation
   const written = valuesAt(network.propagation, at)
@@ -38,7 +38,7 @@ export function buildValueModel(
     const removal = findRemoval(network, value, node, at)
     if (removal) return { state: removal.state, changedAt: removal.at }
     const attempt = listUndelivered(node).findLast((message) => carriesValue(network, message, value))
-    if (attempt === undefined) return { state: 'absent' }
+    if (attempt === undefined) return { state: value === failure?.missing && node === failure.node ? 'missing' : 'absent' }
     return { state: deliveryStatusAt(attempt, at) === 'dropped' ? 'dropped' : 'in flight' }
   }
 

@@ -1,3 +1,4 @@
+import stringWidth from 'string-width'
 import type { NetworkView } from '../network/network.ts'
 import type { Canvas } from '../render-options.ts'
 import { formatExactTime } from '../space-time/row.ts'
@@ -5,7 +6,7 @@ import type { TableData } from '../table.ts'
 import { pluralize, truncate, wrap } from '../text.ts'
 import { renderLegend } from './cells.ts'
 import { listEventsUntil, renderHistory } from './history.ts'
-import { chooseLayout } from './layout.ts'
+import { chooseLayout, listHiddenCounters } from './layout.ts'
 import { buildMemberModel } from './member-model.ts'
 import type { PropagationModel, TableCursor } from './model.ts'
 import { buildNodeTable } from './node-table.ts'
@@ -88,10 +89,11 @@ export function buildPropagationView(
       [right, model.columns.length - firstColumn - layout.columns.length],
     ),
     formatOverflow('node', [up, countNodes(before)], [down, countNodes(after)]),
+    formatHidden(listHiddenCounters(model, layout)),
   ]
   return {
     summary: model.summary,
-    overflow: overflow.join('  ').trim(),
+    overflow: overflow.filter(Boolean).join('  '),
     caption,
     table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
     notes: hasNotes
@@ -104,7 +106,7 @@ export function buildPropagationView(
 function appendHistory(
   selection: string[],
   model: PropagationModel,
-  { at }: TableCursor,
+  { at, failure }: TableCursor,
   canvas: Canvas,
 ): string[] {
   const { width, height, paint, symbols } = canvas
@@ -113,10 +115,14 @@ function appendHistory(
   if (selection.length === 0 || !(hasSpace || canAbbreviate)) return selection
   const label = model.columns[model.focusColumn]?.label
   const events = listEventsUntil(model.listEvents(model.focusColumn), at)
-  if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas)]
+  if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas, failure)]
   if (events.length === 0) return selection
   const steps = events.map((event) => `${paint(event.tone, event.label)} ${formatExactTime(event.at)}`)
-  const line = `${paint('strong', `${label}:`)} ${steps.join(` ${symbols.arrows.right} `)}`
+  const join = (parts: string[]) => `${paint('strong', `${label}:`)} ${parts.join(` ${symbols.arrows.right} `)}`
+  // The latest steps explain the current state, so drop the oldest first.
+  let line = join(steps)
+  for (let first = 1; first < steps.length && stringWidth(line) > width; first++)
+    line = join([symbols.ellipsis, ...steps.slice(first)])
   return [truncate(line, width, symbols.ellipsis), ...selection.slice(1)]
 }
 
@@ -139,6 +145,11 @@ export function formatOverflow(noun: string, ...sides: [arrow: string, count: nu
         `${arrow} ${index === length - 1 ? pluralize(count, noun) : count}`,
     )
     .join(' ')
+}
+
+/** Names the columns that only a wider window shows. */
+export function formatHidden(headings: string[]): string {
+  return headings.length === 0 ? '' : `${headings.join(', ')} hidden`
 }
 
 /** The table in words, for screen readers. */

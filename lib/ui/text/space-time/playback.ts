@@ -13,7 +13,7 @@ import {
   renderEventRow,
   renderHeaderRow,
   renderRow,
-  renderUnsentArrow,
+  renderUnsentMarker,
 } from './row.ts'
 
 /** Built once per trace, so that any viewport renders quickly. */
@@ -41,6 +41,7 @@ export type FailureMarker = {
 
 export type DiagramRow =
   | { kind: 'event'; at: number; event: DiagramEvent }
+  | { kind: 'unsent'; at: number; from: string; to: string }
   | ({ kind: 'failure' } & FailureMarker)
 
 export function buildDiagram(
@@ -75,7 +76,9 @@ function buildRows(events: DiagramEvent[], failure: FailureMarker | undefined): 
   const rows: DiagramRow[] = events.map((event) => ({ kind: 'event', at: event.at, event }))
   if (failure === undefined) return rows
   const next = rows.findIndex(({ at }) => at > failure.at)
-  return rows.toSpliced(next === -1 ? rows.length : next, 0, { kind: 'failure', ...failure })
+  const { at, unsent } = failure
+  const cause: DiagramRow[] = unsent ? [{ kind: 'unsent', at, from: unsent.from, to: unsent.to }] : []
+  return rows.toSpliced(next === -1 ? rows.length : next, 0, ...cause, { kind: 'failure', ...failure })
 }
 
 export function renderDiagramHeader(diagram: SpaceTimeDiagram, style: RenderOptions): string {
@@ -105,10 +108,12 @@ export function layoutDiagramLines(diagram: SpaceTimeDiagram, style: PlaybackSty
   const { rows } = diagram
   const grid = layoutViewportGrid(diagram, style.width)
   const cursor = rows.findLastIndex(({ at }) => at <= (style.now ?? Infinity))
-  const render = (start: number, end: number, wraps = false) =>
+  // In a long diagram, wrapped bodies would bury the arrows, so only the rows at the clock wrap.
+  const shouldWrap = (row: DiagramRow) => rows.length <= wrapRadius || row.at === rows[cursor]?.at
+  const render = (start: number, end: number, canWrap = false) =>
     rows
       .slice(start, end)
-      .map((row) => renderDiagramRow(row, row === rows[cursor], grid, { ...style, wraps }))
+      .map((row) => renderDiagramRow(row, row === rows[cursor], grid, { ...style, wraps: canWrap && shouldWrap(row) }))
   const wrapStart = Math.max(0, cursor - wrapRadius)
   const wrappedRows = render(wrapStart, cursor + wrapRadius, true)
   const wrappedLines = rows.length === 0 ? [emptyMessage] : wrappedRows.flat()
@@ -139,6 +144,10 @@ function renderDiagramRow(
 ): string[] {
   const { paint, symbols, since = Infinity, now = Infinity } = style
   if (row.kind === 'failure') return renderFailureRow(row, grid, style)
+  if (row.kind === 'unsent') {
+    const arrow = renderUnsentMarker(row.from, grid, symbols)
+    return renderRow({ at: row.at, glyph: '', arrow, text: describeUnsent(row), tone: 'bad' }, grid, style)
+  }
   if (row.at > now)
     return renderEventRow(row.event, grid, { ...style, paint: paintPlain }).map((line) =>
       paint('quiet', line),
@@ -148,12 +157,11 @@ function renderDiagramRow(
 }
 
 function renderFailureRow(failure: FailureMarker, grid: DiagramGrid, style: DiagramRowStyle): string[] {
-  const { at, isGold = false, unsent } = failure
+  const { at, isGold = false } = failure
   const { paint, symbols } = style
-  const arrow = unsent === undefined ? '' : renderUnsentArrow(unsent, grid, symbols)
   const [glyph, tone] = isGold ? [symbols.noStar, 'warn' as const] : [symbols.failed, 'bad' as const]
   return renderRow(
-    { at, glyph: paint(tone, glyph), arrow, text: describeFailure(failure), tone },
+    { at, glyph: paint(tone, glyph), arrow: '', text: describeFailure(failure), tone },
     grid,
     style,
   )
@@ -164,7 +172,8 @@ export function describeDiagramRows(rows: DiagramRow[], since = Infinity): strin
   if (rows.length === 0) return [emptyMessage]
   return rows.map((row) => {
     const when = `${row.at > since ? 'Now, at' : 'At'} ${formatExactTime(row.at)}`
-    if (row.kind === 'failure') return `${when}: ${describeUnsent(row)}${describeFailure(row)}.`
+    if (row.kind === 'failure') return `${when}: ${describeFailure(row)}.`
+    if (row.kind === 'unsent') return `${when}: ${describeUnsent(row)}.`
     const { from, to, text } = row.event
     const endpoints = from === undefined || to === undefined ? '' : `, ${from} to ${to}`
     return `${when}${endpoints}: ${sanitize(text).replaceAll('\n', ' ')}.`
@@ -173,6 +182,5 @@ export function describeDiagramRows(rows: DiagramRow[], since = Infinity): strin
 
 const describeFailure = ({ check, isGold = false }: FailureMarker) =>
   `${isGold ? 'No gold' : 'FAILED'}: ${sanitize(check)}`
-const describeUnsent = ({ unsent }: FailureMarker) =>
-  unsent === undefined ? '' : `${unsent.from} sends ${unsent.to} nothing. `
+const describeUnsent = ({ from, to }: { from: string; to: string }) => `never sent: the message ${to} needed from ${from}`
 const emptyMessage = 'No message has arrived yet.'

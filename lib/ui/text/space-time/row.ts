@@ -136,17 +136,11 @@ function formatEndpoints({ from, to }: DiagramEvent, { columns }: DiagramGrid, {
   return isVisible ? '' : `${from}${arrows.right}${to} `
 }
 
-/** A dashed arrow for a message that should have been sent. Falls back to "n1→n2" if a column is hidden. */
-export function renderUnsentArrow(
-  { from, to }: { from: string; to: string },
-  grid: DiagramGrid,
-  symbols: Symbols,
-): string {
-  const { columns } = grid
-  if (!columns.includes(from) || !columns.includes(to)) return `${from}${symbols.arrows.right}${to} `
-  const axis = { ...symbols.axis, horizontal: symbols.network.missing[0] }
-  const network = { ...symbols.network, lost: symbols.network.unsent }
-  return drawArrow({ at: 0, from, to, kind: 'loss', text: '' }, grid, { ...symbols, axis, network })
+/** Marks the sender of a message that was never sent. It has no arrow, because nothing left the node. */
+export function renderUnsentMarker(from: string, { columns, cellWidth }: DiagramGrid, symbols: Symbols): string {
+  const { network, axis } = symbols
+  if (columns.length === 0) return `${padStart(from, 4)} ${padEnd(network.unsent, 9)}`
+  return columns.map((name) => padEnd(name === from ? network.unsent : axis.vertical, cellWidth)).join('')
 }
 
 /** For example, " n12 ──→ n13  ". */

@@ -5,7 +5,7 @@ import { hasReplicaState } from '../../../text/propagation/view.ts'
 import type { Canvas } from '../../../text/render-options.ts'
 import { hardWrap } from '../../../text/text.ts'
 import { formatHeadline, renderCenteredPlot, renderSelectedNode } from '../../../viewer/render.ts'
-import { getHighlightStart, getPreviousViewer, type RunViewerState } from '../../../viewer/state.ts'
+import { getHighlightStart, getPreviousViewer, getTableFailure, type RunViewerState } from '../../../viewer/state.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Paragraph } from '../../components/paragraph.tsx'
 import { Plot } from '../../components/plot.tsx'
@@ -28,12 +28,15 @@ export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tabl
   const { network, at, node, flow, chart } = viewer
   if (!hasReplicaState(network))
     return chart ? <NetworkPane viewer={viewer} isFocused /> : <MessagesPane viewer={viewer} isFocused />
+  // A chart's keyframes can be many seconds apart, which would mark half of a paused table as new.
+  const since = Math.max(getHighlightStart(viewer), chart && !viewer.isPlaying ? at - 1000 : -1)
   return (
     <Pane title={chart ? 'Membership table' : 'Propagation table'} isFocused>
       <PropagationTable
         network={network}
         at={at}
-        since={getHighlightStart(viewer)}
+        since={since}
+        failure={getTableFailure(viewer)}
         node={node}
         value={flow.value}
         member={chart?.subject}
