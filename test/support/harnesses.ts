@@ -7,7 +7,7 @@ import { root } from '../../bin/build/modules.mjs'
 
 declare module 'vitest' {
   interface ProvidedContext {
-    /** The folder with cli.mjs and tui.mjs. */
+    /** The folder with cli.mjs, tui.mjs and slow-grading.mjs. */
     harnesses: string
   }
 }
@@ -23,7 +23,11 @@ export default async function setup(project: TestProject): Promise<() => void> {
     outdir,
     write: true,
     outExtension: { '.js': '.mjs' },
-    entryPoints: { cli: 'test/cli/harness/main.ts', tui: 'test/ui/terminal/harness/main.ts' },
+    entryPoints: {
+      cli: 'test/cli/harness/main.ts',
+      tui: 'test/ui/terminal/harness/main.ts',
+      'slow-grading': 'test/ui/terminal/harness/slow-grading.ts',
+    },
     plugins: [...commandLineOptions.plugins, sharedSandbox],
   })
   project.provide('harnesses', outdir)

@@ -15,7 +15,9 @@ import { hasPlot, NetworkPane, NodePane, TablePane } from './tabs/network.tsx'
 import { WhyPane } from './tabs/why.tsx'
 
 const minTimelineRows = 18
-const minDetailsRows = 24
+/** The rows around the panes: the title, the tabs, the playback bar and the footer. */
+const frameRows = 6
+const minDetailsRows = 6
 /** The rows that the screen needs, besides one per node, to fit the network below the table. */
 const minStackedRows = 30
 
@@ -92,15 +94,20 @@ function TabPanes({ run, viewer, isSplit }: { run: RunState; viewer: RunViewerSt
           {(!network || rows >= minTimelineRows) && <NodePane viewer={viewer} />}
         </>
       )
-    case 'Messages':
+    case 'Messages': {
+      // The diagram keeps its border, its header and some slack for wrapped rows. Bodies get the rest.
+      const freeRows = rows - frameRows - 3 - Math.ceil(viewer.diagram.rows.length * 1.25)
       return (
         <>
           <MessagesPane viewer={viewer} isFocused />
-          {rows >= minDetailsRows && viewer.diagram.rows.length < rows / 3 && (
-            <DetailsPane viewer={viewer} isFocused={false} />
+          {freeRows >= minDetailsRows && (
+            <Box height={Math.min(freeRows, Math.floor(rows / 2))} flexShrink={0}>
+              <DetailsPane viewer={viewer} isFocused={false} />
+            </Box>
           )}
         </>
       )
+    }
     case 'Logs':
       return <LogsPane viewer={viewer} />
     case 'Checks':

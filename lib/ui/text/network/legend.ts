@@ -4,7 +4,7 @@ import type { RenderOptions } from '../render-options.ts'
 import type { NodeMarker } from './network.ts'
 
 /** `stray` marks a message between nodes that aren't neighbors. */
-export type EdgeMarker = 'unsent' | 'lost' | 'partition' | 'stray' | 'inFlight'
+export type EdgeMarker = 'unsent' | 'lost' | 'partition' | 'stray' | 'inFlight' | 'delivered'
 
 /** Explains as many of the markers in use as fit on one line, most important first. */
 export function renderNetworkLegend(
@@ -12,11 +12,12 @@ export function renderNetworkLegend(
   { symbols, paint, width }: RenderOptions,
 ): string {
   const order = Object.keys(markerStyles) as (NodeMarker | EdgeMarker)[]
+  const { network } = symbols
+  const glyphs = { ...network, inFlight: network.arrowheads.right, delivered: network.used[0] }
   let line = ''
   for (const marker of order.filter((candidate) => usedMarkers.has(candidate))) {
     const { label, tone } = markerStyles[marker]
-    const glyph = marker === 'inFlight' ? symbols.network.arrowheads.right : symbols.network[marker]
-    const entry = `${paint(tone, glyph)} ${label}`
+    const entry = `${paint(tone, glyphs[marker])} ${label}`
     const extended = line === '' ? entry : `${line}  ${entry}`
     if (stringWidth(extended) <= width) line = extended
   }
@@ -37,5 +38,6 @@ export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: strin
   fresh: { label: 'new', tone: 'fresh' },
   origin: { label: 'origin', tone: 'accent' },
   present: { label: 'present', tone: 'good' },
+  delivered: { label: 'delivered', tone: 'good' },
   pending: { label: 'not yet', tone: 'quiet' },
 }

@@ -108,8 +108,10 @@ function drawEdges(
     return points
   }
   for (const transmission of latest)
-    if (transmission.endsAt <= at && transmission.outcome === 'arrives')
+    if (transmission.endsAt <= at && transmission.outcome === 'arrives') {
       drawTransmission(transmission, 'used', 'good')
+      usedMarkers.add('delivered')
+    }
   const directedLinks = links.flatMap(({ from, to }) => [
     { from, to },
     { from: to, to: from },

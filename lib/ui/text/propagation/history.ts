@@ -15,10 +15,22 @@ import { carriesValue, listInbound } from './traffic.ts'
 export type ColumnEvent = { at: number; label: string; tone: Tone; details: string[] }
 
 /** A title and the latest events that fit. */
-export function renderHistory(subject: string, events: ColumnEvent[], canvas: Canvas, failure?: TableCursor['failure']): string[] {
+export function renderHistory(
+  subject: string,
+  events: ColumnEvent[],
+  canvas: Canvas,
+  failure?: TableCursor['failure'],
+): string[] {
   const { width, height, paint, symbols } = canvas
   if (height < 2 || events.length === 0) return []
-  const verdict = failure ? [paint('bad', `${formatExactTime(failure.at).padStart(8)}  ${symbols.failed} ${sanitize(failure.check)}`)] : []
+  const verdict = failure
+    ? [
+        paint(
+          'bad',
+          `${formatExactTime(failure.at).padStart(8)}  ${symbols.failed} ${sanitize(failure.check)}`,
+        ),
+      ]
+    : []
   const rows = events
     .slice(1 + verdict.length - height)
     .map(({ at, label, tone, details }) => [formatExactTime(at).padStart(8), paint(tone, label), ...details])
@@ -63,7 +75,9 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
     )
   })
   const faults = [...network.propagation.health].flatMap(([node, changes]) =>
-    changes.map((change) => createEvent(change.at, change.state === 'up' ? 'good' : 'bad', change.state, node)),
+    changes.map((change) =>
+      createEvent(change.at, change.state === 'up' ? 'good' : 'bad', change.state, node),
+    ),
   )
   return [...partitions, ...faults, ...deliveries]
 }
@@ -88,7 +102,13 @@ export function describeWrite(
   ]
   const time = getOriginTime(write)
   const holders = listHolders(write, at).length
-  if (holders > 0) return createEvent(time, holders === nodes.length ? 'good' : 'warn', `held by ${holders}/${nodes.length}`, ...details)
+  if (holders > 0)
+    return createEvent(
+      time,
+      holders === nodes.length ? 'good' : 'warn',
+      `held by ${holders}/${nodes.length}`,
+      ...details,
+    )
   return presence.size > 0
     ? createEvent(time, 'warn', 'overwritten', ...details)
     : createEvent(time, 'bad', 'never stored', ...details)

@@ -101,7 +101,9 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
     overflow: [
       formatOverflow('round', [symbols.arrows.up, before.length], [symbols.arrows.down, after.length]),
       formatHidden(isNarrow ? ['new', 'dropped'] : []),
-    ].join('  ').trim(),
+    ]
+      .join('  ')
+      .trim(),
     caption: height < minHeightForNotes ? [] : [''],
     table: { columns, rows: visible },
     notes,

@@ -38,7 +38,8 @@ export function buildValueModel(
     const removal = findRemoval(network, value, node, at)
     if (removal) return { state: removal.state, changedAt: removal.at }
     const attempt = listUndelivered(node).findLast((message) => carriesValue(network, message, value))
-    if (attempt === undefined) return { state: value === failure?.missing && node === failure.node ? 'missing' : 'absent' }
+    if (attempt === undefined)
+      return { state: value === failure?.missing && node === failure.node ? 'missing' : 'absent' }
     return { state: deliveryStatusAt(attempt, at) === 'dropped' ? 'dropped' : 'in flight' }
   }
 

@@ -118,7 +118,8 @@ function appendHistory(
   if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas, failure)]
   if (events.length === 0) return selection
   const steps = events.map((event) => `${paint(event.tone, event.label)} ${formatExactTime(event.at)}`)
-  const join = (parts: string[]) => `${paint('strong', `${label}:`)} ${parts.join(` ${symbols.arrows.right} `)}`
+  const join = (parts: string[]) =>
+    `${paint('strong', `${label}:`)} ${parts.join(` ${symbols.arrows.right} `)}`
   // The latest steps explain the current state, so drop the oldest first.
   let line = join(steps)
   for (let first = 1; first < steps.length && stringWidth(line) > width; first++)

@@ -113,7 +113,9 @@ export function layoutDiagramLines(diagram: SpaceTimeDiagram, style: PlaybackSty
   const render = (start: number, end: number, canWrap = false) =>
     rows
       .slice(start, end)
-      .map((row) => renderDiagramRow(row, row === rows[cursor], grid, { ...style, wraps: canWrap && shouldWrap(row) }))
+      .map((row) =>
+        renderDiagramRow(row, row === rows[cursor], grid, { ...style, wraps: canWrap && shouldWrap(row) }),
+      )
   const wrapStart = Math.max(0, cursor - wrapRadius)
   const wrappedRows = render(wrapStart, cursor + wrapRadius, true)
   const wrappedLines = rows.length === 0 ? [emptyMessage] : wrappedRows.flat()
@@ -182,5 +184,6 @@ export function describeDiagramRows(rows: DiagramRow[], since = Infinity): strin
 
 const describeFailure = ({ check, isGold = false }: FailureMarker) =>
   `${isGold ? 'No gold' : 'FAILED'}: ${sanitize(check)}`
-const describeUnsent = ({ from, to }: { from: string; to: string }) => `never sent: the message ${to} needed from ${from}`
+const describeUnsent = ({ from, to }: { from: string; to: string }) =>
+  `never sent: the message ${to} needed from ${from}`
 const emptyMessage = 'No message has arrived yet.'

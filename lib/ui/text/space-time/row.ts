@@ -137,7 +137,11 @@ function formatEndpoints({ from, to }: DiagramEvent, { columns }: DiagramGrid, {
 }
 
 /** Marks the sender of a message that was never sent. It has no arrow, because nothing left the node. */
-export function renderUnsentMarker(from: string, { columns, cellWidth }: DiagramGrid, symbols: Symbols): string {
+export function renderUnsentMarker(
+  from: string,
+  { columns, cellWidth }: DiagramGrid,
+  symbols: Symbols,
+): string {
   const { network, axis } = symbols
   if (columns.length === 0) return `${padStart(from, 4)} ${padEnd(network.unsent, 9)}`
   return columns.map((name) => padEnd(name === from ? network.unsent : axis.vertical, cellWidth)).join('')

@@ -2,17 +2,19 @@ import path from 'node:path'
 import stringWidth from 'string-width'
 import { afterAll, assert, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
+import { requireTask } from '../../../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
-import { listPrograms } from '../../../../lib/course/track/solutions.ts'
+import { listPrograms, solutionsFolder } from '../../../../lib/course/track/solutions.ts'
+import type { Task } from '../../../../lib/course/track/task.ts'
 import { grade } from '../../../../lib/grading/grade/grade.ts'
 import type { GradeEvent } from '../../../../lib/grading/grade/grade-event.ts'
 import { loadGrader } from '../../../../lib/grading/grade/load-grader.ts'
 import type { Report } from '../../../../lib/grading/grade/report.ts'
 import { Sandbox } from '../../../../lib/runtime/sandbox/sandbox.ts'
 import { type RunTab, runTabs } from '../../../../lib/ui/terminal/run/state.ts'
-import { hasPropagation } from '../../../../lib/ui/text/propagation/view.ts'
+import { buildPropagationModel, hasPropagation } from '../../../../lib/ui/text/propagation/view.ts'
 import { formatExactTime } from '../../../../lib/ui/text/space-time/row.ts'
-import type { RunViewerState } from '../../../../lib/ui/viewer/state.ts'
+import { getTableFailure, type RunViewerState } from '../../../../lib/ui/viewer/state.ts'
 import { renderGraded } from './render-graded.ts'
 
 const root = findPackageRoot()
@@ -29,7 +31,7 @@ const mistakes = allTasks(loadTrack(root)).flatMap((task) =>
     .map((file) => ({ name: `${task.number} ${path.parse(file).name}`, task, file })),
 )
 
-it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', async ({ task, file }) => {
+async function gradeProgram(task: Task, file: string) {
   const events: GradeEvent[] = []
   const grader = await loadGrader(root, task)
   const { report } = await grade({
@@ -41,6 +43,32 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
     now: () => 0,
     onEvent: (event) => events.push(event),
   })
+  return { events, report }
+}
+
+it.each(['drops-concurrent-on-exchange', 'overwrites-siblings'])(
+  '4.4 %s: the table shows the lost write',
+  async (name) => {
+    const task = requireTask(loadTrack(root), '4.4', root)
+    const { events } = await gradeProgram(task, path.join(solutionsFolder(task), 'mistakes', `${name}.ts`))
+    const { session, press } = await renderGraded([events])
+    const viewer = session.state.run?.viewer
+    assert(viewer)
+    const { network, at, node, flow } = viewer
+    const model = buildPropagationModel(network, {
+      at,
+      since: at,
+      value: flow.value,
+      failure: getTableFailure(viewer),
+    })
+    expect(model.getCell(node, model.focusColumn).state).toBe('missing')
+    expect(model.isUpToDate(node, model.focusColumn)).toBe(false)
+    expect(await press('tab')).toMatch(/The write of .* is missing from/)
+  },
+)
+
+it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', async ({ task, file }) => {
+  const { events, report } = await gradeProgram(task, file)
   for (const size of [
     { columns: 80, rows: 24 },
     { columns: 120, rows: 40 },

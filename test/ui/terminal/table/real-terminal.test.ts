@@ -1,6 +1,6 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, describe, expect, inject, it } from 'vitest'
 import type { EventOf } from '../../../../lib/simulator/trace/event.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { createCleanEnv, createDirWithWorkspace, executable } from '../../../cli/workbench.ts'
@@ -11,31 +11,48 @@ afterAll(killAllTerminals)
 /** Wide enough for every column to have a heading. */
 const size = { columns: 360, rows: 42 }
 
-it.each([
+describe.each([
   ['1.1', '1-naive-broadcast/1-basic-broadcast'],
   ['2.3', '2-gossip-protocol/3-gossip-timer'],
   ['4.3', '4-epidemic-crdts/3-lww-kv'],
-])('grading %s fills in a table that matches the trace', { timeout: 180_000 }, async (task, folder) => {
-  const cwd = await createDirWithWorkspace()
-  const workspace = join(cwd, 'gossip-workspace')
-  copyFileSync(join('solutions', folder, 'solution.ts'), join(workspace, `${folder}.ts`))
-  const terminal = startInTerminal(process.execPath, [executable], size, createCleanEnv(), cwd)
-  await terminal.waitForText('? help')
-  terminal.press(`/${task}`)
-  await terminal.waitForText('1 task found')
-  terminal.press('\r')
-  await terminal.waitForText('e edit')
-  terminal.press('g')
-  await terminal.waitForFrame(hasPassed)
-  // Playback advances by a bounded step per tick, so a slow machine still draws the intermediate frames.
-  await terminal.waitForFrame(
-    (frame) => hasPassed(frame) && frame.lines.some((line) => line.includes('space play')),
-  )
-  terminal.press('q')
-  await terminal.exited
+])('the table for %s fills in and matches the trace', { timeout: 180_000 }, (task, folder) => {
+  /** Grades the solution without any further key press, and returns the matching frames once playback ends. */
+  async function watchGrading(cwd: string, args: string[], matches: (frame: Frame) => boolean) {
+    copyFileSync(join('solutions', folder, 'solution.ts'), join(cwd, 'gossip-workspace', `${folder}.ts`))
+    const terminal = startInTerminal(process.execPath, args, size, createCleanEnv(), cwd)
+    await terminal.waitForText('? help')
+    terminal.press(`/${task}`)
+    await terminal.waitForText('1 task found')
+    terminal.press('\r')
+    await terminal.waitForText('e edit')
+    terminal.press('g')
+    // Playback advances by a bounded step per tick, so a slow machine still draws the intermediate frames.
+    await terminal.waitForFrame(
+      (frame) => matches(frame) && frame.lines.some((line) => line.includes('space play')),
+    )
+    const frames = terminal.frames.filter(matches)
+    terminal.press('q')
+    await terminal.exited
+    return frames
+  }
 
-  const trace = readSavedTrace(workspace, task)
-  const tables = terminal.frames.filter(hasPassed).filter(showsEveryRow).map(parseTable)
+  it('while grading', async () => {
+    const cwd = await createDirWithWorkspace()
+    const traceFile = join(cwd, 'trace.json')
+    const args = [join(inject('harnesses'), 'slow-grading.mjs'), join(cwd, 'gossip-workspace'), traceFile]
+    const frames = await watchGrading(cwd, args, isGrading)
+    expectTablesToMatch(frames, JSON.parse(readFileSync(traceFile, 'utf8')))
+  })
+
+  it('after the pass', async () => {
+    const cwd = await createDirWithWorkspace()
+    const frames = await watchGrading(cwd, [executable], hasPassed)
+    expectTablesToMatch(frames, readSavedTrace(join(cwd, 'gossip-workspace'), task))
+  })
+})
+
+function expectTablesToMatch(frames: Frame[], trace: Trace): void {
+  const tables = frames.filter(showsEveryRow).map(parseTable)
   expect(new Set(tables.map(({ cells }) => JSON.stringify(cells))).size).toBeGreaterThanOrEqual(3)
   const changes = trace.events.filter((event) => event.kind === 'learn' || event.kind === 'forget')
   for (const { at, precision, cells } of tables) {
@@ -60,7 +77,9 @@ it.each([
       }
     }
   }
-})
+}
+
+const isGrading = ({ lines }: Frame) => /grading *$/.test(lines[0] ?? '')
 
 const hasPassed = ({ lines }: Frame) => lines.some((line) => line.includes('n next task'))
 

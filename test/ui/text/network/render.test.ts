@@ -50,7 +50,7 @@ describe('renderNetwork', () => {
   it('marks a link on which the value was never sent', () => {
     // n2 doesn't list n3 as a neighbor.
     const oneSided = { n1: ['n2'], n2: ['n1'], n3: ['n2'] }
-    expect(draw(oneSided, 130)[0]).toMatch(/^◆ n1━+● n2╌+∅╌+! n3$/)
+    expect(draw(oneSided, 130)[0]).toMatch(/^◆ n1━+● n2─+∅─+! n3$/)
     const focus = { from: 'n1', to: 'n3', unsent: true }
     expect(draw(fullMeshTopology(3), 50, { cursor: { focus } }).join('')).toContain('∅')
   })

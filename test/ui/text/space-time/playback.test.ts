@@ -27,16 +27,18 @@ describe('buildDiagram', () => {
     expect(times(200, 150)).toEqual([100, 100, 110, 120, 'failure from 150'])
   })
 
-  it('marks an unsent message with a dashed arrow', () => {
+  it('marks an unsent message at its sender, without an arrow', () => {
     const failure = { at: 110, check: 'Quiescence', unsent: { from: 'n2', to: 'n1' } }
     const silent = buildDiagram(trace, failure)
     const rows = rowsUntil(silent, 110)
-    expect(rows.map(({ kind }) => kind)).toEqual(['event', 'event', 'event', 'failure'])
-    expect(renderDiagramRows(silent, rows, style).at(-1)).toBe(
-      '✗ 110 ms  │    │∅╌╌╌•    │    FAILED: Quiescence',
-    )
-    expect(describeDiagramRows(rows.slice(-1))).toEqual([
-      'At 110 ms: n2 sends n1 nothing. FAILED: Quiescence.',
+    expect(rows.map(({ kind }) => kind)).toEqual(['event', 'event', 'event', 'unsent', 'failure'])
+    expect(renderDiagramRows(silent, rows, style).slice(-2)).toEqual([
+      '  110 ms  │    │    ∅    │    never sent: the message n1 needed from n2',
+      '✗ 110 ms  │    │    │    │    FAILED: Quiescence',
+    ])
+    expect(describeDiagramRows(rows.slice(-2))).toEqual([
+      'At 110 ms: never sent: the message n1 needed from n2.',
+      'At 110 ms: FAILED: Quiescence.',
     ])
   })
 })

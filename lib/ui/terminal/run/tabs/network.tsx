@@ -5,7 +5,12 @@ import { hasReplicaState } from '../../../text/propagation/view.ts'
 import type { Canvas } from '../../../text/render-options.ts'
 import { hardWrap } from '../../../text/text.ts'
 import { formatHeadline, renderCenteredPlot, renderSelectedNode } from '../../../viewer/render.ts'
-import { getHighlightStart, getPreviousViewer, getTableFailure, type RunViewerState } from '../../../viewer/state.ts'
+import {
+  getHighlightStart,
+  getPreviousViewer,
+  getTableFailure,
+  type RunViewerState,
+} from '../../../viewer/state.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Paragraph } from '../../components/paragraph.tsx'
 import { Plot } from '../../components/plot.tsx'
