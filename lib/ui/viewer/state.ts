@@ -129,7 +129,10 @@ export function getTableFailure({ explanation, at }: RunViewerState): TableCurso
   if (explanation === undefined || at < explanation.violation.at) return undefined
   const { violation, value, check } = explanation
   const node = findUnreachedNode(explanation) ?? violation.node ?? ''
-  const isMissing = node !== '' && value?.written !== undefined && !presenceAt(value, node, violation.at)
+  const isMissing =
+    node !== '' &&
+    value?.written !== undefined &&
+    (check.reason === 'missing-sibling' || !presenceAt(value, node, violation.at))
   return { at: violation.at, check: check.name, node, missing: isMissing ? value : undefined }
 }
 

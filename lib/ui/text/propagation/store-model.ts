@@ -35,13 +35,16 @@ export function buildStoreModel(
     return { key, writes, latest, siblings }
   })
   const lost = failure?.missing
+  // Writes of equal values share one entry, so the failing node can appear to hold the write that it lost.
+  const holdsTwin = (node: string) => lost && node === failure.node && presenceAt(lost, node, failure.at)
+  const lacksLost = (node: string) => lost && (holdsTwin(node) || !presenceAt(lost, node, at))
   const listHeld = (node: string, column: number) =>
     keys[column]?.writes.filter((write) => presenceAt(write, node, at)) ?? []
 
   function findMissing(node: string, column: number): PropagatedValue | undefined {
     const { latest, siblings = [], writes = [] } = keys[column] ?? {}
     // Replica state alone can't tell a lost write from an overwritten one, but the failed check can.
-    if (lost && writes.includes(lost) && !presenceAt(lost, node, at)) return lost
+    if (lost && writes.includes(lost) && lacksLost(node)) return lost
     return siblings.findLast(
       (write) => !presenceAt(write, node, at) && (write === latest || !hasDroppedValue(write, node, at)),
     )
@@ -68,6 +71,8 @@ export function buildStoreModel(
     if (latest === undefined) return 'no node has a value.'
     const unstored = keys[column]?.writes.find((write) => write === selected && write.presence.size === 0)
     const missing = unstored ?? findMissing(node, column)
+    if (lost && missing === lost && holdsTwin(node))
+      return `${held.map(formatStored).join(', ')}. It lost another write of the same value, ${formatStored(lost)}.`
     const delivery = describeDelivery(network, missing ?? latest, { node, at, arrow })
     if (held.length === 1 && !missing) return `${formatStored(latest)}, ${delivery}`
     const contents = `${held.length > 1 ? 'siblings ' : ''}${held.map(formatStored).join(', ') || 'no value'}`
@@ -82,7 +87,7 @@ export function buildStoreModel(
   function summarize(): string {
     if (selected?.presence.size === 0 && getOriginTime(selected) <= at)
       return `No node stored the write of ${formatStored(selected)}`
-    const lacking = lost ? nodes.filter((node) => !presenceAt(lost, node, at)).length : 0
+    const lacking = nodes.filter(lacksLost).length
     if (lost && lacking > 0)
       return `The write of ${formatStored(lost)} is missing from ${lacking} of ${pluralize(nodes.length, 'node')}`
     if (written.length === 0) return 'No keys written yet'
