@@ -7,7 +7,6 @@ import { formatExactTime } from '../space-time/row.ts'
 import { formatTable } from '../table.ts'
 import { sanitize, truncate } from '../text.ts'
 import { getOriginTime } from './describe.ts'
-import type { TableCursor } from './model.ts'
 import { formatStored, listHolders, type PropagatedValue } from './propagation.ts'
 import { carriesValue, listInbound } from './traffic.ts'
 
@@ -19,7 +18,7 @@ export function renderHistory(
   subject: string,
   events: ColumnEvent[],
   canvas: Canvas,
-  failure?: TableCursor['failure'],
+  failure?: { at: number; check: string },
 ): string[] {
   const { width, height, paint, symbols } = canvas
   if (height < 2 || events.length === 0) return []

@@ -35,7 +35,7 @@ describe('renderNetwork', () => {
   it('shows node states and messages in flight', () => {
     expect(draw(line(5), 115)).toEqual([
       expect.stringMatching(/^◆ n1━+\+ n2━+»━+○ n3─+○ n4─+○ n5$/),
-      '» in flight  + new  ◆ origin  ○ not yet',
+      '» in flight  + new  ◆ origin  ━ delivered  ○ not yet',
     ])
   })
 
