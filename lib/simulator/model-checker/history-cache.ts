@@ -4,7 +4,6 @@ import { harnessClientId, isClient } from '../protocol/message.ts'
 import type { Plan } from '../trace/plan.ts'
 import { Actor } from './actor.ts'
 import type { ActorEffects, ActorInput } from './actor-step.ts'
-import { floorToMs } from './cluster-state.ts'
 
 /**
  * The sequence of inputs that one node has handled, as a path in a trie. Nodes are deterministic, so a history
@@ -32,6 +31,8 @@ export type NodeHistory = {
 
 /** A running actor and the history that it has reached. */
 type LiveActor = { history: NodeHistory; actor: Actor }
+
+const clockResolution: Micros = 1000
 
 /** About 100 MB. At this size the cache is cleared, and histories are recomputed on demand. */
 const maxCachedHistories = 100_000
@@ -73,7 +74,11 @@ export class HistoryCache {
   extend(history: NodeHistory, key: number, input: ActorInput, now: Micros): NodeHistory {
     for (let cached = history.child; cached !== undefined; cached = cached.sibling) {
       if (cached.key !== key || cached.input.kind !== input.kind) continue
-      if (!cached.didReadClock || floorToMs(cached.at) === floorToMs(now)) return cached
+      if (
+        !cached.didReadClock ||
+        Math.floor(cached.at / clockResolution) === Math.floor(now / clockResolution)
+      )
+        return cached
     }
     if (this.#cached.length >= maxCachedHistories) this.#evictAll()
     const next = this.#run(this.#restoreActor(history), history.node, history, key, input, now)
@@ -88,6 +93,10 @@ export class HistoryCache {
       if (history.parent !== undefined) history.parent.child = undefined
     }
     this.#cached = []
+  }
+
+  #internObservations(parent: NodeHistory | undefined, observations: string[]): number {
+    return this.#intern(`${parent?.observationId ?? 0} ${observations.join('\n')}`)
   }
 
   /** Maps equal strings to the same ID, starting at 1. */
@@ -140,9 +149,10 @@ export class HistoryCache {
       if (isClient(dest) && dest !== harnessClientId) observations.push(text)
       sentIds.push(this.#intern(text))
     }
-    const previousId = parent?.observationId ?? 0
     const observationId =
-      observations.length === 0 ? previousId : this.#intern(`${previousId} ${observations.join('\n')}`)
+      observations.length === 0
+        ? (parent?.observationId ?? 0)
+        : this.#internObservations(parent, observations)
     const history: NodeHistory = {
       id: this.count++,
       node,
