@@ -92,7 +92,7 @@ export const learnCommands: CliCommand[] = [
   {
     name: 'reset',
     arguments: '<task>',
-    summary: 'restore the stub and back up your file',
+    summary: 'back up your file and restore the stub',
     examples: { 'reset 1.1': 'start the task over' },
     description:
       'Replaces your file with the original stub. Saves a backup of your version in the same folder. Your progress is unaffected.',

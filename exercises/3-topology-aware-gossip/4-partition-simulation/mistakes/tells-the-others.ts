@@ -7,7 +7,7 @@ export const propagatesBlockToPeer: Mistake = {
   slug: 'tells-the-others',
   title: 'The block is propagated to the peer',
   cause:
-    "The node notifies each peer that it blocks, and that peer blocks the node in return. This makes one-sided blocks impossible. A blocklist should change only at a client's request.",
+    "When the node blocks a peer, it notifies the peer, which then blocks the node in return. A one-sided block wrongly becomes two-sided. A blocklist should change only at a client's request.",
   fix: 'Keep the blocklist local to the node that received it.',
   supersedes: ['adds-instead-of-replaces', 'blocks-nothing', 'blocks-incoming-only', 'counts-sends-only'],
   evidence(run) {
