@@ -34,12 +34,12 @@ const studyKeys: KeyBinding[] = [
   bind('c', { kind: 'read-about', tab: 'concepts' }, "Look up this task's concepts", { enabled: isFinished }),
 ]
 
-const switchTab = bindViewerPair('shift-tab tab', 'cycle-tab', 'Previous or next tab', {
+const switchTab = bindViewerPair('shift-tab tab', 'cycle-tab', 'Open the previous or next tab', {
   label: 'view',
   footerKeys: ['tab'],
 })
 const stepClock = bindViewerPair('left right', 'step', 'Step backward or forward in time', { label: 'step' })
-const selectNode = bindViewerPair('up down', 'node', 'Previous or next node', {
+const selectNode = bindViewerPair('up down', 'node', 'Select the previous or next node', {
   label: 'node',
   enabled: ({ run }) => {
     const network = run?.viewer?.network
@@ -48,20 +48,15 @@ const selectNode = bindViewerPair('up down', 'node', 'Previous or next node', {
     return !showsRounds || 'Press t to show the nodes.'
   },
 })
-const selectValue = bindViewerPair('V v', 'value', 'Previous or next value (or node, in a chart)', {
+const selectValue = bindViewerPair('V v', 'value', 'Select another value, or another node in a chart', {
   label: 'value',
   footerKeys: ['v'],
 })
-const selectFailure = bindViewerPair(
-  '[ ]',
-  'cycle-failure',
-  'Previous or next failure, including gold checks',
-  {
-    label: (state) => (hasPassed(state) === true ? 'missed star' : 'failure'),
-    footerKeys: [']'],
-    enabled: hasOtherFindings,
-  },
-)
+const selectFailure = bindViewerPair('[ ]', 'cycle-failure', 'Select another failure or missed star', {
+  label: (state) => (hasPassed(state) === true ? 'missed star' : 'failure'),
+  footerKeys: [']'],
+  enabled: hasOtherFindings,
+})
 
 const play = bind('space', 'play', 'Play or pause the run', {
   label: ({ run }) => (run?.viewer?.isPlaying ? 'pause' : 'play'),
@@ -70,7 +65,7 @@ const play = bind('space', 'play', 'Play or pause the run', {
 const openDetails = bind(
   'enter',
   { kind: 'run-overlay', overlay: { kind: 'details' } },
-  "Show the selected node's state and the full message bodies",
+  'Show node state and full message bodies',
   { label: 'details', enabled: hasViewer },
 )
 const closeOverlay = bind('esc enter', { kind: 'run-overlay', overlay: undefined }, 'Return to the run', {
@@ -86,16 +81,11 @@ const toggleRounds = bind('t', 'table-mode', 'Switch the table between nodes and
   enabled: ({ run }) => (run?.viewer && hasRounds(run.viewer.network)) || 'This run has no gossip rounds.',
 })
 
-const showRerun = bind(
-  'd',
-  'show-rerun',
-  'Show how your edit changed the failing run (side by side in a wide window)',
-  {
-    label: ({ size }) => (size.columns >= minSplitColumns ? 'compare' : 'rerun'),
-    enabled: ({ run }) =>
-      run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',
-  },
-)
+const showRerun = bind('d', 'show-rerun', 'Show how your edit changed the failing run', {
+  label: ({ size }) => (size.columns >= minSplitColumns ? 'compare' : 'rerun'),
+  enabled: ({ run }) =>
+    run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',
+})
 
 const navigationKeys: KeyBinding[] = [
   {
@@ -106,7 +96,7 @@ const navigationKeys: KeyBinding[] = [
   },
   bind('b', 'go-to-violation', 'Go to the violation', { enabled: showsFailure }),
   bind('m', { kind: 'show-tab', tab: 'Messages' }, 'Open the Messages tab'),
-  bindViewerPair('{ }', 'cycle-run', 'Previous or next run'),
+  bindViewerPair('{ }', 'cycle-run', 'Select the previous or next run'),
   bindViewerPair('< >', 'speed', 'Halve or double the playback speed'),
   { ...orderQuiz, enabled: hasViewer },
 ]

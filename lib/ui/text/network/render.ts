@@ -108,15 +108,18 @@ function drawEdges(
     return points
   }
   for (const transmission of latest)
-    if (transmission.endsAt <= at && transmission.outcome === 'arrives')
+    if (transmission.endsAt <= at && transmission.outcome === 'arrives') {
       drawTransmission(transmission, 'used', 'good')
+      usedMarkers.add('delivered')
+    }
   const directedLinks = links.flatMap(({ from, to }) => [
     { from, to },
     { from: to, to: from },
   ])
   const unsent = directedLinks.filter(({ from, to }) => isUnsent(flow, from, to, at))
   if (focus?.unsent === true) unsent.push(focus)
-  for (const link of unsent) drawMarker(drawEdge(link, 'missing', 'bad'), 0.5, 'unsent', glyphs.unsent)
+  // The link stays idle: a red or dashed line means that a message was sent and dropped.
+  for (const link of unsent) drawMarker(drawEdge(link, 'idle', 'quiet'), 0.5, 'unsent', glyphs.unsent)
   const findPartition = (from: string, to: string) => findPartitionOnLink(network.partitions, from, to, at)
   for (const link of links.filter(({ from, to }) => findPartition(from, to) ?? findPartition(to, from)))
     drawMarker(drawEdge(link, 'idle', 'warn'), 0.5, 'partition', glyphs.partition)
