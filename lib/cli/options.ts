@@ -140,6 +140,12 @@ const specs = {
     integer: { min: 1, max: 1000, keyword: 'inf' },
   },
   run: { flags: '--run', help: 'grade an example program with this mistake' },
+  runs: {
+    flags: '--runs <n>',
+    help: 'number of generated runs',
+    integer: { min: 1, max: 1_000_000 },
+    conflicts: ['seconds'],
+  },
   seconds: { flags: '--seconds <n>', help: 'search time limit', integer: { min: 1, max: 86_400 } },
   seed: {
     flags: '--seed <n>',

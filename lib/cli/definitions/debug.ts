@@ -42,6 +42,20 @@ export const debugCommands: CliCommand[] = [
     load: () => import('../commands/report.ts'),
   },
   {
+    name: 'fuzz',
+    arguments: '<task>',
+    summary: 'test your program on random fault schedules',
+    examples: {
+      'fuzz 1.5': 'search for 10 seconds',
+      'fuzz 1.5 --runs 5000': 'a fixed number of runs',
+      'fuzz 1.5 --file a.js': 'another file',
+    },
+    description:
+      "Grading includes a few runs whose cluster size, faults and requests are drawn at random from the task's fault model. This command keeps drawing such runs. If one fails, it prints the shrunk failure and exits with code 1. Otherwise, it prints what the runs covered and exits with code 0.",
+    options: ['runs', 'seconds', 'seed', 'file', 'verbose', 'json'],
+    load: () => import('../commands/fuzz.ts'),
+  },
+  {
     name: 'explore',
     arguments: '<task>',
     summary: 'model-check your program on small clusters',

@@ -10,6 +10,7 @@ export type {
   Scenario,
   ScheduleSpace,
 } from '../grade/grader.ts'
+export { describeDeparture } from './departure.ts'
 export { type Evidence, observed } from './evidence.ts'
 export { type Finding, fail, holds, type Violation } from './finding.ts'
 export {

@@ -118,6 +118,10 @@ export function formatRunSize({ nodes, requests }: RunSize): string {
 }
 
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
-  const command = `npx workbench replay ${replay}`
-  return fileArg === undefined ? command : `${command} --file ${quoteForShell(sanitize(fileArg))}`
+  return `npx workbench replay ${replay}${formatFileOption(fileArg)}`
+}
+
+/** The suffix that makes a suggested command use the same file as the current one. */
+export function formatFileOption(fileArg: string | undefined): string {
+  return fileArg === undefined ? '' : ` --file ${quoteForShell(sanitize(fileArg))}`
 }

@@ -15,12 +15,7 @@ import {
   wrap,
   wrapIndented,
 } from '../text.ts'
-import {
-  failedChecks,
-  formatReplayCommand,
-  type ReportRenderOptions,
-  renderCheck,
-} from './check-text.ts'
+import { failedChecks, formatReplayCommand, type ReportRenderOptions, renderCheck } from './check-text.ts'
 
 /** The full report, with every check and diagnosis. */
 export function renderReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {

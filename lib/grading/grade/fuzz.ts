@@ -1,0 +1,73 @@
+import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { toRun } from '../checks/run.ts'
+import { evaluateRun, hasFailed } from './evaluate.ts'
+import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
+import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
+import type { Grader, Scenario } from './grader.ts'
+import { buildSeededPlan, type PlannedRun } from './planned-runs.ts'
+
+export type FuzzLimit = { runs: number } | { seconds: number }
+
+/** `coverage` counts only the runs that passed. `failure` is the shrunk failing run or the build error, if any. */
+export type FuzzResult = { coverage: FuzzCoverage; durationMs: number; failure?: GradeResult }
+
+/** Plans are built in batches, so that memory stays flat however long the search runs. */
+const batchSize = 64
+
+/** Fuzzing seed n uses the run seeds from 1,000,000n + 1, which `grade` with a small seed never reaches. */
+const seedStride = 1_000_000
+
+export function getGeneratedScenarios({ scenarios }: Grader): Scenario[] {
+  return scenarios.filter(({ faultModel }) => faultModel !== undefined)
+}
+
+/** Runs a program on generated runs until one fails or the limit is reached. The task must have a generated scenario. */
+export async function fuzz(
+  options: GradeOptions,
+  limit: FuzzLimit,
+  onProgress: (progress: FuzzResult) => void = () => {},
+): Promise<FuzzResult> {
+  const { grader, file, sandbox, now } = options
+  const startedAt = now()
+  let coverage = emptyCoverage
+  const getProgress = () => ({ coverage, durationMs: Math.round(now() - startedAt) })
+  const bundled = await bundleProgram(file)
+  const explain = async (runs: PlannedRun[]) => {
+    const failure = await gradeRuns({ ...options, bundled }, runs, { shouldShrink: true })
+    return { ...getProgress(), failure }
+  }
+  if (bundled.kind === 'build-error') return explain([])
+  const maxRuns = 'runs' in limit ? limit.runs : Number.POSITIVE_INFINITY
+  const isTimeUp = () => 'seconds' in limit && now() - startedAt >= limit.seconds * 1000
+  do {
+    const first = coverage.runs
+    const length = Math.min(batchSize, maxRuns - first)
+    const runs = Array.from({ length }, (_, offset) => planFuzzRun(options, first + offset))
+    const failed: PlannedRun[] = []
+    const onTrace = (trace: Trace, index: number) => {
+      const run = toRun(trace)
+      if (hasFailed(evaluateRun(grader, run))) failed.push(runs[index] as PlannedRun)
+      else coverage = addToCoverage(coverage, run)
+      onProgress(getProgress())
+    }
+    const getRunLimit = () => (failed.length > 0 || isTimeUp() ? 0 : length)
+    await sandbox.run(
+      bundled.bundle,
+      runs.map(({ plan }) => plan),
+      onTrace,
+      { getRunLimit },
+    )
+    if (failed.length > 0) return explain(failed)
+  } while (coverage.runs < maxRuns && !isTimeUp())
+  return getProgress()
+}
+
+/** Cycles through the task's generated scenarios. Each of them gets consecutive seeds. */
+function planFuzzRun({ grader, seed }: GradeOptions, index: number): PlannedRun {
+  const scenarios = getGeneratedScenarios(grader)
+  const scenario = scenarios[index % scenarios.length] as Scenario
+  // The remainder keeps the largest `--seed` from overflowing a safe integer.
+  const runSeed = (seed % 1e9) * seedStride + Math.floor(index / scenarios.length) + 1
+  return { scenario, plan: buildSeededPlan(scenario, runSeed) }
+}
