@@ -1,4 +1,4 @@
-import type { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import type { Sandbox, SandboxRunOptions } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Bundle } from '../../lib/runtime/sandbox/source-location.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
@@ -8,9 +8,15 @@ import { simulateProgram } from './run.ts'
 /** A fake sandbox that looks up programs by the bundle's file name and runs them in this process. */
 export function createInProcessSandbox(programs: { [name: string]: ProgramMain }) {
   const sandbox = {
-    async run({ file }: Bundle, plans: Plan[], onTrace: (trace: Trace, index: number) => void) {
+    async run(
+      { file }: Bundle,
+      plans: Plan[],
+      onTrace: (trace: Trace, index: number) => void,
+      { getRunLimit }: SandboxRunOptions = {},
+    ) {
       for (const [index, plan] of plans.entries())
-        onTrace(simulateProgram(programs[file] as ProgramMain, plan).trace, index)
+        if (index < (getRunLimit?.() ?? plans.length))
+          onTrace(simulateProgram(programs[file] as ProgramMain, plan).trace, index)
     },
   }
   return sandbox as unknown as Sandbox

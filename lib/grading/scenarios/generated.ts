@@ -1,6 +1,5 @@
 import type { Rng } from '../../simulator/random.ts'
 import { defaultCaps, type PlanDraft, type ResourceCaps } from '../../simulator/trace/plan.ts'
-import type { Scenario } from '../grade/grader.ts'
 import type { FaultModel } from './fault-model.ts'
 import { drawFaultSchedule, type FaultSchedule } from './fault-schedule.ts'
 import { drawLogUniform, pickRandom, randInt, toShuffled } from './sampling.ts'
@@ -16,14 +15,14 @@ type GeneratedScenarioSpec = {
 }
 
 /** A scenario whose cluster size and faults are drawn from a fault model, differently for every seed. */
-export function generatedScenario(spec: GeneratedScenarioSpec): Scenario {
+export function generatedScenario(spec: GeneratedScenarioSpec) {
   const { name = 'generated', seeds, faultModel, workload } = spec
   return {
     name,
     title: "The cluster size, faults and requests are drawn at random from the task's fault model.",
     seeds,
     faultModel,
-    plan(rng, seed) {
+    plan(rng: Rng, seed: number): PlanDraft {
       const schedule = drawFaultSchedule(faultModel, rng, seed)
       const draft = workload(rng, schedule)
       return { ...draft, ...schedule.network, caps: scaleCaps(draft) }

@@ -43,6 +43,16 @@ const ringGrader = createTestGrader([], {
 })
 
 describe('grading events', () => {
+  it('runs each scenario once after a failure, and still gives every check a result', async () => {
+    const scenarios = createTestGrader().scenarios.map((scenario) => ({ ...scenario, seeds: 3 }))
+    const { events } = await gradeBuggyProgram(createTestGrader([], { scenarios }))
+    expect(events.flatMap((event) => (event.kind === 'run' ? event.trace.plan.scenario : []))).toEqual([
+      'small',
+      'large',
+    ])
+    expect(events.at(-1)).toMatchObject({ report: { checks: [{ status: 'failed' }, { status: 'passed' }] } })
+  })
+
   it("reports each run's failures as soon as it finishes", async () => {
     const { events } = await gradeBuggyProgram(createTestGrader())
     const first = events.find((event) => event.kind === 'run')

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { sharedItemReduction, sharedRequestReduction } from '../../../lib/grading/grade/request-reductions.ts'
+import {
+  sharedItemReduction,
+  sharedRequestReduction,
+  withOperations,
+} from '../../../lib/grading/grade/request-reductions.ts'
 import type { Body } from '../../../lib/simulator/protocol/message.ts'
-import { createPlan } from '../../support/run.ts'
+import { broadcast, createPlan } from '../../support/run.ts'
 
 /** Sends each body to a different node, and returns the request bodies of every shrink candidate. */
 function listCandidates(...bodies: Body[]): Body[][] {
@@ -59,4 +63,12 @@ describe('request reductions', () => {
   it('never remove all requests', () => {
     expect(listCandidates(add(1), add(1))).toEqual([])
   })
+})
+
+it('keeps setup requests, and offers no candidate that only tries to remove them', () => {
+  const setup = { at: 0, client: 'c1', node: 'n1', body: { type: 'open' }, isSetup: true }
+  const [first, second] = [broadcast(100, 'n1', 1), broadcast(200, 'n1', 2)]
+  const plan = createPlan({ operations: [setup, first, second] })
+  expect(withOperations(plan, [second])).toMatchObject([{ operations: [setup, second] }])
+  expect(withOperations(plan, [first, second])).toEqual([])
 })

@@ -7,14 +7,14 @@ import { type CompletedRun, getReport, type RunState } from './state.ts'
 type Failure = { check: CheckResult; trace: Trace }
 type RunIdentity = Pick<CheckResult, 'scenario' | 'seed'>
 
-/** One counterexample per failed check, then the crash if there was one, then the other failing runs. */
+/** The crash if there was one, then one counterexample per failed check, then the other failing runs. */
 export function listFailures(run: RunState): Failure[] {
   const report = getReport(run)
   const soFar = failedChecks({ checks: run.completed.flatMap(({ failed }) => failed) })
   const checks = report
     ? failedChecks(report)
     : soFar.filter((check) => soFar.find(({ id }) => id === check.id) === check)
-  const featured = [...checks.flatMap((check) => findCounterexample(run, check) ?? []), ...listCrashes(run)]
+  const featured = [...listCrashes(run), ...checks.flatMap((check) => findCounterexample(run, check) ?? [])]
   const others = run.completed.flatMap(({ failed, trace }) => {
     const check = findRequired(failed)
     return check && trace && !featured.some((other) => isSameRun(other.check, trace.plan))

@@ -104,7 +104,8 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
     case 'shrinking':
       return { ...run, smallest: { trace: event.trace, check: event.failed } }
     case 'done':
-      return showReport(run, event, autoplay)
+      // Grading skips the remaining runs after a failure.
+      return showReport({ ...run, plannedRuns: run.completed.length }, event, autoplay)
   }
 }
 

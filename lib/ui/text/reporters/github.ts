@@ -14,11 +14,11 @@ export function renderGithubAnnotations(reports: ReporterInput[]): string[] {
     return [
       `${report.task} ${describeVerdict(report)}`,
       ...report.mistakes.map(({ title: name, evidence, cause, fix }) =>
-        formatCommand('warning', { file: path, line: failed[0]?.line, title: title(`Mistake: ${name}`) }, [
-          evidence,
-          cause,
-          fix,
-        ]),
+        formatCommand(
+          'warning',
+          { file: path, line: failed[0]?.line, title: title(`Likely cause: ${name}`) },
+          [evidence, cause, fix],
+        ),
       ),
       ...failed.map(({ name, text, line }) =>
         formatCommand('error', { file: path, line, title: title(name) }, [text]),

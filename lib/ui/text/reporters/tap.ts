@@ -4,7 +4,7 @@ import { buildTestCases, type ReporterInput, type ReporterTestCase } from './tes
 export function renderTap(reports: ReporterInput[]): string[] {
   const points = reports.flatMap((input) => buildTestCases(input).map((testCase) => ({ input, testCase })))
   const mistakes = reports.flatMap(({ report }) =>
-    report.mistakes.map(({ title, fix }) => formatComment(`${report.task} Mistake: ${title}. ${fix}`)),
+    report.mistakes.map(({ title, fix }) => formatComment(`${report.task} Likely cause: ${title}. ${fix}`)),
   )
   return [
     'TAP version 14',

@@ -1,7 +1,7 @@
 import { Box, type DOMElement, Text } from 'ink'
 import { type Ref, useLayoutEffect, useRef, useState } from 'react'
 import { localizeCommands } from '../../../../course/launcher.ts'
-import type { CheckResult } from '../../../../grading/grade/report.ts'
+import type { CheckResult, Diagnosis } from '../../../../grading/grade/report.ts'
 import { paintCodeSpans } from '../../../text/paint.ts'
 import { formatShrinkage, formatStepTimes } from '../../../text/report/check-text.ts'
 import { describeVerdict, renderMetrics } from '../../../text/report/report-text.ts'
@@ -28,6 +28,7 @@ export function WhyPane({ run, isFocused, isSidebar }: WhyPaneProps) {
   const { viewer } = run
   const check = viewer?.explanation?.check
   const shrinkage = formatShrinkage(check?.shrunkFrom, check?.size)
+  const diagnosis = check && findDiagnosis(run, check)
   const stepRef = useRef<DOMElement>(null)
   const [stepRow, setStepRow] = useState<number>()
   useLayoutEffect(() => setStepRow(stepRef.current?.yogaNode?.getComputedTop()))
@@ -45,6 +46,11 @@ export function WhyPane({ run, isFocused, isSidebar }: WhyPaneProps) {
             <Problem title={check.name} message={check.message} isGold={!check.required} />
             <LikelyCause run={run} check={check} />
             <Steps viewer={viewer} selectedRef={stepRef} />
+            {diagnosis && (
+              <Box marginTop={1}>
+                <Paragraph>{paint('strong', 'Observed: ') + sanitize(diagnosis.evidence)}</Paragraph>
+              </Box>
+            )}
             {shrinkage && (
               <Box marginTop={1}>
                 <Paragraph>{paint('quiet', `Shrunk ${shrinkage}.`)}</Paragraph>
@@ -77,12 +83,19 @@ function Problem({ title, message, isGold }: { title: string; message: string; i
   )
 }
 
+/** A diagnosis explains one check in one run. Without `check`, this finds the diagnosis of a fatal error. */
+function findDiagnosis(run: RunState, check: CheckResult | undefined): Diagnosis | undefined {
+  return getReport(run)?.mistakes.find((mistake) =>
+    check === undefined
+      ? mistake.check === undefined
+      : mistake.check === check.id && isSameRun(mistake, check),
+  )
+}
+
 /** Falls back to the check's rule if no known mistake was detected. */
 function LikelyCause({ run, check }: { run: RunState; check: CheckResult | undefined }) {
   const { paint } = useTheme()
-  const mistakes = getReport(run)?.mistakes ?? []
-  const mistake = mistakes.find((candidate) => isSameRun(candidate, check)) ?? mistakes[0]
-  const others = mistakes.filter((other) => other !== mistake).map(({ title }) => title)
+  const mistake = findDiagnosis(run, check)
   const advice = paintCodeSpans(sanitize(mistake?.fix ?? check?.rule ?? ''), paint)
   if (!advice) return null
   return (
@@ -91,9 +104,6 @@ function LikelyCause({ run, check }: { run: RunState; check: CheckResult | undef
         <Paragraph>{paint('title', 'Likely cause: ') + paint('strong', sanitize(mistake.title))}</Paragraph>
       )}
       <Paragraph>{(mistake ? paint('fresh', 'Fix: ') : paint('title', 'Rule: ')) + advice}</Paragraph>
-      {others.length > 0 && (
-        <Paragraph>{paint('quiet', `Other likely mistakes: ${sanitize(others.join('; '))}`)}</Paragraph>
-      )}
     </Box>
   )
 }

@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest'
+import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
+import { createTempDir, programPath } from './workbench.ts'
+
+const fuzzArgs = (program: string, ...flags: string[]) => [
+  'fuzz',
+  '1.5',
+  '--file',
+  programPath('1.5', program),
+  ...flags,
+]
+
+it('summarizes what the runs covered, across batches', async () => {
+  const { coverage, report } = await runJson(fuzzArgs('solution.ts', '--runs', '70'))
+  expect(report).toBeNull()
+  expect(coverage.runs).toBe(70)
+  expect(coverage.minNodes).toBeLessThan(coverage.maxNodes)
+  expect(coverage.runsWithFault.partition).toBeGreaterThan(0)
+  expect(coverage.runsWithFault.crash).toBeUndefined()
+})
+
+it('prints the summary and suggests another seed', async () => {
+  const stdout = await expectSuccess(fuzzArgs('solution.ts', '--runs', '3', '--seed', '4'))
+  expect(stdout).toContain('No failure in 3 generated runs')
+  expect(stdout).toContain('fuzz 1.5 --seed 5 --file')
+})
+
+it('stops at the time limit', async () => {
+  expect((await runJson(fuzzArgs('solution.ts', '--seconds', '1'))).report).toBeNull()
+})
+
+it('ends in a shrunk failure that replays', async () => {
+  const program = 'mistakes/gives-up-retrying.ts'
+  const { code, stdout } = await runWorkbench(fuzzArgs(program, '--runs', '200', '--json'))
+  expect(code).toBe(1)
+  const failure = JSON.parse(stdout).report.checks.find(
+    ({ status }: { status: string }) => status === 'failed',
+  )
+  expect(failure).toMatchObject({ id: 'healed', scenario: 'generated' })
+  expect(failure.size.requests).toBeLessThan(failure.shrunkFrom.requests)
+  expect((await runWorkbench(['replay', failure.replay, '--file', programPath('1.5', program)])).code).toBe(1)
+})
+
+it('reports a build error', async () => {
+  const cwd = createTempDir({ 'a.ts': 'export default (' })
+  const { code, stdout } = await runWorkbench('fuzz 1.5 --file a.ts --json', { cwd })
+  expect([code, JSON.parse(stdout).report.verdict]).toEqual([1, 'build-error'])
+})
+
+it.each([
+  ['fuzz 1.1', 'no-fault-model'],
+  ['fuzz 1.5 --runs 5 --seconds 5', /--runs.*--seconds|--seconds.*--runs/],
+  ['fuzz 1.5 --runs 0', /--runs/],
+])('rejects %s', async (args, expected) => {
+  await expectUsageError(args, expected)
+})
