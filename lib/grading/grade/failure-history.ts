@@ -26,9 +26,10 @@ export function createRelevanceTest(run: Run, finding?: Violation): (evidence: E
 }
 
 /** In a store, any event about the entry's key counts. In a membership list, any event about the member does. */
-function createValueTest({ index }: Run, value: Value): (event: TraceEvent) => boolean {
+function createValueTest({ index, trace }: Run, value: Value): (event: TraceEvent) => boolean {
   const record = index.replicaState.get(valueKey(value))?.record
   const subject = (record?.key ?? record?.node ?? value) as Value
+  const isNode = trace.plan.nodes.includes(subject as string)
   // A value that came back with the wrong type is still the same value.
   const forms = [subject, coerceToOtherType(subject) ?? subject]
   return (event) => {
@@ -36,6 +37,9 @@ function createValueTest({ index }: Run, value: Value): (event: TraceEvent) => b
       return forms.includes((event.record?.key ?? event.record?.node ?? event.value) as Value)
     if (!('message' in event)) return 'node' in event && event.node === subject
     const body = index.sent[event.message]?.event.body
+    // Tables of nodes, such as heartbeat tables, name a member only in a key.
+    if (isNode && Object.values(body ?? {}).some((field) => Object.hasOwn(Object(field), String(subject))))
+      return true
     return (
       [event.src, event.dest].includes(subject as string) || forms.some((form) => containsValue(body, form))
     )

@@ -1,5 +1,5 @@
 import type { Rng } from '../../simulator/random.ts'
-import { defaultCaps, type PlanDraft, type ResourceCaps } from '../../simulator/trace/plan.ts'
+import { defaultCaps, type Fault, type PlanDraft, type ResourceCaps } from '../../simulator/trace/plan.ts'
 import type { Scenario } from '../grade/grader.ts'
 import type { FaultModel } from './fault-model.ts'
 import { drawFaultSchedule, type FaultSchedule } from './fault-schedule.ts'
@@ -13,6 +13,8 @@ type GeneratedScenarioSpec = {
   faultModel: FaultModel
   /** Builds the client requests and the rest of the plan. The schedule's network settings are applied afterward. */
   workload(rng: Rng, schedule: FaultSchedule): PlanDraft
+  /** Task-specific faults that a fault model can't express. They are added to the schedule's. */
+  extraFaults?(rng: Rng, schedule: FaultSchedule): Fault[]
 }
 
 /** A scenario whose cluster size and faults are drawn from a fault model, differently for every seed. */
@@ -25,6 +27,7 @@ export function generatedScenario(spec: GeneratedScenarioSpec): Scenario {
     faultModel,
     plan(rng, seed) {
       const schedule = drawFaultSchedule(faultModel, rng, seed)
+      schedule.network.faults.push(...(spec.extraFaults?.(rng, schedule) ?? []))
       const draft = workload(rng, schedule)
       return { ...draft, ...schedule.network, caps: scaleCaps(draft) }
     },
