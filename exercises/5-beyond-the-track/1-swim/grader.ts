@@ -1,4 +1,4 @@
-import type { Check, Grader, Mistake } from '#checks'
+import type { Check, Grader } from '#checks'
 import { repliesCheck } from '../../shared-checks.ts'
 import { contract, replySchemas } from './bounds.ts'
 import { checkIncarnations, checkNoFalseDrops, checkNoFalseSuspicions } from './checks/accuracy.ts'
@@ -11,14 +11,13 @@ import { noSuspicionPeriod } from './mistakes/drops-at-once.ts'
 import { endlessSuspicion } from './mistakes/endless-suspicion.ts'
 import { heartbeatsToAll } from './mistakes/heartbeats-to-all.ts'
 import { noIndirectPing } from './mistakes/no-indirect-ping.ts'
-import { raisesPeerIncarnation } from './mistakes/raises-for-others.ts'
 import { rejoinsWithOldIncarnation } from './mistakes/returns-with-old-number.ts'
 import { updatesNotGossiped } from './mistakes/spreads-no-news.ts'
 import { scaling } from './scaling.ts'
 import { scenarios } from './scenarios.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
-const crashScenarios = ['lossy', 'crash']
+const crashScenarios = ['crash', 'generated-crashes']
 
 /** These aren't shrunk: removing nodes changes the whole run, and the chart handles any cluster size. */
 const clusterChecks: Check[] = [
@@ -44,7 +43,7 @@ const clusterChecks: Check[] = [
   {
     id: 'back',
     name: 'Restarted nodes rejoin within 15 s',
-    scenarios: ['join', 'crash'],
+    scenarios: crashScenarios,
     evaluate: checkRejoin,
   },
   {
@@ -65,7 +64,7 @@ const clusterChecks: Check[] = [
     id: 'small',
     name: 'At most 8 node IDs per message',
     gold: true,
-    scenarios: ['calm', ...crashScenarios],
+    scenarios: ['calm', 'crash'],
     evaluate: checkMessageSize,
   },
 ]
@@ -82,23 +81,16 @@ const checks: Check[] = [
   ...clusterChecks.map((check) => ({ ...check, shrinkable: false })),
 ]
 
-/** A malformed membership list rules out all of these diagnoses. */
 const mistakes = [
   heartbeatsToAll,
   updatesNotGossiped,
   noIndirectPing,
   noSuspicionPeriod,
-  raisesPeerIncarnation,
   refutesWithOldIncarnation,
   endlessSuspicion,
   droppedNodeCannotRejoin,
   rejoinsWithOldIncarnation,
-].map(
-  (mistake): Mistake => ({
-    ...mistake,
-    isRefutedBy: (run) => checkMembershipLists(run).kind === 'fails' || mistake.isRefutedBy?.(run) === true,
-  }),
-)
+]
 
 const takeaways = [
   "Why detection time doesn't grow: a larger cluster has more targets, but also more nodes pinging. Each node is pinged about once a second at any size, and only dissemination takes longer. Measure your program: `npx workbench scale 5.1`",

@@ -1,6 +1,7 @@
 import type { Scenario } from '#checks'
 import {
   buildPeriodicPlan,
+  generatedScenario,
   nodeIds,
   partitionBetween,
   pickRandom,
@@ -9,14 +10,15 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Fault, PlanDraft } from '#trace'
-import { messageLossGoal } from '../../shared-scenarios.ts'
 import { contract, dropWithinMs, observe, rejoinWithinMs, suspicionMs } from './bounds.ts'
+
+const latency = { kind: 'uniform', min: 10, max: 50 } as const
 
 /** Reads every node's membership list at `readAt`, then ends the run. */
 export function buildClusterPlan(size: number, readAt: number, faults: Fault[]): PlanDraft {
   const nodes = nodeIds(size)
   return buildPeriodicPlan(nodes, readAllNodes(readAt, nodes, 'members'), {
-    latency: { kind: 'uniform', min: 10, max: 50 },
+    latency,
     chart: { kind: 'members' },
     contract,
     observe,
@@ -26,19 +28,19 @@ export function buildClusterPlan(size: number, readAt: number, faults: Fault[]):
 }
 
 const stallMs = 4000
-/** Long enough for any suspicion caused by a stall to time out. */
-const stallSpacingMs = stallMs + suspicionMs + 1000
+/** Long enough for a restarted node to rejoin before the next fault. */
+const recoveryMs = rejoinWithinMs + 1000
 
 export const scenarios: Scenario[] = [
   { name: 'calm', title: '20 nodes, no faults.', seeds: 1, plan: () => buildClusterPlan(20, 15_000, []) },
   {
     name: 'bad-link',
     title: 'Eight nodes with one broken link.',
-    seeds: 2,
+    seeds: 1,
     plan(rng) {
       const order = toShuffled(rng, nodeIds(8))
       const links = partitionBetween(order.slice(0, 1), order.slice(1, 2))
-      // The probability that no ping uses this link in either run is (6/7)^116, about 2·10⁻⁸.
+      // The probability that no ping uses this link is (6/7)^58, about 10⁻⁴.
       return buildClusterPlan(8, 30_000, [
         { kind: 'partition', name: 'one link', from: 0, to: 31_000, links },
       ])
@@ -46,49 +48,18 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'stall',
-    title: 'Twelve nodes; two stall for 4 s each, at different times.',
-    seeds: 2,
-    plan(rng) {
-      const first = randInt(rng, 2000, 3000)
-      const stalls = toShuffled(rng, nodeIds(12))
-        .slice(0, 2)
-        .map((node, index): Fault => {
-          const from = first + index * stallSpacingMs
-          return { kind: 'pause', node, from, to: from + stallMs }
-        })
-      return buildClusterPlan(12, first + 2 * stallSpacingMs, stalls)
-    },
-  },
-  {
-    name: 'join',
-    title: 'Eight nodes; one is down from the start and joins at 25 s.',
+    title: 'Twelve nodes; one stalls for 4 s.',
     seeds: 1,
     plan(rng) {
-      const restartAt = 25_000
-      return buildClusterPlan(8, restartAt + rejoinWithinMs, [
-        { kind: 'crash', node: pickRandom(rng, nodeIds(8)), at: 0, restartAt },
-      ])
+      const from = randInt(rng, 2000, 3000)
+      const stall: Fault = { kind: 'pause', node: pickRandom(rng, nodeIds(12)), from, to: from + stallMs }
+      return buildClusterPlan(12, stall.to + suspicionMs + 1000, [stall])
     },
-  },
-  {
-    name: 'lossy',
-    title: 'Twelve nodes with 5% message loss; one crashes.',
-    seeds: 2,
-    plan(rng) {
-      const at = randInt(rng, 2000, 5000)
-      return {
-        ...buildClusterPlan(12, at + dropWithinMs, [
-          { kind: 'crash', node: pickRandom(rng, nodeIds(12)), at },
-        ]),
-        loss: 0.05,
-      }
-    },
-    coverageGoals: [messageLossGoal],
   },
   {
     name: 'crash',
     title: '20 nodes; one crashes and restarts 35 s later.',
-    seeds: 2,
+    seeds: 1,
     plan(rng) {
       const at = randInt(rng, 2000, 6000)
       const restartAt = at + 35_000
@@ -97,4 +68,39 @@ export const scenarios: Scenario[] = [
       ])
     },
   },
+  generatedScenario({
+    name: 'generated-stalls',
+    seeds: 8,
+    faultModel: {
+      nodes: { min: 4, max: 6 },
+      latency,
+      startMs: { min: 500, max: 2000 },
+      maxPhases: 6,
+      pauses: { durationMs: { min: 2500, max: stallMs } },
+      // A node needs about 5 s between stalls to learn of a suspicion and spread its refutation.
+      gapMs: { min: 5000, max: 8000 },
+    },
+    workload: (_, { nodes, endsAt }) => buildClusterPlan(nodes.length, endsAt + suspicionMs + 1000, []),
+  }),
+  generatedScenario({
+    name: 'generated-crashes',
+    seeds: 4,
+    faultModel: {
+      nodes: { min: 4, max: 6 },
+      latency,
+      startMs: { min: 1000, max: 3000 },
+      maxPhases: 2,
+      pauses: { durationMs: { min: 2000, max: 3000 } },
+      crashes: { maxCount: 2, downMs: { min: 5000, max: 40_000 } },
+      gapMs: { min: recoveryMs, max: recoveryMs + 2000 },
+      loss: 0.05,
+    },
+    // The last node to fail later crashes for good, because state left over from a recovery can prevent its detection.
+    extraFaults(rng, { nodes, phases, endsAt }) {
+      const node = nodes.find((other) => !phases.at(-1)?.liveNodes.includes(other)) ?? pickRandom(rng, nodes)
+      return [{ kind: 'crash', node, at: endsAt + recoveryMs }]
+    },
+    workload: (_, { nodes, endsAt }) =>
+      buildClusterPlan(nodes.length, endsAt + recoveryMs + dropWithinMs, []),
+  }),
 ]

@@ -1,15 +1,16 @@
 import type { Scenario } from '#checks'
-import { nodeIds, partitionBetween, pickRandom, type Rng, randInt } from '#scenarios'
+import { generatedScenario, nodeIds, partitionBetween, pickRandom, type Rng, randInt } from '#scenarios'
 import type { Fault, PlanDraft } from '#trace'
-import { messageLossGoal } from '../../shared-scenarios.ts'
 import { contract, thresholds } from './bounds.ts'
+
+const latency = { kind: 'uniform', min: 10, max: 50 } as const
 
 /** Polls every node, cycling through the thresholds. Small clusters are polled more often for a smoother chart. */
 function buildPolledPlan(size: number, until: number, faults: Fault[], model?: string): PlanDraft {
   const rounds = thresholds.map((threshold) => [{ type: 'suspicion', threshold, ...(model && { model }) }])
   return {
     nodes: nodeIds(size),
-    latency: { kind: 'uniform', min: 10, max: 50 },
+    latency,
     operations: [],
     polls: [{ from: 250, everyMs: size <= 3 ? 700 : 2500, rounds }],
     chart: { kind: 'levels', field: 'phi', lines: thresholds },
@@ -19,13 +20,8 @@ function buildPolledPlan(size: number, until: number, faults: Fault[], model?: s
   }
 }
 
-/** `settleMs` must be long enough to collect five gaps, both before the crash and after the restart. */
-function buildOutagePlan(rng: Rng, size: number, settleMs: number): PlanDraft {
-  const at = settleMs + randInt(rng, 0, 3000)
-  const restartAt = at + 25_000
-  return buildPolledPlan(size, restartAt + settleMs, [
-    { kind: 'crash', node: pickRandom(rng, nodeIds(size)), at, restartAt },
-  ])
+function drawClockJump(rng: Rng, nodes: string[], from: number, to: number): Fault {
+  return { kind: 'clock-step', node: pickRandom(rng, nodes), at: randInt(rng, from, to), stepMs: 60_000 }
 }
 
 export const scenarios: Scenario[] = [
@@ -33,7 +29,13 @@ export const scenarios: Scenario[] = [
     name: 'pair',
     title: 'Two nodes; one crashes for 25 s.',
     seeds: 1,
-    plan: (rng) => buildOutagePlan(rng, 2, 12_000),
+    plan(rng) {
+      // 12 s is long enough to collect five gaps, both before the crash and after the restart.
+      const at = 12_000 + randInt(rng, 0, 3000)
+      return buildPolledPlan(2, at + 37_000, [
+        { kind: 'crash', node: pickRandom(rng, nodeIds(2)), at, restartAt: at + 25_000 },
+      ])
+    },
   },
   {
     name: 'far',
@@ -49,30 +51,9 @@ export const scenarios: Scenario[] = [
     name: 'clock',
     title: "Four nodes; one node's clock jumps ahead by a minute.",
     seeds: 1,
-    plan: (rng) =>
-      buildPolledPlan(4, 35_000, [
-        {
-          kind: 'clock-step',
-          node: pickRandom(rng, nodeIds(4)),
-          at: randInt(rng, 20_000, 25_000),
-          stepMs: 60_000,
-        },
-      ]),
+    plan: (rng) => buildPolledPlan(4, 35_000, [drawClockJump(rng, nodeIds(4), 20_000, 25_000)]),
   },
   { name: 'calm', title: 'Eight nodes, no faults.', seeds: 1, plan: () => buildPolledPlan(8, 60_000, []) },
-  {
-    name: 'crash',
-    title: 'Eight nodes; one crashes for 25 s.',
-    seeds: 1,
-    plan: (rng) => buildOutagePlan(rng, 8, 20_000),
-  },
-  {
-    name: 'lossy',
-    title: 'Eight nodes with 60% message loss after 35 s.',
-    seeds: 1,
-    plan: () => buildPolledPlan(8, 70_000, [{ kind: 'loss', from: 35_000, to: 70_000, probability: 0.6 }]),
-    coverageGoals: [messageLossGoal],
-  },
   {
     name: 'normal',
     title: 'Three nodes using the normal model; one crashes.',
@@ -80,4 +61,19 @@ export const scenarios: Scenario[] = [
     plan: (rng) =>
       buildPolledPlan(3, 40_000, [{ kind: 'crash', node: 'n3', at: randInt(rng, 24_000, 27_000) }], 'normal'),
   },
+  generatedScenario({
+    seeds: 6,
+    faultModel: {
+      nodes: { min: 3, max: 6 },
+      latency,
+      startMs: { min: 8000, max: 14_000 },
+      maxPhases: 3,
+      gapMs: { min: 2000, max: 12_000 },
+      partitions: { durationMs: { min: 3000, max: 60_000 } },
+      crashes: { maxCount: 3, downMs: { min: 1500, max: 30_000 } },
+      loss: 0.4,
+    },
+    extraFaults: (rng, { nodes, endsAt }) => (rng() < 0.5 ? [drawClockJump(rng, nodes, 1000, endsAt)] : []),
+    workload: (_, { nodes, endsAt }) => buildPolledPlan(nodes.length, endsAt + 14_000, []),
+  }),
 ]

@@ -1,41 +1,56 @@
-import { type Finding, fail, getMemberHistory, holds, type MembershipEntry, type Run, step } from '#checks'
-import { describeChange, findCrash, findRefutation, getAllChanges } from './history.ts'
+import {
+  type Finding,
+  fail,
+  formatTime,
+  getMemberHistory,
+  holds,
+  type MembershipEntry,
+  type Run,
+  step,
+} from '#checks'
+import { suspicionMs } from '../bounds.ts'
+import { describeChange, findRefutation, getAllChanges, getCrashes } from './history.ts'
 
 // An observer is the node that owns a membership list. A finding's `value` selects the member to show in the chart.
 
-/** The first drop where neither the observer nor the member had crashed. */
-export function findFalseDrop(run: Run): MembershipEntry | undefined {
-  const crash = findCrash(run)
-  return getAllChanges(run).find(
-    ({ state, observer, member, at }) =>
-      state === 'dropped' &&
-      (crash === undefined || at < crash.at || ![observer, member].includes(crash.node)),
-  )
-}
-
 export function checkNoFalseDrops(run: Run): Finding {
-  const drop = findFalseDrop(run)
+  const drop = getAllChanges(run).find(
+    ({ state, member, at }) =>
+      state === 'dropped' && !getCrashes(run).some((crash) => crash.node === member && crash.at <= at),
+  )
   if (drop === undefined) return holds
-  const { member, observer, incarnation, at } = drop
+  const { member, observer, at } = drop
+  // The window includes any earlier suspicion whose timer could have caused the drop.
+  const recent = getMemberHistory(run, member).filter(
+    (entry) =>
+      entry.observer === observer && entry.event.id < drop.event.id && entry.at >= at - 1.5 * suspicionMs,
+  )
+  const suspicion = recent.findLast(({ state }) => state === 'suspect')
+  const since = (recent.find(({ state }) => state === 'suspect')?.at ?? at) - suspicionMs / 2
   const pauses = run.trace.events
     .filter((event) => event.kind === 'pause' || event.kind === 'resume')
-    .filter((event) => event.node === member && event.at <= at)
-  const suspicion = getMemberHistory(run, member).findLast(
-    (entry) => entry.observer === observer && entry.state === 'suspect' && entry.at <= at,
-  )
-  const refutation = findRefutation(run, member, incarnation)
+    .filter((event) => event.node === member && since <= event.at && event.at <= at)
+  const refutation = suspicion && findRefutation(run, member, suspicion.incarnation)
   return fail({
     reason: 'live-member-dropped',
-    message: `${observer} dropped ${member}, which hadn't crashed.`,
-    at,
+    message: `${observer} dropped ${member}, which hadn't crashed. ${describeStateBefore(drop, suspicion)}`,
     value: member,
     steps: [
       ...pauses.map(step.fault),
-      suspicion && describeChange(run, suspicion),
-      refutation && describeChange(run, refutation),
+      refutation && refutation.at <= at && describeChange(run, refutation),
+      ...recent.filter((entry) => entry.at > Math.max(0, since)).map((entry) => describeChange(run, entry)),
       step.cause(describeChange(run, drop)),
     ],
   })
+}
+
+function describeStateBefore(drop: MembershipEntry, suspicion: MembershipEntry | undefined): string {
+  const { member, at, incarnation, event } = drop
+  const held = `${member} as ${event.record?.state} with incarnation ${incarnation}`
+  if (suspicion === undefined || event.record?.state !== 'suspect')
+    return `It ${suspicion && suspicion.incarnation < incarnation ? 'already had the refutation, and ' : ''}listed ${held}.`
+  const isEarly = at - suspicion.at < suspicionMs
+  return `It had listed ${held} for ${formatTime(at - suspicion.at)}${isEarly ? ', but a suspect has 10 s to refute' : ''}.`
 }
 
 /** The first entry that isn't "alive", and the observer's last message to that member that a partition dropped. */
@@ -55,32 +70,25 @@ export function findFirstSuspicion(run: Run) {
 export function checkNoFalseSuspicions(run: Run): Finding {
   const { suspicion, lost } = findFirstSuspicion(run) ?? {}
   if (suspicion === undefined) return holds
-  const { member, observer, state, at } = suspicion
+  const { member, observer, state } = suspicion
   return fail({
     reason: 'reachable-member-suspected',
     message: `${observer} ${state === 'suspect' ? 'suspected' : state} ${member}, although ${member} was running and other nodes could reach it.`,
-    at,
     value: member,
     steps: [lost && step.sent(lost), describeChange(run, suspicion)],
   })
 }
 
-/** The first entry whose incarnation is higher than the member's own. */
-export function findForgedIncarnation(run: Run): MembershipEntry | undefined {
-  return getAllChanges(run).find(
+export function checkIncarnations(run: Run): Finding {
+  const entry = getAllChanges(run).find(
     ({ member, incarnation, at }) =>
       incarnation > 0 && (findRefutation(run, member, incarnation - 1)?.at ?? Number.POSITIVE_INFINITY) > at,
   )
-}
-
-export function checkIncarnations(run: Run): Finding {
-  const entry = findForgedIncarnation(run)
   if (entry === undefined) return holds
-  const { member, observer, incarnation, at } = entry
+  const { member, observer, incarnation } = entry
   return fail({
     reason: 'incarnation-raised-by-peer',
     message: `${observer} listed ${member} with incarnation ${incarnation} before ${member} did. Only a node itself may raise its incarnation.`,
-    at,
     value: member,
     steps: [describeChange(run, entry)],
   })

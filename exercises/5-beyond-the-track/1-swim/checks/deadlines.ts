@@ -11,71 +11,79 @@ import {
   type Step,
   step,
 } from '#checks'
+import type { Fault } from '#trace'
 import { disseminateWithinMs, dropWithinMs, rejoinWithinMs } from '../bounds.ts'
-import { describeChange, findCrash, getSurvivors } from './history.ts'
+import { describeChange, getCrashes } from './history.ts'
 
-export function checkCrashDetected(run: Run): Finding {
-  const crash = findCrash(run)
-  if (crash === undefined) return holds
-  return checkAllLists(run, {
-    reason: 'crashed-member-listed',
-    member: crash.node,
-    expected: 'dropped',
-    trigger: describeLastEvent(run, 'crash', crash.node),
-    from: crash.at + dropWithinMs,
-    to: crash.restartAt,
-  })
-}
+export const checkCrashDetected = forEachCrash((run, { node, at, restartAt }) => ({
+  reason: 'crashed-member-listed',
+  expected: 'dropped',
+  trigger: describeFault(run, 'crash', node, at),
+  from: at + dropWithinMs,
+  to: restartAt,
+}))
 
-export function checkDropPropagated(run: Run): Finding {
-  const crash = findCrash(run)
-  const first =
-    crash && getMemberHistory(run, crash.node).find(({ state, at }) => state === 'dropped' && at >= crash.at)
-  if (crash === undefined || first === undefined)
-    return { kind: 'skipped', skipReason: 'Not checked: no node dropped the crashed node.' }
-  return checkAllLists(run, {
-    reason: 'drop-not-propagated',
-    member: crash.node,
-    expected: 'dropped',
-    trigger: describeChange(run, first),
-    from: first.at + disseminateWithinMs,
-    to: crash.restartAt,
-  })
-}
+export const checkDropPropagated = forEachCrash((run, crash) => {
+  const first = getMemberHistory(run, crash.node).find(
+    ({ state, at }) => state === 'dropped' && at >= crash.at,
+  )
+  return (
+    first && {
+      reason: 'drop-not-propagated',
+      expected: 'dropped',
+      trigger: describeChange(run, first),
+      from: first.at + disseminateWithinMs,
+      to: crash.restartAt,
+    }
+  )
+})
 
-export function checkRejoin(run: Run): Finding {
-  const crash = findCrash(run)
-  if (crash?.restartAt === undefined) return holds
-  return checkAllLists(run, {
+export const checkRejoin = forEachCrash((run, { node, restartAt }) => {
+  if (restartAt === undefined) return undefined
+  return {
     reason: 'restarted-member-missing',
-    member: crash.node,
     expected: 'listed',
-    trigger: describeLastEvent(run, 'start', crash.node),
-    from: crash.restartAt + rejoinWithinMs,
-  })
+    trigger: describeFault(run, 'start', node, restartAt),
+    from: restartAt + rejoinWithinMs,
+    to: getCrashes(run).find((next) => next.node === node && next.at > restartAt)?.at,
+  }
+})
+
+function forEachCrash(
+  expect: (run: Run, crash: Extract<Fault, { kind: 'crash' }>) => Expectation | undefined,
+) {
+  return (run: Run): Finding => {
+    const findings = getCrashes(run).flatMap((crash) => {
+      const expectation = expect(run, crash)
+      return expectation === undefined ? [] : checkAllLists(run, crash.node, expectation)
+    })
+    if (findings.length === 0)
+      return { kind: 'skipped', skipReason: 'Not checked: no crashed node was dropped or restarted.' }
+    return findings.find(({ kind }) => kind === 'fails') ?? holds
+  }
 }
 
-function describeLastEvent({ trace }: Run, kind: 'crash' | 'start', node: string): Step | undefined {
-  const event = trace.events.findLast((event) => event.kind === kind && event.node === node)
+function describeFault({ trace }: Run, kind: 'crash' | 'start', node: string, at: number): Step | undefined {
+  const event = trace.events.find((event) => event.kind === kind && event.node === node && event.at >= at)
   return event?.kind === kind ? step.fault(event) : undefined
 }
 
-/** After `trigger`, every other node must have `member` in the `expected` state between `from` and `to`. */
+/** After `trigger`, every other node must have the crashed node in the `expected` state between `from` and `to`. */
 type Expectation = {
   reason: string
-  member: string
   expected: 'listed' | 'dropped'
   trigger: Step | undefined
   from: number
   to?: number | undefined
 }
 
-function checkAllLists(run: Run, expectation: Expectation): Finding {
-  const { reason, member, expected, trigger, from, to = run.trace.plan.until } = expectation
+function checkAllLists(run: Run, member: string, expectation: Expectation): Finding {
+  const { reason, expected, trigger, from, to = run.trace.plan.until } = expectation
   if (from >= to) return holds
   const history = getMemberHistory(run, member)
   const isWrong = ({ state }: MembershipEntry) => (state === 'dropped') !== (expected === 'dropped')
-  const late = getSurvivors(run)
+  const late = run.trace.plan.nodes
+    .filter((node) => node !== member)
     .flatMap((observer) => membershipEntryAt(history, observer, from) ?? [])
     .filter(isWrong)
   const first = late[0] ?? history.find((entry) => from < entry.at && entry.at < to && isWrong(entry))

@@ -2,20 +2,24 @@ import {
   formatType,
   getMemberHistory,
   type MembershipEntry,
+  membershipEntryAt,
   memoizePerRun,
   type Run,
   type Step,
   step,
+  type Violation,
 } from '#checks'
 import { containsValue, type Json, type SentMessage } from '#trace'
 
-/** Graded scenarios have at most one crash. */
-export function findCrash({ trace }: Run) {
-  return trace.plan.faults.find((fault) => fault.kind === 'crash')
+export function getCrashes({ trace }: Run) {
+  return trace.plan.faults.filter((fault) => fault.kind === 'crash')
 }
 
-export function getSurvivors(run: Run): string[] {
-  return run.trace.plan.nodes.filter((node) => node !== findCrash(run)?.node)
+/** The entry that a finding is about: the last step's node is the observer, and the finding's value is the member. */
+export function findFailingEntry(run: Run, finding: Violation | undefined, reason: string) {
+  if (finding?.reason !== reason) return undefined
+  const history = getMemberHistory(run, String(finding.value))
+  return membershipEntryAt(history, finding.steps.at(-1)?.node ?? '', finding.at)
 }
 
 /** Every change to any membership list, in time order. */
@@ -38,17 +42,25 @@ export function findTriggerMessage(
   return event?.kind === 'deliver' ? index.sent[event.message] : undefined
 }
 
+export function getDeliveries({ index }: Run) {
+  return index.serverMessages.flatMap(({ event, deliveries }) =>
+    deliveries.map((delivery) => ({ ...event, delivery })),
+  )
+}
+
+export function getTimerSends({ trace, index }: Run, node: string | undefined) {
+  const sends = index.serverMessages.map(({ event }) => event)
+  return sends.filter(({ src, cause }) => src === node && trace.events[cause ?? -1]?.kind !== 'deliver')
+}
+
 export function describeChange(run: Run, entry: MembershipEntry): Step {
   const { observer, member, state, incarnation, event } = entry
   const message = findTriggerMessage(run, entry)?.event
-  const trigger =
-    message === undefined
-      ? 'when a timer fired'
-      : `after ${formatType(message.body.type)} from ${message.src}`
+  const trigger = message === undefined ? '' : ` after ${formatType(message.body.type)} from ${message.src}`
   const target = member === observer ? 'itself' : member
   const action =
     state === 'dropped' ? `dropped ${target}` : `listed ${target} as ${state} with incarnation ${incarnation}`
-  return step.event(event, `${observer} ${action} ${trigger}.`)
+  return step.event(event, `${observer} ${action}${trigger}.`)
 }
 
 /** Whether a message pairs `node` with `value`. Programs choose their own formats, so this can miss a match. */

@@ -46,12 +46,8 @@ export function checkMembershipLists(run: Run): Finding {
       })
     else duplicates.delete(pair)
   }
-  // Real-time runs never read the list of a node that is down from the start.
-  const started = plan.nodes.filter(
-    (node) => !plan.faults.some((fault) => fault.kind === 'crash' && fault.node === node && fault.at === 0),
-  )
   for (const member of plan.nodes) {
-    const node = started.find(
+    const node = plan.nodes.find(
       (observer) => membershipEntryAt(getMemberHistory(run, member), observer, 0) === undefined,
     )
     if (node === undefined) continue

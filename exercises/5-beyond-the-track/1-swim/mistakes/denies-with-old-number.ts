@@ -1,24 +1,21 @@
-import { formatTime, type Mistake } from '#checks'
-import { findFalseDrop } from '../checks/accuracy.ts'
-import { findRefutation, mentionsPair } from '../checks/history.ts'
+import { formatTime, type Mistake, observed } from '#checks'
+import { findFailingEntry, getAllChanges, getDeliveries, mentionsPair } from '../checks/history.ts'
 
 export const refutesWithOldIncarnation: Mistake = {
   slug: 'denies-with-old-number',
   title: "A suspect doesn't raise its incarnation",
   cause:
-    'The node refutes a suspicion without increasing its incarnation number. Peers ignore the refutation because "suspect" overrides "alive" at the same incarnation.',
+    'The node ignores the suspicion, or refutes it without increasing its incarnation number. "Suspect" overrides "alive" at the same incarnation.',
   fix: 'When a node learns that it is suspected or dropped at incarnation i, have it gossip "alive" with incarnation i + 1.',
-  supersedes: ['returns-with-old-number'],
-  evidence(run) {
-    const drop = findFalseDrop(run)
-    if (drop === undefined || run.trace.plan.nodes.some((node) => findRefutation(run, node, 0)))
-      return undefined
+  *evidence(run, finding) {
+    const drop = findFailingEntry(run, finding, 'live-member-dropped')
+    if (drop === undefined || getAllChanges(run).some(({ incarnation }) => incarnation > 0)) return
     const { member, observer, at } = drop
-    const delivery = run.index.serverMessages.find(
-      ({ event, deliveries }) =>
-        event.dest === member && deliveries.length > 0 && mentionsPair(event.body, member, 'suspect'),
-    )?.deliveries[0]
-    if (delivery === undefined || delivery.at > at) return undefined
-    return `${member} learned from ${delivery.src} at ${formatTime(delivery.at)} that it was suspected, but stayed at incarnation 0. ${observer} dropped it at ${formatTime(at)}.`
+    for (const { src, dest, body, delivery } of getDeliveries(run))
+      if (dest === member && delivery.at < at && mentionsPair(body, member, 'suspect'))
+        yield observed(
+          [delivery, drop.event],
+          `${src} told ${member} at ${formatTime(delivery.at)} that it was suspected, but ${member} stayed at incarnation 0. ${observer} dropped it at ${formatTime(at)}.`,
+        )
   },
 }

@@ -1,5 +1,5 @@
-import { formatTime, getMemberHistory, type Mistake } from '#checks'
-import { findCrash, findRefutation, mentionsPair } from '../checks/history.ts'
+import { formatTime, getMemberHistory, type Mistake, observed } from '#checks'
+import { findFailingEntry, findRefutation, getDeliveries, mentionsPair } from '../checks/history.ts'
 
 export const droppedNodeCannotRejoin: Mistake = {
   slug: 'dropped-is-final',
@@ -7,27 +7,22 @@ export const droppedNodeCannotRejoin: Mistake = {
   cause:
     'The node ignores all updates about a dropped peer, even those that carry a higher incarnation number.',
   fix: 'Compare incarnation numbers first. An update with a higher number overrides even a "dropped" entry.',
-  evidence(run) {
-    const crash = findCrash(run)
-    if (crash === undefined) return undefined
-    const { node } = crash
-    const history = getMemberHistory(run, node)
-    const drops = history.filter(({ state, observer }) => state === 'dropped' && observer !== node)
-    if (drops.some((drop) => history.some(({ observer, at }) => observer === drop.observer && at > drop.at)))
-      return undefined
-    for (const drop of drops) {
-      const refutation = findRefutation(run, node, drop.incarnation)
-      if (refutation === undefined || refutation.state !== 'alive' || refutation.at < drop.at) continue
-      const delivery = run.index.serverMessages.find(
-        ({ event: { src, dest, at, body } }) =>
-          src === node &&
-          dest === drop.observer &&
-          at >= refutation.at &&
-          mentionsPair(body, node, refutation.incarnation),
-      )?.deliveries[0]
-      if (delivery !== undefined)
-        return `${drop.observer} dropped ${node} at incarnation ${drop.incarnation}. It received incarnation ${refutation.incarnation} from the restarted ${node} at ${formatTime(delivery.at)}, but never listed it again.`
-    }
-    return undefined
+  *evidence(run, finding) {
+    const drop = findFailingEntry(run, finding, 'restarted-member-missing')
+    const refutation = drop && findRefutation(run, drop.member, drop.incarnation)
+    if (drop === undefined || refutation?.state !== 'alive') return
+    const { observer, member } = drop
+    const { incarnation } = refutation
+    const history = getMemberHistory(run, member)
+    const isUndone = (old: typeof drop) =>
+      history.some((later) => later.observer === old.observer && later.at > old.at)
+    if (history.some((entry) => entry.state === 'dropped' && isUndone(entry))) return
+    const since = Math.max(refutation.at, drop.at)
+    for (const { src, dest, at, body, delivery } of getDeliveries(run))
+      if (src === member && dest === observer && at >= since && mentionsPair(body, member, incarnation))
+        yield observed(
+          [drop.event, delivery],
+          `${observer} dropped ${member} at incarnation ${drop.incarnation}. It received incarnation ${incarnation} from ${member} at ${formatTime(delivery.at)}, but never listed it again.`,
+        )
   },
 }

@@ -1,21 +1,22 @@
-import { formatTime, type Mistake } from '#checks'
-import { findFalseDrop } from '../checks/accuracy.ts'
-import { getAllChanges } from '../checks/history.ts'
+import { formatTime, type Mistake, observed } from '#checks'
+import { findFailingEntry, getAllChanges } from '../checks/history.ts'
 
 export const noSuspicionPeriod: Mistake = {
   slug: 'drops-at-once',
   title: 'No suspicion period',
-  cause: "The node drops a slow peer without giving that peer time to show that it's alive.",
-  fix: 'Mark an unresponsive node as "suspect", and drop it only if it does not refute the suspicion within 10 s.',
+  cause:
+    'The node drops a slow peer without giving it time to refute, or omits suspects from its membership list.',
+  fix: 'Mark an unresponsive node as "suspect" and keep listing it. Drop it only if it does not refute the suspicion within 10 s.',
   isRefutedBy: (run) => getAllChanges(run).some(({ state }) => state === 'suspect'),
-  evidence(run) {
-    const drop = findFalseDrop(run)
-    if (drop === undefined || getAllChanges(run).some(({ state }) => state === 'suspect')) return undefined
-    const isStalled = run.trace.plan.faults.some(
-      (fault) =>
-        fault.kind === 'pause' && fault.node === drop.member && fault.from < drop.at && drop.at <= fault.to,
-    )
-    if (!isStalled) return undefined
-    return `${drop.observer} dropped ${drop.member} at ${formatTime(drop.at)}, while ${drop.member} was only paused. No node ever listed a suspect.`
+  *evidence(run, finding) {
+    const drop = findFailingEntry(run, finding, 'live-member-dropped')
+    if (drop === undefined) return
+    const { observer, member, at } = drop
+    for (const fault of run.trace.plan.faults)
+      if (fault.kind === 'pause' && fault.node === member && fault.from < at && at <= fault.to)
+        yield observed(
+          [drop.event],
+          `${observer} dropped ${member} at ${formatTime(at)}, while ${member} was only paused. No node ever listed a suspect.`,
+        )
   },
 }

@@ -1,5 +1,6 @@
-import { formatTime, type Mistake } from '#checks'
+import { formatTime, type Mistake, observed } from '#checks'
 import { findFirstSuspicion } from '../checks/accuracy.ts'
+import { getTimerSends } from '../checks/history.ts'
 
 export const noIndirectPing: Mistake = {
   slug: 'no-indirect-ping',
@@ -7,20 +8,19 @@ export const noIndirectPing: Mistake = {
   cause:
     'The node assumes that a peer has failed after one unanswered ping, although the fault may be in the link between them.',
   fix: "If a node doesn't ack within 300 ms, ask three peers to ping it. Suspect the node if none of them gets an ack.",
-  evidence(run) {
-    const { suspicion, lost: ping } = findFirstSuspicion(run) ?? {}
-    const lost = ping?.event
-    if (suspicion === undefined || lost === undefined || suspicion.at + 1000 > run.trace.end.at)
-      return undefined
-    const sends = run.index.serverMessages
-      .map(({ event }) => event)
-      .filter(({ src, at }) => src === suspicion.observer && lost.at <= at && at < suspicion.at + 1000)
-      .filter(({ cause }) => run.trace.events[cause ?? -1]?.kind !== 'deliver')
+  *evidence(run, finding) {
+    const { suspicion, lost } = findFirstSuspicion(run) ?? {}
+    if (!suspicion || !lost || finding?.reason !== 'reachable-member-suspected') return
+    const { observer, member, at } = suspicion
+    const ping = lost.event
+    const sends = getTimerSends(run, observer).filter((send) => ping.at <= send.at && send.at < at + 1000)
     const areAllPeriodicPings = sends.every(
-      ({ body, at }, index) =>
-        body.type === lost.body.type && (index === 0 || at - (sends[index - 1]?.at ?? 0) > 900),
+      (send, index) => send.body.type === ping.body.type && send.at - (sends[index - 1]?.at ?? -1000) > 900,
     )
-    if (!areAllPeriodicPings) return undefined
-    return `The broken link dropped ${suspicion.observer}'s "${lost.body.type}" to ${suspicion.member} at ${formatTime(lost.at)}. At ${formatTime(suspicion.at)}, ${suspicion.observer} stopped listing it as alive without asking any other node.`
+    if (sends[0] === ping && areAllPeriodicPings && at + 1000 <= run.trace.end.at)
+      yield observed(
+        [ping, suspicion.event],
+        `The broken link dropped ${observer}'s "${ping.body.type}" to ${member} at ${formatTime(ping.at)}. At ${formatTime(at)}, ${observer} stopped listing it as alive without asking any other node.`,
+      )
   },
 }

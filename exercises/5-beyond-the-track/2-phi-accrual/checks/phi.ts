@@ -5,6 +5,8 @@ import {
   formatTime,
   formatValue,
   holds,
+  type Mistake,
+  observed,
   pluralize,
   type Run,
   step,
@@ -26,20 +28,26 @@ export function checkPhi(run: Run): Finding {
   return wrong === undefined ? holds : failReading(wrong)
 }
 
-/** Returns evidence for a mistake if some φ is wrong, and one of the rule `changes` reproduces every reported φ. */
+/** Detects a mistake if one of the rule `changes` reproduces every reported φ, in every failing run. */
 export function detectRuleChange(
-  run: Run,
   description: string,
   ...changes: Partial<DetectorRules>[]
-): string | undefined {
-  const wrong = replayReference(run).readings.find((reading) => !isWithinTolerance(reading))
-  if (wrong === undefined) return undefined
-  const isExplained = changes.some((change) =>
-    replay(run, { ...referenceRules, ...change }).readings.every((reading) => isWithinTolerance(reading)),
-  )
-  return isExplained
-    ? `${describeMismatch(wrong)} Every φ in the run matches a detector where ${description}.`
-    : undefined
+): Pick<Mistake, 'evidence' | 'isRefutedBy'> {
+  const isExplained = (run: Run) =>
+    changes.some((change) =>
+      replay(run, { ...referenceRules, ...change }).readings.every((reading) => isWithinTolerance(reading)),
+    )
+  return {
+    isRefutedBy: (run) => run.trace.plan.scenario !== 'normal' && !isExplained(run),
+    *evidence(run, finding) {
+      const wrong = replayReference(run).readings.find((reading) => !isWithinTolerance(reading))
+      if (wrong !== undefined && finding?.reason === 'wrong-phi' && isExplained(run))
+        yield observed(
+          [wrong.peerState?.delivery, wrong.reply],
+          `Every φ in the run matches a detector where ${description}.`,
+        )
+    },
+  }
 }
 
 export function checkNormalPhi(run: Run): Finding {
@@ -108,12 +116,12 @@ export function checkUpdateInterval(run: Run): Finding {
   const { updateCount } = replayReference(run)
   const intervalMs = (until * nodes.length * (nodes.length - 1)) / updateCount
   if (intervalMs <= maxUpdateIntervalMs) return holds
-  const observed = updateCount === 0 ? 'none arrived' : `it took ${formatTime(intervalMs)}`
+  const outcome = updateCount === 0 ? 'none arrived' : `it took ${formatTime(intervalMs)}`
   const [node = ''] = nodes
   const lastSent = run.index.serverMessages.at(-1)
   return fail({
     reason: 'updates-too-rare',
-    message: `On average, a node should receive a newer entry for each peer every ${formatTime(maxUpdateIntervalMs)}, but ${observed}.`,
+    message: `On average, a node should receive a newer entry for each peer every ${formatTime(maxUpdateIntervalMs)}, but ${outcome}.`,
     steps: [lastSent ? step.sent(lastSent) : step.missing(until, `${node} sent no heartbeats.`, { node })],
   })
 }
@@ -128,22 +136,22 @@ function isWithinTolerance(
 }
 
 function formatPhi(phi: PhiReading['actual']): string {
+  if (typeof phi === 'string') return `the string ${formatValue(phi)}`
   return typeof phi === 'number' ? formatNumber(phi) : formatValue(phi)
-}
-
-function describeMismatch({ node, peer, at, actual, expected }: PhiReading): string {
-  return `At ${formatTime(at)}, ${node}'s φ for ${peer} should be ${expected === undefined ? 'omitted' : formatNumber(expected)}, but it reported ${formatPhi(actual)}.`
 }
 
 /** The finding's `value` selects the peer to show in the chart. */
 function failReading(reading: PhiReading): Finding {
   const { node, peer, at, peerState, reply, expected, actual } = reading
   const gaps = peerState?.gaps ?? []
-  const summary = gaps.length < minGaps ? `fewer than ${minGaps}` : `with a mean of ${formatTime(mean(gaps))}`
+  const summary =
+    gaps.length < minGaps
+      ? `fewer than ${minGaps}`
+      : `with a mean of ${formatTime(mean(gaps))} (in ms: ${gaps.map(Math.round).join(', ')})`
   const silence = peerState ? ` after ${formatTime(at - peerState.at)} of silence` : ''
   return fail({
     reason: 'wrong-phi',
-    message: describeMismatch(reading),
+    message: `At ${formatTime(at)}, ${node}'s φ for ${peer} should be ${expected === undefined ? 'omitted' : formatNumber(expected)}, but it reported ${formatPhi(actual)}.`,
     value: peer,
     expected,
     actual,
@@ -151,7 +159,7 @@ function failReading(reading: PhiReading): Finding {
       peerState &&
         step.event(
           peerState.delivery,
-          `${node} received ${formatValue(peerState.entry)} for ${peer} from ${peerState.delivery.src}. That makes ${pluralize(gaps.length, 'gap')} in this generation, ${summary}.`,
+          `${node} received ${formatValue(peerState.entry)} for ${peer} from ${peerState.delivery.src}. Its window then had ${pluralize(gaps.length, 'gap')} from this generation, ${summary}.`,
         ),
       step.cause(step.event(reply, `${node} reported ${formatPhi(actual)} for ${peer}${silence}.`)),
     ],

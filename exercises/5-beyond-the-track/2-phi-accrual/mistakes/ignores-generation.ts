@@ -7,11 +7,9 @@ export const ignoresGeneration: Mistake = {
   cause:
     "The node compares versions but ignores generations. A peer's version resets when it restarts, so its new heartbeats look stale and it appears to be dead.",
   fix: 'Compare generations first: the entry with the higher generation is newer, regardless of version.',
-  evidence: (run) =>
-    detectRuleChange(
-      run,
-      'only versions are compared',
-      { isNewer: (entry, stored) => entry[1] > stored[1], resetsGaps: false },
-      { isNewer: (entry, stored) => entry[1] > stored[1] },
-    ),
+  ...detectRuleChange(
+    'only versions are compared',
+    { isNewer: (entry, stored) => entry[1] > stored[1], resetsGaps: false },
+    { isNewer: (entry, stored) => entry[1] > stored[1] },
+  ),
 }

@@ -4,9 +4,7 @@ import { detectRuleChange } from '../checks/phi.ts'
 export const noSlidingWindow: Mistake = {
   slug: 'keeps-all-gaps',
   title: 'No sliding window',
-  cause:
-    'The node keeps every gap between heartbeats, so over time the mean stops reflecting current network conditions.',
+  cause: 'The node keeps far more than 20 gaps, so the mean is slow to reflect current network conditions.',
   fix: 'Keep only the last 20 gaps between heartbeats.',
-  evidence: (run) =>
-    detectRuleChange(run, 'the mean is taken over all gaps', { maxGaps: Number.POSITIVE_INFINITY }),
+  ...detectRuleChange('the mean is taken over all gaps', { maxGaps: Number.POSITIVE_INFINITY }),
 }

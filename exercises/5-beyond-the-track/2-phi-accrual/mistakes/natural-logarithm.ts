@@ -7,5 +7,5 @@ export const naturalLogarithm: Mistake = {
   cause:
     'The elapsed time divided by the mean gap (t / m) gives −ln P, where P is the probability of a gap at least that long. But φ is defined as −log₁₀ P.',
   fix: 'Divide the result by Math.LN10.',
-  evidence: (run) => detectRuleChange(run, 't / m is not divided by ln 10', { divisor: 1 }),
+  ...detectRuleChange('t / m is not divided by ln 10', { divisor: 1 }),
 }

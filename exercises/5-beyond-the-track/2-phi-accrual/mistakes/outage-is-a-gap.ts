@@ -7,5 +7,5 @@ export const outageCountedAsGap: Mistake = {
   cause:
     "The node records a peer's outage as one huge gap between heartbeats. That gap inflates the mean, so φ rises too slowly the next time the peer crashes.",
   fix: "When a peer's generation increases, clear its gap history. Record the arrival time without adding a gap.",
-  evidence: (run) => detectRuleChange(run, 'gaps are kept across a restart', { resetsGaps: false }),
+  ...detectRuleChange('gaps are kept across a restart', { resetsGaps: false }),
 }

@@ -7,5 +7,5 @@ export const wallClockGaps: Mistake = {
   cause:
     'The node times heartbeats with the wall clock. When that clock jumps forward, every peer appears to have gone silent.',
   fix: 'Measure elapsed time with performance.now(), which is monotonic. Reserve node.now() for the generation number.',
-  evidence: (run) => detectRuleChange(run, 'a clock jump counts as elapsed time', { usesWallClock: true }),
+  ...detectRuleChange('a clock jump counts as elapsed time', { usesWallClock: true }),
 }

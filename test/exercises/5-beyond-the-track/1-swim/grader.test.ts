@@ -27,7 +27,7 @@ it.each<[string, string | undefined, (members: Entry[]) => Entry[]]>([
   ['invalid-member-state', undefined, (members) => members.map((entry) => ({ ...entry, state: 'dead' }))],
 ])('rejects a malformed list with %s', (reason, member, listMembers) => {
   const finding = expectFailure(
-    checkMembershipLists(runPlan(createProgram(listMembers), buildScenarioPlan(grader, 'join'))),
+    checkMembershipLists(runPlan(createProgram(listMembers), buildScenarioPlan(grader, 'bad-link'))),
   )
   expect([finding.reason, finding.value]).toEqual([reason, member])
 })
@@ -41,7 +41,7 @@ it.each<[string, (at: number) => boolean, string[]]>([
   const run = runPlan(
     createProgram((members, at) => members.slice(isDropped(at) ? 1 : 0)),
     {
-      ...buildScenarioPlan(grader, 'lossy'),
+      ...buildScenarioPlan(grader, 'crash'),
       faults: [{ kind: 'crash', node: 'n1', at: 2000 }],
       until: 40_000,
     },
@@ -57,4 +57,31 @@ it.each([
   const program = (node: Node) =>
     node.send('n1', { type: 'ping', updates: node.nodeIds.slice(0, count).join() })
   expect(checkMessageSize(runPlan(program, buildScenarioPlan(grader, 'calm'))).kind).toBe(kind)
+})
+
+it("rejects a list that raises a peer's incarnation", () => {
+  const program = (node: Node) =>
+    createProgram((members, at) =>
+      members.map((entry) => (entry.node !== node.id && at > 0 ? { ...entry, incarnation: 1 } : entry)),
+    )(node)
+  expect(findFailedChecks(grader, runPlan(program, buildScenarioPlan(grader, 'stall')))).toEqual([
+    'incarnations',
+  ])
+})
+
+it('holds a node to the deadline again when it crashes a second time', () => {
+  const program = createProgram((members, at) => members.slice(at >= 14_000 && at < 25_000 ? 1 : 0))
+  const findFailures = (until: number) =>
+    findFailedChecks(
+      grader,
+      runPlan(program, {
+        ...buildScenarioPlan(grader, 'crash'),
+        faults: [
+          { kind: 'crash', node: 'n1', at: 2000, restartAt: 20_000 },
+          { kind: 'crash', node: 'n1', at: 36_000 },
+        ],
+        until,
+      }),
+    )
+  expect([findFailures(67_000), findFailures(69_000)]).toEqual([[], ['dropped']])
 })
