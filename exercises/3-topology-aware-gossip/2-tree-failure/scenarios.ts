@@ -7,7 +7,6 @@ import {
   randomDistinctValues,
   toShuffled,
 } from '#scenarios'
-import type { Fault } from '#trace'
 import { singleNodeScenario } from '../../shared-scenarios.ts'
 import { contract } from './bounds.ts'
 import {
@@ -16,6 +15,7 @@ import {
   type FailureWorkload,
   randomMultipleOf10,
 } from './scenarios/failure-plan.ts'
+import { generatedScenarios } from './scenarios/generated.ts'
 
 const expectZeroCounters: ScriptStep[] = [
   {
@@ -147,20 +147,6 @@ export const scenarios: Scenario[] = [
       }
     },
   ),
-  defineScenario('two-die', '15 nodes. Two crash at the same time.', 3, largeCluster, (rng, nodes) => {
-    const [first = '', second = '', ...others] = toShuffled(rng, nodes)
-    const [a, b, c] = randomDistinctValues(rng, 3)
-    const at = 2000 + randomMultipleOf10(rng, 0, 490)
-    const crash = (node: string): Fault => ({ kind: 'crash', node, at: at + 5 })
-    return {
-      broadcasts: buildBroadcasts(
-        [at - randomMultipleOf10(rng, 10, 40), others[0], a],
-        [at + 300, others[1], b],
-        [at + 700, others[2], c],
-      ),
-      faults: [crash(first), crash(second)],
-    }
-  }),
   defineScenario(
     'dies-after-ack',
     'Ten nodes. One acks a value and crashes before sending anything else.',
@@ -201,7 +187,7 @@ export const scenarios: Scenario[] = [
   defineScenario(
     'comes-back',
     'Ten nodes. One crashes and restarts 2 s later with empty state.',
-    5,
+    2,
     smallCluster,
     (rng, nodes, seed) => {
       const { victim, others } = pickVictim(rng, 3 * seed, nodes)
@@ -219,4 +205,5 @@ export const scenarios: Scenario[] = [
       }
     },
   ),
+  ...generatedScenarios,
 ]

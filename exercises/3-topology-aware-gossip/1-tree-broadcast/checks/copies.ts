@@ -120,7 +120,10 @@ export function checkMessageCount(run: Run): Finding {
       at,
       expected: copies.length,
       actual,
-      steps: [reply && step.event(reply, `${node} reported message_count: ${formatValue(actual)}.`)],
+      steps: [
+        ...copies.map(({ sent, value }) => step.sent(sent, value)),
+        reply && step.cause(step.event(reply, `${node} reported message_count: ${formatValue(actual)}.`)),
+      ],
     })
   }
   return holds

@@ -1,12 +1,6 @@
-import {
-  checkAcyclic,
-  checkConnected,
-  checkDiameter,
-  getReportedNeighbors,
-  type Mistake,
-  pluralize,
-} from '#checks'
+import { getReportedNeighbors, type Mistake, observed } from '#checks'
 import { binaryTreeAdvice } from '../advice.ts'
+import { findDisplayedReports } from '../checks/reports.ts'
 
 export const chainShapedTree: Mistake = {
   slug: 'chain',
@@ -14,12 +8,13 @@ export const chainShapedTree: Mistake = {
   cause:
     'Each node forwards values to the adjacent nodes in the list, which forms the deepest possible tree.',
   fix: `Give each node at least two children. ${binaryTreeAdvice}`,
-  evidence(run) {
-    if (checkDiameter(run).kind !== 'fails') return undefined
-    if (checkAcyclic(run).kind !== 'holds' || checkConnected(run).kind !== 'holds') return undefined
+  *evidence(run, finding) {
+    if (finding?.reason !== 'diameter-too-large') return
     const overlay = getReportedNeighbors(run)
-    const ends = [...overlay].filter(([, neighbors]) => neighbors.length === 1).map(([node]) => node)
-    if (ends.length !== 2) return undefined
-    return `No node has more than two neighbors. All ${pluralize(overlay.size, 'node')} form a chain of ${pluralize(overlay.size - 1, 'hop')} from ${ends[0]} to ${ends[1]}.`
+    if ([...overlay.values()].some((neighbors) => neighbors.length > 2)) return
+    yield observed(
+      findDisplayedReports(run, finding),
+      `None of the ${overlay.size} nodes listed more than two neighbors.`,
+    )
   },
 }

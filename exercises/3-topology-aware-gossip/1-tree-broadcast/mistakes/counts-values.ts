@@ -1,4 +1,4 @@
-import { findTreeInfos, formatTime, getReplicaHistory, type Mistake, pluralize } from '#checks'
+import { findTreeInfos, getReplicaHistory, type Mistake, observed } from '#checks'
 import { findCopies } from '../checks/copies.ts'
 
 export const countsValues: Mistake = {
@@ -8,17 +8,16 @@ export const countsValues: Mistake = {
     'The node counts each value once, no matter how many neighbors it sends the value to. It should count every copy that it sends.',
   fix: 'Increment the counter next to each node.send or node.rpc call that sends a value.',
   /** Every `message_count` in the run matches the same misinterpretation: values forwarded, stored or received. */
-  evidence(run) {
-    if (run.trace.plan.nodes.length < minNodes) return undefined
+  *evidence(run, finding) {
+    if (finding?.reason !== 'wrong-message-count') return
     const allCopies = findCopies(run)
     const history = getReplicaHistory(run)
     const matches = { forwarded: true, stored: true, received: true }
-    let mismatch: { node: string; at: number; messageCount: number; copies: number } | undefined
-    for (const { node, at, arrivalEventId, messageCount } of findTreeInfos(run)) {
+    for (const { node, arrivalEventId, messageCount } of findTreeInfos(run)) {
       const sentCopies = allCopies.filter(
         ({ sent }) => sent.event.src === node && sent.event.id < arrivalEventId,
       )
-      if (typeof messageCount !== 'number') return undefined
+      if (typeof messageCount !== 'number') return
       if (messageCount !== new Set(sentCopies.map(({ key }) => key)).size) matches.forwarded = false
       if (messageCount !== history.keysAt(node, { id: arrivalEventId }).length) matches.stored = false
       const received = allCopies.filter(
@@ -26,15 +25,12 @@ export const countsValues: Mistake = {
           event.dest === node && (deliveries[0]?.id ?? arrivalEventId) < arrivalEventId,
       )
       if (messageCount !== received.length) matches.received = false
-      if (messageCount !== sentCopies.length && mismatch === undefined)
-        mismatch = { node, at, messageCount, copies: sentCopies.length }
     }
     const interpretation = (['forwarded', 'stored', 'received'] as const).find((name) => matches[name])
-    if (mismatch === undefined || interpretation === undefined) return undefined
-    const { node, at, messageCount, copies } = mismatch
-    return `At ${formatTime(at)}, ${node} reported message_count: ${messageCount} after sending ${pluralize(copies, 'copy', 'copies')}. Every reply in this run gives the number of distinct values the node had ${interpretation}.`
+    if (interpretation === undefined) return
+    yield observed(
+      [run.trace.events[finding.steps.at(-1)?.eventId ?? -1]],
+      `Every message_count in this run equals the number of values that the node had ${interpretation}.`,
+    )
   },
 }
-
-/** With two nodes, the number of copies equals the number of values. */
-const minNodes = 3

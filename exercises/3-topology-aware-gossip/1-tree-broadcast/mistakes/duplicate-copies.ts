@@ -1,4 +1,5 @@
-import { checkAcyclic, formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { isClient } from '#trace'
 import { findCopies } from '../checks/copies.ts'
 
 export const duplicateCopies: Mistake = {
@@ -7,26 +8,22 @@ export const duplicateCopies: Mistake = {
   cause:
     'A node forwards a value it has already sent. A tree has no cycles, so deduplication may seem unnecessary, but a client can broadcast the same value twice.',
   fix: "Store each new value before forwarding it. Don't forward values that are already stored.",
-  evidence(run) {
-    if (checkAcyclic(run).kind !== 'holds') return undefined
-    const copies = findCopies(run)
-    const firstSentAt = new Map<string, number>()
-    for (const { key, value, sent } of copies) {
-      const { src, dest, at, cause } = sent.event
-      const link = `${src} ${dest} ${key}`
-      const firstAt = firstSentAt.get(link)
-      if (firstAt === undefined) {
-        firstSentAt.set(link, at)
-        continue
-      }
+  *evidence(run, finding) {
+    if (finding?.reason !== 'duplicate-copy') return
+    const sends = findCopies(run).flatMap(({ value, sent }) => (value === finding.value ? sent.event : []))
+    for (const send of sends) {
+      const { src, dest, at, cause } = send
+      const first = sends.find((other) => other.src === src && other.dest === dest)
       const trigger = run.trace.events[cause ?? -1]
-      // A resend triggered by a timer is a different bug: a retry timeout that is too short.
-      if (trigger?.kind !== 'deliver') continue
-      const count = copies.filter(
-        (copy) => copy.key === key && copy.sent.event.src === src && copy.sent.event.dest === dest,
-      ).length
-      return `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(firstAt)}, and again at ${formatTime(at)} after a message from ${trigger.src}. That edge carried ${pluralize(count, 'copy', 'copies')} in total.`
+      // Resending on a timer or an ack, or twice from one handler, is a different bug.
+      if (first === undefined || first.cause === cause || trigger?.kind !== 'deliver') continue
+      const isRebroadcast =
+        isClient(trigger.src) && run.index.sent[trigger.message]?.event.body.message === finding.value
+      if (!isRebroadcast && !sends.some(({ message }) => message === trigger.message)) continue
+      yield observed(
+        [first, trigger, send],
+        `${src} sent ${formatValue(finding.value)} to ${dest} at ${formatTime(first.at)}, and again at ${formatTime(at)}, when it received the same value from ${trigger.src}.`,
+      )
     }
-    return undefined
   },
 }

@@ -7,5 +7,5 @@ export const echoesToSender: Mistake = {
   title: 'Values are echoed to the sender',
   cause: 'A node forwards a value to all its tree neighbors, including the one that just sent it.',
   fix: "Skip the neighbor that sent you the value, which may not be its origin. That neighbor's ID is src in the handler's second parameter.",
-  evidence: (run) => detectEchoToSender(run, workload),
+  evidence: (run, finding) => (finding?.reason === 'duplicate-copy' ? detectEchoToSender(run, workload) : []),
 }

@@ -1,38 +1,32 @@
-import {
-  checkSymmetric,
-  formatTime,
-  formatValue,
-  getReportedNeighbors,
-  getWritesByValue,
-  type Mistake,
-} from '#checks'
+import { formatValue, getWritesByValue, type Mistake, observed, type Run } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
+import { valueKey } from '#trace'
 import { findCopies } from '../checks/copies.ts'
 
 export const forwardsOnlyDownward: Mistake = {
   slug: 'root-only-origin',
-  title: 'Values flow down the tree and never up',
+  title: 'Values cross each edge in only one direction',
   cause:
-    'Nodes forward values only to their children. A value that starts at the root reaches every node, but one that starts at a leaf stays there.',
+    'Nodes forward values only to their children, or only to their parent. A value can start at any node, so it must travel both up and down the tree.',
   fix: 'Forward each value to the parent as well as the children, but skip the sender.',
-  evidence(run) {
-    if (checkSymmetric(run).kind !== 'holds') return undefined
-    const overlay = getReportedNeighbors(run)
-    const firstSendByLink = new Map<string, { src: string; dest: string; at: number; valueLabel: string }>()
+  *evidence(run, finding) {
+    if (finding?.reason !== 'missing-copy' || finding.value === undefined || usesBothDirections(run)) return
+    const key = valueKey(finding.value)
+    const [write] = getWritesByValue(run, workload).get(key) ?? []
     for (const { value, sent } of findCopies(run)) {
-      const { src, dest, at } = sent.event
-      if (firstSendByLink.has(`${dest} ${src}`)) return undefined
-      if (!firstSendByLink.has(`${src} ${dest}`))
-        firstSendByLink.set(`${src} ${dest}`, { src, dest, at, valueLabel: formatValue(value) })
+      const { src, dest } = sent.event
+      if (write?.node !== dest || run.index.replicaState.get(key)?.learned.has(src) !== false) continue
+      yield observed(
+        [sent, write.sent],
+        `${src} sent ${formatValue(value)} to ${dest}, but ${dest} never sent ${formatValue(finding.value)} to ${src}. No edge carried values in both directions.`,
+      )
     }
-    for (const { src: parent, dest: child, at, valueLabel } of firstSendByLink.values()) {
-      if (!overlay.get(child)?.includes(parent)) continue
-      for (const [key, [write]] of getWritesByValue(run, workload)) {
-        const replicas = run.index.replicaState.get(key)
-        if (write?.node !== child || replicas === undefined || replicas.learned.has(parent)) continue
-        return `${parent} sent ${valueLabel} to ${child} at ${formatTime(at)}, but never received ${formatValue(replicas.value)}, which was broadcast to ${child} at ${formatTime(write.invokedAt)}. No edge carried values in both directions.`
-      }
-    }
-    return undefined
   },
+  isRefutedBy: usesBothDirections,
+}
+
+function usesBothDirections(run: Run): boolean {
+  const sends = findCopies(run).map(({ sent }) => sent.event)
+  const links = new Set(sends.map(({ src, dest }) => `${src} ${dest}`))
+  return sends.some(({ src, dest }) => links.has(`${dest} ${src}`))
 }

@@ -1,6 +1,6 @@
-import { getReportedNeighbors, type Mistake, pluralize } from '#checks'
+import { getReportedNeighbors, type Mistake, observed } from '#checks'
 import { binaryTreeAdvice } from '../advice.ts'
-import { maxNeighbors } from '../bounds.ts'
+import { findDisplayedReports } from '../checks/reports.ts'
 
 export const starShapedTree: Mistake = {
   slug: 'star',
@@ -8,15 +8,16 @@ export const starShapedTree: Mistake = {
   cause:
     'All nodes connect to a single hub. The tree is shallow, but the hub has to send every value to every node.',
   fix: `Give each node two to seven children. Even with two, a tree of 100 nodes has a depth of only six. ${binaryTreeAdvice}`,
-  evidence(run) {
-    const { nodes } = run.trace.plan
-    const overlay = getReportedNeighbors(run)
-    const hub = nodes.find((node) => overlay.get(node)?.length === nodes.length - 1)
-    if (hub === undefined || nodes.length - 1 <= maxNeighbors) return undefined
-    const isStar = [...overlay].every(
-      ([node, others]) => node === hub || (others.length === 1 && others[0] === hub),
+  *evidence(run, finding) {
+    if (finding?.reason !== 'degree-too-high') return
+    const hub = finding.steps[0]?.node
+    const others = [...getReportedNeighbors(run)].filter(([node]) => node !== hub)
+    if (others.length === 0 || others.some(([, neighbors]) => neighbors.join() !== hub)) return
+    yield observed(
+      findDisplayedReports(run, finding),
+      `${hub} is the only neighbor of all ${others.length} other nodes.`,
     )
-    if (!isStar) return undefined
-    return `${hub} is the only neighbor of all ${pluralize(nodes.length - 1, 'other node')}.`
   },
+  /** A tree with too many children per node looks like a star only in a small cluster. */
+  isRefutedBy: (run) => [...getReportedNeighbors(run).values()].filter(({ length }) => length > 1).length > 1,
 }

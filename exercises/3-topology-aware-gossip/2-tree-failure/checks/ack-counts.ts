@@ -2,41 +2,34 @@ import {
   type Finding,
   fail,
   formatNumber,
-  formatTime,
   formatValue,
-  getReplicaHistory,
   holds,
+  pluralize,
   type Run,
-  type Step,
   step,
   type Violation,
 } from '#checks'
-import type { Body, EventOf, Operation } from '#trace'
-import { type AckWait, ackTimeoutMs, getTreeTraffic, isTimedOut } from './ack-waits.ts'
+import type { EventOf } from '#trace'
+import { ackTimeoutMs, getTreeTraffic, isTimedOut } from './ack-waits.ts'
 import { createStartLookup } from './outages.ts'
-import { findRepliesWithValues, type ValueMessage } from './value-messages.ts'
+import {
+  type CounterReply,
+  describeWait,
+  findCounterReplies,
+  findDirectMessages,
+  type Tally,
+  tallyDirectMessages,
+  tallyFailures,
+  tallyPending,
+} from './tallies.ts'
 
-/** A node's reply to `check_acks` or `failure_stats`. */
-type CounterReply = {
-  operation: Operation
-  node: string
-  at: number
-  /** The delivery of the request. */
-  arrival: EventOf<'deliver'>
-  replyEventId: number
-  body: Body
-}
-
-/** The acceptable values of a counter, inclusive. */
-type Range = { min: number; max: number }
+type Counter = keyof typeof counterDefinitions
 
 /** The counters in `check_acks` and `failure_stats` must match the trace since the node last started. */
 export function checkAckCounts(run: Run): Finding {
-  const { waits, retries, ...traffic } = getTreeTraffic(run)
+  const { waits } = getTreeTraffic(run)
   const findLastStart = createStartLookup(run)
-  const replies = findRepliesWithValues(run)
-  const direct = [...traffic.direct.filter(({ sent }) => !sent.isReply), ...replies]
-  const optionalSends = new Set([...retries, ...replies, ...findCatchUpMessages(run, direct)])
+  const direct = findDirectMessages(run)
   const ackChecks = findCounterReplies(run, 'check_acks')
   const reported = new Map<string, number>()
   const allReplies = [...ackChecks, ...findCounterReplies(run, 'failure_stats')]
@@ -49,41 +42,48 @@ export function checkAckCounts(run: Run): Finding {
     const sent = direct.filter(
       ({ sent: { event } }) => event.src === node && event.id > startId && event.id < replyEventId,
     )
-    const getDirectRange = (messages: ValueMessage[]): Range => ({
-      min: messages.filter((delivery) => !optionalSends.has(delivery)).length,
-      max: messages.length,
-    })
+    const timeouts = nodeWaits.filter((wait) => isTimedOut(wait, at))
+    const tallies: [Counter, Tally][] = []
     if (body.type === 'check_acks_ok') {
-      const unacked = nodeWaits.filter(({ ack }) => ack === undefined || ack.id > replyEventId)
       const incarnation = `${node} ${startId}`
-      const timeouts =
-        nodeWaits.filter((wait) => isTimedOut(wait, at)).length - (reported.get(incarnation) ?? 0)
-      reported.set(incarnation, (reported.get(incarnation) ?? 0) + Number(body.timed_out))
+      const earlier = reported.get(incarnation) ?? 0
+      reported.set(incarnation, earlier + Number(body.timed_out))
+      const explain = () => [
+        ...timeouts.map((wait) => describeWait(wait, at)),
+        ...(earlier > 0
+          ? [step.note(at, `Earlier calls had already reported ${pluralize(earlier, 'timeout')}.`)]
+          : []),
+      ]
       const sentByCall = direct.filter(({ sent: { event } }) => isSentWhileHandling(event, reply))
-      const violation =
-        checkCounter(reply, 'pending', getPendingRange(unacked, at), () => describeWaits(nodeWaits, at)) ??
-        checkCounter(reply, 'timed_out', { min: 0, max: timeouts }, () => describeWaits(nodeWaits, at)) ??
-        checkCounter(reply, 'direct_sent', getDirectRange(sentByCall), () => describeDirectSends(sentByCall))
-      if (violation !== undefined) return violation
+      tallies.push(
+        ['pending', tallyPending(nodeWaits, reply)],
+        ['timed_out', { min: 0, max: timeouts.length - earlier, explain }],
+        ['direct_sent', tallyDirectMessages(sentByCall)],
+      )
     } else {
-      const violation =
-        checkCounter(reply, 'total_failures', getFailureRange(nodeWaits, reply, ackChecks), () =>
-          describeWaits(nodeWaits, at),
-        ) ?? checkCounter(reply, 'direct_deliveries', getDirectRange(sent), () => describeDirectSends(sent))
+      tallies.push(
+        ['total_failures', tallyFailures(timeouts, reply, ackChecks)],
+        ['direct_deliveries', tallyDirectMessages(sent)],
+      )
+    }
+    for (const [field, tally] of tallies) {
+      const violation = checkCounter(reply, field, tally)
       if (violation !== undefined) return violation
     }
   }
   return checkTotalsGrowth(run)
 }
 
-export function findCounterReplies({ index }: Run, type: 'check_acks' | 'failure_stats'): CounterReply[] {
-  return index.operations.flatMap((operation): CounterReply[] => {
-    const { request, node, sent, reply } = operation
-    const [arrival] = sent.deliveries
-    if (request.type !== type || reply?.body.type !== `${type}_ok` || arrival === undefined) return []
-    const replyEventId = sent.reply?.event.id ?? arrival.id
-    return [{ operation, node, at: reply.at, arrival, replyEventId, body: reply.body }]
-  })
+/** The reply that a failure of the `field` counter is about. */
+export function findWrongReply(
+  run: Run,
+  finding: Violation | undefined,
+  field: Counter,
+): CounterReply | undefined {
+  if (finding?.reason !== 'wrong-counter' || (finding.expected as { field: Counter }).field !== field)
+    return undefined
+  const replies = [...findCounterReplies(run, 'check_acks'), ...findCounterReplies(run, 'failure_stats')]
+  return replies.find(({ replyEventId }) => replyEventId === finding.steps.at(-1)?.eventId)
 }
 
 /** When `check_acks` is the only event between two `failure_stats`, the totals must grow by the amounts it reported. */
@@ -127,38 +127,6 @@ function checkTotalsGrowth({ index: { operations }, trace }: Run): Finding {
   return holds
 }
 
-/** Direct messages that help a restarted node catch up. Counting them is optional. */
-function findCatchUpMessages(run: Run, direct: ValueMessage[]): Set<ValueMessage> {
-  const history = getReplicaHistory(run)
-  const findLastStart = createStartLookup(run)
-  return new Set(
-    direct.filter(({ sent: { event }, keys }) => {
-      const start = findLastStart(event.dest, event.id)
-      return start?.again === true && keys.some((key) => history.hadValue(event.src, key, start))
-    }),
-  )
-}
-
-function getPendingRange(unacked: AckWait[], at: number): Range {
-  const min = unacked.filter(({ send }) => at - send.at < ackTimeoutMs).length
-  return { min, max: unacked.filter(({ send }) => at - send.at <= ackTimeoutMs).length }
-}
-
-/** A node may count a timeout as soon as it expires, and must by the next `check_acks` unless the ack arrives first. */
-function getFailureRange(
-  nodeWaits: AckWait[],
-  { node, arrival, replyEventId, at }: CounterReply,
-  ackChecks: CounterReply[],
-): Range {
-  const before = ackChecks.filter((check) => check.node === node && check.replyEventId < arrival.id)
-  const mustBeCounted = (wait: AckWait) =>
-    before.some(
-      (check) => check.at > wait.timeoutAt && (wait.ack === undefined || wait.ack.id > check.arrival.id),
-    )
-  const timeouts = nodeWaits.filter((wait) => isTimedOut(wait, at) && wait.send.id < replyEventId)
-  return { min: timeouts.filter(mustBeCounted).length, max: timeouts.length }
-}
-
 function isSentWhileHandling(
   { id, src, cause }: EventOf<'send'>,
   { node, arrival, replyEventId }: CounterReply,
@@ -168,21 +136,25 @@ function isSentWhileHandling(
 
 function checkCounter(
   { operation, node, at, body }: CounterReply,
-  field: keyof typeof counterDefinitions,
-  { min, max }: Range,
-  explain: () => Step[],
+  field: Counter,
+  { min, max, explain }: Tally,
 ): Violation | undefined {
   const actual = body[field]
   if (typeof actual === 'number' && Number.isInteger(actual) && actual >= min && actual <= max)
     return undefined
   const range = min === max ? formatNumber(min) : `${formatNumber(min)} to ${formatNumber(max)}`
+  const counted = explain()
   return fail({
     reason: 'wrong-counter',
     message: `${node} reported ${field}: ${formatValue(actual)}, expected ${range}. It counts ${counterDefinitions[field]}.`,
     at,
     expected: { field, min, max },
     actual,
-    steps: [...explain(), step.cause(step.replied(operation))],
+    steps: [
+      ...counted,
+      counted.length === 0 && step.note(at, `${node} had nothing to count in ${field}.`),
+      step.cause(step.replied(operation)),
+    ],
   })
 }
 
@@ -192,24 +164,4 @@ const counterDefinitions = {
   direct_sent: 'the direct messages that this call sent',
   total_failures: `the (value, neighbor) pairs not acked within ${ackTimeoutMs} ms, since the node started`,
   direct_deliveries: 'the messages sent directly instead of along the tree, since the node started',
-}
-
-/** Describes the most recent waits and the most recent timeouts. */
-function describeWaits(waits: AckWait[], at: number): Step[] {
-  const timedOut = waits.filter((wait) => isTimedOut(wait, at)).slice(-3)
-  return [...new Set([...timedOut, ...waits.slice(-4)])].map(
-    ({ node, neighbor, value, send, ack, timeoutAt }) => {
-      const outcome =
-        ack !== undefined && ack.at <= at
-          ? `arrived at ${formatTime(ack.at)}`
-          : at >= timeoutAt
-            ? `timed out at ${formatTime(timeoutAt)}`
-            : 'was still pending'
-      return step.event(send, `${node} sent ${formatValue(value)} to ${neighbor}. The ack ${outcome}.`, value)
-    },
-  )
-}
-
-function describeDirectSends(direct: ValueMessage[]): Step[] {
-  return direct.slice(-4).map(({ sent, values }) => ({ ...step.sent(sent), value: values[0] }))
 }

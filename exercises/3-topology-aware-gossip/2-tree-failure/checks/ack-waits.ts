@@ -127,6 +127,7 @@ export function findDirectSends(direct: ValueMessage[], node: string, key: strin
   )
 }
 
+/** An ack that arrives exactly at the timeout may lose the race with the node's timer. */
 export function isTimedOut({ ack, timeoutAt }: AckWait, at: number): boolean {
-  return timeoutAt <= at && (ack === undefined || ack.at > timeoutAt)
+  return timeoutAt <= at && (ack === undefined || ack.at >= timeoutAt)
 }

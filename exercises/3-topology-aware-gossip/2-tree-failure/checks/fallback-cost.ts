@@ -20,7 +20,7 @@ import { broadcastWorkload as workload } from '#scenarios'
 import { type Operation, type Value, valueKey } from '#trace'
 import { getTreeTraffic, isTimedOut } from './ack-waits.ts'
 import { getClusterDeadline } from './delivery-deadlines.ts'
-import { createStartLookup, describeOutages, findFailures, findOutages } from './outages.ts'
+import { describeOutages, findFailures, findOutages } from './outages.ts'
 import { findValueMessages, type ValueMessage } from './value-messages.ts'
 
 /** A value's first write, the messages that carried it, and the nodes that failed or timed out while it spread. */
@@ -101,14 +101,13 @@ export function checkFallbackCost(run: Run): Finding {
 export function checkResendsStop(run: Run, withinMs: number): Finding {
   const history = getReplicaHistory(run)
   const outages = findOutages(run)
-  const findLastStart = createStartLookup(run)
+  // A node can't tell which of its old values a failure affected.
+  const changeTimes = findFailures(run).flatMap(({ from, to }) => [from, to])
   for (const { value, key, write, messages } of findPropagations(run)) {
     const deadline = getClusterDeadline(run, write, withinMs)
     for (const { sent } of messages) {
-      const { src, dest, at, id } = sent.event
-      if (at <= deadline) continue
-      const start = findLastStart(dest, id)
-      if (start?.again === true && at - start.at <= withinMs) continue
+      const { src, dest, at } = sent.event
+      if (at <= deadline || changeTimes.some((time) => time <= at && at <= time + withinMs)) continue
       const isDown = outages.some(
         ({ kind, node, from, to }) => kind === 'down' && node === dest && from <= at && to > at,
       )

@@ -1,35 +1,50 @@
-import { formatTime, formatValue, type Run, runEndTime } from '#checks'
+import { formatList, formatValue, observed, type Run, runEndTime, type Violation } from '#checks'
+import type { EventOf } from '#trace'
 import { type AckWait, getTreeTraffic, isTimedOut } from './ack-waits.ts'
 import { findSubtree } from './subtree.ts'
 import { usesAntiEntropy } from './value-messages.ts'
 
-/** An incomplete fallback: after a timeout, the node sent directly to `targets`, and no node sent to `skipped`. */
-export type FallbackGap = { wait: AckWait; targets: string[]; skipped: string[] }
+/** A tree send of the lost value. No node ever sent the value to `skipped`, which are behind that neighbor. */
+type Gap = { wait: AckWait; skipped: string[] }
 
-export function findFallbackGaps(run: Run): FallbackGap[] {
-  if (usesAntiEntropy(run)) return []
+/** After a timeout, the node sent the value directly, but only to `targets`. */
+type FallbackGap = Gap & { sends: EventOf<'send'>[]; targets: string[] }
+
+export function findGaps(run: Run, finding?: Violation): Gap[] {
+  if (finding?.reason !== 'live-node-missed-value' || usesAntiEntropy(run)) return []
+  const { missing } = finding.actual as { missing: string[] }
   const { waits, direct } = getTreeTraffic(run)
-  return waits.flatMap((wait): FallbackGap[] => {
-    if (!isTimedOut(wait, runEndTime(run))) return []
-    // Replying to a restarted node's catch-up request isn't a fallback.
-    const targets = direct
-      .filter(
-        ({ keys, sent: { event, isReply } }) =>
-          !isReply && event.src === wait.node && keys.includes(wait.key),
-      )
-      .map(({ sent: { event } }) => event.dest)
-    const subtree = [...findSubtree(run, wait.neighbor, wait.node)].filter((node) => node !== wait.neighbor)
-    const skipped = subtree.filter(
-      (node) =>
-        run.index.liveNodes.has(node) &&
-        run.index.replicaState.get(wait.key)?.holders.has(node) !== true &&
-        !waits.some(({ key, neighbor }) => key === wait.key && neighbor === node) &&
-        !direct.some(({ keys, sent: { event } }) => keys.includes(wait.key) && event.dest === node),
-    )
-    return skipped.length === 0 ? [] : [{ wait, targets: [...new Set(targets)], skipped }]
+  const treeSends = waits.filter(({ value }) => value === finding.value)
+  const addressed = new Set([
+    ...treeSends.map(({ neighbor }) => neighbor),
+    ...direct
+      .filter(({ values }) => values.some((value) => value === finding.value))
+      .map(({ sent }) => sent.event.dest),
+  ])
+  return treeSends.flatMap((wait) => {
+    const subtree = findSubtree(run, wait.neighbor, wait.node)
+    const skipped = missing.filter((node) => subtree.has(node) && !addressed.has(node))
+    return skipped.length === 0 ? [] : [{ wait, skipped }]
   })
 }
 
-export function describeTimeout({ node, neighbor, value, send }: AckWait): string {
-  return `${node} sent ${formatValue(value)} to ${neighbor} at ${formatTime(send.at)}, and the ack timed out.`
+export function findFallbackGaps(run: Run, finding?: Violation): FallbackGap[] {
+  return findGaps(run, finding).flatMap(({ wait, skipped }) => {
+    // A node that crashed may not have had time to fall back.
+    if (!isTimedOut(wait, runEndTime(run)) || !run.index.liveNodes.has(wait.node)) return []
+    // Replying to a restarted node's catch-up request isn't a fallback.
+    const sends = getTreeTraffic(run).direct.flatMap(({ keys, sent: { event, isReply } }) =>
+      !isReply && event.src === wait.node && keys.includes(wait.key) ? event : [],
+    )
+    return [{ wait, skipped, sends, targets: [...new Set(sends.map(({ dest }) => dest))] }]
+  })
+}
+
+export function describeGap({ wait: { node, neighbor, value, send }, sends, targets, skipped }: FallbackGap) {
+  const fallback =
+    targets.length === 0 ? 'never sent it directly' : `sent it directly only to ${formatList(targets)}`
+  return observed(
+    [send, ...sends],
+    `${neighbor} didn't ack ${formatValue(value)} in time, and ${node} ${fallback}. No node sent it to ${formatList(skipped)}, behind ${neighbor}.`,
+  )
 }

@@ -1,11 +1,11 @@
-import { type Run, type Step, step } from '#checks'
+import { memoizePerRun, type Run, type Step, step } from '#checks'
 import type { EventOf } from '#trace'
 
 /** An interval in which a node was down or paused. `to` is infinite if it never recovered. */
 export type Outage = { kind: 'down' | 'paused'; node: string; from: number; to: number }
 
 /** In order of start time. */
-export function findOutages({ trace }: Run): Outage[] {
+export const findOutages = memoizePerRun(({ trace }): Outage[] => {
   const outages: Outage[] = []
   const open = new Map<string, Outage>()
   const begin = (kind: Outage['kind'], { node, at }: EventOf<'crash' | 'pause'>) => {
@@ -25,7 +25,7 @@ export function findOutages({ trace }: Run): Outage[] {
     else if (event.kind === 'start' && event.again) end('down', event)
   }
   return outages
-}
+})
 
 /** A node that pauses for no longer than this can still ack in time. */
 const maxHarmlessPauseMs = 300
@@ -48,9 +48,8 @@ export function describeOutages({ trace }: Run, until: number): Step[] {
 }
 
 /** Returns a function that finds a node's most recent start before an event. */
-export function createStartLookup({
-  trace,
-}: Run): (node: string, eventId: number) => EventOf<'start'> | undefined {
+export const createStartLookup = memoizePerRun(({ trace }) => {
   const starts = trace.events.filter((event): event is EventOf<'start'> => event.kind === 'start')
-  return (node, eventId) => starts.findLast((start) => start.node === node && start.id < eventId)
-}
+  return (node: string, eventId: number) =>
+    starts.findLast((start) => start.node === node && start.id < eventId)
+})

@@ -1,4 +1,4 @@
-import { findPayloadValues, getWrittenValues, type Run } from '#checks'
+import { findPayloadValues, getWrittenValues, memoizePerRun, type Run } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { type SentMessage, type Value, valueKey } from '#trace'
 
@@ -8,7 +8,7 @@ export type ValueMessage = { sent: SentMessage; values: Value[]; keys: string[] 
  * Finds the node-to-node messages that deliver values, in send order. Replies, `*_ack` messages and messages to a node
  * that had the value first are treated as acks, unless some node learned a value from a message of the same type.
  */
-export function findValueMessages(run: Run): ValueMessage[] {
+export const findValueMessages = memoizePerRun((run): ValueMessage[] => {
   const values = getWrittenValues(run, workload)
   const deliveryTypes = findDeliveryTypes(run)
   return run.index.serverMessages.flatMap((sent): ValueMessage[] => {
@@ -19,13 +19,13 @@ export function findValueMessages(run: Run): ValueMessage[] {
     )
     return payload.length === 0 ? [] : [{ sent, values: payload, keys: payload.map(valueKey) }]
   })
-}
+})
 
-/** Replies that contain values. Counting them as direct deliveries is optional. */
-export function findRepliesWithValues(run: Run): ValueMessage[] {
+/** Every message that contains values, except `*_ack` types. A node may regard any of them as a delivery. */
+export function findPossibleDeliveries(run: Run): ValueMessage[] {
   const values = getWrittenValues(run, workload)
   return run.index.serverMessages.flatMap((sent): ValueMessage[] => {
-    if (!sent.isReply || isAck(sent)) return []
+    if (isAck(sent)) return []
     const payload = findPayloadValues(sent.event.body, values)
     return payload.length === 0 ? [] : [{ sent, values: payload, keys: payload.map(valueKey) }]
   })

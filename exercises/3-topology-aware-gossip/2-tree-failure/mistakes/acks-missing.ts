@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, pluralize, type Run } from '#checks'
+import { formatValue, type Mistake, observed, type Run } from '#checks'
 import { getTreeTraffic } from '../checks/ack-waits.ts'
 
 export const acksMissing: Mistake = {
@@ -7,13 +7,13 @@ export const acksMissing: Mistake = {
   cause:
     'Nodes store and forward a value without sending "broadcast_ack", so every neighbor looks dead to the sender.',
   fix: 'When a node sends you a value, send { type: "broadcast_ack", message } to src, either immediately or once your subtree has acked. Reply to clients with "broadcast_ok" instead.',
-  supersedes: ['timeout-never-fires', 'resends-forever'],
-  evidence(run) {
-    if (hasAcks(run)) return undefined
-    const delivered = getTreeTraffic(run).waits.filter(({ arrival }) => arrival !== undefined)
-    const [first] = delivered
-    if (first?.arrival === undefined) return undefined
-    return `${first.neighbor} received ${formatValue(first.value)} from ${first.node} at ${formatTime(first.arrival.at)} and sent no "broadcast_ack". The tree delivered ${pluralize(delivered.length, 'value')} in this run without a single ack.`
+  *evidence(run, finding) {
+    if (finding?.reason !== 'missing-ack' || hasAcks(run)) return
+    for (const { node, neighbor, value, arrival } of getTreeTraffic(run).waits)
+      yield observed(
+        [arrival],
+        `${neighbor} received ${formatValue(value)} from ${node}. No node sent a "broadcast_ack" in this run.`,
+      )
   },
   isRefutedBy: hasAcks,
 }

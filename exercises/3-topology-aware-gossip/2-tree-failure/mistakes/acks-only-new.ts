@@ -1,7 +1,5 @@
-import { formatTime, formatValue, getReplicaHistory, type Mistake, runEndTime } from '#checks'
-import { getTreeTraffic } from '../checks/ack-waits.ts'
-import { findFailures } from '../checks/outages.ts'
-import { usesAntiEntropy } from '../checks/value-messages.ts'
+import { formatValue, getReplicaHistory, type Mistake, observed } from '#checks'
+import { type AckWait, getTreeTraffic } from '../checks/ack-waits.ts'
 
 export const acksOnlyNew: Mistake = {
   slug: 'acks-only-new',
@@ -9,31 +7,22 @@ export const acksOnlyNew: Mistake = {
   cause:
     'For a known value, the handler returns before sending the ack. The sender times out and falls back to direct delivery for the whole subtree.',
   fix: 'When a duplicate arrives, send an ack before the handler returns. Keep acking new values as you do now.',
-  evidence(run) {
-    if (usesAntiEntropy(run)) return undefined
+  *evidence(run, finding) {
+    if (finding?.reason !== 'missing-ack') return
     const { waits } = getTreeTraffic(run)
     const history = getReplicaHistory(run)
-    const failures = findFailures(run)
-    const until = runEndTime(run)
-    const isNew = ({ neighbor, key, arrival }: (typeof waits)[number]) =>
-      arrival !== undefined && !history.hadValue(neighbor, key, arrival)
-    // Compare only messages of the same type, since each type has its own handler.
-    const ackedTypes = new Set(
-      waits.filter((wait) => isNew(wait) && wait.ack !== undefined).map(({ send }) => send.body.type),
+    const isDuplicate = ({ neighbor, key, arrival }: AckWait) =>
+      arrival !== undefined && history.hadValue(neighbor, key, arrival)
+    const wait = waits.find(
+      ({ send, value }) => send.id === finding.steps[0]?.eventId && value === finding.value,
     )
-    const unacked = waits.find((wait) => {
-      const { neighbor, arrival, ack, send, timeoutAt } = wait
-      if (arrival === undefined || ack !== undefined || isNew(wait) || timeoutAt > until) return false
-      // An outage at either end would also explain the missing ack.
-      return (
-        ackedTypes.has(send.body.type) &&
-        !failures.some(
-          ({ node, from, to }) => [wait.node, neighbor].includes(node) && from <= timeoutAt && to > send.at,
-        )
-      )
-    })
-    if (unacked?.arrival === undefined) return undefined
-    const { node, neighbor, value, arrival } = unacked
-    return `${neighbor} already had ${formatValue(value)} when it arrived from ${node} at ${formatTime(arrival.at)}, and sent no "broadcast_ack". New values are acked.`
+    if (wait === undefined || !isDuplicate(wait)) return
+    const received = waits.filter(({ neighbor }) => neighbor === wait.neighbor)
+    // If the node never acks anything, the duplicate isn't the problem.
+    if (!received.some((other) => !isDuplicate(other) && other.ack !== undefined)) return
+    yield observed(
+      [wait.arrival],
+      `${wait.neighbor} already had ${formatValue(wait.value)} when it arrived from ${wait.node}, and didn't ack it. It did ack a new value.`,
+    )
   },
 }

@@ -1,7 +1,8 @@
-import { formatList, formatTime, type Mistake, pluralize } from '#checks'
-import { findCounterReplies } from '../checks/ack-counts.ts'
+import { formatList, type Mistake, observed } from '#checks'
+import { pollIntervalMs } from '../bounds.ts'
+import { findWrongReply } from '../checks/ack-counts.ts'
 import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
-import { usesAntiEntropy } from '../checks/value-messages.ts'
+import { findCounterReplies } from '../checks/tallies.ts'
 
 export const countsNeighbors: Mistake = {
   slug: 'counts-neighbours',
@@ -9,24 +10,26 @@ export const countsNeighbors: Mistake = {
   cause:
     'The node counts unresponsive neighbors instead of timeouts. If one neighbor fails to ack several values, the count is too low.',
   fix: 'Count every (value, neighbor) pair that times out.',
-  evidence(run) {
-    if (usesAntiEntropy(run)) return undefined
-    const { waits } = getTreeTraffic(run)
-    const ackChecks = findCounterReplies(run, 'check_acks')
-    for (const { node, at, body, arrival } of findCounterReplies(run, 'failure_stats')) {
-      const check = ackChecks.findLast((other) => other.node === node && other.replyEventId < arrival.id)
-      if (check === undefined) continue
-      const timeouts = waits.filter(
-        (wait) => wait.node === node && wait.ack === undefined && isTimedOut(wait, check.at),
-      )
-      const unresponsive = [...new Set(timeouts.map(({ neighbor }) => neighbor))]
-      const longOverdue = timeouts.filter((wait) => isTimedOut(wait, check.at - graceMs))
-      if (longOverdue.length <= unresponsive.length || body.total_failures !== unresponsive.length) continue
-      return `By ${formatTime(at)}, ${formatList(unresponsive)} had failed to ack ${pluralize(longOverdue.length, 'value')} from ${node}. ${node} reported total_failures: ${unresponsive.length}, the number of unresponsive neighbors.`
-    }
-    return undefined
+  *evidence(run, finding) {
+    const reply = findWrongReply(run, finding, 'total_failures')
+    if (reply === undefined) return
+    const { node, at, body, operation } = reply
+    const findTimeouts = (until: number) =>
+      getTreeTraffic(run).waits.filter((wait) => wait.node === node && isTimedOut(wait, until))
+    const findSilent = (until: number) => [...new Set(findTimeouts(until).map(({ neighbor }) => neighbor))]
+    // A total that is only late, or that is reset, doesn't stay at the number of neighbors.
+    const last = findCounterReplies(run, 'failure_stats').findLast((stats) => stats.node === node) ?? reply
+    if (
+      last.at - at < 1000 ||
+      [reply, last].some((stats) => stats.body.total_failures !== findSilent(stats.at).length)
+    )
+      return
+    // A node that counts once per call would also report 1 for timeouts that one call found together.
+    const times = findTimeouts(last.at).map(({ timeoutAt }) => timeoutAt)
+    if (Math.max(...times) - Math.min(...times) < pollIntervalMs) return
+    yield observed(
+      [operation],
+      `${node} had ${findTimeouts(at).length} timeouts, all from ${formatList(findSilent(at))}. It reported total_failures: ${body.total_failures}, the number of silent neighbors.`,
+    )
   },
 }
-
-/** Allows for programs that check timeouts late or retry before counting a failure. */
-const graceMs = 1500

@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatValue, type Mistake, pluralize, runEndTime } from '#checks'
+import { formatList, formatTime, formatValue, type Mistake, observed, pluralize, runEndTime } from '#checks'
 import { findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { findOutages } from '../checks/outages.ts'
 
@@ -8,7 +8,8 @@ export const forwardsDirectMessages: Mistake = {
   cause:
     "The node treats direct messages as tree messages and forwards them. When the dead neighbor doesn't ack, the node starts a redundant fallback.",
   fix: 'Use a separate type for direct messages. The recipient should store the value without forwarding it, because the rest of the subtree also gets it directly.',
-  evidence(run) {
+  *evidence(run, finding) {
+    if (finding?.reason !== 'fallback-over-budget') return
     const { waits, direct } = getTreeTraffic(run)
     const crashes = findOutages(run).filter(({ kind }) => kind === 'down')
     for (const wait of waits) {
@@ -25,8 +26,11 @@ export const forwardsDirectMessages: Mistake = {
         ({ at }) => at >= wait.timeoutAt,
       )
       if (secondFallback.length === 0) continue
-      return `${firstFallback.sent.event.src} sent ${formatValue(wait.value)} directly to ${wait.node}. At ${formatTime(wait.send.at)}, ${wait.node} forwarded it to ${wait.neighbor}, which was down. It then timed out and sent ${pluralize(secondFallback.length, 'more message')}, to ${formatList(secondFallback.map(({ dest }) => dest))}.`
+      yield observed(
+        [firstFallback.sent, wait.send, ...secondFallback],
+        `${firstFallback.sent.event.src} sent ${formatValue(wait.value)} directly to ${wait.node}. At ${formatTime(wait.send.at)}, ${wait.node} forwarded it to ${wait.neighbor}, which was down. It then timed out and sent ${pluralize(secondFallback.length, 'more message')}, to ${formatList(secondFallback.map(({ dest }) => dest))}.`,
+      )
     }
-    return undefined
+    return
   },
 }

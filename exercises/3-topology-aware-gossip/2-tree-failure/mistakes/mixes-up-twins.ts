@@ -1,6 +1,6 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
-import { findCounterReplies } from '../checks/ack-counts.ts'
-import { ackTimeoutMs, findUnacked, getTreeTraffic } from '../checks/ack-waits.ts'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { findUnacked, getTreeTraffic } from '../checks/ack-waits.ts'
+import { findCounterReplies } from '../checks/tallies.ts'
 
 export const pendingKeyCollision: Mistake = {
   slug: 'mixes-up-twins',
@@ -8,27 +8,35 @@ export const pendingKeyCollision: Mistake = {
   cause:
     'Pending acks are keyed by the value as a string, or stored as object properties. A number and its string form collide, so one ack clears both.',
   fix: 'Use a Map keyed by the value itself or by JSON.stringify(value). Both keep numbers distinct from strings.',
-  supersedes: ['counts-neighbours'],
   /** `pending` is too low by exactly the number of collisions between a number and its string form. */
-  evidence(run) {
+  *evidence(run) {
     const { waits } = getTreeTraffic(run)
-    let evidence: string | undefined
-    for (const { node, at, body, replyEventId } of findCounterReplies(run, 'check_acks')) {
-      const unacked = findUnacked(waits, node, replyEventId).filter(({ send }) => at - send.at < ackTimeoutMs)
-      const byStringKey = new Map(unacked.map((wait) => [`${wait.neighbor} ${wait.value}`, wait]))
-      if (typeof body.pending === 'number' && body.pending < byStringKey.size) return undefined
-      const neighbors = new Set(unacked.map(({ neighbor }) => neighbor))
+    const calls = findCounterReplies(run, 'check_acks').map((reply) => {
+      const unacked = findUnacked(waits, reply.node, reply.replyEventId).filter(
+        ({ timeoutAt }) => reply.at < timeoutAt,
+      )
+      return {
+        ...reply,
+        unacked,
+        byString: new Map(unacked.map((wait) => [`${wait.neighbor} ${wait.value}`, wait])),
+      }
+    })
+    if (calls.some(({ body, byString }) => Number(body.pending) < byString.size)) return
+    for (const { node, at, body, operation, unacked, byString } of calls) {
+      // One entry per neighbor would give the same count.
       if (
-        byStringKey.size === unacked.length ||
-        byStringKey.size === neighbors.size ||
-        body.pending !== byStringKey.size
+        body.pending !== byString.size ||
+        byString.size === new Set(unacked.map(({ neighbor }) => neighbor)).size
       )
         continue
-      const overwritten = unacked.find((wait) => byStringKey.get(`${wait.neighbor} ${wait.value}`) !== wait)
-      const other = overwritten && byStringKey.get(`${overwritten.neighbor} ${overwritten.value}`)
-      if (overwritten === undefined || other === undefined) continue
-      evidence ??= `At ${formatTime(at)}, ${node} was waiting for ${overwritten.neighbor} to ack both ${formatValue(overwritten.value)} and ${formatValue(other.value)}. "check_acks" counted only one of them and reported pending: ${body.pending}.`
+      for (const wait of unacked) {
+        const twin = byString.get(`${wait.neighbor} ${wait.value}`)
+        if (twin === undefined || twin === wait) continue
+        yield observed(
+          [wait.send, twin.send, operation],
+          `At ${formatTime(at)}, ${node} was waiting for ${unacked.length} acks, including both ${formatValue(wait.value)} and ${formatValue(twin.value)} from ${wait.neighbor}. It reported pending: ${body.pending}.`,
+        )
+      }
     }
-    return evidence
   },
 }

@@ -1,7 +1,6 @@
-import { formatTime, formatValue, getWritesByValue, type Mistake, runEndTime } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
+import { formatTime, formatValue, getLearnEvents, type Mistake, observed } from '#checks'
 import { ackTimeoutMs, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
-import { findFailures } from '../checks/outages.ts'
+import { findSubtree } from '../checks/subtree.ts'
 
 export const evictsNeighborPermanently: Mistake = {
   slug: 'never-forgives',
@@ -9,38 +8,33 @@ export const evictsNeighborPermanently: Mistake = {
   cause:
     'After one timeout, the node permanently treats the neighbor as dead. That neighbor gets no more tree messages, even if it was merely slow or has since restarted.',
   fix: 'Send every new value to every tree neighbor, each time with a fresh 500 ms timeout. A recovered neighbor then rejoins automatically.',
-  supersedes: ['counts-neighbours'],
-  evidence(run) {
+  *evidence(run, finding) {
+    if (finding?.value === undefined) return
     const { waits } = getTreeTraffic(run)
-    const failures = findFailures(run)
-    const until = runEndTime(run)
+    const learnEvents = getLearnEvents(run, finding.value)
+    const origin = run.index.operations.find(({ request }) => request.message === finding.value)?.node ?? ''
     for (const wait of waits) {
-      const { node, neighbor, timeoutAt } = wait
-      if (wait.ack !== undefined || !isTimedOut(wait, until)) continue
-      const recoveredAt = failures.findLast((failure) => failure.node === neighbor && failure.to < until)?.to
+      const { node, neighbor, value, send, timeoutAt } = wait
+      const learned = learnEvents.get(node)
       if (
-        recoveredAt === undefined ||
-        recoveredAt < timeoutAt ||
-        failures.some(({ from }) => from > recoveredAt)
+        learned === undefined ||
+        !isTimedOut(wait, learned.at) ||
+        findSubtree(run, neighbor, node).has(origin)
       )
         continue
-      for (const [key, [write]] of getWritesByValue(run, workload)) {
-        if (write === undefined || write.invokedAt < recoveredAt) continue
-        const learned = run.index.replicaState.get(key)?.learned.get(node)
-        const trigger = run.trace.events[learned?.cause ?? -1]
-        if (learned === undefined || (trigger?.kind === 'deliver' && trigger.src === neighbor)) continue
-        const sentToOthers = run.index.serverMessages.some(
-          ({ event }) =>
-            event.src === node && event.id >= (trigger?.id ?? learned.id) && event.dest !== neighbor,
-        )
-        const sentToNeighbor = waits.some(
-          (other) => other.node === node && other.neighbor === neighbor && other.key === key,
-        )
-        if (sentToNeighbor || !sentToOthers) continue
-        return `${neighbor} failed to ack ${formatValue(wait.value)} from ${node}, then recovered at ${formatTime(recoveredAt)}. ${node} received ${formatValue(write.request[workload.valueField])} at ${formatTime(learned.at)} (broadcast at ${formatTime(write.invokedAt)}) and didn't forward it to ${neighbor}.`
-      }
+      // Forwarding a value from a direct message is optional.
+      const cameByTree = waits.some(
+        (other) => other.value === finding.value && other.arrival?.id === learned.cause,
+      )
+      const isLast = !waits.some(
+        (other) => other.node === node && other.neighbor === neighbor && other.send.id > send.id,
+      )
+      if (!isLast || (node !== origin && !cameByTree)) continue
+      yield observed(
+        [send, learned],
+        `${neighbor}'s ack of ${formatValue(value)} timed out at ${formatTime(timeoutAt)}. ${node} never used that tree edge again, although it received ${formatValue(finding.value)} at ${formatTime(learned.at)}.`,
+      )
     }
-    return undefined
   },
   /** A node sent a neighbor another value long after that neighbor timed out. */
   isRefutedBy(run) {

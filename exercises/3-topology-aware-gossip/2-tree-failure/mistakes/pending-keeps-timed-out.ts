@@ -1,12 +1,7 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
-import { findCounterReplies } from '../checks/ack-counts.ts'
-import {
-  ackTimeoutMs,
-  findDirectSends,
-  findUnacked,
-  getTreeTraffic,
-  isTimedOut,
-} from '../checks/ack-waits.ts'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { findWrongReply } from '../checks/ack-counts.ts'
+import { findDirectSends, findUnacked, getTreeTraffic } from '../checks/ack-waits.ts'
+import { findCounterReplies } from '../checks/tallies.ts'
 
 export const pendingKeepsTimedOut: Mistake = {
   slug: 'pending-keeps-timed-out',
@@ -14,24 +9,30 @@ export const pendingKeepsTimedOut: Mistake = {
   cause:
     'When an ack times out, the node marks the value as handled but forgets to remove it from the pending set.',
   fix: 'Remove each entry when it times out, so that pending counts only outstanding acks.',
-  /** Every `pending` in the run equals the number of unacked sends, including ones that already triggered a fallback. */
-  evidence(run) {
+  *evidence(run, finding) {
+    const reply = findWrongReply(run, finding, 'pending')
+    if (reply === undefined) return
+    const { node, at, body, operation, replyEventId } = reply
     const { waits, direct } = getTreeTraffic(run)
-    let evidence: string | undefined
-    for (const { node, at, body, replyEventId } of findCounterReplies(run, 'check_acks')) {
-      const unacked = findUnacked(waits, node, replyEventId)
-      if (unacked.some(({ send }) => at - send.at === ackTimeoutMs)) continue
-      if (body.pending !== unacked.length) return undefined
-      const first = unacked.find((wait) => isTimedOut(wait, at))
-      const didFallBack =
-        first && findDirectSends(direct, node, first.key).some(({ id }) => id < replyEventId)
-      // A node that reports no failures may not have noticed the timeout.
-      const noticed = findCounterReplies(run, 'failure_stats').some(
-        (stats) => stats.node === node && stats.body.total_failures !== 0,
+    // Counting before the sweep, or waiting for acks of direct messages, inflates `pending` only for a while.
+    const calls = findCounterReplies(run, 'check_acks').filter((call) => call.node === node && call.at >= at)
+    if (
+      calls.length < 4 ||
+      calls.some((call) => call.body.pending !== findUnacked(waits, node, call.replyEventId).length)
+    )
+      return
+    for (const { value, key, neighbor, send } of findUnacked(waits, node, replyEventId)) {
+      const [fallback, ...others] = findDirectSends(direct, node, key)
+      if (
+        fallback === undefined ||
+        fallback.id > replyEventId ||
+        others.some((other) => other.at > fallback.at)
       )
-      if (first === undefined || !didFallBack || !noticed) continue
-      evidence ??= `${node} sent ${formatValue(first.value)} to ${first.neighbor} at ${formatTime(first.send.at)}, timed out at ${formatTime(first.timeoutAt)} and fell back. At ${formatTime(at)}, "check_acks" still included it in pending: ${body.pending}.`
+        continue
+      yield observed(
+        [send, fallback, operation],
+        `${node} fell back at ${formatTime(fallback.at)}, after ${neighbor} didn't ack ${formatValue(value)}. At ${formatTime(at)}, it still reported pending: ${body.pending}, the number of sends that were never acked.`,
+      )
     }
-    return evidence
   },
 }

@@ -1,5 +1,6 @@
-import { formatList, formatOccurrences, formatTime, formatValue, type Mistake } from '#checks'
-import { getTreeTraffic } from '../checks/ack-waits.ts'
+import { formatList, formatTime, formatValue, type Mistake, observed } from '#checks'
+import { isClient, valueKey } from '#trace'
+import { findDirectSends, getTreeTraffic } from '../checks/ack-waits.ts'
 import { usesAntiEntropy } from '../checks/value-messages.ts'
 
 export const resendsForever: Mistake = {
@@ -8,24 +9,30 @@ export const resendsForever: Mistake = {
   cause:
     'The value stays pending after the fallback, so every timeout check finds it expired and sends it again.',
   fix: 'When a (value, neighbor) pair times out, remove it from the pending set. Then send the value directly, without waiting for acks.',
-  supersedes: ['pending-keeps-timed-out', 'timed-out-adds-up', 'slow-counts-as-dead-twice'],
-  evidence(run) {
-    if (usesAntiEntropy(run)) return undefined
-    const { direct } = getTreeTraffic(run)
-    const sendTimes = new Map<string, number[]>()
-    for (const { keys, values, sent } of direct) {
-      for (const [index, key] of keys.entries()) {
-        const { src, dest, at } = sent.event
-        const sendKey = `${src} ${dest} ${key}`
-        const times = [...(sendTimes.get(sendKey) ?? []), at]
-        sendTimes.set(sendKey, times)
-        if (times.length <= maxAttempts) continue
-        return `${src} sent ${formatValue(values[index])} directly to ${dest} ${formatOccurrences(times.length)}, at ${formatList(times.map(formatTime), 6)}.`
+  *evidence(run, finding) {
+    if (finding?.value === undefined || !costFailures.includes(finding.reason) || usesAntiEntropy(run)) return
+    for (const node of run.trace.plan.nodes) {
+      const sends = findDirectSends(getTreeTraffic(run).direct, node, valueKey(finding.value))
+      for (const dest of new Set(sends.map((send) => send.dest))) {
+        const repeats = sends.filter((send) => send.dest === dest)
+        const times = [...new Set(repeats.map(({ at }) => at))]
+        // A forwarding loop also repeats sends, but in response to messages from other nodes.
+        const triggers = repeats.map(({ cause }) => run.trace.events[cause ?? -1])
+        if (
+          times.length <= maxAttempts ||
+          triggers.some((event) => event?.kind === 'deliver' && !isClient(event.src))
+        )
+          continue
+        yield observed(
+          repeats,
+          `${node} sent ${formatValue(finding.value)} directly to ${dest} at ${formatList(times.map(formatTime), 6)}.`,
+        )
       }
     }
-    return undefined
   },
 }
+
+const costFailures = ['fallback-over-budget', 'resent-to-crashed-node', 'resent-known-value']
 
 /** Up to this many sends could be a bounded retry. */
 const maxAttempts = 4

@@ -1,7 +1,6 @@
-import { formatTime, type Mistake } from '#checks'
-import { findCounterReplies } from '../checks/ack-counts.ts'
-import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
-import { createStartLookup } from '../checks/outages.ts'
+import { formatTime, type Mistake, observed } from '#checks'
+import { findWrongReply } from '../checks/ack-counts.ts'
+import { findCounterReplies } from '../checks/tallies.ts'
 
 export const cumulativeTimedOut: Mistake = {
   slug: 'timed-out-adds-up',
@@ -9,29 +8,25 @@ export const cumulativeTimedOut: Mistake = {
   cause:
     'check_acks reports a counter that is never reset, so each call includes the timeouts from earlier calls.',
   fix: 'Count timeouts in a local variable that starts at 0 on each call. Then add that count to the failure_stats totals.',
-  evidence(run) {
-    const { waits } = getTreeTraffic(run)
-    const findLastStart = createStartLookup(run)
-    const ackChecks = findCounterReplies(run, 'check_acks')
-    for (const [index, { node, at, body, arrival }] of ackChecks.entries()) {
-      const previous = ackChecks.slice(0, index).findLast((check) => check.node === node)
-      if (previous === undefined || Number(body.timed_out) < 1) continue
-      const startId = findLastStart(node, arrival.id)?.id ?? 0
-      const countTimeouts = (until: number) =>
-        waits.filter((wait) => wait.node === node && wait.send.id > startId && isTimedOut(wait, until)).length
-      if (
-        countTimeouts(at) !== countTimeouts(previous.at) ||
-        countTimeouts(at) === 0 ||
-        body.timed_out !== countTimeouts(at)
-      )
-        continue
-      // A cumulative counter never decreases.
-      const decreases = ackChecks
-        .slice(index)
-        .some((later) => later.node === node && Number(later.body.timed_out) < countTimeouts(at))
-      if (previous.arrival.id < startId || decreases) continue
-      return `${node} received "check_acks" at ${formatTime(previous.at)} and ${formatTime(at)}, with no timeouts in between. The second reply still had timed_out: ${body.timed_out}, the total since the node started.`
-    }
-    return undefined
+  *evidence(run, finding) {
+    const reply = findWrongReply(run, finding, 'timed_out')
+    if (reply === undefined) return
+    const { node, at, body, operation, replyEventId } = reply
+    const calls = findCounterReplies(run, 'check_acks').filter((call) => call.node === node)
+    const previous = calls.findLast((call) => call.replyEventId < replyEventId)
+    const stats = findCounterReplies(run, 'failure_stats').findLast((other) => other.node === node)
+    const lastCall = calls.findLast((call) => call.replyEventId < (stats?.replyEventId ?? 0))
+    // If the total keeps growing, the node is finding the same timeout again, which is a different bug.
+    if (
+      !previous?.body.timed_out ||
+      !lastCall ||
+      lastCall.at <= at ||
+      lastCall.body.timed_out !== stats?.body.total_failures
+    )
+      return
+    yield observed(
+      [previous.operation, operation],
+      `${node} reported timed_out: ${previous.body.timed_out} at ${formatTime(previous.at)} and ${body.timed_out} at ${formatTime(at)}. At the end of the run, timed_out equaled total_failures.`,
+    )
   },
 }

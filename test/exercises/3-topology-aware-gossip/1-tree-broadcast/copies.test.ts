@@ -123,7 +123,12 @@ it('rejects counting values instead of copies once a node has two neighbors', ()
     reason: 'wrong-message-count',
     expected: 3,
     actual: 2,
-    steps: [{ at: 215, node: 'n1' }],
+    steps: [
+      { link: { from: 'n1', to: 'n2' } },
+      { link: { from: 'n1', to: 'n3' } },
+      { link: { from: 'n1' } },
+      { at: 215, node: 'n1', isCause: true },
+    ],
   })
 })
 

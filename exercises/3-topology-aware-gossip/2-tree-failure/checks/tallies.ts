@@ -1,0 +1,104 @@
+import { formatTime, formatValue, getReplicaHistory, type Run, type Step, step } from '#checks'
+import type { Body, EventOf, Operation } from '#trace'
+import { type AckWait, getTreeTraffic } from './ack-waits.ts'
+import { createStartLookup } from './outages.ts'
+import { findPossibleDeliveries, type ValueMessage } from './value-messages.ts'
+
+/** A node's reply to `check_acks` or `failure_stats`. `arrival` is the delivery of the request. */
+export type CounterReply = {
+  operation: Operation
+  node: string
+  at: number
+  arrival: EventOf<'deliver'>
+  replyEventId: number
+  body: Body
+}
+
+/** The acceptable values of a counter, inclusive, and a step for each event that was counted. */
+export type Tally = { min: number; max: number; explain(): Step[] }
+
+type DirectMessage = ValueMessage & { isOptional: boolean }
+
+/** A node that looks for timeouts on a periodic timer finds them this much later. */
+const sweepDelayMs = 100
+
+export function findCounterReplies({ index }: Run, type: 'check_acks' | 'failure_stats'): CounterReply[] {
+  return index.operations.flatMap((operation): CounterReply[] => {
+    const { request, node, sent, reply } = operation
+    const [arrival] = sent.deliveries
+    if (request.type !== type || reply?.body.type !== `${type}_ok` || arrival === undefined) return []
+    const replyEventId = sent.reply?.event.id ?? arrival.id
+    return [{ operation, node, at: reply.at, arrival, replyEventId, body: reply.body }]
+  })
+}
+
+/** Every message that a node could count as direct. Retries, replies, receipts and catch-up messages are optional. */
+export function findDirectMessages(run: Run): DirectMessage[] {
+  const { waits, direct, retries } = getTreeTraffic(run)
+  const history = getReplicaHistory(run)
+  const findLastStart = createStartLookup(run)
+  const isCatchUp = ({ sent: { event }, keys }: ValueMessage) => {
+    const start = findLastStart(event.dest, event.id)
+    return start?.again === true && keys.some((key) => history.hadValue(event.src, key, start))
+  }
+  const treeSends = new Set(waits.map(({ send }) => send))
+  const messages = new Map<number, DirectMessage>()
+  for (const message of findPossibleDeliveries(run))
+    if (!treeSends.has(message.sent.event))
+      messages.set(message.sent.event.id, { ...message, isOptional: true })
+  for (const message of direct)
+    if (!message.sent.isReply && !retries.has(message) && !isCatchUp(message))
+      messages.set(message.sent.event.id, {
+        ...(messages.get(message.sent.event.id) ?? message),
+        isOptional: false,
+      })
+  return [...messages.values()]
+}
+
+/** A message with several values may count once, or once per value. */
+export function tallyDirectMessages(messages: DirectMessage[]): Tally {
+  return {
+    min: messages.filter(({ isOptional }) => !isOptional).length,
+    max: messages.reduce((sum, { values }) => sum + values.length, 0),
+    explain: () => messages.map(({ sent, isOptional }) => markOptional(step.sent(sent), isOptional)),
+  }
+}
+
+export function tallyPending(waits: AckWait[], reply: CounterReply): Tally {
+  const unacked = waits.filter(({ ack }) => ack === undefined || ack.id > reply.replyEventId)
+  const pending = unacked.filter((wait) => !isOverdue(wait, reply))
+  return tallyWaits(pending, ({ timeoutAt }) => reply.at < timeoutAt, reply.at)
+}
+
+/** A node may count a timeout as soon as it expires, and must by the next `check_acks` unless the ack arrives first. */
+export function tallyFailures(
+  timeouts: AckWait[],
+  { node, arrival, at }: CounterReply,
+  ackChecks: CounterReply[],
+): Tally {
+  const before = ackChecks.filter((check) => check.node === node && check.replyEventId < arrival.id)
+  const isRequired = (wait: AckWait) =>
+    before.some(
+      (check) => isOverdue(wait, check) && (wait.ack === undefined || wait.ack.id > check.arrival.id),
+    )
+  return tallyWaits(timeouts, isRequired, at)
+}
+
+/** Uses the time of the request, because a paused node handles it before the timers that expired later in the pause. */
+function isOverdue({ timeoutAt }: AckWait, { operation }: CounterReply): boolean {
+  return operation.invokedAt > timeoutAt + sweepDelayMs
+}
+
+function tallyWaits(waits: AckWait[], isRequired: (wait: AckWait) => boolean, at: number): Tally {
+  const explain = () => waits.map((wait) => markOptional(describeWait(wait, at), !isRequired(wait)))
+  return { min: waits.filter(isRequired).length, max: waits.length, explain }
+}
+
+export function describeWait({ node, neighbor, value, send, timeoutAt }: AckWait, at: number): Step {
+  const outcome = at >= timeoutAt ? `timed out at ${formatTime(timeoutAt)}` : 'was still pending'
+  return step.event(send, `${node} sent ${formatValue(value)} to ${neighbor}. The ack ${outcome}.`, value)
+}
+
+function markOptional(counted: Step, isOptional: boolean): Step {
+  return isOptional ? { ...counted, text: `${counted.text} Counting it is optional.` } : counted
+}
