@@ -24,7 +24,6 @@ import { evictsNeighborPermanently } from './mistakes/never-forgives.ts'
 import { onePendingValuePerNeighbor } from './mistakes/one-wait-per-neighbour.ts'
 import { pendingKeepsTimedOut } from './mistakes/pending-keeps-timed-out.ts'
 import { resendsForever } from './mistakes/resends-forever.ts'
-import { timeoutCountedTwice } from './mistakes/slow-counts-as-dead-twice.ts'
 import { cumulativeTimedOut } from './mistakes/timed-out-adds-up.ts'
 import { timeoutNeverFires } from './mistakes/timeout-never-fires.ts'
 import { prematureAck } from './mistakes/trusts-the-ack.ts'
@@ -102,7 +101,6 @@ const mistakes: Mistake[] = [
   pendingKeyCollision,
   onePendingValuePerNeighbor,
   resendsForever,
-  timeoutCountedTwice,
   cumulativeTimedOut,
   evictsNeighborPermanently,
   countsNeighbors,

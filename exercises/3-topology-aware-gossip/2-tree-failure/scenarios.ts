@@ -35,13 +35,7 @@ export const script: ScriptStep[] = [...expectZeroCounters, ...buildStorageScrip
 const smallCluster = 10
 const largeCluster = 15
 
-/** Seeds are consecutive, so n runs make each of n nodes the victim once. */
-function pickVictim(rng: Rng, seed: number, nodes: string[]): { victim: string; others: string[] } {
-  const victim = nodes[seed % nodes.length] as string
-  return { victim, others: toShuffled(rng, nodes).filter((node) => node !== victim) }
-}
-
-type WorkloadBuilder = (rng: Rng, nodes: string[], seed: number) => FailureWorkload
+type WorkloadBuilder = (rng: Rng, others: string[], victim: string) => FailureWorkload
 
 function defineScenario(
   name: string,
@@ -56,7 +50,10 @@ function defineScenario(
     seeds,
     plan(rng, seed) {
       const nodes = nodeIds(size)
-      return buildFailurePlan(rng, nodes, buildWorkload(rng, nodes, seed))
+      // Seeds are consecutive, so n runs make each of n nodes the victim once.
+      const victim = nodes[seed % size] as string
+      const others = toShuffled(rng, nodes).filter((node) => node !== victim)
+      return buildFailurePlan(rng, nodes, buildWorkload(rng, others, victim))
     },
   }
 }
@@ -84,8 +81,7 @@ export const scenarios: Scenario[] = [
     '15 nodes and no faults. Broadcasts from many nodes include edge-case values and a duplicate.',
     2,
     largeCluster,
-    (rng, nodes) => {
-      const origins = toShuffled(rng, nodes)
+    (rng, origins) => {
       const [a, b, c, d] = randomDistinctValues(rng, 4)
       return {
         broadcasts: buildBroadcasts(
@@ -108,8 +104,7 @@ export const scenarios: Scenario[] = [
     'Ten nodes. One pauses for 150 ms, which is too short to cause a timeout.',
     2,
     smallCluster,
-    (rng, nodes, seed) => {
-      const { victim, others } = pickVictim(rng, seed, nodes)
+    (rng, others, victim) => {
       const values = randomDistinctValues(rng, 3)
       return {
         broadcasts: buildBroadcasts(
@@ -127,8 +122,7 @@ export const scenarios: Scenario[] = [
     'Ten nodes. One crashes while a value is in flight, and more broadcasts follow.',
     smallCluster,
     smallCluster,
-    (rng, nodes, seed) => {
-      const { victim, others } = pickVictim(rng, seed, nodes)
+    (rng, others, victim) => {
       const [a, b, c, d, e, f, g] = randomDistinctValues(rng, 7)
       const at = 2000 + randomMultipleOf10(rng, 0, 490)
       return {
@@ -152,8 +146,7 @@ export const scenarios: Scenario[] = [
     'Ten nodes. One acks a value and crashes before sending anything else.',
     smallCluster,
     smallCluster,
-    (rng, nodes, seed) => {
-      const { victim, others } = pickVictim(rng, seed, nodes)
+    (rng, others, victim) => {
       const [a, b, c] = randomDistinctValues(rng, 3)
       return {
         broadcasts: buildBroadcasts(
@@ -170,8 +163,7 @@ export const scenarios: Scenario[] = [
     'Ten nodes. One pauses for 1.8 s and then resumes.',
     4,
     smallCluster,
-    (rng, nodes, seed) => {
-      const { victim, others } = pickVictim(rng, seed, nodes)
+    (rng, others, victim) => {
       const [a, b, c] = randomDistinctValues(rng, 3)
       return {
         broadcasts: buildBroadcasts(
@@ -189,8 +181,7 @@ export const scenarios: Scenario[] = [
     'Ten nodes. One crashes and restarts 2 s later with empty state.',
     2,
     smallCluster,
-    (rng, nodes, seed) => {
-      const { victim, others } = pickVictim(rng, 3 * seed, nodes)
+    (rng, others, victim) => {
       const [a, b, c, d, e] = randomDistinctValues(rng, 5)
       return {
         broadcasts: buildBroadcasts(

@@ -1,4 +1,4 @@
-import { getReportedNeighbors, type Mistake, observed } from '#checks'
+import { distancesFrom, getReportedNeighbors, type Mistake, observed, type Run } from '#checks'
 import { binaryTreeAdvice } from '../advice.ts'
 import { findDisplayedReports } from '../checks/reports.ts'
 
@@ -14,17 +14,22 @@ export const usesOnlyTopologyEdges: Mistake = {
     const overlay = getReportedNeighbors(run)
     const edges = Object.values(topology).flat().length / 2
     if (nodes.length < minNodes || edges > (nodes.length * (nodes.length - 1)) / 4) return
-    if (edges === 0 || nodes.some((node) => topology[node]?.length && !overlay.get(node)?.length)) return
-    if (nodes.some((node) => overlay.get(node)?.some((other) => !topology[node]?.includes(other)))) return
+    if (nodes.some((node) => !overlay.has(node)) || departsFromTopology(run)) return
     yield observed(
       findDisplayedReports(run, finding),
-      `All ${nodes.length} nodes listed only neighbors from the topology.`,
+      `None of the ${nodes.length} nodes listed a neighbor outside the topology.`,
     )
   },
-  isRefutedBy: (run) =>
-    [...getReportedNeighbors(run)].some(([node, others]) =>
-      others.some((other) => run.trace.plan.topology?.[node]?.includes(other) === false),
-    ),
+  isRefutedBy: departsFromTopology,
+}
+
+/** A node lists an edge that the topology lacks, or has no neighbors although the topology is connected. */
+function departsFromTopology(run: Run): boolean {
+  const { nodes, topology = {} } = run.trace.plan
+  const isConnected = nodes.length > 1 && distancesFrom(topology, nodes[0] as string).size === nodes.length
+  return [...getReportedNeighbors(run)].some(([node, others]) =>
+    others.length === 0 ? isConnected : others.some((other) => !topology[node]?.includes(other)),
+  )
 }
 
 const shapeFailures = ['cycle', 'disconnected', 'degree-too-high', 'diameter-too-large']

@@ -1,5 +1,4 @@
-import { type Mistake, observed } from '#checks'
-import { findDisplayedReports } from '../checks/reports.ts'
+import { findTreeInfos, type Mistake, observed } from '#checks'
 
 export const sendsToItself: Mistake = {
   slug: 'sends-to-itself',
@@ -7,11 +6,9 @@ export const sendsToItself: Mistake = {
   cause:
     'A node lists itself as a neighbor. This often comes from using 2i and 2i + 1 as the children of index i, which makes index 0 its own child, or from giving the root a parent.',
   fix: 'With zero-based indexes, the children of i are 2i + 1 and 2i + 2, and the parent is ⌊(i − 1) / 2⌋. The root has no parent.',
-  *evidence(run, finding) {
-    if (finding?.reason !== 'self-neighbor') return
-    yield observed(
-      findDisplayedReports(run, finding),
-      `${finding.steps[0]?.node} listed itself as a neighbor.`,
-    )
+  *evidence(run) {
+    for (const { node, neighbors, replyEventId } of findTreeInfos(run))
+      if (Array.isArray(neighbors) && neighbors.includes(node))
+        yield observed([run.trace.events[replyEventId]], `${node} listed itself as a neighbor.`)
   },
 }

@@ -98,15 +98,14 @@ function checkTotalsGrowth({ index: { operations }, trace }: Run): Finding {
     const [before, after] = [getAdjacentStats(-1), getAdjacentStats(1)]
     if (check.reply?.body.type !== 'check_acks_ok' || before === undefined || after === undefined) continue
     const [from, to] = [before.sent.deliveries[0]?.id ?? 0, after.sent.deliveries[0]?.id ?? 0]
-    const isUninterrupted = !trace.events.some(
-      (event) =>
-        event.id > from &&
-        event.id < to &&
-        (event.kind === 'timer'
+    const isInterrupted = trace.events
+      .slice(from + 1, to)
+      .some((event) =>
+        event.kind === 'timer'
           ? event.node === check.node
-          : event.kind === 'deliver' && event.dest === check.node && event.src !== check.client),
-    )
-    if (!isUninterrupted) continue
+          : event.kind === 'deliver' && event.dest === check.node && event.src !== check.client,
+      )
+    if (isInterrupted) continue
     for (const [field, total] of [
       ['timed_out', 'total_failures'],
       ['direct_sent', 'direct_deliveries'],

@@ -24,13 +24,8 @@ export function checkLiveNodesReached(run: Run, withinMs: number): Finding {
   const outages = findOutages(run)
   const late = findLateValue(run, (node, write) => {
     const deadline = getNodeDeadline(outages, write, withinMs, node)
-    const wasDown = outages.some(
-      (outage) =>
-        outage.kind === 'down' &&
-        outage.node === node &&
-        outage.to > write.invokedAt &&
-        outage.from <= deadline,
-    )
+    const ownCrashes = outages.filter((outage) => outage.kind === 'down' && outage.node === node)
+    const wasDown = ownCrashes.some(({ from, to }) => to > write.invokedAt && from <= deadline)
     return wasDown ? undefined : deadline
   })
   if (late === undefined) return holds
@@ -101,10 +96,7 @@ function findLateValue(
       if (deadline === undefined || deadline > runEndTime(run)) return []
       const hasValue = history
         .spans(node, key)
-        .some(
-          ({ startEvent, endEvent }) =>
-            startEvent.at <= deadline && (endEvent === undefined || endEvent.at > deadline),
-        )
+        .some((span) => span.startEvent.at <= deadline && deadline < (span.endEvent?.at ?? Infinity))
       return hasValue ? [] : [{ node, deadline }]
     })
     const [first] = late

@@ -18,7 +18,7 @@ import {
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { type Operation, type Value, valueKey } from '#trace'
-import { getTreeTraffic, isTimedOut } from './ack-waits.ts'
+import { ackTimeoutMs, getTreeTraffic, isTimedOut } from './ack-waits.ts'
 import { getClusterDeadline } from './delivery-deadlines.ts'
 import { describeOutages, findFailures, findOutages } from './outages.ts'
 import { findValueMessages, type ValueMessage } from './value-messages.ts'
@@ -76,20 +76,18 @@ export function checkFallbackCost(run: Run): Finding {
     const limit = nodeCount - 1 + 2 * nodeCount * unresponsive.length
     const extra = messages[limit]
     if (unresponsive.length === 0 || extra === undefined) continue
+    const { at } = extra.sent.event
     const senders = formatCounts(messages.map(({ sent }) => sent.event.src))
     return fail({
       reason: 'fallback-over-budget',
       message: `${formatValue(value)} was sent ${formatOccurrences(messages.length)}. The limit for ${pluralize(nodeCount, 'node')} is ${formatNumber(limit)}: n − 1, plus 2n per unresponsive node (${formatList(unresponsive)}).`,
-      at: extra.sent.event.at,
+      at,
       value,
       expected: limit,
       actual: messages.length,
       steps: [
         step.sent(extra.sent, value),
-        step.note(
-          extra.sent.event.at,
-          `That exceeded the limit. Total sends by node: ${formatList(senders)}.`,
-        ),
+        step.note(at, `That exceeded the limit. Total sends by node: ${formatList(senders)}.`),
         describeTypes(messages),
       ],
     })
@@ -138,7 +136,8 @@ function findPropagations(run: Run): Propagation[] {
     const value = write.request[workload.valueField] as Value
     const key = valueKey(value)
     const unresponsive = new Set([
-      ...failures.filter(({ to }) => to > write.invokedAt).map(({ node }) => node),
+      // Its neighbors may still suspect a node that has just recovered.
+      ...failures.filter(({ to }) => to + ackTimeoutMs > write.invokedAt).map(({ node }) => node),
       ...waits
         .filter((wait) => wait.key === key && isTimedOut(wait, runEndTime(run)))
         .map(({ neighbor }) => neighbor),
@@ -150,13 +149,10 @@ function findPropagations(run: Run): Propagation[] {
 
 /** The first two messages with the same destination. */
 function findDuplicatePair(messages: ValueMessage[]): ValueMessage[] | undefined {
-  const firstByDest = new Map<string, ValueMessage>()
-  for (const message of messages) {
-    const first = firstByDest.get(message.sent.event.dest)
-    if (first !== undefined) return [first, message]
-    firstByDest.set(message.sent.event.dest, message)
-  }
-  return undefined
+  const findFirst = ({ sent }: ValueMessage) =>
+    messages.find((other) => other.sent.event.dest === sent.event.dest)
+  const second = messages.find((message) => findFirst(message) !== message)
+  return second && [findFirst(second) ?? second, second]
 }
 
 function describeTypes(messages: ValueMessage[]): Step | undefined {

@@ -1,8 +1,8 @@
 import { formatList, formatValue, observed, type Run, runEndTime, type Violation } from '#checks'
-import type { EventOf } from '#trace'
+import type { EventOf, Value } from '#trace'
 import { type AckWait, getTreeTraffic, isTimedOut } from './ack-waits.ts'
 import { findSubtree } from './subtree.ts'
-import { usesAntiEntropy } from './value-messages.ts'
+import { findValueMessages } from './value-messages.ts'
 
 /** A tree send of the lost value. No node ever sent the value to `skipped`, which are behind that neighbor. */
 type Gap = { wait: AckWait; skipped: string[] }
@@ -11,16 +11,11 @@ type Gap = { wait: AckWait; skipped: string[] }
 type FallbackGap = Gap & { sends: EventOf<'send'>[]; targets: string[] }
 
 export function findGaps(run: Run, finding?: Violation): Gap[] {
-  if (finding?.reason !== 'live-node-missed-value' || usesAntiEntropy(run)) return []
+  if (finding?.reason !== 'live-node-missed-value') return []
   const { missing } = finding.actual as { missing: string[] }
-  const { waits, direct } = getTreeTraffic(run)
-  const treeSends = waits.filter(({ value }) => value === finding.value)
-  const addressed = new Set([
-    ...treeSends.map(({ neighbor }) => neighbor),
-    ...direct
-      .filter(({ values }) => values.some((value) => value === finding.value))
-      .map(({ sent }) => sent.event.dest),
-  ])
+  const treeSends = getTreeTraffic(run).waits.filter(({ value }) => value === finding.value)
+  const carriers = findValueMessages(run).filter(({ values }) => values.includes(finding.value as Value))
+  const addressed = new Set(carriers.map(({ sent }) => sent.event.dest))
   return treeSends.flatMap((wait) => {
     const subtree = findSubtree(run, wait.neighbor, wait.node)
     const skipped = missing.filter((node) => subtree.has(node) && !addressed.has(node))

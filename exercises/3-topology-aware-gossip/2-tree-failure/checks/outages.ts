@@ -7,22 +7,19 @@ export type Outage = { kind: 'down' | 'paused'; node: string; from: number; to: 
 /** In order of start time. */
 export const findOutages = memoizePerRun(({ trace }): Outage[] => {
   const outages: Outage[] = []
-  const open = new Map<string, Outage>()
-  const begin = (kind: Outage['kind'], { node, at }: EventOf<'crash' | 'pause'>) => {
-    const outage = { kind, node, from: at, to: Number.POSITIVE_INFINITY }
-    open.set(`${kind} ${node}`, outage)
-    outages.push(outage)
-  }
-  const end = (kind: Outage['kind'], { node, at }: { node: string; at: number }) => {
-    const outage = open.get(`${kind} ${node}`)
-    if (outage !== undefined) outage.to = at
-    open.delete(`${kind} ${node}`)
-  }
   for (const event of trace.events) {
-    if (event.kind === 'crash') begin('down', event)
-    else if (event.kind === 'pause') begin('paused', event)
-    else if (event.kind === 'resume') end('paused', event)
-    else if (event.kind === 'start' && event.again) end('down', event)
+    if (!('node' in event)) continue
+    const { kind, node, at } = event
+    if (kind === 'crash' || kind === 'pause')
+      outages.push({
+        kind: kind === 'crash' ? 'down' : 'paused',
+        node,
+        from: at,
+        to: Number.POSITIVE_INFINITY,
+      })
+    if (kind !== 'resume' && kind !== 'start') continue
+    const outage = outages.findLast((other) => other.node === node && other.to > at)
+    if (outage !== undefined) outage.to = at
   }
   return outages
 })
@@ -41,9 +38,8 @@ export function describeOutages({ trace }: Run, until: number): Step[] {
     if (event.kind === 'crash' && event.cause !== undefined)
       return step.event(event, `${event.node} crashed right after sending its ack.`)
     if (event.kind === 'start') return event.again ? step.fault(event) : []
-    return event.kind === 'crash' || event.kind === 'pause' || event.kind === 'resume'
-      ? step.fault(event)
-      : []
+    const isFault = event.kind === 'crash' || event.kind === 'pause' || event.kind === 'resume'
+    return isFault ? step.fault(event) : []
   })
 }
 

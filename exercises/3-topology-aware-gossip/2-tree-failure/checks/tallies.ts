@@ -2,7 +2,7 @@ import { formatTime, formatValue, getReplicaHistory, type Run, type Step, step }
 import type { Body, EventOf, Operation } from '#trace'
 import { type AckWait, getTreeTraffic } from './ack-waits.ts'
 import { createStartLookup } from './outages.ts'
-import { findPossibleDeliveries, type ValueMessage } from './value-messages.ts'
+import { findMessagesWithValues, isAck, type ValueMessage } from './value-messages.ts'
 
 /** A node's reply to `check_acks` or `failure_stats`. `arrival` is the delivery of the request. */
 export type CounterReply = {
@@ -42,17 +42,16 @@ export function findDirectMessages(run: Run): DirectMessage[] {
     return start?.again === true && keys.some((key) => history.hadValue(event.src, key, start))
   }
   const treeSends = new Set(waits.map(({ send }) => send))
-  const messages = new Map<number, DirectMessage>()
-  for (const message of findPossibleDeliveries(run))
-    if (!treeSends.has(message.sent.event))
-      messages.set(message.sent.event.id, { ...message, isOptional: true })
-  for (const message of direct)
-    if (!message.sent.isReply && !retries.has(message) && !isCatchUp(message))
-      messages.set(message.sent.event.id, {
-        ...(messages.get(message.sent.event.id) ?? message),
-        isOptional: false,
-      })
-  return [...messages.values()]
+  const required = direct.filter(
+    (message) => !message.sent.isReply && !retries.has(message) && !isCatchUp(message),
+  )
+  const requiredSends = new Set(required.map(({ sent }) => sent))
+  return findMessagesWithValues(run)
+    .filter(
+      ({ sent }) =>
+        !treeSends.has(sent.event) && (!isAck(sent) || direct.some((other) => other.sent === sent)),
+    )
+    .map((message) => ({ ...message, isOptional: !requiredSends.has(message.sent) }))
 }
 
 /** A message with several values may count once, or once per value. */

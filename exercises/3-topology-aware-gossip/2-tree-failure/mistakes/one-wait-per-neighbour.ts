@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { formatTime, formatValue, getReportedNeighbors, type Mistake, observed } from '#checks'
 import { findDirectSends, getTreeTraffic } from '../checks/ack-waits.ts'
 import { findFallbackGaps } from '../checks/fallback-gaps.ts'
 import { findCounterReplies } from '../checks/tallies.ts'
@@ -28,25 +28,11 @@ export const onePendingValuePerNeighbor: Mistake = {
       }
     }
   },
-  /** With this bug, `pending` can't exceed the neighbor count, and overlapping waits can't both trigger a fallback. */
+  /** With this bug, `pending` can't exceed the number of neighbors. */
   isRefutedBy(run) {
-    const { waits, direct } = getTreeTraffic(run)
-    const getAwaitedNeighbors = (node: string) =>
-      new Set(waits.filter((wait) => wait.node === node).map((wait) => wait.neighbor))
-    if (
-      findCounterReplies(run, 'check_acks').some(
-        ({ node, body }) => Number(body.pending) > getAwaitedNeighbors(node).size,
-      )
-    )
-      return true
-    const withFallback = waits.filter(
-      ({ node, key, ack }) => ack === undefined && findDirectSends(direct, node, key).length > 0,
-    )
-    return (
-      run.trace.plan.nodes.length === 2 &&
-      withFallback.some((earlier) =>
-        withFallback.some(({ send }) => send.id > earlier.send.id && send.at < earlier.timeoutAt),
-      )
+    const neighbors = getReportedNeighbors(run)
+    return findCounterReplies(run, 'check_acks').some(
+      ({ node, body }) => Number(body.pending) > (neighbors.get(node)?.length ?? 0),
     )
   },
 }

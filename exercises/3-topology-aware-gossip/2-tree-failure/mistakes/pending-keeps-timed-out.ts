@@ -21,6 +21,9 @@ export const pendingKeepsTimedOut: Mistake = {
       calls.some((call) => call.body.pending !== findUnacked(waits, node, call.replyEventId).length)
     )
       return
+    // A node that reports no failures may not have noticed the timeout.
+    const stats = findCounterReplies(run, 'failure_stats').findLast((other) => other.node === node)
+    if (!stats?.body.total_failures) return
     for (const { value, key, neighbor, send } of findUnacked(waits, node, replyEventId)) {
       const [fallback, ...others] = findDirectSends(direct, node, key)
       if (

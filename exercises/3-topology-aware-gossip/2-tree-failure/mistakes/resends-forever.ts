@@ -1,7 +1,6 @@
 import { formatList, formatTime, formatValue, type Mistake, observed } from '#checks'
 import { isClient, valueKey } from '#trace'
-import { findDirectSends, getTreeTraffic } from '../checks/ack-waits.ts'
-import { usesAntiEntropy } from '../checks/value-messages.ts'
+import { findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
 export const resendsForever: Mistake = {
   slug: 'resends-forever',
@@ -10,9 +9,18 @@ export const resendsForever: Mistake = {
     'The value stays pending after the fallback, so every timeout check finds it expired and sends it again.',
   fix: 'When a (value, neighbor) pair times out, remove it from the pending set. Then send the value directly, without waiting for acks.',
   *evidence(run, finding) {
-    if (finding?.value === undefined || !costFailures.includes(finding.reason) || usesAntiEntropy(run)) return
+    if (finding?.value === undefined || !costFailures.includes(finding.reason)) return
+    // Periodic anti-entropy also repeats values, but in batches.
+    const { direct, waits } = getTreeTraffic(run)
+    if (direct.some(({ values, sent }) => values.length > 1 && !sent.isReply)) return
     for (const node of run.trace.plan.nodes) {
-      const sends = findDirectSends(getTreeTraffic(run).direct, node, valueKey(finding.value))
+      if (
+        !waits.some(
+          (wait) => wait.node === node && wait.value === finding.value && isTimedOut(wait, finding.at),
+        )
+      )
+        continue
+      const sends = findDirectSends(direct, node, valueKey(finding.value))
       for (const dest of new Set(sends.map((send) => send.dest))) {
         const repeats = sends.filter((send) => send.dest === dest)
         const times = [...new Set(repeats.map(({ at }) => at))]

@@ -26,7 +26,7 @@ export const cumulativeTimedOut: Mistake = {
       return
     yield observed(
       [previous.operation, operation],
-      `${node} reported timed_out: ${previous.body.timed_out} at ${formatTime(previous.at)} and ${body.timed_out} at ${formatTime(at)}. At the end of the run, timed_out equaled total_failures.`,
+      `${node} reported timed_out: ${previous.body.timed_out} at ${formatTime(previous.at)} and ${body.timed_out} at ${formatTime(at)}, which is more than the new timeouts.`,
     )
   },
 }

@@ -32,7 +32,7 @@ function workload(rng: Rng, schedule: FaultSchedule) {
     })
   const times = [
     // These values are in flight when the fault starts, and the next ones right after it ends.
-    ...phases.flatMap(({ from, to }) => [from - randInt(rng, 1, 60), to + randInt(rng, 100, 600)]),
+    ...phases.flatMap(({ from, to }) => [from - randInt(rng, 1, 60), to + randInt(rng, 100, 1000)]),
     ...drawRequestBursts(rng, schedule).flatMap(({ at, nodes: burst }) => burst.slice(0, 2).map(() => at)),
   ]
   const values = randomDistinctValues(rng, times.length)

@@ -78,9 +78,4 @@ describe('a program with the wrong ack timeout', () => {
   it("isn't diagnosed as counting neighbors when the timeout is doubled", () => {
     expect(findEvidence('counts-neighbours', simulate(withClockSpeed(1 / 2), childCrash))).toBeUndefined()
   })
-
-  it("isn't diagnosed as double counting when the timeout is very short", () => {
-    const scenario: Scenario = [[...values, [1590, 'n1', 4444]], [crash('n2', 1050)]]
-    expect(findEvidence('slow-counts-as-dead-twice', simulate(withClockSpeed(100), scenario))).toBeUndefined()
-  })
 })

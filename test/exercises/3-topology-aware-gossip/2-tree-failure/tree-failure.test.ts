@@ -196,6 +196,43 @@ describe('checkAckCounts', () => {
     })
   })
 
+  it.each([
+    [0, 'holds'],
+    [1, 'holds'],
+    [2, 'holds'],
+    [3, 'fails'],
+  ])('with a batch of two values sent back to their origin, a count of %i %s', (count, kind) => {
+    const sendsBatch: ProgramMain = (node) => {
+      waitsForSubtree(node)
+      let total = 0
+      node.on('batch', () => {})
+      node.on('failure_stats', () => ({
+        type: 'failure_stats_ok',
+        total_failures: 0,
+        direct_deliveries: total,
+      }))
+      node.after(1300, () => {
+        if (node.id !== 'n7') return
+        node.send('n1', { type: 'batch', values: [4242, 4343] })
+        total = count
+      })
+    }
+    const run = simulateTree(sendsBatch, [
+      [1100, 'n1', 4242],
+      [1150, 'n1', 4343],
+    ])
+    expect(checkAckCounts(run).kind).toBe(kind)
+  })
+
+  it('lists one step for each timeout that it counted', () => {
+    const { steps, expected } = getFailure(overrideReply('failure_stats', { total_failures: 0 }))
+    expect(steps.slice(0, -1)).toMatchObject([
+      { link: { from: 'n1', to: 'n2' }, value: 4242 },
+      { link: { from: 'n1', to: 'n2' }, value: 4343 },
+    ])
+    expect(expected).toMatchObject({ max: 2 })
+  })
+
   it('shows the uncounted messages before the wrong reply', () => {
     const { steps } = getFailure(overrideReply('failure_stats', { direct_deliveries: 0 }))
     expect(steps.slice(-2)).toMatchObject([
