@@ -1,4 +1,4 @@
-import { findPayloadValues, getWrittenValues, type Run } from '#checks'
+import { findPayloadValues, getWrittenValues, memoizePerRun, type Run } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { type SentMessage, type Value, valueKey } from '#trace'
 
@@ -8,46 +8,25 @@ export type ValueMessage = { sent: SentMessage; values: Value[]; keys: string[] 
  * Finds the node-to-node messages that deliver values, in send order. Replies, `*_ack` messages and messages to a node
  * that had the value first are treated as acks, unless some node learned a value from a message of the same type.
  */
-export function findValueMessages(run: Run): ValueMessage[] {
-  const values = getWrittenValues(run, workload)
+export const findValueMessages = memoizePerRun((run): ValueMessage[] => {
   const deliveryTypes = findDeliveryTypes(run)
-  return run.index.serverMessages.flatMap((sent): ValueMessage[] => {
-    const isDeliveryType = deliveryTypes.has(sent.event.body.type)
-    if ((sent.isReply || isAck(sent)) && !isDeliveryType) return []
-    const payload = findPayloadValues(sent.event.body, values).filter(
-      (value) => isDeliveryType || !didReceiverLearnFirst(run, sent, value),
-    )
-    return payload.length === 0 ? [] : [{ sent, values: payload, keys: payload.map(valueKey) }]
+  return findMessagesWithValues(run).flatMap((message) => {
+    const { sent } = message
+    if (deliveryTypes.has(sent.event.body.type)) return message
+    if (sent.isReply || isAck(sent)) return []
+    const values = message.values.filter((value) => !didReceiverLearnFirst(run, sent, value))
+    return values.length === 0 ? [] : { sent, values, keys: values.map(valueKey) }
   })
-}
+})
 
-/** Replies that contain values. Counting them as direct deliveries is optional. */
-export function findRepliesWithValues(run: Run): ValueMessage[] {
-  const values = getWrittenValues(run, workload)
-  return run.index.serverMessages.flatMap((sent): ValueMessage[] => {
-    if (!sent.isReply || isAck(sent)) return []
-    const payload = findPayloadValues(sent.event.body, values)
-    return payload.length === 0 ? [] : [{ sent, values: payload, keys: payload.map(valueKey) }]
+/** Includes acks and receipts. */
+export const findMessagesWithValues = memoizePerRun((run): ValueMessage[] => {
+  const written = getWrittenValues(run, workload)
+  return run.index.serverMessages.flatMap((sent) => {
+    const values = findPayloadValues(sent.event.body, written)
+    return values.length === 0 ? [] : { sent, values, keys: values.map(valueKey) }
   })
-}
-
-/**
- * Whether a node repeatedly sent a peer the same value in array payloads, as periodic anti-entropy does. Tree sends
- * and fallback sends can't be told apart in such a run.
- */
-export function usesAntiEntropy(run: Run): boolean {
-  const seen = new Set<string>()
-  for (const { sent, keys } of findValueMessages(run)) {
-    const { src, dest, body } = sent.event
-    if (!Object.values(body).some((field) => Array.isArray(field))) continue
-    for (const key of keys) {
-      const sendKey = `${src} ${dest} ${body.type} ${key}`
-      if (seen.has(sendKey)) return true
-      seen.add(sendKey)
-    }
-  }
-  return false
-}
+})
 
 function didReceiverLearnFirst({ index }: Run, { event: { src, dest } }: SentMessage, value: Value): boolean {
   const learned = index.replicaState.get(valueKey(value))?.learned
@@ -55,7 +34,7 @@ function didReceiverLearnFirst({ index }: Run, { event: { src, dest } }: SentMes
   return atReceiver !== undefined && atSender !== undefined && atReceiver.id < atSender.id
 }
 
-function isAck({ event }: SentMessage): boolean {
+export function isAck({ event }: SentMessage): boolean {
   return event.body.type.endsWith('_ack')
 }
 
