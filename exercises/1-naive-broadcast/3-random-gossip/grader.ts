@@ -41,6 +41,7 @@ const alpha = 1e-7
 
 const allScenarios = scenarios.map(({ name }) => name)
 const clusterScenarios = allScenarios.filter((name) => name !== 'one-node')
+const restartScenarios = ['restart', 'generated-restarts']
 
 function checkConvergence(run: Run): Finding {
   const finding = checkConvergenceDeadline(run, workload, convergenceMs)
@@ -67,13 +68,13 @@ const checks: Check[] = [
   {
     id: 'in-time',
     name: 'Live nodes converge within 5 s',
-    scenarios: clusterScenarios.filter((name) => name !== 'restart'),
+    scenarios: clusterScenarios.filter((name) => !restartScenarios.includes(name)),
     evaluate: checkConvergence,
   },
   {
     id: 'relearns',
     name: 'Restarted nodes catch up within 5 s',
-    scenarios: ['restart'],
+    scenarios: restartScenarios,
     evaluate: checkConvergence,
   },
   noPhantomValuesCheck(allScenarios, workload),

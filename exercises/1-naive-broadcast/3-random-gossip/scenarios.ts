@@ -4,7 +4,10 @@ import {
   broadcastContract,
   buildBroadcastPlan,
   buildStorageScript,
+  drawRequestBursts,
+  type FaultSchedule,
   fullMeshTopology,
+  generatedScenario,
   gridTopology,
   pickRandom,
   type Rng,
@@ -13,7 +16,7 @@ import {
   ringTopology,
   toShuffled,
 } from '#scenarios'
-import type { Latency, PlanDraft, Topology } from '#trace'
+import type { Latency, PlanDraft, PlannedOperation, Topology } from '#trace'
 import { messageLossGoal, singleNodeScenario } from '../../shared-scenarios.ts'
 
 /** Measured from the last broadcast. */
@@ -31,6 +34,7 @@ export const forwardRateLimit = { maxForwards: 18, windowMs: 1000 }
 const caps = { messages: 30_000 }
 const planDefaults = { latency, caps, settleMs: convergenceMs }
 const loss = 0.2
+const faultModel = { latency, loss, startMs: { min: 3000, max: 9000 }, gapMs: { min: 300, max: 8000 } }
 /** Twice the size of a value's JSON, to allow for per-value metadata. */
 const bytesPerValue = 16
 
@@ -110,40 +114,9 @@ export const scenarios: Scenario[] = [
     coverageGoals: [messageLossGoal],
   },
   {
-    name: 'crashed-5',
-    title: 'A full mesh of 25 nodes; five crash and stay down.',
-    seeds: 2,
-    plan(rng) {
-      const topology = fullMeshTopology(25)
-      const nodes = toShuffled(rng, Object.keys(topology))
-      const [dead, alive] = [nodes.slice(0, 5), nodes.slice(5)]
-      const values = randomDistinctValues(rng, 6)
-      const requests = [
-        ...buildBroadcasts(rng, nodes, values.slice(0, 4), 300),
-        ...buildBroadcasts(rng, alive, values.slice(4), 2600),
-      ]
-      const faults = dead.map((node) => ({ kind: 'crash' as const, node, at: 2550 }))
-      const plan = buildBroadcastPlan(topology, requests, { ...planDefaults, faults })
-      // Don't send requests to crashed nodes.
-      const operations = plan.operations.filter(({ at, node }) => at < 2550 || !dead.includes(node))
-      return { ...plan, operations }
-    },
-    coverageGoals: [
-      {
-        name: 'a node learns a value before it crashes',
-        isMet({ trace }) {
-          const crashed = new Set(
-            trace.plan.faults.map((fault) => (fault.kind === 'crash' ? fault.node : '')),
-          )
-          return trace.events.some((event) => event.kind === 'learn' && crashed.has(event.node))
-        },
-      },
-    ],
-  },
-  {
     name: 'restart',
     title: 'A 3 × 3 grid; after convergence, one node crashes and restarts with no state.',
-    seeds: 3,
+    seeds: 1,
     plan(rng) {
       const topology = gridTopology(3)
       const nodes = Object.keys(topology)
@@ -187,7 +160,54 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan: (rng) => buildSteadyLoadPlan(rng, ringTopology(25, 4), 10),
   },
+  generatedScenario({
+    name: 'generated-crashes',
+    seeds: 3,
+    faultModel: { ...faultModel, nodes: { min: 6, max: 12 }, crashes: { maxCount: 3 } },
+    workload: (rng, schedule) => buildCrashPlan(rng, schedule, fullMeshTopology),
+  }),
+  generatedScenario({
+    name: 'generated-restarts',
+    seeds: 6,
+    // At least one node never crashes, and a ring stays connected while a node is down.
+    faultModel: {
+      ...faultModel,
+      nodes: { min: 4, max: 7 },
+      crashes: { maxCount: 3, downMs: { min: 500, max: 20_000 } },
+    },
+    workload: (rng, schedule) =>
+      buildCrashPlan(rng, schedule, pickRandom(rng, [fullMeshTopology, ringTopology])),
+  }),
 ]
+
+/** A node gets no write in the 5 s before it crashes. With message loss, it could be the value's only holder. */
+function buildCrashPlan(
+  rng: Rng,
+  schedule: FaultSchedule,
+  buildTopology: (size: number) => Topology,
+): PlanDraft {
+  const crashes = schedule.network.faults.filter((fault) => fault.kind === 'crash')
+  const writes = [
+    { at: 100, nodes: schedule.nodes },
+    ...drawRequestBursts(rng, schedule),
+    // A restarted node that numbers its values from zero again collides with its earlier values.
+    ...crashes.flatMap(({ node, restartAt }) =>
+      restartAt && rng() < 0.5 ? [{ at: restartAt + 50, nodes: [node] }] : [],
+    ),
+  ]
+    .flatMap(({ at, nodes }) => nodes.slice(0, 5).map((node) => ({ at, node })))
+    .filter(
+      ({ at, node }) =>
+        !crashes.some((crash) => crash.node === node && crash.at > at && crash.at < at + convergenceMs),
+    )
+    .sort((a, b) => a.at - b.at)
+  const values = randomDistinctValues(rng, writes.length)
+  const requests = writes.map((write, index) => ({ ...write, message: values[index] as number }))
+  const plan = buildBroadcastPlan(buildTopology(schedule.nodes.length), requests, planDefaults)
+  const isUp = ({ at, node }: PlannedOperation) =>
+    !crashes.some((crash) => crash.node === node && crash.at <= at && crash.restartAt === undefined)
+  return { ...plan, operations: plan.operations.filter(isUp) }
+}
 
 /**
  * Keeps every neighbor out of date, so a program has no reason to skip any. Long neighbor lists expose a biased

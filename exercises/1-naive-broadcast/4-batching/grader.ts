@@ -51,8 +51,7 @@ const savingsFactor = 3
  */
 const goldSavingsFactor = 7
 
-const crashScenarios = ['crash-after-ack', 'crash-in-stream']
-const burstScenarios = ['burst-of-9', 'burst-of-10', 'burst-of-11']
+const crashScenarios = ['crash-after-ack', 'generated-crash']
 const faultFreeScenarios = scenarios.map(({ name }) => name).filter((name) => !crashScenarios.includes(name))
 const clusterScenarios = faultFreeScenarios.filter((name) => name !== 'one-node')
 
@@ -91,7 +90,7 @@ const checks: Check[] = [
     id: 'full-at-once',
     name: 'Flushes a full buffer immediately',
     needsExactTiming: true,
-    scenarios: [...burstScenarios, 'configured'],
+    scenarios: ['burst-of-10', 'configured', 'generated'],
     evaluate: checkFlushWhenFull,
   },
   {

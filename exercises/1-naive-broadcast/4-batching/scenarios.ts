@@ -4,9 +4,13 @@ import {
   broadcastContract,
   broadcastStep,
   buildBroadcastPlan,
+  drawLogUniform,
+  drawRequestBursts,
   edgeCaseScript,
   edgeCaseValues,
+  type FaultSchedule,
   fullMeshTopology,
+  generatedScenario,
   lineTopology,
   nodeIds,
   pickRandom,
@@ -14,6 +18,7 @@ import {
   randInt,
   randomDistinctValues,
   readStep,
+  starTopology,
 } from '#scenarios'
 import type { Contract, Latency, Plan, PlanDraft, PlannedOperation, Topology } from '#trace'
 import { singleNodeScenario } from '../../shared-scenarios.ts'
@@ -79,7 +84,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'line-of-5',
     title: 'Five nodes in a line; 200 values in one second, at random nodes.',
-    seeds: 2,
+    seeds: 1,
     plan: (rng) => buildSteadyPlan(rng, lineTopology(5)),
     coverageGoals: [batchingGoal],
   },
@@ -104,14 +109,12 @@ export const scenarios: Scenario[] = [
     },
     coverageGoals: [batchingGoal],
   },
-  ...[9, 10, 11].map(
-    (size): Scenario => ({
-      name: `burst-of-${size}`,
-      title: `A full mesh of five nodes; one receives a single burst of ${size} values.`,
-      seeds: 2,
-      plan: (rng) => buildBurstPlan(rng, fullMeshTopology(5), size),
-    }),
-  ),
+  {
+    name: 'burst-of-10',
+    title: 'A full mesh of five nodes; one receives a single burst of 10 values.',
+    seeds: 2,
+    plan: (rng) => buildBurstPlan(rng, fullMeshTopology(5), 10),
+  },
   {
     name: 'configured',
     title:
@@ -139,31 +142,61 @@ export const scenarios: Scenario[] = [
     plan(rng) {
       const [message = 0] = randomDistinctValues(rng, 1)
       const node = pickRandom(rng, nodeIds(5))
-      return buildCrashPlan([{ at: 100, node, message }], 101)
+      return buildCrashPlan(5, [{ at: 100, node, message }], 101)
     },
   },
-  {
-    name: 'crash-in-stream',
-    title: 'A full mesh of five nodes; one receives a value every 10 ms and crashes midstream.',
+  generatedScenario({
+    seeds: 6,
+    faultModel: { nodes: { min: 2, max: 5 }, latency, startMs: { min: 200, max: 400 }, maxPhases: 1 },
+    workload: buildRandomPlan,
+  }),
+  generatedScenario({
+    name: 'generated-crash',
     seeds: 3,
-    plan(rng) {
-      const node = pickRandom(rng, nodeIds(5))
-      const at = 1250 + randInt(rng, 0, 99)
-      const count = Math.floor((at - 100) / 10) + 1
-      const requests = randomDistinctValues(rng, count).map(
-        (message, index): BroadcastWorkloadRequest => ({ at: 100 + 10 * index, node, message }),
-      )
-      return buildCrashPlan(requests, at + 1)
+    // The stream outlasts the 1 s reply deadline, so any correct program acknowledges values before the crash.
+    faultModel: {
+      nodes: { min: 3, max: 5 },
+      latency,
+      startMs: { min: 1250, max: 1349 },
+      maxPhases: 1,
+      crashes: { maxCount: 1 },
     },
-    coverageGoals: [
-      {
-        name: 'the node acknowledged values before it crashed',
-        // Any correct program meets this, because the stream lasts longer than the 1 s reply deadline.
-        isMet: ({ index }) => index.operations.some(({ reply }) => reply?.body.type === 'broadcast_ok'),
-      },
-    ],
-  },
+    workload(rng, { nodes, phases: [phase] }) {
+      const node = nodes.find((id) => !phase?.liveNodes.includes(id)) ?? 'n1'
+      const at = phase?.from ?? 0
+      const values = randomDistinctValues(rng, Math.ceil((at - 100) / 10))
+      return buildCrashPlan(
+        nodes.length,
+        values.map((message, index) => ({ at: 100 + 10 * index, node, message })),
+        at,
+      )
+    },
+  }),
 ]
+
+/** Bursts and trickles at several nodes at once. In half of the runs, each node has its own limits. */
+function buildRandomPlan(rng: Rng, schedule: FaultSchedule): PlanDraft {
+  const { nodes } = schedule
+  const drawLimits = () => ({
+    maxBatch: randInt(rng, 1, 12),
+    maxDelayMs: drawLogUniform(rng, { min: 10, max: 500 }),
+  })
+  const configure =
+    rng() < 0.5 ? [] : nodes.map((node, index) => configureAt(50, node, adminClientId(index), drawLimits()))
+  const writes = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
+    nodes.flatMap((node) => {
+      const everyMs = pickRandom(rng, [0, 0, 3, 30])
+      const length = drawLogUniform(rng, { min: 1, max: 24 })
+      return Array.from({ length }, (_, index) => ({ at: 100 + at + everyMs * index, node }))
+    }),
+  )
+  const values = randomDistinctValues(rng, writes.length)
+  const requests = writes
+    .sort((a, b) => a.at - b.at)
+    .map((write, index) => ({ ...write, message: values[index] as number }))
+  const topology = pickRandom(rng, [lineTopology, starTopology, fullMeshTopology])(nodes.length)
+  return buildPlan(topology, requests, { configure })
+}
 
 function buildPlan(
   topology: Topology,
@@ -232,9 +265,9 @@ function buildConfiguredPlan(rng: Rng): PlanDraft {
  * The node stays down. The run ends before an RPC sent at the crash can time out, because crash tolerance is optional
  * and an unhandled timeout would fail the program.
  */
-function buildCrashPlan(requests: BroadcastWorkloadRequest[], at: number): PlanDraft {
+function buildCrashPlan(size: number, requests: BroadcastWorkloadRequest[], at: number): PlanDraft {
   const [{ node } = { node: '' }] = requests
-  const plan = buildPlan(fullMeshTopology(5), requests, { faults: [{ kind: 'crash', node, at }] })
+  const plan = buildPlan(fullMeshTopology(size), requests, { faults: [{ kind: 'crash', node, at }] })
   const until = at + 900
   return { ...plan, until, operations: plan.operations.filter((operation) => operation.at < at) }
 }

@@ -4,9 +4,7 @@ import {
   broadcastContract as contract,
   fullMeshTopology,
   gridTopology,
-  isolateNode,
   lineTopology,
-  majoritiesRing,
   nodeIds,
   partitionOneWay,
   pickRandom,
@@ -17,10 +15,10 @@ import {
 import type { Fault } from '#trace'
 import { singleNodeScenario } from '../../shared-scenarios.ts'
 import { searchScenario } from '../../shared-schedules.ts'
-import { allNodesWriteGoal, divergenceGoal, mutualDivergenceGoal } from './scenarios/coverage-goals.ts'
+import { divergenceGoal, mutualDivergenceGoal } from './scenarios/coverage-goals.ts'
+import { generated } from './scenarios/generated.ts'
 import {
   buildPartitionPlan,
-  evenPartition,
   longStrings,
   mixedTypeValues,
   splitAt,
@@ -41,9 +39,8 @@ function pickInterval(rng: Rng): [from: number, to: number] {
  *
  * The loss ends early enough that a correct program always meets the 5 s deadline. If it retries once a second, a hop
  * without loss takes at most 1.01 s.
- * - Full mesh: the loss ends 1 s after the heal. One hop remains, so the nodes converge 2.01 s after the heal.
- * - Grid: the loss ends with the last write, 3.5 s before the heal. The longest path is 8 hops (8.08 s) and ends 4.58 s
- *   after the heal. A value that waits at the partition, which runs between two rows, has at most 3 hops left.
+ * It ends with the last write, 3.5 s before the heal. The grid's longest path is 8 hops (8.08 s) and ends 4.58 s after
+ * the heal. A value that waits at the partition, which runs between two rows, has at most 3 hops left.
  *
  * With continuous loss, four attempts on both links to a corner would all fail with probability 0.2^8 = 2.6e-6.
  * That's too high, given the number of values and corners.
@@ -79,47 +76,16 @@ export const scenarios: Scenario[] = [
     plan: (rng) =>
       buildPartitionPlan(rng, {
         topology: fullMeshTopology(5),
-        partitions: [evenPartition('halves', ...pickInterval(rng), toShuffled(rng, fiveNodes))],
+        partitions: [twoWayPartition('halves', ...pickInterval(rng), splitAt(toShuffled(rng, fiveNodes), 2))],
         // Enough to overflow a small fixed-size retry queue on each side.
         writes: 60,
         writesAroundHeal: true,
       }),
   },
   {
-    name: 'grid-in-two',
-    title: 'A 5 × 5 grid, partitioned for 10 s.',
-    seeds: 2,
-    coverageGoals: [mutualDivergenceGoal],
-    plan: (rng) =>
-      buildPartitionPlan(rng, {
-        topology: gridTopology(5),
-        partitions: [
-          twoWayPartition('halves', ...pickInterval(rng), splitAt(gridNodes, randInt(rng, 10, 15))),
-        ],
-        writes: 24,
-      }),
-  },
-  {
-    name: 'one-alone',
-    title: 'A full mesh of five nodes; one is isolated for 10 s.',
-    seeds: 2,
-    coverageGoals: [mutualDivergenceGoal],
-    plan(rng) {
-      const [isolated = '', ...others] = toShuffled(rng, fiveNodes)
-      const [from, to] = pickInterval(rng)
-      const links = isolateNode(fiveNodes, isolated)
-      return buildPartitionPlan(rng, {
-        topology: fullMeshTopology(5),
-        partitions: [{ name: 'isolated', from, to, links, sides: [[isolated], others] }],
-        writes: 20,
-        writesAroundHeal: true,
-      })
-    },
-  },
-  {
     name: 'one-way',
     title: 'Five nodes in a line, with a one-way partition for 10 s.',
-    seeds: 2,
+    seeds: 1,
     coverageGoals: [divergenceGoal],
     plan(rng) {
       const sides = splitAt(fiveNodes, randInt(rng, 2, 3))
@@ -134,49 +100,9 @@ export const scenarios: Scenario[] = [
     },
   },
   {
-    name: 'three-cuts',
-    title: 'Five nodes in a line; three different 3 s partitions, the last after a long idle period.',
-    seeds: 2,
-    coverageGoals: [mutualDivergenceGoal],
-    plan(rng) {
-      const splitPoints = toShuffled(rng, [1, 2, 3, 4])
-      const first = randInt(rng, 1000, 2999)
-      // The late third partition catches programs that stop repairing after a heal or a fixed time.
-      const startTimes = [first, first + 4000, first + randInt(rng, 20_000, 29_999)]
-      return buildPartitionPlan(rng, {
-        topology: lineTopology(5),
-        partitions: startTimes.map((from, index) =>
-          twoWayPartition(
-            `split ${index + 1}`,
-            from,
-            from + 3000,
-            splitAt(fiveNodes, splitPoints[index] ?? 2),
-          ),
-        ),
-        writes: 8,
-        writesAroundHeal: true,
-      })
-    },
-  },
-  {
-    name: 'majorities-ring',
-    title: 'A full mesh of five nodes; for 10 s, each can reach a different majority.',
-    seeds: 2,
-    coverageGoals: [allNodesWriteGoal],
-    plan(rng) {
-      const ring = toShuffled(rng, fiveNodes)
-      const [from, to] = pickInterval(rng)
-      return buildPartitionPlan(rng, {
-        topology: fullMeshTopology(5),
-        partitions: [{ name: 'majorities', from, to, links: majoritiesRing(ring), sides: splitAt(ring, 2) }],
-        writes: 20,
-      })
-    },
-  },
-  {
     name: 'cut-from-the-start',
     title: 'Five nodes in a line, partitioned from startup for 2 to 6 s.',
-    seeds: 2,
+    seeds: 1,
     coverageGoals: [mutualDivergenceGoal],
     plan: (rng) =>
       buildPartitionPlan(rng, {
@@ -186,21 +112,6 @@ export const scenarios: Scenario[] = [
         ],
         writes: 20,
       }),
-  },
-  {
-    name: 'lossy-complete',
-    title: 'A partitioned full mesh of five nodes, with 20% message loss.',
-    seeds: 2,
-    coverageGoals: [mutualDivergenceGoal],
-    plan(rng) {
-      const [from, to] = pickInterval(rng)
-      return buildPartitionPlan(rng, {
-        topology: fullMeshTopology(5),
-        partitions: [evenPartition('halves', from, to, toShuffled(rng, fiveNodes))],
-        writes: 20,
-        faults: [messageLossUntil(to + 1000)],
-      })
-    },
   },
   {
     name: 'lossy-grid',
@@ -231,5 +142,6 @@ export const scenarios: Scenario[] = [
         lingerMs: 6000,
       }),
   },
+  generated,
   searchScenario(schedules),
 ]

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake } from '#checks'
+import { formatTime, type Mistake, observed } from '#checks'
 import { describeEcho, type Echo, findEchoes, isJsonEqual } from '../checks/echo-replies.ts'
 
 export const sharedRequestVariable: Mistake = {
@@ -7,7 +7,7 @@ export const sharedRequestVariable: Mistake = {
   cause:
     'The value is kept in a node-level variable, and the next request overwrites it before the reply is sent.',
   fix: 'Keep per-request state inside the handler, in a parameter or a const.',
-  evidence(run) {
+  *evidence(run) {
     const echoes = findEchoes(run)
     for (const echo of echoes) {
       const { operation, returned, isCorrect } = echo
@@ -24,9 +24,11 @@ export const sharedRequestVariable: Mistake = {
         )
       })
       if (laterEcho !== undefined)
-        return `${describeEcho(echo)}. That value arrived from ${laterEcho.operation.client} at ${formatTime(getArrival(laterEcho).at)}, before ${operation.node} replied.`
+        yield observed(
+          [operation, laterEcho.operation.sent],
+          `${describeEcho(echo)}. That value arrived from ${laterEcho.operation.client} at ${formatTime(getArrival(laterEcho).at)}, before ${operation.node} replied.`,
+        )
     }
-    return undefined
   },
 }
 

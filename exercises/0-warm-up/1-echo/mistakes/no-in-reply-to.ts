@@ -1,4 +1,4 @@
-import { formatTime, formatType, type Mistake } from '#checks'
+import { formatTime, formatType, type Mistake, observed } from '#checks'
 import { findEchoes } from '../checks/echo-replies.ts'
 
 export const noInReplyTo: Mistake = {
@@ -7,8 +7,7 @@ export const noInReplyTo: Mistake = {
   cause:
     "node.send doesn't link the message to a request. A client can have several requests pending, so it ignores messages without in_reply_to.",
   fix: "Return { type: 'echo_ok', echo } from the handler: in_reply_to is filled in with the request's msg_id.",
-  supersedes: ['answers-nothing'],
-  evidence(run) {
+  *evidence(run) {
     for (const { operation } of findEchoes(run)) {
       const { client, node, request, invokedAt, reply } = operation
       if (reply !== undefined) continue
@@ -17,8 +16,10 @@ export const noInReplyTo: Mistake = {
           src === node && dest === client && at >= invokedAt && body.in_reply_to === undefined,
       )
       if (sent === undefined) continue
-      return `${node} sent ${client} ${formatType(sent.event.body.type)} without "in_reply_to" at ${formatTime(sent.event.at)}, so request ${request.msg_id}, sent at ${formatTime(invokedAt)}, got no reply.`
+      yield observed(
+        [operation, sent],
+        `${node} sent ${client} ${formatType(sent.event.body.type)} without "in_reply_to" at ${formatTime(sent.event.at)}, so request ${request.msg_id}, sent at ${formatTime(invokedAt)}, got no reply.`,
+      )
     }
-    return undefined
   },
 }

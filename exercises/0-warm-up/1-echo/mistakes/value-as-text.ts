@@ -1,4 +1,4 @@
-import { formatAllOf, type Mistake } from '#checks'
+import { formatAllOf, type Mistake, observed } from '#checks'
 import type { Json } from '#trace'
 import { describeEcho, type Echo, findCompletedEchoes } from '../checks/echo-replies.ts'
 
@@ -8,13 +8,16 @@ export const stringifiedValue: Mistake = {
   cause:
     "The handler converts the value to a string, for example with JSON.stringify or a template literal. That isn't needed, because messages can carry all JSON types.",
   fix: "Copy the request's value into the reply without converting it.",
-  evidence(run) {
+  *evidence(run) {
     const echoes = findCompletedEchoes(run)
     const changed = echoes.filter(({ isCorrect }) => !isCorrect)
-    const [first] = changed
-    if (first === undefined || !changed.every(isStringified)) return undefined
-    if (echoes.some(({ value, isCorrect }) => isCorrect && typeof value !== 'string')) return undefined
-    return `${describeEcho(first)}. The program stringified ${formatAllOf(changed.length, 'non-string value')}.`
+    if (!changed.every(isStringified)) return
+    if (echoes.some(({ value, isCorrect }) => isCorrect && typeof value !== 'string')) return
+    for (const echo of changed)
+      yield observed(
+        [echo.operation],
+        `${describeEcho(echo)}. The replies had strings for ${formatAllOf(changed.length, 'non-string value')}.`,
+      )
   },
 }
 

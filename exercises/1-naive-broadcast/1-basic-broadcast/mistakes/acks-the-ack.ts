@@ -1,6 +1,6 @@
-import { formatOccurrences, formatTime, getWrittenValues, type Mistake } from '#checks'
+import { formatOccurrences, formatTime, getWrittenValues, type Mistake, observed } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { containsValue, type EventOf } from '#trace'
+import { containsValue } from '#trace'
 
 export const acksTheAck: Mistake = {
   slug: 'acks-the-ack',
@@ -8,9 +8,9 @@ export const acksTheAck: Mistake = {
   cause: 'The node replies to each ack with another ack, so two nodes exchange acks forever.',
   fix: 'Never send a message in response to an ack. Reply by returning from the handler, and remove any "broadcast_ok" handler.',
   /** Looks for a ping-pong of same-type messages that carry no value. */
-  evidence(run) {
+  *evidence(run) {
     const values = [...getWrittenValues(run, workload)]
-    const exchanges = new Map<string, { count: number; last: EventOf<'send'> }>()
+    const counts = new Map<string, number>()
     for (const { event } of run.index.serverMessages) {
       const trigger = run.trace.events[event.cause ?? -1]
       if (trigger?.kind !== 'deliver' || trigger.src !== event.dest) continue
@@ -18,11 +18,13 @@ export const acksTheAck: Mistake = {
       if (triggerBody?.type !== event.body.type || values.some((value) => containsValue(event.body, value)))
         continue
       const key = `${[event.src, event.dest].sort()} ${event.body.type}`
-      exchanges.set(key, { count: (exchanges.get(key)?.count ?? 0) + 1, last: event })
+      const count = (counts.get(key) ?? 0) + 1
+      counts.set(key, count)
+      if (count >= 3)
+        yield observed(
+          [event],
+          `By ${formatTime(event.at)}, ${event.src} and ${event.dest} had exchanged "${event.body.type}" ${formatOccurrences(count)}, each in response to the previous one and without a value.`,
+        )
     }
-    const [longest] = [...exchanges.values()].sort((a, b) => b.count - a.count)
-    if (longest === undefined || longest.count < 3) return undefined
-    const { src, dest, body, at } = longest.last
-    return `By ${formatTime(at)}, ${src} and ${dest} had exchanged "${body.type}" ${formatOccurrences(longest.count)}, each in response to the previous one.`
   },
 }

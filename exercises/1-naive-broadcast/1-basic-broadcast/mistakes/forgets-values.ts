@@ -1,6 +1,14 @@
-import { findValuesInBody, formatTime, formatValue, getWrittenValues, type Mistake, type Run } from '#checks'
+import {
+  findValuesInBody,
+  formatTime,
+  formatValue,
+  getWrittenValues,
+  type Mistake,
+  observed,
+  type Run,
+} from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { isClient, isForward, type Value, valueKey } from '#trace'
+import { isClient, isForward, type TraceEvent, type Value, valueKey } from '#trace'
 
 export const forgetsValues: Mistake = {
   slug: 'forgets-values',
@@ -8,9 +16,8 @@ export const forgetsValues: Mistake = {
   cause:
     'The node forgets old values, either after a timeout or to make room for newer ones. When a copy of a forgotten value arrives, the node floods it as if it were new.',
   fix: "Keep a set of seen values and never evict from it. Forward a value only if it's new to the set.",
-  supersedes: ['no-dedup'],
   /** A node forwarded a value, ignored a duplicate (so it does deduplicate), then forwarded a later duplicate. */
-  evidence(run) {
+  *evidence(run) {
     for (const { node, value, deliveries } of groupDeliveries(run)) {
       const first = deliveries.findIndex(({ isForwarded }) => isForwarded)
       // If two copies arrive at the same time, either could be the one that was forwarded.
@@ -19,14 +26,20 @@ export const forgetsValues: Mistake = {
       const repeat = deliveries.find(({ isForwarded }, index) => index > ignored && isForwarded)
       if (first < 0 || ignored < 0 || repeat === undefined) continue
       const [firstAt, ignoredAt] = [first, ignored].map((index) => formatTime(deliveries[index]?.at ?? 0))
-      return `${node} forwarded ${formatValue(value)} at ${firstAt} and ignored a duplicate at ${ignoredAt}, but forwarded another duplicate at ${formatTime(repeat.at)}.`
+      yield observed(
+        [deliveries[first]?.event, deliveries[ignored]?.event, repeat.event],
+        `${node} forwarded ${formatValue(value)} at ${firstAt} and ignored a duplicate at ${ignoredAt}, but forwarded another duplicate at ${formatTime(repeat.at)}.`,
+      )
     }
-    return undefined
   },
 }
 
 /** The deliveries of one value to a node that had another neighbor to forward it to. */
-type DeliveryGroup = { node: string; value: Value; deliveries: { at: number; isForwarded: boolean }[] }
+type DeliveryGroup = {
+  node: string
+  value: Value
+  deliveries: { event: TraceEvent; at: number; isForwarded: boolean }[]
+}
 
 function groupDeliveries(run: Run): DeliveryGroup[] {
   const { trace, index } = run
@@ -43,10 +56,11 @@ function groupDeliveries(run: Run): DeliveryGroup[] {
     const body = index.sent[event.message]?.event.body
     if (body === undefined || topology[node]?.every((neighbor) => neighbor === src) !== false) continue
     for (const value of findValuesInBody(body, values)) {
-      const key = `${node} ${valueKey(value)}`
+      // An ack that quotes the value isn't a duplicate, so each message type has its own group.
+      const key = `${node} ${body.type} ${valueKey(value)}`
       const group = groups.get(key) ?? { node, value, deliveries: [] }
       groups.set(key, group)
-      group.deliveries.push({ at, isForwarded: forwardedByCause.get(id)?.has(value) === true })
+      group.deliveries.push({ event, at, isForwarded: forwardedByCause.get(id)?.has(value) === true })
     }
   }
   return [...groups.values()]

@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatValue, type Mistake } from '#checks'
+import { formatList, formatTime, formatValue, type Mistake, observed } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { containsValue } from '#trace'
 
@@ -7,24 +7,25 @@ export const forwardsToAllNodes: Mistake = {
   title: 'The topology is ignored',
   cause: 'The node sends to the whole cluster (node.peers or node.nodeIds) instead of its neighbors.',
   fix: 'Save topology[node.id] in the "topology" handler, and send only to those nodes.',
-  evidence({ trace, index }) {
+  *evidence({ trace, index }) {
     const { topology = {}, nodes } = trace.plan
-    if (nodes.length < minNodes) return undefined
+    if (nodes.length < minNodes) return
     for (const { request, node, client, invokedAt } of index.operations) {
       const value = request[workload.valueField]
       if (request.type !== workload.writeType || (typeof value !== 'number' && typeof value !== 'string'))
         continue
       const neighbors = nodes.filter((other) => topology[node]?.includes(other))
-      const recipients = new Set(
-        index.serverMessages.flatMap(({ event }) =>
-          event.src === node && containsValue(event.body, value) ? [event.dest] : [],
-        ),
+      const sends = index.serverMessages.filter(
+        ({ event }) => event.src === node && containsValue(event.body, value),
       )
+      const recipients = new Set(sends.map(({ event }) => event.dest))
       const others = nodes.filter((other) => other !== node)
       if (neighbors.length * 2 > others.length || !others.every((other) => recipients.has(other))) continue
-      return `${client} broadcast ${formatValue(value)} at ${formatTime(invokedAt)}, and ${node} sent it to all ${others.length} other nodes instead of just ${formatList(neighbors)}.`
+      yield observed(
+        [sends.find(({ event }) => !neighbors.includes(event.dest))],
+        `${client} broadcast ${formatValue(value)} at ${formatTime(invokedAt)}, and ${node} sent it to all ${others.length} other nodes instead of just ${formatList(neighbors)}.`,
+      )
     }
-    return undefined
   },
 }
 

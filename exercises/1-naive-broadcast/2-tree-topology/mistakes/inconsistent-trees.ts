@@ -4,10 +4,11 @@ import {
   formatTime,
   formatValue,
   type Mistake,
+  observed,
   type ValueForward,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { type Value, valueKey } from '#trace'
+import { type TraceEvent, type Value, valueKey } from '#trace'
 
 export const inconsistentTrees: Mistake = {
   slug: 'inconsistent-trees',
@@ -19,23 +20,23 @@ export const inconsistentTrees: Mistake = {
    * Looks for an edge used in one direction: A sends to B, but B never sends to A, even with a value from a third node.
    * B must relay to some other node, or the bug could be that it never forwards at all.
    */
-  evidence(run) {
+  *evidence(run) {
     const { plan } = run.trace
-    if (countEdges(plan) < plan.nodes.length) return undefined
+    if (countEdges(plan) < plan.nodes.length) return
     const forwards = findValueForwards(run, workload)
     const links = new Map<string, ValueForward>()
     for (const entry of forwards) {
       const { src, dest } = entry.forward.event
       if (!links.has(`${src} ${dest}`)) links.set(`${src} ${dest}`, entry)
     }
-    const arrivalsByNode = new Map<string, { from: string; value: Value; at: number }[]>()
+    const arrivalsByNode = new Map<string, { from: string; value: Value; delivery: TraceEvent }[]>()
     for (const { forward, values } of forwards) {
       const [delivery] = forward.deliveries
       const { src, dest } = forward.event
       for (const value of values) {
         const learned = run.index.replicaState.get(valueKey(value))?.learned.get(dest)
         if (delivery === undefined || learned === undefined || learned.cause !== delivery.id) continue
-        arrivalsByNode.set(dest, [...(arrivalsByNode.get(dest) ?? []), { from: src, value, at: delivery.at }])
+        arrivalsByNode.set(dest, [...(arrivalsByNode.get(dest) ?? []), { from: src, value, delivery }])
       }
     }
     const relays = new Set(
@@ -47,11 +48,13 @@ export const inconsistentTrees: Mistake = {
     )
     for (const { forward, values } of links.values()) {
       const { src: a, dest: b, at } = forward.event
-      if (links.has(`${b} ${a}`) || values.length === 0) continue
-      const arrival = arrivalsByNode.get(b)?.find(({ from }) => from !== a)
-      if (arrival === undefined || !relays.has(b)) continue
-      return `${a} sent ${formatValue(values[0])} to ${b} at ${formatTime(at)}. ${b} never sent to ${a}, even after receiving ${formatValue(arrival.value)} from ${arrival.from} at ${formatTime(arrival.at)}. Only ${a} treats their edge as part of the tree.`
+      if (links.has(`${b} ${a}`) || !relays.has(b)) continue
+      for (const { from, value, delivery } of arrivalsByNode.get(b) ?? [])
+        if (from !== a)
+          yield observed(
+            [forward, delivery],
+            `${a} sent ${formatValue(values[0])} to ${b} at ${formatTime(at)}. ${b} never sent a value to ${a}, even after receiving ${formatValue(value)} from ${from} at ${formatTime(delivery.at)}.`,
+          )
     }
-    return undefined
   },
 }

@@ -5,6 +5,7 @@ import {
   formatValue,
   getWrittenValues,
   type Mistake,
+  observed,
   pluralize,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
@@ -16,11 +17,11 @@ export const plainFlooding: Mistake = {
   cause:
     'Nodes forward values over every edge of the topology. If you do build a tree, look for two bugs: each node using itself as the root, and a traversal that visits a node twice and keeps both edges.',
   fix: 'In the "topology" handler, build one spanning tree from the whole topology, with the same root on every node. Mark a node as visited when you first see it, so it gets one parent. Forward only to tree neighbors.',
-  evidence(run) {
+  *evidence(run) {
     const { nodes, topology = {} } = run.trace.plan
     const edges = countEdges(run.trace.plan)
     // Flooding is correct if the topology is already a tree.
-    if (edges < nodes.length) return undefined
+    if (edges < nodes.length) return
     const allForwards = findValueForwards(run, workload)
     for (const value of getWrittenValues(run, workload)) {
       const forwards = allForwards
@@ -43,8 +44,10 @@ export const plainFlooding: Mistake = {
         ),
       )
       if (!isFlooded) continue
-      return `All ${learned.size} nodes sent ${formatValue(value)} to every neighbor except the sender: ${pluralize(forwards.length, 'forward')} over ${pluralize(edges, 'edge')}. A tree needs ${formatNumber(nodes.length - 1)}.`
+      yield observed(
+        [...forwards],
+        `${formatValue(value)} crossed every edge of the topology: ${pluralize(forwards.length, 'forward')} over ${pluralize(edges, 'edge')}. A tree needs ${formatNumber(nodes.length - 1)}.`,
+      )
     }
-    return undefined
   },
 }

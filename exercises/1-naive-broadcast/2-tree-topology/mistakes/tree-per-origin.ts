@@ -7,6 +7,5 @@ export const treePerOrigin: Mistake = {
   title: 'A separate tree per origin',
   cause: "The tree is rooted at each value's origin, so values from different nodes use different trees.",
   fix: 'Choose one root from the topology and use that tree for every value. Values must travel up as well as down, so forward to the parent and the children, skipping the sender.',
-  supersedes: ['inconsistent-trees'],
   evidence: (run) => detectTreePerOrigin(run, workload),
 }

@@ -1,4 +1,4 @@
-import type { Mistake } from '#checks'
+import { type Mistake, observed } from '#checks'
 import {
   biasedShuffleMistake,
   chiSquareTail,
@@ -6,22 +6,26 @@ import {
   pearsonChiSquare,
   significanceLevel,
 } from '#statistics'
+import { isForward } from '#trace'
 import { countByRound, countPooled, type Histogram } from '../checks/peer-choice.ts'
 import { getLoadWindow } from '../scenarios/load.ts'
 
 export const biasedShuffle: Mistake = {
   ...biasedShuffleMistake,
   /** The bias must be the same in every round. If it varies, the cause is a shared seed or round-robin selection. */
-  evidence(run) {
+  *evidence(run) {
     const window = getLoadWindow(run)
     const pooled = countPooled(run, window)
-    if (pooled.rounds.length === 0) return undefined
+    if (pooled.rounds.length === 0) return
     const bias = detectPositionBias(pooled.counts)
-    if (bias === undefined) return undefined
+    if (bias === undefined) return
     const rounds = countByRound(run, window)
     const statistic = rounds.reduce((sum, round) => sum + chiSquareAgainstPool(round, pooled), 0)
     const p = chiSquareTail(statistic, rounds.length * (pooled.counts.length - 1))
-    return p < significanceLevel ? undefined : bias
+    if (p < significanceLevel) return
+    // Any forward in the window is part of the biased sample.
+    for (const sent of run.index.serverMessages)
+      if (isForward(sent) && sent.event.at >= window.from) yield observed([sent], bias)
   },
 }
 

@@ -5,8 +5,9 @@ import {
   formatValue,
   getReplicaHistory,
   type Mistake,
+  observed,
 } from '#checks'
-import { isForward, valueKey } from '#trace'
+import { isForward, type SentMessage, valueKey } from '#trace'
 
 export const newestOnly: Mistake = {
   slug: 'newest-only',
@@ -14,7 +15,7 @@ export const newestOnly: Mistake = {
   cause:
     'Each round carries only the latest value. Older values are never resent, so a node that missed one never gets it.',
   fix: 'Send an array of all known values, or of all values that the neighbor may lack.',
-  evidence(run) {
+  *evidence(run) {
     const { index, trace } = run
     const history = getReplicaHistory(run)
     const newest = new Map<string, string>()
@@ -22,7 +23,8 @@ export const newestOnly: Mistake = {
     const missed = new Set(
       [...history.values.keys()].filter((key) => findNodesMissingValue(run, key).length > 0),
     )
-    const repeated = new Map<string, RepeatedSends>()
+    /** Keyed by the sender and the value that it sent. */
+    const repeated = new Map<string, { key: string; older: string[]; sends: SentMessage[] }>()
     let sampleSize = 0
     for (const event of trace.events) {
       if (event.kind === 'learn') newest.set(event.node, valueKey(event.value))
@@ -34,29 +36,24 @@ export const newestOnly: Mistake = {
       const [sentKey] = carried
       if (sentKey === undefined || known.length < 2) continue
       // State is observed after the handler returns, so a send can precede the value's learn event.
-      if (carried.length > 1 || (sentKey !== newest.get(src) && known.includes(sentKey))) return undefined
+      if (carried.length > 1 || (sentKey !== newest.get(src) && known.includes(sentKey))) return
       sampleSize++
-      const older = known.find((key) => key !== sentKey && missed.has(key))
-      if (older === undefined) continue
-      const entry = repeated.get(`${src} ${sentKey}`) ?? {
-        node: src,
-        newest: sentKey,
-        older,
-        from: event.at,
-        count: 0,
-        sendTimes: new Set<number>(),
-      }
+      const older = known.filter((key) => key !== sentKey && missed.has(key))
+      const entry = repeated.get(`${src} ${sentKey}`) ?? { key: sentKey, older, sends: [] }
       repeated.set(`${src} ${sentKey}`, entry)
-      entry.count++
-      entry.sendTimes.add(event.at)
+      entry.sends.push(sent)
     }
-    const [example] = [...repeated.values()]
-      .filter(({ sendTimes }) => sendTimes.size >= minRepeats)
-      .sort((a, b) => b.count - a.count)
-    if (example === undefined || sampleSize < minForwards) return undefined
-    const { node, from, count } = example
+    if (sampleSize < minForwards) return
     const formatKey = (key: string) => formatValue(history.values.get(key))
-    return `From ${formatTime(from)}, ${node} sent ${formatKey(example.newest)} ${formatOccurrences(count)} but never resent ${formatKey(example.older)}, which another node still lacks.`
+    for (const { key, older, sends } of repeated.values()) {
+      const first = sends[0]?.event
+      if (first === undefined || new Set(sends.map(({ event }) => event.at)).size < minRepeats) continue
+      for (const olderKey of older)
+        yield observed(
+          [index.replicaState.get(olderKey)?.learned.get(first.src), first],
+          `From ${formatTime(first.at)}, ${first.src} sent its newest value, ${formatKey(key)}, ${formatOccurrences(sends.length)}. It left out ${formatKey(olderKey)}, which another node never got.`,
+        )
+    }
   },
 }
 
@@ -64,13 +61,3 @@ export const newestOnly: Mistake = {
 const minForwards = 10
 
 const minRepeats = 3
-
-/** A node's repeated sends of its newest value while an older one was missing elsewhere. */
-type RepeatedSends = {
-  node: string
-  newest: string
-  older: string
-  from: number
-  count: number
-  sendTimes: Set<number>
-}

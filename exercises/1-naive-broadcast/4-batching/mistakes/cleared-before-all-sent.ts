@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
 import { type SentMessage, valueKey } from '#trace'
 import { findBatches } from '../checks/batches.ts'
 import { findBufferEntries } from '../checks/time-in-buffer.ts'
@@ -13,14 +13,14 @@ export const clearedBeforeAllSent: Mistake = {
    * No node sent a value to more than one neighbor. That can be correct in a tree, so this also requires an empty batch,
    * in the same flush, to a neighbor that never got the value.
    */
-  evidence(run) {
+  *evidence(run) {
     const batches = findBatches(run)
     const recipients = new Map<string, string>()
     for (const { sent, values = [] } of batches) {
       const { src, dest } = sent.event
       for (const value of values) {
         const key = `${src} ${JSON.stringify(value)}`
-        if ((recipients.get(key) ?? dest) !== dest) return undefined
+        if ((recipients.get(key) ?? dest) !== dest) return
         recipients.set(key, dest)
       }
     }
@@ -34,9 +34,11 @@ export const clearedBeforeAllSent: Mistake = {
       )
       if (empty === undefined) continue
       const { dest } = empty.sent.event
-      return `At ${formatTime(flush.event.at)}, ${node} sent ${formatValue(value)} to ${flush.event.dest} and then an empty batch to ${dest}, which never got the value.`
+      yield observed(
+        [flush, empty.sent],
+        `At ${formatTime(flush.event.at)}, ${node} sent ${formatValue(value)} to ${flush.event.dest} and then an empty batch to ${dest}, which never got the value.`,
+      )
     }
-    return undefined
   },
 }
 

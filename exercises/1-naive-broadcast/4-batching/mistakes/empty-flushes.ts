@@ -1,4 +1,4 @@
-import { formatNumber, formatTime, type Mistake, pluralize } from '#checks'
+import { formatNumber, formatTime, type Mistake, observed, pluralize } from '#checks'
 import { findBatches } from '../checks/batches.ts'
 
 export const emptyFlushes: Mistake = {
@@ -8,7 +8,7 @@ export const emptyFlushes: Mistake = {
     "The node sends a batch even when it's empty. This happens if the timer fires with nothing buffered, or if every buffered value came from the batch's recipient.",
   fix: "Check each neighbor's batch after filtering, and skip it if it's empty.",
   needsExactTiming: true,
-  evidence(run) {
+  *evidence(run) {
     const batches = findBatches(run)
     const nonemptyFlushes = new Set(
       batches
@@ -16,10 +16,14 @@ export const emptyFlushes: Mistake = {
         .map(({ sent: { event } }) => `${event.src} ${event.at}`),
     )
     const empty = batches.filter(({ values }) => values?.length === 0)
-    // An empty batch sent along with a nonempty one suggests `cleared-before-all-sent` instead.
-    const example = empty.find(({ sent: { event } }) => !nonemptyFlushes.has(`${event.src} ${event.at}`))
-    if (example === undefined) return undefined
-    const { src, dest, at } = example.sent.event
-    return `${src} sent ${dest} an empty batch at ${formatTime(at)}. ${formatNumber(empty.length)} of the run's ${pluralize(batches.length, 'batch', 'batches')} were empty.`
+    for (const { sent } of empty) {
+      const { src, dest, at } = sent.event
+      // An empty batch sent along with a nonempty one suggests `cleared-before-all-sent` instead.
+      if (!nonemptyFlushes.has(`${src} ${at}`))
+        yield observed(
+          [sent],
+          `${src} sent ${dest} an empty batch at ${formatTime(at)}. ${formatNumber(empty.length)} of the run's ${pluralize(batches.length, 'batch', 'batches')} were empty.`,
+        )
+    }
   },
 }

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, pluralize, type Run } from '#checks'
+import { formatTime, formatValue, type Mistake, observed, pluralize, type Run } from '#checks'
 import { findBatches } from '../checks/batches.ts'
 import { type BufferEntry, findBufferEntries } from '../checks/time-in-buffer.ts'
 
@@ -9,9 +9,9 @@ export const lostDuringAwait: Mistake = {
     'Values that arrive while the node waits for acks are never sent. Either they are never buffered, or the buffer is cleared after the await.',
   fix: 'Drain the buffer before the first await, with buffer.splice(0, maxBatch). While you wait for acks, keep buffering new values and sending new batches.',
   /** Every unsent value arrived while a batch awaited its ack, and the node went on to send later values. */
-  evidence(run) {
+  *evidence(run) {
     const waits = findAckWaits(run)
-    if (waits.length === 0) return undefined
+    if (waits.length === 0) return
     const entries = findBufferEntries(run).filter(({ isFromClient }) => isFromClient)
     const lost: { entry: BufferEntry; wait: AckWait }[] = []
     for (const entry of entries.filter(({ flush }) => flush === undefined)) {
@@ -22,13 +22,18 @@ export const lostDuringAwait: Mistake = {
       const hasLaterFlush = entries.some(
         (other) => other.node === node && other.flush && other.learnEvent.at > learnEvent.at,
       )
-      if (wait === undefined) return undefined
+      if (wait === undefined) return
       if (hasLaterFlush) lost.push({ entry, wait })
     }
-    const [first] = lost
-    if (first === undefined || lost.length < minLostValues) return undefined
-    const { node, value, learnEvent } = first.entry
-    return `${node} never sent ${formatValue(value)}, which arrived at ${formatTime(learnEvent.at)} while it awaited an ack (${formatTime(first.wait.from)} to ${formatTime(first.wait.to)}). ${pluralize(lost.length, 'value')} were lost this way; values that arrived at other times were sent.`
+    if (lost.length < minLostValues) return
+    for (const {
+      entry: { node, value, learnEvent },
+      wait,
+    } of lost)
+      yield observed(
+        [learnEvent],
+        `${node} never sent ${formatValue(value)}, which arrived at ${formatTime(learnEvent.at)} while a batch was unacknowledged (${formatTime(wait.from)} to ${formatTime(wait.to)}). ${pluralize(lost.length, 'value')} were lost this way; values that arrived at other times were sent.`,
+      )
   },
 }
 

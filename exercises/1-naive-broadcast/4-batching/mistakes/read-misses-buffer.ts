@@ -1,4 +1,4 @@
-import { formatTime, formatValue, getWritesByValue, type Mistake } from '#checks'
+import { formatTime, formatValue, getWritesByValue, type Mistake, observed } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isClient, type Value } from '#trace'
 import { indexFirstBatches } from '../checks/batches.ts'
@@ -9,7 +9,7 @@ export const readMissesBuffer: Mistake = {
   cause:
     'The node stores a value only when the batch is flushed, so "read" omits values that are still buffered.',
   fix: 'When a value arrives, add it to both the stored set and the send buffer. Serve reads from the stored set.',
-  evidence(run) {
+  *evidence(run) {
     const findFirstBatch = indexFirstBatches(run)
     for (const [key, operations] of getWritesByValue(run, workload)) {
       for (const { node, request, sent } of operations) {
@@ -19,9 +19,11 @@ export const readMissesBuffer: Mistake = {
         const flush = findFirstBatch(node, value)
         if (arrival === undefined || learned === undefined || flush === undefined) continue
         if (!isClient(arrival.src) || learned.at <= arrival.at || learned.at !== flush.event.at) continue
-        return `${node} received ${formatValue(value)} at ${formatTime(arrival.at)}, but "${workload.readType}" omitted it until the flush to ${flush.event.dest} at ${formatTime(learned.at)}.`
+        yield observed(
+          [arrival, learned],
+          `${node} received ${formatValue(value)} at ${formatTime(arrival.at)}, but "${workload.readType}" omitted it until the flush to ${flush.event.dest} at ${formatTime(learned.at)}.`,
+        )
       }
     }
-    return undefined
   },
 }

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, type Run } from '#checks'
+import { type Evidence, formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
 import { type Value, valueKey } from '#trace'
 import { type Batch, findBatches } from '../checks/batches.ts'
 
@@ -9,7 +9,7 @@ export const senderMissesBatch: Mistake = {
     'The node withholds a whole batch from a neighbor that supplied one of its values. That neighbor never gets the rest of the batch.',
   fix: 'Record who sent each buffered value. Send each neighbor all the values except those that came from it. Skip empty batches.',
   /** Every flush skipped exactly the sender of its last value, even when that node lacked the other values. */
-  evidence(run) {
+  *evidence(run) {
     const flushes = new Map<string, Batch[]>()
     const dests = new Map<string, Set<string>>()
     for (const batch of findBatches(run)) {
@@ -18,7 +18,8 @@ export const senderMissesBatch: Mistake = {
       flushes.set(key, [...(flushes.get(key) ?? []), batch])
       dests.set(src, (dests.get(src) ?? new Set()).add(dest))
     }
-    const examples: string[] = []
+    const examples: Evidence[] = []
+    let skipCount = 0
     for (const flush of flushes.values()) {
       const [{ sent, values = [] } = { sent: undefined }] = flush
       const last = values.at(-1)
@@ -27,22 +28,26 @@ export const senderMissesBatch: Mistake = {
       const from = findSource(run, src, last)
       const recipients = new Set(flush.map(({ sent: { event } }) => event.dest))
       const peers = [...(dests.get(src) ?? [])]
-      if (peers.some((peer) => recipients.has(peer) === (peer === from))) return undefined
+      if (peers.some((peer) => recipients.has(peer) === (peer === from))) return
       if (from === undefined || recipients.size === peers.length) continue
-      const missedValue = values.find(
+      const missed = values.filter(
         (value) => findSource(run, src, value) !== from && !hasValue(run, from, value),
       )
-      if (missedValue === undefined) continue
-      examples.push(
-        `At ${formatTime(at)}, ${src} flushed ${formatValue(missedValue)} and ${formatValue(last)} but skipped ${from}, the sender of ${formatValue(last)}. ${from} never got ${formatValue(missedValue)}.`,
-      )
+      if (missed.length > 0) skipCount++
+      for (const value of missed)
+        examples.push(
+          observed(
+            [sent],
+            `At ${formatTime(at)}, ${src} flushed ${formatValue(value)} and ${formatValue(last)} but skipped ${from}, the sender of ${formatValue(last)}. ${from} never got ${formatValue(value)}.`,
+          ),
+        )
     }
-    return examples.length < minExamples ? undefined : examples[0]
+    if (skipCount >= minSkips) yield* examples
   },
 }
 
 /** An isolated skip could have another cause. */
-const minExamples = 3
+const minSkips = 3
 
 /** The client or node from which a node learned a value. */
 function findSource({ trace, index }: Run, node: string, value: Value): string | undefined {

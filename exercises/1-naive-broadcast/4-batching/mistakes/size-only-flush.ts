@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
 import { containsValue } from '#trace'
 import { indexLimits } from '../checks/batch-limits.ts'
 import { type Batch, findBatches } from '../checks/batches.ts'
@@ -11,14 +11,14 @@ export const sizeOnlyFlush: Mistake = {
     'The buffer is flushed only when a new value fills it. If no more values arrive, the remaining ones wait forever.',
   fix: 'When a value enters an empty buffer, start a timer that flushes after max_delay_ms.',
   /** Every batch was full, none was sent by a timer, and a leftover value was never sent in any message. */
-  evidence(run) {
+  *evidence(run) {
     const limitsAt = indexLimits(run)
     const batches = findBatches(run)
     const areAllFull = batches.every(
       ({ sent: { event }, values = [] }) => values.length === limitsAt(event.src, event.id).maxBatch,
     )
     const usesTimer = batches.some(({ sent }) => run.trace.events[sent.event.cause ?? -1]?.kind === 'timer')
-    if (batches.length === 0 || !areAllFull || usesTimer) return undefined
+    if (batches.length === 0 || !areAllFull || usesTimer) return
     const { at: endAt } = run.trace.end
     const entries = findBufferEntries(run)
     const stuck = entries.filter(
@@ -29,10 +29,12 @@ export const sizeOnlyFlush: Mistake = {
         !run.index.serverMessages.some(({ event }) => event.src === node && containsValue(event.body, value)),
     )
     // If the first batches were on time, the program may have a timer that stopped later.
-    if (!batches.some((batch) => isFirstAndLate(batches, entries, batch))) return undefined
-    const [first] = stuck
-    if (first === undefined) return undefined
-    return `${first.node} buffered ${formatValue(first.value)} from ${formatTime(first.learnEvent.at)} until the run ended at ${formatTime(endAt)}. The nodes sent only full batches (${batches.length} of size ${first.limits.maxBatch}), leaving ${pluralize(stuck.length, 'value')} unsent.`
+    if (!batches.some((batch) => isFirstAndLate(batches, entries, batch))) return
+    for (const { node, value, learnEvent } of stuck)
+      yield observed(
+        [learnEvent],
+        `${node} stored ${formatValue(value)} at ${formatTime(learnEvent.at)} and hadn't sent it by ${formatTime(endAt)}. Every batch was full and none came from a timer, which left ${pluralize(stuck.length, 'value')} unsent.`,
+      )
   },
 }
 

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, type Run } from '#checks'
+import { formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
 import { type Batch, findBatches } from '../checks/batches.ts'
 import { findBufferEntries } from '../checks/time-in-buffer.ts'
 
@@ -9,13 +9,13 @@ export const flushTimerNotRestarted: Mistake = {
     'No timer starts after the first batch, so later values wait until the buffer fills. Usually a variable still holds the old timer, so the node assumes that a timer is running.',
   fix: 'Set timer = undefined when the timer fires or is canceled. Start a new timer when a value enters an empty buffer.',
   /** Timers sent only the first batch on each link, and later values waited more than twice `max_delay_ms`. */
-  evidence(run) {
+  *evidence(run) {
     const firstByLink = new Map<string, Batch>()
     for (const batch of findBatches(run)) {
       const { src, dest, at } = batch.sent.event
       const first = firstByLink.get(`${src} ${dest}`)
       if (first === undefined) firstByLink.set(`${src} ${dest}`, batch)
-      else if (isSentByTimer(run, batch) && at > first.sent.event.at) return undefined
+      else if (isSentByTimer(run, batch) && at > first.sent.event.at) return
     }
     const timerFlushTimes = new Map<string, number>()
     for (const batch of firstByLink.values()) {
@@ -30,11 +30,14 @@ export const flushTimerNotRestarted: Mistake = {
         isFromClient && flushedAt !== undefined && learnEvent.at > flushedAt && waitMs > 2 * limits.maxDelayMs
       )
     })
-    const [first] = stuck
-    if (first === undefined || stuck.length < minStuckValues) return undefined
-    const { node, value, learnEvent, flush } = first
-    const outcome = flush === undefined ? 'was never sent' : `waited until ${formatTime(flush.event.at)}`
-    return `${node}'s timer flushed at ${formatTime(timerFlushTimes.get(node) ?? 0)} and never again. ${formatValue(value)} arrived at ${formatTime(learnEvent.at)} and ${outcome}.`
+    if (stuck.length < minStuckValues) return
+    for (const { node, value, learnEvent, flush } of stuck) {
+      const outcome = flush === undefined ? 'was never sent' : `waited until ${formatTime(flush.event.at)}`
+      yield observed(
+        [learnEvent, flush],
+        `${node}'s timer flushed at ${formatTime(timerFlushTimes.get(node) ?? 0)} and never again. ${formatValue(value)} arrived at ${formatTime(learnEvent.at)} and ${outcome}.`,
+      )
+    }
   },
 }
 

@@ -1,4 +1,4 @@
-import { formatOccurrences, formatTime, formatValue, type Mistake } from '#checks'
+import { formatOccurrences, formatTime, formatValue, type Mistake, observed } from '#checks'
 import { slackMs } from '../checks/batch-limits.ts'
 import { type BufferEntry, findBufferEntries } from '../checks/time-in-buffer.ts'
 
@@ -12,7 +12,7 @@ export const timerResetStarvation: Mistake = {
    * Every late flush came exactly `max_delay_ms` after the latest arrival. One value must have waited through several
    * arrivals, to rule out a timer that is just too long or that started late.
    */
-  evidence(run) {
+  *evidence(run) {
     const entries = findBufferEntries(run)
     const late = entries.filter(
       ({ learnEvent, flush, limits }) =>
@@ -21,12 +21,16 @@ export const timerResetStarvation: Mistake = {
         run.trace.events[flush.event.cause ?? -1]?.kind === 'timer',
     )
     const restarts = late.map((entry) => findLastRestart(entries, entry))
-    if (restarts.includes(undefined)) return undefined
-    const first = restarts.find((restart) => restart !== undefined && restart.arrivals > 1)
-    if (first === undefined) return undefined
-    const { entry, flushedAt, restartAt, arrivals } = first
-    const { node, value, learnEvent, limits } = entry
-    return `${node} buffered ${formatValue(value)} from ${formatTime(learnEvent.at)} to ${formatTime(flushedAt)}. New values arrived ${formatOccurrences(arrivals)} meanwhile, and it flushed ${limits.maxDelayMs} ms after the last one, which arrived at ${formatTime(restartAt)}.`
+    if (restarts.includes(undefined)) return
+    for (const restart of restarts) {
+      if (restart === undefined || restart.arrivals < 2) continue
+      const { entry, flushedAt, restartAt, arrivals } = restart
+      const { node, value, learnEvent, flush, limits } = entry
+      yield observed(
+        [learnEvent, flush],
+        `${node} buffered ${formatValue(value)} from ${formatTime(learnEvent.at)} to ${formatTime(flushedAt)}. New values arrived ${formatOccurrences(arrivals)} meanwhile, and it flushed ${limits.maxDelayMs} ms after the last one, which arrived at ${formatTime(restartAt)}.`,
+      )
+    }
   },
 }
 

@@ -28,7 +28,7 @@ type Burst = SendGroup & { from: number; limit: number }
 const secondMs = 1000
 
 export function checkRetryRate(run: Run, workload: SetWorkload, limits: RetryLimits): Finding {
-  const burst = findRetryBurst(run, workload, limits)
+  const [burst] = findRetryBursts(run, workload, limits)
   const overLimit = burst?.messages[burst.limit]
   if (burst === undefined || overLimit === undefined) return holds
   const { partition, value, limit, messages } = burst
@@ -44,22 +44,21 @@ export function checkRetryRate(run: Run, workload: SetWorkload, limits: RetryLim
   })
 }
 
-/** Finds the earliest burst over the limits, counting only the forwards that match `filter`. */
-export function findRetryBurst(
+/** Finds the bursts over the limits, earliest first, counting only the forwards that match `filter`. */
+export function findRetryBursts(
   run: Run,
   workload: SetWorkload,
   limits: RetryLimits,
   filter: (sent: SentMessage) => boolean = () => true,
-): Burst | undefined {
-  // The model checker (which sets `calmAt`) shifts messages by microseconds. Narrow the window to compensate.
+): Burst[] {
+  // The model checker, whose plans always have `calmAt`, shifts messages by microseconds. Narrow the window to compensate.
   const windowMs = run.trace.plan.calmAt === undefined ? secondMs : secondMs - 0.5
   const bursts = groupBlockedSends(run, workload, filter).flatMap((group): Burst[] => {
     const limit = group.value === undefined ? limits.withoutValue : limits.perValue
     const { from, messages } = findBusiestWindow(group.messages, windowMs)
     return messages.length > limit ? [{ ...group, from, limit, messages }] : []
   })
-  const [first] = bursts.sort((a, b) => a.from - b.from)
-  return first
+  return bursts.sort((a, b) => a.from - b.from)
 }
 
 function groupBlockedSends(

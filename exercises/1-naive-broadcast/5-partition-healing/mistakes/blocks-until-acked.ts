@@ -6,6 +6,7 @@ import {
   formatTime,
   formatValue,
   type Mistake,
+  observed,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { containsValue, type Operation } from '#trace'
@@ -17,7 +18,7 @@ export const blocksUntilAcked: Mistake = {
     'The "broadcast" handler waits for every neighbor to ack the value, but acks can\'t cross a partition.',
   fix: 'Reply as soon as the value is stored locally. Replicate in the background, without blocking the handler.',
   /** A missing reply counts only if other writes got prompt replies; otherwise the handler may never reply at all. */
-  evidence(run) {
+  *evidence(run) {
     const partitions = findPartitions(run)
     const writes = run.index.operations.filter(({ request }) => request.type === workload.writeType)
     for (const write of writes) {
@@ -36,9 +37,11 @@ export const blocksUntilAcked: Mistake = {
       if (reply === undefined && !writes.some(hasPromptReply)) continue
       const outcome = reply === undefined ? 'never replied' : `didn't reply until ${formatTime(reply.at)}`
       const unreachable = formatList([...new Set(dropped.map(({ event }) => event.dest))])
-      return `${client} broadcast ${formatValue(value)} at ${formatTime(invokedAt)}. ${node} forwarded it across the partition to ${unreachable} and ${outcome}.`
+      yield observed(
+        [write.sent, dropped[0]],
+        `${client} broadcast ${formatValue(value)} at ${formatTime(invokedAt)}. ${node} forwarded it across the partition to ${unreachable} and ${outcome}.`,
+      )
     }
-    return undefined
   },
 }
 

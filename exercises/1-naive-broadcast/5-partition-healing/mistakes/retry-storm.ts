@@ -1,7 +1,7 @@
-import { formatOccurrences, formatTime, formatValue, type Mistake } from '#checks'
+import { formatOccurrences, formatTime, formatValue, type Mistake, observed } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { retryLimits } from '../bounds.ts'
-import { findRetryBurst } from '../checks/retry-rate.ts'
+import { findRetryBursts } from '../checks/retry-rate.ts'
 
 export const retryStorm: Mistake = {
   slug: 'retry-storm',
@@ -10,13 +10,20 @@ export const retryStorm: Mistake = {
     "Retries flood the partitioned link with messages that can't arrive. Either the interval is too short, or the node keeps starting new timers.",
   fix: 'Wait 500 ms to 1 s between retries. Use one timer per neighbor instead of one per value or failed attempt.',
   /** Counts only sends from timers. A send in response to a message isn't a retry. */
-  evidence(run) {
+  *evidence(run, finding) {
+    if (finding !== undefined && finding.reason !== 'retry-rate-exceeded') return
     const limits = { ...retryLimits, withoutValue: Number.POSITIVE_INFINITY }
     const isTimer = (cause: number | undefined) => run.trace.events[cause ?? -1]?.kind === 'timer'
-    const burst = findRetryBurst(run, workload, limits, ({ event }) => isTimer(event.cause))
-    const [first, next] = burst?.messages ?? []
-    if (burst === undefined || first === undefined || next === undefined) return undefined
-    const { src, dest } = first.event
-    return `${src}'s timers sent ${formatValue(burst.value)} across the partition to ${dest} ${formatOccurrences(burst.messages.length)} in one second: at ${formatTime(first.event.at)}, ${formatTime(next.event.at)} and so on.`
+    for (const { value, messages } of findRetryBursts(run, workload, limits, ({ event }) =>
+      isTimer(event.cause),
+    )) {
+      const [first, next] = messages
+      if (first === undefined || next === undefined) continue
+      const { src, dest } = first.event
+      yield observed(
+        [first, next],
+        `${src}'s timers sent ${formatValue(value)} across the partition to ${dest} ${formatOccurrences(messages.length)} in one second: at ${formatTime(first.event.at)}, ${formatTime(next.event.at)} and so on.`,
+      )
+    }
   },
 }

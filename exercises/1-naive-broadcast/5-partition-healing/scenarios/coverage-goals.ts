@@ -35,16 +35,3 @@ function findStaleGroups(run: Run): Set<string> {
   }
   return groups
 }
-
-export const allNodesWriteGoal: CoverageGoal = {
-  name: "every node accepts a write while it can't reach two other nodes",
-  isMet(run) {
-    const partitions = findPartitions(run)
-    return run.trace.plan.nodes.every((node) =>
-      [...getWritesByValue(run, workload).values()].flat().some((write) => {
-        const partition = write.node === node ? activePartitionAt(partitions, write.invokedAt) : undefined
-        return run.trace.plan.nodes.filter((other) => partition?.links.has(`${node}>${other}`)).length >= 2
-      }),
-    )
-  },
-}

@@ -2,7 +2,6 @@ import {
   type BroadcastWorkloadRequest,
   buildBroadcastPlan,
   partitionBetween,
-  partitionInHalf,
   pickRandom,
   type Rng,
   randInt,
@@ -34,13 +33,13 @@ type PlanOptions = {
 /** Clients write during this fraction of a partition. The remainder measures retry traffic alone. */
 const writeFraction = 0.65
 /** Measured from the last heal: 500 ms past the convergence deadline. */
-const finalReadsMs = 5500
+export const finalReadsMs = 5500
 
 /**
  * The time between the heal and the writes on either side of it. No retry fits between the two writes, which catches
  * programs that treat an ack of the second as an ack of both.
  */
-const aroundHealMs = { min: 15, max: 90 }
+export const aroundHealMs = { min: 15, max: 90 }
 
 /**
  * Plans one initial broadcast, then `writes` broadcasts per partition on alternating sides, with half as many reads.
@@ -93,7 +92,7 @@ export function buildPartitionPlan(rng: Rng, options: PlanOptions): PlanDraft {
 }
 
 /** Large enough that checks can't mistake a count, sequence number or timestamp for a value. */
-function largeNumbers(rng: Rng, count: number): Value[] {
+export function largeNumbers(rng: Rng, count: number): Value[] {
   return randomDistinctValues(rng, count).map((value) => value + 1_000_000)
 }
 
@@ -115,16 +114,6 @@ export function twoWayPartition(
   sides: [string[], string[]],
 ): PartitionSpec {
   return { name, from, to, links: partitionBetween(...sides), sides }
-}
-
-export function evenPartition(name: string, from: number, to: number, nodes: string[]): PartitionSpec {
-  return {
-    name,
-    from,
-    to,
-    links: partitionInHalf(nodes),
-    sides: splitAt(nodes, Math.floor(nodes.length / 2)),
-  }
 }
 
 export function splitAt(nodes: string[], at: number): [string[], string[]] {

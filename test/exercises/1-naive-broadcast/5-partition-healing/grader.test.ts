@@ -41,8 +41,8 @@ it.each(clusterScenarios)('$name derives its plan from the seed', ({ name }) => 
   expect(buildPlan(7)).not.toEqual(buildPlan(8))
 })
 
-// The majorities ring stays connected, so flooding succeeds without retries.
-const disconnectedScenarios = clusterScenarios.filter(({ name }) => name !== 'majorities-ring')
+// A generated run may have no faults.
+const disconnectedScenarios = clusterScenarios.filter(({ name }) => name !== 'generated')
 
 it.each(disconnectedScenarios)('$name fails a program that never retries', ({ name }) => {
   for (const seed of seeds)

@@ -5,7 +5,6 @@ import { checkAckedValuesAfterHeal } from '../../../../lib/grading/checks/values
 import { partitionOneWay } from '../../../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
-import pushOnly from '../../../../solutions/1-naive-broadcast/5-partition-healing/mistakes/push-only-to-one-side.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import {
   blockingProgram,
@@ -29,7 +28,6 @@ it.each<[string, ProgramMain, string[]]>([
   ['sends once', sendOnceProgram, ['fire-and-forget']],
   ['retries five times', createRetryingProgram(500, 5), ['gives-up-retrying']],
   ['retries every 100 ms', createRetryingProgram(100), ['retry-storm']],
-  ['repairs in one direction', pushOnly, ['push-only-to-one-side']],
   ['waits for an ack', blockingProgram, ['blocks-until-acked']],
   ['keeps retrying', createRetryingProgram(1000), []],
   ['never forwards', storeOnlyProgram, []],
@@ -69,24 +67,6 @@ it('does not report blocks-until-acked if no broadcast ever gets a reply', () =>
     })
   }
   expect(evidence('blocks-until-acked', runPartitioned(main, plan))).toBeUndefined()
-})
-
-it('does not report push-only-to-one-side if both nodes resend some values', () => {
-  const main = (node: Node) => {
-    const clientValues = new Set<Value>()
-    installBroadcastHandlers(node, (message, src) => {
-      if (!node.peers.includes(src)) clientValues.add(message)
-      for (const peer of node.peers) if (peer !== src) node.send(peer, { type: 'broadcast', message })
-    })
-    node.every(1000, () => {
-      // Never resend n2's first value.
-      for (const message of clientValues) {
-        if (message !== 1002) for (const peer of node.peers) node.send(peer, { type: 'broadcast', message })
-      }
-    })
-  }
-  const operations = [...plan.operations, broadcast(2100, 'n2', 1003, 'c3')]
-  expect(evidence('push-only-to-one-side', runPartitioned(main, { ...plan, operations }))).toBeUndefined()
 })
 
 describe('diagnosis does not report', () => {
@@ -146,16 +126,20 @@ describe('diagnosis does not report', () => {
     expect(evidence('retry-storm', run)).toBeUndefined()
   })
 
-  it('push-only-to-one-side if both nodes have a retry limit', () => {
-    // Only 1003 is recent enough to be retried after the heal, so the repair looks one-sided.
-    const operations = [
-      broadcast(2000, 'n1', 1001, 'c1'),
-      broadcast(5800, 'n1', 1003, 'c2'),
-      broadcast(2000, 'n2', 1002, 'c3'),
-    ]
-    const run = runPartitioned(createRetryingProgram(500, 5), { ...plan, operations })
+  it('gives-up-retrying if another message canceled the retries', () => {
+    const main = (node: Node) => {
+      let pending: Value | undefined
+      installBroadcastHandlers(node, (message) => {
+        pending = message
+      })
+      node.every(500, () => {
+        if (pending !== undefined)
+          for (const peer of node.peers) node.send(peer, { type: 'broadcast', message: pending })
+      })
+    }
+    const operations = [broadcast(2000, 'n1', 1001, 'c1'), broadcast(3700, 'n1', 1003, 'c2')]
+    const run = runPartitioned(main, { ...plan, operations })
     expect(checkAckedValuesAfterHeal(run, workload, 5000).kind).toBe('fails')
-    expect(evidence('push-only-to-one-side', run)).toBeUndefined()
-    expect(evidence('gives-up-retrying', run)).toBeDefined()
+    expect(evidence('gives-up-retrying', run)).toBeUndefined()
   })
 })
