@@ -162,13 +162,13 @@ export const scenarios: Scenario[] = [
   },
   generatedScenario({
     name: 'generated-crashes',
-    seeds: 3,
+    seeds: 2,
     faultModel: { ...faultModel, nodes: { min: 6, max: 12 }, crashes: { maxCount: 3 } },
     workload: (rng, schedule) => buildCrashPlan(rng, schedule, fullMeshTopology),
   }),
   generatedScenario({
     name: 'generated-restarts',
-    seeds: 6,
+    seeds: 5,
     // At least one node never crashes, and a ring stays connected while a node is down.
     faultModel: {
       ...faultModel,

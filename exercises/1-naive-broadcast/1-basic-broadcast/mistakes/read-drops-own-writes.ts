@@ -5,26 +5,25 @@ import {
   isAcknowledged,
   type Mistake,
   observed,
-  pluralize,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isClient } from '#trace'
 
 export const readDropsOwnWrites: Mistake = {
   slug: 'read-drops-own-writes',
-  title: "Values from clients aren't stored",
-  cause: 'The node stores values from other nodes, but forwards values from clients without storing them.',
-  fix: 'Store every value before forwarding it, whatever its source.',
+  title: 'Reads omit values from clients',
+  cause:
+    'The node acknowledges values from clients without storing them, or "read" returns a different collection.',
+  fix: 'Store every value before forwarding it, whatever its source, and return that set from "read".',
   *evidence(run) {
-    for (const [key, operations] of getWritesByValue(run, workload)) {
-      const replicas = run.index.replicaState.get(key)
-      for (const { node, sent } of operations.filter(isAcknowledged))
-        if (replicas?.learned.has(node) === false)
+    if (run.trace.events.some(({ kind }) => kind === 'unreadable')) return
+    for (const [key, operations] of getWritesByValue(run, workload))
+      for (const { node, sent, request } of operations.filter(isAcknowledged))
+        if (!run.index.replicaState.get(key)?.learned.has(node))
           yield observed(
             [sent],
-            `${node} acknowledged ${formatValue(replicas.value)}. ${pluralize(replicas.learned.size, 'other node')} stored it, but ${node} never did.`,
+            `${node} acknowledged ${formatValue(request[workload.valueField])}, but its reads never included it.`,
           )
-    }
   },
   isRefutedBy: (run) =>
     run.trace.events.some(

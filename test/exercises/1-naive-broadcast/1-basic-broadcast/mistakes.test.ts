@@ -55,9 +55,16 @@ describe('diagnosis does not report', () => {
       { topology: ringTopology(6), operations: [read(100, 'n1')] },
     ],
     ['forwards-to-all-nodes', 'the topology is a full mesh', { ...onePlan, topology: fullMeshTopology(12) }],
-    ['read-drops-own-writes', 'no node stores the value', singleNodePlan],
   ])('%s in its example program if %s', (slug, _, plan) => {
     expect(detect(slug, buggyProgram(slug), plan)).toBeUndefined()
+  })
+
+  it('read-drops-own-writes if reads are malformed', () => {
+    const main = (node: Node) => {
+      installBroadcastHandlers(node)
+      node.on('read', () => ({ type: 'read_ok' }))
+    }
+    expect(detect('read-drops-own-writes', main, singleNodePlan)).toBeUndefined()
   })
 
   it('acks-the-ack if an ack is acknowledged only once', () => {

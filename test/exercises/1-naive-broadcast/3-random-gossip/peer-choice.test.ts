@@ -102,8 +102,10 @@ describe('biased peer selection', () => {
 
   it('is diagnosed as biased-shuffle only if the shuffle is the cause', () => {
     const operations = [broadcast(window.from, 'n1', 1), broadcast(window.to, 'n1', 2)]
-    const detect = (main: ProgramMain) =>
-      biasedShuffle.evidence(simulateProgram(main, { ...plan, operations }))
+    const detect = (main: ProgramMain) => {
+      const [first] = biasedShuffle.evidence(simulateProgram(main, { ...plan, operations }))
+      return first
+    }
     for (const main of [randomSort, naiveShuffle]) expect(detect(main)).toBeDefined()
     for (const main of [uniformShuffle, firstThree, roundRobin, sharedSeed])
       expect(detect(main)).toBeUndefined()
