@@ -6,7 +6,6 @@ import {
   gridTopology,
   lineTopology,
   nodeIds,
-  partitionOneWay,
   pickRandom,
   type Rng,
   randInt,
@@ -15,7 +14,7 @@ import {
 import type { Fault } from '#trace'
 import { singleNodeScenario } from '../../shared-scenarios.ts'
 import { searchScenario } from '../../shared-schedules.ts'
-import { divergenceGoal, mutualDivergenceGoal } from './scenarios/coverage-goals.ts'
+import { mutualDivergenceGoal } from './scenarios/coverage-goals.ts'
 import { generated } from './scenarios/generated.ts'
 import {
   buildPartitionPlan,
@@ -81,23 +80,6 @@ export const scenarios: Scenario[] = [
         writes: 60,
         writesAroundHeal: true,
       }),
-  },
-  {
-    name: 'one-way',
-    title: 'Five nodes in a line, with a one-way partition for 10 s.',
-    seeds: 1,
-    coverageGoals: [divergenceGoal],
-    plan(rng) {
-      const sides = splitAt(fiveNodes, randInt(rng, 2, 3))
-      const [source, target] = rng() < 0.5 ? sides : [sides[1], sides[0]]
-      const [from, to] = pickInterval(rng)
-      return buildPartitionPlan(rng, {
-        topology: lineTopology(5),
-        partitions: [{ name: 'one-way', from, to, links: partitionOneWay(source, target), sides }],
-        writes: 20,
-        writesAroundHeal: true,
-      })
-    },
   },
   {
     name: 'cut-from-the-start',

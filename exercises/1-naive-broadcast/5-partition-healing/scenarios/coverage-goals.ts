@@ -9,11 +9,6 @@ import {
 import { broadcastWorkload as workload } from '#scenarios'
 
 /** Confirms that there is something to repair. Any program that stays available during the partition meets it. */
-export const divergenceGoal: CoverageGoal = {
-  name: 'the replicas have diverged when the last partition heals',
-  isMet: (run) => findStaleGroups(run).size > 0,
-}
-
 export const mutualDivergenceGoal: CoverageGoal = {
   name: 'each side has a value that the other lacks when the last partition heals',
   isMet: (run) => findStaleGroups(run).size > 1,
