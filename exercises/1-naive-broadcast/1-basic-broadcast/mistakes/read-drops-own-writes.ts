@@ -1,24 +1,32 @@
-import { formatValue, getWritesByValue, type Mistake, pluralize } from '#checks'
+import {
+  findTriggeringSender,
+  formatValue,
+  getWritesByValue,
+  isAcknowledged,
+  type Mistake,
+  observed,
+} from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
+import { isClient } from '#trace'
 
 export const readDropsOwnWrites: Mistake = {
   slug: 'read-drops-own-writes',
-  title: "Values from clients aren't stored",
-  cause: 'The node stores values from other nodes, but forwards values from clients without storing them.',
-  fix: 'Store every value before forwarding it, whatever its source.',
-  evidence(run) {
-    for (const [key, operations] of getWritesByValue(run, workload)) {
-      for (const { node, request, reply } of operations) {
-        const replicas = run.index.replicaState.get(key)
-        if (
-          reply?.body.type !== `${workload.writeType}_ok` ||
-          replicas === undefined ||
-          replicas.learned.has(node)
-        )
-          continue
-        return `${node} acknowledged and forwarded ${formatValue(request[workload.valueField])}. ${pluralize(replicas.holders.size, 'other node')} stored it, but ${node} never did.`
-      }
-    }
-    return undefined
+  title: 'Reads omit values from clients',
+  cause:
+    'The node acknowledges values from clients without storing them, or "read" returns a different collection.',
+  fix: 'Store every value before forwarding it, whatever its source, and return that set from "read".',
+  *evidence(run) {
+    if (run.trace.events.some(({ kind }) => kind === 'unreadable')) return
+    for (const [key, operations] of getWritesByValue(run, workload))
+      for (const { node, sent, request } of operations.filter(isAcknowledged))
+        if (!run.index.replicaState.get(key)?.learned.has(node))
+          yield observed(
+            [sent],
+            `${node} acknowledged ${formatValue(request[workload.valueField])}, but its reads never included it.`,
+          )
   },
+  isRefutedBy: (run) =>
+    run.trace.events.some(
+      (event) => event.kind === 'learn' && isClient(findTriggeringSender(run, event) ?? ''),
+    ),
 }

@@ -9,11 +9,6 @@ import {
 import { broadcastWorkload as workload } from '#scenarios'
 
 /** Confirms that there is something to repair. Any program that stays available during the partition meets it. */
-export const divergenceGoal: CoverageGoal = {
-  name: 'the replicas have diverged when the last partition heals',
-  isMet: (run) => findStaleGroups(run).size > 0,
-}
-
 export const mutualDivergenceGoal: CoverageGoal = {
   name: 'each side has a value that the other lacks when the last partition heals',
   isMet: (run) => findStaleGroups(run).size > 1,
@@ -34,17 +29,4 @@ function findStaleGroups(run: Run): Set<string> {
     if (unreachable.length > 0) groups.add(unreachable.join(' '))
   }
   return groups
-}
-
-export const allNodesWriteGoal: CoverageGoal = {
-  name: "every node accepts a write while it can't reach two other nodes",
-  isMet(run) {
-    const partitions = findPartitions(run)
-    return run.trace.plan.nodes.every((node) =>
-      [...getWritesByValue(run, workload).values()].flat().some((write) => {
-        const partition = write.node === node ? activePartitionAt(partitions, write.invokedAt) : undefined
-        return run.trace.plan.nodes.filter((other) => partition?.links.has(`${node}>${other}`)).length >= 2
-      }),
-    )
-  },
 }
