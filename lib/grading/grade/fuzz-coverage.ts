@@ -8,7 +8,7 @@ const faultTests = {
   loss: ({ faults, loss }) => Boolean(loss) || faults.some(({ kind }) => kind === 'loss'),
   duplication: ({ duplicate }) => Boolean(duplicate),
   reordering: ({ reorder }) => Boolean(reorder),
-  clockSkew: ({ skew }) => skew !== undefined,
+  clockSkew: ({ faults, skew }) => skew !== undefined || faults.some(({ kind }) => kind === 'clock-step'),
 } satisfies Record<string, (plan: Plan) => boolean>
 
 export type FaultType = keyof typeof faultTests
@@ -47,7 +47,7 @@ export function addToCoverage(coverage: FuzzCoverage, run: Run): FuzzCoverage {
     runs: coverage.runs + 1,
     minNodes: Math.min(coverage.minNodes || plan.nodes.length, plan.nodes.length),
     maxNodes: Math.max(coverage.maxNodes, plan.nodes.length),
-    requests: coverage.requests + plan.operations.length,
+    requests: coverage.requests + run.index.operations.length,
     messages: coverage.messages + run.index.serverMessages.length,
     simulatedMs: coverage.simulatedMs + runEndTime(run),
     longestPartitionMs: Math.max(coverage.longestPartitionMs, ...partitionMs),

@@ -30,15 +30,16 @@ export const timeReduction: PlanReduction = {
 
 function findLongIntervals({ operations, faults, calmAt }: Plan): { from: number; to: number }[] {
   const requestTimes = operations.map(({ at }) => at)
-  const times = [...new Set([0, ...requestTimes, ...faults.flatMap(getFaultTimes), calmAt ?? 0])].sort(
+  const times = [...new Set([...requestTimes, ...faults.flatMap(getFaultTimes), calmAt ?? 0])].sort(
     (a, b) => a - b,
   )
   // If the plan ends with requests rather than with a fault, they may be the final reads.
   const edges = times.at(-1) === Math.max(...requestTimes) ? times.slice(0, -1) : times
+  // Tasks promise a quiet start, so the interval that begins at time 0 stays too.
   return edges
     .slice(1)
     .map((to, index) => ({ from: edges[index] as number, to }))
-    .filter(({ from, to }) => to - from >= 3 * minIntervalMs)
+    .filter(({ from, to }) => from > 0 && to - from >= 3 * minIntervalMs)
 }
 
 const timeFields = ['at', 'from', 'to', 'restartAt']
