@@ -11,6 +11,8 @@ type GeneratedScenarioSpec = {
   /** How many runs each grading includes. `workbench fuzz` draws more. */
   seeds: number
   faultModel: FaultModel
+  /** Set if the program simulates the faults itself. The workload must then turn the phases into requests. */
+  faultsAreRequests?: boolean
   /** Builds the client requests and the rest of the plan. The schedule's network settings are applied afterward. */
   workload(rng: Rng, schedule: FaultSchedule): PlanDraft
 }
@@ -26,7 +28,8 @@ export function generatedScenario(spec: GeneratedScenarioSpec): Scenario {
     plan(rng, seed) {
       const schedule = drawFaultSchedule(faultModel, rng, seed)
       const draft = workload(rng, schedule)
-      return { ...draft, ...schedule.network, caps: scaleCaps(draft) }
+      const faults = spec.faultsAreRequests ? [] : schedule.network.faults
+      return { ...draft, ...schedule.network, faults, caps: scaleCaps(draft) }
     },
   }
 }
