@@ -47,11 +47,12 @@ import { statsOmitClientValues } from './mistakes/own-values-left-out.ts'
 import { oldValuesNotGossiped } from './mistakes/stops-telling.ts'
 import { treeOnly } from './mistakes/tree-only.ts'
 import { wrongTreeMessageType } from './mistakes/unnamed-tree.ts'
-import { buildComparisonPlan, scenarios, script } from './scenarios.ts'
+import { buildComparisonPlan, scenarios } from './scenarios.ts'
+import { script } from './script.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
 const clusterScenarios = allScenarios.filter((name) => name !== 'one-node')
-const faultScenarios = ['crash-7', 'loss-25', 'cut-10']
+const faultScenarios = ['crash-7', 'generated', 'generated-large']
 const faultFreeScenarios = allScenarios.filter((name) => !faultScenarios.includes(name))
 
 const checks: Check[] = [
@@ -125,9 +126,9 @@ const checks: Check[] = [
 const mistakes: Mistake[] = [
   gossipOnly,
   treeOnly,
-  gossipsAlongTree,
-  oldValuesNotGossiped,
   evictsPeersPermanently,
+  oldValuesNotGossiped,
+  gossipsAlongTree,
   wrongTreeMessageType,
   hopsNotIncremented,
   gossipLosesHopCount,

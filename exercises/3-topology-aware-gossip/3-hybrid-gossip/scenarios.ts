@@ -1,28 +1,29 @@
-import { activePartitionAt, findPartitions, type Scenario, type ScriptStep } from '#checks'
+import type { Scenario } from '#checks'
 import {
   broadcastRequest,
-  broadcastStep,
   buildPeriodicPlan,
+  drawRequestBursts,
   edgeCaseValues,
+  type FaultSchedule,
   fullMeshTopology,
+  generatedScenario,
   gridTopology,
   lineTopology,
   nodeIds,
-  partitionInHalf,
   pickRandom,
   type Rng,
   randInt,
   randomBroadcasts,
   randomDistinctValues,
   readAllNodes,
-  readStep,
   ringTopology,
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
 import type { Fault, PlanDraft, Topology, Value } from '#trace'
-import { messageLossGoal, singleNodeScenario } from '../../shared-scenarios.ts'
+import { singleNodeScenario } from '../../shared-scenarios.ts'
 import { contract, hopMs, repairMs } from './bounds.ts'
+import { script } from './script.ts'
 
 const caps = { messages: 40_000, bytes: 60_000_000 }
 
@@ -31,39 +32,6 @@ const startAt = 1000
 const warmUpMs = 1000
 /** Kept short: the final requests need no communication, and gossip is expensive to simulate. */
 const lingerMs = 1100
-
-const expectClientValue = (value: Value): ScriptStep => ({
-  request: { type: 'delivery_info', value },
-  expect: { type: 'delivery_info_ok', value, delivered_via: 'tree', hops: 0 },
-})
-const expectNotFound = (value: Value): ScriptStep => ({
-  request: { type: 'delivery_info', value },
-  expect: ({ type, code }) =>
-    type === 'error' && code === 20
-      ? undefined
-      : "expected error 20, because the node doesn't have this value",
-})
-const expectStats = (count: number): ScriptStep => ({
-  request: { type: 'hybrid_stats' },
-  expect: { type: 'hybrid_stats_ok', tree_deliveries: count, gossip_deliveries: 0, total: count },
-})
-
-/** Runs on a single node, so every value comes from a client. */
-export const script: ScriptStep[] = [
-  expectStats(0),
-  expectNotFound(7),
-  ...edgeCaseValues.flatMap((message, index): ScriptStep[] => [
-    expectNotFound(message),
-    broadcastStep(message),
-    expectClientValue(message),
-    expectStats(index + 1),
-  ]),
-  // A duplicate must not change the stats.
-  broadcastStep(''),
-  expectStats(edgeCaseValues.length),
-  readStep(edgeCaseValues),
-  expectNotFound('constructor '),
-]
 
 function requestDeliveryInfo(at: number, node: string, value: Value): TimedRequest {
   return { at, node, body: { type: 'delivery_info', value } }
@@ -75,14 +43,13 @@ type Workload = {
   topology: Topology
   values: TimedRequest[]
   faults?: Fault[]
-  loss?: number
   finalAt: number
   down?: string[]
 }
 
 /** Adds queries before and during the broadcasts, and finally queries every live node about every value. */
 function buildPlan(rng: Rng, workload: Workload): PlanDraft {
-  const { topology, values, faults = [], loss, finalAt, down = [] } = workload
+  const { topology, values, faults = [], finalAt, down = [] } = workload
   const nodes = Object.keys(topology)
   const liveNodes = nodes.filter((node) => !down.includes(node))
   const distinctValues = [...new Set(values.map(({ body }) => body.message as Value))]
@@ -108,7 +75,6 @@ function buildPlan(rng: Rng, workload: Workload): PlanDraft {
     topology,
     faults,
     latency: { kind: 'constant', ms: hopMs },
-    ...(loss === undefined ? {} : { loss }),
     until: finalAt + lingerMs,
   })
 }
@@ -151,6 +117,43 @@ export function buildComparisonPlan(rng: Rng): PlanDraft {
     latency: { kind: 'constant', ms: hopMs },
     until: startAt + 5000,
   })
+}
+
+const network = {
+  latency: { kind: 'constant', ms: hopMs },
+  startMs: { min: startAt + 200, max: startAt + 1000 },
+  maxPhases: 2,
+  loss: 0.1,
+} as const
+
+function buildFaultWorkload(rng: Rng, schedule: FaultSchedule): PlanDraft {
+  const down = schedule.network.faults.flatMap((fault) => (fault.kind === 'crash' ? fault.node : []))
+  // A node that is partitioned and then crashes would take its values with it, so only survivors get writes.
+  const writers = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
+    nodes
+      .filter((node) => !down.includes(node))
+      .slice(0, 3)
+      .map((node) => ({ at: Math.max(at, startAt), node })),
+  )
+  const survivor = pickRandom(
+    rng,
+    schedule.nodes.filter((node) => !down.includes(node)),
+  )
+  // A backlog at one node exposes gossip that carries only the most recent values.
+  const backlogAt = pickRandom(rng, schedule.phases).from + 50
+  const backlog = Array.from({ length: schedule.nodes.length > 6 ? 1 : 24 }, (_, index) => ({
+    at: backlogAt + 5 * index,
+    node: survivor,
+  }))
+  const writes = [...writers, ...backlog]
+  const messages = randomDistinctValues(rng, writes.length)
+  // One write in ten repeats the previous value, which may give that value two origins.
+  const values = writes.map(({ at, node }, index) =>
+    broadcastRequest(at, node, messages[index > 0 && rng() < 0.1 ? index - 1 : index] as Value),
+  )
+  const topology = shuffleNodeOrder(rng, lineTopology(schedule.nodes.length))
+  const calmAt = schedule.endsAt
+  return { ...buildPlan(rng, { topology, values, down, finalAt: calmAt + repairMs + 200 }), calmAt }
 }
 
 export const scenarios: Scenario[] = [
@@ -245,54 +248,25 @@ export const scenarios: Scenario[] = [
       })
     },
   },
-  {
-    name: 'loss-25',
-    title: '25 nodes with 10% message loss.',
-    seeds: 1,
-    plan(rng) {
-      const topology = shuffleNodeOrder(rng, lineTopology(25))
-      const values = randomBroadcasts(rng, Object.keys(topology), {
-        count: 15,
-        from: startAt,
-        everyMs: 70,
-      })
-      return buildPlan(rng, { topology, values, loss: 0.1, finalAt: startAt + 980 + repairMs + 200 })
+  generatedScenario({
+    seeds: 4,
+    faultModel: {
+      ...network,
+      nodes: { min: 3, max: 6 },
+      partitions: { durationMs: { min: 1000, max: 60_000 } },
     },
-    coverageGoals: [
-      {
-        ...messageLossGoal,
-        isMet: (run) => run.index.serverMessages.length === 0 || messageLossGoal.isMet(run),
-      },
-    ],
-  },
-  {
-    name: 'cut-10',
-    title: 'Ten nodes, partitioned in half for 12 s while both sides accept many broadcasts.',
-    // Long enough to expose programs that evict unreachable peers or gossip only their most recent values.
+    workload: buildFaultWorkload,
+  }),
+  // Gossip in a large cluster is expensive to simulate, so its partitions are short.
+  generatedScenario({
+    name: 'generated-large',
     seeds: 1,
-    plan(rng) {
-      const topology = fullMeshTopology(10)
-      const order = toShuffled(rng, Object.keys(topology))
-      const sides = [order.slice(0, 5), order.slice(5)]
-      const values = randomDistinctValues(rng, 34).map((message, index) =>
-        broadcastRequest(1700 + 350 * index, pickRandom(rng, sides[index % 2] as string[]), message),
-      )
-      const to = 14_000
-      const faults: Fault[] = [
-        { kind: 'partition', name: 'two halves', from: 2000, to, links: partitionInHalf(order) },
-      ]
-      return buildPlan(rng, { topology, values, faults, finalAt: to + repairMs + 200 })
+    faultModel: {
+      ...network,
+      nodes: { min: 7, max: 25 },
+      partitions: { durationMs: { min: 200, max: 4000 } },
+      crashes: { maxCount: 2 },
     },
-    coverageGoals: [
-      {
-        name: 'a broadcast is acknowledged during the partition',
-        isMet: (run) =>
-          run.index.operations.some(
-            ({ request, reply }) =>
-              request.type === 'broadcast' &&
-              (reply === undefined || activePartitionAt(findPartitions(run), reply.at) !== undefined),
-          ),
-      },
-    ],
-  },
+    workload: buildFaultWorkload,
+  }),
 ]

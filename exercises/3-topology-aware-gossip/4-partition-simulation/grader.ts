@@ -9,7 +9,6 @@ import { blocklistsAccumulate } from './mistakes/adds-instead-of-replaces.ts'
 import { repliesBypassBlocklist } from './mistakes/answers-let-through.ts'
 import { blocksClients } from './mistakes/blocks-clients.ts'
 import { blocksIncomingOnly } from './mistakes/blocks-incoming-only.ts'
-import { blocksNothing } from './mistakes/blocks-nothing.ts'
 import { blocksOutgoingOnly } from './mistakes/blocks-outgoing-only.ts'
 import { countsSendsOnly } from './mistakes/counts-sends-only.ts'
 import { countsSendsTwice } from './mistakes/counts-sends-twice.ts'
@@ -28,7 +27,6 @@ const clusterScenarios = allScenarios.filter((name) => name !== 'talk')
 
 const checks: Check[] = [
   repliesCheck(allScenarios, replySchemas),
-  scriptCheck(script),
   validReadsCheck(allScenarios, workload),
   {
     id: 'status',
@@ -37,6 +35,8 @@ const checks: Check[] = [
     acceptsPartialRuns: true,
     evaluate: checkPartitionStatus,
   },
+  // After `status`, because the script can't tell lists that accumulate from an ignored empty list.
+  scriptCheck(script),
   {
     id: 'not-sent',
     name: 'Sends nothing to blocked peers',
@@ -62,7 +62,7 @@ const checks: Check[] = [
   {
     id: 'groups',
     name: 'Each side converges within 3 s',
-    scenarios: ['two-groups', 'deaf-and-mute', 'replaced'],
+    scenarios: ['two-groups', 'generated'],
     evaluate: (run) => checkGroupConvergence(run, convergenceMs, 'partitions'),
   },
   {
@@ -80,7 +80,6 @@ const mistakes: Mistake[] = [
   blocklistsAccumulate,
   emptyListIgnored,
   dropCountResetByHeal,
-  blocksNothing,
   blocksOutgoingOnly,
   blocksIncomingOnly,
   repliesBypassBlocklist,

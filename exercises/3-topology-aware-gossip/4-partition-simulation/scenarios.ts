@@ -6,19 +6,19 @@ import {
   pickRandom,
   type Rng,
   randInt,
-  randomDistinctValues,
   readAllNodes,
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
 import type { Value } from '#trace'
-import { divergedBeforeHeal } from './scenarios/coverage-goals.ts'
+import { generatedPartitions } from './scenarios/generated.ts'
 import {
   buildMeshPlan,
   contract,
   healRequest,
   partitionGroups,
   partitionRequest,
+  randomValues,
   statusRequest,
 } from './scenarios/requests.ts'
 import { script } from './scenarios/script.ts'
@@ -38,12 +38,6 @@ function pollStatus(from: number, node: string, times: number, everyMs: number):
   return Array.from({ length: times }, (_, index) => statusRequest(from + index * everyMs, node))
 }
 
-/** Numbers too large to confuse with other message fields, followed by the first one as a string. */
-function randomValues(rng: Rng, count: number): Value[] {
-  const values = randomDistinctValues(rng, count - 1).map((value) => value + 1_000_000)
-  return [...values, String(values[0])]
-}
-
 export const scenarios: Scenario[] = [
   {
     name: 'talk',
@@ -54,7 +48,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'one-blocks-one',
     title: "One node blocks a peer, which isn't notified and keeps sending.",
-    seeds: 2,
+    seeds: 1,
     plan(rng) {
       const [node = '', peer = '', third = ''] = toShuffled(rng, nodes)
       const [first, probe, peerValue, localValue] = randomValues(rng, 4) as [Value, Value, Value, Value]
@@ -82,8 +76,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'two-groups',
     title: 'Groups of two and three nodes block each other, and both accept writes.',
-    seeds: 2,
-    coverageGoals: [divergedBeforeHeal],
+    seeds: 1,
     plan(rng) {
       const shuffled = toShuffled(rng, nodes)
       const groups = [shuffled.slice(0, 2), shuffled.slice(2)]
@@ -111,79 +104,6 @@ export const scenarios: Scenario[] = [
         ...requestAllStatuses(healAt + 1500),
         ...readAllNodes(healAt + 3200, nodes),
         ...requestAllStatuses(healAt + 3200),
-      ])
-    },
-  },
-  {
-    name: 'deaf-and-mute',
-    title: "One node blocks all the others, which aren't notified.",
-    seeds: 2,
-    coverageGoals: [divergedBeforeHeal],
-    plan(rng) {
-      const [isolated = '', ...others] = toShuffled(rng, nodes)
-      const values = randomValues(rng, 8)
-      const from = randInt(rng, 1000, 1999)
-      const partitionedWrites = values
-        .slice(1)
-        .map((value, index) =>
-          broadcastRequest(
-            from + 50 + index * randInt(rng, 100, 300),
-            index % 2 === 0 ? isolated : pickRandom(rng, others),
-            value,
-          ),
-        )
-      return buildMeshPlan([
-        broadcastRequest(100, pickRandom(rng, nodes), values[0] as Value),
-        partitionRequest(from, isolated, toShuffled(rng, others)),
-        ...partitionedWrites,
-        ...pollStatus(from + 20, isolated, 20, 150),
-        ...requestAllStatuses(from + 2000),
-        healRequest(from + 4000, isolated),
-        ...pollStatus(from + 4001, isolated, 3, 700),
-        ...readAllNodes(from + 7200, nodes),
-        ...requestAllStatuses(from + 7200),
-      ])
-    },
-  },
-  {
-    name: 'replaced',
-    title:
-      'One node is split from the other four, then the groups change without a heal. Empty lists and heals end the partition.',
-    seeds: 2,
-    coverageGoals: [divergedBeforeHeal],
-    plan(rng) {
-      const [a = '', b = '', ...others] = toShuffled(rng, nodes)
-      const values = randomValues(rng, 10)
-      const first = randInt(rng, 1000, 1999)
-      const second = first + 1200
-      const third = second + 4200
-      const write = (at: number, node: string, index: number) =>
-        broadcastRequest(at, node, values[index] as Value)
-      return buildMeshPlan([
-        write(100, pickRandom(rng, nodes), 0),
-        ...partitionGroups(jitter(rng, first), [a], [b, ...others]),
-        write(first + 150, a, 1),
-        write(first + 250, b, 2),
-        write(first + 400, pickRandom(rng, others), 3),
-        ...requestAllStatuses(first + 600),
-        ...partitionGroups(jitter(rng, second), [a, b], others),
-        write(second + 100, a, 4),
-        write(second + 200, pickRandom(rng, others), 5),
-        write(second + 300, b, 6),
-        write(second + 400, pickRandom(rng, others), 7),
-        ...requestAllStatuses(second + 50),
-        ...requestAllStatuses(second + 1000),
-        ...readAllNodes(second + 4000, nodes),
-        ...nodes.map((node, index) => {
-          const at = jitter(rng, third)()
-          return index % 2 === 0 ? partitionRequest(at, node, []) : healRequest(at, node)
-        }),
-        write(third - 50, a, 8),
-        write(third + 50, pickRandom(rng, others), 9),
-        ...requestAllStatuses(third + 40),
-        ...requestAllStatuses(third + 1500),
-        ...readAllNodes(third + 3200, nodes),
-        ...requestAllStatuses(third + 3200),
       ])
     },
   },
@@ -225,4 +145,5 @@ export const scenarios: Scenario[] = [
       )
     },
   },
+  generatedPartitions,
 ]

@@ -1,8 +1,9 @@
 import { findFirstArrivals, type Run } from '#checks'
+import type { Operation } from '#trace'
 
 export type TotalReport = {
   node: string
-  at: number
+  operation: Operation
   requestEventId: number
   reported: number
   stored: number
@@ -12,7 +13,8 @@ export type TotalReport = {
 /** Pairs each `total` in a `hybrid_stats` reply with the number of values the node had stored. */
 export function findTotalReports(run: Run): TotalReport[] {
   const arrivals = [...findFirstArrivals(run).values()]
-  return run.index.operations.flatMap(({ request, reply, node, sent }): TotalReport[] => {
+  return run.index.operations.flatMap((operation): TotalReport[] => {
+    const { request, reply, node, sent } = operation
     const [arrival] = sent.deliveries
     const reported = reply?.body.total
     if (request.type !== 'hybrid_stats' || arrival === undefined || typeof reported !== 'number') return []
@@ -20,8 +22,6 @@ export function findTotalReports(run: Run): TotalReport[] {
       (candidate) => candidate.node === node && candidate.learnEvent.id < arrival.id,
     )
     const fromClients = stored.filter(({ from }) => from === undefined).length
-    return [
-      { node, at: arrival.at, requestEventId: arrival.id, reported, stored: stored.length, fromClients },
-    ]
+    return [{ node, operation, requestEventId: arrival.id, reported, stored: stored.length, fromClients }]
   })
 }

@@ -1,4 +1,4 @@
-import { findValuesInBody, formatTime, getWrittenValues, type Mistake, pluralize } from '#checks'
+import { findValuesInBody, getWrittenValues, type Mistake, observed, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isClient } from '#trace'
 import { findTotalReports, type TotalReport } from '../checks/total-reports.ts'
@@ -9,29 +9,22 @@ export const countsEveryArrival: Mistake = {
   cause: 'The node counts a delivery before checking whether the value is new.',
   fix: 'Count each value the first time it arrives. Alternatively, compute the stats from the stored values.',
   /** Every reported `total` equals the number of values received, including duplicates. */
-  evidence(run) {
+  *evidence(run) {
     const reports = findTotalReports(run)
     const mismatch = reports.find(({ reported, stored }) => reported > stored)
-    if (mismatch === undefined) return undefined
+    if (mismatch === undefined) return
     const values = getWrittenValues(run, workload)
-    const arrivalsByNode = new Map<string, { id: number; count: number }[]>()
-    for (const { event, deliveries } of run.index.sent) {
+    const arrivals = run.index.sent
       // Other client requests, such as `delivery_info`, mention a value without delivering it.
-      if (isClient(event.src) && event.body.type !== workload.writeType) continue
-      const count = findValuesInBody(event.body, values).size
-      for (const { id, dest } of count === 0 ? [] : deliveries) {
-        const arrivals = arrivalsByNode.get(dest) ?? []
-        arrivalsByNode.set(dest, arrivals)
-        arrivals.push({ id, count })
-      }
-    }
+      .filter(({ event }) => !isClient(event.src) || event.body.type === workload.writeType)
+      .flatMap(({ event, deliveries }) => [...findValuesInBody(event.body, values)].flatMap(() => deliveries))
     const countArrivals = ({ node, requestEventId }: TotalReport) =>
-      (arrivalsByNode.get(node) ?? []).reduce(
-        (sum, { id, count }) => (id < requestEventId ? sum + count : sum),
-        0,
-      )
-    if (reports.some((report) => report.reported !== countArrivals(report))) return undefined
-    const { node, at, reported, stored } = mismatch
-    return `At ${formatTime(at)}, ${node} had ${pluralize(stored, 'value')} but reported total: ${reported}. Every total in this run equals the number of arrivals, including duplicates.`
+      arrivals.filter(({ id, dest }) => dest === node && id < requestEventId).length
+    if (reports.some((report) => report.reported !== countArrivals(report))) return
+    const { node, operation, reported, stored } = mismatch
+    yield observed(
+      [operation],
+      `${node} had ${pluralize(stored, 'value')} but reported total: ${reported}, which is the number of arrivals including duplicates.`,
+    )
   },
 }

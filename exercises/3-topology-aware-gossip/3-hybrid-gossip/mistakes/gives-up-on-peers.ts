@@ -7,6 +7,5 @@ export const evictsPeersPermanently: Mistake = {
   cause:
     'The node permanently evicts a peer that fails to reply. By the time a partition heals, each side has evicted the other.',
   fix: 'Keep trying unresponsive peers. Gossiping to a dead peer costs one message, and it is the only way to discover that the peer has recovered.',
-  supersedes: ['gossips-along-tree'],
   evidence: detectEvictedPeers,
 }

@@ -1,34 +1,21 @@
-import {
-  findFirstArrivals,
-  findValuesInBody,
-  formatTime,
-  formatType,
-  formatValue,
-  getSendTrigger,
-  getWrittenValues,
-  type Mistake,
-  pluralize,
-  treeMessageType,
-} from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
+import { findFirstArrivals, formatType, formatValue, getSendTrigger, type Mistake, observed } from '#checks'
+import { findGossip, hasTreeMessages } from '../checks/message-kinds.ts'
 
 export const gossipOnly: Mistake = {
   slug: 'gossip-only',
   title: 'Gossip without a tree',
   cause:
-    'A value waits for a gossip round at every hop. Nothing is lost, but each value takes several rounds to spread.',
+    "No value travels over a tree, so each one waits for a gossip round at every hop. Either the node doesn't forward new values, or its list of tree neighbors is empty.",
   fix: 'When a new value arrives, immediately send a "tree_broadcast" to every tree neighbor except the sender. Gossip is for repair, so wait until a value is 500 ms old before gossiping it.',
-  evidence(run) {
-    const values = getWrittenValues(run, workload)
-    const copies = run.index.serverMessages.filter(
-      ({ event }) => findValuesInBody(event.body, values).size > 0,
-    )
-    const arrival = [...findFirstArrivals(run).values()].find(({ from }) => from !== undefined)
-    if (arrival === undefined || copies.some(({ event }) => event.body.type === treeMessageType))
-      return undefined
-    const forwards = copies.filter((sent) => !sent.isReply)
-    if (forwards.some((sent) => getSendTrigger(run, sent).kind === 'client')) return undefined
-    const { value, from, node, delivery, type } = arrival
-    return `${node} received ${formatValue(value)} from ${from} at ${formatTime(delivery.at)}, in ${formatType(type)}. Of the ${pluralize(copies.length, 'message')} that carried values, none was ${formatType(treeMessageType)} or was triggered by a client's broadcast.`
+  *evidence(run) {
+    if (hasTreeMessages(run) || findGossip(run).some((sent) => getSendTrigger(run, sent).kind === 'client'))
+      return
+    for (const { value, from, node, delivery, type } of findFirstArrivals(run).values())
+      if (from !== undefined)
+        yield observed(
+          [delivery],
+          `${node} received ${formatValue(value)} from ${from} in ${formatType(type)}. No node sent a "tree_broadcast", or forwarded a value while handling a client's broadcast.`,
+        )
   },
+  isRefutedBy: hasTreeMessages,
 }

@@ -1,15 +1,6 @@
-import {
-  Forest,
-  findNodesMissingValue,
-  formatList,
-  formatValue,
-  getWrittenValues,
-  type Mistake,
-  pluralize,
-  treeMessageType,
-} from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
-import { isForward, valueKey } from '#trace'
+import { Forest, formatList, getLearnEvents, type Mistake, observed, type Run, runEndTime } from '#checks'
+import { isForward } from '#trace'
+import { findGossip, hasTreeMessages } from '../checks/message-kinds.ts'
 
 export const gossipsAlongTree: Mistake = {
   slug: 'gossips-along-tree',
@@ -17,23 +8,28 @@ export const gossipsAlongTree: Mistake = {
   cause:
     'The node gossips only with its tree neighbors. When one of them crashes, neither the tree nor gossip can reach the nodes behind it.',
   fix: 'Pick gossip targets from node.peers, which lists all other nodes.',
-  evidence(run) {
-    const forest = new Forest()
-    const forwards = run.index.serverMessages.filter(isForward)
-    const gossip = forwards.filter(({ event }) => event.body.type !== treeMessageType)
-    const [first] = gossip
-    if (first === undefined || run.trace.plan.nodes.length < 4) return undefined
-    if (forwards.some(({ event }) => forest.add(event.src, event.dest) !== undefined)) return undefined
-    for (const value of getWrittenValues(run, workload)) {
-      const missing = findNodesMissingValue(run, valueKey(value))
-      if (missing.length === 0) continue
-      const targets = [
-        ...new Set(
-          gossip.filter(({ event }) => event.src === first.event.src).map(({ event }) => event.dest),
-        ),
-      ]
-      return `All ${pluralize(gossip.length, 'gossip message')} followed tree edges. For example, ${first.event.src} gossiped only to ${formatList(targets)}. ${formatList(missing)} never received ${formatValue(value)}.`
+  *evidence(run, finding) {
+    const { nodes } = run.trace.plan
+    const down = nodes.filter((node) => !run.index.liveNodes.has(node))
+    if (finding?.value === undefined || down.length === 0 || !hasTreeMessages(run) || hasCycle(run)) return
+    for (const [node, learn] of getLearnEvents(run, finding.value)) {
+      const gossip = findGossip(run).filter(({ event }) => event.src === node)
+      // Gossip that stopped, or had only a few rounds, says nothing about how the node picks its targets.
+      if (gossip.length < 20 || (gossip.at(-1)?.event.at ?? 0) < runEndTime(run) - 2000) continue
+      const targets = [...new Set(gossip.map(({ event }) => event.dest))]
+      if (targets.length === nodes.length - 1) continue
+      yield observed(
+        [learn],
+        `${node} had the value, but its ${gossip.length} gossip messages went only to ${formatList(targets)}. All traffic stayed on one tree, even after ${formatList(down)} crashed.`,
+      )
     }
-    return undefined
   },
+  isRefutedBy: hasCycle,
+}
+
+function hasCycle({ index }: Run): boolean {
+  const forest = new Forest()
+  return index.serverMessages
+    .filter(isForward)
+    .some(({ event }) => forest.add(event.src, event.dest) !== undefined)
 }

@@ -1,4 +1,13 @@
-import { findFirstArrivals, formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import {
+  findFirstArrivals,
+  findSendsTo,
+  formatTime,
+  formatValue,
+  getLearnEvents,
+  type Mistake,
+  observed,
+  treeMessageType,
+} from '#checks'
 
 export const gossipRacesTree: Mistake = {
   slug: 'gossips-fresh-values',
@@ -6,23 +15,22 @@ export const gossipRacesTree: Mistake = {
   cause:
     'The node gossips new values too soon, so some peers get them by gossip before the tree delivers them.',
   fix: 'Record when each value arrived. Wait about 500 ms before gossiping it, so that the tree has time to deliver it first.',
-  evidence(run) {
-    const { faults, loss } = run.trace.plan
-    if (faults.length > 0 || loss !== undefined) return undefined
+  *evidence(run, finding) {
+    if (finding?.reason !== 'low-tree-share' && finding?.reason !== 'slower-than-tree') return
     const arrivals = [...findFirstArrivals(run).values()].filter(({ from }) => from !== undefined)
-    const fresh = arrivals.flatMap((arrival) => {
-      if (arrival.via === 'tree') return []
-      const sent = run.index.sent[arrival.delivery.message]?.event
-      const learn = run.index.replicaState.get(arrival.key)?.learned.get(arrival.from ?? '')
-      const age = (sent?.at ?? 0) - (learn?.at ?? 0)
-      return learn === undefined || age >= freshMs ? [] : [{ arrival, age }]
-    })
-    const [first] = fresh
+    const gossip = arrivals.filter(({ via }) => via === 'gossip')
     // If the tree delivers less than half of the values, the problem is the tree itself.
-    if (first === undefined || arrivals.filter(({ via }) => via === 'tree').length * 2 < arrivals.length)
-      return undefined
-    const { arrival, age } = first
-    return `${arrival.from} gossiped ${formatValue(arrival.value)} only ${formatTime(age)} after storing it. The "${arrival.type}" reached ${arrival.node} at ${formatTime(arrival.delivery.at)}, ahead of the tree. This happened in ${fresh.length} of ${pluralize(arrivals.length, 'first arrival')}.`
+    if (gossip.length * 2 > arrivals.length) return
+    for (const { node, value, delivery } of gossip) {
+      const sent = run.index.sent[delivery.message]
+      const age = (sent?.event.at ?? 0) - (getLearnEvents(run, value).get(delivery.src)?.at ?? 0)
+      const treeCopy = findSendsTo(run, value, node).find(({ event }) => event.body.type === treeMessageType)
+      if (age >= freshMs || treeCopy === undefined) continue
+      yield observed(
+        [sent],
+        `${delivery.src} gossiped ${formatValue(value)} only ${formatTime(age)} after storing it. It reached ${node} at ${formatTime(delivery.at)}, ahead of ${treeCopy.event.src}'s tree message.`,
+      )
+    }
   },
 }
 

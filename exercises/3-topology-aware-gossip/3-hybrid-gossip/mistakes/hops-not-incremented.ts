@@ -1,5 +1,11 @@
-import { formatAllOf, type Mistake } from '#checks'
-import { describeHopReport, findHopReports } from '../checks/hop-reports.ts'
+import { formatAllOf, type Mistake, observed } from '#checks'
+import {
+  describeHopPattern,
+  describeHopReport,
+  findRouteReports,
+  findWrongReport,
+  isHopCountTooLow,
+} from '../checks/route-reports.ts'
 
 export const hopsNotIncremented: Mistake = {
   slug: 'hops-not-incremented',
@@ -7,15 +13,14 @@ export const hopsNotIncremented: Mistake = {
   cause:
     "The node doesn't add 1 to the hop count, either when it forwards a value or when it reports the count.",
   fix: 'Add one to the hop count when forwarding, because the receiver is one hop farther from the origin.',
-  supersedes: ['gossip-forgets-hops'],
-  evidence(run) {
-    const reports = findHopReports(run)
-    const mismatch = reports.find(({ arrival, hops }) => hops !== arrival.hops)
-    if (mismatch === undefined) return undefined
-    const isConstant =
-      reports.every(({ hops }) => hops === mismatch.hops) && reports.some(({ arrival }) => arrival.hops > 1)
-    const isOffByOne = reports.every(({ arrival, hops }) => hops === arrival.hops - 1)
-    if (!isConstant && !isOffByOne) return undefined
-    return `${describeHopReport(mismatch)} The count is ${isConstant ? mismatch.hops : 'one too low'} in ${formatAllOf(reports.length, 'reply', 'replies')} about values from other nodes.`
+  *evidence(run, finding) {
+    const reports = findRouteReports(run).filter(({ arrival }) => arrival.via === 'tree' && arrival.hops > 0)
+    const wrong = findWrongReport(reports, finding)
+    const pattern = describeHopPattern(reports)
+    if (wrong === undefined || !isHopCountTooLow(wrong) || pattern === undefined) return
+    yield observed(
+      [wrong.arrival.delivery, wrong.operation],
+      `${describeHopReport(wrong)} The count was ${pattern} in ${formatAllOf(reports.length, 'reply', 'replies')} about values from tree neighbors.`,
+    )
   },
 }

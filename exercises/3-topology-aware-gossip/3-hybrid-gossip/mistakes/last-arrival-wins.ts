@@ -1,46 +1,29 @@
-import {
-  type FirstArrival,
-  findValuesInBody,
-  formatTime,
-  formatType,
-  formatValue,
-  type Mistake,
-  type Run,
-  treeMessageType,
-} from '#checks'
-import type { EventOf } from '#trace'
-import { findRouteReports } from '../checks/route-reports.ts'
+import { findSendsTo, formatTime, formatValue, type Mistake, observed, treeMessageType } from '#checks'
+import { findRouteReports, findWrongReport } from '../checks/route-reports.ts'
 
 export const lastArrivalWins: Mistake = {
   slug: 'last-arrival-wins',
   title: 'A later arrival overwrites the first',
   cause: "The node updates a value's delivery info on every arrival, including duplicates.",
   fix: "Record a value's delivery info when it first arrives. Don't update that info for duplicates.",
-  /** Every wrong `delivered_via` matches a duplicate that arrived later. */
-  evidence(run) {
+  *evidence(run, finding) {
     const reports = findRouteReports(run)
-    const mismatches = reports.filter(({ arrival, via }) => via !== arrival.via)
-    let evidence: string | undefined
-    for (const { arrival, via, at, requestEventId } of mismatches) {
-      const later = findDuplicates(run, arrival, requestEventId).findLast(
-        (event) =>
-          (run.index.sent[event.message]?.event.body.type === treeMessageType ? 'tree' : 'gossip') === via,
-      )
-      if (later === undefined) return undefined
-      evidence ??= `${arrival.node} first received ${formatValue(arrival.value)} from ${arrival.delivery.src} at ${formatTime(arrival.delivery.at)}, via "${arrival.via}". A duplicate arrived from ${later.src} at ${formatTime(later.at)}, in ${formatType(run.index.sent[later.message]?.event.body.type)}. At ${formatTime(at)}, it reported "${via}".`
-    }
-    return evidence
+    const wrong = findWrongReport(reports, finding)
+    if (wrong === undefined || wrong.via === wrong.arrival.via) return
+    const findDuplicate = ({ arrival, via, requestEventId }: typeof wrong) =>
+      findSendsTo(run, arrival.value, arrival.node)
+        .filter(({ event }) => (event.body.type === treeMessageType ? 'tree' : 'gossip') === via)
+        .flatMap(({ deliveries }) => deliveries)
+        .findLast(({ id }) => id > arrival.delivery.id && id < requestEventId)
+    const { node, value, via, delivery } = wrong.arrival
+    // A node that never reports this route correctly may be mislabeling it from the start.
+    if (!reports.some((report) => report.via === via && report.arrival.via === via)) return
+    if (reports.some((report) => report.via !== report.arrival.via && !findDuplicate(report))) return
+    const duplicate = findDuplicate(wrong)
+    if (duplicate === undefined) return
+    yield observed(
+      [delivery, duplicate, wrong.operation],
+      `${node} first received ${formatValue(value)} via "${via}" at ${formatTime(delivery.at)}. It reported "${wrong.via}", the route of a duplicate that arrived at ${formatTime(duplicate.at)}.`,
+    )
   },
-}
-
-/** Deliveries of the same value between its first arrival and the `delivery_info` request. */
-function findDuplicates(
-  run: Run,
-  { node, value, delivery }: FirstArrival,
-  requestEventId: number,
-): EventOf<'deliver'>[] {
-  const values = new Set([value])
-  return run.index.serverMessages
-    .filter(({ event }) => event.dest === node && findValuesInBody(event.body, values).size > 0)
-    .flatMap(({ deliveries }) => deliveries.filter(({ id }) => id > delivery.id && id < requestEventId))
 }

@@ -1,48 +1,48 @@
 import {
   findNodesMissingValue,
   findValuesInBody,
-  formatList,
-  formatOccurrences,
   formatTime,
-  formatType,
   formatValue,
   getSendTrigger,
   getWrittenValues,
   type Mistake,
+  observed,
   runEndTime,
-  treeMessageType,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { isForward, type SentMessage, type Value, valueKey } from '#trace'
+import { containsValue, valueKey } from '#trace'
+import { findGossip } from '../checks/message-kinds.ts'
 
 export const oldValuesNotGossiped: Mistake = {
   slug: 'stops-telling',
   title: 'Old values are no longer gossiped',
   cause:
-    'The node stops gossiping a value once it is old or has been sent. If a fault made a peer miss that value, the peer never receives it.',
+    'The node stops gossiping a value once it is old, has been sent, or no longer fits in a batch. If a fault made a peer miss that value, the peer never receives it.',
   fix: 'Keep gossiping values no matter how old they are. Alternatively, let each peer request the values that it is missing.',
-  supersedes: ['gossips-along-tree'],
-  evidence(run) {
-    const until = runEndTime(run)
+  *evidence(run, finding) {
+    const value = finding?.value
+    if (value === undefined) return
     const values = getWrittenValues(run, workload)
-    const lastGossip = new Map<string, { value: Value; sent: SentMessage; times: number }>()
-    for (const sent of run.index.serverMessages) {
-      const { type } = sent.event.body
-      if (type === treeMessageType || !isForward(sent)) continue
-      for (const value of findValuesInBody(sent.event.body, values)) {
-        // In a pull protocol, a value may go unsent simply because no node requested it.
-        if (getSendTrigger(run, sent).kind !== 'timer') return undefined
-        const key = valueKey(value)
-        lastGossip.set(key, { value, sent, times: (lastGossip.get(key)?.times ?? 0) + 1 })
-      }
-    }
-    for (const [key, { value, sent, times }] of lastGossip) {
-      const missing = findNodesMissingValue(run, key)
-      const { src, dest, at, body } = sent.event
-      if (missing.length === 0 || at > until - abandonedAfterMs) continue
-      return `${formatValue(value)} was gossiped ${formatOccurrences(times)}, last from ${src} to ${dest} at ${formatTime(at)}, in ${formatType(body.type)}. The run continued until ${formatTime(until)}, and ${formatList(missing)} never received it.`
-    }
-    return undefined
+    const gossip = findGossip(run).filter(({ event }) => findValuesInBody(event.body, values).size > 0)
+    // In a pull protocol, a value may go unsent simply because no node requested it.
+    if (gossip.some((sent) => getSendTrigger(run, sent).kind !== 'timer')) return
+    const copies = gossip.filter(({ event }) => containsValue(event.body, value))
+    const last = copies.at(-1)?.event
+    if (last === undefined || last.at > runEndTime(run) - abandonedAfterMs) return
+    const missing = findNodesMissingValue(run, valueKey(value))
+    // Later gossip over a working link rules out a dead timer or an evicted peer.
+    const later = gossip.find(
+      ({ event, deliveries }) =>
+        event.at > last.at &&
+        deliveries.length > 0 &&
+        missing.includes(event.dest) &&
+        copies.some((copy) => copy.event.src === event.src),
+    )?.event
+    if (later === undefined) return
+    yield observed(
+      [last],
+      `No node gossiped ${formatValue(value)} after ${formatTime(last.at)}. ${later.src} had it, but gossiped only other values to ${later.dest} at ${formatTime(later.at)}.`,
+    )
   },
 }
 

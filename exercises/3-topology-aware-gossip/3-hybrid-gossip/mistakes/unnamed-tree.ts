@@ -1,4 +1,5 @@
-import { findFirstArrivals, type Mistake, pluralize, treeMessageType } from '#checks'
+import { findFirstArrivals, formatType, getLearnEvents, type Mistake, observed } from '#checks'
+import { hasTreeMessages } from '../checks/message-kinds.ts'
 
 export const wrongTreeMessageType: Mistake = {
   slug: 'unnamed-tree',
@@ -6,20 +7,19 @@ export const wrongTreeMessageType: Mistake = {
   cause:
     'The node sends values along a tree but uses the wrong message type. The grader relies on the type to recognize tree deliveries.',
   fix: 'Give tree messages the type "tree_broadcast". The other fields are up to you.',
-  evidence(run) {
-    const { faults, loss, nodes } = run.trace.plan
-    if (faults.length > 0 || loss !== undefined) return undefined
-    if (run.index.serverMessages.some(({ event }) => event.body.type === treeMessageType)) return undefined
+  *evidence(run, finding) {
+    if (finding?.reason !== 'low-tree-share' || hasTreeMessages(run)) return
     const arrivals = [...findFirstArrivals(run).values()].filter(({ from }) => from !== undefined)
     const [first] = arrivals
-    const valueCount = new Set(arrivals.map(({ key }) => key)).size
-    if (first === undefined || arrivals.length !== valueCount * (nodes.length - 1)) return undefined
-    const isForwardedImmediately = arrivals.every(({ delivery, type, key }) => {
-      const sent = run.index.sent[delivery.message]
-      const learned = run.index.replicaState.get(key)?.learned.get(delivery.src)
-      return type === first.type && sent !== undefined && sent.event.at === learned?.at
-    })
-    if (!isForwardedImmediately) return undefined
-    return `${pluralize(valueCount, 'value')} reached ${pluralize(nodes.length, 'node')} in "${first.type}" messages that were forwarded immediately, as in a tree. No message had the type "${treeMessageType}".`
+    const isForwardedImmediately = arrivals.every(
+      ({ delivery, type, value }) =>
+        type === first?.type &&
+        run.index.sent[delivery.message]?.event.at === getLearnEvents(run, value).get(delivery.src)?.at,
+    )
+    if (first === undefined || !isForwardedImmediately) return
+    yield observed(
+      [first.delivery],
+      `Nodes forwarded every new value immediately, in ${formatType(first.type)}. No message had the type "tree_broadcast".`,
+    )
   },
 }

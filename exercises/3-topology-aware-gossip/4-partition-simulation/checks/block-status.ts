@@ -1,6 +1,6 @@
 import { type Finding, fail, formatValue, holds, type Run, step } from '#checks'
 import type { Json, Operation } from '#trace'
-import { getBlocklists } from './blocklist-history.ts'
+import { type BlockCommand, getBlocklists } from './blocklist-history.ts'
 
 /** A node's reply to `partition_status`. */
 export type StatusReply = {
@@ -24,6 +24,21 @@ export function findStatusReplies({ index }: Run): StatusReply[] {
     return [{ operation, node, at: arrival.at, arrivalId: arrival.id, blocked, dropped }]
   })
   return statuses.sort((a, b) => a.arrivalId - b.arrivalId)
+}
+
+/** The replies with a wrong list, each with the commands that the node had acked. Skips nodes with an ack pending. */
+export function findWrongLists(run: Run): (StatusReply & { reported: string[]; commands: BlockCommand[] })[] {
+  return findStatusReplies(run).flatMap((status) => {
+    const { node, arrivalId, blocked } = status
+    const commands = getBlocklists(run)
+      .commands(node)
+      .filter((command) => command.arrivalId < arrivalId)
+    if (!Array.isArray(blocked) || commands.some(({ ackId }) => ackId > arrivalId)) return []
+    const reported = blocked.map(String).sort()
+    return String(reported) === String(commands.at(-1)?.blocklist ?? [])
+      ? []
+      : { ...status, reported, commands }
+  })
 }
 
 /** `partition_status` must list the currently blocked peers once each, in any order, and set `is_partitioned` to match. */

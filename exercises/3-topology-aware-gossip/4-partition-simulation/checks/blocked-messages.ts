@@ -2,12 +2,11 @@ import {
   type Finding,
   fail,
   formatOccurrences,
-  formatTime,
   formatType,
   formatValue,
   holds,
+  memoizePerRun,
   pluralize,
-  type ReplicaHistory,
   type Run,
   step,
 } from '#checks'
@@ -33,7 +32,7 @@ export function findBlockedSends(run: Run): BlockedSend[] {
 }
 
 /** In order of arrival. */
-export function findBlockedArrivals(run: Run): BlockedArrival[] {
+export const findBlockedArrivals = memoizePerRun((run): BlockedArrival[] => {
   const blocklists = getBlocklists(run)
   const arrivals = run.index.serverMessages.flatMap((sent) =>
     sent.deliveries.flatMap((delivery) => {
@@ -43,7 +42,7 @@ export function findBlockedArrivals(run: Run): BlockedArrival[] {
     }),
   )
   return arrivals.sort((a, b) => a.delivery.id - b.delivery.id)
-}
+})
 
 /** Finds values that a node learned from a blocked peer, either on delivery or later with no other possible source. */
 export function findLeakedValues(run: Run): LeakedValue[] {
@@ -81,18 +80,6 @@ function hasUnblockedSource(run: Run, { node, value, id: learnId }: EventOf<'lea
   )
 }
 
-/** Whether the node's filter rejected the message, or the node ignored a new value in it. */
-export function wasRejected(run: Run, history: ReplicaHistory, { sent, delivery }: BlockedArrival): boolean {
-  if (sent.drops.some(({ reason }) => reason === 'filter')) return true
-  return [...history.keysInMessage(sent.event.body)].some(
-    (key) =>
-      !history.hadValue(delivery.dest, key, delivery) &&
-      !run.trace.events.some(
-        (event) => event.kind === 'learn' && event.cause === delivery.id && valueKey(event.value) === key,
-      ),
-  )
-}
-
 export function checkOutgoingBlocked(run: Run): Finding {
   const [first, ...others] = findBlockedSends(run)
   if (first === undefined) return holds
@@ -123,9 +110,4 @@ export function checkIncomingBlocked(run: Run): Finding {
     value: learn.value,
     steps: [step.requested(command.operation), step.cause(step.received(sent)), step.stateChanged(learn)],
   })
-}
-
-export function describeCommand({ node, blocklist, operation }: BlockCommand): string {
-  const { client, invokedAt } = operation
-  return `At ${formatTime(invokedAt)}, ${client} told ${node} to block ${blocklist.join(', ')}.`
 }

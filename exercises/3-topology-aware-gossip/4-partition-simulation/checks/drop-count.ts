@@ -4,6 +4,7 @@ import {
   formatList,
   formatNumber,
   formatTime,
+  formatType,
   formatValue,
   holds,
   pluralize,
@@ -15,7 +16,7 @@ import {
 import { isClient, type SentMessage } from '#trace'
 import { findStatusReplies, type StatusReply } from './block-status.ts'
 import { type BlockedArrival, findBlockedArrivals } from './blocked-messages.ts'
-import { getBlocklists } from './blocklist-history.ts'
+import { type BlockCommand, getBlocklists } from './blocklist-history.ts'
 
 /** The interval between two consecutive `partition_status` requests to a node. */
 type StatusInterval = {
@@ -26,8 +27,7 @@ type StatusInterval = {
   /** The change in `messages_dropped`. */
   growth: number
   blockedArrivals: BlockedArrival[]
-  /** Whether the node received a `partition` or `heal`. */
-  hasCommand: boolean
+  commands: BlockCommand[]
   /** Whether the blocklist was empty throughout. */
   isUnblocked: boolean
   /** The peers that may have been blocked at some point. */
@@ -67,7 +67,7 @@ export function findStatusIntervals(run: Run): StatusInterval[] {
         after,
         growth: end - start,
         blockedArrivals: arrivals,
-        hasCommand: commands.length > 0,
+        commands,
         isUnblocked: commands.length === 0 && blocklists.at(node, after.arrivalId).possibly.size === 0,
         blocked: run.trace.plan.nodes.filter(
           (peer) =>
@@ -117,14 +117,14 @@ export function checkDropCount(run: Run): Finding {
   for (const interval of findStatusIntervals(run)) {
     const problem = findCountError(run, interval)
     if (problem === undefined) continue
-    const { before, after, growth, blockedArrivals } = interval
+    const { before, after, growth } = interval
     return fail({
       ...problem,
       at: after.at,
       actual: growth,
       steps: [
         before && describeCount(before),
-        ...blockedArrivals.slice(0, 3).map(({ sent }) => step.received(sent)),
+        ...describeCountedEvents(run, interval),
         step.cause(describeCount(after)),
       ],
     })
@@ -208,6 +208,28 @@ export function inferSuppressedSends(run: Run, interval: StatusInterval): Suppre
   const [sendsPerPeer = 0] = counts
   if (sendsPerPeer === 0 || counts.some((count) => count !== sendsPerPeer)) return undefined
   return { request, recipients, sendsPerPeer, blocked, maxCount: sendsPerPeer * blocked.length }
+}
+
+const maxListed = 5
+
+/** Lists the commands in an interval, and the drops that the grader counted. */
+function describeCountedEvents(run: Run, interval: StatusInterval): Step[] {
+  const { node, after, growth, blockedArrivals, commands } = interval
+  const steps = commands.map(({ operation }) => step.requested(operation))
+  if (growth < 0) return steps
+  for (const [index, { sent, delivery }] of blockedArrivals.slice(0, maxListed).entries()) {
+    const text = `${node} received ${formatType(sent.event.body.type)} from blocked peer ${delivery.src}.`
+    steps.push(step.event(delivery, `${text} That is drop ${index + 1} of ${blockedArrivals.length}.`))
+  }
+  const unlisted = blockedArrivals.length - maxListed
+  if (unlisted > 0)
+    steps.push(
+      step.note(after.at, `${pluralize(unlisted, 'more message')} arrived from blocked peers.`, { node }),
+    )
+  const suppressed = inferSuppressedSends(run, interval)
+  if (suppressed === undefined) return steps
+  const text = `${node} sent to ${formatList(suppressed.recipients)}, but not to ${formatList(suppressed.blocked)}. That is at most ${pluralize(suppressed.maxCount, 'drop')}.`
+  return [...steps, step.received(suppressed.request), step.note(after.at, text, { node })]
 }
 
 function describeCount({ operation, node, dropped }: StatusReply): Step {

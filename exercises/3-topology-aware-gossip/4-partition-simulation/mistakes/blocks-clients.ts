@@ -1,5 +1,4 @@
-import { formatList, formatTime, formatValue, type Mistake, type Run } from '#checks'
-import { isClient } from '#trace'
+import { formatList, formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
 import { getBlocklists } from '../checks/blocklist-history.ts'
 
 export const blocksClients: Mistake = {
@@ -8,20 +7,24 @@ export const blocksClients: Mistake = {
   cause:
     'The node rejects clients during a partition. Either its filter accepts only known peers, or a handler returns an error.',
   fix: 'Reject a message only if its sender is on the blocklist. A partitioned node must keep serving clients.',
-  evidence(run) {
+  *evidence(run) {
     const blocklists = getBlocklists(run)
-    for (const { client, node, request, sent, reply } of run.index.operations) {
+    for (const operation of run.index.operations) {
+      const { client, node, request, sent, reply } = operation
       const [arrival] = sent.deliveries
-      if (arrival === undefined || !isClient(client)) continue
+      if (arrival === undefined) continue
       const list = [...blocklists.at(node, arrival.id).definitely]
       if (list.length === 0) continue
       const prefix = `While blocking ${formatList(list)}, ${node} received "${request.type}" from ${client} at ${formatTime(arrival.at)}`
       if (sent.drops.some(({ reason }) => reason === 'filter'))
-        return `${prefix}. Its node.filter rejected the request, so ${client} got no reply.`
-      if (reply?.body.type === 'error' && succeedsWhenUnblocked(run, request.type))
-        return `${prefix} and returned error ${formatValue(reply.body.code)}. The same request type succeeded when no peer was blocked.`
+        yield observed([operation], `${prefix}. Its node.filter rejected the request.`)
+      // Error 13 means that the handler threw, which is a different bug.
+      if (reply?.body.type === 'error' && reply.body.code !== 13 && succeedsWhenUnblocked(run, request.type))
+        yield observed(
+          [operation],
+          `${prefix} and returned error ${formatValue(reply.body.code)}. The same request type succeeded when no peer was blocked.`,
+        )
     }
-    return undefined
   },
 }
 

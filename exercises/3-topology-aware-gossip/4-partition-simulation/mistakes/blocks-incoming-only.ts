@@ -1,33 +1,20 @@
-import { formatTime, formatType, getReplicaHistory, type Mistake } from '#checks'
-import { gracePeriodMs } from '../checks/acked-commands.ts'
-import {
-  describeCommand,
-  findBlockedArrivals,
-  findBlockedSends,
-  findLeakedValues,
-  wasRejected,
-} from '../checks/blocked-messages.ts'
+import { formatTime, formatType, type Mistake, observed } from '#checks'
+import { findBlockedSends } from '../checks/blocked-messages.ts'
 
 export const blocksIncomingOnly: Mistake = {
   slug: 'blocks-incoming-only',
-  title: 'Only incoming messages are blocked',
-  cause: 'The node rejects messages from blocked peers but keeps sending to them.',
-  fix: 'Route every send through one function that checks the blocklist.',
-  evidence(run) {
-    const leaks = findBlockedSends(run).filter(
-      ({ sent, command }) => !sent.isReply && sent.event.at > command.operation.invokedAt + gracePeriodMs,
+  title: 'A send bypasses the blocklist',
+  cause:
+    "At least one place that sends to peers doesn't check the current blocklist. node.filter only affects incoming messages.",
+  fix: 'Route every send, including retries, through one function that checks the blocklist just before sending.',
+  *evidence(run, finding) {
+    const [leak] = findBlockedSends(run)
+    if (finding?.reason !== 'sent-to-blocked-peer' || leak === undefined) return
+    const { src, dest, at, body } = leak.sent.event
+    const { operation } = leak.command
+    yield observed(
+      [operation, leak.sent],
+      `${src} was told to block ${dest} at ${formatTime(operation.invokedAt)}, but sent it ${formatType(body.type)} at ${formatTime(at)}.`,
     )
-    const [first] = leaks
-    if (first === undefined || findLeakedValues(run).length > 0) return undefined
-    const history = getReplicaHistory(run)
-    const stillRejectsIncoming = findBlockedArrivals(run).some(
-      (arrival) =>
-        arrival.command === first.command &&
-        arrival.delivery.id > first.sent.event.id &&
-        wasRejected(run, history, arrival),
-    )
-    if (!stillRejectsIncoming) return undefined
-    const { src, dest, at, body } = first.sent.event
-    return `${describeCommand(first.command)} No message from a blocked peer was accepted, but ${src} sent ${formatType(body.type)} to ${dest} at ${formatTime(at)}.`
   },
 }

@@ -1,20 +1,25 @@
-import { formatTime, formatType, formatValue, type Mistake } from '#checks'
-import { describeCommand, findBlockedSends, findLeakedValues } from '../checks/blocked-messages.ts'
+import { formatTime, formatType, formatValue, type Mistake, observed } from '#checks'
+import { findBlockedArrivals, findLeakedValues } from '../checks/blocked-messages.ts'
 
 export const blocksOutgoingOnly: Mistake = {
   slug: 'blocks-outgoing-only',
-  title: 'Only outgoing messages are blocked',
+  title: 'Messages from blocked peers are handled',
   cause:
-    'The node stops sending to blocked peers but still handles their messages. Those peers are unaware of the block, so they keep sending.',
+    'At least one handler runs for messages from blocked peers. Those peers are unaware of the block, so they keep sending.',
   fix: 'Reject incoming messages from blocked peers in node.filter(({ src }) => …), which runs before your handlers.',
-  supersedes: ['answers-let-through', 'counts-sends-only'],
-  evidence(run) {
-    const leaks = findBlockedSends(run).filter(({ sent }) => !sent.isReply)
-    const accepted = findLeakedValues(run).find(
-      ({ sent, delivery, learn }) => !sent.isReply && learn.cause === delivery.id,
-    )
-    if (accepted === undefined || leaks.length > 0) return undefined
-    const { sent, delivery, learn, command } = accepted
-    return `${describeCommand(command)} No node initiated a message to a blocked peer, but at ${formatTime(delivery.at)}, ${delivery.dest} learned ${formatValue(learn.value)} from ${formatType(sent.event.body.type)} sent by ${delivery.src}.`
+  *evidence(run, finding) {
+    if (finding?.reason !== 'accepted-blocked-message' && finding?.reason !== 'replied-to-blocked-peer')
+      return
+    const leaks = findLeakedValues(run)
+    for (const { sent, delivery } of findBlockedArrivals(run)) {
+      const learn = leaks.find((leak) => leak.learn.cause === delivery.id)?.learn
+      // A node that refuses a request with an error did check the blocklist.
+      const reply = sent.reply?.event.body.type === 'error' ? undefined : sent.reply
+      if (sent.isReply || (learn ?? reply) === undefined) continue
+      yield observed(
+        [delivery, learn ?? reply],
+        `${delivery.dest} received ${formatType(sent.event.body.type)} from blocked peer ${delivery.src} at ${formatTime(delivery.at)}, and ${learn ? `stored ${formatValue(learn.value)}` : 'replied to it'}.`,
+      )
+    }
   },
 }

@@ -1,5 +1,4 @@
-import { formatTime, formatType, formatValue, type Mistake, pluralize } from '#checks'
-import { getBlocklists } from '../checks/blocklist-history.ts'
+import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
 import { findStatusIntervals } from '../checks/drop-count.ts'
 
 export const countsSendsOnly: Mistake = {
@@ -8,16 +7,17 @@ export const countsSendsOnly: Mistake = {
   cause:
     "The node doesn't increment messages_dropped when it rejects an incoming message from a blocked peer.",
   fix: 'Count incoming messages too: increment messages_dropped each time node.filter rejects one.',
-  evidence(run) {
-    const blocklists = getBlocklists(run)
-    for (const { node, before, after, growth, blockedArrivals, hasCommand } of findStatusIntervals(run)) {
-      const request = blockedArrivals.find(
-        ({ sent, delivery }) => !sent.isReply && blocklists.listsAt(node, delivery.id).length === 1,
+  *evidence(run, finding) {
+    if (finding?.reason !== 'incoming-drops-uncounted') return
+    for (const { node, before, after, growth, blockedArrivals, commands } of findStatusIntervals(run)) {
+      if (after.at !== finding.at || growth !== 0 || commands.length > 0) continue
+      if (blockedArrivals.every(({ sent }) => sent.isReply)) continue
+      yield observed(
+        [...blockedArrivals.map(({ delivery }) => delivery), after.operation],
+        `From ${formatTime(before?.at ?? 0)} to ${formatTime(after.at)}, ${node} received ${pluralize(blockedArrivals.length, 'message')} from blocked peers, and messages_dropped stayed at ${formatValue(after.dropped)}.`,
       )
-      if (growth !== 0 || hasCommand || request === undefined) continue
-      const { sent, delivery } = request
-      return `Between ${formatTime(before?.at ?? 0)} and ${formatTime(after.at)}, ${node}'s messages_dropped stayed at ${formatValue(after.dropped)}. It received ${pluralize(blockedArrivals.length, 'message')} from blocked peers, including ${formatType(sent.event.body.type)} from ${delivery.src} at ${formatTime(delivery.at)}.`
     }
-    return undefined
   },
+  // If the counter is ever reset, an unchanged count doesn't show that nothing was counted.
+  isRefutedBy: (run) => findStatusIntervals(run).some(({ growth }) => growth < 0),
 }

@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatType, formatValue, type Mistake, pluralize } from '#checks'
+import { formatList, type Mistake, observed, pluralize } from '#checks'
 import { findStatusIntervals, inferSuppressedSends } from '../checks/drop-count.ts'
 
 export const countsSendsTwice: Mistake = {
@@ -7,14 +7,16 @@ export const countsSendsTwice: Mistake = {
   cause: 'The counter is incremented both where the node decides to send and where it suppresses the send.',
   fix: 'Count blocked sends in one place: the function that sends all your messages.',
   needsExactTiming: true,
-  evidence(run) {
+  *evidence(run, finding) {
+    if (finding?.reason !== 'sends-overcounted') return
     for (const interval of findStatusIntervals(run)) {
-      const { node, before, after, growth } = interval
+      const { node, after, growth } = interval
       const suppressed = inferSuppressedSends(run, interval)
       if (suppressed === undefined || growth !== 2 * suppressed.maxCount) continue
-      const { request, recipients, sendsPerPeer, blocked, maxCount } = suppressed
-      return `At ${formatTime(request.event.at)}, ${node} received ${formatType(request.event.body.type)} and sent ${pluralize(sendsPerPeer, 'message')} each to ${formatList(recipients)}, so it suppressed ${pluralize(maxCount, 'send')} to ${formatList(blocked)}. messages_dropped went from ${formatValue(before?.dropped)} to ${formatValue(after.dropped)}.`
+      yield observed(
+        [suppressed.request, after.operation],
+        `For one broadcast, ${node} sent ${pluralize(suppressed.sendsPerPeer, 'message')} to each unblocked peer, but counted twice as many drops for ${formatList(suppressed.blocked)}.`,
+      )
     }
-    return undefined
   },
 }

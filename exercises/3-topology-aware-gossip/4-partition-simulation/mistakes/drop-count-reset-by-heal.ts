@@ -1,5 +1,4 @@
-import { formatTime, formatType, formatValue, type Mistake } from '#checks'
-import { getBlocklists } from '../checks/blocklist-history.ts'
+import { formatType, formatValue, type Mistake, observed } from '#checks'
 import { findStatusIntervals } from '../checks/drop-count.ts'
 
 export const dropCountResetByHeal: Mistake = {
@@ -7,16 +6,17 @@ export const dropCountResetByHeal: Mistake = {
   title: 'The drop counter is reset',
   cause: 'The "heal" or "partition" handler resets messages_dropped.',
   fix: 'Initialize messages_dropped to 0 at startup and never reset it.',
-  evidence(run) {
-    const blocklists = getBlocklists(run)
-    for (const { node, before, after, growth } of findStatusIntervals(run)) {
-      if (before === undefined || growth >= 0) continue
-      const command = blocklists
-        .commands(node)
-        .find(({ arrivalId }) => before.arrivalId < arrivalId && arrivalId < after.arrivalId)
-      if (command === undefined) continue
-      return `${node} reported messages_dropped: ${formatValue(before.dropped)} at ${formatTime(before.at)}, received ${formatType(command.kind)} at ${formatTime(command.operation.invokedAt)}, and reported ${formatValue(after.dropped)} at ${formatTime(after.at)}.`
+  *evidence(run, finding) {
+    if (finding?.reason !== 'drop-count-decreased') return
+    for (const { node, before, after, growth, commands } of findStatusIntervals(run)) {
+      const command = commands.at(-1)
+      if (growth >= 0 || command === undefined) continue
+      yield observed(
+        [before?.operation, command.operation, after.operation],
+        `${node} reported messages_dropped: ${formatValue(before?.dropped)}, received ${formatType(command.kind)}, and then reported ${formatValue(after.dropped)}.`,
+      )
     }
-    return undefined
   },
+  isRefutedBy: (run) =>
+    findStatusIntervals(run).some(({ growth, commands }) => growth < 0 && commands.length === 0),
 }

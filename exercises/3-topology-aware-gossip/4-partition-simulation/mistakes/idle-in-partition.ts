@@ -1,7 +1,5 @@
-import { formatList, formatTime, type Mistake } from '#checks'
-import { findStatusReplies } from '../checks/block-status.ts'
+import { formatList, formatTime, formatValue, getLearnEvents, type Mistake, observed } from '#checks'
 import { findGroups } from '../checks/reachable-groups.ts'
-import { convergenceMs } from '../scenarios/requests.ts'
 
 export const gossipStopsDuringPartition: Mistake = {
   slug: 'idle-in-partition',
@@ -9,28 +7,21 @@ export const gossipStopsDuringPartition: Mistake = {
   cause:
     'As soon as one peer is blocked, the node stops sending to all peers. Values then fail to spread even within its side of the partition.',
   fix: 'Skip only the blocked peers, and keep gossiping with the rest.',
-  evidence(run) {
-    const { serverMessages } = run.index
-    const groups = findGroups(run).filter(
-      ({ from, to, isWholeCluster }) => !isWholeCluster && to - from > convergenceMs,
-    )
-    for (const { nodes, from, to } of groups) {
-      const isGroupTraffic = ({ event }: (typeof serverMessages)[number]) =>
-        nodes.includes(event.src) && nodes.includes(event.dest) && event.at > from && event.at < to
-      const resumesLater = serverMessages.some(
-        ({ event }) => event.at > to && nodes.includes(event.src) && nodes.includes(event.dest),
+  *evidence(run, finding) {
+    if (finding?.reason !== 'group-not-converged' || finding.value === undefined) return
+    const [learn] = getLearnEvents(run, finding.value).values()
+    for (const { nodes, from, to } of findGroups(run)) {
+      // Even a program without anti-entropy forwards a value that is written during the partition.
+      if (learn === undefined || !nodes.includes(learn.node) || learn.at < from || finding.at > to) continue
+      const sends = run.index.serverMessages.filter(
+        ({ event }) => nodes.includes(event.src) && event.at > from,
       )
-      // Blocking the wrong peers is diagnosed separately.
-      const blocksOwnGroup = findStatusReplies(run).some(
-        ({ node, at, blocked }) =>
-          nodes.includes(node) &&
-          at > from &&
-          at < to &&
-          nodes.some((peer) => [blocked].flat().includes(peer)),
+      // The members must be silent throughout, and resume afterward.
+      if ((sends[0]?.event.at ?? 0) < to) continue
+      yield observed(
+        [learn],
+        `${learn.node} stored ${formatValue(learn.value)}, but ${formatList(nodes)} sent no messages from ${formatTime(from)} to ${formatTime(to)}, although they could reach each other.`,
       )
-      if (serverMessages.some(isGroupTraffic) || !resumesLater || blocksOwnGroup) continue
-      return `From ${formatTime(from)} to ${formatTime(to)}, ${formatList(nodes)} blocked other nodes but not each other. They exchanged no messages during that time.`
     }
-    return undefined
   },
 }

@@ -1,6 +1,6 @@
-import { formatTime, formatType, formatValue, type Mistake } from '#checks'
-import { isClient } from '#trace'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
 import { findLeakedValues } from '../checks/blocked-messages.ts'
+import { getBlocklists } from '../checks/blocklist-history.ts'
 
 export const buffersBlockedMessages: Mistake = {
   slug: 'kept-for-later',
@@ -8,14 +8,16 @@ export const buffersBlockedMessages: Mistake = {
   cause:
     'The node queues messages from blocked peers and handles them after the partition heals. A real partition would have lost them.',
   fix: 'Discard blocked messages. Nodes catch up by comparing state after the partition heals.',
-  evidence(run) {
-    for (const { sent, delivery, learn } of findLeakedValues(run)) {
-      const cause = run.trace.events[learn.cause ?? -1]
-      if (cause?.kind !== 'deliver' || !isClient(cause.src)) continue
-      const { body } = run.index.sent[cause.message]?.event ?? {}
-      if (body?.type !== 'heal' && body?.type !== 'partition') continue
-      return `At ${formatTime(delivery.at)}, ${delivery.dest} received ${formatValue(learn.value)} in ${formatType(sent.event.body.type)} from blocked peer ${delivery.src}. It stored the value while handling "${body.type}" at ${formatTime(learn.at)}, before any unblocked node had sent it.`
+  *evidence(run) {
+    for (const { delivery, learn } of findLeakedValues(run)) {
+      const command = getBlocklists(run)
+        .commands(learn.node)
+        .find(({ arrivalId }) => arrivalId === learn.cause)
+      if (command === undefined) continue
+      yield observed(
+        [delivery, learn],
+        `${learn.node} received ${formatValue(learn.value)} from blocked peer ${delivery.src} at ${formatTime(delivery.at)}. It stored the value while handling "${command.kind}" at ${formatTime(learn.at)}, before any unblocked node had sent it.`,
+      )
     }
-    return undefined
   },
 }

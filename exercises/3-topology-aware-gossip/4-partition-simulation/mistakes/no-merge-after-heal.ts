@@ -1,47 +1,47 @@
-import { findValuesInBody, formatTime, formatValue, getWritesByValue, type Mistake } from '#checks'
+import {
+  findValuesInBody,
+  formatTime,
+  formatValue,
+  getLearnEvents,
+  getWrittenValues,
+  type Mistake,
+  observed,
+  type Run,
+} from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
-import { valueKey } from '#trace'
-import { getBlocklists } from '../checks/blocklist-history.ts'
+import { findGroups } from '../checks/reachable-groups.ts'
 
 export const noMergeAfterHeal: Mistake = {
   slug: 'no-merge-after-heal',
   title: 'No anti-entropy after the partition heals',
   cause:
-    'The node forwards each value once and never retries a send that was blocked. After the partition heals, the two sides never compare state.',
-  fix: 'About every 500 ms, have each node exchange its full state with a random peer. To reduce traffic, compare digests first.',
-  /** A value is still missing after the last heal, and no node resent an old value or sent anything that could be a digest. */
-  evidence(run) {
-    const blocklists = getBlocklists(run)
-    const commands = blocklists.commands()
-    const lastBlock = commands.findLastIndex(({ blocklist }) => blocklist.length > 0)
-    const healedAt = commands.at(-1)?.operation.invokedAt
-    if (lastBlock < 0 || healedAt === undefined) return undefined
-    const { nodes } = run.trace.plan
-    if (nodes.some((node) => blocklists.at(node, run.trace.events.length).possibly.size > 0)) return undefined
-    const writes = getWritesByValue(run, workload)
-    const values = [...writes.values()].flat().map(({ request }) => request[workload.valueField])
-    const wasWrittenSince = (key: string, from: number) =>
-      (writes.get(key) ?? []).some(({ invokedAt }) => invokedAt >= from)
-    const hasAntiEntropy = run.index.serverMessages.some(({ event, isReply }) => {
-      if (isReply || event.at < healedAt - maxInFlightMs) return false
-      const payload = [...findValuesInBody(event.body, new Set(values))]
-      if (payload.length === 0) return event.at >= healedAt + maxInFlightMs
-      return payload.some(
-        (value) => !wasWrittenSince(valueKey(value), Math.min(healedAt - 1, event.at - maxInFlightMs)),
-      )
-    })
-    if (hasAntiEntropy || run.index.serverMessages.length === 0) return undefined
-    for (const [key, [write]] of writes) {
-      const replicas = run.index.replicaState.get(key)
-      const missing = nodes.find((node) => !replicas?.holders.has(node))
-      const [holder] = replicas?.holders ?? []
-      if (missing === undefined || holder === undefined || write === undefined) continue
-      if (wasWrittenSince(key, healedAt - 1)) continue
-      return `${write.client} broadcast ${formatValue(write.request[workload.valueField])} to ${write.node} at ${formatTime(write.invokedAt)}. ${missing} didn't have it when the partition healed at ${formatTime(healedAt)}. After ${formatTime(healedAt + maxInFlightMs)}, no node requested state or resent an old value.`
-    }
-    return undefined
+    'The node forwards a value only while it is new, and never retries a send that was blocked. After the partition heals, the two sides never compare state.',
+  fix: 'About every 500 ms, have each node exchange its full state with every unblocked peer. To reduce traffic, compare digests first.',
+  *evidence(run, finding) {
+    if (finding?.reason !== 'cluster-not-converged' && finding?.reason !== 'group-not-converged') return
+    if (finding.value === undefined || run.index.serverMessages.length === 0 || mayResend(run)) return
+    const [learn] = getLearnEvents(run, finding.value).values()
+    const group = findGroups(run).find(({ from, to }) => from < finding.at && finding.at < to)
+    // A value that was written while the nodes were connected was lost for some other reason.
+    if (learn === undefined || group === undefined || learn.at >= group.from) return
+    yield observed(
+      [learn],
+      `${learn.node} stored ${formatValue(learn.value)} at ${formatTime(learn.at)}, before the blocklists changed at ${formatTime(group.from)}. Nodes only forwarded new values, and never resent an old one or requested state.`,
+    )
   },
+  isRefutedBy: mayResend,
 }
 
-/** An upper bound on how long a message stays in flight. */
-const maxInFlightMs = 300
+/** Forwarding a new value to every node takes less time than this. */
+const freshMs = 1000
+
+/** Whether any request carries an old value, or carries no value and so could be a digest. */
+function mayResend(run: Run): boolean {
+  const values = getWrittenValues(run, workload)
+  return run.index.serverMessages.some(({ event, isReply }) => {
+    if (isReply) return false
+    const payload = [...findValuesInBody(event.body, values)]
+    const storedAt = payload.map((value) => getLearnEvents(run, value).values().next().value?.at ?? 0)
+    return payload.length === 0 || Math.min(...storedAt) < event.at - freshMs
+  })
+}

@@ -4,9 +4,11 @@ import {
   broadcastReplySchemas,
   buildPeriodicPlan,
   fullMeshTopology,
+  type Rng,
+  randomDistinctValues,
   type TimedRequest,
 } from '#scenarios'
-import type { Contract, Json, Plan, PlanDraft } from '#trace'
+import type { Contract, Json, Plan, PlanDraft, Value } from '#trace'
 
 export const contract: Contract = {
   ...broadcastContract,
@@ -50,11 +52,17 @@ export function partitionGroups(nextTime: () => number, ...groups: string[][]): 
   )
 }
 
+/** Numbers too large to confuse with other message fields, followed by the first one as a string. */
+export function randomValues(rng: Rng, count: number): Value[] {
+  const values = randomDistinctValues(rng, count - 1).map((value) => value + 1_000_000)
+  return [...values, String(values[0])]
+}
+
 /** How long a run continues after the last request. */
 const lingerMs = 1000
 
 export function buildMeshPlan(requests: TimedRequest[], overrides: Partial<Plan> = {}): PlanDraft {
-  const topology = fullMeshTopology(5)
+  const topology = fullMeshTopology(overrides.nodes?.length ?? 5)
   const sorted = requests.toSorted((a, b) => a.at - b.at)
   const until = (sorted.at(-1)?.at ?? 0) + lingerMs
   return buildPeriodicPlan(Object.keys(topology), sorted, {

@@ -88,7 +88,7 @@ describe.each([
   ['Plumtree', plumtree],
 ])('%s', (_, main) => {
   it('shows no mistakes', () => {
-    expect(diagnoseProgram(grader, ['three', 'calm-25', 'crash-7', 'cut-10'], main)).toEqual([])
+    expect(diagnoseProgram(grader, ['three', 'calm-25', 'crash-7', 'generated'], main)).toEqual([])
   })
 
   it.each([1, 2, 3, 7])('passes the reporting and budget checks with %i nodes', (size) => {
@@ -165,6 +165,22 @@ describe('checkHybridStats', () => {
     const stats = () => ({ tree_deliveries: 0, gossip_deliveries: 0, total: 1 })
     const run = simulateHybrid(createChainProgram({ stats }), 2, [request(100, 'n1', 'hybrid_stats')])
     expect(checkHybridStats(run)).toMatchObject({ at: 100, expected: { total: 0 }, actual: 1 })
+  })
+
+  it('lists the arrivals that it counted', () => {
+    const stats = () => ({ tree_deliveries: 1, gossip_deliveries: 0, total: 1 })
+    const operations = [
+      broadcast(100, 'n1', 4242),
+      broadcast(200, 'n2', 4343),
+      request(500, 'n1', 'hybrid_stats'),
+    ]
+    const { steps } = expectFailure(
+      checkHybridStats(simulateHybrid(createChainProgram({ stats }), 2, operations)),
+    )
+    expect(steps.filter(({ kind }) => kind === 'deliver')).toMatchObject([
+      { at: 100, value: 4242 },
+      { at: 210, value: 4343, link: { from: 'n2', to: 'n1' } },
+    ])
   })
 
   it.each([

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { checkDropCount } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/drop-count.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import {
   bugs,
   createProgram,
@@ -71,4 +72,10 @@ describe('checkDropCount rejects a counter that', () => {
       actual: 'none',
     })
   })
+})
+
+it('checkDropCount lists the blocked messages that it counted', () => {
+  const { steps, expected } = expectFailure(check(bugs.countsSendsOnly))
+  const arrivals = steps.filter(({ kind }) => kind === 'deliver').map(({ link }) => link)
+  expect(arrivals).toEqual(Array.from({ length: Number(expected) }, () => ({ from: 'n2', to: 'n1' })))
 })

@@ -48,9 +48,18 @@ it('one-blocks-one has an interval in which suppressed sends can be inferred', (
   expect(suppressed).toMatchObject([{ sendsPerPeer: 1, maxCount: 1 }])
 })
 
-it.each(['two-groups', 'replaced'])('%s gives each group time to converge', (name) => {
-  const groups = findGroups(simulateProgram(eagerProgram, buildScenarioPlan(grader, name))).filter(
+it('two-groups gives each group time to converge', () => {
+  const groups = findGroups(simulateProgram(eagerProgram, buildScenarioPlan(grader, 'two-groups'))).filter(
     ({ isWholeCluster, from, to }) => !isWholeCluster && to - from > convergenceMs,
   )
   expect(groups.map(({ nodes }) => nodes.length).sort()).toEqual([2, 3])
+})
+
+it('generated runs partition the cluster with requests, and end with every node unblocked', () => {
+  const runs = [1, 2, 3, 4].map((seed) =>
+    simulateProgram(eagerProgram, buildScenarioPlan(grader, 'generated', seed)),
+  )
+  expect(runs.flatMap(({ trace }) => trace.plan.faults)).toEqual([])
+  expect(runs.flatMap(findBlockedArrivals)).not.toEqual([])
+  for (const run of runs) expect(findGroups(run).at(-1)?.isWholeCluster).toBe(true)
 })

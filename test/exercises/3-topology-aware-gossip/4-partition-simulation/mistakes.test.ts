@@ -87,7 +87,6 @@ const runs: { [slug: string]: () => Run } = {
   'drop-count-reset-by-heal': () => simulateBug(bugs.resetsCount, oneWayBlock),
   'blocks-outgoing-only': () => simulateBug(bugs.acceptsAll),
   'blocks-incoming-only': () => simulateBug(bugs.sendsToAll),
-  'blocks-nothing': () => simulateBug({ ...bugs.acceptsAll, ...bugs.sendsToAll }),
   'kept-for-later': () => simulateBug(bugs.buffersUntilHeal),
   'counts-sends-twice': () => simulateBug(bugs.countsSendsTwice, oneWayBlock),
   // The extra status interval falls between gossip rounds, so it contains only n2's incoming message.
@@ -133,5 +132,5 @@ it.each([
   ['tells-the-others', 'block_me'],
   ['kept-for-later', '4711'],
 ])('the evidence for %s cites %s from the run', (slug, detail) => {
-  expect(findEvidence(slug, (runs[slug] as () => Run)())).toContain(detail)
+  expect(findEvidence(slug, (runs[slug] as () => Run)())?.text).toContain(detail)
 })
