@@ -4,6 +4,7 @@ import {
   checkConvergenceDeadline,
   checkNoLostValues,
   checkReplies,
+  checkScript,
   type Grader,
   type Mistake,
 } from '#checks'
@@ -43,7 +44,6 @@ import { gossipsAlongTree } from './mistakes/gossips-along-tree.ts'
 import { gossipRacesTree } from './mistakes/gossips-fresh-values.ts'
 import { hopsNotIncremented } from './mistakes/hops-not-incremented.ts'
 import { lastArrivalWins } from './mistakes/last-arrival-wins.ts'
-import { statsOmitClientValues } from './mistakes/own-values-left-out.ts'
 import { oldValuesNotGossiped } from './mistakes/stops-telling.ts'
 import { treeOnly } from './mistakes/tree-only.ts'
 import { wrongTreeMessageType } from './mistakes/unnamed-tree.ts'
@@ -63,7 +63,14 @@ const checks: Check[] = [
       return finding.kind === 'fails' ? finding : checkDeliveryInfoReplies(run)
     },
   },
-  singleNodeValuesCheck(script),
+  {
+    ...singleNodeValuesCheck(script),
+    evaluate(run) {
+      // For a wrong count, prefer the finding that lists the deliveries.
+      const [finding, stats] = [checkScript(run, script), checkHybridStats(run)]
+      return finding.kind === 'fails' && stats.kind === 'fails' && stats.at <= finding.at ? stats : finding
+    },
+  },
   readYourWritesCheck(allScenarios, workload),
   noLostValuesCheck(faultFreeScenarios, workload),
   {
@@ -135,7 +142,6 @@ const mistakes: Mistake[] = [
   lastArrivalWins,
   alwaysReportsTree,
   gossipRacesTree,
-  statsOmitClientValues,
   countsEveryArrival,
 ]
 

@@ -141,16 +141,15 @@ function buildFaultWorkload(rng: Rng, schedule: FaultSchedule): PlanDraft {
   )
   // A backlog at one node exposes gossip that carries only the most recent values.
   const backlogAt = pickRandom(rng, schedule.phases).from + 50
-  const backlog = Array.from({ length: schedule.nodes.length > 6 ? 1 : 24 }, (_, index) => ({
-    at: backlogAt + 5 * index,
-    node: survivor,
-  }))
-  const writes = [...writers, ...backlog]
-  const messages = randomDistinctValues(rng, writes.length)
-  // One write in ten repeats the previous value, which may give that value two origins.
-  const values = writes.map(({ at, node }, index) =>
-    broadcastRequest(at, node, messages[index > 0 && rng() < 0.1 ? index - 1 : index] as Value),
-  )
+  const messages = randomDistinctValues(rng, writers.length + 16)
+  const backlog = schedule.nodes.length > 6 ? messages.slice(-1) : [...messages.slice(-16), ...edgeCaseValues]
+  const values = [
+    // One write in ten repeats the previous value, which may give that value two origins.
+    ...writers.map(({ at, node }, index) =>
+      broadcastRequest(at, node, messages[index > 0 && rng() < 0.1 ? index - 1 : index] as Value),
+    ),
+    ...backlog.map((message, index) => broadcastRequest(backlogAt + 5 * index, survivor, message)),
+  ]
   const topology = shuffleNodeOrder(rng, lineTopology(schedule.nodes.length))
   const calmAt = schedule.endsAt
   return { ...buildPlan(rng, { topology, values, down, finalAt: calmAt + repairMs + 200 }), calmAt }
@@ -170,18 +169,6 @@ export const scenarios: Scenario[] = [
       )
       const duplicates = buildDuplicates(rng, nodes, values, startAt + 1500)
       return buildPlan(rng, { topology, values: [...values, ...duplicates], finalAt: startAt + 3500 })
-    },
-  },
-  {
-    name: 'odd-values',
-    title: 'Four nodes broadcast edge-case values such as 0, "" and "__proto__", with no faults.',
-    seeds: 1,
-    plan(rng) {
-      const topology = fullMeshTopology(4)
-      const values = toShuffled(rng, edgeCaseValues).map((message, index) =>
-        broadcastRequest(startAt + 40 * index, `n${1 + (index % 4)}`, message),
-      )
-      return buildPlan(rng, { topology, values, finalAt: startAt + 2500 })
     },
   },
   {

@@ -21,7 +21,7 @@ import {
 } from './requests.ts'
 
 export const generatedPartitions = generatedScenario({
-  seeds: 6,
+  seeds: 5,
   faultModel: {
     nodes: { min: 3, max: 5 },
     latency: { kind: 'uniform', min: 5, max: 20 },

@@ -17,7 +17,6 @@ import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import countsDuplicates from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/mistakes/counts-every-arrival.ts'
 import gossipOnly from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/mistakes/gossip-only.ts'
-import omitsClientValues from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/mistakes/own-values-left-out.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/solution.ts'
 import plumtree from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/variants/plumtree.ts'
 import { expectFailure } from '../../../support/finding.ts'
@@ -181,6 +180,13 @@ describe('checkHybridStats', () => {
       { at: 100, value: 4242 },
       { at: 210, value: 4343, link: { from: 'n2', to: 'n1' } },
     ])
+  })
+
+  const omitsClientValues = createChainProgram({
+    stats: (_, known) => {
+      const total = Math.max(known - 1, 0)
+      return { tree_deliveries: total, gossip_deliveries: 0, total }
+    },
   })
 
   it.each([

@@ -118,7 +118,12 @@ export function simulate(
   operations: PlannedOperation[],
   planOverrides: Partial<Plan> = {},
 ): Run {
-  return simulateProgram(main, { nodes: ['n1', 'n2', 'n3'], operations, ...planOverrides })
+  return simulateProgram(main, {
+    scenario: 'generated',
+    nodes: ['n1', 'n2', 'n3'],
+    operations,
+    ...planOverrides,
+  })
 }
 
 /** n1 blocks n2, but not vice versa. Each receives one broadcast during the block. */
