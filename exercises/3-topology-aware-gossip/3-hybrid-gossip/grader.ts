@@ -4,6 +4,7 @@ import {
   checkConvergenceDeadline,
   checkNoLostValues,
   checkReplies,
+  checkScript,
   type Grader,
   type Mistake,
 } from '#checks'
@@ -43,15 +44,15 @@ import { gossipsAlongTree } from './mistakes/gossips-along-tree.ts'
 import { gossipRacesTree } from './mistakes/gossips-fresh-values.ts'
 import { hopsNotIncremented } from './mistakes/hops-not-incremented.ts'
 import { lastArrivalWins } from './mistakes/last-arrival-wins.ts'
-import { statsOmitClientValues } from './mistakes/own-values-left-out.ts'
 import { oldValuesNotGossiped } from './mistakes/stops-telling.ts'
 import { treeOnly } from './mistakes/tree-only.ts'
 import { wrongTreeMessageType } from './mistakes/unnamed-tree.ts'
-import { buildComparisonPlan, scenarios, script } from './scenarios.ts'
+import { buildComparisonPlan, scenarios } from './scenarios.ts'
+import { script } from './script.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
 const clusterScenarios = allScenarios.filter((name) => name !== 'one-node')
-const faultScenarios = ['crash-7', 'loss-25', 'cut-10']
+const faultScenarios = ['crash-7', 'generated', 'generated-large']
 const faultFreeScenarios = allScenarios.filter((name) => !faultScenarios.includes(name))
 
 const checks: Check[] = [
@@ -62,7 +63,14 @@ const checks: Check[] = [
       return finding.kind === 'fails' ? finding : checkDeliveryInfoReplies(run)
     },
   },
-  singleNodeValuesCheck(script),
+  {
+    ...singleNodeValuesCheck(script),
+    evaluate(run) {
+      // For a wrong count, prefer the finding that lists the deliveries.
+      const [finding, stats] = [checkScript(run, script), checkHybridStats(run)]
+      return finding.kind === 'fails' && stats.kind === 'fails' && stats.at <= finding.at ? stats : finding
+    },
+  },
   readYourWritesCheck(allScenarios, workload),
   noLostValuesCheck(faultFreeScenarios, workload),
   {
@@ -125,16 +133,15 @@ const checks: Check[] = [
 const mistakes: Mistake[] = [
   gossipOnly,
   treeOnly,
-  gossipsAlongTree,
-  oldValuesNotGossiped,
   evictsPeersPermanently,
+  oldValuesNotGossiped,
+  gossipsAlongTree,
   wrongTreeMessageType,
   hopsNotIncremented,
   gossipLosesHopCount,
   lastArrivalWins,
   alwaysReportsTree,
   gossipRacesTree,
-  statsOmitClientValues,
   countsEveryArrival,
 ]
 

@@ -10,6 +10,8 @@ type GeneratedScenarioSpec = {
   /** How many runs each grading includes. `workbench fuzz` draws more. */
   seeds: number
   faultModel: FaultModel
+  /** Set if the program simulates the faults itself. The workload must then turn the phases into requests. */
+  faultsAreRequests?: boolean
   /** Builds the client requests and the rest of the plan. The schedule's network settings are applied afterward. */
   workload(rng: Rng, schedule: FaultSchedule): PlanDraft
   /** Task-specific faults that a fault model can't express. They are added to the schedule's. */
@@ -28,7 +30,8 @@ export function generatedScenario(spec: GeneratedScenarioSpec) {
       const schedule = drawFaultSchedule(faultModel, rng, seed)
       schedule.network.faults.push(...(spec.extraFaults?.(rng, schedule) ?? []))
       const draft = workload(rng, schedule)
-      return { ...draft, ...schedule.network, caps: scaleCaps(draft) }
+      const faults = spec.faultsAreRequests ? [] : schedule.network.faults
+      return { ...draft, ...schedule.network, faults, caps: scaleCaps(draft) }
     },
   }
 }
