@@ -26,4 +26,6 @@ export type FaultModel = {
   reorder?: { probability: number; maxDelayMs: number }
   /** Each node's clock offset is drawn uniformly from this range. */
   clockSkewMs?: Range
+  /** How far one node's clock jumps, once per run. Drawn uniformly; a negative step is a jump back. */
+  clockStepMs?: Range
 }

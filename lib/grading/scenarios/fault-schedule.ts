@@ -47,6 +47,11 @@ export function drawFaultSchedule(model: FaultModel, rng: Rng, seed: number): Fa
     network.skew = Object.fromEntries(
       nodes.map((node) => [node, randInt(rng, clockSkewMs.min, clockSkewMs.max)]),
     )
+  if (model.clockStepMs !== undefined && rng() < 0.5) {
+    const stepMs = randInt(rng, model.clockStepMs.min, model.clockStepMs.max)
+    const at = randInt(rng, model.startMs.min, endsAt)
+    network.faults.push({ kind: 'clock-step', node: pickRandom(rng, nodes), at, stepMs })
+  }
   return { nodes, phases, endsAt, network }
 }
 
