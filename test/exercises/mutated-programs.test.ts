@@ -72,7 +72,7 @@ const mutations: Mutation[] = [
   ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'talk'],
   ['4.2', 'removes-twice', 'solution.ts', "on('read'", "on('typo'", 'talk'],
   ['4.2', 'removes-anything', 'variants/one-map.ts', '!phases.has(element)', '!new Map(phases.entries).has(element)', 'talk any-history'],
-  ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'talk three:1002'],
+  ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'talk step-back'],
   ['4.3', 'tie-keeps-local', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'pairs talk'],
   ['4.3', 'ignores-seen', 'variants/versions.js', 'current.ts +', 'current.ts -', 'talk behind'],
   ['4.4', 'tie-keeps-local', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-lww:1002 race-vv'],

@@ -1,4 +1,5 @@
 import type { ReplySchemas } from '#checks'
+import type { FaultModel } from '#scenarios'
 import type { Contract, ObserverConfig } from '#trace'
 
 export const contract: Contract = {
@@ -27,5 +28,18 @@ export const convergeWithinMs = 5000
 /** The largest clock offset, not counting clock jumps. */
 export const maxSkewMs = 2000
 
-/** How long message loss continues after the last update or heal. */
+/** Message loss may continue for this long after the last update or heal. */
 export const extraLossMs = 1000
+
+export const faultModel: FaultModel = {
+  nodes: { min: 2, max: 5 },
+  latency: { kind: 'uniform', min: 5, max: 20 },
+  startMs: { min: 500, max: 2000 },
+  maxPhases: 3,
+  partitions: { durationMs: { min: 100, max: 60_000 } },
+  loss: 0.2,
+  duplicate: 0.1,
+  reorder: { probability: 0.2, maxDelayMs: 300 },
+  clockSkewMs: { min: -maxSkewMs, max: maxSkewMs },
+  clockStepMs: { min: -5000, max: -1000 },
+}

@@ -108,7 +108,6 @@ const checks: Check[] = [
 const mistakes: Mistake[] = [
   objectAsMap,
   nullIsMissing,
-  arrivalOrderWins,
   staleOverwrites,
   roundedTs,
   incrementLostToRounding,
@@ -117,6 +116,7 @@ const mistakes: Mistake[] = [
   tieTakesRemote,
   smallerIdWins,
   tieKeepsLocal,
+  arrivalOrderWins,
   updatedCountsAll,
   noGossip,
   mergedNotGossiped,

@@ -1,4 +1,5 @@
 import type { ReplySchemas } from '#checks'
+import type { FaultModel } from '#scenarios'
 import type { Contract, StoreRequestTypes } from '#trace'
 
 // Keep these values in sync with task.md.
@@ -33,3 +34,12 @@ export const faults = ['normal', 'loss', 'partition'] as const
 
 /** A run is stopped after this many messages. */
 export const maxMessages = 100_000
+
+export const faultModel: FaultModel = {
+  nodes: { min: 2, max: 5 },
+  latency: { kind: 'uniform', min: 5, max: 20 },
+  startMs: { min: 300, max: 1000 },
+  maxPhases: 3,
+  partitions: { durationMs: { min: 100, max: 30_000 } },
+  loss: 0.1,
+}

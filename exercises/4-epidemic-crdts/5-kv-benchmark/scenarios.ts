@@ -1,18 +1,32 @@
-import { activePartitionAt, type CoverageGoal, findPartitions, type Run, type Scenario } from '#checks'
+import type { Scenario } from '#checks'
 import {
   buildPeriodicPlan,
   buildScriptPlan,
+  drawRequestBursts,
+  type FaultSchedule,
+  generatedScenario,
   isolateNode,
   nodeIds,
   partitionInHalf,
   pickRandom,
   type Rng,
+  randomDistinctValues,
+  readAllNodes,
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
-import type { Body, Fault, Json, ObserverConfig, Plan, PlanDraft } from '#trace'
+import type { Fault, Json, Plan, PlanDraft } from '#trace'
 import { inFlightWritesScenario } from '../../shared-scenarios.ts'
-import { contract, convergeWithinMs, faults, maxMessages, reportType, requestTypes, sizes } from './bounds.ts'
+import {
+  contract,
+  convergeWithinMs,
+  faultModel,
+  faults,
+  maxMessages,
+  reportType,
+  requestTypes,
+  sizes,
+} from './bounds.ts'
 import { edgeCases, script } from './scenarios/script.ts'
 import { buildStoreLoad, requestFromEachNode } from './scenarios/store-load.ts'
 
@@ -24,14 +38,15 @@ const load = { from: 300, to: 2500 }
 const partitionWindow = { from: 700, to: 2500 }
 const deadline = load.to + convergeWithinMs
 
-function observeKeys(observedKeys: string[]): ObserverConfig {
-  return { request: { type: readType }, reply: `${readType}_ok`, field: 'value', keys: observedKeys }
+function writeAt(at: number, node: string, key: string, value: Json): TimedRequest {
+  return { at, node, body: { type: writeType, key, value } }
 }
 
 function buildPlan(nodes: string[], operations: TimedRequest[], overrides: Partial<Plan>): PlanDraft {
+  const observedKeys = [...new Set(operations.flatMap(({ body }) => (body.key as string | undefined) ?? []))]
   return buildPeriodicPlan(nodes, operations, {
     until: deadline + 300,
-    observe: observeKeys(keys),
+    observe: { request: { type: readType }, reply: `${readType}_ok`, field: 'value', keys: observedKeys },
     contract,
     caps: { messages: maxMessages, events: 8 * maxMessages, bytes: 400 * maxMessages },
     ...overrides,
@@ -60,59 +75,62 @@ const raceIntervalMs = 30
 function buildEdgeCasePlan(rng: Rng): PlanDraft {
   const nodes = nodeIds(3)
   const [first, second, third] = toShuffled(rng, nodes) as [string, string, string]
-  const requestAt = (at: number, node: string, body: Body): TimedRequest => ({ at, node, body })
-  const writeBody = (key: string, value: Json) => ({ type: writeType, key, value })
-  const requestReports = (ms: number) => nodes.map((node) => requestAt(ms, node, { type: reportType }))
+  const requestReports = (at: number) => readAllNodes(at, nodes, reportType)
   const tiedWrites = [
-    requestAt(2000, first, writeBody('tie', 'one')),
-    requestAt(2000, second, writeBody('tie', 'other')),
-    requestAt(2000, first, writeBody('twice', 'first')),
-    requestAt(2000, first, writeBody('twice', 'second')),
-    requestAt(2000, second, writeBody('three-way tie', 2)),
-    requestAt(2000, first, writeBody('three-way tie', 1)),
-    requestAt(2000, third, writeBody('three-way tie', 10)),
+    writeAt(2000, first, 'tie', 'one'),
+    writeAt(2000, second, 'tie', 'other'),
+    writeAt(2000, first, 'twice', 'first'),
+    writeAt(2000, first, 'twice', 'second'),
+    writeAt(2000, second, 'three-way tie', 2),
+    writeAt(2000, first, 'three-way tie', 1),
+    writeAt(2000, third, 'three-way tie', 10),
     ...incomparablePairs.flatMap(([a, b], index) => [
-      requestAt(2000, first, writeBody(`tie ${index}`, a)),
-      requestAt(2000, third, writeBody(`tie ${index}`, b)),
+      writeAt(2000, first, `tie ${index}`, a),
+      writeAt(2000, third, `tie ${index}`, b),
     ]),
   ]
   const racingWrites = races.flatMap(({ key, values: [a, b, replacement] }, index) => {
     const [nodeA, nodeB] = toShuffled(rng, nodes) as [string, string]
     const from = racesStartAt + index * raceIntervalMs
     return [
-      requestAt(from, nodeA, writeBody(key, a)),
-      requestAt(from, nodeB, writeBody(key, b)),
-      requestAt(from + 3, nodeB, writeBody(key, replacement)),
+      writeAt(from, nodeA, key, a),
+      writeAt(from, nodeB, key, b),
+      writeAt(from + 3, nodeB, key, replacement),
     ]
   })
+  const finalAt = 2000 + convergeWithinMs + 100
+  const readKeys = [...edgeCases.map(({ key }) => key), 'never written']
   const operations = [
     ...requestReports(20),
     ...edgeCases.map(({ key, value }, index) =>
-      requestAt(500 + 100 * index, pickRandom(rng, [first, second]), writeBody(key, value)),
+      writeAt(500 + 100 * index, pickRandom(rng, [first, second]), key, value),
     ),
-    requestAt(600, first, writeBody('later', 4001)),
-    requestAt(1700, second, writeBody('later', 4002)),
+    writeAt(600, first, 'later', 4001),
+    writeAt(1700, second, 'later', 4002),
     ...requestReports(1801),
     ...racingWrites,
     ...tiedWrites,
     ...requestReports(2000),
     ...requestReports(2013),
-    ...requestReports(2000 + convergeWithinMs + 100),
-    ...edgeCases.map(({ key }) => requestAt(2000 + convergeWithinMs + 100, third, { type: readType, key })),
-    requestAt(2000 + convergeWithinMs + 100, third, { type: readType, key: 'never written' }),
+    ...requestReports(finalAt),
+    ...readKeys.map((key) => ({ at: finalAt, node: third, body: { type: readType, key } })),
   ]
-  const observedKeys = [
-    ...new Set([
-      ...edgeCases.map(({ key }) => key),
-      ...['later', 'tie', 'twice', 'three-way tie', 'never written'],
-      ...incomparablePairs.map((_, index) => `tie ${index}`),
-      ...races.map(({ key }) => key),
-    ]),
-  ]
-  return buildPlan(nodes, operations, {
-    observe: observeKeys(observedKeys),
-    until: 2000 + convergeWithinMs + 300,
+  return buildPlan(nodes, operations, { until: finalAt + 200 })
+}
+
+/** In each burst, several nodes write one key in the same millisecond, and a few of them overwrite it right away. */
+function drawWorkload(rng: Rng, schedule: FaultSchedule): PlanDraft {
+  const bursts = drawRequestBursts(rng, schedule)
+  const values = randomDistinctValues(rng, 2 * bursts.length * schedule.nodes.length)
+  const requests = bursts.flatMap(({ at, nodes }) => {
+    const key = pickRandom(rng, keys)
+    const writers = [...nodes, ...nodes.filter(() => rng() < 0.25)]
+    const writes = writers.map((node) => writeAt(at, node, key, values.pop() ?? 0))
+    return [...writes, ...readAllNodes(at, [pickRandom(rng, schedule.nodes)], reportType)]
   })
+  const finalAt = schedule.endsAt + convergeWithinMs + 100
+  const finalReports = readAllNodes(finalAt, schedule.nodes, reportType)
+  return buildPlan(schedule.nodes, [...requests, ...finalReports], { until: finalAt + 200 })
 }
 
 type FaultKind = (typeof faults)[number]
@@ -131,7 +149,7 @@ function buildLoadPlan(rng: Rng, size: number, fault: FaultKind): PlanDraft {
     }),
     ...requestFromEachNode(rng, nodes, { type: reportType }, load),
     ...requestFromEachNode(rng, nodes, { type: reportType }, { from: load.from, to: load.to + 1000 }),
-    ...nodes.map((node) => ({ at: deadline + 100, node, body: { type: reportType } })),
+    ...readAllNodes(deadline + 100, nodes, reportType),
     ...nodes.map((node) => ({
       at: deadline + 100,
       node,
@@ -145,16 +163,9 @@ function buildLoadPlan(rng: Rng, size: number, fault: FaultKind): PlanDraft {
       return buildPlan(nodes, operations, { loss: 0.1 })
     case 'partition': {
       const order = toShuffled(rng, nodes)
-      const isolated = order.at(-1) ?? ''
-      const partition: Fault =
-        size === 10
-          ? {
-              kind: 'partition',
-              name: 'one isolated',
-              ...partitionWindow,
-              links: isolateNode(nodes, isolated),
-            }
-          : { kind: 'partition', name: 'two halves', ...partitionWindow, links: partitionInHalf(order) }
+      const name = size === 10 ? 'one isolated' : 'two halves'
+      const links = size === 10 ? isolateNode(nodes, order.at(-1) ?? '') : partitionInHalf(order)
+      const partition: Fault = { kind: 'partition', name, ...partitionWindow, links }
       return buildPlan(nodes, operations, { faults: [partition] })
     }
   }
@@ -162,19 +173,6 @@ function buildLoadPlan(rng: Rng, size: number, fault: FaultKind): PlanDraft {
 
 function getScenarioName(size: number, fault: FaultKind): string {
   return fault === 'normal' ? `replicas-${size}` : `replicas-${size}-${fault}`
-}
-
-const partitionedWriteGoal: CoverageGoal = {
-  name: 'a write is acknowledged during a partition',
-  isMet: (run: Run) => {
-    const partitions = findPartitions(run)
-    return run.index.operations.some(
-      ({ request, reply }) =>
-        request.type === writeType &&
-        reply !== undefined &&
-        activePartitionAt(partitions, reply.at) !== undefined,
-    )
-  },
 }
 
 const faultDescriptions: { [fault in FaultKind]: string } = {
@@ -196,16 +194,9 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan: buildEdgeCasePlan,
   },
-  inFlightWritesScenario(({ nodes, writes, keys, lastAt }) => {
-    const operations = writes.map(({ at, node, key, value }) => ({
-      at,
-      node,
-      body: { type: writeType, key, value },
-    }))
-    return buildPlan(nodes, operations, {
-      observe: observeKeys(keys),
-      until: lastAt + convergeWithinMs + 300,
-    })
+  inFlightWritesScenario(({ nodes, writes, lastAt }) => {
+    const operations = writes.map(({ at, node, key, value }) => writeAt(at, node, key, value))
+    return buildPlan(nodes, operations, { until: lastAt + convergeWithinMs + 300 })
   }),
   ...sizes.flatMap((size) =>
     faults.map(
@@ -214,10 +205,10 @@ export const scenarios: Scenario[] = [
         title: `${size} replicas handle writes and reads with ${faultDescriptions[fault]}.`,
         seeds: 1,
         plan: (rng) => buildLoadPlan(rng, size, fault),
-        coverageGoals: fault === 'partition' ? [partitionedWriteGoal] : [],
       }),
     ),
   ),
+  generatedScenario({ seeds: 4, faultModel, workload: drawWorkload }),
 ]
 
 /** The benchmark's nine runs, grouped by fault. */

@@ -9,6 +9,7 @@ import {
   findSearchToken,
   formatTime,
   formatValue,
+  getStoreHistory,
   holds,
   lastHealTime,
   type Run,
@@ -17,8 +18,17 @@ import {
   usesCustomEncoding,
 } from '#checks'
 import { type ValueReplicas, valueKey } from '#trace'
+import { extraLossMs } from '../bounds.ts'
 import { formatEntry } from './entry-order.ts'
-import { describeUpdate, findWinners, getUpdates, storedUpdateAt, type Update } from './updates.ts'
+import {
+  describeEntryDeparture,
+  describeUpdate,
+  findNextInputId,
+  findWinners,
+  getUpdates,
+  storedUpdateAt,
+  type Update,
+} from './updates.ts'
 
 /** Within `withinMs` of the last update or heal, every node must store the winning entry of each key, and keep it. */
 export function checkConvergence(run: Run, withinMs: number): Finding {
@@ -26,7 +36,9 @@ export function checkConvergence(run: Run, withinMs: number): Finding {
   const updates = getUpdates(run)
   const updatedAt = Math.max(0, ...updates.map(({ acknowledged }) => acknowledged.at))
   const healedAt = lastHealTime(findPartitions(run)) ?? 0
-  const deadline = Math.max(updatedAt, healedAt) + withinMs
+  // Shrinking can remove the last updates but keep the message loss that accompanied them.
+  const lossEnds = plan.faults.flatMap((fault) => (fault.kind === 'loss' ? [fault.to - extraLossMs] : []))
+  const deadline = Math.max(updatedAt, healedAt, ...lossEnds) + withinMs
   if (plan.until < deadline)
     return { kind: 'skipped', skipReason: 'Not checked: the run ends before the convergence deadline.' }
   if (updates.length === 0)
@@ -48,13 +60,25 @@ export function checkConvergence(run: Run, withinMs: number): Finding {
         steps: [
           stored && describeUpdate(stored),
           describeUpdate(winner),
-          ...explainMissingWrite(run, winner, node, deadline),
+          ...(explainRejection(run, winner, node) ?? explainMissingWrite(run, winner, node, deadline)),
           ...explainWhyUnsent(run, winner, node, deadline),
         ],
       })
     }
   }
   return holds
+}
+
+/** If `node` was handed the winner but never stored it, shows the first time that happened. */
+function explainRejection(run: Run, winner: Update, node: string): Step[] | undefined {
+  const token = findSearchToken(winner.value)
+  if (token === undefined || getStoreHistory(run).everStored(node, winner)) return undefined
+  const message = findMessagesContaining(run, token, node).find(({ deliveries }) => deliveries.length > 0)
+  const [delivery] = message?.deliveries ?? []
+  if (delivery === undefined || message?.drops.length !== 0) return undefined
+  const before = storedUpdateAt(run, node, winner.key, delivery.id)?.entry
+  const after = storedUpdateAt(run, node, winner.key, findNextInputId(run, node, delivery))?.entry
+  return describeEntryDeparture(run, delivery, winner.key, { before, after, expected: winner.entry })
 }
 
 /** If the winner was never sent to `node`, looks for a pattern in the messages that were sent instead. */

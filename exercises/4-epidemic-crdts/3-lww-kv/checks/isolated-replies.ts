@@ -1,15 +1,24 @@
 import {
   type Finding,
-  failRequest,
+  fail,
   formatValue,
+  getStoreHistory,
   holds,
   isKeyNotFound,
   type Run,
+  type Step,
+  step,
   type Violation,
 } from '#checks'
-import { canonicalJson, type Json, type Operation } from '#trace'
+import { canonicalJson, formatStoreEntry, type Json, type Operation } from '#trace'
 import { compareEntries, type Entry, explainOrder, formatEntry } from './entry-order.ts'
-import { describeUpdate, getAckedEntries, getUpdates } from './updates.ts'
+import {
+  describeEntryDeparture,
+  describeUpdate,
+  findNextInputId,
+  getAckedEntries,
+  getUpdates,
+} from './updates.ts'
 
 // Until a node receives a message from a peer, its replies depend only on its clients' requests, so they can be
 // compared with a reference model.
@@ -40,14 +49,20 @@ export function findIsolatedOperations({ trace, index }: Run): Map<string, Opera
   return byNode
 }
 
-export function runReferenceModel(run: Run): ModelResult[] {
+/** Whether a `kv_merge` replaces the current entry. */
+export type MergeRule = (incoming: Entry, current: Entry) => boolean
+
+const lastWriterWins: MergeRule = (incoming, current) => compareEntries(incoming, current) > 0
+
+export function runReferenceModel(run: Run, mergeRule = lastWriterWins): ModelResult[] {
   return [...findIsolatedOperations(run).values()].flatMap((operations) => {
     const store = new Map<string, Entry>()
     return operations.map((operation) => {
       const { node, request, reply } = operation
       const merges = getAckedEntries(node, request, reply?.body).map(([key, incoming]) => {
         const current = store.get(key)
-        const isApplied = current === undefined || compareEntries(incoming, current) > 0
+        const rule = request.type === 'write' ? lastWriterWins : mergeRule
+        const isApplied = current === undefined || rule(incoming, current)
         if (isApplied) store.set(key, incoming)
         return { key, incoming, current, isApplied }
       })
@@ -57,23 +72,65 @@ export function runReferenceModel(run: Run): ModelResult[] {
   })
 }
 
+export function isOlder({ incoming, current }: MergeResult): boolean {
+  return current !== undefined && incoming.ts < current.ts
+}
+
+export function findMismatch(result: ModelResult): Mismatch | undefined {
+  return result.operation.request.type === 'kv_read' ? findReadMismatch(result) : findUpdateMismatch(result)
+}
+
 export function checkIsolatedReplies(run: Run): Finding {
-  for (const result of runReferenceModel(run)) {
-    const { operation, merges } = result
-    const { request, sent } = operation
-    const mismatch = request.type === 'kv_read' ? findReadMismatch(result) : findUpdateMismatch(result)
+  const results = runReferenceModel(run)
+  for (const [index, result] of results.entries()) {
+    const mismatch = findMismatch(result)
     if (mismatch === undefined) continue
-    const keys = [request.key, ...merges.map(({ key }) => key)]
+    const { operation, merges } = result
+    const keys = [operation.request.key, ...merges.map(({ key }) => key)]
     const earlier = getUpdates(run).filter(
       ({ node, key, received }) =>
-        node === operation.node && keys.includes(key) && received.id < sent.event.id,
+        node === operation.node && keys.includes(key) && received.id < operation.sent.event.id,
     )
-    return failRequest(operation, { ...mismatch, steps: earlier.slice(-maxUpdatesShown).map(describeUpdate) })
+    const history = results.slice(0, index + 1).filter((other) => other.operation.node === operation.node)
+    const departure = mismatch.reason === 'write-loses' ? [] : explainDeparture(run, history, keys)
+    const steps = [...earlier.slice(-maxUpdatesShown).map(describeUpdate), step.requested(operation)]
+    return fail({
+      ...mismatch,
+      at: operation.invokedAt,
+      steps: [...steps, ...departure, step.replied(operation)],
+    })
   }
   return holds
 }
 
-export function returnsEntry({ reply }: Operation, { value, ts }: Entry): boolean {
+/** The first update of one of `keys` after which the observer saw a different value than the model has. */
+function explainDeparture(run: Run, results: ModelResult[], keys: (Json | undefined)[]): Step[] {
+  for (const { operation, merges } of results)
+    for (const { key, incoming, current, isApplied } of merges) {
+      const expected = isApplied ? incoming : (current as Entry)
+      const candidates = [expected, incoming, current, undefined]
+      const index = candidates.findIndex((entry) => isStoredAfter(run, operation, key, entry))
+      if (!keys.includes(key) || index <= 0) continue
+      const entries = { before: current, after: candidates[index], expected }
+      return describeEntryDeparture(run, operation.sent.deliveries[0], key, entries)
+    }
+  return []
+}
+
+/** Whether the observer saw the entry's value right after the operation. False for a key that isn't observed. */
+export function isStoredAfter(
+  run: Run,
+  { node, sent }: Operation,
+  key: string,
+  entry: Entry | undefined,
+): boolean {
+  const history = getStoreHistory(run)
+  if (!history.observedKeys.includes(key) || sent.reply === undefined) return false
+  const stored = history.entryAt(node, key, findNextInputId(run, node, sent.reply.event))
+  return stored?.entryId === (entry && formatStoreEntry(key, entry.value))
+}
+
+function returnsEntry({ reply }: Operation, { value, ts }: Entry): boolean {
   const body = reply?.body
   return (
     body?.type === 'kv_read_ok' &&

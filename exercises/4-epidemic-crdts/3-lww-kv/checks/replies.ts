@@ -6,6 +6,7 @@ import {
   formatKeyValue,
   formatTime,
   formatValue,
+  getStoreHistory,
   holds,
   isKeyNotFound,
   type ReplySchemas,
@@ -45,7 +46,7 @@ export function checkStoreReplies(run: Run, schemas: ReplySchemas, withinMs: num
     if (reply === undefined || field === undefined || typeof reply[field] === 'number') continue
     return failRequest(operation, {
       reason: 'non-numeric-field',
-      message: `"${field}" in "${reply.type}" should be a number, but was ${formatValue(reply[field])}.`,
+      message: `"${field}" in "${reply.type}" should be a number, but was ${typeof reply[field] === 'string' ? 'the string ' : ''}${formatValue(reply[field])}.`,
       actual: reply[field],
     })
   }
@@ -68,7 +69,8 @@ export function checkStoreReads(run: Run): Finding {
       return failRequest(operation, {
         reason: 'timestamp-changed',
         message: `${node} returned ${formatKeyValue(update)} with ts ${ts}. The entry must keep its original ts, ${update.entry.ts}, on every node.`,
-        value: update.entryId,
+        // An entry ID only identifies events for an observed key.
+        value: getStoreHistory(run).observedKeys.includes(update.key) ? update.entryId : undefined,
         expected: update.entry.ts,
         actual: ts,
         steps: [describeUpdate(update)],

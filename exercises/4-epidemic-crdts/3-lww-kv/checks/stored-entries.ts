@@ -10,7 +10,13 @@ import {
 } from '#checks'
 import { type EventOf, formatStoreEntry } from '#trace'
 import { compareEntries, explainOrder } from './entry-order.ts'
-import { describeUpdate, findStoredUpdates, getMergeEntries, type Update } from './updates.ts'
+import {
+  describeEntryDeparture,
+  describeUpdate,
+  findStoredUpdates,
+  getMergeEntries,
+  type Update,
+} from './updates.ts'
 
 /** A node replaced `winner` with `loser`. */
 type Regression = { winner: Update; loser: Update; event: EventOf<'learn'> }
@@ -34,6 +40,8 @@ export function checkNoRegressions(run: Run): Finding {
   const [first] = findRegressions(run)
   if (first === undefined) return holds
   const { winner, loser, event } = first
+  const entries = { before: winner.entry, after: loser.entry, expected: winner.entry }
+  const departure = describeEntryDeparture(run, run.trace.events[event.cause ?? -1], winner.key, entries)
   return fail({
     reason: 'winner-overwritten',
     message: `${event.node} replaced ${formatKeyValue(winner)} with ${formatValue(loser.value)}. It should have kept its entry, because ${explainOrder(winner.entry, loser.entry)}.`,
@@ -41,7 +49,7 @@ export function checkNoRegressions(run: Run): Finding {
     value: winner.entryId,
     expected: winner.entry,
     actual: loser.entry,
-    steps: [describeUpdate(winner), describeUpdate(loser), describeStoreChange(run, event)],
+    steps: [describeUpdate(winner), describeUpdate(loser), ...departure],
   })
 }
 

@@ -1,13 +1,22 @@
-import { describeWrite, getStoreHistory, memoizePerRun, type Run, type Step } from '#checks'
+import {
+  describeDeparture,
+  describeWrite,
+  formatValue,
+  getStoreHistory,
+  memoizePerRun,
+  type Run,
+  type Step,
+} from '#checks'
 import {
   type Body,
   formatStoreEntry,
   type Json,
   type Operation,
   type StoreWrite,
+  type TraceEvent,
   type TracePoint,
 } from '#trace'
-import { compareEntries, type Entry } from './entry-order.ts'
+import { compareEntries, type Entry, formatEntry } from './entry-order.ts'
 
 /** An entry that a client submitted in an acknowledged `write` or `kv_merge`. */
 export type Update = StoreWrite & { entry: Entry; acknowledged: TracePoint; isMerge: boolean }
@@ -105,4 +114,27 @@ export function describeUpdate(update: Update): Step {
     update,
     update.isMerge ? ` using kv_merge (ts ${ts}, node ${node})` : ` and got ts ${ts}`,
   )
+}
+
+/** The steps for a replica that handled `trigger` and ended up with a different entry than the model. */
+export function describeEntryDeparture(
+  run: Run,
+  trigger: TraceEvent | undefined,
+  key: string,
+  entries: { before: Entry | undefined; after: Entry | undefined; expected: Entry },
+): Step[] {
+  if (trigger?.kind !== 'deliver' && trigger?.kind !== 'timer') return []
+  const states = {
+    before: `${formatEntry(entries.before)} for the key ${formatValue(key)}`,
+    after: formatEntry(entries.after),
+    expected: formatEntry(entries.expected),
+  }
+  return describeDeparture(run, trigger, states, formatStoreEntry(key, entries.expected.value))
+}
+
+/** The observer records changes after a reply is sent, so their effect shows just before the node's next input. */
+export function findNextInputId({ trace }: Run, node: string, after: TracePoint): number | undefined {
+  const isInput = (event: TraceEvent) =>
+    event.kind === 'deliver' ? event.dest === node : event.kind === 'timer' && event.node === node
+  return trace.events.find((event) => event.id > after.id && isInput(event))?.id
 }

@@ -1,5 +1,6 @@
 import {
   describeStoreChange,
+  type Evidence,
   type Finding,
   fail,
   formatKeyValue,
@@ -8,13 +9,17 @@ import {
   getStoreHistory,
   holds,
   memoizePerRun,
+  observed,
   type Run,
   step,
+  type Violation,
 } from '#checks'
-import { createClockReader, type TraceEvent } from '#trace'
+import { createClockReader } from '#trace'
 import { compareEntries, explainOrder, formatEntry } from './entry-order.ts'
 import {
+  describeEntryDeparture,
   describeUpdate,
+  findNextInputId,
   findStoredUpdates,
   findTimestampMismatches,
   getUpdates,
@@ -61,10 +66,11 @@ export function checkWritesWin(run: Run): Finding {
   for (const update of getUpdates(run)) {
     const { node, key, entry, acknowledged } = update
     if (!getStoreHistory(run).observedKeys.includes(key)) continue
-    // The observer records changes after the reply is sent, so look just before the node's next input.
-    const next = run.trace.events.find((event) => event.id > acknowledged.id && isInputTo(node, event))
-    const stored = storedUpdateAt(run, node, key, next?.id)
+    const stored = storedUpdateAt(run, node, key, findNextInputId(run, node, acknowledged))
     if (stored !== undefined && compareEntries(stored.entry, entry) >= 0) continue
+    const before = storedUpdateAt(run, node, key, update.received.id)?.entry
+    const entries = { before, after: stored?.entry, expected: entry }
+    const departure = describeEntryDeparture(run, run.trace.events[update.received.id], key, entries)
     return fail({
       reason: 'write-not-visible',
       message: `After acknowledging ${formatKeyValue(update)}, ${node} should have that entry or one that beats it. It had ${formatEntry(stored?.entry)}.`,
@@ -72,7 +78,7 @@ export function checkWritesWin(run: Run): Finding {
       value: update.entryId,
       expected: entry,
       actual: stored?.entry,
-      steps: [stored && describeUpdate(stored), step.cause(describeUpdate(update))],
+      steps: [stored && describeUpdate(stored), describeUpdate(update), ...departure],
     })
   }
   return holds
@@ -99,25 +105,20 @@ function failLosingWrite(run: Run, { write, winner }: LosingWrite): Finding {
   })
 }
 
-function isInputTo(node: string, event: TraceEvent): boolean {
-  if (event.kind === 'deliver') return event.dest === node
-  return (event.kind === 'timer' || event.kind === 'crash') && event.node === node
-}
-
-/** Returns evidence of a write that loses to the stored entry and satisfies `matches`. */
-export function detectLosingWrite(
+/** Yields the run's first losing write, if it loses to the stored entry and satisfies `matches`. */
+export function* detectLosingWrite(
   run: Run,
+  finding: Violation | undefined,
   matches: (losing: LosingWrite, clockSeconds: number) => boolean,
-): string | undefined {
-  const readClock = createClockReader(run.trace)
-  const clockAt = ({ node, received }: Update) => readClock(node, received) / 1000
-  const candidates = getLosingWrites(run).filter(
-    (losing) => losing.isWinnerStored && matches(losing, clockAt(losing.write)),
-  )
-  const example =
-    candidates.find(({ write, winner }) => compareEntries(write.entry, winner.entry) < 0) ?? candidates[0]
+): Iterable<Evidence> {
+  const [losing] = getLosingWrites(run)
+  if (!losing?.isWinnerStored || (finding && finding.reason !== 'write-loses')) return
+  const { write, winner } = losing
+  const clock = createClockReader(run.trace)(write.node, write.received) / 1000
   // The timestamps come from replies, so they prove nothing if the replies contradict each other.
-  if (example === undefined || findTimestampMismatches(run).length > 0) return undefined
-  const { write, winner } = example
-  return `At ${formatTime(write.acknowledged.at)}, ${write.node}'s clock read ${clockAt(write).toFixed(3)} s and it assigned ts ${write.entry.ts} to ${formatKeyValue(write)}. That doesn't beat its stored entry, ${formatEntry(winner.entry)}.`
+  if (!matches(losing, clock) || findTimestampMismatches(run).length > 0) return
+  yield observed(
+    [write.operation],
+    `At ${formatTime(write.acknowledged.at)}, ${write.node}'s clock read ${clock.toFixed(3)} s and it assigned ts ${write.entry.ts} to ${formatKeyValue(write)}. That doesn't beat its stored entry, ${formatEntry(winner.entry)}.`,
+  )
 }

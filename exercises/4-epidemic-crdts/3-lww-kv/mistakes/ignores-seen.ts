@@ -1,4 +1,4 @@
-import type { Mistake, Run } from '#checks'
+import type { Mistake } from '#checks'
 import { detectLosingWrite, getLosingWrites } from '../checks/writes-win.ts'
 
 export const ignoresRemoteTimestamps: Mistake = {
@@ -8,13 +8,11 @@ export const ignoresRemoteTimestamps: Mistake = {
     'The node tracks the last timestamp it assigned, but not the ones it received. An entry from a node with a fast clock then beats later local writes.',
   fix: 'Give each write a higher timestamp than the entry it replaces, even if another node wrote that entry.',
   needsExactTiming: true,
-  evidence(run) {
-    if (losesToLocalWrite(run)) return undefined
-    return detectLosingWrite(run, ({ write, winner }) => write.entry.ts < winner.entry.ts)
-  },
-  isRefutedBy: losesToLocalWrite,
-}
-
-function losesToLocalWrite(run: Run): boolean {
-  return getLosingWrites(run).some(({ isWinnerLocal }) => isWinnerLocal)
+  evidence: (run, finding) =>
+    detectLosingWrite(
+      run,
+      finding,
+      ({ write, winner, isWinnerLocal }) => !isWinnerLocal && write.entry.ts < winner.entry.ts,
+    ),
+  isRefutedBy: (run) => getLosingWrites(run).some(({ isWinnerLocal }) => isWinnerLocal),
 }

@@ -3,15 +3,15 @@ import { clockPrecisionSeconds, detectLosingWrite, getLosingWrites } from '../ch
 
 export const incrementLostToRounding: Mistake = {
   slug: 'lost-epsilon',
-  title: 'Timestamp increment lost to rounding',
+  title: 'Timestamp increment is missing or lost to rounding',
   cause:
     'The node gives a new write the same timestamp as the entry that it should replace. Floating-point numbers near 1.8e9, the current Unix time, are 2.4e-7 apart, so adding 1e-9 or Number.EPSILON has no effect.',
   fix: 'Advance the timestamp by a larger step, such as a microsecond (1e-6).',
-  supersedes: ['wall-clock-only', 'ignores-seen'],
   /** An equal timestamp that is ahead of the clock must have been derived from the stored one. */
-  evidence: (run) =>
+  evidence: (run, finding) =>
     detectLosingWrite(
       run,
+      finding,
       ({ write, winner }, clock) =>
         write.entry.ts === winner.entry.ts && winner.entry.ts > clock + clockPrecisionSeconds,
     ),

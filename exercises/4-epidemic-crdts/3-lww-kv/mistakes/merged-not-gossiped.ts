@@ -1,12 +1,6 @@
-import { formatList, type Mistake, type Run } from '#checks'
-import {
-  describeUpdate,
-  findPeersMissing,
-  findStoredUpdates,
-  findWinners,
-  storedUpdateAt,
-  type Update,
-} from '../checks/updates.ts'
+import { findSearchToken, formatKeyValue, getStoreHistory, type Mistake, observed, type Run } from '#checks'
+import { containsValue } from '#trace'
+import { findWinners, getUpdates, storedUpdateAt, type Update } from '../checks/updates.ts'
 
 export const mergedNotGossiped: Mistake = {
   slug: 'merged-not-gossiped',
@@ -14,24 +8,32 @@ export const mergedNotGossiped: Mistake = {
   cause:
     'The node gossips local writes but not entries from kv_merge, so its peers never receive those entries.',
   fix: 'Gossip every stored entry, regardless of its origin.',
-  evidence(run) {
-    if (run.trace.end.kind !== 'finished') return undefined
-    const winners = findWinners(run)
-    const merges = winners.filter(({ isMerge }) => isMerge)
-    const writes = winners.filter(({ isMerge }) => !isMerge)
-    const isReplicated = (update: Update) =>
-      run.trace.plan.nodes.some(
-        (node) =>
-          node !== update.node &&
-          findStoredUpdates(run, node, update.key).some((stored) => stored.update === update),
+  *evidence(run, finding) {
+    if (run.trace.end.kind !== 'finished' || replicatesMerges(run)) return
+    if (!getUpdates(run).some((update) => isReplicated(run, update))) return
+    for (const winner of findWinners(run)) {
+      const token = findSearchToken(winner.value)
+      if (!winner.isMerge || token === undefined || (finding && finding.value !== winner.entryId)) continue
+      if (run.index.serverMessages.some(({ event }) => containsValue(event.body, token))) continue
+      // Clearing the send queue on an ack also loses entries, but that is a different bug.
+      if (arrivedDuringRpc(run, winner) || storedUpdateAt(run, winner.node, winner.key) !== winner) continue
+      yield observed(
+        [winner.operation, getStoreHistory(run).entryAt(winner.node, winner.key)?.startEvent],
+        `${winner.node} stored ${formatKeyValue(winner)} from a kv_merge, but never sent it to a peer. An ordinary write did replicate.`,
       )
-    if (merges.some(isReplicated) || writes.length === 0 || !writes.every(isReplicated)) return undefined
-    // Clearing the send queue on an ack also loses entries, but that is a different bug.
-    if (merges.every((merge) => arrivedDuringRpc(run, merge))) return undefined
-    const example = merges.find((merge) => storedUpdateAt(run, merge.node, merge.key) === merge)
-    if (example === undefined) return undefined
-    return `${describeUpdate(example).text} It is the winning entry, but ${formatList(findPeersMissing(run, example))} never stored it. Ordinary writes did replicate.`
+    }
   },
+  isRefutedBy: replicatesMerges,
+}
+
+function isReplicated(run: Run, update: Update): boolean {
+  return run.trace.plan.nodes.some(
+    (node) => node !== update.node && getStoreHistory(run).everStored(node, update),
+  )
+}
+
+function replicatesMerges(run: Run): boolean {
+  return getUpdates(run).some((update) => update.isMerge && isReplicated(run, update))
 }
 
 function arrivedDuringRpc({ index }: Run, { node, received }: Update): boolean {

@@ -7,7 +7,6 @@ export const noGossip: Mistake = {
   cause:
     "The node stores writes locally but never sends them to peers. It can't rely on clients to replicate them with kv_merge.",
   fix: 'Periodically send the store to a random peer: node.every(200, …).',
-  supersedes: ['merged-not-gossiped', 'sent-once'],
   evidence: (run) =>
     detectNoForwarding(run, {
       writeType: 'write',

@@ -1,20 +1,20 @@
-import { formatKeyValue, formatTime, type Mistake } from '#checks'
+import { formatKeyValue, formatTime, type Mistake, observed } from '#checks'
 import { findTimestampMismatches } from '../checks/updates.ts'
 
 export const roundedTs: Mistake = {
   slug: 'rounded-ts',
-  title: 'Rounded timestamp in replies',
+  title: 'Rounded timestamp',
   cause:
-    'The node rounds ts to milliseconds or seconds in its replies, so the reported timestamp differs from the stored one. Two entries can then appear tied, or in the wrong order.',
-  fix: 'Return the stored timestamp without rounding it. Ordering writes requires full precision.',
-  supersedes: ['lost-epsilon', 'wall-clock-only', 'ignores-seen'],
-  evidence(run) {
+    'The node rounds ts to milliseconds or seconds when it stores, gossips or returns an entry. Two entries can then appear tied, or in the wrong order.',
+  fix: 'Pass timestamps along without rounding them. Ordering writes requires full precision.',
+  *evidence(run) {
     const mismatches = findTimestampMismatches(run)
-    const [first] = mismatches
-    if (first === undefined || !mismatches.every(({ ts, update }) => isRounded(ts, update.entry.ts)))
-      return undefined
-    const { read, update, ts } = first
-    return `${formatKeyValue(update)} has ts ${update.entry.ts}, but a read at ${formatTime(read.invokedAt)} returned ts ${ts}.`
+    if (!mismatches.every(({ ts, update }) => isRounded(ts, update.entry.ts))) return
+    for (const { read, update, ts } of mismatches)
+      yield observed(
+        [read],
+        `${formatKeyValue(update)} has ts ${update.entry.ts}, but a read at ${formatTime(read.invokedAt)} returned ts ${ts}.`,
+      )
   },
 }
 

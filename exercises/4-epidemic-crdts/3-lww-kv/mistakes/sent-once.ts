@@ -3,39 +3,55 @@ import {
   findSearchToken,
   formatKeyValue,
   formatTime,
+  getStoreHistory,
   type Mistake,
-  step,
+  observed,
+  type Run,
 } from '#checks'
-import type { SentMessage } from '#trace'
-import { findPeersMissing, findWinners, storedUpdateAt } from '../checks/updates.ts'
+import { findPeersMissing, findWinners, getUpdates, storedUpdateAt } from '../checks/updates.ts'
 
 export const noRetransmission: Mistake = {
   slug: 'sent-once',
   title: 'No retransmission',
   cause: 'Each write is sent to the peers only once, so a dropped message is never recovered.',
   fix: 'Periodically send the store to a random peer with node.every(200, …). Later rounds then make up for lost messages.',
-  evidence(run) {
-    if (run.trace.end.kind !== 'finished') return undefined
+  *evidence(run, finding) {
+    if (run.trace.end.kind !== 'finished' || resendsOnTimer(run)) return
     for (const winner of findWinners(run)) {
       const token = findSearchToken(winner.value)
-      if (token === undefined) continue
+      if (token === undefined || (finding && finding.value !== winner.entryId)) continue
       for (const node of findPeersMissing(run, winner)) {
         const messages = findMessagesContaining(run, token, node)
         const last = messages.at(-1)
-        if (last === undefined || !messages.every(isDropped)) continue
+        if (last === undefined || messages.some(({ deliveries }) => deliveries.length > 0)) continue
+        const { src, at } = last.event
         // A sender that no longer has the entry can't resend it.
-        if (storedUpdateAt(run, last.event.src, winner.key) !== winner) continue
-        if (run.trace.plan.until - last.event.at < retryWindowMs) continue
-        return `At ${formatTime(last.event.at)}, ${step.sent(last, token).text} No node resent ${formatKeyValue(winner)} to ${node} before the run ended at ${formatTime(run.trace.plan.until)}.`
+        if (storedUpdateAt(run, src, winner.key) !== winner || run.trace.plan.until - at < retryWindowMs)
+          continue
+        yield observed(
+          [getStoreHistory(run).entryAt(src, winner.key)?.startEvent, last],
+          `At ${formatTime(at)}, ${src} sent ${formatKeyValue(winner)} to ${node}, and the message was dropped. No node sent it to ${node} again.`,
+        )
       }
     }
-    return undefined
   },
+  isRefutedBy: resendsOnTimer,
 }
 
 /** A program that retries would have done so within this time. */
 const retryWindowMs = 4000
 
-function isDropped({ deliveries, drops }: SentMessage): boolean {
-  return deliveries.length === 0 && drops.some(({ reason }) => reason === 'loss' || reason === 'cut')
+/** A program that retries and then gives up has a different bug. */
+function resendsOnTimer(run: Run): boolean {
+  const { plan, events } = run.trace
+  const tokens = getUpdates(run).flatMap(({ value }) => findSearchToken(value) ?? [])
+  return tokens.some((token) =>
+    plan.nodes.some((node) =>
+      findMessagesContaining(run, token, node).some(
+        ({ event }, index, all) =>
+          events[event.cause ?? -1]?.kind === 'timer' &&
+          all.findIndex((first) => first.event.src === event.src) < index,
+      ),
+    ),
+  )
 }

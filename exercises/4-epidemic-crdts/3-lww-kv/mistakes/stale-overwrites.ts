@@ -1,37 +1,32 @@
-import {
-  describeStoreChange,
-  findTriggeringSender,
-  formatOccurrences,
-  formatTime,
-  type Mistake,
-} from '#checks'
-import { isClient } from '#trace'
+import { findTriggeringSender, type Mistake, observed } from '#checks'
+import type { TraceEvent } from '#trace'
 import { formatEntry } from '../checks/entry-order.ts'
-import { findMergeDecisions, isIncomingOlder } from '../checks/merge-decisions.ts'
 import { findRegressions } from '../checks/stored-entries.ts'
-import { findTimestampMismatches } from '../checks/updates.ts'
+import { findStoredUpdates, findTimestampMismatches } from '../checks/updates.ts'
 
 export const staleOverwrites: Mistake = {
   slug: 'stale-overwrites',
   title: 'Stale gossip overwrites newer entries',
-  cause: "kv_merge compares entries but the gossip handler doesn't, so a lagging peer overwrites newer data.",
+  cause:
+    'Entries from peers are stored without being compared with the current entry, so a lagging peer overwrites newer data.',
   fix: 'Route writes, kv_merge and gossip through one function that keeps the newer entry.',
-  /** The same overwrite must happen repeatedly. With any consistent ordering, even a wrong one, it could happen only once. */
-  evidence(run) {
-    if (findTimestampMismatches(run).length > 0) return undefined
-    if (findMergeDecisions(run).some((decision) => isIncomingOlder(decision) && decision.isApplied))
-      return undefined
-    const overwrites = findRegressions(run).filter(({ winner, loser, event }) => {
-      const sender = findTriggeringSender(run, event)
-      return loser.entry.ts < winner.entry.ts && sender !== undefined && !isClient(sender)
-    })
-    for (const { winner, loser, event } of overwrites) {
-      const count = overwrites.filter(
-        (other) => other.event.node === event.node && other.winner === winner && other.loser === loser,
-      ).length
-      if (count > 1)
-        return `At ${formatTime(event.at)}, ${describeStoreChange(run, event).text} That entry has ts ${loser.entry.ts}, but it overwrote the newer ${formatEntry(winner.entry)} ${formatOccurrences(count)}.`
+  /** Gossip replaced the two entries in both directions, which no consistent ordering does, even a wrong one. */
+  *evidence(run) {
+    if (findTimestampMismatches(run).length > 0) return
+    const isFromPeer = (event: TraceEvent) =>
+      run.trace.plan.nodes.includes(findTriggeringSender(run, event) ?? '')
+    for (const { winner, loser, event } of findRegressions(run)) {
+      const hasReverse = run.trace.plan.nodes.some((node) =>
+        findStoredUpdates(run, node, winner.key).some(
+          (stored, index, all) =>
+            stored.update === winner && all[index - 1]?.update === loser && isFromPeer(stored.event),
+        ),
+      )
+      if (loser.entry.ts < winner.entry.ts && isFromPeer(event) && hasReverse)
+        yield observed(
+          [event],
+          `After a message from ${findTriggeringSender(run, event)}, ${event.node} replaced ${formatEntry(winner.entry)} with the older ${formatEntry(loser.entry)}.`,
+        )
     }
-    return undefined
   },
 }

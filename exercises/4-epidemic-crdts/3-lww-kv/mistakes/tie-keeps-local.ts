@@ -1,5 +1,5 @@
 import type { Mistake } from '#checks'
-import { detectTieRule, findMergeDecisions } from '../checks/merge-decisions.ts'
+import { detectTieRule } from '../checks/merge-rules.ts'
 
 export const tieKeepsLocal: Mistake = {
   slug: 'tie-keeps-local',
@@ -7,11 +7,5 @@ export const tieKeepsLocal: Mistake = {
   cause:
     'The node tests incoming.ts > current.ts with no tie-breaker. Replicas that receive tied entries in different orders diverge permanently.',
   fix: 'On equal timestamps, let the higher node ID win.',
-  evidence: (run) => detectTieRule(run, { acceptsWinner: false, acceptsLoser: false }),
-  /** If newer entries are rejected too, the bug isn't about ties. */
-  isRefutedBy: (run) =>
-    findMergeDecisions(run).some(
-      ({ current, incoming, isOnlyEntry, isApplied }) =>
-        isOnlyEntry && !isApplied && incoming.ts > current.ts,
-    ),
+  evidence: (run) => detectTieRule(run, () => false),
 }

@@ -1,5 +1,5 @@
 import type { Mistake } from '#checks'
-import { detectTieRule } from '../checks/merge-decisions.ts'
+import { detectTieRule } from '../checks/merge-rules.ts'
 
 export const tieTakesRemote: Mistake = {
   slug: 'tie-takes-remote',
@@ -7,5 +7,5 @@ export const tieTakesRemote: Mistake = {
   cause:
     'The node tests incoming.ts >= current.ts with no tie-breaker. Replicas that receive tied entries in different orders diverge, then keep swapping entries.',
   fix: 'On equal timestamps, let the higher node ID win.',
-  evidence: (run) => detectTieRule(run, { acceptsWinner: true, acceptsLoser: true }),
+  evidence: (run) => detectTieRule(run, () => true),
 }

@@ -1,21 +1,28 @@
-import { formatValue, type Mistake } from '#checks'
-import { findMergeDecisions, formatDecision, isIncomingOlder } from '../checks/merge-decisions.ts'
-import { getMergeEntries } from '../checks/updates.ts'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { findMismatch, isOlder, isStoredAfter, runReferenceModel } from '../checks/isolated-replies.ts'
+import { findFirstMismatch } from '../checks/merge-rules.ts'
 
 export const updatedCountsAll: Mistake = {
   slug: 'updated-counts-all',
   title: '"updated" counts every entry',
   cause: '"updated" counts the entries in the request instead of the keys that changed.',
   fix: 'Have the merge function return true when it stores an entry. Count the calls that return true.',
-  evidence(run) {
-    const merges = run.index.operations.filter(({ reply }) => reply?.body.type === 'kv_merge_ok')
-    if (merges.some(({ request, reply }) => reply?.body.updated !== getMergeEntries(request).length))
-      return undefined
-    // Require a strictly older entry, because miscounting only ties is a different bug.
-    const rejected = findMergeDecisions(run).find(
-      (decision) => isIncomingOlder(decision) && !decision.isApplied,
+  /** Every reply is correct, except that `updated` is always the number of entries. */
+  *evidence(run) {
+    const fits = runReferenceModel(run).every((result) =>
+      result.operation.request.type === 'kv_merge'
+        ? result.operation.reply?.body.updated === result.merges.length
+        : findMismatch(result) === undefined,
     )
-    if (rejected === undefined) return undefined
-    return `${formatDecision(rejected)} It still replied with updated: ${formatValue(rejected.update.operation.reply?.body.updated)}. In every reply, "updated" was the number of entries in the request.`
+    const failure = findFirstMismatch(run)
+    // Require a strictly older entry, because miscounting only ties is a different bug.
+    const older = failure?.merges.find(isOlder)
+    if (!fits || failure === undefined || older === undefined) return
+    const { operation, merges } = failure
+    if (!isStoredAfter(run, operation, older.key, older.current)) return
+    yield observed(
+      [operation],
+      `At ${formatTime(operation.invokedAt)}, ${operation.node} replied updated: ${merges.length}, the number of entries in the request. It had rejected the older entry for ${formatValue(older.key)}.`,
+    )
   },
 }

@@ -41,9 +41,15 @@ export const script: HistoryRequest[] = [
   read('nested'),
   read('unwritten'),
   merge(),
-  // An older entry, a newer one, and a duplicate.
+  // An older entry.
   merge(['x', entry('old', past, 'n2')]),
   read('x'),
+  // The higher node ID, as a string, breaks ties regardless of the value.
+  ...Object.entries({ n3: 'first', n8: 'other', n6: 'zzz', n9: 'a', n10: 'ten' }).flatMap(([node, value]) => [
+    merge(['t', entry(value, 7, node)]),
+    read('t'),
+  ]),
+  // A newer entry, and a duplicate.
   merge(['x', entry('new', future, 'n2')]),
   read('x'),
   merge(['x', entry('new', future, 'n2')]),
@@ -65,6 +71,7 @@ export const script: HistoryRequest[] = [
   // The same value with a higher timestamp or node ID counts as an update.
   merge(['m1', entry(1, 6, 'n2')]),
   merge(['m1', entry(1, 6, 'n3')]),
+  merge(['m1', entry(1, 6, 'n2')]),
   read('m1'),
   // Timestamps must be compared numerically, at full precision.
   merge(['ts', { value: 'nine', ts: 9, node: 'n2' }]),
@@ -72,16 +79,6 @@ export const script: HistoryRequest[] = [
   merge(['ts', { value: 'later', ts: 10.000001, node: 'n2' }]),
   merge(['ts', { value: 'not yet', ts: 10.0000005, node: 'n2' }]),
   read('ts'),
-  // The higher node ID breaks ties, regardless of the value.
-  merge(['t', entry('same', 7, 'n3')]),
-  merge(['t', entry('same', 7, 'n5')]),
-  merge(['t', entry('same', 7, 'n3')]),
-  merge(['t', entry('other', 7, 'n8')]),
-  read('t'),
-  merge(['t', entry('zzz', 7, 'n6')]),
-  read('t'),
-  merge(['t', entry('a', 7, 'n9')]),
-  read('t'),
   // 0 is a valid timestamp.
   merge(
     ['zero', { value: 'first', ts: 0, node: 'n4' }],

@@ -11,7 +11,7 @@ import type { Json } from '#trace'
 import { entry, merge, read } from './script.ts'
 
 /** Node IDs to put in entries. They don't have to belong to the cluster. */
-const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8', 'n9']
+const nodes = ['n1', 'n2', 'n3', 'n8', 'n9', 'n10', 'n11', 'n20', 'n100']
 
 /** Mixed types, to catch programs that break ties by value instead of node ID. */
 const values: Json[] = ['z', 'a', '', '10', -1, 0, 9, 10, 0.5, [], [9], false, null, true, {}, { a: 3, b: 1 }]

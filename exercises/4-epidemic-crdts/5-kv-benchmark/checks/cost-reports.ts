@@ -1,19 +1,20 @@
 import {
+  describeStoreChange,
+  describeWrite,
   type Finding,
   failRequest,
   formatNumber,
-  formatTime,
   formatValue,
   getStoreHistory,
   holds,
   memoizePerRun,
   pluralize,
   type Run,
-  type Violation,
+  type Step,
+  step,
 } from '#checks'
 import {
   type Body,
-  type EventOf,
   isForward,
   isToOtherNode,
   type Operation,
@@ -29,7 +30,7 @@ const counterDescriptions = {
   keys_stored: 'keys it stores',
 }
 
-type Counter = keyof typeof counterDescriptions
+export type Counter = keyof typeof counterDescriptions
 
 /** A node's reply to `bench_report`, with the true counts from the trace. */
 export type CostReport = {
@@ -42,9 +43,6 @@ export type CostReport = {
   min: Record<Counter, number>
   max: Record<Counter, number>
 }
-
-/** A per-node counter's value as of the given event. */
-type RunningCount = (node: string, eventId: number) => number
 
 /** Rounding allowances for `msgs_per_write`. The larger one applies. */
 const relativeTolerance = 0.01
@@ -71,91 +69,84 @@ export const getReports = memoizePerRun((run) => {
   })
 })
 
+const maxEventsShown = 3
+
+export function findWrongCounter({ reported, min, max }: CostReport): Counter | undefined {
+  return (Object.keys(counterDescriptions) as Counter[]).find((field) => {
+    const actual = reported[field]
+    return !Number.isInteger(actual) || Number(actual) < min[field] || Number(actual) > max[field]
+  })
+}
+
 /** Reported counters must match the trace exactly, and `msgs_per_write` must match up to rounding. */
 export function checkCostReports(run: Run): Finding {
   for (const report of getReports(run)) {
-    const { reported, min, max } = report
-    for (const field of Object.keys(counterDescriptions) as Counter[]) {
+    const { operation, node, reported, min } = report
+    const failField = (field: string, expected: number, explanation: string, steps: Step[] = []) => {
       const actual = reported[field]
-      if (Number.isInteger(actual) && Number(actual) >= min[field] && Number(actual) <= max[field]) continue
-      return failField(report, field, min[field], `the number of ${counterDescriptions[field]}`)
+      const message = `${node} reported ${field}: ${formatValue(actual)}${typeof actual === 'string' ? ', which is a string' : ''}. Expected ${formatNumber(expected)}, ${explanation}.`
+      return failRequest(operation, { reason: toReason(field), message, expected, actual, steps })
     }
+    const field = findWrongCounter(report)
+    if (field !== undefined)
+      return failField(
+        field,
+        min[field],
+        `the number of ${counterDescriptions[field]}`,
+        listCounted(run, report, field),
+      )
     const writes = Number(reported.total_writes)
     const messages = Number(reported.total_gossip_msgs)
     const ratio = writes === 0 ? 0 : messages / writes
     const tolerance = writes === 0 ? 0 : Math.max(relativeTolerance * ratio, absoluteTolerance)
     const actual = reported.msgs_per_write
-    if (typeof actual === 'number' && Math.abs(actual - ratio) <= tolerance) continue
-    return failField(
-      report,
-      'msgs_per_write',
-      ratio,
-      `for ${pluralize(messages, 'message')} and ${pluralize(writes, 'write')}`,
-    )
+    if (typeof actual !== 'number' || Math.abs(actual - ratio) > tolerance)
+      return failField(
+        'msgs_per_write',
+        ratio,
+        `for ${pluralize(messages, 'message')} and ${pluralize(writes, 'write')}`,
+      )
   }
   return holds
 }
 
-function failField(
-  { operation, node, reported }: CostReport,
-  field: Counter | 'msgs_per_write',
-  expected: number,
-  explanation: string,
-): Violation {
-  return failRequest(operation, {
-    reason: `wrong-${field.replaceAll('_', '-')}`,
-    message: `${node} reported ${field}: ${formatValue(reported[field])}. Expected ${formatNumber(expected)}, ${explanation}.`,
-    expected,
-    actual: reported[field],
-  })
+export function toReason(field: string): string {
+  return `wrong-${field.replaceAll('_', '-')}`
 }
+
+/** The last few events that the workbench counted, and a total for the rest. */
+function listCounted(run: Run, { node, received }: CostReport, field: Counter): Step[] {
+  const history = getStoreHistory(run)
+  const sends = findSends(run, isForward).filter(({ event }) => event.src === node && event.id < received.id)
+  const counted = {
+    total_writes: getWrites(run)
+      .filter((write) => write.node === node && write.received.id < received.id)
+      .map((write) => describeWrite(write)),
+    total_gossip_msgs: sends.map((message) => step.sent(message)),
+    keys_stored: history.observedKeys
+      .flatMap((key) => history.entryAt(node, key, received.id) ?? [])
+      .map(({ startEvent }) => describeStoreChange(run, startEvent)),
+  }[field].sort((a, b) => a.at - b.at)
+  if (counted.length <= maxEventsShown) return counted
+  const types = sends.map(({ event }) => event.body.type)
+  const byType = [...new Set(types)].map(
+    (type) => `${types.filter((other) => other === type).length} × "${type}"`,
+  )
+  const summary = field === 'total_gossip_msgs' ? byType.join(', ') : counted.length
+  const total = `For ${field}, the workbench counted ${summary}. The last ${maxEventsShown} are shown above.`
+  return [...counted.slice(-maxEventsShown), step.note(received.at, total, { node })]
+}
+
+function findSends({ index }: Run, matches: (message: SentMessage) => boolean): SentMessage[] {
+  return index.serverMessages.filter(isToOtherNode).filter(matches)
+}
+
+/** A per-node counter's value as of the given event. */
+export type RunningCount = (node: string, eventId: number) => number
 
 /** Counts the matching messages that a node sent to other nodes. Calls `matches` once per message, in order. */
-export function createSendCounter({ index }: Run, matches: (message: SentMessage) => boolean): RunningCount {
-  const idsBySender = new Map<string, number[]>()
-  for (const { event } of index.serverMessages.filter(isToOtherNode).filter(matches)) {
-    const ids = idsBySender.get(event.src) ?? []
-    ids.push(event.id)
-    idsBySender.set(event.src, ids)
-  }
-  return (node, eventId) => (idsBySender.get(node) ?? []).findLastIndex((id) => id < eventId) + 1
-}
-
-/** Like `createSendCounter`, but skips replies and counts messages with the same key only once. */
-export function createDistinctSendCounter(
-  run: Run,
-  getKey: (event: EventOf<'send'>) => string,
-): RunningCount {
-  const seen = new Set<string>()
-  return createSendCounter(run, (message) => {
-    const key = `${message.event.src} ${getKey(message.event)}`
-    if (!isForward(message) || seen.has(key)) return false
-    seen.add(key)
-    return true
-  })
-}
-
-/**
- * Tests the hypothesis that the program computes `field` as `wrongCount`. If every report fits it and at least one is
- * wrong, returns evidence that cites the report with the largest error.
- */
-export function detectMiscount(
-  run: Run,
-  field: Counter,
-  wrongCount: RunningCount,
-  description: string,
-): string | undefined {
-  let evidence: string | undefined
-  let largestError = 0
-  for (const { node, received, replied, reported, min, max } of getReports(run)) {
-    const actual = reported[field]
-    if (typeof actual !== 'number') return undefined
-    if (actual < wrongCount(node, received.id) || actual > wrongCount(node, replied.id)) return undefined
-    const expected = actual < min[field] ? min[field] : Math.min(actual, max[field])
-    const error = Math.abs(actual - expected)
-    if (error <= largestError) continue
-    largestError = error
-    evidence = `At ${formatTime(received.at)}, ${node} reported ${field}: ${formatNumber(actual)} instead of ${formatNumber(expected)}. Every report ${description}.`
-  }
-  return evidence
+export function createSendCounter(run: Run, matches: (message: SentMessage) => boolean): RunningCount {
+  const ids = new Map(run.trace.plan.nodes.map((node): [string, number[]] => [node, []]))
+  for (const { event } of findSends(run, matches)) ids.get(event.src)?.push(event.id)
+  return (node, eventId) => (ids.get(node) ?? []).findLastIndex((id) => id < eventId) + 1
 }

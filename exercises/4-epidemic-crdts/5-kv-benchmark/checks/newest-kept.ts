@@ -1,4 +1,5 @@
 import {
+  describeDeparture,
   describeStoreChange,
   describeWrite,
   explainMissingWrite,
@@ -41,16 +42,20 @@ function findRevert(run: Run): Violation | undefined {
     const [original] = history.spansOfEntry(node, span)
     if (original === undefined || original === span) continue
     const replacement = history.entryAt(node, span.key, id)
-    const removal = replacement?.startEvent ?? original.endEvent
+    const trigger = run.trace.events[span.startEvent.cause ?? -1]
+    const before = formatKeyValue(replacement)
+    const states = { before, after: formatKeyValue(span), expected: `${before} or a newer value` }
+    const isInput = trigger?.kind === 'deliver' || trigger?.kind === 'timer'
+    const departure = isInput
+      ? describeDeparture(run, trigger, states)
+      : [describeStoreChange(run, span.startEvent)]
     return fail({
       reason: 'value-reverted',
       message: `${node} went from ${formatKeyValue(replacement)} back to ${formatKeyValue(span)}. A replaced value must never return.`,
       value: span.entryId,
       expected: replacement?.value,
       actual: span.value,
-      steps: [original.startEvent, removal, span.startEvent].map(
-        (event) => event && event.kind !== 'crash' && describeStoreChange(run, event),
-      ),
+      steps: [describeStoreChange(run, original.startEvent), ...departure],
     })
   }
   return undefined

@@ -1,5 +1,6 @@
 import type { Mistake } from '#checks'
-import { createSendCounter, detectMiscount } from '../checks/cost-reports.ts'
+import { createSendCounter } from '../checks/cost-reports.ts'
+import { detectMiscount } from '../checks/miscounts.ts'
 
 export const countsRepliesAsGossip: Mistake = {
   slug: 'counts-answers-as-gossip',
@@ -7,9 +8,7 @@ export const countsRepliesAsGossip: Mistake = {
   cause:
     'The node wrongly counts its replies to other nodes in total_gossip_msgs. Both handler return values and node.reply calls are replies.',
   fix: "Count only calls to node.send and node.rpc. Messages with an in_reply_to don't count.",
-  supersedes: ['counts-received'],
-  evidence(run) {
-    const countAll = createSendCounter(run, () => true)
-    return detectMiscount(run, 'total_gossip_msgs', countAll, 'included replies')
-  },
+  ...detectMiscount('total_gossip_msgs', (run) => ({
+    'messages it sent, including replies': createSendCounter(run, () => true),
+  })),
 }

@@ -1,37 +1,31 @@
-import { formatNumber, formatTime, getStoreHistory, type Mistake, pluralize, type Run } from '#checks'
-import { getReports } from '../checks/cost-reports.ts'
-import { getWrites } from '../checks/writes.ts'
+import { getStoreHistory, type Mistake, observed, pluralize } from '#checks'
+import { type CostReport, getReports } from '../checks/cost-reports.ts'
+import { findWrite } from '../checks/writes.ts'
 
 export const countsGossipedWrites: Mistake = {
   slug: 'counts-gossiped-writes',
   title: 'Replicated writes counted as client writes',
   cause:
-    'The node wrongly increments total_writes when a write arrives by gossip. The cluster then counts each write at least once per replica, which understates the cost per write.',
+    'The node wrongly increments its write counter when a write arrives by gossip. The cluster then counts each write at least once per replica, which understates the cost per write.',
   fix: 'Increment total_writes only when a client sends bench_write. Replicate writes with a different message type.',
-  /** `total_writes` grew between two reports while the node received only replicated writes. */
-  evidence(run) {
-    const reports = getReports(run)
-    const undercounts = reports.some(({ reported, min }) => Number(reported.total_writes) < min.total_writes)
-    const countsKeys = reports.every(({ reported, min }) => reported.total_writes === min.keys_stored)
-    if (undercounts || countsKeys) return undefined
-    for (const [index, { node, received, reported, max }] of reports.entries()) {
-      const previous = reports.slice(0, index).findLast((report) => report.node === node)
-      if (max.total_writes !== (previous?.min.total_writes ?? 0)) continue
-      const before = Number(previous?.reported.total_writes ?? 0)
-      const after = Number(reported.total_writes)
-      const replicated = countReplicatedWrites(run, node, previous?.replied.id ?? 0, received.id)
-      if (replicated === 0 || after - before < replicated) continue
-      return `Between ${formatTime(previous?.received.at ?? 0)} and ${formatTime(received.at)}, ${node} received no client writes and stored ${pluralize(replicated, 'write')} from other nodes. Its total_writes went from ${formatNumber(before)} to ${formatNumber(after)}.`
-    }
-    return undefined
+  /** Every report counts at least the client writes plus the replicated ones. */
+  *evidence(run, finding) {
+    const countReplicated = ({ node, received }: CostReport) =>
+      getStoreHistory(run).allSpans.filter(
+        (span) =>
+          span.startEvent.node === node &&
+          span.startEvent.id < received.id &&
+          findWrite(run, span)?.node !== node,
+      ).length
+    const fits = (report: CostReport) =>
+      Number(report.reported.total_writes) >= report.min.total_writes + countReplicated(report)
+    // One counter often serves as both total_writes and write_id.
+    if (finding && !['wrong-total-writes', 'wrong-write-id'].includes(finding.reason)) return
+    if (!getReports(run).every(fits)) return
+    for (const wrong of getReports(run).filter((report) => countReplicated(report) > 0))
+      yield observed(
+        [wrong.operation],
+        `${wrong.node} reported total_writes: ${wrong.reported.total_writes} after ${pluralize(wrong.min.total_writes, 'client write')} and ${pluralize(countReplicated(wrong), 'write')} from other nodes.`,
+      )
   },
-}
-
-function countReplicatedWrites(run: Run, node: string, fromId: number, toId: number): number {
-  const remoteWrites = getWrites(run).filter((write) => write.node !== node)
-  const remoteIds = new Set(remoteWrites.map(({ entryId }) => entryId))
-  return getStoreHistory(run).allSpans.filter(
-    ({ startEvent, entryId }) =>
-      startEvent.node === node && startEvent.id > fromId && startEvent.id < toId && remoteIds.has(entryId),
-  ).length
 }

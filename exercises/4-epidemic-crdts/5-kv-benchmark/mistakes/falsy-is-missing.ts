@@ -1,4 +1,4 @@
-import { formatKeyValue, formatTime, isKeyNotFound, type Mistake } from '#checks'
+import { formatKeyValue, formatTime, isKeyNotFound, type Mistake, observed } from '#checks'
 import { requestTypes } from '../bounds.ts'
 import { getWrites } from '../checks/writes.ts'
 
@@ -8,8 +8,7 @@ export const falsyIsMissing: Mistake = {
   cause:
     'The node tests for a key with something like if (!value). But 0, "", false and null are valid values.',
   fix: 'Test whether the key exists: use store.has(key), or compare the whole entry with undefined.',
-  supersedes: ['own-keys-only'],
-  evidence(run) {
+  *evidence(run) {
     const writes = getWrites(run).filter(({ acknowledged }) => acknowledged !== undefined)
     const reads = run.index.operations.filter(({ request }) => request.type === requestTypes.readType)
     const misses = reads.filter(isKeyNotFound).flatMap((read) => {
@@ -19,9 +18,11 @@ export const falsyIsMissing: Mistake = {
       )
       return write === undefined ? [] : [{ read, write }]
     })
-    const [first] = misses
-    if (first === undefined || misses.some(({ write }) => Boolean(write.value))) return undefined
-    const { read, write } = first
-    return `${write.node} acknowledged ${formatKeyValue(write)}, written at ${formatTime(write.received.at)}, but returned error 20 for that key at ${formatTime(read.invokedAt)}.`
+    if (misses.some(({ write }) => Boolean(write.value))) return
+    for (const { read, write } of misses)
+      yield observed(
+        [write.operation, read],
+        `${write.node} acknowledged ${formatKeyValue(write)}, but returned error 20 for that key at ${formatTime(read.invokedAt)}.`,
+      )
   },
 }

@@ -89,12 +89,16 @@ describe('scenarios', () => {
   })
 
   it.each<[string, LwwStoreOverrides, string]>([
-    ['gossips entries without node IDs', { selectEntries: stripNodeIds }, 'same-moment'],
-    ['gossips only every 6 s', { everyMs: 6000 }, 'same-moment'],
-    ['delays replies by 1 s', { replyDelayMs: 1000 }, 'three'],
+    ['gossips entries without node IDs', { selectEntries: stripNodeIds }, 'generated'],
+    ['gossips only every 6 s', { everyMs: 6000 }, 'in-flight'],
+    ['delays replies by 1 s', { replyDelayMs: 1000 }, 'generated'],
     ['applies gossip without comparing', { shouldReplaceFromPeer: () => true }, 'behind'],
-    ['uses only the wall clock', { nextTimestamp: (now) => now }, 'three'],
-    ['uses a counter as the timestamp', { nextTimestamp: (_, current) => (current?.ts ?? 0) + 1 }, 'three'],
+    ['uses only the wall clock', { nextTimestamp: (now) => now }, 'generated'],
+    [
+      'uses a counter as the timestamp',
+      { nextTimestamp: (_, current) => (current?.ts ?? 0) + 1 },
+      'generated',
+    ],
   ])('catch a replicated store that %s', (_, overrides, scenario) => {
     expect(gradeStore(overrides, [scenario])).not.toEqual([])
   })

@@ -79,10 +79,11 @@ describe('stale overwrites', () => {
     kvMerge(20 * index + 10, 'n1', createEntry(20 - index, index)),
   )
 
-  it('detects arrival-order-wins when every merge overwrites, given more than two overwrites', () => {
+  it('detects arrival-order-wins when every merge overwrites, but not if one is rejected', () => {
     const overwrites: LwwStoreOverrides = { shouldReplace: () => true }
     expect(diagnoseIsolated({ ...overwrites, ...countsAll }, newestFirst)).toEqual(['arrival-order-wins'])
-    expect(diagnoseIsolated(overwrites, newestFirst.slice(0, 3))).toEqual([])
+    const rejectsOne: LwwStoreOverrides = { shouldReplace: (_, { value }) => value !== 4 }
+    expect(diagnoseIsolated(rejectsOne, newestFirst)).toEqual([])
   })
 
   it('detects stale-overwrites when gossip repeatedly overwrites a newer entry', () => {

@@ -3,6 +3,7 @@ import { checkCostReports } from '../../../../exercises/4-epidemic-crdts/5-kv-be
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
 import { detectDivisionByZero } from '../../../../lib/grading/checks/mistakes/division-by-zero.ts'
 import omitsSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/leaves-out-a-kind.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import {
   type KvStoreOverrides,
   type KvStoreStats,
@@ -34,6 +35,15 @@ const withReport = (overrideReport: (stats: KvStoreStats) => object): KvStoreOve
 describe('checkCostReports', () => {
   it('counts retries but not replies', () => {
     expect(check({})).toEqual({ kind: 'holds' })
+  })
+
+  it('lists the messages that it counted', () => {
+    const { steps } = expectFailure(check(withReport(() => ({ total_gossip_msgs: 0 }))))
+    const sends = steps.filter(({ link }) => link !== undefined)
+    expect(sends.map(({ link }) => link)).toEqual([
+      { from: 'n1', to: 'n2' },
+      { from: 'n1', to: 'n3' },
+    ])
   })
 
   it('ignores messages that a node sends to itself', () => {
@@ -98,18 +108,15 @@ describe('counting mistakes', () => {
       denominatorType: storeRequests.writeType,
     }
     const dividesByZero = withReport(({ writes, sent }) => ({ msgs_per_write: sent / writes }))
-    expect(detectDivisionByZero(runStore(dividesByZero), ratio)).toBeDefined()
-    expect(
-      detectDivisionByZero(runStore(withReport(() => ({ msgs_per_write: '0.00' }))), ratio),
-    ).toBeUndefined()
+    expect([...detectDivisionByZero(runStore(dividesByZero), ratio)]).not.toEqual([])
+    expect([
+      ...detectDivisionByZero(runStore(withReport(() => ({ msgs_per_write: '0.00' }))), ratio),
+    ]).toEqual([])
   })
 
   it('distinguishes an uncounted message type from a constant ratio', () => {
-    const diagnose = (name: string) => {
-      const run = simulateProgram(omitsSummaries, buildScenarioPlan(grader, name))
-      return ['leaves-out-a-kind', 'constant-report'].map((slug) => findEvidence(slug, run))
-    }
-    expect(diagnose('replicas-5')).toEqual([undefined, undefined])
-    expect(diagnose('replicas-5-loss')).toEqual([expect.stringContaining('summary'), undefined])
+    const run = simulateProgram(omitsSummaries, buildScenarioPlan(grader, 'replicas-5-loss'))
+    expect(findEvidence('leaves-out-a-kind', run)).toBeDefined()
+    expect(findEvidence('constant-report', run)).toBeUndefined()
   })
 })
