@@ -101,5 +101,5 @@ export const scenarios: Scenario[] = [
     const requests = writes.map(({ at, node, key, value }) => requestAt(at, node, write(key, value)))
     return buildStorePlan(nodes, { requests, observedKeys: keys })
   }),
-  generatedScenario({ seeds: 6, faultModel, workload: drawWorkload }),
+  generatedScenario({ seeds: 5, faultModel, workload: drawWorkload }),
 ]

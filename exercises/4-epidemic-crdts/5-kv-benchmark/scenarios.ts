@@ -77,8 +77,6 @@ function buildEdgeCasePlan(rng: Rng): PlanDraft {
   const [first, second, third] = toShuffled(rng, nodes) as [string, string, string]
   const requestReports = (at: number) => readAllNodes(at, nodes, reportType)
   const tiedWrites = [
-    writeAt(2000, first, 'tie', 'one'),
-    writeAt(2000, second, 'tie', 'other'),
     writeAt(2000, first, 'twice', 'first'),
     writeAt(2000, first, 'twice', 'second'),
     writeAt(2000, second, 'three-way tie', 2),

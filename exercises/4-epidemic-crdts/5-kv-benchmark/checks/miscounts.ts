@@ -38,7 +38,7 @@ export function detectMiscount(
       const { operation, node, received, reported, min } = report
       yield observed(
         [operation],
-        `At ${formatTime(received.at)}, ${node} reported ${field}: ${reported[field]} instead of ${min[field]}. That is the number of ${description}.`,
+        `At ${formatTime(received.at)}, ${node} reported ${field}: ${reported[field]} instead of ${min[field]}. The reported value is the number of ${description}.`,
       )
     },
     isRefutedBy: (run) => findWrongReport(run, field, undefined) !== undefined && findFit(run) === undefined,

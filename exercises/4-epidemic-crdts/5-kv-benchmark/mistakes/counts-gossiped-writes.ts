@@ -1,6 +1,7 @@
-import { getStoreHistory, type Mistake, observed, pluralize } from '#checks'
-import { type CostReport, getReports } from '../checks/cost-reports.ts'
-import { findWrite } from '../checks/writes.ts'
+import { formatValue, getStoreHistory, type Mistake, observed, pluralize } from '#checks'
+import type { TracePoint } from '#trace'
+import { getReports, toReason } from '../checks/cost-reports.ts'
+import { findWrite, getWrites } from '../checks/writes.ts'
 
 export const countsGossipedWrites: Mistake = {
   slug: 'counts-gossiped-writes',
@@ -10,22 +11,25 @@ export const countsGossipedWrites: Mistake = {
   fix: 'Increment total_writes only when a client sends bench_write. Replicate writes with a different message type.',
   /** Every report counts at least the client writes plus the replicated ones. */
   *evidence(run, finding) {
-    const countReplicated = ({ node, received }: CostReport) =>
-      getStoreHistory(run).allSpans.filter(
-        (span) =>
-          span.startEvent.node === node &&
-          span.startEvent.id < received.id &&
-          findWrite(run, span)?.node !== node,
-      ).length
-    const fits = (report: CostReport) =>
-      Number(report.reported.total_writes) >= report.min.total_writes + countReplicated(report)
+    const countReplicated = ({ node, received }: { node: string; received: TracePoint }) =>
+      getStoreHistory(run)
+        .allSpans.filter(({ startEvent }) => startEvent.node === node && startEvent.id < received.id)
+        .filter((span) => findWrite(run, span)?.node !== node).length
+    const reports = getReports(run)
+    const excess = reports.map(({ reported, min }) => Number(reported.total_writes) - min.total_writes)
+    if (!excess.some((count) => count > 0)) return
+    if (reports.some((report, index) => Number(excess[index]) < countReplicated(report))) return
     // One counter often serves as both total_writes and write_id.
-    if (finding && !['wrong-total-writes', 'wrong-write-id'].includes(finding.reason)) return
-    if (!getReports(run).every(fits)) return
-    for (const wrong of getReports(run).filter((report) => countReplicated(report) > 0))
+    const field = finding?.reason === 'wrong-write-id' ? 'write_id' : 'total_writes'
+    if (finding && finding.reason !== toReason(field)) return
+    for (const request of field === 'write_id' ? getWrites(run) : reports) {
+      const { operation, node } = request
+      const count = countReplicated(request)
+      if (count === 0 || (finding && finding.at !== operation.invokedAt)) continue
       yield observed(
-        [wrong.operation],
-        `${wrong.node} reported total_writes: ${wrong.reported.total_writes} after ${pluralize(wrong.min.total_writes, 'client write')} and ${pluralize(countReplicated(wrong), 'write')} from other nodes.`,
+        [operation],
+        `${node} had stored ${pluralize(count, 'write')} from other nodes when it replied ${field}: ${formatValue(operation.reply?.body[field])}. Reports in this run counted too many writes.`,
       )
+    }
   },
 }

@@ -19,12 +19,7 @@ const expectWrite = (key: string, value: Json, id: number): ScriptStep => ({
 })
 const expectRead = (key: string, value: Json): ScriptStep => ({
   request: { type: 'bench_read', key },
-  expect: (reply) =>
-    reply.type === 'bench_read_ok' &&
-    JSON.stringify(reply.value) === JSON.stringify(value) &&
-    !hasExtraFields(reply)
-      ? undefined
-      : `expected ${JSON.stringify({ type: 'bench_read_ok', value })}`,
+  expect: { type: 'bench_read_ok', value },
 })
 const expectMissing = (key: string): ScriptStep => ({
   request: { type: 'bench_read', key },
@@ -34,23 +29,14 @@ const expectMissing = (key: string): ScriptStep => ({
 const expectReport = (writes: number, keys: number): ScriptStep => ({
   request: { type: 'bench_report' },
   expect({ convergence_ms: _optional, ...reply }) {
-    const expected = {
-      type: 'bench_report_ok',
-      total_writes: writes,
-      total_gossip_msgs: 0,
-      msgs_per_write: 0,
-      keys_stored: keys,
-    }
+    const counts = { total_writes: writes, total_gossip_msgs: 0, msgs_per_write: 0, keys_stored: keys }
+    const expected = { type: 'bench_report_ok', ...counts }
     const mismatch = Object.entries(expected).find(([field, value]) => reply[field] !== value)
     return mismatch === undefined
       ? undefined
       : `expected "${mismatch[0]}" to be ${JSON.stringify(mismatch[1])}`
   },
 })
-
-function hasExtraFields(reply: object): boolean {
-  return Object.keys(reply).length > 2
-}
 
 /** Runs on a single node, so the gossip counters stay at 0. */
 export const script: ScriptStep[] = [

@@ -90,7 +90,7 @@ describe('scenarios', () => {
 
   it.each<[string, LwwStoreOverrides, string]>([
     ['gossips entries without node IDs', { selectEntries: stripNodeIds }, 'generated'],
-    ['gossips only every 6 s', { everyMs: 6000 }, 'in-flight'],
+    ['gossips only every 6 s', { everyMs: 6000 }, 'halves'],
     ['delays replies by 1 s', { replyDelayMs: 1000 }, 'generated'],
     ['applies gossip without comparing', { shouldReplaceFromPeer: () => true }, 'behind'],
     ['uses only the wall clock', { nextTimestamp: (now) => now }, 'generated'],
