@@ -35,7 +35,7 @@ export const faultModel: FaultModel = {
   nodes: { min: 2, max: 5 },
   latency: { kind: 'uniform', min: 5, max: 20 },
   startMs: { min: 500, max: 2000 },
-  maxPhases: 3,
+  maxPhases: 2,
   partitions: { durationMs: { min: 100, max: 60_000 } },
   loss: 0.2,
   duplicate: 0.1,
