@@ -34,6 +34,7 @@ export function findEvidence(mistake: Mistake, failure: RunFailure): Evidence | 
   // A run that crashed or hung stops mid-handler, so a missing event in it proves nothing.
   const { kind } = run.trace.end
   if (kind !== 'finished' && kind !== 'capped' && mistake.explainsCrashes !== true) return undefined
+  if (mistake.reasons?.includes(finding?.reason ?? '') === false) return undefined
   const isRelevant = relevanceTests.get(failure) ?? createRelevanceTest(run, finding)
   relevanceTests.set(failure, isRelevant)
   for (const evidence of mistake.evidence(run, finding)) if (isRelevant(evidence)) return evidence

@@ -136,6 +136,8 @@ export type Mistake = {
    * on display (see `createRelevanceTest`). `finding` is undefined if the run ended abnormally.
    */
   evidence(run: Run, finding?: Violation): Iterable<Evidence>
+  /** Limits the mistake to failed checks with one of these reason codes. Without it, any failure qualifies. */
+  reasons?: string[]
   /** Rules the mistake out. Called on every failing run once one of them has evidence. */
   isRefutedBy?(run: Run): boolean
   /** Also calls `evidence` on runs in which the program threw or hung. */
