@@ -1,3 +1,4 @@
+import { isStoppedAtBudget } from '../../simulator/trace/event.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
 import type { Finding, Violation } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
@@ -101,6 +102,11 @@ export function isRequiredFailure({ check, finding }: RunEvaluation['findings'][
 /** Whether the run ended abnormally or failed a required check. */
 export function hasFailed({ run, findings }: RunEvaluation): boolean {
   return run.trace.end.kind !== 'finished' || findings.some(isRequiredFailure)
+}
+
+/** Whether the run was stopped at its `messageBudget`, and a failed check reports that. Such an end isn't fatal. */
+export function isOverBudget({ run: { trace }, findings }: RunEvaluation): boolean {
+  return isStoppedAtBudget(trace.end) && findings.some(isRequiredFailure)
 }
 
 /** Smallest first. Ties keep their order, because graders list their simplest scenarios first. */

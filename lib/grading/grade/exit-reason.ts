@@ -75,6 +75,8 @@ function describeCap(cap: CapName, limit: number): string {
   switch (cap) {
     case 'messages':
       return `a message storm: more than ${max} messages were sent in one run`
+    case 'message-budget':
+      return `the nodes exceeded their budget of ${max} messages`
     case 'repeats':
       return 'a message storm stalled the simulated clock'
     case 'events':

@@ -9,6 +9,7 @@ import {
   type FailedCheck,
   type FailingRun,
   hasFailed,
+  isOverBudget,
   sortBySize,
   summarizeCheck,
 } from './evaluate.ts'
@@ -26,6 +27,8 @@ export class ResultCollector {
   readonly #tallies: Map<string, CheckTally>
   readonly #failedRuns: Run[] = []
   #featuredFailure: FeaturedFailure | undefined
+  /** A run that exceeds its message budget is the last one, because the remaining runs would be as expensive. */
+  #isOverBudget = false
   metrics: { [name: string]: number } = {}
   /** The run that `metrics` describes. */
   measuredRun: { scenario: string; seed: number } | undefined
@@ -62,8 +65,9 @@ export class ResultCollector {
   /** Evaluates a run and returns the checks that it failed. */
   addRun(trace: Trace): FailedCheck[] {
     const run = toRun(trace)
-    if (trace.end.kind !== 'finished') this.fatalTrace ??= trace
     const evaluation = evaluateRun(this.#grader, run)
+    if (isOverBudget(evaluation)) this.#isOverBudget = true
+    else if (trace.end.kind !== 'finished') this.fatalTrace ??= trace
     const failed: FailedCheck[] = []
     for (const { check, finding } of evaluation.findings) {
       const tally = this.#getTally(check)
@@ -93,6 +97,14 @@ export class ResultCollector {
     const hasFailure = this.#featuredFailure !== undefined
     const results = this.#grader.checks.map((check) => {
       const tally = this.#getTally(check)
+      if (this.#isOverBudget)
+        return tally.evaluated === 0
+          ? buildResult(
+              check,
+              'skipped',
+              'Not checked: grading stopped when a run exceeded its message budget.',
+            )
+          : summarizeCheck(check, task, { ...tally, planned: tally.evaluated })
       // If nothing failed, a check that had nothing to test counts as passed.
       return summarizeCheck(check, task, hasFailure ? tally : { ...tally, skipReasons: [] })
     })

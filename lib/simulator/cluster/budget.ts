@@ -1,17 +1,20 @@
 import type { CapName } from '../trace/event.ts'
-import { defaultCaps, type ResourceCaps } from '../trace/plan.ts'
+import { defaultCaps, type MessageBudget, type Plan, type ResourceCaps } from '../trace/plan.ts'
 
 export type ExceededCap = { cap: CapName; limit: number }
 
 /** Tracks a run's resource usage. Each method reports the cap that was exceeded, if any. */
 export class ResourceBudget {
   readonly #caps: ResourceCaps
+  readonly #messageBudget: MessageBudget | undefined
   #messages = 0
+  #budgetedMessages = 0
   #events = 0
   #bytes = 0
   #logLines = 0
 
-  constructor(caps: Partial<ResourceCaps> | undefined) {
+  constructor({ caps, messageBudget }: Pick<Plan, 'caps' | 'messageBudget'>) {
+    this.#messageBudget = messageBudget
     this.#caps = { ...defaultCaps, ...caps }
   }
 
@@ -23,12 +26,19 @@ export class ResourceBudget {
     return checkCap('events', ++this.#events, this.#caps.events)
   }
 
-  countMessage(bytes: number): ExceededCap | undefined {
+  countMessage(bytes: number, isToNode: boolean, atMs: number): ExceededCap | undefined {
     this.#bytes += bytes
     return (
       checkCap('messages', ++this.#messages, this.#caps.messages) ??
-      checkCap('bytes', this.#bytes, this.#caps.bytes)
+      checkCap('bytes', this.#bytes, this.#caps.bytes) ??
+      (isToNode ? this.#spendMessageBudget(atMs) : undefined)
     )
+  }
+
+  #spendMessageBudget(atMs: number): ExceededCap | undefined {
+    const budget = this.#messageBudget
+    if (budget === undefined || atMs < budget.from) return undefined
+    return checkCap('message-budget', ++this.#budgetedMessages, budget.limit)
   }
 
   checkTimers(pending: number): ExceededCap | undefined {

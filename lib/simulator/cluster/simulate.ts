@@ -45,7 +45,7 @@ export class Simulation implements SimContext {
     this.plan = plan
     this.program = program
     this.#recorder = recorder
-    this.#budget = new ResourceBudget(plan.caps)
+    this.#budget = new ResourceBudget(plan)
     this.maxMessageBytes = this.#budget.maxMessageBytes
     this.#network = new SimNetwork(plan)
     this.#services = new MaelstromServices(plan)
@@ -188,7 +188,7 @@ export class Simulation implements SimContext {
   onSend(node: SimNode, dest: string, body: Body, size: number): void {
     if (this.#end !== undefined) throw new RunAborted()
     this.#dispatch({ src: node.id, dest, body }, node.cause?.resolveId())
-    const exceeded = this.#budget.countMessage(size)
+    const exceeded = this.#budget.countMessage(size, this.#nodes.has(dest), this.#nowMs)
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
 

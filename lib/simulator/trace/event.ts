@@ -78,6 +78,11 @@ export type RunEnd =
   | ({ kind: 'stuck' } & AbnormalExit)
   | ({ kind: 'out-of-memory'; limitMb: number } & AbnormalExit)
 
+/** Whether the plan's `messageBudget` ended the run. That is a failed cost check, not a crash. */
+export function isStoppedAtBudget(end: RunEnd): boolean {
+  return end.kind === 'capped' && end.cap === 'message-budget'
+}
+
 /** `node` is empty if no single node is responsible. `while` says what it was running; see the labels below. */
 export type AbnormalExit = { at: number; node: string; while: string } & ExitSite
 
@@ -91,4 +96,12 @@ export const getHandlerLabel = (messageType: string) => `the handler of "${messa
 /** Unhandled rejections are detected only after the run ends, so they can't be attributed to a handler. */
 export const unhandledRejectionLabel = 'an unawaited promise'
 
-export type CapName = 'messages' | 'repeats' | 'events' | 'timers' | 'bytes' | 'message-bytes' | 'log-lines'
+export type CapName =
+  | 'messages'
+  | 'message-budget'
+  | 'repeats'
+  | 'events'
+  | 'timers'
+  | 'bytes'
+  | 'message-bytes'
+  | 'log-lines'

@@ -1,5 +1,6 @@
 import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
 import type { CheckResult } from '../../../grading/grade/report.ts'
+import { isStoppedAtBudget } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { advancePlayback, cycle, type RunViewerAction, reduceViewer } from '../../viewer/reduce.ts'
 import { createRerunViewer, createViewer, type RunViewerState } from '../../viewer/state.ts'
@@ -112,7 +113,7 @@ type EventOf<Kind> = Extract<GradeEvent, { kind: Kind }>
 
 function recordRun(run: RunState, { trace, failed, runs }: EventOf<'run'>): RunState {
   const { scenario, seed } = trace.plan
-  const crashed = trace.end.kind !== 'finished'
+  const crashed = trace.end.kind !== 'finished' && !isStoppedAtBudget(trace.end)
   const eventCount = run.completed.reduce(
     (sum, other) => sum + (other.trace?.events.length ?? 0),
     trace.events.length,

@@ -1,4 +1,5 @@
 import { Box, Text } from 'ink'
+import { isStoppedAtBudget } from '../../../simulator/trace/event.ts'
 import { failedChecks } from '../../text/report/check-text.ts'
 import { formatVerdictLabel } from '../../text/report/verdict-label.ts'
 import { pluralize } from '../../text/text.ts'
@@ -60,7 +61,7 @@ export function RerunLine({ run: { rerun, previous, completed } }: { run: RunSta
   const { paint, symbols } = useTheme()
   if (!rerun) return null
   const describe = () => {
-    if (rerun.network.trace.end.kind !== 'finished')
+    if (rerun.network.trace.end.kind !== 'finished' && !isStoppedAtBudget(rerun.network.trace.end))
       return paint('bad', `${symbols.failed} The last failing run ends with an error.`)
     if (rerun.explanation) {
       const isSameCheck = rerun.explanation.check.id === previous?.explanation?.check.id
