@@ -9,6 +9,9 @@ export const defaults: GossipSettings = { fanout: 2, intervalMs: 200 }
 /** The message loss rate in the lossy scenarios. */
 export const loss = 0.3
 
+/** The deadline in generated runs, after the last fault. It's well above `getDeadlineMs` for their cluster sizes. */
+export const recoveryMs = 5000
+
 const maxLatencyMs = 20
 
 export const contract: Contract = {

@@ -1,6 +1,7 @@
 import {
   type Check,
   checkAckedValuesAfterHeal,
+  checkConvergenceAfterHeal,
   checkConvergenceDeadline,
   checkNoLostValues,
   type Grader,
@@ -8,7 +9,7 @@ import {
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { noPhantomValuesCheck, repliesCheck, scriptCheck, validReadsCheck } from '../../shared-checks.ts'
-import { contract, defaults, getDeadlineMs, loss, replySchemas } from './bounds.ts'
+import { contract, defaults, getDeadlineMs, loss, recoveryMs, replySchemas } from './bounds.ts'
 import { checkIdleTraffic } from './checks/idle-traffic.ts'
 import { checkRoundInterval } from './checks/round-interval.ts'
 import { checkRoundReplies } from './checks/round-replies.ts'
@@ -70,8 +71,9 @@ const checks: Check[] = [
   {
     id: 'in-time',
     name: 'Converges despite message loss',
-    scenarios: ['lossy-2', 'lossy-25'],
+    scenarios: ['lossy-2', 'lossy-25', 'generated'],
     evaluate(run) {
+      if (run.trace.plan.scenario === 'generated') return checkConvergenceAfterHeal(run, workload, recoveryMs)
       const { length: nodes } = run.trace.plan.nodes
       const finding = checkConvergenceDeadline(run, workload, getDeadlineMs({ nodes, loss }))
       return finding.kind === 'fails' ? finding : checkNoLostValues(run, workload)

@@ -1,18 +1,11 @@
-import {
-  type CoverageGoal,
-  findPartitions,
-  lastHealTime,
-  type Run,
-  type Scenario,
-  type ScriptStep,
-} from '#checks'
+import type { Scenario, ScriptStep } from '#checks'
 import {
   broadcastRequest,
   broadcastStep,
   buildPeriodicPlan,
   configureRequest,
+  generatedScenario,
   nodeIds,
-  partitionOneWay,
   pickRandom,
   type Rng,
   randInt,
@@ -24,7 +17,8 @@ import {
 } from '#scenarios'
 import type { Body, Fault, Plan, PlanDraft } from '#trace'
 import { messageLossGoal } from '../../shared-scenarios.ts'
-import { contract, getDeadlineMs, loss } from './bounds.ts'
+import { drawBroadcasts } from '../generated-broadcasts.ts'
+import { contract, getDeadlineMs, loss, recoveryMs } from './bounds.ts'
 
 /** A correct program sends at most about 4,000 messages. */
 const caps = { messages: 15_000 }
@@ -74,29 +68,6 @@ export const script: ScriptStep[] = [
   readStep(finalValues),
 ]
 
-const lateJoinGoal: CoverageGoal = {
-  name: 'a node starts after the other nodes have every value',
-  isMet({ trace, index }) {
-    const restart = trace.events.find((event) => event.kind === 'start' && event.again)
-    return [...index.replicaState.values()].every(({ learned }) =>
-      [...learned.values()].every(
-        ({ at, node }) => restart?.kind === 'start' && (at < restart.at || node === restart.node),
-      ),
-    )
-  },
-}
-
-/** Eager forwarding failed, so only the timer can spread the values. */
-const isolatedValuesGoal: CoverageGoal = {
-  name: 'each value is on a single node when the partition heals',
-  isMet(run: Run) {
-    const healedAt = lastHealTime(findPartitions(run)) ?? 0
-    return [...run.index.replicaState.values()].every(
-      ({ learned }) => [...learned.values()].filter(({ at }) => at < healedAt).length <= 1,
-    )
-  },
-}
-
 /** Broadcasts to random nodes, about 150 ms apart. */
 function scheduleBroadcasts(rng: Rng, nodes: string[], count: number, from: number): TimedRequest[] {
   return randomDistinctValues(rng, count).map((message, index) =>
@@ -116,13 +87,7 @@ function scheduleRounds(rng: Rng, nodes: string[], count: number, from: number):
 }
 
 function isolateAllNodes(nodes: string[], from: number, to: number): Fault {
-  const links = nodes.flatMap((node) =>
-    partitionOneWay(
-      [node],
-      nodes.filter((other) => other !== node),
-    ),
-  )
-  return { kind: 'partition', name: 'all isolated', from, to, links }
+  return { kind: 'partition', name: 'all isolated', from, to, links: [{ from: nodes, to: nodes }] }
 }
 
 type PlanOptions = {
@@ -148,7 +113,7 @@ function buildPlan(
 const lossyScenario = (name: string, size: number, title: string): Scenario => ({
   name,
   title,
-  seeds: 2,
+  seeds: 1,
   plan(rng) {
     const nodes = nodeIds(size)
     return buildPlan(nodes, {
@@ -182,7 +147,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'timer-alone',
     title: 'Five nodes, all isolated for one second while clients broadcast values.',
-    seeds: 2,
+    seeds: 1,
     plan(rng) {
       const nodes = nodeIds(5)
       return buildPlan(nodes, {
@@ -192,12 +157,11 @@ export const scenarios: Scenario[] = [
         faults: [isolateAllNodes(nodes, 251, 1301)],
       })
     },
-    coverageGoals: [isolatedValuesGoal],
   },
   {
     name: 'late-join',
     title: 'Nine nodes. One starts four seconds late and gets no values from clients.',
-    seeds: 2,
+    seeds: 1,
     plan(rng) {
       const nodes = nodeIds(9)
       const [lateNode = '', ...initialNodes] = toShuffled(rng, nodes)
@@ -208,7 +172,6 @@ export const scenarios: Scenario[] = [
         faults: [{ kind: 'crash', node: lateNode, at: 1, restartAt: 4500 }],
       })
     },
-    coverageGoals: [lateJoinGoal],
   },
   {
     name: 'reconfigured',
@@ -256,6 +219,30 @@ export const scenarios: Scenario[] = [
         lingerMs: 500,
       })
     },
-    coverageGoals: [isolatedValuesGoal],
   },
+  generatedScenario({
+    seeds: 6,
+    faultModel: {
+      nodes: { min: 2, max: 6 },
+      latency: { kind: 'uniform', min: 5, max: 20 },
+      startMs: { min: 50, max: 2000 },
+      maxPhases: 2,
+      partitions: { durationMs: { min: 200, max: 60_000 } },
+      loss,
+    },
+    workload(rng, schedule) {
+      const { nodes, endsAt } = schedule
+      const requests = [
+        ...drawBroadcasts(rng, schedule, ['__proto__', '', 0]),
+        ...scheduleRounds(rng, nodes, 3, randInt(rng, 0, endsAt)),
+      ]
+      return buildPlan(nodes, {
+        requests,
+        lastAt: endsAt,
+        calmAt: endsAt,
+        settleMs: recoveryMs,
+        lingerMs: 100,
+      })
+    },
+  }),
 ]

@@ -28,7 +28,7 @@ import { script } from './scenarios/script.ts'
 import { scenarios } from './scenarios.ts'
 
 const allScenarios = scenarios.map(({ name }) => name)
-const clusterScenarios = ['few', 'halves', 'many', 'three-differ']
+const clusterScenarios = ['few', 'halves', 'many', 'three-differ', 'generated']
 
 const checks: Check[] = [
   repliesCheck(allScenarios, replySchemas),
@@ -40,13 +40,21 @@ const checks: Check[] = [
     evaluate: checkDigests,
   },
   scriptCheck(script),
-  // Comes before the convergence check, because missing exchanges would be the root cause.
+  // These two come before the convergence check, because missing or one-way exchanges would be the root cause.
   {
     id: 'pace',
     name: 'Starts an exchange every 500 ms',
     needsExactTiming: true,
     scenarios: clusterScenarios,
     evaluate: (run) => checkExchangeInterval(run, everyMs),
+  },
+  {
+    id: 'both-ways',
+    needsExactTiming: true,
+    name: 'Syncs in both directions',
+    // In a small cluster, a correct program's pulls can always beat its pushes.
+    scenarios: ['halves'],
+    evaluate: checkPushPull,
   },
   {
     id: 'equal',
@@ -59,13 +67,6 @@ const checks: Check[] = [
     name: 'Digests match after convergence',
     scenarios: clusterScenarios,
     evaluate: checkDigests,
-  },
-  {
-    id: 'both-ways',
-    needsExactTiming: true,
-    name: 'Syncs in both directions',
-    scenarios: ['halves', 'many'],
-    evaluate: checkPushPull,
   },
   {
     id: 'full-state',

@@ -3,6 +3,7 @@ import {
   broadcastObserver,
   broadcastRequest,
   buildPeriodicPlan,
+  generatedScenario,
   nodeIds,
   partitionBetween,
   partitionInHalf,
@@ -16,6 +17,7 @@ import {
 } from '#scenarios'
 import type { Fault, PlanDraft, Value } from '#trace'
 import { divergenceGoal } from '../../shared-scenarios.ts'
+import { drawBroadcasts } from '../generated-broadcasts.ts'
 import { contract, convergenceDeadlineMs, idleBudget } from './bounds.ts'
 import { settledAfterMs } from './checks/idle-traffic.ts'
 import { script, scriptNodes } from './scenarios/script.ts'
@@ -154,7 +156,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'few',
     title: 'Three nodes. After one second, two of them receive 20 long strings, and then writes stop.',
-    seeds: 2,
+    seeds: 1,
     plan(rng) {
       const nodes = nodeIds(3)
       const values = randomLongStrings(rng, 20, 200)
@@ -245,4 +247,22 @@ export const scenarios: Scenario[] = [
     },
     coverageGoals: [divergenceGoal],
   },
+  generatedScenario({
+    seeds: 6,
+    faultModel: {
+      nodes: { min: 2, max: 8 },
+      latency: { kind: 'uniform', min: 5, max: 20 },
+      startMs: { min: 50, max: 2000 },
+      maxPhases: 3,
+      partitions: { durationMs: { min: 200, max: 60_000 } },
+    },
+    workload(rng, schedule) {
+      const readAt = schedule.endsAt + convergenceDeadlineMs + 100
+      const writes = drawBroadcasts(rng, schedule, ['__proto__', '', 0])
+      return buildPlan(schedule.nodes, {
+        requests: [...writes, ...readDigestsAndValues(readAt, schedule.nodes)],
+        until: readAt + 500,
+      })
+    },
+  }),
 ]

@@ -37,7 +37,7 @@ const checks: Check[] = [
   {
     id: 'stats',
     name: 'Reports accurate gossip_stats',
-    scenarios: ['few', 'cut-5', 'partitions', 'knob'],
+    scenarios: ['few', 'cut-5', 'knob', 'generated'],
     evaluate: checkStats,
   },
   {
@@ -59,7 +59,7 @@ const checks: Check[] = [
   {
     id: 'healed',
     name: 'Converges within 5 s of healing',
-    scenarios: ['cut-5', 'partitions'],
+    scenarios: ['cut-5', 'generated'],
     evaluate: (run) => checkConvergenceAfterHeal(run, workload, healWithinMs),
   },
   {

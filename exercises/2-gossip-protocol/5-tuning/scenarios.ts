@@ -1,11 +1,4 @@
-import {
-  activePartitionAt,
-  type CoverageGoal,
-  findPartitions,
-  type Run,
-  type Scenario,
-  type ScriptStep,
-} from '#checks'
+import type { Scenario, ScriptStep } from '#checks'
 import {
   broadcastObserver,
   broadcastRequest,
@@ -14,8 +7,8 @@ import {
   buildScriptPlan,
   configureRequest,
   fullMeshTopology,
+  generatedScenario,
   gridTopology,
-  isolateNode,
   partitionInHalf,
   pickRandom,
   type Rng,
@@ -27,19 +20,18 @@ import {
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
-import type { Fault, PartitionLinks, Plan, PlanDraft, Topology } from '#trace'
+import type { Plan, PlanDraft, Topology } from '#trace'
 import { messageLossGoal } from '../../shared-scenarios.ts'
-import { contract, fastSettings, healWithinMs, slowSettings } from './bounds.ts'
+import { drawBroadcasts } from '../generated-broadcasts.ts'
+import { contract, fastSettings, healWithinMs, requiredLimits, slowSettings } from './bounds.ts'
 import { findMeasurementWindow } from './checks/configured-traffic.ts'
 import { buildSteadyLoad } from './scenarios/load.ts'
 
-/** Flooding with acks sends about 112,000 messages in the load scenario. */
+/** High enough that a cost check fails before a cap ends the run. */
 const caps = { messages: 130_000, events: 500_000, bytes: 80_000_000 }
 const basePlan = { contract, caps, latency: { kind: 'constant' as const, ms: 100 } }
 const perSecond = 100
 const benchmarkLoad = { from: 1000, to: 21_000, perSecond }
-/** Long enough for three partitions. */
-const partitionLoad = { from: 1000, to: 13_000, perSecond }
 
 const stats = (received: number, unique: number): ScriptStep => ({
   request: { type: 'gossip_stats' },
@@ -95,26 +87,6 @@ function buildBalancedLoad(rng: Rng, nodes: string[]): TimedRequest[] {
   return findMeasurementWindow(load, reconfiguredAt) === undefined ? buildBalancedLoad(rng, nodes) : load
 }
 
-function createPartition(name: string, from: number, links: PartitionLinks): Fault {
-  return { kind: 'partition', name, from, to: from + 3000, links }
-}
-
-const partitionedWritesGoal: CoverageGoal = {
-  name: 'a write is acknowledged during every partition',
-  isMet(run: Run) {
-    const partitions = findPartitions(run)
-    const partitionsWithWrites = new Set(
-      run.index.operations.flatMap(({ request, reply, invokedAt }) => {
-        const active = activePartitionAt(partitions, invokedAt)
-        return request.type === 'broadcast' && reply !== undefined && active !== undefined
-          ? [active.name]
-          : []
-      }),
-    )
-    return partitionsWithWrites.size === run.trace.plan.faults.length
-  },
-}
-
 export const scenarios: Scenario[] = [
   {
     name: 'talk',
@@ -146,7 +118,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'cut-5',
     title: 'Five nodes, partitioned for 12 seconds. Both sides accept writes during the last three.',
-    seeds: 2,
+    seeds: 1,
     plan(rng) {
       const topology = fullMeshTopology(5)
       const nodes = Object.keys(topology)
@@ -167,38 +139,16 @@ export const scenarios: Scenario[] = [
         until: to + healWithinMs + 1500,
       })
     },
-    coverageGoals: [partitionedWritesGoal],
   },
   {
     name: 'load',
     title: 'Twenty-five nodes in a grid with 100 ms latency, at 100 requests/s for 20 seconds.',
     seeds: 1,
-    plan: (rng) => buildLoadPlan(rng, benchmarkLoad),
-  },
-  {
-    name: 'partitions',
-    title: '25 nodes at 100 requests/s for 12 seconds, with three partitions of three seconds each.',
-    seeds: 1,
     plan(rng) {
-      const topology = gridTopology(5)
-      const nodes = Object.keys(topology)
-      const withJitter = (ms: number) => ms + randInt(rng, 0, 499)
-      const until = partitionLoad.to + healWithinMs
-      return buildPlan(topology, {
-        requests: [
-          ...buildSteadyLoad(rng, nodes, partitionLoad),
-          ...requestStats(until + 100, nodes),
-          ...readAllNodes(until + 100, nodes),
-        ],
-        faults: [
-          createPartition('two halves', withJitter(2000), partitionInHalf(toShuffled(rng, nodes))),
-          createPartition('one isolated', withJitter(5600), isolateNode(nodes, pickRandom(rng, nodes))),
-          createPartition('new halves', withJitter(9200), partitionInHalf(toShuffled(rng, nodes))),
-        ],
-        until: until + 500,
-      })
+      const plan = buildLoadPlan(rng, benchmarkLoad)
+      const limit = requiredLimits.perOp * plan.operations.length
+      return { ...plan, messageBudget: { limit, from: benchmarkLoad.from } }
     },
-    coverageGoals: [partitionedWritesGoal],
   },
   {
     name: 'knob',
@@ -223,4 +173,32 @@ export const scenarios: Scenario[] = [
     },
     coverageGoals: [messageLossGoal],
   },
+  generatedScenario({
+    seeds: 4,
+    faultModel: {
+      nodes: { min: 3, max: 25 },
+      latency: basePlan.latency,
+      startMs: { min: 500, max: 2000 },
+      maxPhases: 3,
+      partitions: { durationMs: { min: 200, max: 60_000 } },
+    },
+    workload(rng, schedule) {
+      const { nodes, phases, endsAt } = schedule
+      const grid = gridTopology(5)
+      const topology = Object.fromEntries(
+        nodes.map((node) => [node, nodes.filter((other) => grid[node]?.includes(other))]),
+      )
+      // A backlog exposes repair that covers only the latest values.
+      const { from, to } = pickRandom(rng, phases)
+      const backlog = buildSteadyLoad(rng, nodes, { from, to: Math.min(to, from + 3000), perSecond })
+      const readAt = endsAt + healWithinMs + 100
+      const writes = [...drawBroadcasts(rng, schedule, ['__proto__', '']), ...backlog].sort(
+        (a, b) => a.at - b.at,
+      )
+      return buildPlan(topology, {
+        requests: [...writes, ...requestStats(readAt, nodes), ...readAllNodes(readAt, nodes)],
+        until: readAt + 400,
+      })
+    },
+  }),
 ]

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
 import { findWaves, getCandidates, type Wave } from '../checks/waves.ts'
 
 export const crashesWhenKExceedsPeers: Mistake = {
@@ -8,16 +8,21 @@ export const crashesWhenKExceedsPeers: Mistake = {
   cause:
     'The node tries to select `fanout` peers, even when fewer are available. It either picks from an empty array or loops forever looking for another distinct peer.',
   fix: 'Select min(fanout, number of candidates) peers. For example, shuffle the candidates and call slice(0, fanout).',
-  evidence(run) {
+  *evidence(run) {
     const { end } = run.trace
-    if (end.kind !== 'threw' && end.kind !== 'stuck' && end.kind !== 'out-of-memory') return undefined
+    if (end.kind !== 'threw' && end.kind !== 'stuck' && end.kind !== 'out-of-memory') return
     const { waves } = findWaves(run)
     const hasTooFewPeers = (wave: Wave) => wave.fanout > getCandidates(run, wave).length
     const last = waves.findLast(({ node }) => node === end.node)
-    if (last === undefined || !hasTooFewPeers(last) || !waves.some((wave) => !hasTooFewPeers(wave)))
-      return undefined
+    if (last === undefined || !hasTooFewPeers(last) || !waves.some((wave) => !hasTooFewPeers(wave))) return
     const { node, value, receipt, fanout } = last
+    // A later message could have caused the failure instead.
+    if (run.trace.events.findLast((event) => event.kind === 'deliver' && event.dest === node) !== receipt)
+      return
     const candidates = getCandidates(run, last).length
-    return `The program failed after ${node} received ${formatValue(value)} at ${formatTime(receipt.at)} with fanout ${fanout} and ${pluralize(candidates, 'eligible peer')}. It worked while there were enough peers.`
+    yield observed(
+      [receipt],
+      `The program failed after ${node} received ${formatValue(value)} at ${formatTime(receipt.at)} with fanout ${fanout} and ${pluralize(candidates, 'eligible peer')}.`,
+    )
   },
 }

@@ -1,40 +1,36 @@
-import { formatList, type Mistake, pluralize } from '#checks'
+import { type Evidence, formatList, type Mistake, observed, pluralize } from '#checks'
 import { binomialCoefficient, significanceLevel } from '#statistics'
 import { findWaves, getExpectedSize, type Wave } from '../checks/waves.ts'
 
 export const fixedTargets: Mistake = {
   slug: 'fixed-targets',
   title: 'Fixed gossip targets',
+  reasons: ['biased-peers', 'biased-pairs'],
   cause:
     'The node samples its peers once, at startup or on "configure", and reuses them. A node that no peer selected never receives gossip.',
   fix: 'Choose a new random set of peers for each value that you forward.',
   /** Each node sent all client values to the same peers, and relayed gossip to those peers too, except the source. */
-  evidence(run) {
+  *evidence(run) {
     const { nodes } = run.trace.plan
     const byNode = new Map<string, Wave[]>(nodes.map((node) => [node, []]))
     for (const wave of findWaves(run).waves) byNode.get(wave.node)?.push(wave)
-    const selections: FixedSelection[] = []
+    const selections: Evidence[] = []
     for (const [node, waves] of byNode) {
       const [first, ...later] = waves.filter(({ from }) => from === undefined)
       if (first === undefined || later.length === 0) continue
       const size = getExpectedSize(run, first)
       if (size >= nodes.length - 1) continue
       const targets = new Set(first.sends.map(({ event }) => event.dest))
-      if (targets.size !== size || !waves.every((wave) => usesTargets(targets, wave))) return undefined
+      if (targets.size !== size || !waves.every((wave) => usesTargets(targets, wave))) return
       const probability = binomialCoefficient(nodes.length - 1, size) ** -later.length
-      selections.push({ node, targets, valueCount: later.length + 1, probability })
+      // Bonferroni correction: any of the nodes could have produced an unlikely result.
+      if (nodes.length * probability > significanceLevel) continue
+      const text = `${node} received ${pluralize(later.length + 1, 'value')} from clients and sent them all to ${formatList([...targets])}.`
+      selections.push(observed(first.sends, text))
     }
-    const [leastLikely] = selections.toSorted((a, b) => a.probability - b.probability)
-    // Bonferroni correction: any of the nodes could have produced the least likely result.
-    if (leastLikely === undefined || nodes.length * leastLikely.probability > significanceLevel)
-      return undefined
-    const { node, targets, valueCount } = leastLikely
-    const others = nodes.filter((other) => other !== node && !targets.has(other))
-    return `${node} received ${pluralize(valueCount, 'value')} from clients and sent them all to ${formatList([...targets])}, never to ${formatList(others)}.`
+    yield* selections
   },
 }
-
-type FixedSelection = { node: string; targets: Set<string>; valueCount: number; probability: number }
 
 function usesTargets(targets: Set<string>, { from, sends }: Wave): boolean {
   const dests = new Set(sends.map(({ event }) => event.dest))

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, pluralize, type Run } from '#checks'
+import { formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
 import { type EventOf, isClient } from '#trace'
 import { findWaves, getGossipValue, type Wave } from '../checks/waves.ts'
 
@@ -8,18 +8,19 @@ export const missingDeduplication: Mistake = {
   cause:
     'The node forwards a value every time it arrives. Each message then causes `fanout` more, so traffic grows without bound.',
   fix: 'Forward only new values. If the node already has the value, count a duplicate and stop.',
-  supersedes: ['echoes-to-source'],
   /** Every duplicate gossip directly triggered a forward. Resends on a reply, timer or client request don't count. */
-  evidence(run) {
+  *evidence(run) {
     const duplicates = findDuplicateDeliveries(run)
     const forwarded = duplicates.flatMap(({ wave, delivery }) => {
       const sent = wave.sends.find(({ event }) => event.cause === delivery.id)
-      return sent === undefined ? [] : [{ wave, at: sent.event.at }]
+      return sent === undefined ? [] : [{ wave, delivery, sent }]
     })
-    const [first] = forwarded
-    if (first === undefined || duplicates.length - forwarded.length > maxUnforwarded) return undefined
-    const { node, value, receipt, sends } = first.wave
-    return `${node} forwarded ${formatValue(value)} after receiving it at ${formatTime(receipt.at)}, and again when a duplicate arrived at ${formatTime(first.at)}: ${pluralize(sends.length, 'forward')} in total.`
+    if (duplicates.length - forwarded.length > maxUnforwarded) return
+    for (const { wave, delivery, sent } of forwarded)
+      yield observed(
+        [wave.receipt, delivery, sent],
+        `${wave.node} first received ${formatValue(wave.value)} at ${formatTime(wave.receipt.at)}, and forwarded it when a duplicate arrived at ${formatTime(delivery.at)}.`,
+      )
   },
 }
 

@@ -1,15 +1,16 @@
-import { formatList, formatNumber, formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import { formatNumber, formatValue, type Mistake, observed, pluralize } from '#checks'
 import type { SentMessage } from '#trace'
 import { findWaves, getExpectedSize, type Wave } from '../checks/waves.ts'
 
 export const sourceRemovedAfterSampling: Mistake = {
   slug: 'strikes-out-source',
   title: 'Sender excluded after sampling',
+  reasons: ['too-few-targets'],
   cause:
     'The node samples from all its peers and only then skips the sender, so the value goes to fewer peers than the fanout requires.',
   fix: "Exclude the sender (src in the handler's second parameter) before sampling.",
   /** Relayed waves are one peer short about as often as the source would be sampled. All other waves are complete. */
-  evidence(run) {
+  *evidence(run) {
     const peers = run.trace.plan.nodes.length - 1
     const waves = findWaves(run).waves
     const relayed = waves.filter(({ from }) => from !== undefined)
@@ -22,13 +23,14 @@ export const sourceRemovedAfterSampling: Mistake = {
       countTargets(wave) === getExpectedSize(run, wave) && !wave.sends.some(isTo(wave.from))
     // If the fanout covers all peers, removing the source still leaves a complete wave.
     const expected = relayed.reduce((sum, { fanout }) => sum + (fanout < peers ? fanout / peers : 0), 0)
-    const [first] = shortWaves
-    if (first === undefined || shortWaves.size < minShortWaves) return undefined
-    if (!waves.every((wave) => shortWaves.has(wave) || isComplete(wave))) return undefined
-    if (Math.abs(shortWaves.size - expected) > expected / 3) return undefined
-    const { node, value, from, receipt, sends, fanout } = first
-    const dests = sends.length === 0 ? 'no peers' : `only ${formatList(sends.map(({ event }) => event.dest))}`
-    return `${node} received ${formatValue(value)} from ${from} at ${formatTime(receipt.at)} and forwarded it to ${dests}, despite fanout ${fanout}. ${formatNumber(shortWaves.size)} of ${pluralize(relayed.length, 'wave')} triggered by gossip were one peer short, and sampling from all peers would pick the source in about ${formatNumber(Math.round(expected))}. Waves triggered by clients were complete.`
+    if (shortWaves.size < minShortWaves) return
+    if (!waves.every((wave) => shortWaves.has(wave) || isComplete(wave))) return
+    if (Math.abs(shortWaves.size - expected) > expected / 3) return
+    for (const { node, value, from, receipt, sends, fanout } of shortWaves)
+      yield observed(
+        [receipt, ...sends],
+        `${node} forwarded ${formatValue(value)} from ${from} to ${pluralize(sends.length, 'peer')}, despite fanout ${fanout}. ${formatNumber(shortWaves.size)} of ${pluralize(relayed.length, 'wave')} triggered by gossip were one peer short, and none triggered by a client.`,
+      )
   },
 }
 

@@ -8,7 +8,7 @@ import {
 import { type Calculation, describeOperation, findCalculations, type Query } from './fanout-requests.ts'
 
 /** Replies may round probabilities to six decimal places. */
-const tolerance = 1e-6
+export const isClose = (a: number, b: number) => Math.abs(a - b) <= 1e-6
 
 /** The smallest sufficient fanout and its miss probability. */
 export type FanoutSolution = { fanout: number; missProbability: number }
@@ -71,8 +71,7 @@ function checkCalculations(
     if (reply?.type !== 'calc_fanout_ok') continue
     const solution = solve(params)
     const { min_fanout: fanout, miss_prob: miss } = reply
-    if (fanout === solution.fanout && Math.abs((miss as number) - solution.missProbability) <= tolerance)
-      continue
+    if (fanout === solution.fanout && isClose(miss as number, solution.missProbability)) continue
     const isFanoutCorrect = fanout === solution.fanout
     const notes =
       params.nodes === 1 ? ['A single node has no peers to contact or miss.'] : explain(params, solution)

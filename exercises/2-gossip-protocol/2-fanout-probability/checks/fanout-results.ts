@@ -1,6 +1,6 @@
-import type { Run } from '#checks'
+import { type Evidence, observed, type Run } from '#checks'
 import { meetsTargetExactly } from '#theory'
-import { solveIndependent } from './calculations.ts'
+import { isClose, solveIndependent } from './calculations.ts'
 import { type Calculation, describeBody, findCalculations, type Query } from './fanout-requests.ts'
 
 /** With fewer replies, different wrong formulas can't be told apart. */
@@ -28,14 +28,23 @@ export function describeResult({ operation, actual, expected }: FanoutResult): s
 
 type MissFormula = (params: Calculation, fanout: number) => number
 
-/** Returns evidence if nearly all reported fanouts follow from the given incorrect miss probability. */
-export function detectWrongFormula(run: Run, description: string, miss: MissFormula): string | undefined {
+/** Yields evidence if nearly all reported fanouts follow from the given incorrect miss probability. */
+export function* detectWrongFormula(run: Run, description: string, miss: MissFormula): Iterable<Evidence> {
   const results = findFanoutResults(run)
   const matches = results.filter(({ params, actual }) => actual === findMinFanout(params, miss))
-  const example = matches.find(isWrong)
-  if (example === undefined || results.length < minReplies || matches.length < minMatchRate * results.length)
-    return undefined
-  return `${matches.length} of ${results.length} fanouts match ${description}. ${describeResult(example)}`
+  if (results.length < minReplies || matches.length < minMatchRate * results.length) return
+  if (!matches.some(isWrong)) return
+  const summary = `${matches.length} of ${results.length} fanouts match ${description}.`
+  for (const match of matches) {
+    const { operation, params, actual, reply } = match
+    const reported = Number(reply?.miss_prob)
+    if (isWrong(match)) yield observed([operation], `${describeResult(match)} ${summary}`)
+    else if (
+      isClose(reported, miss(params, actual)) &&
+      !isClose(reported, solveIndependent(params).missProbability)
+    )
+      yield observed([operation], `${summary} So does the miss_prob of ${reported}.`)
+  }
 }
 
 function findMinFanout(params: Calculation, miss: MissFormula): number {
@@ -52,12 +61,10 @@ export function findBoundaryErrors(run: Run) {
   const results = findFanoutResults(run)
   const isExact = ({ params, expected }: FanoutResult) => meetsTargetExactly(params, expected, params.target)
   const errors = results.filter(isWrong)
-  const [first] = errors
-  if (first === undefined || !errors.every((result) => result.actual > result.expected && isExact(result)))
-    return undefined
+  if (!errors.every((result) => result.actual > result.expected && isExact(result))) return undefined
   const exact = results.filter(isExact)
   const representable = exact.filter(isRepresentable)
-  return representable.length < minRepresentable ? undefined : { first, errors, exact, representable }
+  return representable.length < minRepresentable ? undefined : { errors, exact, representable }
 }
 
 export function isWrong({ actual, expected }: FanoutResult): boolean {

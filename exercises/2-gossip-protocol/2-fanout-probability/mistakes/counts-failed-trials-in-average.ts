@@ -1,22 +1,22 @@
-import { formatNumber, type Mistake, pluralize } from '#checks'
+import { formatNumber, type Mistake, observed, pluralize } from '#checks'
 import { countSuccesses, isPlausibleMean, type PooledSimulations } from '../checks/simulations.ts'
 import { describePool, findTestablePools, significanceLevel } from '../checks/testable-pools.ts'
 
 export const countsFailedTrialsInAverage: Mistake = {
   slug: 'counts-failed-trials-in-average',
   title: 'Failed trials included in the average',
+  reasons: ['unlikely-mean', 'impossible-mean'],
   cause:
     "A trial that doesn't reach every node within the round limit has no completion time, but the average counts it anyway.",
   fix: 'Sum the rounds of the successful trials and divide by the number of successful trials.',
-  evidence(run) {
+  *evidence(run) {
     const mixedPools = findTestablePools(run).filter(
       ({ successes, trials }) => successes > 0 && successes < trials,
     )
-    const first = mixedPools.find(
+    const implausible = mixedPools.filter(
       ({ params, successes, averageRounds }) =>
         !isPlausibleMean(params, averageRounds, successes, significanceLevel),
     )
-    if (first === undefined) return undefined
     for (const [roundsPerFailure, description] of [
       [(rounds: number) => rounds, 'the round limit'],
       [(rounds: number) => rounds + 1, 'the round limit plus one'],
@@ -32,9 +32,11 @@ export const countsFailedTrialsInAverage: Mistake = {
         return isPlausibleMean(pool.params, sum / pool.successes, pool.successes, significanceLevel)
       }
       if (!mixedPools.every(explains)) continue
-      const failed = first.trials - first.successes
-      return `For ${describePool(first)}, ${formatNumber(failed)} of ${pluralize(first.trials, 'trial')} failed. The average of ${first.averageRounds.toFixed(3)} matches counting each of them as ${description}.`
+      for (const pool of implausible)
+        yield observed(
+          [pool.queries[0]?.operation],
+          `For ${describePool(pool)}, ${formatNumber(pool.trials - pool.successes)} of ${pluralize(pool.trials, 'trial')} failed. The average of ${pool.averageRounds.toFixed(3)} matches counting each of them as ${description}.`,
+        )
     }
-    return undefined
   },
 }

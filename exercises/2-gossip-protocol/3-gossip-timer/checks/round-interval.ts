@@ -61,6 +61,11 @@ export function isWithin(eventId: number, { start, end }: SettingsPeriod): boole
   return eventId > start.id && eventId < end.id
 }
 
+/** An abnormal end has no finding, and may concern any node. */
+export function concernsNode(finding: Violation | undefined, node: string): boolean {
+  return finding?.steps.some((other) => other.node === node) ?? true
+}
+
 function findLateRound(period: SettingsPeriod, rounds: GossipRound[]): Violation | undefined {
   const { node, settings } = period
   const maxGap = settings.intervalMs * (1 + tolerance)

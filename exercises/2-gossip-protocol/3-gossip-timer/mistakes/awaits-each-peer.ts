@@ -1,1 +1,7 @@
-export { sequentialRpcsMistake as awaitsEachPeer } from '#mistakes'
+import type { Mistake } from '#checks'
+import { sequentialRpcsMistake } from '#mistakes'
+
+export const awaitsEachPeer: Mistake = {
+  ...sequentialRpcsMistake,
+  reasons: ['triggered-by-peer', 'wrong-round-size', 'wrong-peers-contacted'],
+}

@@ -3,15 +3,17 @@ import {
   findTimerRounds,
   formatTime,
   type Mistake,
+  observed,
   pluralize,
   type SettingsPeriod,
 } from '#checks'
 import { defaults } from '../bounds.ts'
-import { isWithin, tolerance } from '../checks/round-interval.ts'
+import { concernsNode, isWithin, tolerance } from '../checks/round-interval.ts'
 
 export const configureIgnoredByRunningTimer: Mistake = {
   slug: 'configure-ignored-by-running-timer',
   title: 'The running timer keeps its old interval',
+  reasons: ['early-round', 'late-round', 'missing-round'],
   cause:
     'The "configure" handler stores the new interval in a variable, but the running timer still uses the interval it was created with.',
   fix: 'Cancel the running timer and set a new one: timer.cancel(), then timer = node.every(gossip_interval_ms, round).',
@@ -19,7 +21,7 @@ export const configureIgnoredByRunningTimer: Mistake = {
    * After every change, rounds continued at an earlier interval. At least one ignored change must be an increase, to
    * rule out a program that just enforces a minimum interval.
    */
-  evidence(run) {
+  *evidence(run, finding) {
     const rounds = findTimerRounds(run)
     const intervalsByNode = new Map<string, number[]>()
     const ignoredChanges: IgnoredChange[] = []
@@ -36,18 +38,20 @@ export const configureIgnoredByRunningTimer: Mistake = {
       // Returning to an earlier interval is inconclusive: the old and new timers would look the same.
       if (gaps.every((gap) => isNear(gap, settings.intervalMs))) {
         if (earlier.some((intervalMs) => isNear(settings.intervalMs, intervalMs))) continue
-        return undefined
+        return
       }
       const oldIntervalMs = earlier.find((intervalMs) => gaps.every((gap) => isNear(gap, intervalMs)))
-      if (oldIntervalMs === undefined) return undefined
+      if (oldIntervalMs === undefined) return
       ignoredChanges.push({ period, rounds: times.length, oldIntervalMs })
     }
-    const increase = ignoredChanges.find(
-      ({ period, oldIntervalMs }) => oldIntervalMs < period.settings.intervalMs,
-    )
-    if (increase === undefined) return undefined
-    const { period, rounds: roundCount, oldIntervalMs } = increase
-    return `At ${formatTime(period.start.at)}, ${period.node} was configured with an interval of ${period.settings.intervalMs} ms. Its next ${pluralize(roundCount, 'round')} came ${oldIntervalMs} ms apart, as before.`
+    if (!ignoredChanges.some(({ period, oldIntervalMs }) => oldIntervalMs < period.settings.intervalMs))
+      return
+    for (const { period, rounds: roundCount, oldIntervalMs } of ignoredChanges.toReversed())
+      if (concernsNode(finding, period.node))
+        yield observed(
+          [run.trace.events[period.start.id]],
+          `At ${formatTime(period.start.at)}, ${period.node} was configured with an interval of ${period.settings.intervalMs} ms. Its next ${pluralize(roundCount, 'round')} came ${oldIntervalMs} ms apart, as before.`,
+        )
   },
 }
 

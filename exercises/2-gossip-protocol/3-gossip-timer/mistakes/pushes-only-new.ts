@@ -1,4 +1,5 @@
 import {
+  type Evidence,
   findNodesMissingValue,
   findTimerRounds,
   formatList,
@@ -6,6 +7,7 @@ import {
   formatValue,
   getReplicaHistory,
   type Mistake,
+  observed,
   pluralize,
 } from '#checks'
 
@@ -16,29 +18,32 @@ export const pushesOnlyNew: Mistake = {
     'The node pushes each value in a single round and never resends it. A peer that misses that round or joins later never gets the value.',
   fix: "Push all known values in every round. A value that was sent hasn't necessarily arrived.",
   /** No node pushed a value in two rounds, although rounds continued and a live node still lacks the value. */
-  evidence(run) {
+  *evidence(run) {
     const history = getReplicaHistory(run)
-    let bestExample: { node: string; key: string; at: number; laterRounds: number } | undefined
+    const abandoned: Evidence[] = []
     for (const [node, rounds] of findTimerRounds(run)) {
       const roundByKey = new Map<string, number>()
       for (const [index, { sends }] of rounds.entries()) {
         const carried = new Set(sends.flatMap(({ event }) => [...history.keysInMessage(event.body)]))
         for (const key of carried) {
-          if (roundByKey.has(key)) return undefined
+          if (roundByKey.has(key)) return
           roundByKey.set(key, index)
         }
       }
       for (const [key, index] of roundByKey) {
         const laterRounds = rounds.length - 1 - index
-        if (laterRounds < minLaterRounds || findNodesMissingValue(run, key).length === 0) continue
-        if (bestExample === undefined || laterRounds > bestExample.laterRounds)
-          bestExample = { node, key, at: rounds[index]?.at ?? 0, laterRounds }
+        const missingNodes = findNodesMissingValue(run, key)
+        if (laterRounds < minLaterRounds || missingNodes.length === 0) continue
+        const { at = 0, sends = [] } = rounds[index] ?? {}
+        abandoned.push(
+          observed(
+            sends,
+            `${node} pushed ${formatValue(history.values.get(key))} at ${formatTime(at)} but not in the next ${pluralize(laterRounds, 'round')}, and ${formatList(missingNodes)} ended up without it. No node pushed any value in two rounds.`,
+          ),
+        )
       }
     }
-    if (bestExample === undefined) return undefined
-    const { node, key, at, laterRounds } = bestExample
-    const missingNodes = findNodesMissingValue(run, key)
-    return `${node} pushed ${formatValue(history.values.get(key))} at ${formatTime(at)} but not in the next ${pluralize(laterRounds, 'round')}, and ${formatList(missingNodes)} ended up without it. No node pushed any value in two rounds.`
+    yield* abandoned
   },
 }
 

@@ -1,6 +1,6 @@
-import { findSettingsPeriods, findTimerRounds, formatTime, type Mistake, pluralize } from '#checks'
+import { findSettingsPeriods, findTimerRounds, formatTime, type Mistake, observed, pluralize } from '#checks'
 import { defaults } from '../bounds.ts'
-import { findSteadyIntervals, isWithin } from '../checks/round-interval.ts'
+import { concernsNode, findSteadyIntervals, isWithin } from '../checks/round-interval.ts'
 
 export const leakedTimers: Mistake = {
   slug: 'timer-drift-pileup',
@@ -12,12 +12,13 @@ export const leakedTimers: Mistake = {
    * A node started at one round per interval and later ran far more, although its interval was never shortened.
    * Only steady-state windows count, unless the traffic got the run stopped early.
    */
-  evidence(run) {
+  *evidence(run, finding) {
+    if (finding !== undefined && finding.reason !== 'early-round') return
     const steadyIntervals = findSteadyIntervals(run)
     const rounds = findTimerRounds(run)
     const periods = findSettingsPeriods(run, defaults)
     const peerCount = run.trace.plan.nodes.length - 1
-    for (const node of run.trace.plan.nodes) {
+    for (const node of run.trace.plan.nodes.filter((other) => concernsNode(finding, other))) {
       const nodePeriods = periods.filter((period) => period.node === node)
       const shortest = Math.min(...nodePeriods.map(({ settings }) => settings.intervalMs))
       const [start] = nodePeriods
@@ -40,9 +41,12 @@ export const leakedTimers: Mistake = {
         .map((from) => ({ from, count: times.filter((at) => at >= from && at < from + windowMs).length }))
         .find(({ from, count }) => count >= minRounds && isSteady(from))
       if (burst === undefined) continue
-      return `${node}'s interval was never below ${shortest} ms. It ran ${pluralize(startupRounds.length, 'round')} by ${formatTime(startupEnd)}, but ${pluralize(burst.count, 'round')} in the ${windowIntervals} intervals from ${formatTime(burst.from)} to ${formatTime(burst.from + windowMs)}.`
+      const firstRound = rounds.get(node)?.find(({ at }) => at === burst.from)
+      yield observed(
+        firstRound?.sends ?? [],
+        `${node}'s interval was never below ${shortest} ms. It ran ${pluralize(startupRounds.length, 'round')} by ${formatTime(startupEnd)}, but ${pluralize(burst.count, 'round')} in the ${windowIntervals} intervals from ${formatTime(burst.from)} to ${formatTime(burst.from + windowMs)}.`,
+      )
     }
-    return undefined
   },
 }
 

@@ -1,14 +1,13 @@
 import { getReplicaHistory, type Run } from '#checks'
-import { type Body, type Value, valueKey } from '#trace'
+import { type Body, type Operation, type Value, valueKey } from '#trace'
 
 /** A new value that a client sent to a node, and whether the node stored it. */
 export type ClientWrite = {
+  operation: Operation
   node: string
   at: number
   value: Value
   requestType: 'broadcast' | 'digest_sync'
-  /** All values in the request. */
-  requestValues: Value[]
   isStored: boolean
 }
 
@@ -16,7 +15,8 @@ export type ClientWrite = {
 export function findClientWrites(run: Run): ClientWrite[] {
   const history = getReplicaHistory(run)
   const writes = new Map<string, ClientWrite>()
-  for (const { request, node, sent, reply } of run.index.operations) {
+  for (const operation of run.index.operations) {
+    const { request, node, sent, reply } = operation
     const [arrival] = sent.deliveries
     const requestValues = getValuesToStore(request, reply?.body)
     if (arrival === undefined || requestValues === undefined) continue
@@ -25,7 +25,7 @@ export function findClientWrites(run: Run): ClientWrite[] {
       if (writes.has(`${node} ${key}`) || history.hadValue(node, key, arrival)) continue
       const isStored = history.spans(node, key).length > 0
       const requestType = request.type === 'broadcast' ? 'broadcast' : 'digest_sync'
-      writes.set(`${node} ${key}`, { node, at: arrival.at, value, requestType, requestValues, isStored })
+      writes.set(`${node} ${key}`, { operation, node, at: arrival.at, value, requestType, isStored })
     }
   }
   return [...writes.values()]

@@ -1,10 +1,12 @@
 import {
+  type Evidence,
   type Finding,
   fail,
   formatValue,
   getReplicaHistory,
   holds,
   memoizePerRun,
+  observed,
   pluralize,
   type Run,
   type Step,
@@ -94,8 +96,8 @@ export function checkDigests(run: Run): Finding {
   })
 }
 
-export function describeConflict({ earlier, later }: DigestConflict): string {
-  return `${describeSample(earlier)} ${describeSample(later)}`
+export function citeConflict({ earlier, later }: DigestConflict): Evidence {
+  return observed([earlier.operation, later.operation], `${describeSample(earlier)} ${describeSample(later)}`)
 }
 
 function describeSample({ node, values, digest }: DigestSample): string {

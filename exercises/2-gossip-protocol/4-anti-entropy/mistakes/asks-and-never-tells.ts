@@ -1,16 +1,20 @@
-import { formatTime, type Mistake, pluralize } from '#checks'
+import { formatTime, type Mistake, observed, pluralize } from '#checks'
 import { detectOneWayFlow, isPullOnly } from '../checks/push-pull.ts'
 
 export const pullWithoutPush: Mistake = {
   slug: 'asks-and-never-tells',
   title: 'Pull without push',
+  reasons: ['pull-only'],
   cause:
     "The node that starts an exchange fetches the peer's values but sends none back. The peer stays out of date until it starts an exchange itself.",
   fix: 'If the digests differ, send the peer the values that its local_messages lacks. You can put them in the remote_messages of a second digest_sync.',
-  evidence(run) {
+  *evidence(run) {
     const flow = detectOneWayFlow(run)
-    if (flow === undefined || !isPullOnly(run, flow)) return undefined
+    if (flow === undefined || !isPullOnly(run, flow)) return
     const { exchanges, first } = flow
-    return `The initiator learned values in ${pluralize(exchanges, 'exchange')}. For example, ${first.learn.node} did at ${formatTime(first.learn.at)}. Nodes sent values only in responses.`
+    yield observed(
+      [first.learn],
+      `The initiator learned values in ${pluralize(exchanges, 'exchange')}. For example, ${first.learn.node} did at ${formatTime(first.learn.at)}. Nodes sent values only in responses.`,
+    )
   },
 }

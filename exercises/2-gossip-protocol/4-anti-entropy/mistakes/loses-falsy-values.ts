@@ -1,4 +1,4 @@
-import { formatTime, formatType, type Mistake } from '#checks'
+import { formatTime, formatType, type Mistake, observed } from '#checks'
 import { findClientWrites } from '../checks/client-writes.ts'
 
 export const losesFalsyValues: Mistake = {
@@ -7,15 +7,17 @@ export const losesFalsyValues: Mistake = {
   cause:
     'A truthiness test such as if (value), value || … or filter(Boolean) drops 0 and "" along with null.',
   fix: 'Replace the truthiness test with an explicit one, such as values !== null or seen.has(value).',
-  evidence(run) {
+  *evidence(run) {
     const writes = findClientWrites(run)
     const lost = writes.filter(({ isStored }) => !isStored)
     const zero = lost.find(({ value }) => value === 0)
     const empty = lost.find(({ value }) => value === '')
-    if (zero === undefined || empty === undefined || zero.requestType !== empty.requestType) return undefined
-    if (lost.some(({ value }) => value !== 0 && value !== '')) return undefined
-    if (!writes.some(({ isStored, requestType }) => isStored && requestType === zero.requestType))
-      return undefined
-    return `${zero.node} never stored 0 (received at ${formatTime(zero.at)}), and ${empty.node} never stored "" (received at ${formatTime(empty.at)}). Every other value sent in ${formatType(zero.requestType)} was stored.`
+    if (zero === undefined || empty === undefined || zero.requestType !== empty.requestType) return
+    if (lost.some(({ value }) => value !== 0 && value !== '')) return
+    if (!writes.some(({ isStored, requestType }) => isStored && requestType === zero.requestType)) return
+    yield observed(
+      [zero.operation, empty.operation],
+      `${zero.node} never stored 0 (received at ${formatTime(zero.at)}), and ${empty.node} never stored "" (received at ${formatTime(empty.at)}). Every other value sent in ${formatType(zero.requestType)} was stored.`,
+    )
   },
 }

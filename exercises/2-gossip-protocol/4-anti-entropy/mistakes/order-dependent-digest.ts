@@ -1,25 +1,19 @@
 import type { Mistake, Run } from '#checks'
-import {
-  type DigestSample,
-  describeConflict,
-  findDigestConflicts,
-  findDigestSamples,
-} from '../checks/digests.ts'
+import { citeConflict, type DigestSample, findDigestConflicts, findDigestSamples } from '../checks/digests.ts'
 
 export const orderDependentDigest: Mistake = {
   slug: 'order-dependent-digest',
   title: 'Order-dependent digest',
+  reasons: ['unstable-digest'],
   cause:
     'The digest depends on insertion order. Nodes receive values in different orders, so their digests may never match.',
   fix: 'Before hashing, sort the values by JSON.stringify(value), because a plain sort() treats 1 and "1" as equal. Alternatively, hash each value and combine the hashes with XOR or integer (not floating-point) addition.',
-  supersedes: ['always-full-state'],
   /** Digests differ when the order differs and match when it matches, which rules out a dependence on the node. */
-  evidence(run) {
+  *evidence(run) {
     const samples = findDigestSamples(run).filter((sample) => hasOnlyUniqueBroadcasts(run, sample))
-    const conflict = findDigestConflicts(samples).find(
+    const conflicts = findDigestConflicts(samples).filter(
       ({ kind, earlier, later }) => kind === 'same-set' && orderKey(earlier) !== orderKey(later),
     )
-    if (conflict === undefined) return undefined
     const sameOrderMatches = samples.flatMap((earlier, index) =>
       samples
         .slice(index + 1)
@@ -29,9 +23,7 @@ export const orderDependentDigest: Mistake = {
         )
         .map((later) => JSON.stringify(earlier.digest) === JSON.stringify(later.digest)),
     )
-    return sameOrderMatches.length > 0 && sameOrderMatches.every(Boolean)
-      ? describeConflict(conflict)
-      : undefined
+    if (sameOrderMatches.length > 0 && sameOrderMatches.every(Boolean)) yield* conflicts.map(citeConflict)
   },
 }
 

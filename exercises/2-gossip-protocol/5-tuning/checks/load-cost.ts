@@ -76,11 +76,13 @@ export function checkMessagesPerOp(run: Run, workload: SetWorkload, limit: numbe
   for (const { event } of run.index.serverMessages)
     byType.set(event.body.type, { last: event, count: (byType.get(event.body.type)?.count ?? 0) + 1 })
   const topTypes = [...byType.values()].sort((a, b) => b.count - a.count).slice(0, 3)
-  const stopNote =
-    run.trace.end.kind === 'finished' ? '' : ` by ${formatTime(run.trace.end.at)}, when the run was stopped`
+  const total = `${pluralize(cost.operations, 'operation')} cost ${pluralize(cost.messages, 'message')}`
   return fail({
     reason: 'too-many-messages',
-    message: `${pluralize(cost.operations, 'operation')} cost ${pluralize(cost.messages, 'message')}${stopNote}. That's ${formatNumber(cost.perOp)} per operation, and it should be under ${limit}.`,
+    message:
+      run.trace.end.kind === 'finished'
+        ? `${total}. That's ${formatNumber(cost.perOp)} per operation, and it should be under ${limit}.`
+        : `The nodes used up the budget for all ${pluralize(cost.operations, 'operation')} (under ${limit} messages each) by ${formatTime(run.trace.end.at)}, so the run was stopped after ${pluralize(cost.messages, 'message')}.`,
     at: run.trace.end.at,
     expected: limit,
     actual: cost.perOp,
@@ -131,6 +133,6 @@ function describeSlowestPath({ index, trace }: Run, { key, requestedAt, lastNode
   ]
 }
 
-export function formatLatency(ms: number): string {
+function formatLatency(ms: number): string {
   return Number.isFinite(ms) ? formatTime(ms) : 'infinite'
 }

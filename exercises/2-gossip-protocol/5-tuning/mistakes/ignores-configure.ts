@@ -1,18 +1,23 @@
-import { formatNumber, type Mistake } from '#checks'
+import { formatNumber, type Mistake, observed } from '#checks'
 import { measureTrafficChange } from '../checks/configured-traffic.ts'
 
 export const ignoresConfigure: Mistake = {
   slug: 'ignores-configure',
-  title: '"configure" has no effect',
-  cause: 'The "configure" handler replies but updates neither the fanout nor the running timer.',
+  title: '"configure" barely changes the traffic',
+  reasons: ['traffic-increase-too-small'],
+  cause:
+    'The "configure" handler doesn\'t apply the fanout or the interval to the running timer, or nearly all traffic is independent of both.',
   fix: 'Update the fanout variable that each round uses. Cancel the gossip timer and restart it with gossip_interval_ms.',
-  evidence(run) {
+  *evidence(run) {
     const traffic = measureTrafficChange(run)
-    if (traffic === undefined || traffic.slow === 0) return undefined
+    if (traffic === undefined || traffic.slow === 0) return
     const ratio = traffic.fast / traffic.slow
-    if (ratio > noiseFactor || ratio < 1 / noiseFactor) return undefined
+    if (ratio > noiseFactor || ratio < 1 / noiseFactor) return
     const [before, after] = traffic.settings
-    return `The cluster sent ${formatNumber(traffic.slow)} messages/s with ${before}, and ${formatNumber(traffic.fast)} with ${after}.`
+    yield observed(
+      [traffic.reconfigure],
+      `The cluster sent ${formatNumber(traffic.slow)} messages/s with ${before}, and ${formatNumber(traffic.fast)} with ${after}.`,
+    )
   },
 }
 
