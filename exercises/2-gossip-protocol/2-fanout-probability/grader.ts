@@ -10,7 +10,7 @@ import { offByOneK } from './mistakes/off-by-one-k.ts'
 import { usesClusterMissProbability } from './mistakes/per-node-for-all-nodes.ts'
 import { simulatesForwardOnce } from './mistakes/simulates-forward-once.ts'
 import { strictTarget } from './mistakes/strict-target.ts'
-import { contract, scenarios } from './scenarios.ts'
+import { contract, scenarios, standardExamples } from './scenarios.ts'
 
 /**
  * The probability that one statistical test rejects a correct program. Grading runs up to 28: two for each of 13
@@ -31,8 +31,9 @@ const checks: Check[] = [
   {
     id: 'known',
     name: 'Solves the standard examples',
-    scenarios: ['known'],
-    evaluate: checkIndependentFanouts,
+    // Only the longer run has enough replies to tell wrong formulas apart.
+    scenarios: ['known', 'many'],
+    evaluate: (run) => checkIndependentFanouts(run, standardExamples),
   },
   {
     id: 'fanouts',

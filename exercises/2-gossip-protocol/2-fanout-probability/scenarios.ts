@@ -18,7 +18,7 @@ export const contract: Contract = {
   simulate_gossip: { nodes: 'number', fanout: 'number', rounds: 'number', trials: 'number' },
 }
 
-const standardExamples: Body[] = [
+export const standardExamples: Body[] = [
   calcRequest({ nodes: 5, target: 0.99, rounds: 5 }),
   calcRequest({ nodes: 25, target: 0.99, rounds: 5 }),
   calcRequest({ nodes: 25, target: 0.99, rounds: 5 }, 'independent'),
@@ -99,11 +99,11 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'many',
-    title: 'One node computes 60 fanouts for clusters of various sizes.',
+    title: 'One node computes the standard examples and 60 fanouts for clusters of various sizes.',
     seeds: 2,
     plan: (rng) => {
       const cases = generateTypicalCases(rng, 60)
-      return buildPlan(cases.map((params) => calcRequest(params)))
+      return buildPlan([...standardExamples, ...cases.map((params) => calcRequest(params))])
     },
   },
   {

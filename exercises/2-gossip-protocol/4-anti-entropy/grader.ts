@@ -54,6 +54,8 @@ const checks: Check[] = [
     name: 'Syncs in both directions',
     // In a small cluster, a correct program's pulls can always beat its pushes.
     scenarios: ['halves'],
+    // The finding needs a dozen exchanges, so a shrunk run is barely smaller.
+    shrinkable: false,
     evaluate: checkPushPull,
   },
   {

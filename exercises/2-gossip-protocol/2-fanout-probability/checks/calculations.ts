@@ -5,6 +5,7 @@ import {
   meetsTargetExactly,
   solveInfectForever,
 } from '#theory'
+import type { Body } from '#trace'
 import { type Calculation, describeOperation, findCalculations, type Query } from './fanout-requests.ts'
 
 /** Replies may round probabilities to six decimal places. */
@@ -13,8 +14,14 @@ export const isClose = (a: number, b: number) => Math.abs(a - b) <= 1e-6
 /** The smallest sufficient fanout and its miss probability. */
 export type FanoutSolution = { fanout: number; missProbability: number }
 
-export function checkIndependentFanouts(run: Run): Finding {
-  return checkCalculations(findCalculations(run, 'independent'), solveIndependent, (params, { fanout }) => {
+/** With `only`, judges just the requests that have the same parameters as one of those. */
+export function checkIndependentFanouts(run: Run, only?: Body[]): Finding {
+  const queries = findCalculations(run, 'independent').filter(
+    ({ params: { nodes, target, rounds } }) =>
+      only?.some((body) => body.nodes === nodes && body.target_prob === target && body.rounds === rounds) ??
+      true,
+  )
+  return checkCalculations(queries, solveIndependent, (params, { fanout }) => {
     const { nodes, rounds, target } = params
     const formula = (k: number) =>
       `(1 − ${k}/${nodes - 1})^${rounds} = ${formatProbability(computeSingleSenderMiss(params, k))}`

@@ -21,15 +21,18 @@ export function simulateRequest(params: Simulation): Body {
   return { type: 'simulate_gossip', ...params }
 }
 
-/** Cases with various cluster sizes and targets of up to four decimal places. */
+/** Cases with various cluster sizes and targets of up to four decimal places. No target is met exactly. */
 export function generateTypicalCases(rng: Rng, count: number): Calculation[] {
   return generateDistinctCases(count, () => {
     const places = randInt(rng, 1, 4)
-    return {
+    const params = {
       nodes: randInt(rng, 3, pickRandom(rng, [12, 60, 300])),
       target: roundTo(rng(), places) || 0.5,
       rounds: randInt(rng, 1, 12),
     }
+    return meetsTargetExactly(params, findSingleSenderFanout(params, params.target), params.target)
+      ? undefined
+      : params
   })
 }
 

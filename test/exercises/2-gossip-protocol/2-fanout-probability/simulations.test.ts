@@ -51,7 +51,7 @@ function createSimulator({ forwardsOnce = false, averagesFailures = false } = {}
 const check = (request: Body, rate: number, average: number | null) =>
   checkSimulations(runRequests([request], replyWith(rate, average)), errorRate)
 const detect = (run: Run) =>
-  [simulatesForwardOnce, countsFailedTrialsInAverage].filter(({ evidence }) => evidence(run) !== undefined)
+  [simulatesForwardOnce, countsFailedTrialsInAverage].filter(({ evidence }) => [...evidence(run)].length > 0)
 
 describe('the simulation checks', () => {
   const run = runRequests(requests, createSimulator())

@@ -82,6 +82,8 @@ describe('digest mistake detection', () => {
     ['a digest that changes on every call', unstableDigest, []],
   ])('classifies %s', (_, digest, slugs) => {
     const run = runWithDigest(digest)
-    expect(mistakes.filter(({ evidence }) => evidence(run)).map(({ slug }) => slug)).toEqual(slugs)
+    expect(mistakes.filter(({ evidence }) => [...evidence(run)].length > 0).map(({ slug }) => slug)).toEqual(
+      slugs,
+    )
   })
 })

@@ -20,7 +20,7 @@ describe('checkPushPull', () => {
   it.each([{}, { delayMs: 5 }])('passes when both sides learn: %o', (options) => {
     const run = runWith(options)
     expect(checkPushPull(run)).toEqual({ kind: 'holds' })
-    expect(oneWayMerge.evidence(run)).toBeUndefined()
+    expect([...oneWayMerge.evidence(run)]).toEqual([])
   })
 
   it('fails when the initiator never learns', () => {
@@ -32,14 +32,14 @@ describe('checkPushPull', () => {
         { kind: 'learn', node: 'n2', at: 430 },
       ],
     })
-    expect(oneWayMerge.evidence(run)).toBeDefined()
+    expect([...oneWayMerge.evidence(run)]).not.toEqual([])
   })
 
   it('fails when the responder never learns', () => {
     const run = runWith({ pullOnly: true })
     expect(checkPushPull(run)).toMatchObject({ reason: 'pull-only' })
-    expect(oneWayMerge.evidence(run)).toBeUndefined()
-    expect(pullWithoutPush.evidence(run)).toBeDefined()
+    expect([...oneWayMerge.evidence(run)]).toEqual([])
+    expect([...pullWithoutPush.evidence(run)]).not.toEqual([])
   })
 
   it('passes when there are too few exchanges', () => {
@@ -82,7 +82,9 @@ describe('digest_sync mistake detection', () => {
     ['reports another wrong count', { transferred: () => 9 }, []],
   ])('classifies a program that %s', (_, options, slugs) => {
     const run = runSyncs(options)
-    const detected = [oneWayMerge, transferredCountsAll].filter(({ evidence }) => evidence(run))
+    const detected = [oneWayMerge, transferredCountsAll].filter(
+      ({ evidence }) => [...evidence(run)].length > 0,
+    )
     expect(detected.map(({ slug }) => slug)).toEqual(slugs)
   })
 })

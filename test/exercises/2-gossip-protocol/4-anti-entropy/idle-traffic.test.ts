@@ -25,7 +25,7 @@ const runWith = (options: SyncerOptions, planOverrides: Partial<Plan> = {}) =>
 describe('traffic after convergence', () => {
   it('passes when nodes send only digests', () => {
     expect(checkNoRedundantTransfers(runWith({}), workload)).toEqual({ kind: 'holds' })
-    expect(alwaysFullState.evidence(runWith({}))).toBeUndefined()
+    expect([...alwaysFullState.evidence(runWith({}))]).toEqual([])
   })
 
   it.each([
@@ -38,14 +38,14 @@ describe('traffic after convergence', () => {
       actual: 20,
       steps: [{ kind: 'send', node: 'n1' }, { kind: 'note' }],
     })
-    expect(alwaysFullState.evidence(run)).toBeDefined()
+    expect([...alwaysFullState.evidence(run)]).not.toEqual([])
   })
 
   it('fails without an always-full-state diagnosis when digests are unstable', () => {
     let calls = 0
     const run = runWith({ digest: () => calls++ })
     expect(checkNoRedundantTransfers(run, workload).kind).toBe('fails')
-    expect(alwaysFullState.evidence(run)).toBeUndefined()
+    expect([...alwaysFullState.evidence(run)]).toEqual([])
   })
 
   it('may include a state of fewer than ten values', () => {

@@ -19,7 +19,7 @@ describe('checkTrafficIncrease', () => {
     const run = runWith({})
     expect(checkTrafficIncrease(run, 1.5)).toEqual({ kind: 'holds' })
     expect(checkTrafficIncrease(run, 6).kind).toBe('fails')
-    expect(ignoresConfigure.evidence(run)).toBeUndefined()
+    expect([...ignoresConfigure.evidence(run)]).toEqual([])
   })
 
   it('fails and detects ignores-configure when traffic stays the same', () => {
@@ -29,7 +29,7 @@ describe('checkTrafficIncrease', () => {
       expected: expect.closeTo(14.48),
       actual: 10,
     })
-    expect(ignoresConfigure.evidence(run)).toBeDefined()
+    expect([...ignoresConfigure.evidence(run)]).not.toEqual([])
   })
 
   it('passes when the two phases have different loads', () => {

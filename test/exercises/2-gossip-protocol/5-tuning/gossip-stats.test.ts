@@ -93,28 +93,28 @@ describe('detectDivisionByZero', () => {
     const program = createProgram((stats) => {
       stats.messages_per_op = Number(stats.gossip_messages_sent) / Number(stats.broadcasts_received)
     })
-    expect(detectDivisionByZero(simulateProgram(program, plan), ratio)).toBeDefined()
+    expect([...detectDivisionByZero(simulateProgram(program, plan), ratio)]).not.toEqual([])
   })
 
   it('detects a null ratio', () => {
     const program = createProgram((stats) => {
       if (stats.broadcasts_received === 0) stats.messages_per_op = null
     })
-    expect(detectDivisionByZero(simulateProgram(program, plan), ratio)).toBeDefined()
+    expect([...detectDivisionByZero(simulateProgram(program, plan), ratio)]).not.toEqual([])
   })
 
   it('ignores unrelated errors and correct programs', () => {
     const program = createProgram(() => {
       throw new Error('something else')
     })
-    expect(detectDivisionByZero(simulateProgram(program, plan), ratio)).toBeUndefined()
-    expect(detectDivisionByZero(simulateProgram(createProgram(), plan), ratio)).toBeUndefined()
+    expect([...detectDivisionByZero(simulateProgram(program, plan), ratio)]).toEqual([])
+    expect([...detectDivisionByZero(simulateProgram(createProgram(), plan), ratio)]).toEqual([])
   })
 })
 
 describe('lossy-under-partition', () => {
   it('is detected when a dropped value is never resent', () => {
-    expect(lossyUnderPartition.evidence(runPartitioned(sendOnceProgram))).toBeDefined()
+    expect([...lossyUnderPartition.evidence(runPartitioned(sendOnceProgram))]).not.toEqual([])
   })
 
   const sendsDigests: ProgramMain = (node) => {
@@ -130,6 +130,6 @@ describe('lossy-under-partition', () => {
     ['gives up after three attempts', createRetryingProgram(300, 3)],
     ['attempts anti-entropy', sendsDigests],
   ])('is not reported when the node %s', (_, program) => {
-    expect(lossyUnderPartition.evidence(runPartitioned(program))).toBeUndefined()
+    expect([...lossyUnderPartition.evidence(runPartitioned(program))]).toEqual([])
   })
 })

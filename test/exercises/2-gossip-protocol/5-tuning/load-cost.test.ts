@@ -123,19 +123,19 @@ describe('checkLatency', () => {
 
 describe('mistake detection', () => {
   it('detects too-lazy when nodes delay forwarding', () => {
-    expect(excessiveHopDelay.evidence(runSender(500))).toBeDefined()
+    expect([...excessiveHopDelay.evidence(runSender(500))]).not.toEqual([])
   })
 
   it('does not report too-lazy within the limits or under message loss', () => {
-    expect(excessiveHopDelay.evidence(runSender(50))).toBeUndefined()
-    expect(excessiveHopDelay.evidence(runSender(500, { loss: 0.1 }))).toBeUndefined()
+    expect([...excessiveHopDelay.evidence(runSender(50))]).toEqual([])
+    expect([...excessiveHopDelay.evidence(runSender(500, { loss: 0.1 }))]).toEqual([])
   })
 
   it('does not report too-lazy when only a few values are slow', () => {
     const uneven = createSender(150, (message) => (Number(message) % 50 === 0 ? 900 : 0))
     const run = simulateProgram(uneven, load)
     expect(measureCost(run, workload)).toMatchObject({ medianMs: 160, maxMs: 1060 })
-    expect(excessiveHopDelay.evidence(run)).toBeUndefined()
+    expect([...excessiveHopDelay.evidence(run)]).toEqual([])
   })
 
   it('detects floods when every node forwards each value to all peers', () => {
@@ -144,7 +144,7 @@ describe('mistake detection', () => {
         for (const peer of node.peers) node.send(peer, { type: 'broadcast', message })
       })
     }
-    expect(unbatchedFlooding.evidence(simulateProgram(flooding, load))).toBeDefined()
-    expect(unbatchedFlooding.evidence(runSender(0))).toBeUndefined()
+    expect([...unbatchedFlooding.evidence(simulateProgram(flooding, load))]).not.toEqual([])
+    expect([...unbatchedFlooding.evidence(runSender(0))]).toEqual([])
   })
 })
