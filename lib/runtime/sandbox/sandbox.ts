@@ -83,15 +83,20 @@ export class Sandbox {
         limit = Math.min(limit, getRunLimit?.() ?? limit)
       }
     }
-    const runAndReport = async () => {
-      await this.#semaphore.run(priority, runNext)
+    const enqueue = () => this.#semaphore.run(priority, runNext)
+    // A program that exceeds a message budget makes the later runs expensive too, so they wait for that outcome.
+    const eagerCount = plans.findIndex(({ messageBudget }) => messageBudget !== undefined) + 1 || plans.length
+    // Queue plans up front, so that lower-priority callers can't get in between them.
+    const eager = plans.slice(0, eagerCount).map(enqueue)
+    const deferred = plans.slice(eagerCount).map(() => Promise.all(eager).then(enqueue))
+    const reportAfter = async (running: Promise<void>) => {
+      await running
       // Yield, so that the runner starts its next run while this trace is checked.
       await setImmediate()
       if (!this.#closed) reportTraces()
     }
     try {
-      // Queue all plans up front, so that lower-priority callers can't get in between them.
-      await Promise.all(plans.map(runAndReport))
+      await Promise.all([...eager, ...deferred].map(reportAfter))
     } catch (error) {
       limit = 0
       throw this.#closed ? new Error(closedMessage) : error
