@@ -10,7 +10,6 @@ import { checkOnlyGossip, checkWaves } from './checks/wave-targets.ts'
 import { biasedShuffle } from './mistakes/biased-shuffle.ts'
 import { crashesWhenKExceedsPeers } from './mistakes/crashes-when-k-exceeds-peers.ts'
 import { echoesToSource } from './mistakes/echoes-to-source.ts'
-import { firstKPeers } from './mistakes/first-k-peers.ts'
 import { fixedTargets } from './mistakes/fixed-targets.ts'
 import { missingDeduplication } from './mistakes/forwards-every-receipt.ts'
 import { sendsToSelf } from './mistakes/sends-to-self.ts'
@@ -86,7 +85,6 @@ const mistakes: Mistake[] = [
   samplesWithReplacement,
   echoesToSource,
   sourceRemovedAfterSampling,
-  firstKPeers,
   fixedTargets,
   biasedShuffle,
 ]

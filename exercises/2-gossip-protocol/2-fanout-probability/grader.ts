@@ -9,7 +9,6 @@ import { nInsteadOfNMinus1 } from './mistakes/n-instead-of-n-minus-1.ts'
 import { offByOneK } from './mistakes/off-by-one-k.ts'
 import { usesClusterMissProbability } from './mistakes/per-node-for-all-nodes.ts'
 import { simulatesForwardOnce } from './mistakes/simulates-forward-once.ts'
-import { strictTarget } from './mistakes/strict-target.ts'
 import { contract, scenarios, standardExamples } from './scenarios.ts'
 
 /**
@@ -91,7 +90,6 @@ const mistakes: Mistake[] = [
   offByOneK,
   usesClusterMissProbability,
   floatDrift,
-  strictTarget,
   simulatesForwardOnce,
   countsFailedTrialsInAverage,
 ]

@@ -7,7 +7,7 @@ export const fixedTargets: Mistake = {
   title: 'Fixed gossip targets',
   reasons: ['biased-peers', 'biased-pairs'],
   cause:
-    'The node samples its peers once, at startup or on "configure", and reuses them. A node that no peer selected never receives gossip.',
+    'The node takes the first few peers in its list, or samples them once and reuses them. A node that no peer selected never receives gossip.',
   fix: 'Choose a new random set of peers for each value that you forward.',
   /** Each node sent all client values to the same peers, and relayed gossip to those peers too, except the source. */
   *evidence(run) {

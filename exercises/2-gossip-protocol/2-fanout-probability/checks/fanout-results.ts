@@ -1,5 +1,4 @@
 import { type Evidence, observed, type Run } from '#checks'
-import { meetsTargetExactly } from '#theory'
 import { isClose, solveIndependent } from './calculations.ts'
 import { type Calculation, describeBody, findCalculations, type Query } from './fanout-requests.ts'
 
@@ -53,25 +52,6 @@ function findMinFanout(params: Calculation, miss: MissFormula): number {
   return fanout
 }
 
-/** With fewer cases, a rounding error can't be told apart from a strict comparison. */
-const minRepresentable = 3
-
-/** Returns details if the only errors are fanouts that are too large where the target is met exactly. */
-export function findBoundaryErrors(run: Run) {
-  const results = findFanoutResults(run)
-  const isExact = ({ params, expected }: FanoutResult) => meetsTargetExactly(params, expected, params.target)
-  const errors = results.filter(isWrong)
-  if (!errors.every((result) => result.actual > result.expected && isExact(result))) return undefined
-  const exact = results.filter(isExact)
-  const representable = exact.filter(isRepresentable)
-  return representable.length < minRepresentable ? undefined : { errors, exact, representable }
-}
-
 export function isWrong({ actual, expected }: FanoutResult): boolean {
   return actual !== expected
-}
-
-/** Whether the calculation uses only fractions that binary floating point represents exactly. */
-function isRepresentable({ params: { nodes, target } }: FanoutResult): boolean {
-  return Number.isInteger(Math.log2(nodes - 1)) && Number.isInteger(target * 2 ** 30)
 }

@@ -2,7 +2,6 @@ import {
   type Finding,
   fail,
   findBackgroundForwards,
-  findGossipRounds,
   findSettingsPeriods,
   formatList,
   formatType,
@@ -12,7 +11,6 @@ import {
   pluralize,
   type Run,
   type SettingsPeriod,
-  type Step,
   step,
 } from '#checks'
 import type { SentMessage } from '#trace'
@@ -82,28 +80,6 @@ function checkRound(
     message: `After convergence, ${node} sent ${pluralize(peers.length, 'message')} in a round. With fanout ${settings.fanout}, it should send ${expected}, all at once.`,
     expected,
     actual: peers.length,
-    steps: [
-      step.event(first.event, `${node} sent "${type}" to ${formatList(peers)}.`),
-      peers.length < expected && detectExhaustedPeerList(run, node, sends),
-    ],
+    steps: [step.event(first.event, `${node} sent "${type}" to ${formatList(peers)}.`)],
   })
-}
-
-/** A node that cycles through a shuffled peer list sends a short round when the list runs out. */
-function detectExhaustedPeerList(run: Run, node: string, shortRound: SentMessage[]): Step | undefined {
-  const at = shortRound[0]?.event.at ?? 0
-  const peerCount = run.trace.plan.nodes.length - 1
-  const contacted = new Set(shortRound.map(({ event }) => event.dest))
-  const earlierRounds = findGossipRounds(run).filter((round) => round.node === node && round.at < at)
-  let rounds = 0
-  for (const { peers } of earlierRounds.reverse()) {
-    if (contacted.size === peerCount || peers.some((peer) => contacted.has(peer))) break
-    for (const peer of peers) contacted.add(peer)
-    rounds++
-  }
-  if (contacted.size < peerCount || rounds === 0) return undefined
-  return step.note(
-    at,
-    `In its last ${rounds + 1} rounds, ${node} had contacted each of its ${peerCount} peers exactly once.`,
-  )
 }

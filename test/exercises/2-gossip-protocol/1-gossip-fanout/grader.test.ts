@@ -55,7 +55,6 @@ describe('the numbers in task.md', () => {
 
 describe('the five-node scenario', () => {
   it.each([
-    ['first-k-peers', 'draws'],
     ['fixed-targets', 'draws'],
     ['with-replacement', 'waves'],
     ['sends-to-self', 'waves'],

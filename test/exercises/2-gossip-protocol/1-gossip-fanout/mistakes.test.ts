@@ -30,9 +30,9 @@ describe('mistake detection', () => {
     expect(detectMistakes(grader, runWith(uniform))).toEqual([])
   })
 
-  it('detects first-k-peers given enough waves', () => {
-    expect(evidence('first-k-peers', runWith(selectFirst(2)))).toBeDefined()
-    expect(evidence('first-k-peers', runWith(selectFirst(2), broadcasts.slice(0, 2)))).toBeUndefined()
+  it('detects the first K peers as fixed-targets given enough waves', () => {
+    expect(evidence('fixed-targets', runWith(selectFirst(2)))).toBeDefined()
+    expect(evidence('fixed-targets', runWith(selectFirst(2), broadcasts.slice(0, 2)))).toBeUndefined()
   })
 
   it('detects fixed-targets when client values always go to the same peers', () => {

@@ -60,7 +60,7 @@ const programs: [string, (params: Calculation) => number, string[]][] = [
       (computeSingleSenderMiss(params, correctFanout(params)) === 1 - params.target || params === boundaryCase
         ? 1
         : 0),
-    ['strict-target'],
+    ['float-drift'],
   ],
   ['returns a constant', () => 2, []],
 ]

@@ -122,20 +122,18 @@ describe('checkLatency', () => {
 })
 
 describe('mistake detection', () => {
-  it('detects too-lazy when nodes delay forwarding', () => {
-    expect([...excessiveHopDelay.evidence(runSender(500))]).not.toEqual([])
+  const findDelays = (run: ReturnType<typeof runSender>) => {
+    const finding = checkLatency(run, workload, { medianMs: 400, maxMs: 600 })
+    if (finding.kind !== 'fails') throw new Error('expected the latency check to fail')
+    return [...excessiveHopDelay.evidence(run, finding)]
+  }
+
+  it('detects too-lazy when a node holds the slowest value', () => {
+    expect(findDelays(runSender(500))).toHaveLength(1)
   })
 
-  it('does not report too-lazy within the limits or under message loss', () => {
-    expect([...excessiveHopDelay.evidence(runSender(50))]).toEqual([])
-    expect([...excessiveHopDelay.evidence(runSender(500, { loss: 0.1 }))]).toEqual([])
-  })
-
-  it('does not report too-lazy when only a few values are slow', () => {
-    const uneven = createSender(150, (message) => (Number(message) % 50 === 0 ? 900 : 0))
-    const run = simulateProgram(uneven, load)
-    expect(measureCost(run, workload)).toMatchObject({ medianMs: 160, maxMs: 1060 })
-    expect([...excessiveHopDelay.evidence(run)]).toEqual([])
+  it('does not report too-lazy when the time is spent in the network', () => {
+    expect(findDelays(runSender(0, { latency: { kind: 'constant', ms: 700 } }))).toEqual([])
   })
 
   it('detects floods when every node forwards each value to all peers', () => {
