@@ -63,10 +63,12 @@ const checks: Check[] = [
     id: 'timer-alone',
     name: 'Converges using only the timer',
     scenarios: ['timer-alone'],
-    evaluate(run) {
-      const { length: nodes } = run.trace.plan.nodes
-      return checkAckedValuesAfterHeal(run, workload, getDeadlineMs({ nodes, loss: 0 }))
-    },
+    evaluate: (run) =>
+      checkAckedValuesAfterHeal(
+        run,
+        workload,
+        getDeadlineMs({ nodes: run.trace.plan.nodes.length, loss: 0 }),
+      ),
   },
   {
     id: 'in-time',
@@ -83,10 +85,8 @@ const checks: Check[] = [
     id: 'late-join',
     name: 'Late joiners catch up',
     scenarios: ['late-join'],
-    evaluate(run) {
-      const { length: nodes } = run.trace.plan.nodes
-      return checkConvergenceDeadline(run, workload, getDeadlineMs({ nodes, loss: 0 }))
-    },
+    evaluate: (run) =>
+      checkConvergenceDeadline(run, workload, getDeadlineMs({ nodes: run.trace.plan.nodes.length, loss: 0 })),
   },
   noPhantomValuesCheck(clusterScenarios, workload),
   {
@@ -94,10 +94,12 @@ const checks: Check[] = [
     name: 'Pulls missing values from peers',
     gold: true,
     scenarios: ['one-active'],
-    evaluate(run) {
-      const { length: nodes } = run.trace.plan.nodes
-      return checkAckedValuesAfterHeal(run, workload, getDeadlineMs({ nodes, active: 1 }))
-    },
+    evaluate: (run) =>
+      checkAckedValuesAfterHeal(
+        run,
+        workload,
+        getDeadlineMs({ nodes: run.trace.plan.nodes.length, active: 1 }),
+      ),
   },
 ]
 

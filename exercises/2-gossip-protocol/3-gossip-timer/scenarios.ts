@@ -90,12 +90,12 @@ function isolateAllNodes(nodes: string[], from: number, to: number): Fault {
   return { kind: 'partition', name: 'all isolated', from, to, links: [{ from: nodes, to: nodes }] }
 }
 
-type PlanOptions = {
+type PlanOptions = Partial<Plan> & {
   requests: TimedRequest[]
   lastAt: number
   settleMs: number
   lingerMs?: number
-} & Partial<Plan>
+}
 
 function buildPlan(
   nodes: string[],

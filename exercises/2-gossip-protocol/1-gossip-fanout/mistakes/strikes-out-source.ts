@@ -1,5 +1,4 @@
 import { formatNumber, formatValue, type Mistake, observed, pluralize } from '#checks'
-import type { SentMessage } from '#trace'
 import { findWaves, getExpectedSize, type Wave } from '../checks/waves.ts'
 
 export const sourceRemovedAfterSampling: Mistake = {
@@ -15,12 +14,9 @@ export const sourceRemovedAfterSampling: Mistake = {
     const waves = findWaves(run).waves
     const relayed = waves.filter(({ from }) => from !== undefined)
     const shortWaves = new Set(
-      relayed.filter(
-        (wave) => countTargets(wave) === getExpectedSize(run, wave) - 1 && !wave.sends.some(isTo(wave.from)),
-      ),
+      relayed.filter((wave) => countTargets(wave) === getExpectedSize(run, wave) - 1 && !isEchoed(wave)),
     )
-    const isComplete = (wave: Wave) =>
-      countTargets(wave) === getExpectedSize(run, wave) && !wave.sends.some(isTo(wave.from))
+    const isComplete = (wave: Wave) => countTargets(wave) === getExpectedSize(run, wave) && !isEchoed(wave)
     // If the fanout covers all peers, removing the source still leaves a complete wave.
     const expected = relayed.reduce((sum, { fanout }) => sum + (fanout < peers ? fanout / peers : 0), 0)
     if (shortWaves.size < minShortWaves) return
@@ -41,6 +37,6 @@ function countTargets({ sends }: Wave): number {
   return new Set(sends.map(({ event }) => event.dest)).size
 }
 
-function isTo(node: string | undefined): (sent: SentMessage) => boolean {
-  return ({ event }) => event.dest === node
+function isEchoed({ sends, from }: Wave): boolean {
+  return sends.some(({ event }) => event.dest === from)
 }

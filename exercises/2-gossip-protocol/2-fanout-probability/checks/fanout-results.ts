@@ -31,8 +31,8 @@ type MissFormula = (params: Calculation, fanout: number) => number
 export function* detectWrongFormula(run: Run, description: string, miss: MissFormula): Iterable<Evidence> {
   const results = findFanoutResults(run)
   const matches = results.filter(({ params, actual }) => actual === findMinFanout(params, miss))
-  if (results.length < minReplies || matches.length < minMatchRate * results.length) return
-  if (!matches.some(isWrong)) return
+  const isMatch = results.length >= minReplies && matches.length >= minMatchRate * results.length
+  if (!isMatch || !matches.some(isWrong)) return
   const summary = `${matches.length} of ${results.length} fanouts match ${description}.`
   for (const match of matches) {
     const { operation, params, actual, reply } = match

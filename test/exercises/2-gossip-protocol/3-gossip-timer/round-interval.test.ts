@@ -96,7 +96,7 @@ describe('checkIdleTraffic', () => {
     expect(checkIdle(overrides, { operations: [] })).toMatchObject({ reason })
   })
 
-  it('adds a note when a round is short because the peer list ran out', () => {
+  it('rejects a round that is short because the peer list ran out', () => {
     const queues = new Map<string, string[]>()
     const roundRobin: GossiperOverrides = {
       selectPeers: (node, fanout) => {
@@ -113,7 +113,7 @@ describe('checkIdleTraffic', () => {
       reason: 'wrong-round-size',
       expected: 2,
       actual: 1,
-      steps: [{ link: { from: 'n1', to: 'n6' } }, { kind: 'note' }],
+      steps: [{ link: { from: 'n1', to: 'n6' } }],
     })
   })
 })
