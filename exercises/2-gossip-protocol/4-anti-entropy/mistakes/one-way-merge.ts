@@ -11,7 +11,13 @@ export const oneWayMerge: Mistake = {
   fix: "The responder should merge the request's remote_messages, and the initiator should merge the reply's local_messages.",
   *evidence(run) {
     yield* detectIgnoredRequestValues(run)
-    yield* detectOneSidedExchanges(run)
+    const flow = detectOneWayFlow(run)
+    if (flow === undefined || isPullOnly(run, flow)) return
+    const { learner, exchanges, first } = flow
+    yield observed(
+      [first.learn],
+      `In all ${exchanges} exchanges that transferred values, only the ${learner} learned any.`,
+    )
   },
 }
 
@@ -28,14 +34,4 @@ function* detectIgnoredRequestValues(run: Run): Iterable<Evidence> {
       [operation],
       `At ${formatTime(at)}, ${node} received ${formatValue(value)} in remote_messages and reported a mismatch. It never stored that value, or any other sent that way.`,
     )
-}
-
-function* detectOneSidedExchanges(run: Run): Iterable<Evidence> {
-  const flow = detectOneWayFlow(run)
-  if (flow === undefined || isPullOnly(run, flow)) return
-  const { learner, exchanges, first } = flow
-  yield observed(
-    [first.learn],
-    `In all ${exchanges} exchanges that transferred values, only the ${learner} learned any.`,
-  )
 }
