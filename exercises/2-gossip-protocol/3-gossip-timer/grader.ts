@@ -1,6 +1,7 @@
 import {
   type Check,
   checkAckedValuesAfterHeal,
+  checkConvergenceAfterHeal,
   checkConvergenceDeadline,
   checkNoLostValues,
   type Grader,
@@ -8,7 +9,7 @@ import {
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { noPhantomValuesCheck, repliesCheck, scriptCheck, validReadsCheck } from '../../shared-checks.ts'
-import { contract, defaults, getDeadlineMs, loss, replySchemas } from './bounds.ts'
+import { contract, defaults, getDeadlineMs, loss, recoveryMs, replySchemas } from './bounds.ts'
 import { checkIdleTraffic } from './checks/idle-traffic.ts'
 import { checkRoundInterval } from './checks/round-interval.ts'
 import { checkRoundReplies } from './checks/round-replies.ts'
@@ -62,16 +63,19 @@ const checks: Check[] = [
     id: 'timer-alone',
     name: 'Converges using only the timer',
     scenarios: ['timer-alone'],
-    evaluate(run) {
-      const { length: nodes } = run.trace.plan.nodes
-      return checkAckedValuesAfterHeal(run, workload, getDeadlineMs({ nodes, loss: 0 }))
-    },
+    evaluate: (run) =>
+      checkAckedValuesAfterHeal(
+        run,
+        workload,
+        getDeadlineMs({ nodes: run.trace.plan.nodes.length, loss: 0 }),
+      ),
   },
   {
     id: 'in-time',
     name: 'Converges despite message loss',
-    scenarios: ['lossy-2', 'lossy-25'],
+    scenarios: ['lossy-2', 'lossy-25', 'generated'],
     evaluate(run) {
+      if (run.trace.plan.scenario === 'generated') return checkConvergenceAfterHeal(run, workload, recoveryMs)
       const { length: nodes } = run.trace.plan.nodes
       const finding = checkConvergenceDeadline(run, workload, getDeadlineMs({ nodes, loss }))
       return finding.kind === 'fails' ? finding : checkNoLostValues(run, workload)
@@ -81,10 +85,8 @@ const checks: Check[] = [
     id: 'late-join',
     name: 'Late joiners catch up',
     scenarios: ['late-join'],
-    evaluate(run) {
-      const { length: nodes } = run.trace.plan.nodes
-      return checkConvergenceDeadline(run, workload, getDeadlineMs({ nodes, loss: 0 }))
-    },
+    evaluate: (run) =>
+      checkConvergenceDeadline(run, workload, getDeadlineMs({ nodes: run.trace.plan.nodes.length, loss: 0 })),
   },
   noPhantomValuesCheck(clusterScenarios, workload),
   {
@@ -92,10 +94,12 @@ const checks: Check[] = [
     name: 'Pulls missing values from peers',
     gold: true,
     scenarios: ['one-active'],
-    evaluate(run) {
-      const { length: nodes } = run.trace.plan.nodes
-      return checkAckedValuesAfterHeal(run, workload, getDeadlineMs({ nodes, active: 1 }))
-    },
+    evaluate: (run) =>
+      checkAckedValuesAfterHeal(
+        run,
+        workload,
+        getDeadlineMs({ nodes: run.trace.plan.nodes.length, active: 1 }),
+      ),
   },
 ]
 

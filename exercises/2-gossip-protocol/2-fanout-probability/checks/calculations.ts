@@ -5,16 +5,23 @@ import {
   meetsTargetExactly,
   solveInfectForever,
 } from '#theory'
+import type { Body } from '#trace'
 import { type Calculation, describeOperation, findCalculations, type Query } from './fanout-requests.ts'
 
 /** Replies may round probabilities to six decimal places. */
-const tolerance = 1e-6
+export const isClose = (a: number, b: number) => Math.abs(a - b) <= 1e-6
 
 /** The smallest sufficient fanout and its miss probability. */
 export type FanoutSolution = { fanout: number; missProbability: number }
 
-export function checkIndependentFanouts(run: Run): Finding {
-  return checkCalculations(findCalculations(run, 'independent'), solveIndependent, (params, { fanout }) => {
+/** With `only`, judges just the requests that have the same parameters as one of those. */
+export function checkIndependentFanouts(run: Run, only?: Body[]): Finding {
+  const queries = findCalculations(run, 'independent').filter(
+    ({ params: { nodes, target, rounds } }) =>
+      only?.some((body) => body.nodes === nodes && body.target_prob === target && body.rounds === rounds) ??
+      true,
+  )
+  return checkCalculations(queries, solveIndependent, (params, { fanout }) => {
     const { nodes, rounds, target } = params
     const formula = (k: number) =>
       `(1 − ${k}/${nodes - 1})^${rounds} = ${formatProbability(computeSingleSenderMiss(params, k))}`
@@ -71,8 +78,7 @@ function checkCalculations(
     if (reply?.type !== 'calc_fanout_ok') continue
     const solution = solve(params)
     const { min_fanout: fanout, miss_prob: miss } = reply
-    if (fanout === solution.fanout && Math.abs((miss as number) - solution.missProbability) <= tolerance)
-      continue
+    if (fanout === solution.fanout && isClose(miss as number, solution.missProbability)) continue
     const isFanoutCorrect = fanout === solution.fanout
     const notes =
       params.nodes === 1 ? ['A single node has no peers to contact or miss.'] : explain(params, solution)
