@@ -1,6 +1,7 @@
 import { type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { containsValue } from '../../simulator/trace/trace-index.ts'
+import { formatStoreEntry } from '../../simulator/trace/writes.ts'
 import type { Evidence } from '../checks/evidence.ts'
 import type { Violation } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
@@ -27,7 +28,13 @@ export function createRelevanceTest(run: Run, finding?: Violation): (evidence: E
 
 /** In a store, any event about the entry's key counts. In a membership list, any event about the member does. */
 function createValueTest({ index }: Run, value: Value): (event: TraceEvent) => boolean {
-  const record = index.replicaState.get(valueKey(value))?.record
+  const record =
+    index.replicaState.get(valueKey(value))?.record ??
+    // An entry that the observer never saw appears only in the request that wrote it.
+    index.operations.find(
+      ({ request: { key, value: written } }) =>
+        typeof key === 'string' && written !== undefined && formatStoreEntry(key, written) === value,
+    )?.request
   const subject = (record?.key ?? record?.node ?? value) as Value
   // A value that came back with the wrong type is still the same value.
   const forms = [subject, coerceToOtherType(subject) ?? subject]
