@@ -47,7 +47,7 @@ const checks: Check[] = [
   {
     id: 'available',
     name: 'Stays available during a partition',
-    scenarios: ['halves-vv', 'halves-lww', 'orders', schedules.scenario],
+    scenarios: ['generated-vv', 'generated-lww', schedules.scenario],
     evaluate: (run) => checkAvailability(run, writeReplySchema, replyWithinMs),
   },
   {
@@ -82,7 +82,7 @@ const checks: Check[] = [
   {
     id: 'resolved',
     name: 'A full context resolves a conflict',
-    scenarios: ['race-vv', 'halves-vv'],
+    scenarios: ['race-vv'],
     evaluate: (run) => checkConvergence(run, convergeWithinMs, 'one'),
   },
   {
@@ -94,13 +94,13 @@ const checks: Check[] = [
   {
     id: 'healed',
     name: 'Converges within 5 s in vv mode',
-    scenarios: ['halves-vv', 'orders', 'in-flight', schedules.scenario],
+    scenarios: ['in-flight', 'generated-vv', schedules.scenario],
     evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'healed-lww',
     name: 'Converges within 5 s in lww mode',
-    scenarios: ['halves-lww'],
+    scenarios: ['generated-lww'],
     evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {

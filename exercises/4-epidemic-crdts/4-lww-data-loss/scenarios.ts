@@ -3,19 +3,17 @@ import {
   buildVersionsPlan,
   createRng,
   nodeIds,
-  partitionInHalf,
-  pickRandom,
   type Rng,
   randInt,
   toShuffled,
   VersionedWorkload,
 } from '#scenarios'
-import type { Fault, PlanDraft } from '#trace'
-import { divergenceGoal, inFlightWritesScenario } from '../../shared-scenarios.ts'
+import type { PlanDraft } from '#trace'
+import { inFlightWritesScenario } from '../../shared-scenarios.ts'
 import { searchScenario } from '../../shared-schedules.ts'
 import { convergeWithinMs } from './bounds.ts'
 import { getWrites } from './checks/writes.ts'
-import { buildPairPhases, buildPhasedPartitions } from './scenarios/phased-partitions.ts'
+import { generatedScenarios } from './scenarios/generated.ts'
 import { schedules } from './scenarios/schedules.ts'
 import { buildScript } from './scenarios/script.ts'
 
@@ -100,88 +98,6 @@ function buildSlowClockPlan(rng: Rng): PlanDraft {
   })
 }
 
-const partitionKeys = ['', '__proto__', 'cart']
-
-/** Five synchronized nodes are partitioned and both sides write. After the heal, clients resolve the conflicts. */
-function buildPartitionPlan(mode: ConflictMode, seed: number): PlanDraft {
-  const rng = createRng(seed, 'halves')
-  const nodes = nodeIds(5)
-  const workload = new VersionedWorkload(nodes)
-  const order = toShuffled(rng, nodes)
-  const sides = [order.slice(0, 2), order.slice(2)]
-  workload.setMode(mode)
-  const initialVectors = new Map(
-    partitionKeys.map((key, index) => {
-      const node = pickRandom(rng, nodes)
-      return [key, workload.write({ at: 100 + 50 * index, ...via(node), key, value: `initial ${key}` })]
-    }),
-  )
-  workload.assumeSynced()
-  const from = 100 + 50 * partitionKeys.length + readDelayMs
-  const to = from + 3000
-  const values = new Map(partitionKeys.map((key) => [key, shuffleEdgeCaseValues(rng, key)]))
-  for (let index = 0; index < 4 * partitionKeys.length; index++) {
-    const key = partitionKeys[index % partitionKeys.length] as string
-    const round = Math.floor(index / partitionKeys.length)
-    const node = pickRandom(rng, sides[round % 2] ?? nodes)
-    // The first write on each side uses the context from before the partition. Later writes may be blind.
-    const context = round < 2 || rng() < 0.5 ? (initialVectors.get(key) ?? {}) : {}
-    const value = values.get(key)?.[round] ?? round
-    workload.write({ at: from + 100 + 150 * index + randInt(rng, 0, 49), ...via(node), key, value, context })
-  }
-  workload.assumeSynced()
-  workload.readAll(to + readDelayMs)
-  for (const [index, key] of partitionKeys.slice(1).entries()) {
-    const node = pickRandom(rng, nodes)
-    const at = to + readDelayMs + 100 + 50 * index
-    const context = workload.contextAt(node, key)
-    workload.write({ at, ...via(node), key, value: `resolved ${key}`, context })
-  }
-  const readAt = to + 2 * readDelayMs + 200
-  workload.readAll(readAt)
-  const partition: Fault = { kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }
-  return buildVersionsPlan(workload, { faults: [partition], until: readAt + marginMs })
-}
-
-/** Values of mixed types, including a falsy one. */
-function shuffleEdgeCaseValues(rng: Rng, key: string) {
-  return toShuffled(rng, [0, { a: [1], b: '1' }, `updated ${key}`, ['1', 1]])
-}
-
-const pairwiseKeys = Array.from({ length: 8 }, (_, index) => `k${index + 1}`)
-const phaseMs = 1500
-
-/**
- * Three nodes connect one pair at a time, in random order, over a network that drops, duplicates and reorders messages.
- * Each key gets four writes on random nodes, with or without a context.
- */
-function buildPairwisePlan(rng: Rng): PlanDraft {
-  const nodes = nodeIds(3)
-  const workload = new VersionedWorkload(nodes)
-  const phases = [[], ...toShuffled(rng, buildPairPhases(nodes))]
-  const end = phases.length * phaseMs
-  workload.setMode('vv')
-  const writes = pairwiseKeys.flatMap((key) =>
-    [...'abcd'].map((suffix) => ({ key, value: key + suffix, at: randInt(rng, 50, end - 100) })),
-  )
-  for (const { key, value, at } of writes.toSorted((a, b) => a.at - b.at)) {
-    const node = pickRandom(rng, nodes)
-    const context = rng() < 0.5 ? {} : workload.contextAt(node, key)
-    workload.write({ at, ...via(node), key, value, context })
-  }
-  workload.readAll(end + readDelayMs)
-  return buildVersionsPlan(workload, {
-    faults: [
-      ...buildPhasedPartitions(nodes, phases, phaseMs),
-      { kind: 'loss', from: 0, to: end, probability: 0.1 },
-    ],
-    duplicate: 0.1,
-    reorder: 0.2,
-    reorderMs: 200,
-    until: end + readDelayMs + marginMs,
-  })
-}
-
 const concurrentWritesGoal: CoverageGoal = {
   name: 'two nodes accept concurrent writes to the same key',
   isMet(run) {
@@ -232,27 +148,6 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     plan: (_, seed) => buildSlowClockPlan(createRng(seed, 'behind')),
   },
-  {
-    name: 'orders',
-    title:
-      'Three nodes in vv mode connect one pair at a time over an unreliable network; eight keys get four writes each.',
-    seeds: 2,
-    plan: buildPairwisePlan,
-  },
-  {
-    name: 'halves-vv',
-    title: 'Five nodes in vv mode, partitioned while both sides accept writes.',
-    seeds: 2,
-    plan: (_, seed) => buildPartitionPlan('vv', seed),
-    coverageGoals: [divergenceGoal],
-  },
-  {
-    name: 'halves-lww',
-    title: 'Five nodes in lww mode, partitioned while both sides accept writes.',
-    seeds: 1,
-    plan: (_, seed) => buildPartitionPlan('lww', seed),
-    coverageGoals: [divergenceGoal],
-  },
   inFlightWritesScenario(({ nodes, writes, lastAt }) => {
     const workload = new VersionedWorkload(nodes)
     workload.setMode('vv')
@@ -261,5 +156,6 @@ export const scenarios: Scenario[] = [
     workload.readAll(lastAt + readDelayMs)
     return buildVersionsPlan(workload, { until: lastAt + readDelayMs + marginMs })
   }),
+  ...generatedScenarios,
   searchScenario(schedules),
 ]

@@ -14,7 +14,6 @@ import { oneOwner } from './mistakes/one-owner.ts'
 import { rejectsBeforePeersReply } from './mistakes/refuses-then-asks.ts'
 import { sellsFromFullInventory } from './mistakes/sells-the-whole.ts'
 import { noRebalancing } from './mistakes/shares-stay.ts'
-import { staleStateOverwrites } from './mistakes/takes-old-copies.ts'
 import { scenarios, script } from './scenarios.ts'
 
 /** The "rush" scenario checks only for overselling, so slow replies are allowed there. */
@@ -73,7 +72,6 @@ const mistakes: Mistake[] = [
   sellsFromFullInventory,
   oneOwner,
   transfersNotDeducted,
-  staleStateOverwrites,
   nonIdempotentTransfers,
   rejectsBeforePeersReply,
   noRebalancing,

@@ -2,12 +2,14 @@ import type { Scenario, ScriptStep } from '#checks'
 import {
   buildPeriodicPlan,
   buildScriptPlan,
+  drawRequestBursts,
   evenlySpacedTimes,
-  replicaIds as nodes,
+  generatedScenario,
   partitionInHalf,
   pickRandom,
   type Rng,
   randInt,
+  replicaIds,
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
@@ -44,6 +46,7 @@ export const script: ScriptStep[] = [
 
 /** Opens the sale on every node at time 0, then sends the purchase requests. */
 function buildSalePlan(seats: number, buys: TimedRequest[], overrides: Partial<Plan> = {}): PlanDraft {
+  const { nodes = replicaIds } = overrides
   const openRequests = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
   const until = Math.max(...buys.map(({ at }) => at)) + buyerTimeoutMs + 500
   const chart = { kind: 'count', reply: 'buy_ok', limit: seats, caption: 'seats sold' } as const
@@ -54,10 +57,18 @@ function buildSalePlan(seats: number, buys: TimedRequest[], overrides: Partial<P
     until,
     ...overrides,
   })
-  return {
+  return markSetup({
     ...draft,
     operations: draft.operations.map((operation) => ({ ...operation, timeoutMs: buyerTimeoutMs })),
-  }
+  })
+}
+
+/** A node that never got "open" has no share, so shrinking must keep that request. */
+function markSetup(draft: PlanDraft): PlanDraft {
+  const operations = draft.operations.map((operation) =>
+    operation.body.type === 'open' ? { ...operation, isSetup: true } : operation,
+  )
+  return { ...draft, operations }
 }
 
 function scheduleBuys(
@@ -80,7 +91,7 @@ function buildPartitionPlan(
   pickSellers: (side: string[]) => string[],
   everyMs: number,
 ): PlanDraft {
-  const order = toShuffled(rng, nodes)
+  const order = toShuffled(rng, replicaIds)
   const sellers = [order.slice(0, 2), order.slice(2)].flatMap(pickSellers)
   const buys = sellers.flatMap((seller) =>
     scheduleBuys(
@@ -100,14 +111,14 @@ export const scenarios: Scenario[] = [
     name: 'talk',
     title: 'One node, three seats and five buyers.',
     seeds: 1,
-    plan: () => buildScriptPlan(script, { contract, observe }),
+    plan: () => markSetup(buildScriptPlan(script, { contract, observe })),
   },
   {
     name: 'one-door',
     title: 'Five nodes and 50 seats; all 200 buyers use one node, 100 ms apart.',
-    seeds: 2,
+    seeds: 1,
     plan(rng) {
-      const seller = pickRandom(rng, nodes)
+      const seller = pickRandom(rng, replicaIds)
       return buildSalePlan(
         50,
         scheduleBuys(100, 20_000, 100, () => seller),
@@ -119,7 +130,7 @@ export const scenarios: Scenario[] = [
     title: 'Five nodes and three seats; buyers arrive one at a time, rotating through the nodes.',
     seeds: 2,
     plan(rng) {
-      const order = toShuffled(rng, nodes)
+      const order = toShuffled(rng, replicaIds)
       // Longer than the timeout, so that purchases never overlap.
       const everyMs = buyerTimeoutMs + 200
       return buildSalePlan(
@@ -131,7 +142,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'cut',
     title: 'Five nodes and 52 seats, partitioned for 10 s; buyers use every node.',
-    seeds: 2,
+    seeds: 1,
     plan: (rng) => buildPartitionPlan(rng, 52, (side) => side, 300),
   },
   {
@@ -144,9 +155,9 @@ export const scenarios: Scenario[] = [
     name: 'lossy',
     title:
       'Five nodes and 100 seats; demand moves between nodes, under 20% message loss, duplication and reordering.',
-    seeds: 4,
+    seeds: 2,
     plan(rng) {
-      const order = toShuffled(rng, nodes)
+      const order = toShuffled(rng, replicaIds)
       // Long enough for demand at each node to reach twice its share.
       const msPerNode = 3000
       return buildSalePlan(
@@ -164,10 +175,49 @@ export const scenarios: Scenario[] = [
     // Only about one run in three catches a program that applies stale messages, so this needs many seeds.
     seeds: 14,
     plan(rng) {
-      const sellers = toShuffled(rng, nodes).slice(0, 2)
+      const sellers = toShuffled(rng, replicaIds).slice(0, 2)
       const from = randInt(rng, 100, 600)
       const buys = sellers.flatMap((seller) => scheduleBuys(from, from + 1800, 50, () => seller))
       return buildSalePlan(60, buys, { duplicate: 0.5, reorder: 0.5, reorderMs: 200 })
     },
   },
+  generatedScenario({
+    seeds: 6,
+    faultModel: {
+      nodes: { min: 2, max: 5 },
+      latency: { kind: 'uniform', min: 5, max: 20 },
+      startMs: { min: 200, max: 1500 },
+      maxPhases: 3,
+      partitions: { durationMs: { min: 300, max: 30_000 } },
+      loss: 0.2,
+      duplicate: 0.1,
+      reorder: { probability: 0.2, maxDelayMs: 200 },
+    },
+    workload(rng, schedule) {
+      const { nodes, phases, endsAt } = schedule
+      const seats = randInt(rng, 1, 30)
+      const buys = [
+        // One node sells out just before each fault, which then hits a transfer in flight.
+        ...phases.flatMap(({ from }) =>
+          scheduleBuys(
+            from - 20 - Math.ceil(seats / nodes.length),
+            from - 18,
+            1,
+            () => nodes[from % nodes.length] as string,
+          ),
+        ),
+        ...drawRequestBursts(rng, schedule).flatMap((burst) =>
+          burst.nodes.flatMap((node) => scheduleBuys(burst.at, burst.at + randInt(rng, 0, 1), 1, () => node)),
+        ),
+      ]
+      // Transfers get 10 s to recover, and then there are still enough buyers for every seat.
+      const seller = pickRandom(rng, nodes)
+      buys.push(...scheduleBuys(endsAt + 500, endsAt + 10_500 + 500 * seats, 500, () => seller))
+      return buildSalePlan(
+        seats,
+        buys.sort((a, b) => a.at - b.at),
+        { nodes },
+      )
+    },
+  }),
 ]

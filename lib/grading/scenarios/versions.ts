@@ -57,7 +57,7 @@ export class VersionedWorkload {
   /** Sets the mode on every node at time 0. */
   setMode(mode: ConflictMode): void {
     for (const node of this.nodes)
-      this.#addRequest({ at: 0, client: this.#nextClient(), node }, { type: 'set_mode', mode })
+      this.#addRequest({ at: 0, client: this.#nextClient(), node, isSetup: true }, { type: 'set_mode', mode })
   }
 
   /** Returns the write's version vector. Omit `context` for a blind write. */
@@ -99,8 +99,8 @@ export class VersionedWorkload {
     }
   }
 
-  #addRequest({ at, client, node }: RequestMeta, body: PlannedOperation['body']): void {
-    this.operations.push({ at, client, node, body })
+  #addRequest(meta: RequestMeta & { isSetup?: true }, body: PlannedOperation['body']): void {
+    this.operations.push({ ...meta, body })
   }
 
   /** Each read gets its own client so that none blocks. IDs start at c101 to leave room for the writers. */

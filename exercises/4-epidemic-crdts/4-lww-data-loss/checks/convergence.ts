@@ -2,7 +2,6 @@ import {
   explainMissingWrite,
   type Finding,
   fail,
-  findMaximalVersions,
   findPartitions,
   formatTime,
   formatValue,
@@ -11,28 +10,23 @@ import {
   type Run,
 } from '#checks'
 import { convergeWithinMs } from '../bounds.ts'
+import { explainDeparture, findSurvivors } from './model.ts'
 import { describeRead, getReads, returnsWrite, type VersionedRead } from './reads.ts'
 import { describeWrites, formatVersions, isLwwMode, isSameVersion, type VersionedWrite } from './writes.ts'
 
-/** A read after the convergence deadline. `quietSince` is the time of the key's last write or the last heal. */
+/** A read after the convergence deadline. `quietSince` is the time of the key's last write or the end of the last fault. */
 export type FinalRead = { read: VersionedRead; expected: VersionedWrite[]; quietSince: number }
 
 export function findFinalReads(run: Run, withinMs = convergeWithinMs): FinalRead[] {
-  const findSurvivors = isLwwMode(run) ? findLastWrite : findMaximalVersions<VersionedWrite>
-  const partitions = findPartitions(run)
+  const faults = [...findPartitions(run), ...run.trace.plan.faults.filter((fault) => fault.kind === 'loss')]
   return getReads(run).flatMap((read) => {
     const { received, earlierWrites } = read
     const ackTimes = earlierWrites.map(({ operation }) => operation.reply?.at ?? Number.POSITIVE_INFINITY)
-    const healTimes = partitions.filter(({ from }) => from <= received.at).map(({ to }) => to)
+    const healTimes = faults.filter(({ from }) => from <= received.at).map(({ to }) => to)
     const quietSince = Math.max(0, ...ackTimes, ...healTimes)
     if (earlierWrites.length === 0 || received.at < quietSince + withinMs) return []
-    return [{ read, expected: findSurvivors(earlierWrites), quietSince }]
+    return [{ read, expected: findSurvivors(run, earlierWrites), quietSince }]
   })
-}
-
-/** The write with the latest clock reading. The higher node ID breaks ties. */
-function findLastWrite(writes: VersionedWrite[]): VersionedWrite[] {
-  return writes.toSorted((a, b) => a.clock - b.clock || a.node.localeCompare(b.node)).slice(-1)
 }
 
 /**
@@ -54,16 +48,19 @@ export function checkConvergence(run: Run, withinMs: number, survivors?: 'one' |
     const hasExtra = versions.some((version) => !expected.some((write) => isSameVersion(write, version)))
     const isConflict = expected.length > 1
     if (missing === undefined && !hasExtra && read.conflict === isConflict) continue
+    const culprit =
+      missing ?? read.earlierWrites.find((write) => returnsWrite(read, write) && !expected.includes(write))
+    const departure = culprit && explainDeparture(run, culprit, node, received.at)
     return fail({
       reason: missing ? 'missing-version' : hasExtra ? 'extra-version' : 'wrong-conflict-flag',
-      message: `After ${formatTime(received.at - quietSince)} without writes to ${formatValue(key)} or partitions, ${node} should return ${formatVersions(expected)}, with conflict: ${isConflict}. ${explainSurvivors(run, expected, read)}`,
+      message: `After ${formatTime(received.at - quietSince)} without writes to ${formatValue(key)} or faults, ${node} should return ${formatVersions(expected)}, with conflict: ${isConflict}. ${explainSurvivors(run, expected, read)}`,
       at: received.at,
       value: missing?.entryId,
       expected: expected.map(({ value, vc }) => ({ value, vc })),
       actual: versions,
       steps: [
         ...describeWrites(run, key, received, missing),
-        ...(missing ? explainMissingWrite(run, missing, node, received.at) : []),
+        ...(departure ?? (missing ? explainMissingWrite(run, missing, node, received.at) : [])),
         describeRead(read),
       ],
     })

@@ -1,5 +1,6 @@
 import { describeStoreChange, type Finding, fail, holds, type Run } from '#checks'
 import type { EventOf } from '#trace'
+import { explainDeparture } from './model.ts'
 import { getVvModeWrites } from './vectors.ts'
 import {
   describeWrites,
@@ -35,6 +36,9 @@ export function checkNoDroppedVersions(run: Run): Finding {
     message: `${event.node} discarded ${formatVersion(write)} and kept ${formatVersions(remaining)}. A version must stay until another one dominates it.`,
     at: event.at,
     value: write.entryId,
-    steps: [...describeWrites(run, write.key, event, write), describeStoreChange(run, event)],
+    steps: [
+      ...describeWrites(run, write.key, event, write),
+      ...(explainDeparture(run, write, event.node, event.at) ?? [describeStoreChange(run, event)]),
+    ],
   })
 }

@@ -13,6 +13,7 @@ import {
   type VersionedValue,
 } from '#checks'
 import { canonicalJson } from '#trace'
+import { explainDeparture } from './model.ts'
 import {
   describeRead,
   getLocalWrites,
@@ -31,7 +32,7 @@ import {
   type VersionedWrite,
 } from './writes.ts'
 
-type Problem = { reason: string; message: string; write?: VersionedWrite }
+type Problem = { reason: string; message: string; write?: VersionedWrite | undefined }
 
 /**
  * A read must return only written versions, with no duplicates or dominated ones, and the correct conflict flag. It must
@@ -42,7 +43,12 @@ export function checkReadSiblings(run: Run): Finding {
     const problem = findProblem(run, read)
     if (problem === undefined) continue
     const { reason, message, write } = problem
-    const steps = [...describeWrites(run, read.key, read.received, write), describeRead(read)]
+    const departure = write && explainDeparture(run, write, read.node, read.received.at)
+    const steps = [
+      ...describeWrites(run, read.key, read.received, write),
+      ...(departure ?? []),
+      describeRead(read),
+    ]
     return fail({ reason, message, at: read.received.at, value: write?.entryId, steps })
   }
   return holds
@@ -70,7 +76,7 @@ function findProblem(run: Run, read: VersionedRead): Problem | undefined {
   }
   return (
     findInvalidVersion(versions, earlierWrites) ??
-    (isLwwMode(run) ? findLwwProblem(run, read, latest) : findSiblingProblem(versions, acked)) ??
+    (isLwwMode(run) ? findLwwProblem(run, read, latest) : findSiblingProblem(read, acked)) ??
     findWrongConflictFlag(read, versions.length)
   )
 }
@@ -105,8 +111,11 @@ function explainUnknownVersion({ value, vc }: VersionedValue, writes: VersionedW
   const candidates = writes.filter((write) => canonicalJson(write.value) === canonicalJson(value))
   const misnumbered = candidates.find(({ reportedVc }) => reportedVc && areVectorsEqual(reportedVc, vc))
   const write = misnumbered ?? candidates.at(-1)
-  if (write === undefined)
-    return { reason: 'phantom-value', message: `No client wrote ${formatValue(value)} to this key.` }
+  if (write === undefined) {
+    const original = writes.find((other) => typeof other.value === 'number' && String(other.value) === value)
+    const detail = original ? ` The number ${value} came back as a string.` : ''
+    return { reason: 'phantom-value', message: `No client wrote ${formatValue(value)} to this key.${detail}` }
+  }
   return {
     reason: misnumbered ? 'wrong-vector' : 'vector-changed',
     message: `${formatValue(value)} should have the vector ${formatVector(write.vc)}, but the ${misnumbered ? 'write was assigned' : 'read returned'} ${formatVector(vc)}.`,
@@ -114,12 +123,19 @@ function explainUnknownVersion({ value, vc }: VersionedValue, writes: VersionedW
   }
 }
 
-function findSiblingProblem(versions: VersionedValue[], acked: VersionedWrite[]): Problem | undefined {
+function findSiblingProblem(
+  { versions = [], earlierWrites }: VersionedRead,
+  acked: VersionedWrite[],
+): Problem | undefined {
   for (const version of versions) {
     const newer = findNewerVersion(version, versions)
     if (newer === undefined) continue
     const message = `${formatVersion(version)} should be gone, because ${formatVersion(newer)} dominates it: every entry of its vector is at least as high.`
-    return { reason: 'dominated-sibling', message }
+    return {
+      reason: 'dominated-sibling',
+      message,
+      write: earlierWrites.find((write) => isSameVersion(write, version)),
+    }
   }
   const lost = findMaximalVersions(acked).find((write) => isLost(write, versions))
   if (lost === undefined) return undefined

@@ -4,7 +4,6 @@ import {
   isKeyNotFound,
   memoizePerRun,
   parseReadVersions,
-  type Run,
   type Step,
   step,
   type VersionedValue,
@@ -40,18 +39,6 @@ export const getReads = memoizePerRun((run) => {
   })
   return reads.sort((a, b) => a.received.id - b.received.id)
 })
-
-/** Pairs each write with the next read of its key on its node, unless another write there came first. */
-export function findReadsAfterWrites(run: Run) {
-  const seen = new Set<VersionedWrite>()
-  return getReads(run).flatMap((read) => {
-    const previousWrites = getLocalWrites(read)
-    const write = previousWrites.pop()
-    if (write === undefined || seen.has(write)) return []
-    seen.add(write)
-    return read.versions === undefined ? [] : [{ write, previousWrites, read, versions: read.versions }]
-  })
-}
 
 /** The earlier writes that went to the same node as the read. */
 export function getLocalWrites({ earlierWrites, node }: VersionedRead): VersionedWrite[] {

@@ -14,15 +14,6 @@ import type { Json } from '#trace'
 import { describeRead, getReads } from './reads.ts'
 import { describeWrites, getWrites, isLwwMode, type VersionedWrite } from './writes.ts'
 
-/** Mistakes that a program with wrong vectors also appears to make. */
-export const consequencesOfWrongVectors = [
-  'overwrites-siblings',
-  'keeps-covered-siblings',
-  'compares-by-sum',
-  'drops-concurrent-on-exchange',
-  'merges-equal-values',
-]
-
 /** Empty in lww mode, where vectors aren't graded. */
 export function getVvModeWrites(run: Run): VersionedWrite[] {
   return isLwwMode(run) ? [] : getWrites(run)

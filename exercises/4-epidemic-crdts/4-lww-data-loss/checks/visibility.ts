@@ -10,6 +10,7 @@ import {
   type VersionedValue,
 } from '#checks'
 import { canonicalJson } from '#trace'
+import { explainDeparture } from './model.ts'
 import { describeRead, getReads } from './reads.ts'
 import { describeWrites, findStoredWrites, formatVersions, getWrites, type VersionedWrite } from './writes.ts'
 
@@ -38,7 +39,10 @@ export function checkWritesVisible(run: Run): Finding {
     message: `${write.node} acknowledged ${formatKeyValue(write)}, so reads should include it. The workbench read the key and got ${formatVersions(stored)}.`,
     at: write.received.at,
     value: write.entryId,
-    steps: describeWrites(run, write.key, write.received),
+    steps: [
+      ...describeWrites(run, write.key, write.received),
+      ...(explainDeparture(run, write, write.node, write.received.at) ?? []),
+    ],
   })
 }
 

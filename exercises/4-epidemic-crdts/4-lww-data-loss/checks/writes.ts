@@ -86,7 +86,7 @@ export function isLost(write: VersionedWrite, versions: VersionedValue[]): boole
 
 /** Messages to `dest` that contain the write's value. Only strings can be told apart from counters and clocks. */
 export function findMessagesWithWrite(run: Run, { value }: VersionedWrite, dest: string): SentMessage[] {
-  return typeof value === 'string' ? findMessagesContaining(run, value, dest) : []
+  return typeof value === 'string' && value !== '' ? findMessagesContaining(run, value, dest) : []
 }
 
 /** `"milk" {c1:1}` */

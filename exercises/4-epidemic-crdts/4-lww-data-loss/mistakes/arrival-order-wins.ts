@@ -1,6 +1,7 @@
-import { findTriggeringSender, formatTime, getStoreHistory, type Mistake, type Run } from '#checks'
-import { isClient } from '#trace'
-import { formatVersion, getWrites, isLwwMode } from '../checks/writes.ts'
+import { formatTime, type Mistake, observed } from '#checks'
+import { findTransitions } from '../checks/model.ts'
+import { formatVersion, isLwwMode } from '../checks/writes.ts'
+import { findFailingWrite } from './failure.ts'
 
 export const arrivalOrderWins: Mistake = {
   slug: 'arrival-order-wins',
@@ -8,31 +9,24 @@ export const arrivalOrderWins: Mistake = {
   cause:
     "In lww mode, the node wrongly lets an older version overwrite a newer one. Usually, it either ignores timestamps or replaces the writer's timestamp with the arrival time.",
   fix: 'Store and send each version with its original timestamp and node ID. When merging, keep the later version.',
-  /** Gossip replaced version A with B, and also B with A. */
-  evidence(run) {
-    if (!isLwwMode(run)) return undefined
-    const replacements = findGossipReplacements(run)
-    for (const { event, sender, removed, added } of replacements) {
-      if (added.clock >= removed.clock) continue
-      const reverse = replacements.find((other) => other.removed === added && other.added === removed)
-      if (reverse === undefined) continue
-      return `At ${formatTime(event.at)}, a message from ${sender} made ${event.node} replace ${formatVersion(removed)} with ${formatVersion(added)}. At ${formatTime(reverse.event.at)}, a message from ${reverse.sender} made ${reverse.event.node} do the reverse.`
+  /** Gossip replaced version A with B, and also B with A. No fixed order of the versions allows both. */
+  *evidence(run, finding) {
+    const latest = findFailingWrite(run, finding)
+    if (!isLwwMode(run) || latest === undefined || finding?.reason !== 'missing-version') return
+    const merges = findTransitions(run, latest.key).filter(({ isClientWrite }) => !isClientWrite)
+    for (const {
+      trigger,
+      node,
+      before,
+      after: [older],
+    } of merges) {
+      if (before[0] !== latest || older === undefined || older.clock >= latest.clock) continue
+      const reverse = merges.find((other) => other.before[0] === older && other.after[0] === latest)
+      if (reverse !== undefined)
+        yield observed(
+          [trigger, reverse.trigger],
+          `At ${formatTime(trigger.at)}, ${node} replaced ${formatVersion(latest)} with the older ${formatVersion(older)}. At ${formatTime(reverse.trigger.at)}, ${reverse.node} did the reverse.`,
+        )
     }
-    return undefined
   },
-}
-
-function findGossipReplacements(run: Run) {
-  const writes = new Map(getWrites(run).map((write) => [write.entryId, write]))
-  return run.trace.events.flatMap((event) => {
-    if (event.kind !== 'forget') return []
-    const sender = findTriggeringSender(run, event)
-    const removed = writes.get(String(event.value))
-    if (removed === undefined || sender === undefined || isClient(sender)) return []
-    return getStoreHistory(run)
-      .entriesAt(event.node, removed.key, event.id + 1)
-      .filter(({ startEvent }) => startEvent.cause === event.cause)
-      .flatMap(({ entryId }) => writes.get(entryId) ?? [])
-      .map((added) => ({ event, sender, removed, added }))
-  })
 }

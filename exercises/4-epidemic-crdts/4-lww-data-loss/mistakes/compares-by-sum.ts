@@ -1,6 +1,6 @@
-import { dominates, type Mistake, sumVector } from '#checks'
-import { findReadsAfterWrites } from '../checks/reads.ts'
-import { formatVersion, formatWrite, isLost, isLwwMode } from '../checks/writes.ts'
+import { type Mistake, observed, sumVector } from '#checks'
+import { formatVersions, type VersionedWrite } from '../checks/writes.ts'
+import { findConflicts, findFailingTransition } from './failure.ts'
 
 export const comparesBySum: Mistake = {
   slug: 'compares-by-sum',
@@ -8,26 +8,32 @@ export const comparesBySum: Mistake = {
   cause:
     "The node wrongly treats the vector with the higher sum as newer. For example, {c1:3} and {c2:1} are concurrent, because neither client saw the other's writes.",
   fix: 'Compare entry by entry, treating a missing entry as 0. A vector dominates another if every entry is at least as high. If neither dominates, keep both.',
-  supersedes: ['overwrites-siblings', 'drops-concurrent-on-exchange'],
-  /** Every lost write lost to a higher sum, while some concurrent write with an equal or higher sum survived. */
-  evidence(run) {
-    if (isLwwMode(run)) return undefined
-    const pairs = findReadsAfterWrites(run)
-    const hasSurvivor = pairs.some(
-      ({ write, versions, previousWrites }) =>
-        !isLost(write, versions) &&
-        previousWrites.some(({ vc }) => !dominates(write.vc, vc) && sumVector(vc) <= sumVector(write.vc)),
+  /** The highest sum wins every conflict, whether it belongs to the stored version or the incoming one. */
+  *evidence(run, finding) {
+    const failing = findFailingTransition(run, finding)
+    if (failing === undefined || failing.expected.length < 2) return
+    const conflicts = findConflicts(run)
+    if (
+      !conflicts.every(
+        ({ after, expected }) => after.length > 0 && after.every((write) => hasHighestSum(write, expected)),
+      )
     )
-    const losses = pairs
-      .filter(({ write, versions }) => isLost(write, versions))
-      .map(({ write, versions }) => ({
-        write,
-        winner: versions.find(({ vc }) => sumVector(vc) > sumVector(write.vc)),
-      }))
-    const [first] = losses
-    if (first?.winner === undefined || !hasSurvivor || losses.some(({ winner }) => winner === undefined))
-      return undefined
-    const { write, winner } = first
-    return `${formatWrite(write)} The next read returned ${formatVersion(winner)} instead, which has a higher sum (${sumVector(winner.vc)} > ${sumVector(write.vc)}) but doesn't dominate it.`
+      return
+    const losers = conflicts.flatMap(({ before, expected }) =>
+      expected
+        .filter((write) => !hasHighestSum(write, expected))
+        .map((write) => (before.includes(write) ? 'stored' : 'incoming')),
+    )
+    const { trigger, node, after, expected } = failing
+    const lost = expected.filter((write) => !after.includes(write))
+    if (new Set(losers).size === 2)
+      yield observed(
+        [trigger, ...lost.map(({ operation }) => operation)],
+        `${node} kept ${formatVersions(after)} but not the concurrent ${formatVersions(lost)}. In all ${conflicts.length} conflicts, only vectors with the highest sum survived.`,
+      )
   },
+}
+
+function hasHighestSum({ vc }: VersionedWrite, rivals: VersionedWrite[]): boolean {
+  return rivals.every((rival) => sumVector(rival.vc) <= sumVector(vc))
 }

@@ -1,17 +1,16 @@
-import type { Mistake } from '#checks'
+import { type Mistake, observed } from '#checks'
 import { formatRead, getReads } from '../checks/reads.ts'
-import { isLwwMode } from '../checks/writes.ts'
+import { findFailingRead } from './failure.ts'
 
 export const conflictAlwaysFalse: Mistake = {
   slug: 'conflict-always-false',
   title: 'Conflicts are never reported',
   cause: 'The node wrongly reports "conflict" as false when the key has siblings.',
   fix: 'In vv mode, reply with conflict: values.length > 1.',
-  evidence(run) {
+  *evidence(run, finding) {
+    const read = findFailingRead(run, finding, 'wrong-conflict-flag')
     const reads = getReads(run).filter(({ versions = [] }) => versions.length > 1)
-    const [first] = reads
-    if (isLwwMode(run) || first === undefined || reads.length < 2) return undefined
-    if (reads.some(({ conflict }) => conflict !== false)) return undefined
-    return `${formatRead(first)} None of the ${reads.length} replies with siblings reported a conflict.`
+    if (read !== undefined && reads.includes(read) && reads.every(({ conflict }) => conflict === false))
+      yield observed([read.operation], `${formatRead(read)} No reply with siblings reported a conflict.`)
   },
 }

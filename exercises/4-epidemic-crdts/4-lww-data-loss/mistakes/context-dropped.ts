@@ -1,6 +1,7 @@
-import { formatList, getVectorEntry, type Mistake } from '#checks'
-import { consequencesOfWrongVectors, getVvModeWrites } from '../checks/vectors.ts'
-import { formatWrite, type VersionedWrite } from '../checks/writes.ts'
+import { getVectorEntry, type Mistake, observed } from '#checks'
+import { getVvModeWrites } from '../checks/vectors.ts'
+import { formatWrite } from '../checks/writes.ts'
+import { findWrongVector } from './failure.ts'
 
 export const contextDropped: Mistake = {
   slug: 'context-dropped',
@@ -8,27 +9,17 @@ export const contextDropped: Mistake = {
   cause:
     "The new vector contains only the writing client's entry. It doesn't dominate the versions that the client read, so conflicts can never be resolved.",
   fix: "Copy the context and update the client's entry: { ...context, [src]: counter }.",
-  supersedes: consequencesOfWrongVectors,
-  evidence(run) {
-    const writes = getVvModeWrites(run).filter(
-      (write) => findOtherClients(write).length > 0 && write.reportedVc !== undefined,
+  *evidence(run, finding) {
+    const write = findWrongVector(run, finding)
+    if (write === undefined) return
+    const hasOnlyOwnEntries = getVvModeWrites(run).every(
+      ({ operation: { client }, vc, reportedVc = {} }) =>
+        Object.keys(reportedVc).length === 1 && reportedVc[client] === getVectorEntry(vc, client),
     )
-    const [first] = writes
-    if (first?.reportedVc === undefined || !writes.every(omitsContext)) return undefined
-    return `${formatWrite(first)} The vector omits the context for ${formatList(findOtherClients(first))}. No other write kept its context either.`
+    if (hasOnlyOwnEntries)
+      yield observed(
+        [write.operation],
+        `${formatWrite(write)} No vector in this run had an entry for another client.`,
+      )
   },
-}
-
-function omitsContext(write: VersionedWrite): boolean {
-  const { context, reportedVc = {} } = write
-  return findOtherClients(write).every(
-    (client) => getVectorEntry(reportedVc, client) < getVectorEntry(context, client),
-  )
-}
-
-/** The clients in the write's context, apart from the writer. */
-function findOtherClients({ context, operation }: VersionedWrite): string[] {
-  return Object.keys(context).filter(
-    (client) => client !== operation.client && getVectorEntry(context, client) > 0,
-  )
 }

@@ -1,6 +1,6 @@
-import { getVectorEntry, type Mistake } from '#checks'
-import { consequencesOfWrongVectors, getVvModeWrites } from '../checks/vectors.ts'
+import { getVectorEntry, type Mistake, observed } from '#checks'
 import { formatWrite } from '../checks/writes.ts'
+import { findWrongVector } from './failure.ts'
 
 export const keyedByNode: Mistake = {
   slug: 'keyed-by-node',
@@ -8,14 +8,17 @@ export const keyedByNode: Mistake = {
   cause:
     "On each write, the node increments the vector entry for itself instead of the one for the client. All clients of that node share the entry, so one client's blind write appears to dominate another's.",
   fix: "Increment the entry for the client, which is the message's src: node.on('vv_write', (body, { src }) => …).",
-  supersedes: [...consequencesOfWrongVectors, 'reused-dot', 'covers-unread'],
-  evidence(run) {
-    const write = getVvModeWrites(run).find(({ operation: { node, client }, context, reportedVc }) => {
-      if (reportedVc === undefined) return false
-      const incrementsNode = getVectorEntry(reportedVc, node) > getVectorEntry(context, node)
-      return incrementsNode && getVectorEntry(reportedVc, client) === getVectorEntry(context, client)
-    })
-    if (write === undefined) return undefined
-    return `${formatWrite(write)} The vector increments ${write.node} instead of ${write.operation.client}.`
+  *evidence(run, finding) {
+    const write = findWrongVector(run, finding)
+    if (write === undefined) return
+    const { operation, node, context, reportedVc } = write
+    if (
+      getVectorEntry(reportedVc, node) > 0 &&
+      getVectorEntry(reportedVc, operation.client) === getVectorEntry(context, operation.client)
+    )
+      yield observed(
+        [operation],
+        `${formatWrite(write)} The vector counts ${node} instead of ${operation.client}.`,
+      )
   },
 }

@@ -1,35 +1,34 @@
-import { findMaximalVersions, type Mistake } from '#checks'
-import {
-  formatRead,
-  getLocalWrites,
-  getReads,
-  isAckedBefore,
-  returnsWrite,
-  type VersionedRead,
-} from '../checks/reads.ts'
-import { formatVersion, isLost, isLwwMode, type VersionedWrite } from '../checks/writes.ts'
+import { type Mistake, observed } from '#checks'
+import { formatRead, getLocalWrites, getReads, returnsWrite } from '../checks/reads.ts'
+import { formatVersion, isLost } from '../checks/writes.ts'
+import { findFailingRead } from './failure.ts'
 
 export const mergesEqualValues: Mistake = {
   slug: 'merges-equal-values',
   title: 'Versions deduplicated by value',
   cause: 'Versions are identified by value, so when two clients write the same value, one write is lost.',
   fix: 'Deduplicate versions by vector, not by value. Two different writes can have the same value.',
-  /** The store does keep siblings, and every lost write has the same value as one that survived. */
-  evidence(run) {
+  /** The store keeps siblings, and every lost write has the same value as one that survived. */
+  *evidence(run, finding) {
+    const failing = findFailingRead(run, finding, 'missing-sibling')
     const reads = getReads(run)
-    if (isLwwMode(run) || !reads.some(({ versions = [] }) => versions.length > 1)) return undefined
-    const losses = reads.flatMap((read) => findLostLocalWrites(read).map((write) => ({ read, write })))
-    const allHaveEqualValue = losses.every(({ read, write }) =>
-      read.earlierWrites.some((other) => other.entryId === write.entryId && returnsWrite(read, other)),
+    if (failing === undefined || !reads.some(({ versions = [] }) => versions.length > 1)) return
+    const losses = reads.flatMap((read) =>
+      getLocalWrites(read)
+        .filter((write) => isLost(write, read.versions ?? []))
+        .map((write) => ({ read, write })),
     )
-    const [first] = losses
-    if (first === undefined || !allHaveEqualValue) return undefined
-    return `${formatRead(first.read)} The node had also acknowledged ${formatVersion(first.write)}, a separate write of the same value.`
+    if (
+      !losses.every(({ read, write }) =>
+        read.earlierWrites.some((other) => other.entryId === write.entryId && returnsWrite(read, other)),
+      )
+    )
+      return
+    for (const { read, write } of losses)
+      if (read === failing)
+        yield observed(
+          [write.operation, read.operation],
+          `${formatRead(read)} The node had also acknowledged ${formatVersion(write)}, a separate write of the same value.`,
+        )
   },
-}
-
-function findLostLocalWrites(read: VersionedRead): VersionedWrite[] {
-  return findMaximalVersions(getLocalWrites(read)).filter(
-    (write) => isAckedBefore(write, read) && isLost(write, read.versions ?? []),
-  )
 }

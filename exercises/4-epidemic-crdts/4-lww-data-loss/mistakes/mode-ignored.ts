@@ -1,15 +1,15 @@
-import type { Mistake } from '#checks'
-import { formatRead, getReads } from '../checks/reads.ts'
-import { isLwwMode } from '../checks/writes.ts'
+import { type Mistake, observed } from '#checks'
+import { formatRead } from '../checks/reads.ts'
+import { findFailingRead } from './failure.ts'
 
 export const modeIgnored: Mistake = {
   slug: 'mode-ignored',
-  title: 'set_mode has no effect',
-  cause: 'The node acknowledges set_mode but still keeps siblings in lww mode.',
+  title: 'Siblings are kept in lww mode',
+  cause: 'The node acknowledges set_mode but its writes or merges still keep several versions in lww mode.',
   fix: 'Store the mode. In lww mode, stamp each write with node.now() and node.id, and overwrite the stored version. When merging, keep the later version, or the one with the higher node ID on a tie.',
-  evidence(run) {
-    if (!isLwwMode(run)) return undefined
-    const read = getReads(run).find(({ versions = [] }) => versions.length > 1)
-    return read && `All nodes were set to lww mode. ${formatRead(read)}`
+  *evidence(run, finding) {
+    const read = findFailingRead(run, finding, 'siblings-in-lww-mode')
+    if (read !== undefined)
+      yield observed([read.operation], `${read.node} was in lww mode. ${formatRead(read)}`)
   },
 }

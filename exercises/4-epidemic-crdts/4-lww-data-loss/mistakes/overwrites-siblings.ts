@@ -1,25 +1,30 @@
-import { dominates, type Mistake } from '#checks'
-import { findReadsAfterWrites, returnsWrite } from '../checks/reads.ts'
-import { formatVersion, formatWrite, isLwwMode } from '../checks/writes.ts'
+import { type Mistake, observed } from '#checks'
+import { getReads } from '../checks/reads.ts'
+import { formatVersions } from '../checks/writes.ts'
+import { findConflicts, findFailingTransition } from './failure.ts'
 
 export const overwritesSiblings: Mistake = {
   slug: 'overwrites-siblings',
   title: 'Write overwrites concurrent siblings',
   cause:
-    "In vv mode, the node ignores a write's context and wrongly overwrites all stored versions of the key.",
+    'In vv mode, which is the default, a write replaces every stored version of the key, or reads return only the newest one.',
   fix: 'Add the new version to the stored ones, and remove only the versions it dominates.',
-  evidence(run) {
-    if (isLwwMode(run)) return undefined
-    const conflicts = findReadsAfterWrites(run).flatMap(({ write, previousWrites, read }) => {
-      const sibling = previousWrites.find(({ vc }) => !dominates(write.vc, vc))
-      return sibling === undefined ? [] : [{ write, sibling, read }]
-    })
-    const alwaysOverwrites = conflicts.every(
-      ({ write, read }) => read.versions?.length === 1 && returnsWrite(read, write),
-    )
-    const [first] = conflicts
+  *evidence(run, finding) {
+    const failing = findFailingTransition(run, finding)
+    if (!failing?.isClientWrite || failing.expected.length < 2) return
+    const conflicts = findConflicts(run).filter(({ isClientWrite }) => isClientWrite)
     // A single overwrite could have another cause.
-    if (first === undefined || conflicts.length < 2 || !alwaysOverwrites) return undefined
-    return `${formatWrite(first.write)} The next read returned only that version, without the concurrent ${formatVersion(first.sibling)}. This happened after every concurrent write.`
+    if (
+      conflicts.length < 2 ||
+      !conflicts.every(({ after, incoming }) => after.length === 1 && after[0] === incoming[0])
+    )
+      return
+    const { trigger, node, before, after } = failing
+    yield observed(
+      [trigger],
+      `${node} replaced ${formatVersions(before)} with ${formatVersions(after)}. All ${conflicts.length} concurrent writes left only the new version.`,
+    )
   },
+  isRefutedBy: (run) =>
+    getReads(run).some(({ versions = [] }) => versions.length > 1 && run.trace.plan.nodes.length === 1),
 }

@@ -1,4 +1,5 @@
-import { type Finding, fail, holds, pluralize, type Run, step } from '#checks'
+import { type Finding, fail, holds, type Run, step } from '#checks'
+import { describeChange } from './accounting.ts'
 import { findTransfers } from './seats.ts'
 
 /** A "left" request must get a valid reply and have no side effects. */
@@ -16,15 +17,11 @@ export function checkBalanceReadable({ trace }: Run): Finding {
 export function checkNoNegativeBalance(run: Run): Finding {
   const transfer = findTransfers(run).find(({ seatsLeft }) => seatsLeft < 0)
   if (transfer === undefined) return holds
-  const { node, at, cause, seatsBefore, seatsLeft } = transfer
-  const sent = cause.kind === 'deliver' ? run.index.sent[cause.message]?.event : undefined
+  const { node, seatsLeft } = transfer
   return fail({
     reason: 'negative-balance',
     message: `${node} had ${seatsLeft} seats left. The count must never be negative.`,
     actual: seatsLeft,
-    steps: [
-      sent && step.event(sent, `${sent.src} sent "${sent.body.type}" to ${node}.`),
-      step.note(at, `${node} went from ${pluralize(seatsBefore, 'seat')} to ${seatsLeft}.`, { node }),
-    ],
+    steps: [describeChange(run, transfer)],
   })
 }

@@ -11,12 +11,14 @@ import {
   type Step,
   step,
 } from '#checks'
-import { evenShares } from '../bounds.ts'
+import { buyerTimeoutMs, evenShares } from '../bounds.ts'
+import { describeChange, describeWrongSplit, explainExtraSeats, explainLostSeats } from './accounting.ts'
 import {
   type BuyRequest,
   countSeats,
   findBuyRequests,
   findSales,
+  findTransfers,
   formatSeatCounts,
   seatsLeftAt,
   sum,
@@ -32,11 +34,13 @@ export function checkNoOverselling(run: Run): Finding {
     run.trace.plan.nodes.map((node) => [node, validSales.filter((sale) => sale.node === node).length]),
   )
   return fail({
-    reason: 'oversold',
+    // A separate reason keeps shrinking from reaching a cluster in which the split is the only problem.
+    reason: describeWrongSplit(run) ? 'oversold-from-start' : 'oversold',
     message: `The nodes sold ${pluralize(sales.length, 'seat')}, but there were only ${seats}.`,
     expected: seats,
     actual: sales.length,
     steps: [
+      ...explainExtraSeats(run),
       describePartitionAt(run, repliedAt),
       step.note(validSales.at(-1)?.repliedAt ?? 0, `All seats were sold: ${formatSeatCounts(salesByNode)}.`),
       step.requested(excessSale),
@@ -63,13 +67,23 @@ export function checkNoFalseRejections(run: Run): Finding {
     const sold = sales.filter(({ repliedAt }) => repliedAt < buy.repliedAt).length
     if (buy.outcome !== 'rejected' || sold >= seats || !isUncontended(buy)) continue
     const reply = buy.sent.reply?.event
+    const split = describeWrongSplit(run)
+    const balances = formatSeatCounts(seatsLeftAt(run, reply ?? buy.sent.event))
+    const lateGain = findTransfers(run).find(
+      ({ node, amount, at }) =>
+        node === buy.node && amount > 0 && at > buy.repliedAt && at < buy.invokedAt + buyerTimeoutMs,
+    )
     return fail({
-      reason: 'rejected-with-seats-left',
+      at: buy.repliedAt,
+      reason: split ? 'rejected-after-wrong-split' : 'rejected-with-seats-left',
       message: `${buy.node} rejected ${buy.client} with only ${sold} of ${pluralize(seats, 'seat')} sold.`,
       steps: [
+        split,
+        ...(lateGain ? [] : explainLostSeats(run, buy.repliedAt)),
         step.requested(buy),
         step.replied(buy),
-        reply && step.note(reply.at, `Seats left: ${formatSeatCounts(seatsLeftAt(run, reply))}.`),
+        step.note(buy.repliedAt, `Seats left: ${balances || 'none on any node'}.`),
+        lateGain && describeChange(run, lateGain),
       ],
     })
   }
@@ -89,7 +103,7 @@ export function checkSoldOut(run: Run): Finding {
   const example = laterBuys[0] ?? unserved.at(-1)
   const areSeatsLost = sum(balances.values()) === 0
   const summary = areSeatsLost
-    ? `No node had any seats left: transfers lost ${pluralize(seats - sales.length, 'seat')}.`
+    ? `No node had any seats left, so ${pluralize(seats - sales.length, 'seat')} had disappeared.`
     : `Seats left: ${formatSeatCounts(balances)}.`
   return fail({
     reason: areSeatsLost ? 'seats-lost' : 'seats-unsold',
@@ -98,8 +112,10 @@ export function checkSoldOut(run: Run): Finding {
     expected: seats,
     actual: sales.length,
     steps: [
+      describeWrongSplit(run),
+      ...explainLostSeats(run, run.trace.end.at),
       lastSale && step.replied(lastSale),
-      example && step.cause(step.replied(example)),
+      example && step.replied(example),
       step.note(run.trace.end.at, summary),
     ],
   })

@@ -40,7 +40,7 @@ export type SeatTransfer = {
 }
 
 /** Infers transfers from the balances that nodes report after each event. */
-const findBalanceChanges = memoizePerRun(({ trace }: Run): SeatTransfer[] => {
+export const findBalanceChanges = memoizePerRun(({ trace }: Run): SeatTransfer[] => {
   const balances = new Map<string, number>()
   const changesByCause = new Map<number, { node: string; balance?: number | undefined; sold: number }>()
   for (const event of trace.events) {
@@ -71,13 +71,9 @@ export function findTransfers(run: Run): SeatTransfer[] {
   return findBalanceChanges(run).filter(({ cause }) => !isOpenRequest(run, cause))
 }
 
-/** Each node's balance right after "open". */
-export function getInitialShares(run: Run): Map<string, number> {
-  return new Map(
-    findBalanceChanges(run).flatMap(({ node, cause, seatsLeft }) =>
-      isOpenRequest(run, cause) ? [[node, seatsLeft] as const] : [],
-    ),
-  )
+/** The changes that "open" caused. Omits nodes that started with no seats. */
+export function findInitialShares(run: Run): SeatTransfer[] {
+  return findBalanceChanges(run).filter(({ cause }) => isOpenRequest(run, cause))
 }
 
 function isOpenRequest({ index }: Run, cause: TraceEvent): boolean {

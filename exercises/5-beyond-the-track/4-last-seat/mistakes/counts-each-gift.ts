@@ -1,47 +1,28 @@
-import { formatTime, type Mistake, pluralize, type Run } from '#checks'
-import { countSeats, findSales, findTransfers, seatsLeftAt, sum } from '../checks/seats.ts'
+import { formatTime, type Mistake, observed, pluralize } from '#checks'
+import { findTransfers } from '../checks/seats.ts'
 
 export const nonIdempotentTransfers: Mistake = {
   slug: 'counts-each-gift',
   title: 'Transfers are not idempotent',
-  cause:
-    'Seats are transferred as increments, so a duplicated message creates seats and a lost message destroys them.',
+  cause: 'The node adds the seats in a transfer each time the message arrives, so a duplicate creates seats.',
   fix: "Send each peer the total number of seats that you have granted it. The total never decreases, so it's safe to resend.",
-  evidence: (run) => detectDuplicatedTransfer(run) ?? detectLostTransfer(run),
-}
-
-function detectDuplicatedTransfer(run: Run): string | undefined {
-  const gains = new Map<number, { at: number; amount: number; seatsLeft: number }>()
-  for (const { node, at, cause, amount, seatsLeft } of findTransfers(run)) {
-    if (cause.kind !== 'deliver' || amount <= 0) continue
-    const first = gains.get(cause.message)
-    // An assignment, unlike an increment, would leave the same balance both times.
-    if (first !== undefined && first.amount === amount && first.seatsLeft !== seatsLeft)
-      return `A "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src} gave ${node} ${pluralize(first.amount, 'seat')} at ${formatTime(first.at)}. A duplicate arrived at ${formatTime(at)} and added ${amount} more.`
-    gains.set(cause.message, { at, amount, seatsLeft })
-  }
-  return undefined
-}
-
-function detectLostTransfer(run: Run): string | undefined {
-  const unsold = sum(seatsLeftAt(run, { id: Number.POSITIVE_INFINITY }).values())
-  const missing = countSeats(run) - findSales(run).length - unsold
-  // A lost reply to a forwarded purchase also loses a seat, so consider only message types that raise a balance.
-  const transferTypes = new Set(
-    findTransfers(run).flatMap(({ cause, seatsBefore, seatsLeft }) =>
-      cause.kind === 'deliver' && seatsLeft > seatsBefore
-        ? [run.index.sent[cause.message]?.event.body.type]
-        : [],
-    ),
-  )
-  for (const { node, at, cause, amount } of findTransfers(run)) {
-    if (amount >= 0 || missing < -amount) continue
-    const lost = run.index.serverMessages.find(
-      ({ event, deliveries, drops }) =>
-        event.src === node && event.cause === cause.id && deliveries.length === 0 && drops.length > 0,
-    )
-    if (lost === undefined || !transferTypes.has(lost.event.body.type)) continue
-    return `${node} transferred ${pluralize(-amount, 'seat')} to ${lost.event.dest} at ${formatTime(at)}, but the network dropped the "${lost.event.body.type}". The run ended with ${pluralize(missing, 'seat')} unaccounted for.`
-  }
-  return undefined
+  *evidence(run, finding) {
+    const transfers = finding?.reason === 'oversold' ? findTransfers(run) : []
+    for (const { node, at, cause, amount, seatsLeft } of transfers) {
+      if (cause.kind !== 'deliver' || amount <= 0) continue
+      const message = run.index.sent[cause.message]
+      const grant = transfers.find((other) => other.cause.id === message?.event.cause)
+      const first = transfers.find((other) => other.cause.id === message?.deliveries[0]?.id)
+      if (grant?.amount !== -amount || first?.amount !== amount || first.cause === cause) continue
+      // An assignment, unlike an increment, leaves the same balance both times or follows one that lowered it.
+      const wasLowered = transfers.some(
+        (other) => other.node === node && other.amount < 0 && first.at <= other.at && other.at <= at,
+      )
+      if (first.seatsLeft !== seatsLeft && !wasLowered)
+        yield observed(
+          [first.cause, cause],
+          `${cause.src} gave up ${pluralize(amount, 'seat')}. Its "${message?.event.body.type}" added them to ${node} at ${formatTime(first.at)}, and a duplicate added them again at ${formatTime(at)}.`,
+        )
+    }
+  },
 }

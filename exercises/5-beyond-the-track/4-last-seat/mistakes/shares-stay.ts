@@ -1,25 +1,22 @@
-import { formatTime, type Mistake } from '#checks'
-import { findBuyRequests, findTransfers, formatSeatCounts, seatsLeftAt } from '../checks/seats.ts'
+import { type Mistake, observed } from '#checks'
+import { findBuyRequests, formatSeatCounts, seatsLeftAt } from '../checks/seats.ts'
 
 export const noRebalancing: Mistake = {
   slug: 'shares-stay',
   title: 'Seats are never rebalanced',
   cause: 'Each node sells its share and then rejects buyers, even though its peers have unsold seats.',
   fix: 'When a node runs out of seats, it should request more from its peers before rejecting a buyer.',
-  evidence(run) {
-    if (findTransfers(run).length > 0) return undefined
-    for (const { outcome, sent, node, client, repliedAt } of findBuyRequests(run)) {
-      const rejection = sent.reply?.event
-      if (outcome !== 'rejected' || rejection === undefined) continue
-      const peersWithSeats = [...seatsLeftAt(run, rejection)].filter(
-        ([other, balance]) => other !== node && balance > 0,
+  *evidence(run, finding) {
+    if (finding?.reason !== 'rejected-with-seats-left') return
+    const buy = findBuyRequests(run).find(
+      ({ outcome, repliedAt }) => outcome === 'rejected' && repliedAt === finding.at,
+    )
+    const balances = buy && seatsLeftAt(run, buy.sent.event)
+    if (buy !== undefined && balances?.get(buy.node) === 0 && run.index.serverMessages.length === 0)
+      yield observed(
+        [buy],
+        `${buy.node} rejected ${buy.client} while its peers had seats: ${formatSeatCounts(balances)}. The nodes exchanged no messages in this run.`,
       )
-      const hasContactedPeers = run.index.serverMessages.some(
-        ({ event }) => event.src === node && event.cause === sent.deliveries[0]?.id,
-      )
-      if (peersWithSeats.length === 0 || hasContactedPeers) continue
-      return `${node} rejected ${client} at ${formatTime(repliedAt)} without asking its peers, which had seats left: ${formatSeatCounts(peersWithSeats)}. No seat was ever transferred.`
-    }
-    return undefined
   },
+  isRefutedBy: (run) => run.index.serverMessages.length > 0,
 }
