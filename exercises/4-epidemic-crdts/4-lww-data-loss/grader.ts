@@ -8,7 +8,6 @@ import { checkReadSiblings } from './checks/read-siblings.ts'
 import { checkReadContext, checkWriteVectors } from './checks/vectors.ts'
 import { checkStoreReads, checkWritesVisible } from './checks/visibility.ts'
 import { arrivalOrderWins } from './mistakes/arrival-order-wins.ts'
-import { comparesBySum } from './mistakes/compares-by-sum.ts'
 import { conflictAlwaysFalse } from './mistakes/conflict-always-false.ts'
 import { contextDropped } from './mistakes/context-dropped.ts'
 import { counterAcrossKeys } from './mistakes/counter-across-keys.ts'
@@ -136,7 +135,6 @@ const mistakes: Mistake[] = [
   contextDropped,
   reusedCounter,
   emptyInsteadOfError,
-  comparesBySum,
   mergesEqualValues,
   overwritesSiblings,
   duplicateVersions,

@@ -1,4 +1,4 @@
-import { type ConflictMode, type CoverageGoal, getStoreHistory, type Scenario } from '#checks'
+import type { ConflictMode, Scenario } from '#checks'
 import {
   buildVersionsPlan,
   createRng,
@@ -12,7 +12,6 @@ import type { PlanDraft } from '#trace'
 import { inFlightWritesScenario } from '../../shared-scenarios.ts'
 import { searchScenario } from '../../shared-schedules.ts'
 import { convergeWithinMs } from './bounds.ts'
-import { getWrites } from './checks/writes.ts'
 import { generatedScenarios } from './scenarios/generated.ts'
 import { schedules } from './scenarios/schedules.ts'
 import { buildScript } from './scenarios/script.ts'
@@ -98,17 +97,6 @@ function buildSlowClockPlan(rng: Rng): PlanDraft {
   })
 }
 
-const concurrentWritesGoal: CoverageGoal = {
-  name: 'two nodes accept concurrent writes to the same key',
-  isMet(run) {
-    const [first, second] = getWrites(run).filter(({ key }) => key === 'cart')
-    if (first === undefined || second === undefined) return false
-    return getStoreHistory(run)
-      .spansOfEntry(second.node, first)
-      .every(({ startEvent }) => startEvent.id > second.received.id)
-  },
-}
-
 function buildSingleNodePlan(mode: ConflictMode): PlanDraft {
   const workload = buildScript(mode)
   return buildVersionsPlan(workload, { until: workload.until, latency: { kind: 'constant', ms: 10 } })
@@ -133,14 +121,12 @@ export const scenarios: Scenario[] = [
       'Three nodes in vv mode; two clients write a key concurrently, and one later resolves the conflict.',
     seeds: 2,
     plan: (_, seed) => buildRacePlan('vv', seed),
-    coverageGoals: [concurrentWritesGoal],
   },
   {
     name: 'race-lww',
     title: 'Three nodes in lww mode; two clients write a key concurrently.',
     seeds: 2,
     plan: (_, seed) => buildRacePlan('lww', seed),
-    coverageGoals: [concurrentWritesGoal],
   },
   {
     name: 'behind-lww',

@@ -1,7 +1,7 @@
-import type { Check, Grader, Mistake } from '#checks'
+import { type Check, findUnreadableStore, type Grader, holds, type Mistake } from '#checks'
 import { repliesCheck, scriptCheck } from '../../shared-checks.ts'
 import { contract, replySchemas } from './bounds.ts'
-import { checkBalanceReadable, checkNoNegativeBalance } from './checks/balance.ts'
+import { checkNoNegativeBalance } from './checks/balance.ts'
 import {
   checkNoFalseRejections,
   checkNoOverselling,
@@ -27,7 +27,7 @@ const checks: Check[] = [
     name: 'Balance queries are read-only',
     validatesReads: true,
     scenarios: standardScenarios,
-    evaluate: checkBalanceReadable,
+    evaluate: (run) => findUnreadableStore(run) ?? holds,
   },
   scriptCheck(script),
   {
@@ -40,16 +40,16 @@ const checks: Check[] = [
     },
   },
   {
-    id: 'cut-off',
-    name: 'Sells its share during a partition',
-    scenarios: ['cut', 'cut-doors'],
-    evaluate: (run) => checkPartitionSales(run, 'per-node'),
-  },
-  {
     id: 'refused',
     name: 'No rejections while seats remain',
     scenarios: ['one-door', 'three-seats'],
     evaluate: checkNoFalseRejections,
+  },
+  {
+    id: 'cut-off',
+    name: 'Sells its share during a partition',
+    scenarios: ['cut', 'cut-doors'],
+    evaluate: (run) => checkPartitionSales(run, 'per-node'),
   },
   {
     id: 'sold-out',

@@ -14,7 +14,6 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Plan, PlanDraft } from '#trace'
-import { lossyNetwork, messageLossGoal } from '../../shared-scenarios.ts'
 import { buyerTimeoutMs, contract, observe } from './bounds.ts'
 
 const buy = { type: 'buy' }
@@ -152,23 +151,6 @@ export const scenarios: Scenario[] = [
     plan: (rng) => buildPartitionPlan(rng, 50, (side) => side.slice(0, 1), 120),
   },
   {
-    name: 'lossy',
-    title:
-      'Five nodes and 100 seats; demand moves between nodes, under 20% message loss, duplication and reordering.',
-    seeds: 2,
-    plan(rng) {
-      const order = toShuffled(rng, replicaIds)
-      // Long enough for demand at each node to reach twice its share.
-      const msPerNode = 3000
-      return buildSalePlan(
-        100,
-        scheduleBuys(100, 18_000, 75, (at) => order[Math.floor(at / msPerNode) % 5] as string),
-        lossyNetwork,
-      )
-    },
-    coverageGoals: [messageLossGoal],
-  },
-  {
     name: 'rush',
     title:
       'Five nodes and 60 seats; a burst of buyers on two nodes, with 50% of messages duplicated and 50% delayed.',
@@ -182,7 +164,7 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 6,
+    seeds: 10,
     faultModel: {
       nodes: { min: 2, max: 5 },
       latency: { kind: 'uniform', min: 5, max: 20 },

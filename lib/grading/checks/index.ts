@@ -129,7 +129,6 @@ export {
   getVectorEntry,
   isVersionVector,
   mergeVectors,
-  sumVector,
   type VersionVector,
 } from './versions/version-vector.ts'
 export { type ConflictMode, parseReadVersions, type VersionedValue } from './versions/versions.ts'

@@ -15,7 +15,7 @@ import { describeRead, getReads } from './reads.ts'
 import { describeWrites, findStoredWrites, formatVersions, getWrites, type VersionedWrite } from './writes.ts'
 
 /** Writes that weren't stored when the client got its reply, with the versions that were stored instead. */
-export function findInvisibleWrites(run: Run): { write: VersionedWrite; stored: VersionedWrite[] }[] {
+function findInvisibleWrites(run: Run): { write: VersionedWrite; stored: VersionedWrite[] }[] {
   return getWrites(run).flatMap((write) => {
     const { operation, received, node, key } = write
     const completed = operation.reply && operation.sent.reply?.deliveries[0]

@@ -75,12 +75,11 @@ export function explainLostSeats(run: Run, until: number): Step[] {
   })
   for (const { change, message, dest } of isAttributable ? grants.toReversed() : []) {
     const { given, gained } = tally(change.node, dest)
-    if (
-      given - gained < -change.amount ||
-      gains.some(({ cause }) => message.deliveries.some(({ id }) => id === cause.id))
-    )
-      continue
     const [delivery] = message.deliveries
+    const hadEffect = gains.some(
+      ({ cause }) => cause.kind === 'deliver' && cause.message === delivery?.message,
+    )
+    if (given - gained < -change.amount || hadEffect || (delivery?.at ?? 0) > until) continue
     return [
       describeChange(run, change),
       step.sent(message),

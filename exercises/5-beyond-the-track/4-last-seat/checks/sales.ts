@@ -79,10 +79,10 @@ export function checkNoFalseRejections(run: Run): Finding {
       message: `${buy.node} rejected ${buy.client} with only ${sold} of ${pluralize(seats, 'seat')} sold.`,
       steps: [
         split,
-        ...(lateGain ? [] : explainLostSeats(run, buy.repliedAt)),
+        ...explainLostSeats(run, buy.repliedAt),
         step.requested(buy),
         step.replied(buy),
-        step.note(buy.repliedAt, `Seats left: ${balances || 'none on any node'}.`),
+        step.note(buy.repliedAt, `Seats left: ${balances}.`),
         lateGain && describeChange(run, lateGain),
       ],
     })

@@ -1,5 +1,5 @@
 import { formatList, memoizePerRun, type Run } from '#checks'
-import { type EventOf, isClient, type Operation, type TraceEvent } from '#trace'
+import { isClient, type Operation, type TraceEvent } from '#trace'
 
 export function countSeats({ index }: Run): number {
   const open = index.operations.find(({ request }) => request.type === 'open')
@@ -50,7 +50,8 @@ export const findBalanceChanges = memoizePerRun(({ trace }: Run): SeatTransfer[]
     const node = event.kind === 'learn' ? event.node : event.src
     const change = changesByCause.get(event.cause) ?? { node, sold: 0 }
     changesByCause.set(event.cause, change)
-    if (event.kind === 'learn') change.balance = getBalance(event)
+    if (event.kind === 'learn')
+      change.balance = typeof event.record?.value === 'number' ? event.record.value : undefined
     else change.sold++
   }
   let totalSold = 0
@@ -83,19 +84,13 @@ function isOpenRequest({ index }: Run, cause: TraceEvent): boolean {
 /** Each node's reported balance as of the given event. */
 export function seatsLeftAt(run: Run, { id }: { id: number }): Map<string, number> {
   const balances = new Map(run.trace.plan.nodes.map((node) => [node, 0]))
-  for (const event of run.trace.events) {
-    if (event.id > id) break
-    if (event.kind === 'learn') balances.set(event.node, getBalance(event) ?? 0)
-  }
+  for (const event of run.trace.events.slice(0, id + 1))
+    if (event.kind === 'learn') balances.set(event.node, Number(event.record?.value) || 0)
   return balances
 }
 
 export function sum(amounts: Iterable<number>): number {
   return [...amounts].reduce((total, amount) => total + amount, 0)
-}
-
-function getBalance({ record }: EventOf<'learn'>): number | undefined {
-  return typeof record?.value === 'number' ? record.value : undefined
 }
 
 /** "10 on n1 and 12 on n3". Omits zero counts. */

@@ -32,10 +32,6 @@ export function getVectorEntry(vector: VersionVector, client: string): number {
   return Object.hasOwn(vector, client) ? (vector[client] ?? 0) : 0
 }
 
-export function sumVector(vector: VersionVector): number {
-  return Object.values(vector).reduce((sum, entry) => sum + entry, 0)
-}
-
 /** For example, `{c1:2, c2:1}`. */
 export function formatVector(vector: VersionVector): string {
   const entries = Object.keys(vector)

@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { checkConvergence } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/convergence.ts'
 import { checkNoDroppedVersions } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/dropped-versions.ts'
+import {
+  findTransitions,
+  isDeparture,
+} from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/model.ts'
 import { checkReadSiblings } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/read-siblings.ts'
 import {
   checkReadContext,
@@ -177,7 +181,7 @@ describe('checkConvergence', () => {
   })
 
   it('rejects a node that lacks a version', () => {
-    const loss = { kind: 'loss' as const, from: 0, to: 1000, probability: 1 }
+    const loss = { kind: 'loss' as const, from: 0, to: 400, probability: 1 }
     const finding = expectFailure(checkConvergence(runRace(sendsOnce, { faults: [loss] }), 5000))
     expect(finding).toMatchObject({ reason: 'missing-version', at: 5500, value: entryId('b') })
     expect(finding.steps).toContainEqual(expect.objectContaining({ kind: 'missing', node: 'n1' }))
@@ -185,6 +189,23 @@ describe('checkConvergence', () => {
 
   it('is skipped if every read precedes the deadline', () => {
     expect(checkConvergence(runRace(correctStore), 5500).kind).toBe('skipped')
+  })
+})
+
+describe('the reference model', () => {
+  const findDepartures = (main: ProgramMain) => findTransitions(runScript(main), 'x').filter(isDeparture)
+
+  it('finds no departure in a correct store', () => {
+    expect(findDepartures(correctStore)).toEqual([])
+  })
+
+  it('finds the write that overwrote a sibling', () => {
+    expect(findDepartures(overwrites)[0]).toMatchObject({
+      trigger: { at: 300, src: 'c2' },
+      before: [{ value: 'b' }],
+      after: [{ value: 'c' }],
+      expected: [{ value: 'b' }, { value: 'c' }],
+    })
   })
 })
 

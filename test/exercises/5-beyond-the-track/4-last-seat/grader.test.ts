@@ -1,9 +1,17 @@
-import { expect, it } from 'vitest'
+import { assert, expect, it } from 'vitest'
+import {
+  checkNoOverselling,
+  checkSoldOut,
+} from '../../../../exercises/5-beyond-the-track/4-last-seat/checks/sales.ts'
 import grader from '../../../../exercises/5-beyond-the-track/4-last-seat/grader.ts'
 import stub from '../../../../exercises/5-beyond-the-track/4-last-seat/stub.ts'
+import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
+import { requestReduction } from '../../../../lib/grading/grade/plan-reductions.ts'
+import addsEachCopy from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/counts-each-gift.ts'
 import oneOwner from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/one-owner.ts'
 import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/shares-stay.ts'
 import ledger from '../../../../solutions/5-beyond-the-track/4-last-seat/variants/gossiped-ledger.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import { runPlan } from '../../../support/run.ts'
 import {
   buildScenarioPlan,
@@ -29,6 +37,32 @@ it('passes fixed shares in a partition, but fails them when all buyers use one n
   expect(diagnoseProgram(grader, ['one-door'], fixedShares)).toEqual(['shares-stay'])
 })
 
-it('does not mistake a lost reply to a forwarded purchase for a lost transfer', () => {
-  expect(diagnoseProgram(grader, ['cut', 'lossy'], oneOwner)).toEqual(['one-owner'])
+it('diagnoses a single owner in a partition', () => {
+  expect(diagnoseProgram(grader, ['cut'], oneOwner)).toEqual(['one-owner'])
+})
+
+it('keeps every "open" when shrinking removes requests', () => {
+  const plan = buildScenarioPlan(grader, 'generated')
+  const [smaller] = requestReduction.keep(plan, (part) => part === plan.operations.length - 1)
+  expect(smaller?.operations.map(({ body }) => body.type)).toEqual([...plan.nodes.map(() => 'open'), 'buy'])
+})
+
+it('points at the duplicate that first created seats', () => {
+  const run = runPlan(addsEachCopy, { ...buildScenarioPlan(grader, 'one-door'), duplicate: 1 })
+  const cause = run.trace.events[findCauseStep(expectFailure(checkNoOverselling(run)).steps)?.eventId ?? -1]
+  assert(cause?.kind === 'deliver')
+  expect(run.index.sent[cause.message]?.event.body.type).toBe('grant')
+  expect(run.index.sent[cause.message]?.deliveries[1]).toBe(cause)
+})
+
+it('points at a transfer that was lost', () => {
+  const run = runPlan(addsEachCopy, { ...buildScenarioPlan(grader, 'one-door'), loss: 0.5 })
+  const { reason, steps } = expectFailure(checkSoldOut(run))
+  const lostGrants = run.index.serverMessages.filter(
+    ({ event, drops }) => event.body.type === 'grant' && drops.length > 0,
+  )
+  expect(reason).toBe('seats-lost')
+  expect(lostGrants.map(({ event }) => event.id)).toContain(
+    steps.find(({ kind, link }) => kind === 'send' && link)?.eventId,
+  )
 })

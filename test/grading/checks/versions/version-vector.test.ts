@@ -6,7 +6,6 @@ import {
   formatVector,
   isVersionVector,
   mergeVectors,
-  sumVector,
 } from '../../../../lib/grading/checks/versions/version-vector.ts'
 
 describe('a version vector', () => {
@@ -37,7 +36,6 @@ describe('a version vector', () => {
 
   it('can be formatted in client order and summed', () => {
     expect(formatVector({ c2: 1, c1: 3 })).toBe('{c1:3, c2:1}')
-    expect(sumVector({ c2: 1, c1: 3 })).toBe(4)
   })
 })
 
