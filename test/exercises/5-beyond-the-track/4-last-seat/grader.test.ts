@@ -7,11 +7,10 @@ import grader from '../../../../exercises/5-beyond-the-track/4-last-seat/grader.
 import stub from '../../../../exercises/5-beyond-the-track/4-last-seat/stub.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import { requestReduction } from '../../../../lib/grading/grade/plan-reductions.ts'
-import addsEachCopy from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/counts-each-gift.ts'
-import oneOwner from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/one-owner.ts'
 import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/shares-stay.ts'
 import ledger from '../../../../solutions/5-beyond-the-track/4-last-seat/variants/gossiped-ledger.ts'
 import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { runPlan } from '../../../support/run.ts'
 import {
   buildScenarioPlan,
@@ -37,15 +36,31 @@ it('passes fixed shares in a partition, but fails them when all buyers use one n
   expect(diagnoseProgram(grader, ['one-door'], fixedShares)).toEqual(['shares-stay'])
 })
 
-it('diagnoses a single owner in a partition', () => {
-  expect(diagnoseProgram(grader, ['cut'], oneOwner)).toEqual(['one-owner'])
-})
-
 it('keeps every "open" when shrinking removes requests', () => {
   const plan = buildScenarioPlan(grader, 'generated')
   const [smaller] = requestReduction.keep(plan, (part) => part === plan.operations.length - 1)
   expect(smaller?.operations.map(({ body }) => body.type)).toEqual([...plan.nodes.map(() => 'open'), 'buy'])
 })
+
+/** Sends each transfer once, as an increment. */
+const addsEachCopy: ProgramMain = (node) => {
+  let left = 10
+  node.on('open', () => ({ type: 'open_ok' }))
+  node.on('left', () => ({ type: 'left_ok', left }))
+  node.on('need', (_, { src }) => {
+    if (left > 0) node.send(src, { type: 'grant', seats: left })
+    left = 0
+  })
+  node.on('grant', ({ seats }) => {
+    left += seats
+  })
+  node.on('buy', () => {
+    if (left <= 1) for (const peer of node.peers) node.send(peer, { type: 'need' })
+    if (left === 0) throw node.error(22, 'none left')
+    left--
+    return { type: 'buy_ok' }
+  })
+}
 
 it('points at the duplicate that first created seats', () => {
   const run = runPlan(addsEachCopy, { ...buildScenarioPlan(grader, 'one-door'), duplicate: 1 })

@@ -34,7 +34,7 @@ describe('a version vector', () => {
     expect([null, [], 'c1', { c1: 1.5 }, { c1: -1 }, { c1: '1' }].some(isVersionVector)).toBe(false)
   })
 
-  it('can be formatted in client order and summed', () => {
+  it('can be formatted in client order', () => {
     expect(formatVector({ c2: 1, c1: 3 })).toBe('{c1:3, c2:1}')
   })
 })
