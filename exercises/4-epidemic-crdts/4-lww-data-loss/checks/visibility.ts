@@ -12,38 +12,32 @@ import {
 import { canonicalJson } from '#trace'
 import { explainDeparture } from './model.ts'
 import { describeRead, getReads } from './reads.ts'
-import { describeWrites, findStoredWrites, formatVersions, getWrites, type VersionedWrite } from './writes.ts'
+import { describeWrites, findStoredWrites, formatVersions, getWrites } from './writes.ts'
 
-/** Writes that weren't stored when the client got its reply, with the versions that were stored instead. */
-function findInvisibleWrites(run: Run): { write: VersionedWrite; stored: VersionedWrite[] }[] {
-  return getWrites(run).flatMap((write) => {
+/** A write must be visible on its node once acknowledged, even if no client reads it. */
+export function checkWritesVisible(run: Run): Finding {
+  for (const write of getWrites(run)) {
     const { operation, received, node, key } = write
     const completed = operation.reply && operation.sent.reply?.deliveries[0]
-    if (completed === undefined || !getStoreHistory(run).observedKeys.includes(key)) return []
+    if (completed === undefined || !getStoreHistory(run).observedKeys.includes(key)) continue
     const stored = findStoredWrites(run, node, key, completed)
     // A message that arrived in the meantime could have legitimately replaced the write.
     const wasInterrupted = run.trace.events
       .slice(received.id + 1, completed.id)
       .some((event) => event.kind === 'deliver' && event.dest === node)
-    return stored.includes(write) || wasInterrupted ? [] : [{ write, stored }]
-  })
-}
-
-/** A write must be visible on its node once acknowledged, even if no client reads it. */
-export function checkWritesVisible(run: Run): Finding {
-  const [first] = findInvisibleWrites(run)
-  if (first === undefined) return holds
-  const { write, stored } = first
-  return fail({
-    reason: 'write-not-visible',
-    message: `${write.node} acknowledged ${formatKeyValue(write)}, so reads should include it. The workbench read the key and got ${formatVersions(stored)}.`,
-    at: write.received.at,
-    value: write.entryId,
-    steps: [
-      ...describeWrites(run, write.key, write.received),
-      ...(explainDeparture(run, write, write.node, write.received.at) ?? []),
-    ],
-  })
+    if (stored.includes(write) || wasInterrupted) continue
+    return fail({
+      reason: 'write-not-visible',
+      message: `${node} acknowledged ${formatKeyValue(write)}, so reads should include it. The workbench read the key and got ${formatVersions(stored)}.`,
+      at: received.at,
+      value: write.entryId,
+      steps: [
+        ...describeWrites(run, key, received),
+        ...(explainDeparture(run, write, node, received.at) ?? []),
+      ],
+    })
+  }
+  return holds
 }
 
 /** Reads must have no side effects, and must return the values that the observer saw. */

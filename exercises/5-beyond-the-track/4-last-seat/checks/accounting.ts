@@ -44,7 +44,11 @@ export function explainExtraSeats(run: Run): Step[] {
   const change = findBalanceChanges(run).find(({ claimed }) => claimed > countSeats(run))
   if (split !== undefined || change === undefined) return split ? [split] : []
   const total = `Sales and balances now added up to ${change.claimed}, but there are only ${countSeats(run)} seats.`
-  return [step.cause(describeChange(run, change)), step.note(change.at, total, { node: change.node })]
+  // Seats in flight can hide the excess for a while, so a message that was counted twice is the better suspect.
+  const gains = findTransfers(run).filter(({ amount, cause }) => amount > 0 && cause.id <= change.cause.id)
+  const messages = gains.map(({ cause }) => (cause.kind === 'deliver' ? cause.message : -cause.id))
+  const suspect = gains.find((_, i) => messages.indexOf(messages[i] ?? 0) < i) ?? change
+  return [step.cause(describeChange(run, suspect)), step.note(change.at, total, { node: change.node })]
 }
 
 /** Finds a peer that gained fewer seats from a node than that node gave up for it, and a transfer that had no effect. */

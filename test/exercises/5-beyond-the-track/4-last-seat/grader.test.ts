@@ -44,8 +44,11 @@ it('keeps every "open" when shrinking removes requests', () => {
 
 /** Sends each transfer once, as an increment. */
 const addsEachCopy: ProgramMain = (node) => {
-  let left = 10
-  node.on('open', () => ({ type: 'open_ok' }))
+  let left = 0
+  node.on('open', () => {
+    left = 10
+    return { type: 'open_ok' }
+  })
   node.on('left', () => ({ type: 'left_ok', left }))
   node.on('need', (_, { src }) => {
     if (left > 0) node.send(src, { type: 'grant', seats: left })
