@@ -8,7 +8,6 @@ import { checkReadSiblings } from './checks/read-siblings.ts'
 import { checkReadContext, checkWriteVectors } from './checks/vectors.ts'
 import { checkStoreReads, checkWritesVisible } from './checks/visibility.ts'
 import { arrivalOrderWins } from './mistakes/arrival-order-wins.ts'
-import { comparesBySum } from './mistakes/compares-by-sum.ts'
 import { conflictAlwaysFalse } from './mistakes/conflict-always-false.ts'
 import { contextDropped } from './mistakes/context-dropped.ts'
 import { counterAcrossKeys } from './mistakes/counter-across-keys.ts'
@@ -47,7 +46,7 @@ const checks: Check[] = [
   {
     id: 'available',
     name: 'Stays available during a partition',
-    scenarios: ['halves-vv', 'halves-lww', 'orders', schedules.scenario],
+    scenarios: ['generated-vv', 'generated-lww', schedules.scenario],
     evaluate: (run) => checkAvailability(run, writeReplySchema, replyWithinMs),
   },
   {
@@ -82,7 +81,7 @@ const checks: Check[] = [
   {
     id: 'resolved',
     name: 'A full context resolves a conflict',
-    scenarios: ['race-vv', 'halves-vv'],
+    scenarios: ['race-vv'],
     evaluate: (run) => checkConvergence(run, convergeWithinMs, 'one'),
   },
   {
@@ -94,13 +93,13 @@ const checks: Check[] = [
   {
     id: 'healed',
     name: 'Converges within 5 s in vv mode',
-    scenarios: ['halves-vv', 'orders', 'in-flight', schedules.scenario],
+    scenarios: ['in-flight', 'generated-vv', schedules.scenario],
     evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
     id: 'healed-lww',
     name: 'Converges within 5 s in lww mode',
-    scenarios: ['halves-lww'],
+    scenarios: ['generated-lww'],
     evaluate: (run) => checkConvergence(run, convergeWithinMs),
   },
   {
@@ -136,7 +135,6 @@ const mistakes: Mistake[] = [
   contextDropped,
   reusedCounter,
   emptyInsteadOfError,
-  comparesBySum,
   mergesEqualValues,
   overwritesSiblings,
   duplicateVersions,
