@@ -1,4 +1,5 @@
-import type { ReplySchemas, SetWorkload } from '#checks'
+import type { ReplySchemas, SetSpec, SetWorkload } from '#checks'
+import { convergeWithinMs } from '#scenarios'
 import type { Contract } from '#trace'
 
 export const contract: Contract = {
@@ -20,3 +21,5 @@ export const workload: SetWorkload = {
   valuesField: 'elements',
   merge: { writeType: 'merge', valuesField: 'elements' },
 }
+
+export const setSpec: SetSpec = { workload, removeCancels: 'all', convergeWithinMs }

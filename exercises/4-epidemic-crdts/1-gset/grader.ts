@@ -1,4 +1,11 @@
-import { type Check, checkConvergenceAfterHeal, checkNewCount, type Grader, type Mistake } from '#checks'
+import {
+  type Check,
+  checkConvergenceAfterHeal,
+  checkNewCount,
+  checkSetReads,
+  type Grader,
+  type Mistake,
+} from '#checks'
 import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import {
   ackedWritesVisibleCheck,
@@ -10,7 +17,7 @@ import {
   validReadsCheck,
 } from '../../shared-checks.ts'
 import { scheduleSearchCheck } from '../../shared-schedules.ts'
-import { contract, replySchemas, workload } from './bounds.ts'
+import { contract, replySchemas, setSpec, workload } from './bounds.ts'
 import { acksWithoutSequenceNumber } from './mistakes/acks-without-number.ts'
 import { mergeTakesIntersection } from './mistakes/intersection.ts'
 import { listNotSet } from './mistakes/list-not-set.ts'
@@ -39,6 +46,7 @@ const checks: Check[] = [
     ...validReadsCheck(allScenarios, workload),
     id: 'grows',
     name: 'Reads are accurate and monotonic',
+    evaluate: (run) => checkSetReads(run, setSpec),
   },
   mergeLawsCheck(isolatedScenarios, laws),
   scriptCheck(script),

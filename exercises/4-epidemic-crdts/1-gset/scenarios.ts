@@ -5,8 +5,7 @@ import {
   buildScriptPlan,
   edgeCaseValues,
   evenlySpacedTimes,
-  isolateNode,
-  majoritiesRing,
+  generatedSetScenario,
   replicaIds as nodes,
   elementsObserver as observe,
   partitionInHalf,
@@ -18,7 +17,7 @@ import {
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
-import type { PartitionLinks, PlanDraft, Value } from '#trace'
+import type { PlanDraft, Value } from '#trace'
 import {
   divergenceGoal,
   inFlightWritesScenario,
@@ -68,34 +67,28 @@ const burst = { from: 50, to: 1550, everyMs: 9 }
 const bulkMergeSize = 15
 
 /**
- * Writes before, during and optionally after a partition. The first two nodes receive as many elements as the other
+ * Writes before and during a partition. The first two nodes receive as many elements as the other
  * three, so comparing set sizes can't detect that they diverged.
  */
-function buildPartitionPlan(
-  rng: Rng,
-  name: string,
-  getLinks: (order: string[]) => PartitionLinks,
-  writesAfterHeal = 0,
-): PlanDraft {
+function buildPartitionPlan(rng: Rng): PlanDraft {
   const from = 1000 + randInt(rng, 0, 299)
   const to = from + partitionMs
   const order = toShuffled(rng, nodes)
-  const values = randomDistinctValues(rng, 18 + writesAfterHeal)
+  const values = randomDistinctValues(rng, 18)
   const sides = [order.slice(0, 2), order.slice(2)]
   return buildReplicaPlan(contract, {
     requests: [
       ...randomWrites(rng, values.slice(0, 6), 50, 900),
       ...randomWrites(rng, values.slice(6, 12), from + 100, to - 200, sides[0]),
       ...randomWrites(rng, values.slice(12, 18), from + 100, to - 200, sides[1]),
-      ...randomWrites(rng, values.slice(18), to + 50, to + 300),
       ...sides.map((side) => ({
         at: randInt(rng, from + 100, to - 200),
         node: pickRandom(rng, side),
         body: mergeRequest(randomDistinctValues(rng, bulkMergeSize)),
       })),
     ],
-    lastUpdateAt: writesAfterHeal === 0 ? to : to + 300,
-    faults: [{ kind: 'partition', name, from, to, links: getLinks(order) }],
+    lastUpdateAt: to,
+    faults: [{ kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }],
   })
 }
 
@@ -164,7 +157,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'lossy',
     title: 'Five replicas with 20% message loss, duplication and reordering.',
-    seeds: 2,
+    seeds: 1,
     plan: (rng) =>
       buildReplicaPlan(contract, {
         requests: randomWrites(rng, randomDistinctValues(rng, 20), 50, 3000),
@@ -176,27 +169,21 @@ export const scenarios: Scenario[] = [
   {
     name: 'halves',
     title: 'Five replicas, partitioned for 8 s; both sides receive the same number of elements.',
-    seeds: 2,
-    plan: (rng) => buildPartitionPlan(rng, 'halves', partitionInHalf),
-    coverageGoals: [divergenceGoal],
-  },
-  {
-    name: 'alone',
-    title: 'Five replicas, one isolated for 8 s; writes continue until just after the partition heals.',
     seeds: 1,
-    plan: (rng) => buildPartitionPlan(rng, 'alone', (order) => isolateNode(order, order[0] as string), 3),
+    plan: buildPartitionPlan,
     coverageGoals: [divergenceGoal],
-  },
-  {
-    name: 'ring',
-    title: 'Five replicas; for 8 s, each can reach only its two neighbors in a ring.',
-    seeds: 1,
-    plan: (rng) => buildPartitionPlan(rng, 'ring', majoritiesRing),
   },
   inFlightWritesScenario(({ nodes, writes, lastAt }) => {
     const requests = writes.map(({ at, node, value }) => ({ at, node, body: addRequest(value) }))
     return buildReplicaPlan(contract, { nodes, requests, lastUpdateAt: lastAt })
   }),
   staleAckScenario(schedules, addRequest),
+  generatedSetScenario({
+    contract,
+    seeds: 6,
+    elementCount: 30,
+    canRemove: false,
+    buildRequest: (_, element, rng) => (rng() < 0.3 ? mergeRequest([element]) : addRequest(element)),
+  }),
   searchScenario(schedules),
 ]

@@ -1,4 +1,5 @@
-import type { ReplySchemas, SetWorkload } from '#checks'
+import type { ReplySchemas, SetSpec, SetWorkload } from '#checks'
+import { convergeWithinMs } from '#scenarios'
 import type { Contract } from '#trace'
 
 export const contract: Contract = {
@@ -24,3 +25,5 @@ export const workload: SetWorkload = {
   merge: { writeType: 'merge', valuesField: 'add_set', tombstonesField: 'remove_set' },
   removeType: 'remove',
 }
+
+export const setSpec: SetSpec = { workload, removeCancels: 'all', convergeWithinMs }

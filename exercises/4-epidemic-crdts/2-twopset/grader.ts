@@ -1,4 +1,11 @@
-import { type Check, checkConvergenceAfterHeal, type Grader, type Mistake } from '#checks'
+import {
+  type Check,
+  checkConvergenceAfterHeal,
+  checkSetModel,
+  checkSetReads,
+  type Grader,
+  type Mistake,
+} from '#checks'
 import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import {
   ackedWritesVisibleCheck,
@@ -10,9 +17,8 @@ import {
   validReadsCheck,
 } from '../../shared-checks.ts'
 import { scheduleSearchCheck } from '../../shared-schedules.ts'
-import { contract, replySchemas, workload } from './bounds.ts'
+import { contract, replySchemas, setSpec, workload } from './bounds.ts'
 import { checkRemovedEverywhere, checkRemoveReplies, checkStaysRemoved } from './checks/removals.ts'
-import { checkAgainstModel } from './checks/two-phase-set.ts'
 import { addWins } from './mistakes/add-wins.ts'
 import { dropsEarlyTombstones } from './mistakes/drops-early-tombstones.ts'
 import { neverGossips } from './mistakes/never-gossips.ts'
@@ -34,6 +40,8 @@ const clusterScenarios = allScenarios.filter((name) => name !== 'talk' && !isola
 
 const checks: Check[] = [
   repliesCheck(allScenarios, replySchemas),
+  // Before the other checks, in which a number that comes back as a string would look like a lost element.
+  noPhantomElementsCheck(allScenarios, workload),
   {
     id: 'removes',
     name: 'Removes only present elements',
@@ -41,22 +49,21 @@ const checks: Check[] = [
     evaluate: (run) => checkRemoveReplies(run, workload),
   },
   availabilityCheck(allScenarios, replySchemas, replyWithinMs),
-  validReadsCheck(allScenarios, workload),
-  mergeLawsCheck(['orders'], laws),
-  scriptCheck(script),
-  {
-    id: 'any-history',
-    name: 'Handles random request sequences',
-    scenarios: isolatedScenarios,
-    evaluate: checkAgainstModel,
-  },
-  noPhantomElementsCheck(allScenarios, workload),
-  ackedWritesVisibleCheck(allScenarios, workload),
+  { ...validReadsCheck(allScenarios, workload), evaluate: (run) => checkSetReads(run, setSpec) },
   {
     id: 'stays-removed',
     name: 'Removed elements never return',
     scenarios: allScenarios,
     evaluate: (run) => checkStaysRemoved(run, workload),
+  },
+  mergeLawsCheck(['orders'], laws),
+  scriptCheck(script),
+  ackedWritesVisibleCheck(allScenarios, workload),
+  {
+    id: 'any-history',
+    name: 'Handles random request sequences',
+    scenarios: [...isolatedScenarios, 'generated'],
+    evaluate: (run) => checkSetModel(run, setSpec),
   },
   {
     id: 'equal-removed',

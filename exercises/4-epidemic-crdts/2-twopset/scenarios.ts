@@ -14,7 +14,7 @@ import {
   buildScriptPlan,
   convergeWithinMs,
   edgeCaseValues,
-  isolateNode,
+  generatedSetScenario,
   replicaIds as nodes,
   elementsObserver as observe,
   partitionInHalf,
@@ -27,8 +27,8 @@ import {
   type TimedRequest,
   toShuffled,
 } from '#scenarios'
-import type { Body, PartitionLinks, PlanDraft, Value } from '#trace'
-import { inFlightWritesScenario, lossyNetwork, messageLossGoal } from '../../shared-scenarios.ts'
+import type { Body, PlanDraft, Value } from '#trace'
+import { inFlightWritesScenario } from '../../shared-scenarios.ts'
 import { searchScenario, staleAckScenario } from '../../shared-schedules.ts'
 import { contract, workload } from './bounds.ts'
 import {
@@ -103,14 +103,9 @@ const partitionMs = 8000
 
 /**
  * Replicates 16 elements, then partitions the cluster. Each side removes five (one in common), re-adds the five that
- * the other side removed, and adds two new ones. Times in `afterHeal` are relative to the end of the partition.
+ * the other side removed, and adds two new ones.
  */
-function buildPartitionPlan(
-  rng: Rng,
-  name: string,
-  getLinks: (order: string[]) => PartitionLinks,
-  afterHeal?: (values: Value[]) => TimedRequest[],
-): PlanDraft {
+function buildPartitionPlan(rng: Rng): PlanDraft {
   const from = replicatedAt + randInt(rng, 0, 299)
   const to = from + partitionMs
   const order = toShuffled(rng, nodes)
@@ -125,10 +120,9 @@ function buildPartitionPlan(
       ...randomRemoves(rng, removedRight, early, early + 2000, sides[1]),
       ...randomAdds(rng, [...removedRight, ...values.slice(16, 18)], early + 2500, late, sides[0]),
       ...randomAdds(rng, [...removedLeft, ...values.slice(18)], early + 2500, late, sides[1]),
-      ...(afterHeal?.(values) ?? []).map((request) => ({ ...request, at: to + request.at })),
     ],
-    lastUpdateAt: afterHeal === undefined ? to : to + 600,
-    faults: [{ kind: 'partition', name, from, to, links: getLinks(order) }],
+    lastUpdateAt: to,
+    faults: [{ kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }],
   })
 }
 
@@ -200,49 +194,10 @@ export const scenarios: Scenario[] = [
     coverageGoals: [remoteRemoveGoal],
   },
   {
-    name: 'lossy',
-    title: 'Five replicas add and remove elements under 20% message loss, duplication and reordering.',
-    seeds: 2,
-    plan(rng) {
-      const values = randomDistinctValues(rng, 32)
-      const toRemove = values.slice(0, 20)
-      const [from, to] = [replicatedAt, replicatedAt + 2000]
-      return buildReplicaPlan(contract, {
-        requests: [
-          ...randomAdds(rng, values.slice(0, 27), 50, 900),
-          ...randomRemoves(rng, toRemove, from, to),
-          ...randomAdds(rng, [...values.slice(27), ...toRemove.slice(0, 4)], from, to),
-          // Re-adding every removed element catches programs that cap their tombstones.
-          ...randomAdds(rng, toRemove, to + 300, to + 900),
-        ],
-        lastUpdateAt: to + 900,
-        ...lossyNetwork,
-      })
-    },
-    coverageGoals: [messageLossGoal, remoteRemoveGoal],
-  },
-  {
     name: 'halves',
     title: 'Five replicas, partitioned for 8 s; each side re-adds the elements that the other removed.',
-    seeds: 2,
-    plan: (rng) => buildPartitionPlan(rng, 'halves', partitionInHalf),
-    coverageGoals: [partitionedRemoveGoal],
-  },
-  {
-    name: 'alone',
-    title: 'Five replicas, two of them fully isolated; updates continue after the partition heals.',
     seeds: 1,
-    plan: (rng) =>
-      buildPartitionPlan(
-        rng,
-        'alone',
-        (order) => order.slice(0, 2).flatMap((node) => isolateNode(order, node)),
-        (values) => [
-          { at: 100, node: 'n1', body: addRequest(values[0] as Value) },
-          { at: 200, node: 'n2', body: removeRequest(values[12] as Value) },
-          { at: 300, node: 'n3', body: mergeRequest([values[13] as Value], [values[14] as Value]) },
-        ],
-      ),
+    plan: buildPartitionPlan,
     coverageGoals: [partitionedRemoveGoal],
   },
   inFlightWritesScenario(({ nodes, writes, lastAt }) => {
@@ -254,5 +209,15 @@ export const scenarios: Scenario[] = [
     return buildReplicaPlan(contract, { nodes, requests, lastUpdateAt: lastAt })
   }),
   staleAckScenario(schedules, addRequest),
+  generatedSetScenario({
+    contract,
+    seeds: 8,
+    elementCount: 40,
+    canRemove: true,
+    buildRequest(type, element, rng) {
+      if (rng() < 0.75) return { type, element }
+      return type === 'add' ? mergeRequest([element], []) : mergeRequest([], [element])
+    },
+  }),
   searchScenario(schedules),
 ]

@@ -1,4 +1,5 @@
-import type { ReplySchemas, SetWorkload } from '#checks'
+import type { ReplySchemas, SetSpec, SetWorkload } from '#checks'
+import { convergeWithinMs } from '#scenarios'
 import type { Contract } from '#trace'
 
 export const contract: Contract = { add: { element: 'value' }, remove: { element: 'value' }, read: {} }
@@ -20,3 +21,5 @@ export const workload: SetWorkload = {
 
 /** Limits the size of late messages relative to early ones. The slack allows counters to gain a digit. */
 export const growthLimit = { earlyUntil: 8000, lateFrom: 20_000, maxRatio: 1.5 }
+
+export const setSpec: SetSpec = { workload, removeCancels: 'observed', convergeWithinMs }

@@ -1,9 +1,15 @@
-import type { Check, Grader, Mistake } from '#checks'
+import {
+  type Check,
+  checkNoPhantoms,
+  checkSetConvergence,
+  checkSetReads,
+  type Grader,
+  type Mistake,
+} from '#checks'
 import { replyWithinMs } from '#scenarios'
 import { checkRemoveReplies } from '../../4-epidemic-crdts/2-twopset/checks/removals.ts'
 import { availabilityCheck, repliesCheck, validReadsCheck } from '../../shared-checks.ts'
-import { contract, replySchemas, workload } from './bounds.ts'
-import { checkFinalState } from './checks/final-state.ts'
+import { contract, replySchemas, setSpec, workload } from './bounds.ts'
 import { checkMessageGrowth } from './checks/message-growth.ts'
 import { removesOnlyOneTag } from './mistakes/buries-one-tag.ts'
 import { forgetsRemovals } from './mistakes/forgets-removals.ts'
@@ -18,8 +24,15 @@ const allScenarios = scenarios.map(({ name }) => name)
 
 const checks: Check[] = [
   repliesCheck(allScenarios, replySchemas),
-  availabilityCheck(['cut'], replySchemas, replyWithinMs),
-  validReadsCheck(allScenarios, workload),
+  availabilityCheck(['cut', 'generated'], replySchemas, replyWithinMs),
+  {
+    ...validReadsCheck(allScenarios, workload),
+    evaluate(run) {
+      // A number that comes back as a string would otherwise look like a lost element.
+      const finding = checkNoPhantoms(run, workload)
+      return finding.kind === 'fails' ? finding : checkSetReads(run, setSpec)
+    },
+  },
   {
     id: 'removes',
     name: 'Removes only present elements',
@@ -30,7 +43,7 @@ const checks: Check[] = [
     id: 'left',
     name: 'Converges within 5 s, and adds win',
     scenarios: allScenarios,
-    evaluate: checkFinalState,
+    evaluate: (run) => checkSetConvergence(run, setSpec),
   },
   {
     id: 'short',

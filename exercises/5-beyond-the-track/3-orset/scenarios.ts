@@ -3,6 +3,7 @@ import {
   buildReplicaPlan,
   convergeWithinMs,
   evenlySpacedTimes,
+  generatedSetScenario,
   replicaIds as nodes,
   partitionInHalf,
   pickRandom,
@@ -13,7 +14,6 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { PlanDraft, Value } from '#trace'
-import { lossyNetwork, messageLossGoal } from '../../shared-scenarios.ts'
 import { contract } from './bounds.ts'
 
 type UpdateKind = 'add' | 'remove'
@@ -53,11 +53,13 @@ function buildPartitionPlan(rng: Rng): PlanDraft {
     const element = values[index] as number
     const [sideA, sideB] = index < conflicts.length ? sides : [sides[1], sides[0]]
     const nodeOn = { A: pickRandom(rng, sideA), B: pickRandom(rng, sideB) }
-    // Adding the element on both sides at once gives it two tags.
+    // Adding the element on both sides at once gives it two tags. The second time, bystanders add it.
     const addedAt = randInt(rng, 50, 900)
-    const before = startsPresent
-      ? [nodeOn.A, nodeOn.B].map((node) => createRequest(addedAt, node, 'add', element))
-      : []
+    const bystanders = sides.flatMap(
+      (side) => side.find((node) => node !== nodeOn.A && node !== nodeOn.B) ?? [],
+    )
+    const adders = index < conflicts.length ? [nodeOn.A, nodeOn.B] : bystanders
+    const before = startsPresent ? adders.map((node) => createRequest(addedAt, node, 'add', element)) : []
     const during = steps.map(({ side, kind }, stepIndex) =>
       createRequest(
         partition.from + 300 + 2000 * stepIndex + randInt(rng, 0, 900),
@@ -76,10 +78,6 @@ function buildPartitionPlan(rng: Rng): PlanDraft {
   })
 }
 
-/** Each element goes through a prefix of these updates, with time to converge after each. */
-const lifecycle: UpdateKind[] = ['add', 'remove', 'add', 'remove']
-const stepMs = convergeWithinMs + 1000
-
 const churn = { from: 100, to: 24_100, everyMs: 500 }
 
 export const scenarios: Scenario[] = [
@@ -87,30 +85,8 @@ export const scenarios: Scenario[] = [
     name: 'cut',
     title:
       "Five replicas, partitioned for 8 s. Both sides update the same elements, and one side's clocks are a minute ahead.",
-    seeds: 2,
+    seeds: 1,
     plan: buildPartitionPlan,
-  },
-  {
-    name: 'lossy',
-    title:
-      'Five replicas update 30 elements up to four times each, under 20% message loss, duplication and reordering.',
-    seeds: 2,
-    plan(rng) {
-      const requests = randomDistinctValues(rng, 30).flatMap((element, index) => {
-        const first = pickRandom(rng, nodes)
-        // Even-numbered elements are re-added on the node that first added them.
-        const nodeOf = (stepIndex: number) =>
-          stepIndex === 0 || (stepIndex === 2 && index % 2 === 0) ? first : pickRandom(rng, nodes)
-        return lifecycle
-          .slice(0, 1 + (index % lifecycle.length))
-          .map((kind, stepIndex) =>
-            createRequest(50 + stepIndex * stepMs + randInt(rng, 0, 900), nodeOf(stepIndex), kind, element),
-          )
-      })
-      const lastAt = Math.max(...requests.map(({ at }) => at))
-      return buildReplicaPlan(contract, { requests, lastUpdateAt: lastAt, ...lossyNetwork })
-    },
-    coverageGoals: [messageLossGoal],
   },
   {
     name: 'churn',
@@ -129,4 +105,16 @@ export const scenarios: Scenario[] = [
       return buildReplicaPlan(contract, { requests, lastUpdateAt: churn.to + 100 })
     },
   },
+  generatedSetScenario({
+    contract,
+    seeds: 6,
+    faults: {
+      nodes: { min: 3, max: 5 },
+      partitions: { durationMs: { min: 300, max: 60_000 } },
+      clockSkewMs: { min: 0, max: clockSkewMs },
+    },
+    elementCount: 60,
+    canRemove: true,
+    buildRequest: (type, element) => ({ type, element }),
+  }),
 ]

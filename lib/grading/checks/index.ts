@@ -66,6 +66,10 @@ export {
   getSendTrigger,
 } from './rounds/triggers.ts'
 export { type Run, runEndTime } from './run.ts'
+export { hadElement, type SetUpdate } from './sets/element-histories.ts'
+export { getReachTest } from './sets/happens-before.ts'
+export { checkSetConvergence, checkSetModel, checkSetReads } from './sets/set-checks.ts'
+export { type ElementVerdict, judgeElements, type SetSpec } from './sets/set-model.ts'
 export { describeReorderedRemoval, explainStall } from './spread-patterns/describe.ts'
 export { findReorderedRemoval } from './spread-patterns/reordered-removal.ts'
 export { type Step, step } from './steps.ts'

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, type Run } from '#checks'
+import { type Evidence, formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
 import { containsValue, type SentMessage } from '#trace'
 
 export const acksWithoutSequenceNumber: Mistake = {
@@ -7,13 +7,12 @@ export const acksWithoutSequenceNumber: Mistake = {
   cause:
     "A delayed or duplicated ack looks like the ack for the next batch. If that batch was lost, it's never resent.",
   fix: "Number each batch and echo the number in its ack. Ignore acks that don't match the pending batch. `node.rpc` does this for you.",
-  supersedes: ['tells-once', 'no-timer'],
   evidence: detectStaleAck,
   // Losing an element without a stale ack points to a more general retry bug.
-  isRefutedBy: (run) => detectStaleAck(run) === undefined,
+  isRefutedBy: (run) => [...detectStaleAck(run)].length === 0,
 }
 
-function detectStaleAck(run: Run): string | undefined {
+function* detectStaleAck(run: Run): Iterable<Evidence> {
   const { replicaState, serverMessages, liveNodes } = run.index
   for (const { value, learned } of replicaState.values()) {
     if (learned.size === liveNodes.size) continue
@@ -32,10 +31,12 @@ function detectStaleAck(run: Run): string | undefined {
         !isBareAck(run, ack)
       )
         continue
-      return `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(at)}, and it was lost. At ${formatTime(arrival.at)}, ${src} received ${formatValue(ack.event.body)}, which ${dest} had sent at ${formatTime(ack.event.at)} for an earlier message. ${src} never retried.`
+      yield observed(
+        [lost, ack],
+        `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(at)}, and it was lost. At ${formatTime(arrival.at)}, ${src} received ${formatValue(ack.event.body)}, which ${dest} had sent at ${formatTime(ack.event.at)} for an earlier message. ${src} never retried.`,
+      )
     }
   }
-  return undefined
 }
 
 /** A response with no field that identifies the message it acknowledges. */

@@ -5,6 +5,7 @@ import {
   getReplicaHistory,
   getWritesByValue,
   type Mistake,
+  observed,
   type Run,
 } from '#checks'
 import { containsValue, type TraceEvent, valueKey } from '#trace'
@@ -16,12 +17,11 @@ export const listNotSet: Mistake = {
   cause:
     'The replica appends every element to an array. Gossip delivers elements repeatedly, so they appear more than once.',
   fix: 'In both add and merge, use a Set or check for duplicates before appending. Even a single merge request can repeat an element.',
-  supersedes: ['new-count-off'],
-  evidence(run) {
+  *evidence(run, finding) {
     const { trace, index } = run
     const writes = getWritesByValue(run, workload)
     for (const event of trace.events) {
-      if (event.kind !== 'repeat') continue
+      if (event.kind !== 'repeat' || event.value !== (finding?.value ?? event.value)) continue
       const { node, value, at } = event
       const requests = (writes.get(valueKey(value)) ?? []).filter(
         (operation) => operation.node === node && operation.invokedAt <= at,
@@ -36,12 +36,14 @@ export const listNotSet: Mistake = {
         containsTwice(request[workload.merge?.valuesField ?? ''], value),
       )
       if (!isRepeatedInRequest && requests.length + gossiped.length < 2) continue
-      if (!isRepeatedInRequest && hasDeduplicated(run, event)) return undefined
+      if (!isRepeatedInRequest && hasDeduplicated(run, event)) return
       const times = requests.length + gossiped.length
       const occurrences = isRepeatedInRequest ? 'twice in one list' : formatOccurrences(times)
-      return `${node} received ${formatValue(value)} ${occurrences}, and at ${formatTime(at)} its "${workload.readType}" returned it more than once.`
+      yield observed(
+        [event],
+        `${node} received ${formatValue(value)} ${occurrences}, and at ${formatTime(at)} its "${workload.readType}" returned it more than once.`,
+      )
     }
-    return undefined
   },
 }
 

@@ -1,4 +1,4 @@
-import { findAckedWrites, formatTime, formatType, type Mistake } from '#checks'
+import { findAckedWrites, formatTime, formatType, type Mistake, observed } from '#checks'
 import { workload } from '../bounds.ts'
 
 export const losesFalsyElements: Mistake = {
@@ -7,18 +7,20 @@ export const losesFalsyElements: Mistake = {
   cause:
     'A truthiness test such as if (element), element || … or filter(Boolean) treats 0 and "" as missing.',
   fix: 'Remove the truthiness test. The workbench rejects requests without an element before your handler runs.',
-  evidence(run) {
+  *evidence(run) {
     const writes = findAckedWrites(run, workload)
     const lost = writes.filter(({ isVisible }) => !isVisible)
     const isFalsy = ({ value }: { value: unknown }) => value === 0 || value === ''
     const [first] = lost
-    if (first === undefined || !lost.every(isFalsy) || !writes.some(({ isVisible }) => isVisible))
-      return undefined
+    if (first === undefined || !lost.every(isFalsy) || !writes.some(({ isVisible }) => isVisible)) return
     // A truthiness bug affects both 0 and "", so rule it out if the other one was always stored.
     const isOtherFalsy = ({ value }: { value: unknown }) => isFalsy({ value }) && value !== first.value
     const others = writes.filter(isOtherFalsy)
-    if (others.length > 0 && others.every(({ isVisible }) => isVisible)) return undefined
-    const { operation, value } = first
-    return `At ${formatTime(operation.invokedAt)}, ${operation.client} sent ${formatType(operation.request.type)} with ${JSON.stringify(value)} to ${operation.node}, which acknowledged it but didn't store it. Only falsy elements were lost.`
+    if (others.length > 0 && others.every(({ isVisible }) => isVisible)) return
+    for (const { operation, value } of lost)
+      yield observed(
+        [operation],
+        `At ${formatTime(operation.invokedAt)}, ${operation.client} sent ${formatType(operation.request.type)} with ${JSON.stringify(value)} to ${operation.node}, which acknowledged it but didn't store it. Only falsy elements were lost.`,
+      )
   },
 }

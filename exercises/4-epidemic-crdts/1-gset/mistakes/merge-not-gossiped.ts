@@ -7,10 +7,11 @@ import {
   getWrittenValues,
   isAcknowledged,
   type Mistake,
+  observed,
   parseValueKey,
   usesCustomEncoding,
 } from '#checks'
-import type { Value } from '#trace'
+import type { Operation, Value } from '#trace'
 import { workload } from '../bounds.ts'
 
 export const mergeNotGossiped: Mistake = {
@@ -19,32 +20,33 @@ export const mergeNotGossiped: Mistake = {
   cause:
     'The replica gossips elements from "add" requests but not from "merge" requests. A merged element may therefore never reach the other replicas.',
   fix: 'Gossip the whole set. If you send deltas instead, include elements from both "add" and "merge" requests.',
-  evidence(run) {
-    if (usesCustomEncoding(run)) return undefined
+  *evidence(run) {
+    if (usesCustomEncoding(run)) return
     const { index } = run
     const values = getWrittenValues(run, workload)
     const gossiped = new Set<Value>()
     for (const { event } of index.serverMessages)
       for (const value of findValuesInBody(event.body, values)) gossiped.add(value)
-    const merged: { value: Value; node: string; at: number; missingFrom: string[] }[] = []
+    const merged: { value: Value; write: Operation; missingFrom: string[] }[] = []
     const added: Value[] = []
     for (const [key, operations] of getWritesByValue(run, workload)) {
       const value = parseValueKey(key)
       const acknowledged = operations.find(isAcknowledged)
       if (acknowledged === undefined) continue
-      const { node, invokedAt: at } = acknowledged
       if (operations.some(({ request }) => request.type === workload.writeType)) {
         if (gossiped.has(value)) added.push(value)
       } else {
         const holders = index.replicaState.get(key)?.holders
         const missingFrom = [...index.liveNodes].filter((other) => holders?.has(other) !== true)
-        if (gossiped.has(value) || holders?.has(node) !== true) return undefined
-        if (missingFrom.length > 0) merged.push({ value, node, at, missingFrom })
+        if (gossiped.has(value) || holders?.has(acknowledged.node) !== true) return
+        if (missingFrom.length > 0) merged.push({ value, write: acknowledged, missingFrom })
       }
     }
-    const [first] = merged
-    if (first === undefined || added.length === 0) return undefined
-    const { value, node, at, missingFrom } = first
-    return `${node} merged ${formatValue(value)} at ${formatTime(at)}, but ${formatList(missingFrom)} never received it. Nodes gossiped added elements, such as ${formatValue(added[0])}, but no merged ones.`
+    if (added.length === 0) return
+    for (const { value, write, missingFrom } of merged)
+      yield observed(
+        [write],
+        `${write.node} merged ${formatValue(value)} at ${formatTime(write.invokedAt)}, but ${formatList(missingFrom)} never received it. Nodes gossiped added elements, such as ${formatValue(added[0])}, but no merged ones.`,
+      )
   },
 }

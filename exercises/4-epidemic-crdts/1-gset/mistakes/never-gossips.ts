@@ -7,7 +7,6 @@ export const neverGossips: Mistake = {
   title: 'No gossip',
   cause: 'The replica serves clients but never sends its elements to other replicas.',
   fix: 'Start a timer with node.every(200, …) and send your set to other replicas on each tick.',
-  supersedes: ['no-timer', 'tells-once'],
   evidence: (run) => detectNoForwarding(run, workload),
   isRefutedBy: hasServerMessages,
 }

@@ -1,4 +1,12 @@
-import { findMerges, formatTime, formatValue, type MergeRequest, type Mistake, parseValueKeys } from '#checks'
+import {
+  findMerges,
+  formatTime,
+  formatValue,
+  type MergeRequest,
+  type Mistake,
+  observed,
+  parseValueKeys,
+} from '#checks'
 import { valueKey } from '#trace'
 import { workload } from '../bounds.ts'
 
@@ -8,20 +16,22 @@ export const incorrectNewCount: Mistake = {
   cause:
     'The node miscounts the elements that a merge added. The size of the incoming array or the merged set is the wrong value for new_count, which must exclude known and repeated elements.',
   fix: "Subtract the set's size before the merge from its size afterward.",
-  evidence(run) {
+  *evidence(run) {
     const merges = findMerges(run, workload)
     const wrong = merges.filter(({ reportedNewCount, newCount }) => reportedNewCount !== newCount)
-    const [first] = wrong
-    if (first === undefined || wrong.length < minWrongCounts) return undefined
+    if (wrong.length < minWrongCounts) return
     const isUnion = merges.every(({ values, keysBefore, keysAfter }) =>
       [...keysBefore, ...values.map(valueKey)].every((key) => keysAfter.has(key)),
     )
     const miscount = miscounts.find(({ count }) =>
       merges.every((merge) => count(merge) === merge.reportedNewCount),
     )
-    if (!isUnion || miscount === undefined) return undefined
-    const { node, at, values, keysBefore, reportedNewCount, newCount } = first
-    return `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(keysBefore))} and merged ${formatValue(values)}. It reported new_count ${formatValue(reportedNewCount)} instead of ${newCount}. Every reply counted ${miscount.description}.`
+    if (!isUnion || miscount === undefined) return
+    for (const { operation, node, at, values, keysBefore, reportedNewCount, newCount } of wrong)
+      yield observed(
+        [operation],
+        `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(keysBefore))} and merged ${formatValue(values)}. It reported new_count ${formatValue(reportedNewCount)} instead of ${newCount}. Every reply counted ${miscount.description}.`,
+      )
   },
 }
 

@@ -8,7 +8,5 @@ export const missingDeduplication: Mistake = {
   cause:
     'The replica forwards gossip even when it contains nothing new. Each message triggers several more, flooding the network.',
   fix: "Don't gossip in response to a merge unless it added an element. Alternatively, gossip on a timer.",
-  supersedes: ['no-timer'],
-  evidence: (run) =>
-    run.trace.end.kind === 'capped' ? detectMissingDeduplication(run, workload) : undefined,
+  evidence: (run) => (run.trace.end.kind === 'capped' ? detectMissingDeduplication(run, workload) : []),
 }

@@ -6,6 +6,5 @@ export const noRetransmission: Mistake = {
   title: 'No retransmission',
   cause: 'The replica sends each element once, so it never recovers from a partition or a lost message.',
   fix: 'Send the whole set in every round. Duplicates are harmless because union is idempotent.',
-  supersedes: ['no-timer'],
   evidence: (run) => detectNoRetransmission(run, { requireDrop: true }),
 }

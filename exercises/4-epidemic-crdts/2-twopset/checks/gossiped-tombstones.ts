@@ -7,7 +7,7 @@ import {
   type Run,
   type SetWorkload,
 } from '#checks'
-import type { EventOf, Value } from '#trace'
+import { type EventOf, isClient, type Value } from '#trace'
 
 /** Small numbers in a message could be counters or round numbers rather than elements. */
 export function isDistinctive(value: Value): boolean {
@@ -35,4 +35,13 @@ export function findGossipedTombstones(
       .filter((value) => !history.hadValue(event.src, removed.get(value) ?? '', event))
       .map((value) => ({ event, value })),
   )
+}
+
+/** Whether a client's merge or a peer's gossip ever made an element disappear. */
+export function hasMergeRemovedElement({ trace, index }: Run, { removeType }: SetWorkload): boolean {
+  return trace.events.some(({ kind, cause }) => {
+    const trigger = kind === 'forget' ? trace.events[cause ?? -1] : undefined
+    if (trigger?.kind !== 'deliver') return false
+    return !isClient(trigger.src) || index.sent[trigger.message]?.event.body.type !== removeType
+  })
 }

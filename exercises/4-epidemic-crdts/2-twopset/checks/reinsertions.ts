@@ -1,8 +1,9 @@
 import { getReplicaHistory, isAcknowledged, type Run, type SetWorkload } from '#checks'
-import { type Value, valueKey } from '#trace'
+import { type Operation, type Value, valueKey } from '#trace'
 
 /** A client's attempt to insert an element into a node from which a client had removed it. */
 type Reinsertion = {
+  operation: Operation
   node: string
   value: Value
   removedAt: number
@@ -17,13 +18,12 @@ function findReinsertions(
   { writeType, valueField, merge, removeType }: SetWorkload,
 ): Reinsertion[] {
   const history = getReplicaHistory(run)
-  const deliveryByBody = new Map(run.index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
   const removalTimes = new Map<string, number>()
   const reinsertions: Reinsertion[] = []
   for (const operation of run.index.operations) {
-    const { node, request, sent, reply } = operation
+    const { node, request, sent } = operation
     const [arrival] = sent.deliveries
-    const ack = reply && deliveryByBody.get(reply.body)
+    const ack = sent.reply?.deliveries[0]
     if (arrival === undefined || ack === undefined || !isAcknowledged(operation)) continue
     const getMergeField = (name: string | undefined) =>
       request.type === merge?.writeType ? request[name ?? ''] : []
@@ -37,6 +37,7 @@ function findReinsertions(
       const wasRestored = history.hadValue(node, key, ack)
       if (!history.hadValue(node, key, arrival))
         reinsertions.push({
+          operation,
           node,
           value,
           removedAt,
@@ -54,11 +55,10 @@ function findReinsertions(
   return reinsertions
 }
 
-/** If `type` always restores removed elements and the other request type never does, returns an example of each. */
-export function findRestoredOnlyBy(run: Run, type: Reinsertion['via'], workload: SetWorkload) {
+/** The requests that restored a removed element, if `type` always does that and the other request type never does. */
+export function findRestoredOnlyBy(run: Run, type: Reinsertion['via'], workload: SetWorkload): Reinsertion[] {
   const reinsertions = findReinsertions(run, workload)
-  const restored = reinsertions.find(({ via }) => via === type)
-  const ignored = reinsertions.find(({ via }) => via !== type)
   const isConsistent = reinsertions.every(({ via, wasRestored }) => wasRestored === (via === type))
-  return isConsistent && restored && ignored ? { restored, ignored } : undefined
+  const hasBothTypes = reinsertions.some(({ via }) => via !== type)
+  return isConsistent && hasBothTypes ? reinsertions.filter(({ via }) => via === type) : []
 }

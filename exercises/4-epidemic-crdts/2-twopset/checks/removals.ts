@@ -96,21 +96,19 @@ export type Resurrection = {
 }
 
 export function findResurrections(run: Run, workload: SetWorkload): Resurrection[] {
-  const { trace, index } = run
   const removalEvents = new Map<string, TraceEvent>()
   const tombstonesByAck = new Map<number, string[]>()
   for (const [key, removals] of getRemovalsByValue(run, workload)) {
-    for (const { reply, node, request } of removals.filter(isAcknowledged)) {
+    for (const { sent, node, request } of removals.filter(isAcknowledged)) {
       // A remove produces a `forget` event, but a merged tombstone may precede its element and produce none.
       if (request.type === workload.removeType) continue
-      const sent = index.sent.find(({ event }) => event.body === reply?.body)
-      const [ack] = sent?.deliveries ?? []
+      const ack = sent.reply?.deliveries[0]
       if (ack !== undefined)
         tombstonesByAck.set(ack.id, [...(tombstonesByAck.get(ack.id) ?? []), `${node} ${key}`])
     }
   }
   const resurrections: Resurrection[] = []
-  for (const event of trace.events) {
+  for (const event of run.trace.events) {
     if (event.kind === 'deliver') {
       for (const key of tombstonesByAck.get(event.id) ?? [])
         if (!removalEvents.has(key)) removalEvents.set(key, event)

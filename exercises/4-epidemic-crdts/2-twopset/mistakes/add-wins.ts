@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
 import { workload } from '../bounds.ts'
 import { findRestoredOnlyBy } from '../checks/reinsertions.ts'
 
@@ -8,11 +8,11 @@ export const addWins: Mistake = {
   cause:
     'The "add" handler respects tombstones, but "merge" clears or ignores them. A removed element then reappears when an out-of-date replica gossips it.',
   fix: "Never delete a tombstone. An element is present if it's in the add set and not in the remove set. (Add-wins sets exist, but they need a unique tag for each add.)",
-  supersedes: ['readd-after-remove', 'drops-early-tombstones'],
-  evidence(run) {
-    const examples = findRestoredOnlyBy(run, 'merge', workload)
-    if (examples === undefined) return undefined
-    const { restored, ignored } = examples
-    return `${restored.node} removed ${formatValue(restored.value)} at ${formatTime(restored.removedAt)}, and a client's "merge" restored it at ${formatTime(restored.at)}. An "add" didn't restore ${formatValue(ignored.value)} on ${ignored.node}.`
+  *evidence(run) {
+    for (const restored of findRestoredOnlyBy(run, 'merge', workload))
+      yield observed(
+        [restored.operation],
+        `${restored.node} removed ${formatValue(restored.value)} at ${formatTime(restored.removedAt)}, and a client's "merge" restored it at ${formatTime(restored.at)}. An "add" never restored an element.`,
+      )
   },
 }

@@ -7,7 +7,6 @@ export const neverGossips: Mistake = {
   title: 'No gossip',
   cause: 'The replica serves clients but never sends its sets to other replicas.',
   fix: 'Start a timer with node.every(200, …) and send both sets to other replicas on each tick.',
-  supersedes: ['no-timer'],
   evidence: (run) => detectNoForwarding(run, workload),
   isRefutedBy: hasServerMessages,
 }

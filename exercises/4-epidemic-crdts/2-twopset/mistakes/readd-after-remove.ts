@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
 import { workload } from '../bounds.ts'
 import { findRestoredOnlyBy } from '../checks/reinsertions.ts'
 
@@ -8,10 +8,11 @@ export const readdAfterRemove: Mistake = {
   cause:
     'The "add" handler deletes the local tombstone. Other replicas keep theirs, so their gossip removes the element again.',
   fix: 'In the "add" handler, change only the add set. Tombstones are permanent; re-adding needs a different CRDT.',
-  evidence(run) {
-    const examples = findRestoredOnlyBy(run, 'add', workload)
-    if (examples === undefined) return undefined
-    const { restored, ignored } = examples
-    return `${restored.node} removed ${formatValue(restored.value)} at ${formatTime(restored.removedAt)}, and an "add" restored it at ${formatTime(restored.at)}. A "merge" didn't restore ${formatValue(ignored.value)} on ${ignored.node}.`
+  *evidence(run) {
+    for (const restored of findRestoredOnlyBy(run, 'add', workload))
+      yield observed(
+        [restored.operation],
+        `${restored.node} removed ${formatValue(restored.value)} at ${formatTime(restored.removedAt)}, and an "add" restored it at ${formatTime(restored.at)}. A "merge" never restored an element.`,
+      )
   },
 }

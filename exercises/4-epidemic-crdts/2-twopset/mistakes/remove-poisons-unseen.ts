@@ -5,6 +5,7 @@ import {
   formatTime,
   formatValue,
   type Mistake,
+  observed,
   type Run,
 } from '#checks'
 import { containsValue, type Operation } from '#trace'
@@ -17,15 +18,14 @@ export const tombstonesAbsentElement: Mistake = {
   cause:
     'The "remove" handler writes the tombstone without first checking that the element is present, so a later add has no effect.',
   fix: 'Look up the element first. If it is absent, throw node.error(20, …) and change nothing.',
-  supersedes: ['removes-anything', 'removes-twice'],
-  evidence(run) {
+  *evidence(run) {
     const removes = findRemoveRequests(run, workload)
     const missing = findAckedWrites(run, workload, { removed: true }).filter(({ isVisible }) => !isVisible)
     // Losing an element that no client tried to remove is a different bug.
     const hasRemoveAttempt = ({ value, operation }: AckedWrite) =>
       removes.some((remove) => remove.value === value && remove.arrival.id < getDeliveryId(operation)) ||
       hasMergedTombstone(run, value)
-    if (!missing.every(hasRemoveAttempt)) return undefined
+    if (!missing.every(hasRemoveAttempt)) return
     for (const { operation, value } of missing) {
       const { node, invokedAt } = operation
       const attempts = removes.filter((remove) => remove.value === value)
@@ -45,9 +45,11 @@ export const tombstonesAbsentElement: Mistake = {
       const { reply } = earlyRemove.operation
       const replyLabel =
         reply?.body.type === 'error' ? `error ${formatValue(reply.body.code)}` : formatValue(reply?.body.type)
-      return `At ${formatTime(earlyRemove.arrival.at)}, ${node} received a remove for ${formatValue(value)}, which it didn't have, and replied ${replyLabel}. It acknowledged an add at ${formatTime(invokedAt)}, but the element didn't appear.`
+      yield observed(
+        [earlyRemove.operation, operation],
+        `At ${formatTime(earlyRemove.arrival.at)}, ${node} received a remove for ${formatValue(value)}, which it didn't have, and replied ${replyLabel}. It acknowledged an add at ${formatTime(invokedAt)}, but the element didn't appear.`,
+      )
     }
-    return undefined
   },
 }
 

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
 import { workload } from '../bounds.ts'
 import { findInvalidRemoves, wasKnown } from '../checks/invalid-removes.ts'
 
@@ -7,11 +7,12 @@ export const removesTwice: Mistake = {
   title: 'Removing an element twice succeeds',
   cause: 'The "remove" handler checks whether the element was ever added, not whether it is still present.',
   fix: "An element is present if it's in the add set and not in the remove set. Use that test in both read and remove.",
-  evidence(run) {
-    const removes = findInvalidRemoves(run, workload)
-    const [first] = removes
-    if (first === undefined || !removes.every((remove) => wasKnown(run, workload, remove))) return undefined
-    const { operation, value, arrival } = first
-    return `${operation.node} no longer had ${formatValue(value)}, but acknowledged removing it at ${formatTime(arrival.at)}. It never did that for an unknown element.`
+  *evidence(run) {
+    for (const { operation, value, arrival } of findInvalidRemoves(run, workload))
+      yield observed(
+        [operation],
+        `${operation.node} no longer had ${formatValue(value)}, but acknowledged removing it at ${formatTime(arrival.at)}. It never did that for an unknown element.`,
+      )
   },
+  isRefutedBy: (run) => findInvalidRemoves(run, workload).some((remove) => !wasKnown(run, workload, remove)),
 }

@@ -1,8 +1,7 @@
-import type { MergeLawsSpec } from '#checks'
+import { formatValue, type MergeLawsSpec } from '#checks'
 import { edgeCaseValues, type HistoryRequest, pickRandom, type Rng, randInt, toShuffled } from '#scenarios'
 import { type Body, type Value, valueKey } from '#trace'
 import { permuteUpdates } from '../../1-gset/scenarios/histories.ts'
-import { formatUpdate } from '../checks/two-phase-set.ts'
 
 export const addRequest = (element: Value): Body => ({ type: 'add', element })
 export const removeRequest = (element: Value): Body => ({ type: 'remove', element })
@@ -31,7 +30,11 @@ export const laws: MergeLawsSpec = {
         return undefined
     }
   },
-  formatUpdate,
+  formatUpdate({ type, element, add_set, remove_set }, reply) {
+    if (type === 'merge') return `merge +${JSON.stringify(add_set)} -${JSON.stringify(remove_set)}`
+    const error = reply.type === 'error' ? ` (error ${formatValue(reply.code)})` : ''
+    return `${type} ${JSON.stringify(element)}${error}`
+  },
 }
 
 export function buildPermutedHistories(rng: Rng): HistoryRequest[][] {

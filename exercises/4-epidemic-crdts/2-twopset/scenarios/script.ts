@@ -33,6 +33,7 @@ const removeAbsent = (element: Value): ScriptStep => ({
 
 export const script: ScriptStep[] = [
   read([]),
+  removeAbsent('unknown'),
   // Removal is permanent.
   add('x'),
   add('x'),

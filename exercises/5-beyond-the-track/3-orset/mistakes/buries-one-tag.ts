@@ -1,25 +1,25 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
-import { findUpdates, isVisibleAfter } from '../checks/updates.ts'
+import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
+import { findDeparture, findEarlierAdds, getElements } from '../checks/elements.ts'
 
 export const removesOnlyOneTag: Mistake = {
   slug: 'buries-one-tag',
-  title: 'Remove deletes only one tag',
+  title: 'Remove leaves some of the tags',
   cause:
-    'An element added on several nodes has several tags, so deleting just one tag leaves the element in the set.',
+    'An element that was added several times has several tags. If a remove deletes only some of them, the element stays in the set.',
   fix: "Remove all of the element's tags that the node has observed.",
-  supersedes: ['forgets-removals'],
-  evidence(run) {
-    const updates = findUpdates(run)
-    for (const removal of updates) {
-      if (removal.kind !== 'remove' || !isVisibleAfter(run, removal)) continue
-      const origins = new Set(
-        updates.flatMap(({ kind, key, node, arrival }) =>
-          kind === 'add' && key === removal.key && arrival.id < removal.arrival.id ? [node] : [],
-        ),
-      )
-      if (origins.size < 2) continue
-      return `${formatValue(removal.value)} was added on ${[...origins].join(' and ')}. ${removal.node} acknowledged its removal at ${formatTime(removal.at)}, but still had it.`
-    }
-    return undefined
+  *evidence(run, finding) {
+    const { element, update } = findDeparture(run, finding) ?? {}
+    if (element === undefined || update?.kind !== 'remove') return
+    yield observed(
+      [update.operation],
+      `${formatValue(element.value)} was added ${pluralize(findEarlierAdds(element, update).length, 'time')}. ${update.node} acknowledged its removal at ${formatTime(update.arrival.at)}, but still had it.`,
+    )
   },
+  // Failing to remove an element that has a single tag is a different bug.
+  isRefutedBy: (run) =>
+    getElements(run).some((element) =>
+      element.departures.some(
+        ({ update }) => update?.kind === 'remove' && findEarlierAdds(element, update).length < 2,
+      ),
+    ),
 }

@@ -1,5 +1,14 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
-import { getExpectedState, getFinalHolders, groupUpdatesByKey, type Update } from '../checks/updates.ts'
+import {
+  type ElementVerdict,
+  formatTime,
+  formatValue,
+  type Mistake,
+  observed,
+  type Run,
+  type SetUpdate,
+} from '#checks'
+import { valueKey } from '#trace'
+import { getElements } from '../checks/elements.ts'
 
 export const laterClockWins: Mistake = {
   slug: 'later-clock-wins',
@@ -7,22 +16,29 @@ export const laterClockWins: Mistake = {
   cause:
     'The node relies on timestamps to order adds and removes. With clock skew, a later update can have a lower timestamp and be lost.',
   fix: 'When removing an element, record which of its tags the node has seen. Resolve conflicts with those tags instead of timestamps.',
-  supersedes: ['removed-for-good', 'removes-by-name', 'buries-one-tag', 'forgets-removals', 'same-tag-again'],
-  evidence(run) {
-    const { skew = {} } = run.trace.plan
-    const timestampOf = ({ node, at }: Update) => at + (skew[node] ?? 0)
-    let example: { loser: Update; winner: Update } | undefined
-    for (const [key, updates] of groupUpdatesByKey(run)) {
-      const winner = updates.reduce((a, b) => (timestampOf(b) > timestampOf(a) ? b : a))
-      const isPresent = getFinalHolders(run, key).size > 0
-      if (isPresent !== (winner.kind === 'add')) return undefined
-      const expected = getExpectedState(run, updates)
-      const loser = updates.findLast(({ kind }) => kind !== winner.kind)
-      if (expected !== undefined && isPresent !== (expected === 'present') && loser !== undefined)
-        example ??= { loser, winner }
-    }
-    if (example === undefined) return undefined
-    const { loser, winner } = example
-    return `For ${formatValue(loser.value)}, ${loser.node}'s "${loser.kind}" at ${formatTime(loser.at)} lost to ${winner.node}'s "${winner.kind}" at ${formatTime(winner.at)}. ${winner.node}'s clock is ${formatTime(timestampOf(winner) - winner.at - (timestampOf(loser) - loser.at))} ahead. The highest timestamp won for every element.`
+  *evidence(run, finding) {
+    const element = getElements(run).find(({ value }) => value === finding?.value)
+    const winner = element && findLastWriter(run, element)
+    if (element?.outcome === undefined || winner === undefined) return
+    const loser = element.updates.findLast(({ kind }) => kind !== winner.kind)
+    if (loser === undefined || (winner.kind === 'add') === (element.outcome === 'present')) return
+    yield observed(
+      [loser.operation, winner.operation],
+      `For ${formatValue(element.value)}, ${loser.node}'s "${loser.kind}" at ${formatTime(loser.arrival.at)} lost to ${winner.node}'s "${winner.kind}" at ${formatTime(winner.arrival.at)}. For every element, the update with the latest local clock time won.`,
+    )
   },
+  isRefutedBy: (run) =>
+    getElements(run).some((element) => {
+      const winner = findLastWriter(run, element)
+      const holderCount = run.index.replicaState.get(valueKey(element.value))?.holders.size ?? 0
+      return winner !== undefined && holderCount !== (winner.kind === 'add' ? run.index.liveNodes.size : 0)
+    }),
+}
+
+/** Undefined if an add and a remove tie. */
+function findLastWriter({ trace }: Run, { updates }: ElementVerdict): SetUpdate | undefined {
+  const getTimestamp = ({ node, arrival }: SetUpdate) => arrival.at + (trace.plan.skew?.[node] ?? 0)
+  const latest = Math.max(...updates.map(getTimestamp))
+  const [winner, ...ties] = updates.filter((update) => getTimestamp(update) === latest)
+  return ties.every(({ kind }) => kind === winner?.kind) ? winner : undefined
 }

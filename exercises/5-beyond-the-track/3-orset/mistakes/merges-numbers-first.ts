@@ -1,28 +1,20 @@
-import { formatTime, formatValue, type Mistake, pluralize } from '#checks'
-import { containsValue } from '#trace'
-import { findUpdates } from '../checks/updates.ts'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { findDeparture, hasGossipCaused } from '../checks/elements.ts'
 
 export const mergesVectorsTooEarly: Mistake = {
   slug: 'merges-numbers-first',
-  title: 'Version vectors are merged too early',
+  title: 'Merge treats new adds as removed',
   cause:
-    'The node merges the version vectors before it compares elements. It then mistakes each new tag for one that it has already seen and removed.',
+    'The merge mistakes each new tag for one that it has already seen and removed. This happens if it merges the version vectors before it compares elements.',
   fix: 'Use the pre-merge version vector to decide which elements to keep. Then merge the vectors.',
-  supersedes: ['removes-by-name', 'removed-for-good'],
-  evidence(run) {
-    const { events } = run.trace
-    const hasStoredGossip = events.some((event) => {
-      const cause = event.kind === 'learn' ? events[event.cause ?? -1] : undefined
-      return cause?.kind === 'deliver' && run.trace.plan.nodes.includes(cause.src)
-    })
-    const add = findUpdates(run).find(({ kind }) => kind === 'add')
-    if (hasStoredGossip || add === undefined) return undefined
-    const delivered = run.index.serverMessages.filter(
-      ({ event, deliveries }) =>
-        event.src === add.node && deliveries.length > 0 && containsValue(event.body, add.value),
+  *evidence(run, finding) {
+    const departure = findDeparture(run, finding)
+    if (departure?.expected !== 'present' || departure.sender === undefined) return
+    const { element, node, event, sender } = departure
+    yield observed(
+      [event],
+      `${node} dropped ${formatValue(element.value)} at ${formatTime(event.at)} after gossip from ${sender}. No node ever stored an element from gossip.`,
     )
-    const [first] = delivered
-    if (first === undefined) return undefined
-    return `${add.node} added ${formatValue(add.value)} at ${formatTime(add.at)} and delivered it in ${pluralize(delivered.length, 'message')}, first to ${first.event.dest}. No node ever stored an element from gossip.`
   },
+  isRefutedBy: (run) => hasGossipCaused(run, 'learn'),
 }

@@ -1,29 +1,48 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
-import { isClient } from '#trace'
-import { groupUpdatesByKey, hadObserved, wasVisibleBefore } from '../checks/updates.ts'
+import {
+  type ElementVerdict,
+  formatTime,
+  formatValue,
+  getReachTest,
+  type Mistake,
+  observed,
+  type Run,
+} from '#checks'
+import { findDeparture, getElements } from '../checks/elements.ts'
 
 export const removesConcurrentAdds: Mistake = {
   slug: 'removes-by-name',
   title: 'Remove deletes concurrent adds',
   cause:
-    'The node gossips a removal by naming the element instead of its tags. Receivers then delete even the tags that the removing node never saw.',
+    'A removal applies to the whole element instead of to specific tags. Receivers then delete even the tags that the removing node never saw.',
   fix: "When removing an element, record which of its tags the node has seen. The element stays in the set if it has a tag that wasn't removed.",
-  evidence(run) {
-    const byKey = groupUpdatesByKey(run)
-    for (const event of run.trace.events) {
-      if (event.kind !== 'forget') continue
-      const cause = run.trace.events[event.cause ?? -1]
-      if (cause?.kind !== 'deliver' || isClient(cause.src)) continue
-      const updates = byKey.get(JSON.stringify(event.value)) ?? []
-      const add = updates.findLast(
-        ({ kind, node, arrival }) => kind === 'add' && node === event.node && arrival.id < event.id,
+  *evidence(run, finding) {
+    const departure = findDeparture(run, finding)
+    if (departure?.expected !== 'present' || departure.sender === undefined) return
+    const { element, node, event, sender } = departure
+    for (const { add, remove } of findConflicts(run, element)) {
+      if (![add, remove].every(({ arrival }) => getReachTest(run)(arrival, node, event.id))) continue
+      yield observed(
+        [add.operation, remove.operation, event],
+        `${add.node} added ${formatValue(element.value)} at ${formatTime(add.arrival.at)}, and ${node} dropped it at ${formatTime(event.at)}, after gossip from ${sender}. ${remove.node}'s remove couldn't have observed that add.`,
       )
-      // A node that already had the element may have ignored the add, which is a different mistake.
-      if (add === undefined || wasVisibleBefore(run, add)) continue
-      const removals = updates.filter(({ kind }) => kind === 'remove')
-      if (!removals.every((removal) => hadObserved(run, removal, add) === false)) continue
-      return `${event.node} added ${formatValue(event.value)} at ${formatTime(add.at)} and deleted it at ${formatTime(event.at)}, after a "${run.index.sent[cause.message]?.event.body.type}" from ${cause.src}. No remove had observed that add.`
     }
-    return undefined
   },
+  // If any add survives a concurrent remove, then removes do distinguish between adds.
+  isRefutedBy: (run) =>
+    getElements(run).some((element) =>
+      findConflicts(run, element).some(({ add }) => {
+        const last = element.changes.findLast(({ node }) => node === add.node)
+        return last?.kind === 'learn' && last.id < (add.ack?.id ?? 0)
+      }),
+    ),
+}
+
+/** Pairs of an add and a remove in which neither could have observed the other. */
+function findConflicts(run: Run, { updates }: ElementVerdict) {
+  const canReach = getReachTest(run)
+  return updates
+    .flatMap((add) => updates.map((remove) => ({ add, remove })))
+    .filter(({ add, remove }) => add.kind === 'add' && remove.kind === 'remove')
+    .filter(({ add, remove }) => !canReach(add.arrival, remove.node, remove.arrival.id))
+    .filter(({ add, remove }) => !canReach(remove.arrival, add.node, add.arrival.id))
 }

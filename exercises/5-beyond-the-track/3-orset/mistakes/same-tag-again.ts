@@ -1,19 +1,23 @@
-import { formatTime, formatValue, type Mistake } from '#checks'
-import { findReAdds } from '../checks/re-adds.ts'
+import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { findFailedReAdd, findReAdds, getElements } from '../checks/elements.ts'
 
 export const reusedTags: Mistake = {
   slug: 'same-tag-again',
   title: 'Tags are reused',
   cause:
-    'The node builds each tag from just its ID and the element. Re-adding an element therefore reuses a tag that was already removed.',
+    'Re-adding an element reuses a tag that was already removed. This happens if a tag consists of just the node ID and the element.',
   fix: 'Include a per-node counter in the tag, so that every add gets a unique tag.',
-  supersedes: ['removed-for-good', 'removes-by-name', 'forgets-removals'],
-  evidence(run) {
-    const reAdds = findReAdds(run)
-    const failed = reAdds.find(({ isVisible }) => !isVisible)
-    const succeeded = reAdds.find(({ isVisible }) => isVisible)
-    if (failed === undefined || succeeded === undefined) return undefined
-    if (reAdds.some(({ isVisible, hadAdded }) => isVisible === hadAdded)) return undefined
-    return `${failed.add.node} re-added ${formatValue(failed.add.value)} at ${formatTime(failed.add.at)} with no effect, but ${succeeded.add.node} could re-add ${formatValue(succeeded.add.value)}. Re-adds failed exactly when the same node had added the element before.`
+  *evidence(run, finding) {
+    const reAdd = findFailedReAdd(run, finding)
+    if (reAdd?.isRepeat !== true) return
+    const { add, loss } = reAdd
+    yield observed(
+      [loss, add.operation],
+      `${add.node} re-added ${formatValue(loss.value)} at ${formatTime(add.arrival.at)} with no effect. Re-adds failed only on nodes that had added the element before.`,
+    )
   },
+  isRefutedBy: (run) =>
+    getElements(run)
+      .flatMap(findReAdds)
+      .some(({ isVisible, isRepeat }) => isVisible === isRepeat),
 }

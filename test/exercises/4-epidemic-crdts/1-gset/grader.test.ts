@@ -101,8 +101,8 @@ describe.each([1, 2, 3])('with seed %i', (seed) => {
 })
 
 it('diagnoses missing retransmission only if a message was dropped', () => {
-  expect(sendsOnceMistake.evidence(runScenario(sendsOnce, 'halves'))).toBeDefined()
-  expect(sendsOnceMistake.evidence(runScenario(createAckingSet('all elements'), 'busy'))).toBeUndefined()
+  expect([...sendsOnceMistake.evidence(runScenario(sendsOnce, 'halves'))]).not.toEqual([])
+  expect([...sendsOnceMistake.evidence(runScenario(createAckingSet('all elements'), 'busy'))]).toEqual([])
 })
 
 it('sets a deadline that fanout 1 meets with 200 ms rounds, but not with 1 s rounds', () => {

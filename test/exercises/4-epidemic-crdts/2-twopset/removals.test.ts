@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { workload } from '../../../../exercises/4-epidemic-crdts/2-twopset/bounds.ts'
+import { setSpec, workload } from '../../../../exercises/4-epidemic-crdts/2-twopset/bounds.ts'
 import { findGossipedTombstones } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks/gossiped-tombstones.ts'
 import {
   checkRemovedEverywhere,
   checkRemoveReplies,
   checkStaysRemoved,
 } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks/removals.ts'
-import { checkAgainstModel } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks/two-phase-set.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { checkSetModel } from '../../../../lib/grading/checks/sets/set-checks.ts'
 import { checkAckedValuesAfterHeal } from '../../../../lib/grading/checks/values/convergence-after-heal.ts'
 import { checkReads } from '../../../../lib/grading/checks/values/reads.ts'
 import { checkNoLostValues } from '../../../../lib/grading/checks/values/set-workload.ts'
@@ -170,9 +170,9 @@ describe('checkStaysRemoved', () => {
   })
 })
 
-describe('checkAgainstModel', () => {
+describe('the 2P-Set model', () => {
   const check = (options: SetOptions, updates: PlannedOperation[]) =>
-    checkAgainstModel(simulateOneNode(options, updates))
+    checkSetModel(simulateOneNode(options, updates), setSpec)
   const updates = [request(0, 'add', 1), request(0, 'remove', 1), merge(0, [1, 2], [3]), request(0, 'add', 3)]
   const orders = permutations(updates).map((order) =>
     order.map((update, index) => ({ ...update, at: 10 * index, client: 'c1' })),
@@ -200,14 +200,24 @@ describe('checkAgainstModel', () => {
     ])
     expect(finding).toMatchObject({
       reason: 'differs-from-model',
-      expected: [2],
-      actual: [1, 2],
-      steps: [{ at: 0 }, { at: 20 }, { at: 30 }],
+      value: 1,
+      expected: 'absent',
+      steps: [
+        { at: 0 },
+        { at: 20 },
+        { at: 30 },
+        { kind: 'note' },
+        { kind: 'deliver', at: 30, isCause: true },
+      ],
     })
   })
 
-  it('skips runs in which replicas communicate', () => {
-    expect(checkAgainstModel(simulate()).kind).toBe('skipped')
+  it('judges replicas that gossip', () => {
+    expect(checkSetModel(simulate(), setSpec).kind).toBe('holds')
+    expect(checkSetModel(simulate({ hardDelete: 'always' }), setSpec)).toMatchObject({
+      value: 5000,
+      expected: 'absent',
+    })
   })
 })
 

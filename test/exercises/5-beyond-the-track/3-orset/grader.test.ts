@@ -19,5 +19,5 @@ it('catches a remove that deletes a concurrent add across a partition', () => {
 })
 
 it('diagnoses tag reuse when a node cannot re-add its own elements', () => {
-  expect(diagnoseProgram(grader, ['lossy'], sameTag)).toEqual(['same-tag-again'])
+  expect(diagnoseProgram(grader, ['cut'], sameTag)).toEqual(['same-tag-again'])
 })

@@ -1,0 +1,56 @@
+import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import type { EventOf } from '../../../simulator/trace/event.ts'
+import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import type { Run } from '../run.ts'
+import {
+  getRemovalsByValue,
+  getWritesByValue,
+  isAcknowledged,
+  parseValueKey,
+  type SetWorkload,
+} from '../values/set-workload.ts'
+
+/** One element's part in a client request that wasn't rejected. */
+export type SetUpdate = {
+  kind: 'add' | 'remove'
+  node: string
+  operation: Operation
+  arrival: EventOf<'deliver'>
+  /** The ack's delivery to the client. Without an ack, the update may or may not have taken effect. */
+  ack: EventOf<'deliver'> | undefined
+}
+
+/** Both arrays are in trace order. */
+export type ElementHistory = { value: Value; updates: SetUpdate[]; changes: EventOf<'learn' | 'forget'>[] }
+
+/** Splits a run by element, because updates to different elements never conflict. */
+export function findElementHistories(run: Run, workload: SetWorkload): ElementHistory[] {
+  const histories = new Map<string, ElementHistory>()
+  const getHistory = (key: string) => {
+    const history = histories.get(key) ?? { value: parseValueKey(key), updates: [], changes: [] }
+    histories.set(key, history)
+    return history
+  }
+  const addUpdates = (kind: SetUpdate['kind'], operationsByKey: Map<string, Operation[]>) => {
+    for (const [key, operations] of operationsByKey) {
+      for (const operation of new Set(operations)) {
+        const { node, sent } = operation
+        const [arrival] = sent.deliveries
+        const ack = isAcknowledged(operation) ? sent.reply?.deliveries[0] : undefined
+        if (arrival !== undefined) getHistory(key).updates.push({ kind, node, operation, arrival, ack })
+      }
+    }
+  }
+  addUpdates('add', getWritesByValue(run, workload))
+  addUpdates('remove', getRemovalsByValue(run, workload))
+  for (const event of run.trace.events)
+    if (event.kind === 'learn' || event.kind === 'forget')
+      getHistory(valueKey(event.value)).changes.push(event)
+  for (const { updates } of histories.values()) updates.sort((a, b) => a.arrival.id - b.arrival.id)
+  return [...histories.values()]
+}
+
+/** Whether the node's reads included the element at the given event. */
+export function hadElement({ changes }: ElementHistory, node: string, { id }: { id: number }): boolean {
+  return changes.findLast((change) => change.node === node && change.id <= id)?.kind === 'learn'
+}

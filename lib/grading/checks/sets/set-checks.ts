@@ -1,0 +1,181 @@
+import { describeDeparture } from '../departure.ts'
+import { type Finding, fail, holds } from '../finding.ts'
+import { formatList, formatTime, formatValue } from '../format.ts'
+import { findPartitions } from '../network/partitions.ts'
+import type { Run } from '../run.ts'
+import { type Step, step } from '../steps.ts'
+import { explainMissingValue } from '../values/missing-values.ts'
+import { checkReads } from '../values/reads.ts'
+import { type ElementHistory, hadElement } from './element-histories.ts'
+import { type ElementVerdict, judgeElements, type SetDeparture, type SetSpec } from './set-model.ts'
+
+/** Fails at the first moment that any node's state contradicts the reference model. */
+export function checkSetModel(run: Run, spec: SetSpec): Finding {
+  const [first] = judgeElements(run, spec)
+    .flatMap((element) => element.departures.map((departure) => ({ element, departure })))
+    .sort((a, b) => a.departure.event.id - b.departure.event.id)
+  if (first === undefined) return holds
+  const { element, departure } = first
+  const { node, expected, event } = departure
+  const label = formatValue(element.value)
+  return fail({
+    reason: 'differs-from-model',
+    message:
+      expected === 'present'
+        ? `${node} should have had ${label}, because no remove that could have reached ${node} canceled it.`
+        : `${node} shouldn't have had ${label}, because it was removed or no add had reached ${node}.`,
+    at: event.at,
+    value: element.value,
+    expected,
+    steps: [...describeUpdates(element, event.id), ...describeSetDeparture(run, element, departure)],
+  })
+}
+
+/** Like `checkReads`, but also shows the message or timer that made an element disappear. */
+export function checkSetReads(run: Run, spec: SetSpec): Finding {
+  const finding = checkReads(run, spec.workload)
+  if (finding.kind !== 'fails' || finding.reason !== 'value-disappeared') return finding
+  const element = judgeElements(run, spec).find(({ value }) => value === finding.value)
+  const event = element?.changes.find(({ kind }) => kind === 'forget')
+  if (element === undefined || event === undefined) return finding
+  const { node, value } = event
+  const why = spec.workload.removeType
+    ? ', but no client had removed it.'
+    : '. A grow-only set never shrinks.'
+  return fail({
+    ...finding,
+    message: `${formatValue(value)} disappeared from ${node}'s set${why}`,
+    steps: [
+      ...describeUpdates(element, event.id),
+      ...describeSetDeparture(run, element, { node, event, expected: 'present', update: undefined }),
+    ],
+  })
+}
+
+/** From the deadline on, all nodes must agree on each element, and match the model wherever it decides the outcome. */
+export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
+  const { plan } = run.trace
+  const elements = judgeElements(run, spec)
+  const updateTimes = elements.flatMap(({ updates }) =>
+    updates.map(({ ack, arrival }) => (ack ?? arrival).at),
+  )
+  const deadline =
+    Math.max(0, ...updateTimes, ...findPartitions(run).map(({ to }) => to)) + spec.convergeWithinMs
+  if (plan.until < deadline)
+    return { kind: 'skipped', skipReason: 'Not checked: the run ended before the deadline.' }
+  const failures = elements.flatMap((element) => {
+    const { outcome, changes, departures } = element
+    const hasBeen = (node: string, kind: 'learn' | 'forget') => {
+      const own = changes.filter((change) => change.node === node)
+      const atDeadline = own.findLast(({ at }) => at <= deadline)?.kind ?? 'forget'
+      return atDeadline === kind || own.some((change) => change.at > deadline && change.kind === kind)
+    }
+    const holders = plan.nodes.filter((node) => hasBeen(node, 'learn'))
+    const others = plan.nodes.filter((node) => hasBeen(node, 'forget'))
+    const isWrongToHold = holders.length > 0 && outcome !== 'present'
+    const isWrongToLack = others.length > 0 && outcome !== 'absent'
+    if (outcome === undefined ? !(isWrongToHold && isWrongToLack) : !isWrongToHold && !isWrongToLack)
+      return []
+    const departure = departures.find(({ expected }) => expected === (outcome ?? expected))
+    return [{ element, holders, others, departure }]
+  })
+  // The earliest departure is the closest to the bug. Later ones may be its consequences.
+  const getRank = ({ element, departure }: (typeof failures)[number]) =>
+    departure?.event.id ?? run.trace.events.length + (element.outcome === undefined ? 1 : 0)
+  const [first] = failures.sort((a, b) => getRank(a) - getRank(b))
+  return first === undefined ? holds : failConvergence(run, first, deadline)
+}
+
+type Divergence = {
+  element: ElementVerdict
+  holders: string[]
+  others: string[]
+  departure: SetDeparture | undefined
+}
+
+function failConvergence(run: Run, divergence: Divergence, deadline: number): Finding {
+  const { element, holders, others, departure } = divergence
+  const { value, outcome, updates, changes } = element
+  const label = formatValue(value)
+  const { reason, problem } = describeOutcome(divergence)
+  const wrongNodes = outcome === 'absent' ? holders : others
+  const node = wrongNodes.find((id) => id === departure?.node) ?? wrongNodes[0] ?? ''
+  const lastChange = changes.findLast((change) => change.node === node)
+  const [firstUpdate] = updates
+  const failure = {
+    reason,
+    message: `At the ${formatTime(deadline)} deadline, ${problem}`,
+    at: deadline,
+    value,
+  }
+  const isUndelivered = !departure && !lastChange && updates.every(({ kind }) => kind === 'add')
+  if (isUndelivered && firstUpdate !== undefined)
+    return fail({ ...failure, steps: explainMissingValue(run, value, [node], firstUpdate.operation) })
+  const faults = run.trace.events.filter((event) => event.kind === 'cut' || event.kind === 'heal')
+  const state = outcome === 'absent' ? 'still had' : "didn't have"
+  return fail({
+    ...failure,
+    steps: [
+      ...faults.map(step.fault),
+      ...describeUpdates(element),
+      ...(departure ? describeSetDeparture(run, element, departure) : describeChange(run, lastChange)),
+      step.missing(deadline, `${node} ${state} ${label}.`, { node, value }),
+    ],
+  })
+}
+
+function describeOutcome({ element: { value, outcome }, holders, others }: Divergence) {
+  const label = formatValue(value)
+  switch (outcome) {
+    case 'present':
+      return {
+        reason: 'add-lost',
+        problem: `${label} was missing from ${formatList(others)}. It should be present, because no remove observed one of its adds.`,
+      }
+    case 'absent':
+      return {
+        reason: 'remove-lost',
+        problem: `${label} was still on ${formatList(holders)}. It should be gone, because a remove observed each of its adds.`,
+      }
+    case undefined:
+      return {
+        reason: 'replicas-diverged',
+        problem: `the nodes hadn't converged: ${label} was on ${formatList(holders)}, but not on ${formatList(others)}.`,
+      }
+  }
+}
+
+const maxUpdateSteps = 8
+
+function describeUpdates({ value, updates }: ElementHistory, beforeId = Number.POSITIVE_INFINITY): Step[] {
+  return updates
+    .filter(({ arrival }) => arrival.id < beforeId)
+    .slice(-maxUpdateSteps)
+    .map(({ kind, node, operation: { client, sent } }) =>
+      step.event(sent.event, `${client} asked ${node} to ${kind} ${formatValue(value)}.`, value),
+    )
+}
+
+function describeSetDeparture(run: Run, element: ElementHistory, departure: SetDeparture): Step[] {
+  const { node, expected, event, update } = departure
+  const trigger = update?.arrival ?? run.trace.events[event.cause ?? -1]
+  const describe = (isPresent: boolean) => `${isPresent ? '' : 'no '}${formatValue(element.value)}`
+  const states = {
+    before: describe(hadElement(element, node, trigger ?? event)),
+    after: describe(expected === 'absent'),
+    expected: describe(expected === 'present'),
+  }
+  if (trigger?.kind === 'deliver' || trigger?.kind === 'timer')
+    return describeDeparture(run, trigger, states, element.value)
+  return [step.event(event, `${node} had ${states.after}, but it should have had ${states.expected}.`)]
+}
+
+function describeChange(
+  { trace, index }: Run,
+  change: ElementHistory['changes'][number] | undefined,
+): Step[] {
+  if (change === undefined) return []
+  const trigger = trace.events[change.cause ?? -1]
+  const message = trigger?.kind === 'deliver' ? index.sent[trigger.message] : undefined
+  return [...(message ? [step.received(message)] : []), step.stateChanged(change)]
+}
