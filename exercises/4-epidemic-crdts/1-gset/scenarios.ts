@@ -5,7 +5,7 @@ import {
   buildScriptPlan,
   edgeCaseValues,
   evenlySpacedTimes,
-  generatedSetScenario,
+  generatedSetScenarios,
   replicaIds as nodes,
   elementsObserver as observe,
   partitionInHalf,
@@ -178,10 +178,8 @@ export const scenarios: Scenario[] = [
     return buildReplicaPlan(contract, { nodes, requests, lastUpdateAt: lastAt })
   }),
   staleAckScenario(schedules, addRequest),
-  generatedSetScenario({
+  ...generatedSetScenarios({
     contract,
-    seeds: 6,
-    elementCount: 30,
     canRemove: false,
     buildRequest: (_, element, rng) => (rng() < 0.3 ? mergeRequest([element]) : addRequest(element)),
   }),

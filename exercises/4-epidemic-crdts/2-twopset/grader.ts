@@ -62,7 +62,7 @@ const checks: Check[] = [
   {
     id: 'any-history',
     name: 'Handles random request sequences',
-    scenarios: [...isolatedScenarios, 'generated'],
+    scenarios: [...isolatedScenarios, 'generated', 'generated-long'],
     evaluate: (run) => checkSetModel(run, setSpec),
   },
   {

@@ -14,7 +14,7 @@ import {
   buildScriptPlan,
   convergeWithinMs,
   edgeCaseValues,
-  generatedSetScenario,
+  generatedSetScenarios,
   replicaIds as nodes,
   elementsObserver as observe,
   partitionInHalf,
@@ -209,10 +209,8 @@ export const scenarios: Scenario[] = [
     return buildReplicaPlan(contract, { nodes, requests, lastUpdateAt: lastAt })
   }),
   staleAckScenario(schedules, addRequest),
-  generatedSetScenario({
+  ...generatedSetScenarios({
     contract,
-    seeds: 8,
-    elementCount: 40,
     canRemove: true,
     buildRequest(type, element, rng) {
       if (rng() < 0.75) return { type, element }

@@ -24,7 +24,7 @@ const allScenarios = scenarios.map(({ name }) => name)
 
 const checks: Check[] = [
   repliesCheck(allScenarios, replySchemas),
-  availabilityCheck(['cut', 'generated'], replySchemas, replyWithinMs),
+  availabilityCheck(allScenarios, replySchemas, replyWithinMs),
   {
     ...validReadsCheck(allScenarios, workload),
     evaluate(run) {

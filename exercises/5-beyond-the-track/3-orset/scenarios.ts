@@ -3,7 +3,7 @@ import {
   buildReplicaPlan,
   convergeWithinMs,
   evenlySpacedTimes,
-  generatedSetScenario,
+  generatedSetScenarios,
   replicaIds as nodes,
   partitionInHalf,
   pickRandom,
@@ -105,15 +105,9 @@ export const scenarios: Scenario[] = [
       return buildReplicaPlan(contract, { requests, lastUpdateAt: churn.to + 100 })
     },
   },
-  generatedSetScenario({
+  ...generatedSetScenarios({
     contract,
-    seeds: 6,
-    faults: {
-      nodes: { min: 3, max: 5 },
-      partitions: { durationMs: { min: 300, max: 60_000 } },
-      clockSkewMs: { min: 0, max: clockSkewMs },
-    },
-    elementCount: 60,
+    clockSkewMs: { min: 0, max: clockSkewMs },
     canRemove: true,
     buildRequest: (type, element) => ({ type, element }),
   }),

@@ -48,7 +48,7 @@ export {
 } from './replicas.ts'
 export { drawLogUniform, pickRandom, randInt, randomDistinctValues, toShuffled } from './sampling.ts'
 export { buildScriptPlan } from './script.ts'
-export { generatedSetScenario } from './sets.ts'
+export { generatedSetScenarios } from './sets.ts'
 export {
   fullMeshTopology,
   gridTopology,

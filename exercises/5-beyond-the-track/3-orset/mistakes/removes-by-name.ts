@@ -30,7 +30,9 @@ export const removesConcurrentAdds: Mistake = {
   // If any add survives a concurrent remove, then removes do distinguish between adds.
   isRefutedBy: (run) =>
     getElements(run).some((element) =>
-      findConflicts(run, element).some(({ add }) => {
+      findConflicts(run, element).some(({ add, remove }) => {
+        // Gossip that carries both a remove and a later add leaves no trace of the remove.
+        if (element.updates.findLast(({ node }) => node === remove.node) !== remove) return false
         const last = element.changes.findLast(({ node }) => node === add.node)
         return last?.kind === 'learn' && last.id < (add.ack?.id ?? 0)
       }),
