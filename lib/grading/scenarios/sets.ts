@@ -89,7 +89,8 @@ const toNextSecond = (at: number) => Math.ceil(at / 1000) * 1000
 
 /** One element's updates, in rounds of concurrent requests. Adds and removes usually alternate. */
 function drawHistory(rng: Rng, bursts: RequestBurst[], nodes: string[], canRemove: boolean) {
-  const drawWriters = (candidates: string[]) => toShuffled(rng, candidates).slice(0, pickRandom(rng, [1, 2, 2, 3]))
+  const drawWriters = (candidates: string[]) =>
+    toShuffled(rng, candidates).slice(0, pickRandom(rng, [1, 2, 2, 3]))
   const startsEarly = rng() < 0.4
   // Most gossip intervals divide a second, so updates on both sides of a whole second race with messages in flight.
   const racesGossip = !startsEarly && rng() < 0.5

@@ -46,7 +46,7 @@ export function judgeElements(run: Run, spec: SetSpec): ElementVerdict[] {
 
 const getPartitions = memoizePerRun(findPartitions)
 
-/** The lower bound on what one node knows about one element. */
+/** The lower bound on what one node knows about an element's adds. Its own removes move them to `canceled`. */
 type Knowledge = { observed: Set<SetUpdate>; canceled: Set<SetUpdate> }
 
 class ElementModel {
@@ -86,7 +86,13 @@ class ElementModel {
   #applyUpdate(update: SetUpdate): void {
     const { observed, canceled } = this.#getKnowledge(update.node)
     if (update.kind === 'add') observed.add(update)
-    else for (const add of this.#adds) if (this.#mustCancel(update, add)) canceled.add(add)
+    else {
+      for (const add of this.#adds) {
+        if (canceled.has(add) || !this.#mustCancel(update, add)) continue
+        canceled.add(add)
+        observed.delete(add)
+      }
+    }
   }
 
   /** Infers what a node has observed from a change in its reads. */

@@ -215,7 +215,7 @@ describe('the 2P-Set model', () => {
   it('judges replicas that gossip', () => {
     expect(checkSetModel(simulate(), setSpec).kind).toBe('holds')
     expect(checkSetModel(simulate({ hardDelete: 'always' }), setSpec)).toMatchObject({
-      value: 5000,
+      value: 6000,
       expected: 'absent',
     })
   })
