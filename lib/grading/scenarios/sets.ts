@@ -29,6 +29,9 @@ const networkFaults = {
 
 const elementCount = 32
 
+/** As an object key, "__proto__" crashes a program, which would hide that its numbers come back as strings. */
+const edgeCaseElements = edgeCaseValues.map((value) => (value === '__proto__' ? 'toString' : value))
+
 /** A correct set may gossip its whole history, with a long unique tag for each add. */
 const caps = { ...replicaCaps, bytes: 64_000_000 }
 
@@ -70,7 +73,7 @@ function drawSetWorkload(
 ): PlanDraft {
   const { nodes, endsAt } = schedule
   const bursts = drawRequestBursts(rng, schedule)
-  const elements = [...edgeCaseValues, ...randomDistinctValues(rng, elementCount - edgeCaseValues.length)]
+  const elements = [...edgeCaseElements, ...randomDistinctValues(rng, elementCount - edgeCaseElements.length)]
   const requests = elements
     .flatMap((element) =>
       drawHistory(rng, bursts, nodes, canRemove).flatMap(({ at, kind, nodes: writers }) =>
