@@ -1,4 +1,5 @@
 import stringWidth from 'string-width'
+import { markerStyles } from './network/legend.ts'
 import type { RenderOptions } from './render-options.ts'
 import { padEnd, padStart, wrapPlain } from './text.ts'
 
@@ -54,7 +55,7 @@ export function describeHelpSection({ title, rows }: HelpSection): string[] {
   return [title, ...rows.map(({ label, text }) => `${label}: ${text}`)]
 }
 
-/** The status glyphs that the screens share. Diagrams have their own legends. */
+/** The status glyphs that the screens share. */
 export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'>): HelpRow[] {
   return [
     { label: `${paint('good', symbols.passed)} ${paint('bad', symbols.failed)}`, text: 'Passed, failed' },
@@ -63,5 +64,31 @@ export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'
       text: 'Optional check: star earned, not earned',
     },
     { label: `${symbols.empty} ${symbols.skipped}`, text: 'Not graded yet, skipped' },
+  ]
+}
+
+const runGlyphs = {
+  origin: 'Origin: a client wrote the value here',
+  present: 'The node has the value',
+  fresh: 'The node just learned the value',
+  pending: "The node doesn't have the latest value yet",
+  never: 'Missing: the node lacks a value it should have',
+  forgot: 'The node no longer has the value',
+  lost: 'The message was dropped',
+  unsent: 'A needed message was never sent',
+  stray: "The message went to a node that isn't a neighbor",
+  partition: 'The link is partitioned',
+  down: 'The node is down',
+  paused: 'The node is paused',
+}
+
+/** The glyphs of the run screen's table, diagrams and timeline. */
+export function listRunGlyphs({ paint, symbols: { network } }: Omit<RenderOptions, 'width'>): HelpRow[] {
+  const names = Object.keys(runGlyphs) as (keyof typeof runGlyphs)[]
+  return [
+    ...names.map((name) => ({ label: paint(markerStyles[name].tone, network[name]), text: runGlyphs[name] })),
+    { label: paint('warn', network.arrowheads.right), text: 'The message is in flight' },
+    { label: paint('warn', network.suspect), text: 'The member is suspected' },
+    { label: paint('accent', '&'), text: 'The key has siblings (concurrent values)' },
   ]
 }

@@ -1,11 +1,10 @@
-import { inspect } from 'node:util'
 import stringWidth from 'string-width'
 import { renderNetwork } from '../text/network/render.ts'
 import { renderNodeDetails } from '../text/node/render.ts'
 import { formatValueLabel, listHolders } from '../text/propagation/propagation.ts'
 import type { Canvas, RenderOptions } from '../text/render-options.ts'
 import { formatExactTime } from '../text/space-time/row.ts'
-import { pluralize, sanitize } from '../text/text.ts'
+import { sanitize } from '../text/text.ts'
 import { countInFlight } from '../text/timeline/render.ts'
 import { getHighlightStart, getStepIndex, type RunViewerState } from './state.ts'
 
@@ -59,47 +58,4 @@ export function formatHeadline(
     ...partitions.map(({ name }) => `partition: ${name}`),
   ]
   return parts.filter(Boolean).join(separator)
-}
-
-const outcomeLabels: Record<string, string> = {
-  arrival: 'delivered',
-  loss: 'dropped',
-  'in-flight': 'still in flight',
-}
-
-/** The full bodies of the diagram's messages up to the clock, newest first. */
-export function renderMessageBodies(
-  { diagram, network, at }: RunViewerState,
-  { width, paint, symbols }: RenderOptions,
-  maxBodies = 50,
-): string[] {
-  const messages = diagram.rows.flatMap((row) => {
-    if (row.kind !== 'event' || row.at > at) return []
-    const send = network.index.sent[row.event.message ?? -1]?.event
-    return send ? [{ send, outcome: row.event }] : []
-  })
-  const lines = messages
-    .slice(-maxBodies)
-    .reverse()
-    .flatMap(({ send, outcome }) => {
-      const link = paint('title', sanitize(`${send.src} ${symbols.arrows.right} ${send.dest}`))
-      const result = paint(
-        outcome.kind === 'loss' ? 'bad' : 'good',
-        `${outcomeLabels[outcome.kind]} at ${formatExactTime(outcome.at)}`,
-      )
-      const body = inspect(send.body, {
-        depth: null,
-        maxArrayLength: null,
-        compact: true,
-        breakLength: width - 2,
-      })
-      return [
-        `${link} sent at ${formatExactTime(send.at)}, ${result}`,
-        ...sanitize(body)
-          .split('\n')
-          .map((line) => `  ${line}`),
-      ]
-    })
-  const omitted = messages.length - maxBodies
-  return omitted > 0 ? [...lines, '', `Step back to see ${pluralize(omitted, 'earlier message')}.`] : lines
 }

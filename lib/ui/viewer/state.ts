@@ -174,7 +174,10 @@ export function rebuildDiagram(viewer: Omit<RunViewerState, 'diagram'>): RunView
     showsAllMessages || !flow.messages
       ? undefined
       : new Set([...flow.messages, ...findCitedMessages(network, explanation?.check)])
-  return { ...viewer, diagram: buildDiagram(network.trace, failure, { messages, node, allEvents: events }) }
+  return {
+    ...viewer,
+    diagram: buildDiagram(network.trace, failure, { messages, value: flow.value, node, allEvents: events }),
+  }
 }
 
 /** The messages that a failure's steps refer to, with both the request and the reply of client operations. */

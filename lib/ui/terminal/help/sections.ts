@@ -1,4 +1,4 @@
-import { type HelpSection, listStatusGlyphs } from '../../text/help-text.ts'
+import { type HelpSection, listRunGlyphs, listStatusGlyphs } from '../../text/help-text.ts'
 import type { Theme } from '../hooks/use-theme.ts'
 import { getScreenKeymap } from '../keys/current-keymap.ts'
 import { formatKeys, getDisabledReason, type Intent, type KeyBinding } from '../keys/keymap.ts'
@@ -29,5 +29,7 @@ export function listHelpSections(state: AppState, theme: Theme): HelpSection[] {
   const sections = ['Actions', ...Object.keys(intentsBySection), 'Unavailable']
     .map((title) => ({ title, rows: rows.filter(({ section }) => section === title) }))
     .filter((section) => section.rows.length > 0)
-  return state.isScreenReader ? sections : [...sections, { title: 'Symbols', rows: listStatusGlyphs(theme) }]
+  const showsRun = state.screen === 'run' && state.hintLevel === undefined
+  const glyphs = [...listStatusGlyphs(theme), ...(showsRun ? listRunGlyphs(theme) : [])]
+  return state.isScreenReader ? sections : [...sections, { title: 'Symbols', rows: glyphs }]
 }

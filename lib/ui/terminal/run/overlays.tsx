@@ -2,28 +2,24 @@ import { Box } from 'ink'
 import { useCallback } from 'react'
 import type { RenderOptions } from '../../text/render-options.ts'
 import { hardWrap, sanitize } from '../../text/text.ts'
-import { renderMessageBodies, renderSelectedNode } from '../../viewer/render.ts'
+import { renderMessageBodies } from '../../viewer/message-bodies.ts'
+import { renderSelectedNode } from '../../viewer/render.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import { Pane } from '../components/pane.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import type { SolutionSources } from './state.ts'
 
-const previewCount = 3
-
-/** Without the focus it can't scroll, so it only previews the latest messages. */
-export function DetailsPane({ viewer, isFocused }: { viewer: RunViewerState; isFocused: boolean }) {
+export function DetailsPane({ viewer }: { viewer: RunViewerState }) {
   const render = useCallback(
-    (style: RenderOptions) => {
-      const lines = isFocused
-        ? [...renderSelectedNode(viewer, style), '', ...renderMessageBodies(viewer, style)]
-        : renderMessageBodies(viewer, style, previewCount)
-      return lines.flatMap((line) => hardWrap(line, style.width))
-    },
-    [viewer, isFocused],
+    (style: RenderOptions) =>
+      [...renderSelectedNode(viewer, style), '', ...renderMessageBodies(viewer, style)].flatMap((line) =>
+        hardWrap(line, style.width),
+      ),
+    [viewer],
   )
   return (
-    <Pane title={isFocused ? 'Node state and latest messages' : 'Latest messages'} isFocused={isFocused}>
-      <ScrollText key={viewer.at} isActive={isFocused} render={render} />
+    <Pane title="Node state and latest messages" isFocused>
+      <ScrollText key={viewer.at} render={render} />
     </Pane>
   )
 }

@@ -10,16 +10,17 @@ import { PlaybackBar } from './playback-bar.tsx'
 import { getActiveTab, minSplitColumns, type RunState, runTabs } from './state.ts'
 import { formatStatus, RerunLine, RunStrip } from './status.tsx'
 import { ChecksPane } from './tabs/checks.tsx'
-import { LogsPane, MessagesPane } from './tabs/messages.tsx'
+import { BodiesPane, LogsPane, MessagesPane } from './tabs/messages.tsx'
 import { hasPlot, NetworkPane, NodePane, TablePane } from './tabs/network.tsx'
 import { WhyPane } from './tabs/why.tsx'
 
 const minTimelineRows = 18
 /** The rows around the panes: the title, the tabs, the playback bar and the footer. */
 const frameRows = 6
-const minDetailsRows = 6
 /** The rows that the screen needs, besides one per node, to fit the network below the table. */
 const minStackedRows = 30
+
+const getTabWidth = (columns: number, isSplit: boolean) => (isSplit ? Math.round(columns * 0.6) : columns)
 
 export function RunScreen({ state: { run, task, isScreenReader } }: { state: AppState }) {
   const theme = useTheme()
@@ -49,9 +50,9 @@ export function RunScreen({ state: { run, task, isScreenReader } }: { state: App
       <Box flexGrow={1} flexBasis={0}>
         {(isWhyActive || isSplit) && <WhyPane run={run} isFocused={isWhyActive} isSidebar={isSplit} />}
         {viewer && (!isWhyActive || isSplit) && (
-          <Box flexDirection="column" width={isSplit ? Math.round(columns * 0.6) : columns}>
+          <Box flexDirection="column" width={getTabWidth(columns, isSplit)}>
             {overlay ? (
-              <DetailsPane viewer={viewer} isFocused />
+              <DetailsPane viewer={viewer} />
             ) : (
               <TabPanes run={run} viewer={viewer} isSplit={isSplit} />
             )}
@@ -65,7 +66,7 @@ export function RunScreen({ state: { run, task, isScreenReader } }: { state: App
 
 /** The active tab, plus a related pane if there's space. Why has its own column, so it gets an overview here. */
 function TabPanes({ run, viewer, isSplit }: { run: RunState; viewer: RunViewerState; isSplit: boolean }) {
-  const { rows } = useWindowSize()
+  const { columns, rows } = useWindowSize()
   const tab = getActiveTab(run)
   const network = hasPlot(viewer) && (
     <NetworkPane viewer={viewer} isFocused={tab === 'Network'} canCompare={isSplit} />
@@ -95,16 +96,11 @@ function TabPanes({ run, viewer, isSplit }: { run: RunState; viewer: RunViewerSt
         </>
       )
     case 'Messages': {
-      // The diagram keeps its border, its header and some slack for wrapped rows. Bodies get the rest.
-      const freeRows = rows - frameRows - 3 - Math.ceil(viewer.diagram.rows.length * 1.25)
+      const height = rows - frameRows - (run.rerun ? 1 : 0)
       return (
         <>
           <MessagesPane viewer={viewer} isFocused />
-          {freeRows >= minDetailsRows && (
-            <Box height={Math.min(freeRows, Math.floor(rows / 2))} flexShrink={0}>
-              <DetailsPane viewer={viewer} isFocused={false} />
-            </Box>
-          )}
+          <BodiesPane viewer={viewer} space={{ width: getTabWidth(columns, isSplit), height }} />
         </>
       )
     }

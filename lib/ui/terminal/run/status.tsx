@@ -1,5 +1,5 @@
 import { Box, Text } from 'ink'
-import { failedChecks } from '../../text/report/check-text.ts'
+import { formatFailureCount } from '../../text/report/check-text.ts'
 import { formatVerdictLabel } from '../../text/report/verdict-label.ts'
 import { pluralize } from '../../text/text.ts'
 import { useBoxSize } from '../hooks/use-box-size.ts'
@@ -21,11 +21,7 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme): string {
   const { verdict, stars, checks } = outcome.report
   if (verdict === 'passed')
     return `${paint('fresh', `${symbols.passed} passed`)} ${paint('gold', symbols.star.repeat(stars))}`.trim()
-  const total = pluralize(checks.filter(({ required }) => required).length, 'check')
-  const label =
-    verdict === 'violated'
-      ? `${failedChecks({ checks }).length} of ${total} failed`
-      : formatVerdictLabel(verdict)
+  const label = verdict === 'violated' ? formatFailureCount({ checks }) : formatVerdictLabel(verdict)
   return paint('strong', paint('bad', `${symbols.failed} ${label}`))
 }
 

@@ -9,7 +9,7 @@ export const grade = bind('g', 'grade', 'Grade your program', {
     run?.outcome.kind !== 'running' || 'Grading is in progress. Press r to restart or esc to stop.',
 })
 
-export const restart = bind('r', 'grade', 'Restart grading')
+export const restart = bind('r', 'grade', 'Cancel any grading in progress, then grade')
 
 export const hint = bind('h', 'hint', 'Show hints, failed checks first', {
   label: 'hint',

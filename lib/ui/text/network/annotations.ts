@@ -50,12 +50,9 @@ export function renderAnnotations(
     )
     if (partition === undefined) continue
     const start = formatExactTime(partition.from)
-    writeCentered(center, 0, 'partitioned', 'warn')
-    writeCentered(
-      center,
-      1,
-      partition.to <= cursor.at ? `${start} to ${formatExactTime(partition.to)}` : `since ${start}`,
-    )
+    const isHealed = partition.to <= cursor.at
+    writeCentered(center, 0, isHealed ? 'partition healed' : 'partitioned', isHealed ? 'good' : 'warn')
+    writeCentered(center, 1, isHealed ? `at ${formatExactTime(partition.to)}` : `since ${start}`)
   }
   const lines = plotter.render(paint)
   return { above: lines.slice(0, 2), below: lines.slice(2) }

@@ -1,5 +1,6 @@
 import { findPartitionOnLink } from '../../../grading/checks/network/partitions.ts'
 import type { Tone } from '../paint.ts'
+import { healthAt } from '../propagation/propagation.ts'
 import type { Canvas } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'
 import { renderAnnotations } from './annotations.ts'
@@ -130,11 +131,17 @@ function drawEdges(
       const arrowhead = pickArrowhead(transmission, positions, glyphs.arrowheads)
       drawMarker(points, Number.isFinite(fraction) ? fraction : 0, 'inFlight', arrowhead)
     } else if (transmission.outcome !== 'arrives') {
-      // After the partition heals, show the message as an ordinary loss.
       const isPartitioned =
         transmission.outcome === 'cut' && findPartition(transmission.from, transmission.to)
       const kind = isPartitioned ? 'partition' : 'lost'
-      drawMarker(drawTransmission(transmission, 'missing', markerStyles[kind].tone), 0.7, kind, glyphs[kind])
+      // Once the fault is over, the link works again, so only the marker recalls the drop.
+      const hasRecovered =
+        (transmission.outcome === 'cut' && !isPartitioned) ||
+        (transmission.outcome === 'crashed' && healthAt(network.propagation, transmission.to, at) === 'up')
+      const points = hasRecovered
+        ? drawTransmission(transmission, 'idle', 'quiet')
+        : drawTransmission(transmission, 'missing', markerStyles[kind].tone)
+      drawMarker(points, 0.7, kind, glyphs[kind])
     }
   }
   return usedMarkers

@@ -6,7 +6,7 @@ import type { Canvas } from '../render-options.ts'
 import { formatExactTime } from '../space-time/row.ts'
 import { formatTable } from '../table.ts'
 import { sanitize, truncate } from '../text.ts'
-import { getOriginTime } from './describe.ts'
+import { findRemoval, getOriginTime } from './describe.ts'
 import { formatStored, listHolders, type PropagatedValue } from './propagation.ts'
 import { carriesValue, listInbound } from './traffic.ts'
 
@@ -81,36 +81,38 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
   return [...partitions, ...faults, ...deliveries]
 }
 
-/** A write to a key, with its timestamp and its outcome as of `at`. */
-export function describeWrite(
-  { propagation: { nodes }, index }: NetworkView,
-  write: PropagatedValue,
-  at: number,
-): ColumnEvent {
+/** A write to a key and, if no node holds it at time `at`, the removal of its last copy. */
+export function listWriteEvents(network: NetworkView, write: PropagatedValue, at: number): ColumnEvent[] {
+  const { nodes } = network.propagation
   const { written, record, presence } = write
-  const operation = index.operations.find(
+  const operation = network.index.operations.find(
     ({ client, invokedAt }) => client === written?.client && invokedAt === written.at,
   )
   const merged = operation?.request.entries
   const entry = isRecord(merged) ? merged[String(record?.key)] : undefined
   const timestamp = isRecord(entry) ? entry.ts : operation?.sent.reply?.event.body.ts
+  const stored = formatStored(write)
   const details = [
     written ? `via ${written.node}` : '',
     typeof timestamp === 'number' ? `ts ${timestamp}` : '',
-    formatStored(write),
+    stored,
   ]
   const time = getOriginTime(write)
+  if (presence.size === 0) return [createEvent(time, 'bad', 'never stored', ...details, '')]
   const holders = listHolders(write, at).length
-  if (holders > 0)
-    return createEvent(
-      time,
-      holders === nodes.length ? 'good' : 'warn',
-      `held by ${holders}/${nodes.length}`,
-      ...details,
-    )
-  return presence.size > 0
-    ? createEvent(time, 'warn', 'overwritten', ...details)
-    : createEvent(time, 'bad', 'never stored', ...details)
+  const reach = holders > 0 ? `now held by ${holders}/${nodes.length}` : ''
+  const origin = createEvent(time, 'accent', 'written', ...details, reach)
+  const last = nodes
+    .flatMap((node) => {
+      const removal = findRemoval(network, write, node, at)
+      return removal ? { ...removal, node } : []
+    })
+    .sort((a, b) => a.at - b.at)
+    .at(-1)
+  if (holders > 0 || last === undefined) return [origin]
+  const label = last.isCrash ? 'lost in a crash' : 'overwritten'
+  const note = presence.size > 1 ? 'the last copy' : ''
+  return [origin, createEvent(last.at, 'warn', label, `at ${last.node}`, '', stored, note)]
 }
 
 /** The member's faults, and the first time that any node saw each state of each incarnation. */

@@ -41,7 +41,7 @@ export type PropagationCell = {
 export type PropagationModel = {
   /** What each column stands for. */
   noun: 'value' | 'key' | 'member'
-  /** The widths fit every `text` and `shortText` of the run, so the table doesn't shift during playback. */
+  /** The widths fit every `text` and `shortText` of the run, so only a failure can shift the table. */
   columns: { label: string; textWidth: number; shortTextWidth: number }[]
   /** The selected column, or else the one to keep in view. */
   focusColumn: number

@@ -1,8 +1,8 @@
 import stringWidth from 'string-width'
 import type { NetworkView } from '../network/network.ts'
-import { pluralize, sanitize } from '../text.ts'
+import { pluralize, sanitize, truncateStart } from '../text.ts'
 import { describeDelivery, getOriginTime } from './describe.ts'
-import { describeWrite } from './history.ts'
+import { listWriteEvents } from './history.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
 import {
   formatStored,
@@ -38,6 +38,10 @@ export function buildStoreModel(
   // Writes of equal values share one entry, so the failing node can appear to hold the write that it lost.
   const holdsTwin = (node: string) => lost && node === failure.node && presenceAt(lost, node, failure.at)
   const lacksLost = (node: string) => lost && (holdsTwin(node) || !presenceAt(lost, node, at))
+  const formatLack = (node: string) =>
+    lost
+      ? `lacks ${holdsTwin(node) ? 'another ' : ''}${truncateStart(formatStored(lost), maxValueWidth, '...')}`
+      : ''
   const listHeld = (node: string, column: number) =>
     keys[column]?.writes.filter((write) => presenceAt(write, node, at)) ?? []
 
@@ -56,11 +60,13 @@ export function buildStoreModel(
   function getCell(node: string, column: number): PropagationCell {
     const held = listHeld(node, column)
     const isMissing = lost !== undefined && findMissing(node, column) === lost
-    if (held.length === 0) return { state: isMissing ? 'missing' : 'absent' }
+    // Next to the "missing" glyph, the value that the node holds would read as the missing one.
+    if (isMissing) return { state: 'missing', text: formatLack(node), shortText: formatLack(node) }
+    if (held.length === 0) return { state: 'absent' }
     const intervals = held.flatMap((write) => presenceAt(write, node, at) ?? [])
     const text = held.map(formatStored).join(' | ')
     const cell = { text, shortText: text, changedAt: Math.max(...intervals.map(({ from }) => from)) }
-    if (!isUpToDate(node, column)) return { ...cell, state: isMissing ? 'missing' : 'stale' }
+    if (!isUpToDate(node, column)) return { ...cell, state: 'stale' }
     if (held.length > 1) return { ...cell, state: 'siblings' }
     return { ...cell, state: intervals[0]?.hops === 0 ? 'origin' : 'present' }
   }
@@ -104,7 +110,9 @@ export function buildStoreModel(
         maxValueWidth,
         Math.max(...writes.map((write) => stringWidth(formatStored(write)))),
       )
-      const width = hasSiblings ? Math.min(maxSiblingsWidth, writes.length * (widest + 3) - 3) : widest
+      const heldWidth = hasSiblings ? Math.min(maxSiblingsWidth, writes.length * (widest + 3) - 3) : widest
+      const lackWidth = lost && writes.includes(lost) ? stringWidth(formatLack(failure.node)) : 0
+      const width = Math.max(heldWidth, lackWidth)
       return { label: sanitize(JSON.stringify(key)), textWidth: width, shortTextWidth: width }
     }),
     focusColumn: Math.max(
@@ -113,7 +121,8 @@ export function buildStoreModel(
     ),
     summary: summarize(),
     caption: 'keys, and the value that each node holds',
-    listEvents: (column) => keys[column]?.writes.map((write) => describeWrite(network, write, at)) ?? [],
+    listEvents: (column) =>
+      keys[column]?.writes.flatMap((write) => listWriteEvents(network, write, at)) ?? [],
     totals: { row: 'latest', column: 'reach' },
     isUpToDate,
     getCell,

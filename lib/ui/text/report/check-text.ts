@@ -29,6 +29,13 @@ export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] 
   return checks.filter(({ required, status }) => required && status === 'failed')
 }
 
+/** For example, "1 of 7 checks failed". The total excludes gold checks, and says so if there are any. */
+export function formatFailureCount({ checks }: Pick<Report, 'checks'>): string {
+  const total = checks.filter(({ required }) => required).length
+  const noun = total < checks.length ? 'required check' : 'check'
+  return `${failedChecks({ checks }).length} of ${pluralize(total, noun)} failed`
+}
+
 export function getCheckBadge(
   { status, required }: Pick<CheckResult, 'status' | 'required'>,
   symbols: Symbols,

@@ -17,6 +17,7 @@ import {
 } from '../text.ts'
 import {
   failedChecks,
+  formatFailureCount,
   formatReplayCommand,
   formatRunSize,
   type ReportRenderOptions,
@@ -109,7 +110,7 @@ export function describeVerdict({ verdict, checks, durationMs, realTime }: Repor
       return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
     }
     case 'violated':
-      return `Not yet: ${failedChecks({ checks }).length} of ${pluralize(required.length, 'check')} failed.${duration}`
+      return `Not yet: ${formatFailureCount({ checks })}.${duration}`
     case 'build-error':
       return 'Your program does not build.'
     case 'threw':

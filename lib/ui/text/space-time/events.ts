@@ -22,6 +22,8 @@ export type DiagramEvent = {
   text: string
   /** The message number in the trace. */
   message?: number
+  /** The value that a node forgot, or the request that it gave up on. */
+  about?: Pick<EventOf<'forget'>, 'value' | 'record'> | { message: number }
 }
 
 /**
@@ -102,9 +104,9 @@ function toDiagramEvent(
     case 'heal':
       return { at, kind: 'network', text: `partition "${event.name}" heals` }
     case 'forget':
-      return local(event.node, `${event.node} no longer has ${formatLabel(event.value)}`)
+      return { ...local(event.node, `${event.node} no longer has ${formatLabel(event.value)}`), about: event }
     case 'give-up':
-      return local(event.src, `${event.src} times out waiting for ${event.dest}`)
+      return { ...local(event.src, `${event.src} times out waiting for ${event.dest}`), about: event }
     case 'log':
       return { at, to: event.node, kind: 'note', text: `${event.node} logs: ${event.text}` }
     case 'unreadable':

@@ -1,5 +1,6 @@
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { paintPlain } from '../paint.ts'
+import type { PropagatedValue } from '../propagation/propagation.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { sanitize, truncate } from '../text.ts'
 import { buildDiagramEvents, type DiagramEvent } from './events.ts'
@@ -27,6 +28,8 @@ export type SpaceTimeDiagram = {
 /** `messages` restricts the diagram, `node` always gets a column, and `allEvents` avoids rereading the trace. */
 export type DiagramFilter = {
   messages?: ReadonlySet<number> | undefined
+  /** The value that `messages` carry. Changes to unrelated values are omitted. */
+  value?: PropagatedValue | undefined
   node?: string | undefined
   allEvents?: DiagramEvent[]
 }
@@ -49,9 +52,9 @@ export function buildDiagram(
   failure: FailureMarker | undefined,
   filter: DiagramFilter = {},
 ): SpaceTimeDiagram {
-  const { messages, node, allEvents = buildDiagramEvents(trace) } = filter
+  const { messages, value, node, allEvents = buildDiagramEvents(trace) } = filter
   const events =
-    messages === undefined ? allEvents : allEvents.filter((event) => passesFilter(event, messages))
+    messages === undefined ? allEvents : allEvents.filter((event) => passesFilter(event, messages, value))
   const involved = [node, ...listParticipantColumns([failure?.unsent ?? {}, ...events])]
   const { nodes } = trace.plan
   return {
@@ -67,9 +70,17 @@ export function buildDiagram(
 
 const smallClusterSize = 8
 
-/** Node and network events always pass the filter. Log lines never do. */
-function passesFilter({ message, kind }: DiagramEvent, messages: ReadonlySet<number>): boolean {
-  return message === undefined ? kind !== 'note' : messages.has(message)
+/** Faults always pass the filter, and log lines never do. In a store, all writes to the value's key are related. */
+function passesFilter(
+  { message, kind, about }: DiagramEvent,
+  messages: ReadonlySet<number>,
+  selected: PropagatedValue | undefined,
+): boolean {
+  if (message !== undefined) return messages.has(message)
+  if (about === undefined) return kind !== 'note'
+  if ('message' in about) return messages.has(about.message)
+  const key = selected?.record?.key
+  return key === undefined ? about.value === selected?.value : about.record?.key === key
 }
 
 function buildRows(events: DiagramEvent[], failure: FailureMarker | undefined): DiagramRow[] {

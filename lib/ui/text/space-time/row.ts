@@ -129,10 +129,10 @@ function toneOf({ kind }: DiagramEvent): Tone | undefined {
   return kind === 'loss' ? 'bad' : 'warn'
 }
 
-/** Names the sender and receiver if either has no column. */
+/** Names the sender and receiver if either has no column of its own, as clients never do. */
 function formatEndpoints({ from, to }: DiagramEvent, { columns }: DiagramGrid, { arrows }: Symbols): string {
   if (from === undefined || to === undefined || columns.length === 0) return ''
-  const isVisible = [from, to].every((name) => columns.includes(columnOf(name) ?? ''))
+  const isVisible = [from, to].every((name) => columns.includes(name))
   return isVisible ? '' : `${from}${arrows.right}${to} `
 }
 

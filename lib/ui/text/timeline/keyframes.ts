@@ -3,7 +3,8 @@ import type { NetworkView, ValueFlow } from '../network/network.ts'
 
 /**
  * The times that playback steps through: when the value is written, learned, forgotten or lost, each explanation
- * step, and any faults in between. A failed run also includes its end.
+ * step, any faults in between, and the start of any fault that's already in effect. A failed run also includes its
+ * end.
  */
 export function findKeyframes(
   { propagation, partitions, trace }: NetworkView,
@@ -25,11 +26,19 @@ export function findKeyframes(
     ...lossTimes.slice(0, maxLosses),
   ]
   const finite = times.filter(Number.isFinite)
+  if (finite.length === 0) return [propagation.end]
   const [first, last] = [Math.min(...finite), Math.max(...finite)]
+  const activeFaultStarts = [
+    ...partitions.filter(({ from, to }) => from < first && first < to).map(({ from }) => from),
+    ...[...propagation.health.values()].flatMap((changes) => {
+      const change = changes.findLast(({ at }) => at < first)
+      return change && change.state !== 'up' ? change.at : []
+    }),
+  ]
+  const start = Math.min(first, ...activeFaultStarts)
   const healthTimes = [...propagation.health.values()].flat().map(({ at }) => at)
   const faultTimes = [...healthTimes, ...partitions.flatMap(({ from, to }) => [from, to])]
-  const keyframes = [...finite, ...faultTimes.filter((at) => first <= at && at <= last)]
-  return keyframes.length === 0 ? [propagation.end] : keyframes
+  return [...finite, ...faultTimes.filter((at) => start <= at && at <= last)]
 }
 
 /** Keeps a retry storm from flooding the timeline. */

@@ -12,7 +12,7 @@ it('explains the first failure and only names the others', () => {
   const second = createCheck('second', 'Second check', { status: 'failed', message: 'Hidden.' })
   const lines = render({ ...violatedReport, checks: [...violatedReport.checks, second] })
   expect(lines.join('\n')).toMatchInlineSnapshot(`
-    "✗ 1.1 Not yet: 2 of 4 checks failed. (412 ms)
+    "✗ 1.1 Not yet: 2 of 4 required checks failed. (412 ms)
     gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts
 
     ✗ Traffic stops when idle

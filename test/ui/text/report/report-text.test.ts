@@ -43,7 +43,7 @@ describe('a passing report', () => {
 
 describe('a failing report', () => {
   it.each([
-    ['the number of required checks that failed', '✗ 1.1 Not yet: 1 of 3 checks failed.'],
+    ['the number of required checks that failed', '✗ 1.1 Not yet: 1 of 3 required checks failed.'],
     ['the first step and its time', '1. 0.00 s  c1 broadcast 42 to n1.\n'],
     ['the next step and its time', '2. 0.01 s  n1 sent 42 to n2.\n'],
     ['the failing run', 'Smallest failing run: ring-of-6, seed 3; fails at 40 ms.'],

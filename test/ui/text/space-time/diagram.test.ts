@@ -35,7 +35,7 @@ describe('a space-time diagram', () => {
   it('draws an arrow at each delivery and lists the values learned', () => {
     expect(renderSpaceTime(twoNodeTrace('arrives'), style)).toEqual([
       '     clients   n1   n2',
-      '   10 ms  •────→    │    broadcast 42; n1 learns 42',
+      '   10 ms  •────→    │    c1→n1 broadcast 42; n1 learns 42',
       '   20 ms  │    •────→    broadcast 42',
     ])
   })
@@ -76,7 +76,15 @@ describe('a space-time diagram', () => {
       anchors: [{ at: 20, link }, { at: 60 }, { at: 90 }],
     })
     expect(anchored.slice(1).map((line) => line.split('  ').at(-1)?.trim())).toEqual([
-      ...['broadcast 42; n1 learns 42', 'broadcast 42', 'x 0', '… 29 more', 'x 30', '… 29 more', 'x 60'],
+      ...[
+        'c1→n1 broadcast 42; n1 learns 42',
+        'broadcast 42',
+        'x 0',
+        '… 29 more',
+        'x 30',
+        '… 29 more',
+        'x 60',
+      ],
       '… 39 more',
     ])
   })
@@ -114,7 +122,7 @@ describe('a space-time diagram', () => {
       ],
       end: { kind: 'threw', at: 0, node: 'n1', while: '', error: '', stack: '' },
     }
-    expect(renderSpaceTime(trace, style).at(-1)).toBe('    0 ms  •────→    │    topology')
+    expect(renderSpaceTime(trace, style).at(-1)).toBe('    0 ms  •────→    │    c0→n1 topology')
     expect(renderSpaceTime({ ...trace, end: { kind: 'finished', at: 0 } }, style)).toHaveLength(1)
   })
 

@@ -56,8 +56,8 @@ describe('renderDiagramRows', () => {
   it('points at new events', () => {
     expect(renderDiagramHeader(diagram, style)).toBe('     clients   n1   n2   n3')
     expect(layoutDiagramLines(diagram, { ...style, since: 110 }).slice(0, 4)).toEqual([
-      '  100 ms  •────→    │    │    broadcast 42; n1 learns 42',
-      '  100 ms  ←────•    │    │    broadcast_ok',
+      '  100 ms  •────→    │    │    c1→n1 broadcast 42; n1 learns 42',
+      '  100 ms  ←────•    │    │    n1→c1 broadcast_ok',
       '  110 ms  │    •────→    │    broadcast 42; n2 learns 42',
       '▸ 120 ms  │    │    •────→    broadcast 42; n3 learns 42',
     ])
@@ -95,8 +95,8 @@ describe('describeDiagramRows', () => {
 describe('layoutDiagramLines', () => {
   it('wraps descriptions next to the lifelines', () => {
     expect(layoutDiagramLines(diagram, plainStyle(50)).slice(0, 2)).toEqual([
-      '  100 ms  •────→    │    │    broadcast 42; n1',
-      '          │    │    │    │    learns 42',
+      '  100 ms  •────→    │    │    c1→n1 broadcast 42;',
+      '          │    │    │    │    n1 learns 42',
     ])
   })
 
@@ -104,7 +104,7 @@ describe('layoutDiagramLines', () => {
     const long = buildDiagram(floodTrace(ring(100), [broadcast(100, 'n1', 42)]), undefined)
     const layout = layoutDiagramLines(long, { ...plainStyle(45), since: 0, now: 350 })
     const lines = layout.slice(0, layout.length)
-    expect(lines.filter((text) => text.includes('→'))).toHaveLength(long.rows.length)
+    expect(lines.filter((text) => /─→/.test(text))).toHaveLength(long.rows.length)
     expect(lines.filter((text) => text.startsWith('▸'))).toEqual([lines[layout.cursorLine]])
   })
 })

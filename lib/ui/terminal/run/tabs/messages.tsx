@@ -8,11 +8,12 @@ import {
   renderDiagramHeader,
 } from '../../../text/space-time/playback.ts'
 import { layoutLogRows, renderLogHeader, renderLogRow } from '../../../viewer/logs.ts'
+import { renderMessagePreview } from '../../../viewer/message-bodies.ts'
 import { getHighlightStart, type RunViewerState } from '../../../viewer/state.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Plot } from '../../components/plot.tsx'
 import { ScrollText } from '../../components/scroll-view.tsx'
-import { useBoxSize } from '../../hooks/use-box-size.ts'
+import { type BoxSize, useBoxSize } from '../../hooks/use-box-size.ts'
 import { useTheme } from '../../hooks/use-theme.ts'
 
 /** The space-time diagram, scrolled to the clock. */
@@ -38,6 +39,24 @@ export function MessagesPane({ viewer, isFocused }: { viewer: RunViewerState; is
       </Box>
       <ScrollText render={() => lines} isActive={isFocused} focusRow={lines.cursorLine} />
     </Pane>
+  )
+}
+
+/** The diagram's border and header. */
+const diagramFrameRows = 3
+const minBodyRows = 6
+
+/** Shows message bodies in the rows that the diagram leaves free. `space` is the size of both panes together. */
+export function BodiesPane({ viewer, space }: { viewer: RunViewerState; space: BoxSize }) {
+  const style = { ...useTheme(), width: space.width - 4, now: viewer.at }
+  const height = space.height - diagramFrameRows - layoutDiagramLines(viewer.diagram, style).length
+  if (height < minBodyRows) return null
+  return (
+    <Box height={height} flexShrink={0}>
+      <Pane title="Message bodies" isFocused={false}>
+        <Plot draw={(canvas) => renderMessagePreview(viewer, canvas)} />
+      </Pane>
+    </Box>
   )
 }
 

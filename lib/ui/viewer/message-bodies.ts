@@ -1,0 +1,72 @@
+import { inspect } from 'node:util'
+import type { EventOf } from '../../simulator/trace/event.ts'
+import type { Canvas, RenderOptions } from '../text/render-options.ts'
+import type { DiagramEvent } from '../text/space-time/events.ts'
+import { formatExactTime } from '../text/space-time/row.ts'
+import { hardWrap, pluralize, sanitize, truncate } from '../text/text.ts'
+import type { RunViewerState } from './state.ts'
+
+type ShownMessage = { send: EventOf<'send'>; outcome: DiagramEvent }
+
+const maxBodies = 50
+
+/** The full bodies of the diagram's messages up to the clock, newest first. */
+export function renderMessageBodies(viewer: RunViewerState, style: RenderOptions): string[] {
+  const messages = listMessages(viewer)
+  const lines = messages.slice(0, maxBodies).flatMap((message) => renderMessage(message, style))
+  const omitted = messages.length - maxBodies
+  return omitted > 0 ? [...lines, '', `Step back to see ${pluralize(omitted, 'earlier message')}.`] : lines
+}
+
+/** As many bodies as fit. The latest dropped message comes first, because it's the likeliest to explain a failure. */
+export function renderMessagePreview(viewer: RunViewerState, canvas: Canvas): string[] {
+  const { width, height, paint, symbols } = canvas
+  const messages = listMessages(viewer)
+  const dropped = messages.find(({ outcome }) => outcome.kind === 'loss')
+  const bodies = messages
+    .toSorted((a, b) => Number(b === dropped) - Number(a === dropped))
+    .slice(0, height)
+    .map((message) => renderMessage(message, canvas).flatMap((line) => hardWrap(line, width)))
+  if (bodies.flat().length <= height) return bodies.flat()
+  const fitting = bodies.filter((_, index) => bodies.slice(0, index + 1).flat().length < height)
+  const lines = fitting.length > 0 ? fitting.flat() : bodies.flat().slice(0, height - 1)
+  const note = `Press enter to see ${pluralize(messages.length - fitting.length, 'more message')} in full.`
+  return [...lines, paint('accent', truncate(note, width, symbols.ellipsis))]
+}
+
+/** Newest first. */
+function listMessages({ diagram, network, at }: RunViewerState): ShownMessage[] {
+  return diagram.rows
+    .flatMap((row) => {
+      if (row.kind !== 'event' || row.at > at) return []
+      const send = network.index.sent[row.event.message ?? -1]?.event
+      return send ? [{ send, outcome: row.event }] : []
+    })
+    .reverse()
+}
+
+const outcomeLabels: Record<string, string> = {
+  arrival: 'delivered',
+  loss: 'dropped',
+  'in-flight': 'still in flight',
+}
+
+function renderMessage({ send, outcome }: ShownMessage, { width, paint, symbols }: RenderOptions): string[] {
+  const link = paint('title', sanitize(`${send.src} ${symbols.arrows.right} ${send.dest}`))
+  const result = paint(
+    outcome.kind === 'loss' ? 'bad' : 'good',
+    `${outcomeLabels[outcome.kind]} at ${formatExactTime(outcome.at)}`,
+  )
+  const body = inspect(send.body, {
+    depth: null,
+    maxArrayLength: null,
+    compact: true,
+    breakLength: width - 2,
+  })
+  return [
+    `${link} sent at ${formatExactTime(send.at)}, ${result}`,
+    ...sanitize(body)
+      .split('\n')
+      .map((line) => `  ${line}`),
+  ]
+}

@@ -1,0 +1,85 @@
+import { assert, describe, expect, it } from 'vitest'
+import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import { listRunGlyphs } from '../../../lib/ui/text/help-text.ts'
+import { listEventsUntil } from '../../../lib/ui/text/propagation/history.ts'
+import { buildPropagationModel } from '../../../lib/ui/text/propagation/view.ts'
+import { findKeyframes } from '../../../lib/ui/text/timeline/keyframes.ts'
+import { renderMessagePreview } from '../../../lib/ui/viewer/message-bodies.ts'
+import { renderRunPlot } from '../../../lib/ui/viewer/render.ts'
+import { createViewer, selectValue } from '../../../lib/ui/viewer/state.ts'
+import { runIsolatedLwwStore, write } from '../../support/lww-store.ts'
+import { broadcast, floodTrace, line } from '../text/flood.ts'
+import { plainStyle } from '../text/style.ts'
+
+describe('a store whose keys are overwritten', () => {
+  const writes = [
+    write(100, 'n1', 'milk'),
+    write(300, 'n1', 'eggs'),
+    write(500, 'n1', 'a', 'y'),
+    write(700, 'n1', 'b', 'y'),
+  ]
+  const viewer = createViewer(runIsolatedLwwStore({}, writes, { until: 1000 }).trace, undefined)
+  const { network } = viewer
+  const [milk, eggs, a] = network.propagation.values
+  assert(milk && eggs && a)
+  const overwrittenAt = milk.presence.get('n1')?.[0]?.to
+
+  it("filters the diagram to state changes of the selected value's key", () => {
+    const listForgotten = (showsAllMessages: boolean) =>
+      selectValue({ ...viewer, showsAllMessages }, eggs).diagram.rows.flatMap((row) =>
+        row.kind === 'event' && row.event.about && 'value' in row.event.about ? row.event.about.value : [],
+      )
+    expect(listForgotten(true)).toEqual([milk.value, a.value])
+    expect(listForgotten(false)).toEqual([milk.value])
+  })
+
+  it('dates an overwrite from the removal, not from the write', () => {
+    const events = buildPropagationModel(network, { at: 900, since: 900 }).listEvents(0)
+    expect(listEventsUntil(events, 900).map(({ at, label }) => [at, label])).toEqual([
+      [milk.presence.get('n1')?.[0]?.from, 'written'],
+      [overwrittenAt, 'overwritten'],
+      [overwrittenAt, 'written'],
+    ])
+  })
+
+  it('names the missing value in a cell, not the value that the node holds', () => {
+    const failure = { at: 900, check: 'Keeps writes', node: 'n1', missing: milk }
+    const model = buildPropagationModel(network, { at: 900, since: 900, failure })
+    expect(model.getCell('n1', 0)).toMatchObject({ state: 'missing', text: 'lacks "milk"' })
+    expect(model.columns[0]?.textWidth).toBe('lacks "milk"'.length)
+  })
+})
+
+describe.each<[string, Plan['faults']]>([
+  ['partition', [{ kind: 'partition', name: 'p', from: 40, to: 500, links: [{ from: ['n1'], to: ['n2'] }] }]],
+  ['crash', [{ kind: 'crash', node: 'n2', at: 40, restartAt: 500 }]],
+])('a value that is dropped during a %s', (_, faults) => {
+  const trace = floodTrace(line(2), [broadcast(100, 'n1', 42), broadcast(200, 'n1', 42)], { faults })
+  const viewer = createViewer(trace, undefined)
+
+  it('starts the timeline when the fault begins', () => {
+    expect(Math.min(...findKeyframes(viewer.network, viewer.flow, undefined))).toBe(40)
+  })
+
+  it('draws a broken link only until the fault ends', () => {
+    const draw = (at: number) =>
+      renderRunPlot({ ...viewer, at }, { ...plainStyle(76), height: 12 }, true).join('\n')
+    expect(draw(499)).toContain('╌')
+    expect(draw(500)).toMatch(/n1─+×─+/)
+    expect(draw(500)).not.toContain('partitioned')
+  })
+
+  it('previews the dropped body even if newer messages do not fit', () => {
+    expect(renderMessagePreview({ ...viewer, at: 600 }, { ...plainStyle(76), height: 4 })).toEqual([
+      expect.stringMatching(/^n1 → n2 .* dropped/),
+      expect.stringContaining('message: 42'),
+      expect.stringMatching(/\d more messages/),
+    ])
+  })
+})
+
+it("explains each of the run screen's glyphs once", () => {
+  const labels = listRunGlyphs(plainStyle(80)).map(({ label }) => label)
+  expect(labels).toEqual(expect.arrayContaining([...'◆×!∅']))
+  expect(new Set(labels).size).toBe(labels.length)
+})
