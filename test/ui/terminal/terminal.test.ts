@@ -33,7 +33,7 @@ async function openTask(terminal: Terminal): Promise<void> {
 async function gradeTask(terminal: Terminal): Promise<void> {
   await openTask(terminal)
   terminal.press('g')
-  await terminal.waitForText('1 of 3 checks failed')
+  await terminal.waitForText(/1 of 3 (required )?checks failed/)
 }
 
 const isIntact = (frame: Frame) => fitsWindow(frame, /^(Gossip Workbench|The lost write|1\.1 |Keys)/)
@@ -154,7 +154,7 @@ describe('on exit', () => {
     terminal.press('q')
     await expectCleanExit(terminal, 0)
     const text = terminal.screen().join('\n')
-    expect(text).toContain('1 of 3 checks failed')
+    expect(text).toContain('1 of 3 required checks failed')
     expect(text).toContain('workbench replay 1.1-ring-of-6-3')
   })
 

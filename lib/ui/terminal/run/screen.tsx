@@ -28,7 +28,8 @@ export function RunScreen({ state: { run, task, isScreenReader } }: { state: App
   if (!run) return null
   const { viewer, overlay } = run
   const title = task ? `${task.task.number} ${task.task.title}` : `Test of ${run.task}`
-  const status = (task?.watching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme)
+  const status =
+    (task?.watching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme, columns)
   const isSplit = columns >= minSplitColumns && !isScreenReader
   if (overlay?.kind === 'solution')
     return (

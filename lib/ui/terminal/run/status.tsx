@@ -9,8 +9,9 @@ import { isShrinking } from './reduce.ts'
 import type { RunState } from './state.ts'
 
 const spinnerFrameMs = 120
+const minLongStatusColumns = 60
 
-export function formatStatus(run: RunState, { paint, symbols }: Theme): string {
+export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: number): string {
   const { outcome } = run
   if (outcome.kind === 'stopped') return 'stopped'
   if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
@@ -21,7 +22,10 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme): string {
   const { verdict, stars, checks } = outcome.report
   if (verdict === 'passed')
     return `${paint('fresh', `${symbols.passed} passed`)} ${paint('gold', symbols.star.repeat(stars))}`.trim()
-  const label = verdict === 'violated' ? formatFailureCount({ checks }) : formatVerdictLabel(verdict)
+  const label =
+    verdict === 'violated'
+      ? formatFailureCount({ checks }, { isShort: columns < minLongStatusColumns })
+      : formatVerdictLabel(verdict)
   return paint('strong', paint('bad', `${symbols.failed} ${label}`))
 }
 

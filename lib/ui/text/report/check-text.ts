@@ -29,10 +29,10 @@ export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] 
   return checks.filter(({ required, status }) => required && status === 'failed')
 }
 
-/** For example, "1 of 7 checks failed". The total excludes gold checks, and says so if there are any. */
-export function formatFailureCount({ checks }: Pick<Report, 'checks'>): string {
+/** For example, "1 of 7 checks failed". The total excludes gold checks, and says so unless `isShort` is set. */
+export function formatFailureCount({ checks }: Pick<Report, 'checks'>, { isShort = false } = {}): string {
   const total = checks.filter(({ required }) => required).length
-  const noun = total < checks.length ? 'required check' : 'check'
+  const noun = total < checks.length && !isShort ? 'required check' : 'check'
   return `${failedChecks({ checks }).length} of ${pluralize(total, noun)} failed`
 }
 
