@@ -1,6 +1,6 @@
 import { Box, Text } from 'ink'
 import { isStoppedAtBudget } from '../../../simulator/trace/event.ts'
-import { failedChecks } from '../../text/report/check-text.ts'
+import { formatFailureCount } from '../../text/report/check-text.ts'
 import { formatVerdictLabel } from '../../text/report/verdict-label.ts'
 import { pluralize } from '../../text/text.ts'
 import { useBoxSize } from '../hooks/use-box-size.ts'
@@ -10,8 +10,9 @@ import { isShrinking } from './reduce.ts'
 import type { RunState } from './state.ts'
 
 const spinnerFrameMs = 120
+const minLongStatusColumns = 60
 
-export function formatStatus(run: RunState, { paint, symbols }: Theme): string {
+export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: number): string {
   const { outcome } = run
   if (outcome.kind === 'stopped') return 'stopped'
   if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
@@ -22,10 +23,9 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme): string {
   const { verdict, stars, checks } = outcome.report
   if (verdict === 'passed')
     return `${paint('fresh', `${symbols.passed} passed`)} ${paint('gold', symbols.star.repeat(stars))}`.trim()
-  const total = pluralize(checks.filter(({ required }) => required).length, 'check')
   const label =
     verdict === 'violated'
-      ? `${failedChecks({ checks }).length} of ${total} failed`
+      ? formatFailureCount({ checks }, { isShort: columns < minLongStatusColumns })
       : formatVerdictLabel(verdict)
   return paint('strong', paint('bad', `${symbols.failed} ${label}`))
 }

@@ -15,7 +15,13 @@ import {
   wrap,
   wrapIndented,
 } from '../text.ts'
-import { failedChecks, formatReplayCommand, type ReportRenderOptions, renderCheck } from './check-text.ts'
+import {
+  failedChecks,
+  formatFailureCount,
+  formatReplayCommand,
+  type ReportRenderOptions,
+  renderCheck,
+} from './check-text.ts'
 
 /** The full report, with every check and diagnosis. */
 export function renderReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
@@ -103,7 +109,7 @@ export function describeVerdict({ verdict, checks, durationMs, realTime }: Repor
       return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
     }
     case 'violated':
-      return `Not yet: ${failedChecks({ checks }).length} of ${pluralize(required.length, 'check')} failed.${duration}`
+      return `Not yet: ${formatFailureCount({ checks })}.${duration}`
     case 'build-error':
       return 'Your program does not build.'
     case 'threw':
