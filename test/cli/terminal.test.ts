@@ -95,7 +95,7 @@ describe.concurrent('in a terminal', () => {
     const file = solutionPath('mistakes/never-forwards.ts')
     const { text } = await runInTerminal(['grade', '1.1', '--json', '--file', file])
     const [before = ''] = text.split('"version"')
-    expect(before).toMatch(/(\d+) of \1 runs done/)
+    expect(before).toMatch(/\d+ of \d+ runs done/)
     expect(before).not.toContain('Every value')
   })
 

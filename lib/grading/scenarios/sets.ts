@@ -2,7 +2,6 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Value } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
-import type { Scenario } from '../grade/grader.ts'
 import { edgeCaseValues } from './broadcast.ts'
 import type { FaultModel, Range } from './fault-model.ts'
 import type { FaultSchedule } from './fault-schedule.ts'
@@ -36,7 +35,7 @@ const edgeCaseElements = edgeCaseValues.map((value) => (value === '__proto__' ? 
 const caps = { ...replicaCaps, bytes: 64_000_000 }
 
 /** Long partitions get their own fault model with small clusters, because a minute of gossip is slow to simulate. */
-export function generatedSetScenarios(spec: SetScenarioSpec): Scenario[] {
+export function generatedSetScenarios(spec: SetScenarioSpec) {
   const { clockSkewMs } = spec
   const faults = { ...networkFaults, ...(clockSkewMs && { clockSkewMs }) }
   const workload = (rng: Rng, schedule: FaultSchedule) => drawSetWorkload(rng, schedule, spec)

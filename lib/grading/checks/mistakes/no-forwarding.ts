@@ -1,5 +1,5 @@
 import { type Evidence, observed } from '../evidence.ts'
-import { formatValue, pluralize } from '../format.ts'
+import { formatValue } from '../format.ts'
 import { findPartitions } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
 import { getWritesByValue, isAcknowledged, parseValueKey, type SetWorkload } from '../values/set-workload.ts'
@@ -18,7 +18,7 @@ export function* detectNoForwarding(run: Run, workload: SetWorkload): Iterable<E
     for (const write of operations.filter(isAcknowledged))
       yield observed(
         [write.sent],
-        `${write.node} acknowledged ${formatValue(parseValueKey(key))}, but none of the ${pluralize(nodes.length, 'node')} ever sent a message to another node.`,
+        `${write.node} acknowledged ${formatValue(parseValueKey(key))}, but no node ever sent a message to a peer.`,
       )
 }
 

@@ -10,7 +10,7 @@ import { isShrinking } from './reduce.ts'
 import type { RunState } from './state.ts'
 
 const spinnerFrameMs = 120
-const minLongStatusColumns = 60
+const minLongStatusColumns = 100
 
 export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: number): string {
   const { outcome } = run

@@ -120,10 +120,6 @@ export function formatShrinkage(before: RunSize | undefined, after: RunSize | un
     .join(', and ')
 }
 
-export function formatRunSize({ nodes, requests }: RunSize): string {
-  return `${pluralize(nodes, 'node')} and ${pluralize(requests, 'request')}`
-}
-
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
   return `npx workbench replay ${replay}${formatFileOption(fileArg)}`
 }

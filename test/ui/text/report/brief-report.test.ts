@@ -25,6 +25,7 @@ it('explains the first failure and only names the others', () => {
       3. 0.01 s  n2 sent 42 back to n1.
       4. 0.02 s  n1 sent 42 to n2 again.
 
+      Observed: n2 sent 42 to n1 at 10 ms and again at 30 ms.
       Likely cause: Missing deduplication. Keep a Set of the values seen, and
       forward a value only when it is not in it.
       Replay: npx workbench replay 1.1-ring-of-6-3

@@ -49,14 +49,14 @@ describe('a failing report', () => {
     ['the failing run', 'Smallest failing run: ring-of-6, seed 3; fails at 40 ms.'],
     ['the replay command', 'Replay it: npx workbench replay 1.1-ring-of-6-3'],
     ['the mistake', 'Missing deduplication (no-dedup)'],
-    ['its evidence', '  Seen     n2 sent 42 to n1 at 10 ms and again at 30 ms.'],
-    ['its cause', '  Cause    The handler does not check whether the value is new.'],
+    ['its evidence', '  Observed  n2 sent 42 to n1 at 10 ms and again at 30 ms.'],
+    ['its cause', '  Why       The handler does not check whether the value is new.'],
   ])('shows %s', (_, text) => {
     expect(render(violatedReport)).toContain(text)
   })
 
   it('lists failures and diagnoses before the other checks', () => {
-    const order = ['FAILED', 'Mistake', 'Fix', '✓ passed', 'no gold', 'skipped', 'Measured']
+    const order = ['FAILED', 'Likely cause', 'Fix', '✓ passed', 'no gold', 'skipped', 'Measured']
     const offsets = order.map((word) => render(violatedReport).indexOf(word))
     expect(offsets).toEqual([...offsets].sort((a, b) => a - b))
     expect(offsets).not.toContain(-1)
@@ -82,13 +82,6 @@ describe('a failing report', () => {
     expect(render({ ...violatedReport, checks })).toContain(
       '– skipped one\n– skipped two\n          Not checked.',
     )
-  })
-
-  it("identifies the evidence's run if no failed check shows it", () => {
-    const mistakes = violatedReport.mistakes.map((mistake) => ({ ...mistake, seed: 5 }))
-    const output = render({ ...violatedReport, mistakes }).replace(/\s+/g, ' ')
-    expect(output).toContain('again at 30 ms. (Seen in ring-of-6, seed 5, with 2 nodes and 1 request.)')
-    expect(render(violatedReport)).not.toContain('(Seen in')
   })
 })
 

@@ -64,7 +64,7 @@ describe('TAP', () => {
 describe('GitHub', () => {
   it('annotates each failure and mistake at its line', () => {
     expect(renderGithubAnnotations(reports).filter((line) => line.startsWith('::'))).toEqual([
-      expect.stringMatching(/^::warning file=a%2Cb\.ts,line=12,title=1\.1 Mistake%3A Missing dedup/),
+      expect.stringMatching(/^::warning file=a%2Cb\.ts,line=12,title=1\.1 Likely cause%3A Missing dedup/),
       expect.stringMatching(/^::error file=a%2Cb\.ts,line=12,title=1\.1 Traffic stops when idle::A client/),
       expect.stringMatching(/^::error file=a%2Cb\.ts,line=7,title=1\.1 The program builds.*::n1 threw at/),
     ])

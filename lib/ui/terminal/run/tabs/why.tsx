@@ -83,12 +83,12 @@ function Problem({ title, message, isGold }: { title: string; message: string; i
   )
 }
 
-/** A diagnosis explains one check in one run. Without `check`, this finds the diagnosis of a fatal error. */
+/** A diagnosis explains one check in one run, or a fatal error and every check that failed in its run. */
 function findDiagnosis(run: RunState, check: CheckResult | undefined): Diagnosis | undefined {
   return getReport(run)?.mistakes.find((mistake) =>
     check === undefined
       ? mistake.check === undefined
-      : mistake.check === check.id && isSameRun(mistake, check),
+      : (mistake.check ?? check.id) === check.id && isSameRun(mistake, check),
   )
 }
 
