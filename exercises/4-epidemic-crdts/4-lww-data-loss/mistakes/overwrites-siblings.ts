@@ -22,7 +22,7 @@ export const overwritesSiblings: Mistake = {
     const { trigger, node, before, after } = failing
     yield observed(
       [trigger],
-      `${node} replaced ${formatVersions(before)} with ${formatVersions(after)}. All ${conflicts.length} concurrent writes left only the new version.`,
+      `${node} replaced ${formatVersions(before)} with ${formatVersions(after)}. Every concurrent write in the run left only the new version.`,
     )
   },
   isRefutedBy: (run) =>
