@@ -1,0 +1,37 @@
+/** `file` is an absolute path, and `line` counts from 1. */
+export type CodeLine = { file: string; line: number }
+
+/** One call into one node's code. A timer that sends nothing has a step, although it has no trace event. */
+export type CodeStep = {
+  node: string
+  /** In simulated ms. */
+  at: number
+  /** What the node was running: a handler, a timer or its startup code. See the labels in trace/event.ts. */
+  activity: string
+  /** The `start`, `deliver` or `timer` event that triggered the step, if the trace has one. */
+  eventId?: number
+  /** The lines that ran, in order of first execution, and how often each ran. */
+  lines: (CodeLine & { count: number })[]
+  /** The step's `send` events. A reply that the runtime sent on its own has no line. */
+  sends: { eventId: number; line?: CodeLine }[]
+  /** Applying a node's changes in order gives its variables after any step. A restart removes them all. */
+  changes: VariableChange[]
+  /** Exceptions that the program caught. `line` is where it caught them. */
+  caught: { error: string; line: CodeLine }[]
+}
+
+/**
+ * A variable or a part of one, such as `["pending", "n2", "7"]`. Values are for display. `from` is absent if the entry is
+ * new, and `to` is absent if it was removed.
+ */
+export type VariableChange = { path: string[]; from?: string; to?: string }
+
+/** What the learner's code did in one run. */
+export type CodeRecording =
+  /** `sources` maps each of the program's files to its text. Steps are in execution order. */
+  | { kind: 'recorded'; sources: { [file: string]: string }; steps: CodeStep[] }
+  /** `program-changed` means that the program no longer produces the same trace. */
+  | {
+      kind: 'unavailable'
+      reason: 'unsupported-language' | 'program-changed' | 'too-large' | 'did-not-finish'
+    }
