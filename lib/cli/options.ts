@@ -73,6 +73,7 @@ const specs = {
   },
   faults: { flags: '--faults <n>', help: 'maximum faults per schedule', integer: { min: 0, max: 5 } },
   file: { flags: '--file <program>', help: 'use this .ts, .js or .go file instead of the workspace file' },
+  from: { flags: '--from <task>', help: 'start from a copy of your code for this task, instead of the stub' },
   guess: {
     flags: '--guess <k>',
     help: 'guess the fanout that 1,000 nodes need, then see the answer',

@@ -16,6 +16,7 @@ import { journalPath } from '../course/workspace/journal.ts'
 import { getTaskProgress } from '../course/workspace/progress.ts'
 import { readProgress } from '../course/workspace/read-progress.ts'
 import { recordHint, recordSolution } from '../course/workspace/record.ts'
+import { findStartingPoint, resetTask } from '../course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../course/workspace/submission.ts'
 import { startWatching } from '../course/workspace/watch.ts'
 import { taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
@@ -61,6 +62,8 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       return runRace(config, { lww: reference, vv: reference }, sandbox)
     },
     getFile: (task) => taskFilePath(workspace, task),
+    findStartingPoint: (task) => findStartingPoint(workspace, task, allTasks(track)),
+    startFrom: (task, from) => void resetTask(workspace, task, from),
     base: cwd,
     async grade(task, onEvent, signal, shrinkSignal, rerunPlan) {
       const submission = getWorkspaceSubmission(task, workspace)

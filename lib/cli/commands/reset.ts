@@ -4,11 +4,12 @@ import { resetTask } from '../../course/workspace/reset.ts'
 import { formatPath } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
 
-export async function run({ args: [name = ''], context }: Invocation): Promise<number> {
+export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
   const { cwd, print } = context
   const task = resolveTask(name, context)
-  const { file, backup } = resetTask(requireWorkspace(context), task)
-  print(`Reset ${formatPath(file, cwd)} to the stub.`)
+  const from = options.from === undefined ? undefined : resolveTask(options.from, context)
+  const { file, backup } = resetTask(requireWorkspace(context), task, from)
+  print(`Reset ${formatPath(file, cwd)} to ${from ? `a copy of your code for ${from.number}` : 'the stub'}.`)
   if (backup !== undefined) print(`Saved your version as ${formatPath(backup, cwd)}.`)
   return 0
 }

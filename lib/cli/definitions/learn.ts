@@ -93,10 +93,10 @@ export const learnCommands: CliCommand[] = [
     name: 'reset',
     arguments: '<task>',
     summary: 'back up your file and restore the stub',
-    examples: { 'reset 1.1': 'start the task over' },
+    examples: { 'reset 1.1': 'start the task over', 'reset 1.5 --from 1.1': 'start from your code for 1.1' },
     description:
-      'Replaces your file with the original stub. Saves a backup of your version in the same folder. Your progress is unaffected.',
-    options: [],
+      'Replaces your file with the original stub, or with a copy of your code for another task. Saves a backup of your version in the same folder. Your progress is unaffected.',
+    options: ['from'],
     load: () => import('../commands/reset.ts'),
   },
 ]

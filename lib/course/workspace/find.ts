@@ -1,13 +1,21 @@
 import { statSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { isAbsolute, join, relative, resolve } from 'node:path'
+import { listAncestors, resolveLinks } from './paths.ts'
 import { stateFolderName, type Workspace } from './workspace.ts'
 
-/** Finds the nearest folder at or above `from` that contains `.workbench/`. */
-export function findWorkspace(from: string): Workspace | undefined {
-  for (let folder = resolve(from); ; folder = dirname(folder)) {
-    if (isFolder(join(folder, stateFolderName))) return { folder }
-    if (folder === dirname(folder)) return undefined
+/**
+ * Finds the nearest folder at or above `from` that contains `.workbench/`. `from` may be a symbolic link into a
+ * workspace, or the target of a link out of one. In the second case, only the shell's $PWD remembers the way back.
+ */
+export function findWorkspace(from: string, shellFolder = process.env.PWD): Workspace | undefined {
+  const real = resolveLinks(resolve(from))
+  const paths = [resolve(from), real]
+  if (shellFolder && isAbsolute(shellFolder)) {
+    const target = resolveLinks(shellFolder)
+    if (listAncestors(real).includes(target)) paths.push(join(shellFolder, relative(target, real)))
   }
+  const folder = paths.flatMap(listAncestors).find((path) => isFolder(join(path, stateFolderName)))
+  return folder === undefined ? undefined : { folder }
 }
 
 export function isFolder(path: string): boolean {

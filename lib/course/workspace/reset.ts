@@ -1,19 +1,53 @@
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
+import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Task } from '../track/task.ts'
 import { backUpFile } from './back-up-file.ts'
 import { withDiskErrors } from './disk-error.ts'
+import { getImportBase, rebaseImports } from './import-paths.ts'
 import { isTaskStarted } from './is-task-started.ts'
+import { resolveLinks } from './paths.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
-/** Restores a task's stub, first saving any edits to `<file>.backup-<n>`. Doesn't affect progress. */
-export function resetTask(workspace: Workspace, task: Task): { file: string; backup?: string } {
+/**
+ * Replaces a task's file with its stub, or with a copy of the learner's program for the task `from`. First saves any
+ * edits to `<file>.backup-<n>`. Doesn't affect progress.
+ */
+export function resetTask(workspace: Workspace, task: Task, from?: Task): { file: string; backup?: string } {
   const file = taskFilePath(workspace, task)
-  const stub = readFileSync(join(task.folder, 'stub.ts'), 'utf8')
+  const text = from ? copyProgram(workspace, from, task) : readFileSync(join(task.folder, 'stub.ts'), 'utf8')
   const backup = isTaskStarted(workspace, task)
     ? withDiskErrors(file, () => backUpFile(file, 'backup'))
     : undefined
-  writeFileAtomic(workspace, file, stub, { durable: true })
+  writeFileAtomic(workspace, file, text, { durable: true })
   return backup === undefined ? { file } : { file, backup }
+}
+
+/** While `task` is untouched, returns the latest task that it builds on and that the learner has started. */
+export function findStartingPoint(workspace: Workspace, task: Task, tasks: Task[]): Task | undefined {
+  try {
+    if (isTaskStarted(workspace, task)) return undefined
+    return tasks.findLast((other) => task.builds.includes(other.number) && isTaskStarted(workspace, other))
+  } catch (error) {
+    // This is only a suggestion, so an unreadable file must not keep the learner from reading the task.
+    if (error instanceof UserError) return undefined
+    throw error
+  }
+}
+
+function copyProgram(workspace: Workspace, from: Task, to: Task): string {
+  if (from.number === to.number)
+    throw new UserError(
+      'same-task',
+      `Can't start ${to.number} from itself. Specify another task with --from.`,
+    )
+  if (!isTaskStarted(workspace, from))
+    throw new UserError(
+      'not-started',
+      `Can't start from ${from.number}: you haven't written any code for it. Specify a task that you've started.`,
+    )
+  const source = taskFilePath(workspace, from)
+  const folder = dirname(taskFilePath({ folder: resolveLinks(workspace.folder) }, to))
+  return rebaseImports(readFileSync(source, 'utf8'), getImportBase(source), resolveLinks(folder))
 }

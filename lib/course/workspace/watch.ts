@@ -1,70 +1,46 @@
 import { statSync } from 'node:fs'
+import { listProgramSources } from './program-sources.ts'
 
-/** Editors often save in several writes, which should count as one change. */
-const debounceMs = 100
+/*
+ * We always poll. A program has only a few files, so polling is cheap. File events, in contrast, stop when a folder is
+ * replaced, and never arrive on some network drives, container mounts and WSL paths, with no error to fall back on.
+ */
+const pollMs = 100
 
-/** Calls `onChange` when a file is modified, replaced, deleted or recreated. Resolves to a stop function once ready. */
-async function watchFile(file: string, onChange: () => void): Promise<() => void> {
-  try {
-    return await createWatcher(file, onChange, { usePolling: false })
-  } catch {
-    // Fall back to polling if the OS has run out of file watchers.
-    return createWatcher(file, onChange, { usePolling: true })
-  }
-}
-
-/** Like `watchFile`, for a caller that can't wait: a change made while the watcher starts is reported once it's ready. */
+/**
+ * Calls `onChange` when a file, or any file that it imports, is modified, replaced, deleted or created. Returns a
+ * function that stops watching.
+ */
 export function startWatching(file: string, onChange: () => void): () => void {
-  let stopped = false
-  const notify = () => stopped || onChange()
-  const before = getFingerprint(file)
-  const ready = watchFile(file, notify)
-  void ready.then(() => getFingerprint(file) === before || notify())
-  return () => {
-    stopped = true
-    void ready.then((stop) => stop())
-  }
+  const takeSnapshot = () => listProgramSources(file).map(getFingerprint).join('')
+  let snapshot = takeSnapshot()
+  let isPending = false
+  const timer = setInterval(() => {
+    const previous = snapshot
+    snapshot = takeSnapshot()
+    // Editors often save in several writes, so wait until the files stay the same for one interval.
+    const hasSettled = isPending && snapshot === previous
+    isPending = snapshot !== previous
+    if (hasSettled) onChange()
+  }, pollMs)
+  return () => clearInterval(timer)
 }
 
-function getFingerprint(file: string): string {
+/** Empty unless `path` is a file. `ctimeMs` catches permission changes, and tools that preserve `mtimeMs`. */
+function getFingerprint(path: string): string {
   try {
-    const { mtimeMs, size } = statSync(file)
-    return `${mtimeMs} ${size}`
+    const stats = statSync(path, { throwIfNoEntry: false })
+    return stats?.isFile() ? `${path} ${stats.mtimeMs} ${stats.ctimeMs} ${stats.size}\n` : ''
   } catch {
-    return 'missing'
+    return ''
   }
-}
-
-async function createWatcher(
-  file: string,
-  onChange: () => void,
-  options: { usePolling: boolean },
-): Promise<() => void> {
-  const { watch } = await import('chokidar')
-  const watcher = watch(file, { ...options, ignoreInitial: true })
-  let timer: NodeJS.Timeout | undefined
-  const stop = () => {
-    clearTimeout(timer)
-    void watcher.close()
-  }
-  watcher.on('all', (event) => {
-    clearTimeout(timer)
-    if (event === 'add' || event === 'change' || event === 'unlink') timer = setTimeout(onChange, debounceMs)
-  })
-  try {
-    await new Promise<void>((resolve, reject) => watcher.once('ready', resolve).on('error', reject))
-  } catch (error) {
-    stop()
-    throw error
-  }
-  return stop
 }
 
 /** Yields once immediately, then after each change. Changes made while the consumer is busy are coalesced. */
 export async function* watchChanges(file: string): AsyncGenerator<void> {
   let changed = true
   let wake = () => {}
-  const stop = await watchFile(file, () => {
+  const stop = startWatching(file, () => {
     changed = true
     wake()
   })

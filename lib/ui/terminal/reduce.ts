@@ -1,3 +1,4 @@
+import type { Task } from '../../course/track/task.ts'
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
 import { type CausalOrder, getCausalOrder } from '../../simulator/trace/causality.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
@@ -30,6 +31,7 @@ export type AppAction =
   /** Shows a result that was graded earlier or in another terminal. */
   | { kind: 'result'; result: LastGradingResult; at: number }
   | { kind: 'watching'; on: boolean }
+  | { kind: 'starting-point'; from: Task | undefined }
   | { kind: 'grade'; at: number }
   | { kind: 'explore-update'; changes: ExploreState }
   | FanoutAction
@@ -124,6 +126,8 @@ export function reduce(state: AppState, action: AppAction): AppState {
       const started = startRun(result.report.task, at)
       return { ...state, run: reduceRun(started, { kind: 'event', event, autoplay: false }) }
     }
+    case 'starting-point':
+      return { ...state, task: task && { ...task, startingPoint: action.from } }
     case 'watching':
       return { ...state, task: task && { ...task, watching: action.on } }
     case 'grade': {

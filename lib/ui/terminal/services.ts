@@ -27,6 +27,10 @@ export type TuiServices = {
   race(config: RaceConfig): Promise<LwwDemo>
   /** The learner's file, as an absolute path. */
   getFile(task: Task): string
+  /** While the task's file is untouched, an earlier task whose code the learner could start from. */
+  findStartingPoint(task: Task): Task | undefined
+  /** Replaces the task's file with a copy of the learner's code for `from`. */
+  startFrom(task: Task, from: Task): void
   /** The folder that paths are shown relative to. */
   base: string
   /** Settles soon after `signal` aborts. `shrinkSignal` only stops shrinking. `rerunPlan` runs before the other plans. */
@@ -54,7 +58,7 @@ export type TuiServices = {
   /** Calls `onChange` when any process records a result. Returns a function that unsubscribes. */
   watchRecord(onChange: () => void): () => void
   recordHint(task: Task, level: number): void | Promise<void>
-  /** Returns a function that stops watching. */
+  /** Watches a program and its imports. Returns a function that stops watching. */
   watch(file: string, onChange: () => void): () => void
   /** Explains why no editor is available, if none is. */
   editorError: string | undefined

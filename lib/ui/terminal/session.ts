@@ -22,6 +22,7 @@ import type { LastGradingResult, TuiServices } from './services.ts'
 import { type AppState, initialState, type TerminalSize } from './state.ts'
 import { showStudy } from './study/loader.ts'
 import { loadSavedResult } from './task/saved-result.ts'
+import { acceptStartingPoint, refreshStartingPoint } from './task/starting-point.ts'
 import { getSelectedEntry } from './track/state.ts'
 
 /** Asks the app to release the terminal, either to quit or to run the editor. */
@@ -101,6 +102,7 @@ export function createSession(
     attempt(() =>
       dispatch({ kind: 'progress', entries: loadEntries(), task: task && services.getProgress(task) }),
     )
+    attempt(() => refreshStartingPoint(services, store))
   }
 
   function open(task: Task): void {
@@ -114,6 +116,7 @@ export function createSession(
       dispatch({ kind: 'open', task: { task, ...content, progress, isDetailed: false, watching: false } })
     })
     attempt(() => loadSavedResult(services, store))
+    attempt(() => refreshStartingPoint(services, store))
     attempt(services.prepare)
   }
 
@@ -205,6 +208,8 @@ export function createSession(
         return revealHint()
       case 'edit':
         return edit()
+      case 'start-from':
+        return attempt(() => acceptStartingPoint(services, store))
       case 'watch':
         notify(unwatch ? 'Watch mode is off.' : 'Watch mode is on. Every save grades your program.')
         return setWatching(!unwatch)

@@ -1,3 +1,4 @@
+import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { findWorkspace } from '../../../lib/course/workspace/find.ts'
@@ -17,6 +18,21 @@ describe('findWorkspace', () => {
   it('ignores a regular file named .workbench', () => {
     const folder = createTempFolder({ '.workbench/x': '', 'a/.workbench': '' })
     expect(findWorkspace(join(folder, 'a'))).toEqual({ folder })
+  })
+
+  it('follows a link into a workspace', () => {
+    const root = createTempFolder({ 'ws/.workbench/x': '', 'ws/a/x': '' })
+    symlinkSync(join(root, 'ws/a'), join(root, 'link'))
+    expect(findWorkspace(join(root, 'link'))).toEqual({ folder: join(root, 'ws') })
+  })
+
+  it("uses the shell's path to return through a link out of a workspace", () => {
+    const root = createTempFolder({ 'ws/.workbench/x': '', 'elsewhere/a/x': '', 'unrelated/x': '' })
+    const link = join(root, 'ws/link')
+    symlinkSync(join(root, 'elsewhere'), link)
+    expect(findWorkspace(join(root, 'elsewhere'), link)).toEqual({ folder: join(root, 'ws') })
+    expect(findWorkspace(join(root, 'elsewhere/a'), link)).toEqual({ folder: join(root, 'ws') })
+    expect(findWorkspace(join(root, 'unrelated'), link)).toBeUndefined()
   })
 
   it('returns undefined outside a workspace', () => {

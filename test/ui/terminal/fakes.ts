@@ -24,6 +24,8 @@ export function fakeServices(
     studyTexts: async () => studyTexts,
     race: async (config) => runRaceInProcess(config),
     getFile: () => passedReport.file,
+    findStartingPoint: () => undefined,
+    startFrom() {},
     base: '/home/ada',
     grade: async (_task, onEvent) => gradeImmediately(passedReport, onEvent),
     explore: async () => ({}),

@@ -13,6 +13,8 @@ export type ScrollCommand = { kind: 'scroll'; rows?: number; pages?: number }
 type SessionCommand =
   | ScrollCommand
   | { kind: 'open' | 'back' | 'quit' | 'grade' | 'explore' | 'hint' | 'hint-reveal' | 'edit' | 'watch' }
+  /** Replaces an untouched stub with the learner's code for an earlier task. */
+  | { kind: 'start-from' }
   /** Starts the happens-before quiz on the displayed run, or else the last saved one. */
   | { kind: 'order' }
   | { kind: 'lww-play' | 'study' | 'study-task' | 'next-task' | 'solution' }

@@ -38,6 +38,12 @@ const result = bind('enter', 'show-run', 'Show the last result', {
   enabled: ({ run }) => run !== undefined || 'No result yet. Press g to grade your program.',
 })
 
-const commands = [edit, grade, result, details, hint, back, watch, restart, orderQuiz]
+const startFrom = bind('s', 'start-from', 'Start from your code for an earlier task', {
+  label: ({ task }) => `start from ${task?.startingPoint?.number}`,
+  enabled: ({ task }) =>
+    task?.startingPoint !== undefined || "This needs an untouched task that builds on one you've started.",
+})
+
+const commands = [edit, startFrom, grade, result, details, hint, back, watch, restart, orderQuiz]
 
 export const taskKeys: Keymap = { bindings: [...commands, quit, help, ...scrolling, interrupt] }

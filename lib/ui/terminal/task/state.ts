@@ -12,4 +12,6 @@ export type TaskState = {
   hints: Hint[]
   progress: TaskProgressSummary
   watching: boolean
+  /** An earlier task whose code can replace this task's untouched stub. */
+  startingPoint?: Task | undefined
 }

@@ -1,0 +1,61 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { dirname, isAbsolute, join, resolve } from 'node:path'
+import { getImportBase, isRelativeImport, listImportPaths } from './import-paths.ts'
+import { listAncestors, resolveLinks } from './paths.ts'
+
+/** Lists the paths that a program's build depends on, including those where a missing import could appear. */
+export function listProgramSources(file: string): string[] {
+  const paths = new Set([file])
+  // Set iteration also visits elements added during the loop.
+  for (const path of paths) for (const dependency of listDependencies(path)) paths.add(dependency)
+  return [...paths]
+}
+
+function listDependencies(file: string): string[] {
+  try {
+    // Reading a pipe could block forever.
+    if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return []
+    if (file.endsWith('.go')) return listGoDependencies(file)
+    if (!/\.[cm]?[jt]sx?$/i.test(file)) return []
+    const folder = getImportBase(file)
+    return listImportPaths(readFileSync(file, 'utf8')).flatMap((name) => listCandidates(name, folder))
+  } catch {
+    // The build reports an unreadable file.
+    return []
+  }
+}
+
+function listCandidates(specifier: string, folder: string): string[] {
+  if (!isRelativeImport(specifier) && !isAbsolute(specifier)) {
+    // A package can have thousands of files, so only notice when it's installed or updated.
+    const [name = ''] = /^(@[^/]+\/)?[^/]+/.exec(specifier) ?? []
+    return listAncestors(folder).map((parent) => join(parent, 'node_modules', name, 'package.json'))
+  }
+  const path = resolve(folder, specifier)
+  return [
+    path,
+    path.replace(/\.([cm]?)js$/, '.$1ts'),
+    ...implicitExtensions.flatMap((extension) => [path + extension, join(path, `index${extension}`)]),
+  ]
+}
+
+const implicitExtensions = ['.ts', '.tsx', '.js', '.jsx', '.json']
+
+/** The rest of the file's package, and the packages that it imports from its own module. */
+function listGoDependencies(file: string): string[] {
+  const folder = resolveLinks(dirname(file))
+  const root = listAncestors(folder).find((parent) => existsSync(join(parent, 'go.mod')))
+  if (root === undefined) return []
+  const manifest = join(root, 'go.mod')
+  const [, module] = /^module\s+"?([^\s"]+)/m.exec(readFileSync(manifest, 'utf8')) ?? []
+  const packages = [...readFileSync(file, 'utf8').matchAll(/"([^"\s]+)"/g)].flatMap(([, name = '']) =>
+    `${name}/`.startsWith(`${module}/`) ? [join(root, name.slice(module?.length))] : [],
+  )
+  return [manifest, join(root, 'go.sum'), ...[folder, ...packages].filter(existsSync).flatMap(listGoFiles)]
+}
+
+function listGoFiles(folder: string): string[] {
+  return readdirSync(folder)
+    .filter((name) => name.endsWith('.go') && !name.endsWith('_test.go'))
+    .map((name) => join(folder, name))
+}

@@ -1,0 +1,31 @@
+import { expect, it, vi } from 'vitest'
+import { startSession } from '../start-session.ts'
+import { basicBroadcast } from '../track.ts'
+
+const earlier = { ...basicBroadcast, number: '0.9' }
+
+function openUntouchedTask() {
+  let isEdited = false
+  const edit = () => {
+    isEdited = true
+  }
+  const startFrom = vi.fn(edit)
+  const started = startSession({ findStartingPoint: () => (isEdited ? undefined : earlier), startFrom })
+  started.press('enter')
+  return { ...started, startFrom, edit }
+}
+
+it('copies the offered code on s, and withdraws the offer', () => {
+  const { session, press, startFrom } = openUntouchedTask()
+  expect(session.state.task?.startingPoint).toBe(earlier)
+  press('s')
+  expect(startFrom).toHaveBeenCalledExactlyOnceWith(basicBroadcast, earlier)
+  expect(session.state.task?.startingPoint).toBeUndefined()
+})
+
+it('keeps a file that was edited after the offer appeared', () => {
+  const { press, startFrom, edit } = openUntouchedTask()
+  edit()
+  press('s')
+  expect(startFrom).not.toHaveBeenCalled()
+})
