@@ -3,9 +3,14 @@ import { defineConfig } from 'vitest/config'
 import { realmSources } from './bin/build/modules.mjs'
 
 /** These tests spawn processes, measure resource use or take over the terminal, so each file runs in isolation. */
-const processTests = ['e2e', 'package', 'runtime/process', 'runtime/sandbox', 'course/workspace'].map(
-  (area) => `test/${area}/**/*.test.{ts,tsx}`,
-)
+const processTests = [
+  'e2e',
+  'package',
+  'runtime/process',
+  'runtime/sandbox',
+  'course/workspace',
+  'testing',
+].map((area) => `test/${area}/**/*.test.{ts,tsx}`)
 
 /** These tests share a process to reuse the warm runners in test/cli/in-process.ts. */
 const harnessTests = ['test/{cli,ui/terminal}/**/*.test.{ts,tsx}']

@@ -7,6 +7,7 @@ import { buildCommandLine, buildRunner } from './build/bundles.mjs'
 import { buildDeclarations } from './build/declarations.mjs'
 import { collectThirdPartyLicenses } from './build/licenses.mjs'
 import { realmMetafiles, root } from './build/modules.mjs'
+import { buildTestingDeclarations } from './build/testing-declarations.mjs'
 
 const dist = path.join(root, 'dist')
 
@@ -42,4 +43,5 @@ files.set(
   path.join(dist, 'THIRD-PARTY-LICENSES.txt'),
   await collectThirdPartyLicenses([commandLine.metafile, runner.metafile, ...realmMetafiles]),
 )
+for (const [file, text] of await buildTestingDeclarations()) files.set(path.join(dist, 'types', file), text)
 await replaceDist(files)

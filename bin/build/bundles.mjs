@@ -41,6 +41,7 @@ export async function buildCommandLine() {
     entryPoints: [
       { in: 'bin/workbench.ts', out: 'workbench' },
       { in: 'lib/runtime/sandbox/confined/main.ts', out: 'builder' },
+      { in: 'lib/testing/main.ts', out: 'testing' },
       ...(await findExerciseEntryPoints()),
     ],
   })

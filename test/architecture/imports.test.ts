@@ -4,7 +4,7 @@ import { imports as entryPoints } from '../../package.json'
 import { readSources, stripComments } from './sources.ts'
 
 /** Each folder imports only from the folders after it. See docs/architecture.md. */
-const layers = ['cli', 'ui', 'demos', 'grading', 'course', 'theory', 'runtime', 'simulator']
+const layers = ['cli', 'testing', 'ui', 'demos', 'grading', 'course', 'theory', 'runtime', 'simulator']
 
 /** Further limits: these folders may import only from the listed ones, and from themselves. */
 const allowedImports: Record<string, string[]> = {

@@ -1,11 +1,13 @@
 import { execFile } from 'node:child_process'
-import { existsSync } from 'node:fs'
-import { readdir, symlink } from 'node:fs/promises'
+import { existsSync, readFileSync } from 'node:fs'
+import { mkdir, readdir, symlink } from 'node:fs/promises'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { createTempDir, executable, version } from '../cli/workbench.ts'
+import { exampleTestFiles } from '../../lib/course/workspace/example-test.ts'
+import { createTempDir, executable, programPath, version } from '../cli/workbench.ts'
 import { addFiles } from '../course/track/exercises.ts'
+import { readCodeBlock } from './docs.ts'
 import { createCleanEnv, npm, repository } from './npm.ts'
 
 const run = promisify(execFile)
@@ -73,6 +75,78 @@ describe('the installed package', () => {
     const problems = output.trim().split('\n')
     expect(problems.filter((line) => line.startsWith('src'))).toHaveLength(1)
     expect(problems[0]).toContain("'process'")
+  })
+})
+
+describe('gossip-workbench/testing', () => {
+  const project = path.join(folder, 'unit-tests')
+  const guide = 'docs/debugging-testing.md'
+  const example = readCodeBlock(guide, 'ts')
+  const runTool = (script: string, ...args: string[]) =>
+    run(process.execPath, [path.join('node_modules', script), ...args], { cwd: project })
+
+  beforeAll(async () => {
+    const createCase = (name: string, source: string) => ({
+      [`${name}/tests/example.test.ts`]: example,
+      [`${name}/1-naive-broadcast/5-partition-healing.ts`]: readFileSync(source, 'utf8'),
+    })
+    addFiles(project, {
+      ...createCase('retries', programPath('1.5', 'solution.ts')),
+      ...createCase('no-retries', programPath('1.5', 'mistakes/fire-and-forget.ts')),
+      'grade.ts': readCodeBlock(guide, 'ts', 1),
+      'vitest.config.mjs': exampleTestFiles['vitest.config.mjs'],
+      'tsconfig.json': exampleTestFiles['tests/tsconfig.json'].replace(/\n}/, ', "exclude": ["*/1-*"] }'),
+    })
+    // Linking the tools is much faster than installing them.
+    await mkdir(path.join(project, 'node_modules'))
+    for (const name of ['vitest', 'typescript'])
+      await symlink(
+        path.join(repository, 'node_modules', name),
+        path.join(project, 'node_modules', name),
+        'junction',
+      )
+  })
+
+  it("documents the workspace's example", () => {
+    expect(example).toBe(exampleTestFiles['tests/example.test.ts'])
+  })
+
+  it('passes the example only for a program that retries', async () => {
+    const { stdout } = await runTool(
+      'vitest/vitest.mjs',
+      'run',
+      '--reporter=json',
+      '--no-isolate',
+      '--maxWorkers=1',
+    ).catch((error: { stdout: string }) => error)
+    const files: { name: string; assertionResults: unknown[] }[] = JSON.parse(stdout).testResults
+    const findResults = (name: string) =>
+      files.find((file) => file.name.includes(`/${name}/`))?.assertionResults
+    expect(findResults('retries')).toMatchObject([{ status: 'passed' }])
+    expect(findResults('no-retries')).toMatchObject([
+      { status: 'failed', failureMessages: [expect.stringContaining('the values on n2: expected [] to')] },
+    ])
+  })
+
+  it('type-checks the examples, and rejects misuse', async () => {
+    addFiles(project, {
+      'misuse.ts': `import { createCluster } from 'gossip-workbench/testing'
+const cluster = await createCluster({ file: 'node.ts' })
+// @ts-expect-error
+cluster.advance('1s')
+// @ts-expect-error
+cluster.trace.filter((event) => event.kind === 'sent')
+`,
+    })
+    const { stdout } = await runTool('typescript/bin/tsc').catch((error: { stdout: string }) => error)
+    expect(stdout).toBe('')
+  })
+
+  it('lets a script exit without a cleanup call', async () => {
+    const script = `import { createCluster } from 'gossip-workbench/testing'
+console.log((await createCluster({ file: 'retries/1-naive-broadcast/5-partition-healing.ts' })).nodes.length)`
+    const { stdout } = await run(process.execPath, ['--input-type=module', '-e', script], { cwd: project })
+    expect(stdout.trim()).toBe('3')
   })
 })
 

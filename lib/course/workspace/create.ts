@@ -4,6 +4,7 @@ import { localizeCommands } from '../launcher.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './ensure-folder.ts'
+import { exampleTestFiles } from './example-test.ts'
 import { readme } from './readme.ts'
 import { statePath, taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
@@ -29,6 +30,10 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
     { path: join(workspace.folder, 'tsconfig.json'), text: () => tsconfig },
     { path: join(workspace.folder, 'README.md'), text: () => localizeCommands(readme) },
     { path: join(workspace.folder, '.gitignore'), text: () => gitignore },
+    ...Object.entries(exampleTestFiles).map(([file, text]) => ({
+      path: join(workspace.folder, file),
+      text: () => text,
+    })),
     ...allTasks(track).map((task) => ({
       path: taskFilePath(workspace, task),
       text: () => readFileSync(join(task.folder, 'stub.ts'), 'utf8'),
@@ -61,6 +66,7 @@ const tsconfig = `{
     "checkJs": false,
     "paths": { "gossip-workbench": ["./.workbench/types/gossip-workbench.d.ts"] }
   },
+  "exclude": ["node_modules", "tests"],
   "include": ["**/*", ".workbench/types/gossip-workbench.d.ts"]
 }
 `

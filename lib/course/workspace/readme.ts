@@ -11,4 +11,21 @@ files and never overwrites your work.
 
 \`.workbench/\` holds your progress, recent runs, and type declarations for your
 editor. Deleting it erases your progress.
+
+## Unit tests
+
+\`tests/example.test.ts\` tests your program for task 1.5 on a simulated cluster,
+so it fails until you solve that task. Run it from this folder:
+
+    npx vitest run
+
+That works as is inside a clone of the workbench. Elsewhere, install vitest:
+
+    npm install --save-dev vitest@4
+
+If you installed the workbench globally, tests can't import it, so install both
+in this folder instead:
+
+    npm init --yes
+    npm install --save-dev vitest@4 path/to/gossip-workbench-<version>.tgz
 `

@@ -17,7 +17,10 @@ describe('createWorkspace', () => {
       '1-rumors/2-second-hand.ts',
       '2-trees/1-tree-house.ts',
       'README.md',
+      'tests/example.test.ts',
+      'tests/tsconfig.json',
       'tsconfig.json',
+      'vitest.config.mjs',
     ])
   })
 
@@ -38,6 +41,12 @@ describe('createWorkspace', () => {
 })
 
 describe('ensureWorkspace', () => {
+  it('preserves an edited example test', ({ workspace, track, types }) => {
+    addFiles(workspace.folder, { 'tests/example.test.ts': 'mine' })
+    ensureWorkspace(workspace, track, { types })
+    expect(readFileSync(join(workspace.folder, 'tests/example.test.ts'), 'utf8')).toBe('mine')
+  })
+
   it('adds nothing to a complete workspace', ({ workspace, track, types }) => {
     expect(ensureWorkspace(workspace, track, { types })).toEqual([])
   })

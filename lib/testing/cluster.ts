@@ -1,0 +1,137 @@
+import { formatValue } from '../grading/checks/format.ts'
+import { describeExitContext } from '../grading/grade/exit-context.ts'
+import { getExitReason } from '../grading/grade/exit-reason.ts'
+import { advancePlan, applyAction, type LiveAction, startLivePlan } from '../grading/scenarios/live-plan.ts'
+import { bundleProgram } from '../runtime/sandbox/bundle.ts'
+import type { Bundle } from '../runtime/sandbox/source-location.ts'
+import { type Body, withoutIds } from '../simulator/protocol/message.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
+import type { EventOf, TraceEvent } from '../simulator/trace/event.ts'
+import type { Plan, PlannedOperation } from '../simulator/trace/plan.ts'
+import type { Trace } from '../simulator/trace/trace.ts'
+import type * as api from './api.ts'
+import { copyRequest, resolveProgram, toPlanSetup } from './options.ts'
+import { withSandbox } from './shared-sandbox.ts'
+
+const defaultTimeoutMs = 5000
+
+/** Runs are deterministic, so the cluster keeps no process alive: each call extends a plan and reruns it. */
+export const createCluster: typeof api.createCluster = async (options) => {
+  const file = resolveProgram(options.file)
+  let plan = startLivePlan(toPlanSetup(options))
+  const bundle = await buildProgram(file)
+  let events: TraceEvent[] = []
+  const enqueue = createQueue()
+
+  async function commit(next: Plan): Promise<void> {
+    const trace = await runPlan(bundle, next)
+    plan = next
+    events = trace.events
+    throwIfFailed(trace, file)
+  }
+
+  const act = (action: LiveAction) => enqueue(() => commit(applyAction(plan, action)))
+
+  async function request(action: LiveAction & { kind: 'request' }): Promise<Body> {
+    await commit(applyAction(plan, action))
+    const { node, body, timeoutMs } = action
+    const operation = plan.operations.at(-1) as PlannedOperation
+    const deadline = operation.at + timeoutMs
+    // Reply times aren't known in advance, so look ahead, and then keep the run only up to the reply.
+    if (findReply(events, operation, deadline) === undefined) {
+      const future = await runPlan(bundle, advancePlan(plan, timeoutMs))
+      const endedAt = findReply(future.events, operation, deadline)?.at ?? deadline
+      await commit(advancePlan(plan, Math.floor(endedAt) + 1 - plan.until))
+    }
+    const reply = findReply(events, operation, deadline)?.body
+    if (reply === undefined)
+      throw createRequestError(0, `${node} didn't reply to ${formatValue(body)} within ${timeoutMs} ms.`)
+    if (reply.type === 'error')
+      throw createRequestError(
+        reply.code,
+        `${node} replied to ${formatValue(body)} with error ${reply.code}${reply.text ? `: ${reply.text}` : '.'}`,
+      )
+    return withoutIds(reply)
+  }
+
+  await commit(plan)
+  return {
+    nodes: [...plan.nodes],
+    get now() {
+      return plan.until
+    },
+    get trace() {
+      return events
+    },
+    advance: (ms) => enqueue(() => commit(advancePlan(plan, ms))),
+    async request(node, body, { timeoutMs = defaultTimeoutMs } = {}) {
+      const action = { kind: 'request', node, body: copyRequest(body), timeoutMs } as const
+      return await enqueue(() => request(action))
+    },
+    send: async (node, body) =>
+      await act({ kind: 'request', node, body: copyRequest(body), timeoutMs: defaultTimeoutMs }),
+    partition: (from, to) => act({ kind: 'partition', from, to }),
+    partitionOneWay: (from, to) => act({ kind: 'partition', from, to, isOneWay: true }),
+    heal: () => act({ kind: 'heal' }),
+    setLoss: (probability) => act({ kind: 'loss', probability }),
+    crash: (node) => act({ kind: 'crash', node }),
+    restart: (node) => act({ kind: 'restart', node }),
+    pause: (node) => act({ kind: 'pause', node }),
+    resume: (node) => act({ kind: 'resume', node }),
+    stepClock: (node, stepMs) => act({ kind: 'clock-step', node, stepMs }),
+  }
+}
+
+async function buildProgram(file: string): Promise<Bundle> {
+  const bundled = await bundleProgram(file)
+  if (bundled.kind === 'built') return bundled.bundle
+  const { message, frame } = bundled.problem
+  throw new UserError('build-error', frame === undefined ? message : `${message}\n\n${frame}`)
+}
+
+function runPlan(bundle: Bundle, plan: Plan): Promise<Trace> {
+  return withSandbox(async (sandbox) => {
+    const traces: Trace[] = []
+    await sandbox.run(bundle, [plan], (trace) => traces.push(trace))
+    return traces[0] as Trace
+  })
+}
+
+function throwIfFailed(trace: Trace, file: string): void {
+  const reason = getExitReason(trace.end, file)
+  if (reason === undefined) return
+  throw new UserError(reason.verdict, [reason.problem, ...describeExitContext(trace)].join(' '))
+}
+
+function findReply(events: TraceEvent[], { client, node }: PlannedOperation, deadline: number) {
+  return events.find(
+    (event): event is EventOf<'send'> =>
+      event.kind === 'send' &&
+      event.src === node &&
+      event.dest === client &&
+      event.body.in_reply_to !== undefined &&
+      event.at < deadline,
+  )
+}
+
+function createRequestError(code: unknown, message: string): Error {
+  return Object.assign(new Error(message), { code })
+}
+
+/** Runs tasks in call order. Chaining with `then` instead would drop the calling test from async stack traces. */
+function createQueue(): <T>(task: () => Promise<T>) => Promise<T> {
+  let last = Promise.resolve()
+  return async (task) => {
+    const previous = last
+    let release = () => {}
+    last = new Promise((resolve) => {
+      release = resolve
+    })
+    await previous
+    try {
+      return await task()
+    } finally {
+      release()
+    }
+  }
+}

@@ -1,0 +1,40 @@
+import { relative } from 'node:path'
+import { resolveTask } from '../course/track/resolve-task.ts'
+import { gradeSubmission, isPassed } from '../grading/submission/grade-submission.ts'
+import { paintPlain } from '../ui/text/paint.ts'
+import { unicodeSymbols } from '../ui/text/symbols.ts'
+import type * as api from './api.ts'
+import { resolveProgram, resolveSeed } from './options.ts'
+import { withSandbox } from './shared-sandbox.ts'
+
+export const grade: typeof api.grade = async (options) => {
+  const cwd = process.cwd()
+  const task = resolveTask(String(options.task), { cwd })
+  const file = resolveProgram(options.file)
+  const seed = resolveSeed(options.seed)
+  // A stopped clock omits the duration, so the report is safe to snapshot.
+  const { report } = await withSandbox((sandbox) =>
+    gradeSubmission(sandbox, { task, file }, { now: () => 0 }, { seed }),
+  )
+  const { renderBriefReport } = await import('../ui/text/report/brief-report.ts')
+  const style = {
+    width: 80,
+    paint: paintPlain,
+    symbols: unicodeSymbols,
+    base: cwd,
+    fileArg: relative(cwd, file),
+  }
+  return {
+    passed: isPassed(report),
+    verdict: report.verdict,
+    report: renderBriefReport(report, style).join('\n'),
+    checks: report.checks.map(({ id, name, status, required, message }) => ({
+      id,
+      name,
+      status,
+      required,
+      message,
+    })),
+    mistakes: report.mistakes.map(({ slug, title, cause, fix }) => ({ slug, title, cause, fix })),
+  }
+}

@@ -1,0 +1,105 @@
+import { resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { checkProgramFile } from '../course/workspace/program-file.ts'
+import { type LivePlanSetup, maxMs, requireNodes, requireNumber } from '../grading/scenarios/live-plan.ts'
+import {
+  fullMeshTopology,
+  lineTopology,
+  nodeIds,
+  ringTopology,
+  starTopology,
+} from '../grading/scenarios/topologies.ts'
+import { defaultSeed } from '../grading/submission/grade-submission.ts'
+import { copyBody } from '../simulator/protocol/json-copy.ts'
+import type { Body } from '../simulator/protocol/message.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
+import { defaultCaps, type Latency, type Topology } from '../simulator/trace/plan.ts'
+import type { ClusterOptions, ProgramPath } from './api.ts'
+
+const maxNodes = 100
+/** The same limit as `--seed`. */
+const maxSeed = 999_999_999_999
+
+const shapes = {
+  mesh: fullMeshTopology,
+  line: lineTopology,
+  ring: (count: number) => (count > 2 ? ringTopology(count) : lineTopology(count)),
+  star: starTopology,
+}
+
+/** Returns the absolute path of a program that exists. */
+export function resolveProgram(file: ProgramPath): string {
+  if (typeof file === 'string') {
+    checkProgramFile(resolve(file), 'Paths are relative to the working directory.')
+    return resolve(file)
+  }
+  if (typeof file?.href !== 'string')
+    throw new UserError('no-file', "Specify the program, as in { file: 'broadcast.ts' }.")
+  checkProgramFile(fileURLToPath(file.href))
+  return fileURLToPath(file.href)
+}
+
+export function resolveSeed(seed = defaultSeed): number {
+  requireInteger('seed', seed, 0, maxSeed)
+  return seed
+}
+
+/** Validates and copies the options. Later changes to them would otherwise rewrite the cluster's history. */
+export function toPlanSetup(options: ClusterOptions): LivePlanSetup {
+  const { nodes: count = 3, topology = 'mesh', latencyMs = 10, duplicate = 0, clockSkewMs = {} } = options
+  requireInteger('nodes', count, 1, maxNodes)
+  requireNumber('duplicate', duplicate, 0, 1)
+  const nodes = nodeIds(count)
+  requireNodes(nodes, Object.keys(clockSkewMs))
+  for (const ms of Object.values(clockSkewMs)) requireNumber('clockSkewMs', ms, -maxMs, maxMs)
+  return {
+    scenario: 'test',
+    seed: resolveSeed(options.seed),
+    nodes,
+    ...(topology !== false && { topology: toTopology(topology, nodes) }),
+    latency: toLatency(latencyMs),
+    duplicate,
+    skew: { ...clockSkewMs },
+    services: true,
+    contract: {},
+  }
+}
+
+export function copyRequest(body: unknown): Body {
+  const copy = copyBody(body, defaultCaps.messageBytes)
+  if (copy.kind === 'copied') return copy.body
+  const problem = copy.kind === 'invalid' ? copy.problem : 'it exceeds 1 MB'
+  throw new UserError('invalid-request', `Can't send the request: ${problem}.`)
+}
+
+function toTopology(
+  topology: Exclude<ClusterOptions['topology'], false | undefined>,
+  nodes: string[],
+): Topology {
+  if (typeof topology === 'object') {
+    requireNodes(nodes, Object.entries(topology).flat(2))
+    return Object.fromEntries(nodes.map((node) => [node, [...(topology[node] ?? [])]]))
+  }
+  if (Object.hasOwn(shapes, topology)) return shapes[topology](nodes.length)
+  throw new UserError(
+    'unknown-topology',
+    `Unknown topology "${topology}". Use ${Object.keys(shapes).join(', ')}, or a map from each node to its neighbors.`,
+  )
+}
+
+function toLatency(latencyMs: NonNullable<ClusterOptions['latencyMs']>): Latency {
+  if (typeof latencyMs !== 'object') {
+    requireNumber('latencyMs', latencyMs, 0, maxMs)
+    return { kind: 'constant', ms: latencyMs }
+  }
+  const { min, max } = latencyMs
+  requireNumber('latencyMs.min', min, 0, maxMs)
+  requireNumber('latencyMs.max', max, min, maxMs)
+  return { kind: 'uniform', min, max }
+}
+
+function requireInteger(name: string, value: number, min: number, max: number): void {
+  requireNumber(name, value, min, max)
+  if (!Number.isInteger(value))
+    throw new UserError('out-of-range', `${name} must be an integer, but got ${value}.`)
+}
