@@ -6,14 +6,20 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { resolvePackageBin, root } from './modules.mjs'
 
-/** Builds the .d.ts file for learners: the node API plus the sandbox's globals. */
+/** Builds the .d.ts file for learners: the node API, the tasks' message types and the sandbox's globals. */
 export async function buildDeclarations() {
-  const [api, globals] = await Promise.all([
+  const [api, messages, globals] = await Promise.all([
     emitDeclarations('lib/simulator/node/api.ts'),
+    readFile(path.join(root, 'lib/simulator/node/task-messages.ts'), 'utf8'),
     readFile(path.join(root, 'lib/simulator/node/globals.d.ts'), 'utf8'),
   ])
-  // The API's exports already make the file a module, so `export {}` is redundant.
-  return `${api.trim()}\n\n${globals.replace(/^export \{\}\n+/m, '').trim()}\n`
+  const parts = [
+    api.replace(/^import .*\n/m, ''),
+    messages.replace(/^\/\/.*\n/gm, ''),
+    // The API's exports already make the file a module, so `export {}` is redundant.
+    globals.replace(/^export \{\}\n+/m, ''),
+  ]
+  return `${parts.map((part) => part.trim()).join('\n\n')}\n`
 }
 
 const tsc = resolvePackageBin('typescript', 'tsc')

@@ -101,6 +101,26 @@ describe.concurrent('reset', () => {
   })
 })
 
+it.concurrent.for(['start', 'reset 1.1', 'grade 1.1'])(
+  '%s silently updates old type declarations',
+  async (command) => {
+    const cwd = await createDirWithWorkspace()
+    const file = join(cwd, 'gossip-workspace/.workbench/types/gossip-workbench.d.ts')
+    const current = readFileSync(file, 'utf8')
+    writeFileSync(file, 'export interface Node {}\n')
+    const { stdout, stderr } = await runWorkbench(command, { cwd })
+    expect(readFileSync(file, 'utf8')).toBe(current)
+    expect(stdout + stderr).not.toContain('.d.ts')
+  },
+)
+
+it('grades a program that has type errors', async () => {
+  const source = `import type { Node } from 'gossip-workbench'
+export default (node: Node<'0.1'>) => node.on('echo', (body: number) => ({ type: 'echo_ok', echo: body.echo }))`
+  const cwd = await createDirWithWorkspace({ 'echo.ts': source })
+  expect(await runWorkbench('grade 0.1 --file echo.ts', { cwd })).toMatchObject({ code: 0 })
+})
+
 describe.concurrent('status', () => {
   it('shows progress and the next step', async () => {
     const cwd = await createDirWithWorkspace()

@@ -42,6 +42,7 @@ export function createTestGrader(mistakes: Mistake[] = [], overrides: Partial<Gr
   )
   return {
     contract: {},
+    replySchemas: {},
     featuredScenario: 'small',
     writeType: 'broadcast',
     scenarios,

@@ -8,7 +8,7 @@ import { reusesRequestType } from './mistakes/same-type.ts'
 import { stringifiedValue } from './mistakes/value-as-text.ts'
 import { contract, scenarios } from './scenarios.ts'
 
-const replySchemas: ReplySchemas = { echo: { type: 'echo_ok', fields: ['echo'] } }
+const replySchemas: ReplySchemas = { echo: { type: 'echo_ok', fields: { echo: 'any' } } }
 const allScenarios = scenarios.map(({ name }) => name)
 const concurrentScenarios = allScenarios.filter((name) => name !== 'one-client')
 
@@ -49,6 +49,6 @@ const mistakes: Mistake[] = [
   sharedRequestVariable,
 ]
 
-const grader: Grader = { contract, featuredScenario: 'five-nodes', scenarios, checks, mistakes }
+const grader: Grader = { contract, replySchemas, featuredScenario: 'five-nodes', scenarios, checks, mistakes }
 
 export default grader

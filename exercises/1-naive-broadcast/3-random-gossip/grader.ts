@@ -140,6 +140,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas: broadcastReplySchemas,
   featuredScenario: 'grid-5x5',
   writeType: 'broadcast',
   scenarios,

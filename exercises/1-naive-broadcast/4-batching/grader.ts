@@ -34,7 +34,7 @@ import { contract, scenarios, script } from './scenarios.ts'
 
 const replySchemas: ReplySchemas = {
   ...broadcastReplySchemas,
-  configure: { type: 'configure_ok', fields: [] },
+  configure: { type: 'configure_ok', fields: {} },
 }
 
 /** Twice the worst case with the default limits: four hops, sending to neighbors sequentially. */
@@ -140,6 +140,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'complete-5',
   writeType: 'broadcast',
   scenarios,

@@ -73,6 +73,7 @@ const mistakes: Mistake[] = [blocksUntilAcked, retryStorm, givesUpRetrying, fire
 
 const grader: Grader = {
   contract,
+  replySchemas: broadcastReplySchemas,
   featuredScenario: 'line-in-two',
   writeType: 'broadcast',
   scenarios,

@@ -91,6 +91,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'ten-nodes',
   writeType: 'broadcast',
   scenarios,

@@ -27,10 +27,13 @@ export const contract: Contract = {
 }
 
 export const replySchemas: ReplySchemas = {
-  configure: { type: 'configure_ok', fields: [] },
-  broadcast: { type: 'broadcast_ok', fields: [] },
-  read: { type: 'read_ok', fields: ['messages'] },
-  gossip_stats: { type: 'gossip_stats_ok', fields: ['received', 'forwarded', 'duplicates'] },
+  configure: { type: 'configure_ok', fields: {} },
+  broadcast: { type: 'broadcast_ok', fields: {} },
+  read: { type: 'read_ok', fields: { messages: 'values' } },
+  gossip_stats: {
+    type: 'gossip_stats_ok',
+    fields: { received: 'integer', forwarded: 'integer', duplicates: 'integer' },
+  },
 }
 
 /** The deadline for forwarding a new value. */

@@ -1,6 +1,6 @@
 import type { Check, Grader, Mistake } from '#checks'
 import { checkEpidemicFanouts, checkIndependentFanouts } from './checks/calculations.ts'
-import { checkReplyShapes } from './checks/reply-shapes.ts'
+import { checkReplyShapes, replySchemas } from './checks/reply-shapes.ts'
 import { checkResultsVary, checkSimulations } from './checks/simulations.ts'
 import { checkTrialCount } from './checks/trial-count.ts'
 import { countsFailedTrialsInAverage } from './mistakes/counts-failed-trials-in-average.ts'
@@ -96,6 +96,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'known',
   writeType: 'broadcast',
   scenarios,

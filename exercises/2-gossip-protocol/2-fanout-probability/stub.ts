@@ -3,7 +3,7 @@ import type { Node } from 'gossip-workbench'
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
 // The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
-export default function (node: Node) {
+export default function (node: Node<'2.2'>) {
   // Reply with the smallest fanout that meets the target, and the miss probability at that fanout. For
   // example, with 25 nodes, a target of 0.99 and 5 rounds, the reply is:
   //   { type: 'calc_fanout_ok', min_fanout: 15, miss_prob: 0.007416 }

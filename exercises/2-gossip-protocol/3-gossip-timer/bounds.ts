@@ -22,7 +22,7 @@ export const contract: Contract = {
 
 export const replySchemas: ReplySchemas = {
   ...periodicReplySchemas,
-  gossip_round: { type: 'gossip_round_ok', fields: ['peers_contacted', 'messages_sent'] },
+  gossip_round: { type: 'gossip_round_ok', fields: { peers_contacted: 'integer', messages_sent: 'integer' } },
 }
 
 /** The probability that a correct program delivers a value late. Over about 50 values, the total stays below 10⁻⁶. */

@@ -114,6 +114,11 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  // Another check validates the `gossip_sync` reply.
+  replySchemas: {
+    ...replySchemas,
+    gossip_sync: { type: 'gossip_sync_ok', fields: { new_count: 'integer', 'messages?': 'values' } },
+  },
   featuredScenario: 'lossy-25',
   writeType: 'broadcast',
   scenarios,

@@ -5,7 +5,7 @@ type Value = number | string
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
 // The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
-export default function (node: Node) {
+export default function (node: Node<'2.3'>) {
   const seen = new Set<Value>()
 
   // A client sends a value to broadcast in the request's `message` field.

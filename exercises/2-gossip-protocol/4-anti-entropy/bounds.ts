@@ -14,7 +14,7 @@ export const contract: Contract = {
 /** Omits `digest_sync`, whose two reply shapes are checked by the script. */
 export const replySchemas: ReplySchemas = {
   ...valuesReplySchemas,
-  digest: { type: 'digest_ok', fields: ['digest', 'count'] },
+  digest: { type: 'digest_ok', fields: { digest: 'any', count: 'integer' } },
 }
 
 /** The maximum time between the exchanges that a node initiates. */

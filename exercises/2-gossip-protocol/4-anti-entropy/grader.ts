@@ -109,6 +109,14 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  // Another check validates the `digest_sync` reply.
+  replySchemas: {
+    ...replySchemas,
+    digest_sync: {
+      type: 'digest_sync_ok',
+      fields: { match: 'boolean', transferred: 'integer', 'local_messages?': 'values' },
+    },
+  },
   featuredScenario: 'halves',
   writeType: 'broadcast',
   scenarios,

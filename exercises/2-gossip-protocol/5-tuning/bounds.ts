@@ -11,7 +11,12 @@ export const replySchemas: ReplySchemas = {
   ...periodicReplySchemas,
   gossip_stats: {
     type: 'gossip_stats_ok',
-    fields: ['broadcasts_received', 'gossip_messages_sent', 'messages_per_op', 'unique_messages'],
+    fields: {
+      broadcasts_received: 'integer',
+      gossip_messages_sent: 'integer',
+      messages_per_op: 'number',
+      unique_messages: 'integer',
+    },
   },
 }
 

@@ -93,6 +93,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'load',
   writeType: 'broadcast',
   scenarios,

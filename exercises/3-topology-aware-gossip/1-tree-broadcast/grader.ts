@@ -103,6 +103,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'grid-25',
   writeType: 'broadcast',
   scenarios,

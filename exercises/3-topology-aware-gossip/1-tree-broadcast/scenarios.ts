@@ -26,7 +26,7 @@ export const contract: Contract = { ...broadcastContract, tree_info: {} }
 
 export const replySchemas: ReplySchemas = {
   ...broadcastReplySchemas,
-  tree_info: { type: 'tree_info_ok', fields: ['neighbors', 'message_count'] },
+  tree_info: { type: 'tree_info_ok', fields: { neighbors: 'strings', message_count: 'integer' } },
 }
 
 const singleNodeInfo = { type: 'tree_info_ok', neighbors: [], message_count: 0 }

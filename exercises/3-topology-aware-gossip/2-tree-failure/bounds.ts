@@ -6,9 +6,15 @@ export const contract: Contract = { ...broadcastContract, tree_info: {}, check_a
 
 export const replySchemas: ReplySchemas = {
   ...broadcastReplySchemas,
-  tree_info: { type: 'tree_info_ok', fields: ['neighbors', 'message_count'] },
-  check_acks: { type: 'check_acks_ok', fields: ['pending', 'timed_out', 'direct_sent'] },
-  failure_stats: { type: 'failure_stats_ok', fields: ['total_failures', 'direct_deliveries'] },
+  tree_info: { type: 'tree_info_ok', fields: { neighbors: 'strings', message_count: 'integer' } },
+  check_acks: {
+    type: 'check_acks_ok',
+    fields: { pending: 'integer', timed_out: 'integer', direct_sent: 'integer' },
+  },
+  failure_stats: {
+    type: 'failure_stats_ok',
+    fields: { total_failures: 'integer', direct_deliveries: 'integer' },
+  },
 }
 
 // These limits must match task.md.

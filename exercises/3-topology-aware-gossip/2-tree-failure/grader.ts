@@ -116,6 +116,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'one-dies',
   writeType: 'broadcast',
   scenarios,

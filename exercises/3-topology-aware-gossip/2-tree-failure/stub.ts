@@ -2,10 +2,15 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
+/** A node can send the ack as its reply. To add a field to `broadcast`, add `request: { field?: string }`. */
+type PeerMessages = {
+  broadcast: { reply: { type: 'broadcast_ack'; message: Value } }
+}
+
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
 // The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
-export default function (node: Node) {
+export default function (node: Node<'3.2', PeerMessages>) {
   const seen = new Set<Value>()
   // Reuse your tree from task 3.1, and store this node's parent and children here.
   const treeNeighbors: string[] = []

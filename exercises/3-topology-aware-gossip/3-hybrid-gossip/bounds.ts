@@ -16,7 +16,7 @@ export const replySchemas: ReplySchemas = {
   ...broadcastReplySchemas,
   hybrid_stats: {
     type: 'hybrid_stats_ok',
-    fields: ['tree_deliveries', 'gossip_deliveries', 'total'],
+    fields: { tree_deliveries: 'integer', gossip_deliveries: 'integer', total: 'integer' },
   },
 }
 

@@ -147,6 +147,14 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  // Another check validates the `delivery_info` reply.
+  replySchemas: {
+    ...replySchemas,
+    delivery_info: {
+      type: 'delivery_info_ok',
+      fields: { value: 'value', delivered_via: 'string', hops: 'integer' },
+    },
+  },
   featuredScenario: 'calm-25',
   writeType: 'broadcast',
   scenarios,

@@ -6,7 +6,7 @@ type Arrival = { via: 'tree' | 'gossip'; hops: number }
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
 // The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
-export default function (node: Node) {
+export default function (node: Node<'3.3'>) {
   // This map records how each value first reached this node.
   const known = new Map<Value, Arrival>()
 

@@ -92,6 +92,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'two-groups',
   writeType: 'broadcast',
   scenarios,

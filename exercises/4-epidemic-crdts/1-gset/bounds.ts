@@ -9,9 +9,9 @@ export const contract: Contract = {
 }
 
 export const replySchemas: ReplySchemas = {
-  add: { type: 'add_ok', fields: [] },
-  merge: { type: 'merge_ok', fields: ['new_count'] },
-  read: { type: 'read_ok', fields: ['elements'] },
+  add: { type: 'add_ok', fields: {} },
+  merge: { type: 'merge_ok', fields: { new_count: 'integer' } },
+  read: { type: 'read_ok', fields: { elements: 'values' } },
 }
 
 export const workload: SetWorkload = {

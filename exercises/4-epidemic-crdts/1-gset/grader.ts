@@ -84,6 +84,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'halves',
   writeType: 'add',
   scenarios,

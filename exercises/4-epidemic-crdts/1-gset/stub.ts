@@ -5,7 +5,7 @@ type Element = number | string
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
 // The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
-export default function (node: Node) {
+export default function (node: Node<'4.1'>) {
   const elements = new Set<Element>()
 
   // A client sends the element to add in the request's `element` field. Reply with `add_ok`.

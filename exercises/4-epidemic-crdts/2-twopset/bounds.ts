@@ -10,11 +10,11 @@ export const contract: Contract = {
 }
 
 export const replySchemas: ReplySchemas = {
-  add: { type: 'add_ok', fields: [] },
+  add: { type: 'add_ok', fields: {} },
   // `checkRemoveReplies` decides whether the error is justified.
-  remove: { type: 'remove_ok', fields: [], errors: [20] },
-  merge: { type: 'merge_ok', fields: [] },
-  read: { type: 'read_ok', fields: ['elements'] },
+  remove: { type: 'remove_ok', fields: {}, errors: [20] },
+  merge: { type: 'merge_ok', fields: {} },
+  read: { type: 'read_ok', fields: { elements: 'values' } },
 }
 
 export const workload: SetWorkload = {

@@ -10,9 +10,9 @@ export const contract: Contract = {
 
 /** Reading a missing key returns error 20 instead. */
 export const replySchemas: ReplySchemas = {
-  write: { type: 'write_ok', fields: ['ts'] },
-  kv_read: { type: 'kv_read_ok', fields: ['key', 'value', 'ts'] },
-  kv_merge: { type: 'kv_merge_ok', fields: ['updated'] },
+  write: { type: 'write_ok', fields: { ts: 'number' } },
+  kv_read: { type: 'kv_read_ok', fields: { key: 'string', value: 'any', ts: 'number' } },
+  kv_merge: { type: 'kv_merge_ok', fields: { updated: 'integer' } },
 }
 
 export function observeKeys(keys: string[]): ObserverConfig {

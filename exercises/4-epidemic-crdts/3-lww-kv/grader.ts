@@ -125,6 +125,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'halves',
   writeType: 'write',
   scenarios,

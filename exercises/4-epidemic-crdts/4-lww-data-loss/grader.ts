@@ -1,4 +1,12 @@
-import { type Check, checkAvailability, checkReplies, type Grader, type Mistake, type Run } from '#checks'
+import {
+  type Check,
+  checkAvailability,
+  checkReplies,
+  type Grader,
+  type Mistake,
+  type ReplySchemas,
+  type Run,
+} from '#checks'
 import { versionsContract, versionsReplySchemas } from '#scenarios'
 import { scheduleSearchCheck } from '../../shared-schedules.ts'
 import { convergeWithinMs, replyWithinMs } from './bounds.ts'
@@ -34,7 +42,7 @@ import { scenarios } from './scenarios.ts'
 const allScenarios = scenarios.map(({ name }) => name)
 const vvScenarios = allScenarios.filter((name) => !name.endsWith('lww'))
 
-const writeReplySchema = { vv_write: { type: 'vv_write_ok', fields: ['vc'] } }
+const writeReplySchema: ReplySchemas = { vv_write: { type: 'vv_write_ok', fields: { vc: 'object' } } }
 
 const checks: Check[] = [
   {
@@ -152,6 +160,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract: versionsContract,
+  replySchemas: versionsReplySchemas,
   featuredScenario: 'race-vv',
   writeType: 'vv_write',
   scenarios,

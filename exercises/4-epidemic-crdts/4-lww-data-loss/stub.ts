@@ -7,13 +7,13 @@ type Version = { value: unknown; vc: Vector }
 // Each handler receives the message body as its first argument and the full message, which includes the
 // sender's ID in `src`, as its second.
 // The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
-export default function (node: Node) {
+export default function (node: Node<'4.4'>) {
   let mode: 'lww' | 'vv' = 'vv'
   const store = new Map<string, Version[]>()
 
   // The request's `mode` field is 'lww' for last-writer-wins or 'vv' for version vectors.
   node.on('set_mode', (body) => {
-    mode = body.mode
+    mode = body.mode as typeof mode
     return { type: 'set_mode_ok' }
   })
 

@@ -12,10 +12,16 @@ export const contract: Contract = {
 
 /** `bench_read` may return an error, so `checkStoreReads` validates its replies. */
 export const replySchemas: ReplySchemas = {
-  bench_write: { type: 'bench_write_ok', fields: ['write_id'] },
+  bench_write: { type: 'bench_write_ok', fields: { write_id: 'integer' } },
   bench_report: {
     type: 'bench_report_ok',
-    fields: ['total_writes', 'total_gossip_msgs', 'msgs_per_write', 'keys_stored', 'convergence_ms?'],
+    fields: {
+      total_writes: 'integer',
+      total_gossip_msgs: 'integer',
+      msgs_per_write: 'number',
+      keys_stored: 'integer',
+      'convergence_ms?': 'any',
+    },
   },
 }
 

@@ -91,6 +91,8 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  // Another check validates the `bench_read` reply.
+  replySchemas: { ...replySchemas, bench_read: { type: 'bench_read_ok', fields: { value: 'any' } } },
   featuredScenario: 'replicas-5-loss',
   writeType: requestTypes.writeType,
   scenarios,

@@ -6,7 +6,7 @@ export const contract: Contract = { members: {} }
 const columns = ['node', 'state', 'incarnation']
 
 export const replySchemas: ReplySchemas = {
-  members: { type: 'members_ok', fields: ['members'], items: { members: columns } },
+  members: { type: 'members_ok', fields: { members: 'objects' }, items: { members: columns } },
 }
 
 export const observe: ObserverConfig = {

@@ -99,6 +99,7 @@ const takeaways = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'stall',
   scenarios,
   checks,

@@ -3,7 +3,9 @@ import type { Contract } from '#trace'
 
 export const contract: Contract = { suspicion: { threshold: 'number', 'model?': 'string' } }
 
-export const replySchemas: ReplySchemas = { suspicion: { type: 'suspicion_ok', fields: ['phi', 'suspects'] } }
+export const replySchemas: ReplySchemas = {
+  suspicion: { type: 'suspicion_ok', fields: { phi: 'object', suspects: 'strings' } },
+}
 
 export const thresholds = [1, 3, 8]
 

@@ -64,6 +64,6 @@ const mistakes: Mistake[] = [
   ownEntryOnly,
 ]
 
-const grader: Grader = { contract, featuredScenario: 'far', scenarios, checks, mistakes }
+const grader: Grader = { contract, replySchemas, featuredScenario: 'far', scenarios, checks, mistakes }
 
 export default grader

@@ -1,6 +1,6 @@
 import type { Node } from 'gossip-workbench'
 
-export default function (node: Node) {
+export default function (node: Node<'5.2'>) {
   // A node has two clocks. The time from `node.now()` isn't reset by a crash, but it may jump. The time from
   // `performance.now()` never jumps, but it starts again from 0 when the node restarts.
 

@@ -5,10 +5,10 @@ import type { Contract } from '#trace'
 export const contract: Contract = { add: { element: 'value' }, remove: { element: 'value' }, read: {} }
 
 export const replySchemas: ReplySchemas = {
-  add: { type: 'add_ok', fields: [] },
+  add: { type: 'add_ok', fields: {} },
   // `checkRemoveReplies` decides whether the error is justified.
-  remove: { type: 'remove_ok', fields: [], errors: [20] },
-  read: { type: 'read_ok', fields: ['elements'] },
+  remove: { type: 'remove_ok', fields: {}, errors: [20] },
+  read: { type: 'read_ok', fields: { elements: 'values' } },
 }
 
 export const workload: SetWorkload = {

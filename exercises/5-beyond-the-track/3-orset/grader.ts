@@ -65,6 +65,14 @@ const mistakes: Mistake[] = [
   removesConcurrentAdds,
 ]
 
-const grader: Grader = { contract, featuredScenario: 'cut', writeType: 'add', scenarios, checks, mistakes }
+const grader: Grader = {
+  contract,
+  replySchemas,
+  featuredScenario: 'cut',
+  writeType: 'add',
+  scenarios,
+  checks,
+  mistakes,
+}
 
 export default grader

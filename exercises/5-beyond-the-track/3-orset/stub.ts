@@ -2,7 +2,7 @@ import type { Node } from 'gossip-workbench'
 
 type Element = number | string
 
-export default function (node: Node) {
+export default function (node: Node<'5.3'>) {
   const elements = new Set<Element>()
 
   // A client sends the element to add in the request's `element` field. Reply with `add_ok`.

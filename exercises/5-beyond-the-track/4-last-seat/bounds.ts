@@ -4,10 +4,10 @@ import type { Contract, ObserverConfig } from '#trace'
 export const contract: Contract = { open: { seats: 'integer' }, buy: {}, left: {} }
 
 export const replySchemas: ReplySchemas = {
-  open: { type: 'open_ok', fields: [] },
+  open: { type: 'open_ok', fields: {} },
   // `checkNoFalseRejections` decides whether the error is justified.
-  buy: { type: 'buy_ok', fields: [], errors: [22] },
-  left: { type: 'left_ok', fields: ['left'] },
+  buy: { type: 'buy_ok', fields: {}, errors: [22] },
+  left: { type: 'left_ok', fields: { left: 'integer' } },
 }
 
 export const buyerTimeoutMs = 1000

@@ -79,6 +79,7 @@ const mistakes: Mistake[] = [
 
 const grader: Grader = {
   contract,
+  replySchemas,
   featuredScenario: 'cut-doors',
   scenarios,
   checks,

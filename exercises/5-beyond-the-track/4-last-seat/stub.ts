@@ -1,7 +1,7 @@
 import type { Node } from 'gossip-workbench'
 
 /** This starter code oversells, because nothing stops two nodes from selling the same seat at once. */
-export default function (node: Node) {
+export default function (node: Node<'5.4'>) {
   let seats = 0
   // This grow-only set (see task 4.1) holds the ID of every sale that this node knows about.
   const sales = new Set<string>()

@@ -39,7 +39,7 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
   return missing.map(({ path }) => path)
 }
 
-function refreshTypes(workspace: Workspace, source: string): void {
+export function refreshTypes(workspace: Workspace, source: string): void {
   const path = statePath(workspace, 'types', 'gossip-workbench.d.ts')
   const text = readFileSync(source, 'utf8')
   if (withDiskErrors(path, () => existsSync(path) && readFileSync(path, 'utf8') === text)) return

@@ -6,12 +6,15 @@ import type { PlanDraft } from '../../simulator/trace/plan.ts'
 import type { StoreRequestTypes } from '../../simulator/trace/writes.ts'
 import type { Evidence } from '../checks/evidence.ts'
 import type { Finding, Violation } from '../checks/finding.ts'
+import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
 import type { FaultModel } from '../scenarios/fault-model.ts'
 
 /** Defines how a task is graded, using only data and pure functions. */
 export type Grader = {
   contract: Contract
+  /** The reply to each request in `contract`. The learner's message types are generated from both. */
+  replySchemas: ReplySchemas
   /** The scenario whose first run is shown after a pass. */
   featuredScenario: string
   /** The request type that writes a new value, for per-write metrics. */

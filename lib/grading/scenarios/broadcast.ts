@@ -18,9 +18,9 @@ export const broadcastContract: Contract = {
 }
 
 export const broadcastReplySchemas: ReplySchemas = {
-  topology: { type: 'topology_ok', fields: [] },
-  broadcast: { type: 'broadcast_ok', fields: [] },
-  read: { type: 'read_ok', fields: ['messages'] },
+  topology: { type: 'topology_ok', fields: {} },
+  broadcast: { type: 'broadcast_ok', fields: {} },
+  read: { type: 'read_ok', fields: { messages: 'values' } },
 }
 
 export const broadcastWorkload: SetWorkload = {

@@ -18,7 +18,7 @@ export const periodicContract: Contract = {
 
 export const periodicReplySchemas: ReplySchemas = {
   ...baseReplySchemas,
-  configure: { type: 'configure_ok', fields: [] },
+  configure: { type: 'configure_ok', fields: {} },
 }
 
 export type TimedRequest = { at: number; node: string; body: Body }

@@ -12,11 +12,11 @@ export const versionsContract: Contract = {
 }
 
 export const versionsReplySchemas: ReplySchemas = {
-  set_mode: { type: 'set_mode_ok', fields: [] },
-  vv_write: { type: 'vv_write_ok', fields: ['vc'] },
+  set_mode: { type: 'set_mode_ok', fields: {} },
+  vv_write: { type: 'vv_write_ok', fields: { vc: 'object' } },
   vv_read: {
     type: 'vv_read_ok',
-    fields: ['values', 'conflict', 'context?'],
+    fields: { values: 'objects', conflict: 'boolean', 'context?': 'object' },
     items: { values: ['value', 'vc'] },
   },
 }

@@ -2,6 +2,7 @@ import { findPackageRoot } from '../../course/track/root.ts'
 import type { UserSession } from '../../course/workspace/learner.ts'
 import { recordAttempt } from '../../course/workspace/record.ts'
 import type { TaskSubmission } from '../../course/workspace/submission.ts'
+import { tryRefreshTypes } from '../../course/workspace/try-refresh-types.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { GradeOptions, GradeResult } from '../grade/grade.ts'
 import type { Report } from '../grade/report.ts'
@@ -38,6 +39,7 @@ export function recordGrading(
   const { report } = result
   const { date, notify } = session
   const { task, verdict, stars } = report
+  tryRefreshTypes(workspace)
   const { notice } = recordAttempt(workspace, { task, at: date(), verdict, stars, seed })
   if (notice !== undefined) notify(notice)
 }

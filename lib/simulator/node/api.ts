@@ -1,3 +1,5 @@
+import type { TaskMessages } from './task-messages.ts'
+
 /**
  * One node in the cluster.
  *
@@ -8,10 +10,14 @@
  * ```ts
  * import type { Node } from 'gossip-workbench'
  *
- * export default function (node: Node) {
- *   node.on('ping', ({ text }) => ({ type: 'ping_ok', text }))
+ * export default function (node: Node<'0.1'>) {
+ *   node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo }))
  * }
  * ```
+ *
+ * With a task number, as in `Node<'0.1'>`, your editor checks that task's requests and replies. To have it check
+ * your own messages too, add {@link MessageTypes}. Other messages aren't checked, and plain `Node` checks none.
+ * Type errors never affect grading.
  *
  * Nodes share no memory: each has its own module variables and `globalThis`, and messages are copied. They
  * communicate only through messages, which the network may delay, drop, duplicate or reorder.
@@ -20,7 +26,10 @@
  * `setTimeout`, `setInterval`, `Date`, `performance.now`, `Math.random`, `crypto.randomUUID`, `queueMicrotask`
  * and promises as usual. There is no file system, and no network access except `send` and `rpc`.
  */
-export interface Node {
+export interface Node<
+  Task extends keyof TaskMessages | (string & {}) = Untyped,
+  Own extends MessageTypes<Own> = Untyped,
+> {
   /** This node's ID, such as `"n1"`. */
   readonly id: string
 
@@ -46,8 +55,10 @@ export interface Node {
    * The workbench replies with error 10 if a request has no handler, and with error 12 if a client's request
    * has a missing field or a field of the wrong type.
    */
-  // biome-ignore lint/suspicious/noExplicitAny: body fields depend on the task
-  on(type: string, handler: (body: any, message: Message) => Reply | Promise<Reply>): void
+  on<Type extends TypeName<Task, Own>, const Returned extends HandlerResult<AnyReply<Task, Own, Type>>>(
+    type: Type,
+    handler: Handler<Task, Own, Type, Returned>,
+  ): void
 
   /**
    * Replies to a request explicitly, for example before starting slow work or later from a timer. `message` is
@@ -57,7 +68,7 @@ export interface Node {
    * node.on('ping', (body, message) => node.reply(message, { type: 'ping_ok' }))
    * ```
    */
-  reply(message: Message, body: Body): void
+  reply<Type extends string>(message: Message, body: OutgoingReply<Task, Own, Type>): void
 
   /**
    * Sends a fire-and-forget message. You aren't notified if it is lost; use `rpc` if you need a reply.
@@ -66,7 +77,7 @@ export interface Node {
    * immediately, so you can modify it afterward. A body that has `in_reply_to` counts as a reply: it goes to the
    * matching `rpc` call and never to a handler.
    */
-  send(dest: string, body: Body): void
+  send<Type extends string>(dest: string, body: OutgoingRequest<Task, Own, Type>): void
 
   /**
    * Sends a request and resolves with the body of the reply. It doesn't retry.
@@ -79,8 +90,11 @@ export interface Node {
    * const { text } = await node.rpc('n2', { type: 'ping', text: 'hi' }, { timeoutMs: 200 })
    * ```
    */
-  // biome-ignore lint/suspicious/noExplicitAny: body fields depend on the task
-  rpc(dest: string, body: Body, options?: { timeoutMs?: number }): Promise<any>
+  rpc<Type extends string>(
+    dest: string,
+    body: OutgoingRequest<Task, Own, Type>,
+    options?: { timeoutMs?: number },
+  ): Promise<PeerReply<Task, Own, Type>>
 
   /** Calls `task` every `ms` milliseconds (minimum 1) until canceled. The first call is after one interval. */
   every(ms: number, task: () => unknown): Timer
@@ -129,8 +143,7 @@ export interface Message {
   readonly src: string
   /** The recipient, which is this node. */
   readonly dest: string
-  // biome-ignore lint/suspicious/noExplicitAny: body fields depend on the task
-  readonly body: any
+  readonly body: Untyped
 }
 
 /** A handle returned by `node.every` and `node.after`. */
@@ -144,3 +157,93 @@ export interface NodeError extends Error {
   /** The Maelstrom error code. 0 means that the request timed out. */
   readonly code: number
 }
+
+/**
+ * The shape of your own message declarations. For each message type, give the fields of the `request`, the body of
+ * the `reply`, or both. For one of the task's types, `request` adds fields and `reply` is the reply to peers.
+ *
+ * ```ts
+ * type PeerMessages = {
+ *   gossip: { request: { values: number[] }; reply: { type: 'gossip_ok'; added: number } }
+ *   broadcast: { request: { hops?: number } }
+ * }
+ *
+ * export default function (node: Node<'1.3', PeerMessages>) {}
+ * ```
+ */
+export type MessageTypes<Own> = { [Type in keyof Own]: { request?: object; reply?: { type: string } } }
+
+/** This type and the ones after it compute the signatures of `Node`. You don't need to read them. */
+// biome-ignore lint/suspicious/noExplicitAny: undeclared messages may have any fields
+type Untyped = any
+type IsUntyped<T> = 0 extends 1 & T ? true : false
+type Get<T, Key, Otherwise> = Key extends keyof T ? T[Key] : Otherwise
+type Or<T, Otherwise> = [T] extends [never] ? Otherwise : T
+/** Makes hovers and errors show the fields instead of the names of these helpers. */
+type Flatten<T> = IsUntyped<T> extends true ? T : { [Field in keyof T]: T[Field] } & {}
+
+type OfTask<Task> = IsUntyped<Task> extends true ? unknown : Get<TaskMessages, Task, unknown>
+type OfLearner<Own> = IsUntyped<Own> extends true ? unknown : Own
+type Declared<Task, Own> = OfTask<Task> & OfLearner<Own>
+/** `string & {}` accepts any string without hiding the declared types from completion. */
+type TypeName<Task, Own> = (keyof Declared<Task, Own> & string) | (string & {})
+/** Gives plain `Node` simple signatures, which also work in code that is generic over the message type. */
+type IfTyped<Task, Own, Typed, Plain> = [keyof Declared<Task, Own>] extends [never] ? Plain : Typed
+
+type RequestBody<Task, Own, Type> = Type extends keyof Declared<Task, Own>
+  ? Flatten<{ type: Type; msg_id?: number } & Get<Declared<Task, Own>[Type], 'request', Untyped>>
+  : Untyped
+
+type ReplyIn<Messages, Type> = Get<Get<Messages, Type, never>, 'reply', never>
+type DeclaredReply<Task, Own, Type> = ReplyIn<OfTask<Task>, Type> | ReplyIn<OfLearner<Own>, Type>
+type AnyReply<Task, Own, Type> = Or<DeclaredReply<Task, Own, Type>, Untyped>
+type PeerReply<Task, Own, Type> = IfTyped<
+  Task,
+  Own,
+  Or<ReplyIn<OfLearner<Own>, Type>, AnyReply<Task, Own, Type>>,
+  Untyped
+>
+
+/** Bodies are copied when they are sent, so read-only arrays such as `node.peers` are fine. */
+type Outgoing<T> = IsUntyped<T> extends true ? Body : { [Field in keyof T]: AllowReadonly<T[Field]> } & {}
+type AllowReadonly<T> = T extends (infer Item)[]
+  ? Item[] extends T
+    ? readonly AllowReadonly<Item>[]
+    : ReadonlyFields<T>
+  : T extends object
+    ? ReadonlyFields<T>
+    : T
+type ReadonlyFields<T> = { readonly [Field in keyof T]: AllowReadonly<T[Field]> }
+type OutgoingRequest<Task, Own, Type> = IfTyped<
+  Task,
+  Own,
+  { type: Type } & Outgoing<RequestBody<Task, Own, Type>>,
+  Body
+>
+type OutgoingReply<Task, Own, Type> = IfTyped<
+  Task,
+  Own,
+  { type: Type } & Outgoing<
+    Or<Extract<DeclaredReply<Task, Own, keyof Declared<Task, Own>>, { type: Type }>, Untyped>
+  >,
+  Body
+>
+
+type Handler<Task, Own, Type, Returned> = IfTyped<
+  Task,
+  Own,
+  ((body: RequestBody<Task, Own, Type>, message: Message) => Returned) &
+    RejectFields<ExtraField<Awaited<Returned>, AnyReply<Task, Own, Type>>>,
+  (body: Untyped, message: Message) => Reply | Promise<Reply>
+>
+type HandlerResult<Expected> = MaybePromise<Outgoing<Expected> | ErrorBody | Exclude<Reply, Body>>
+type MaybePromise<T> = T | Promise<T>
+type ErrorBody = { type: 'error'; code: number; text?: string }
+
+/** TypeScript allows extra fields in a callback's return value, but the grader doesn't. */
+type RejectFields<Field> = [Field] extends [never] ? unknown : { unexpectedReplyField: Field }
+type ExtraField<Returned, Expected> =
+  IsUntyped<Returned | Expected> extends true
+    ? never
+    : Exclude<FieldName<Exclude<Returned, ErrorBody>>, FieldName<Expected | ErrorBody> | 'in_reply_to'>
+type FieldName<T> = T extends object ? keyof T : never

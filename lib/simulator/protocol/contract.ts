@@ -2,9 +2,12 @@ import { type Body, isRecord, type Json } from './message.ts'
 
 /**
  * The schema of a task's client requests, by message type. The runtime rejects invalid requests with error 12,
- * so handlers only see valid fields. A field name ending in `?` is optional.
+ * so handlers only see valid fields.
  */
-export type Contract = { [type: string]: { [field: string]: FieldKind } }
+export type Contract = { [type: string]: FieldKinds }
+
+/** A field name ending in `?` is optional. */
+export type FieldKinds = { [field: string]: FieldKind }
 
 export type FieldKind = keyof typeof fieldKinds
 
@@ -18,6 +21,10 @@ const fieldKinds = {
   boolean: { description: 'true or false', matches: (value) => typeof value === 'boolean' },
   integer: { description: 'a whole number', matches: Number.isInteger },
   number: { description: 'a number', matches: (value) => typeof value === 'number' },
+  'number|null': {
+    description: 'null or a number',
+    matches: (value) => value === null || typeof value === 'number',
+  },
   string: { description: 'a string', matches: isString },
   strings: { description: 'a list of strings', matches: isStringArray },
   value: { description: 'a number or a string', matches: isValue },
@@ -27,6 +34,10 @@ const fieldKinds = {
     matches: (value) => value === null || isValueArray(value),
   },
   object: { description: 'an object', matches: isRecord },
+  objects: {
+    description: 'a list of objects',
+    matches: (value) => Array.isArray(value) && value.every(isRecord),
+  },
   topology: {
     description: 'an object of lists of node ids',
     matches: (value) => isRecord(value) && Object.values(value).every(isStringArray),

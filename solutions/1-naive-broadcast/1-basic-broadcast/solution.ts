@@ -8,7 +8,7 @@ type Value = number | string
  * With n nodes and E edges, a broadcast costs 2E − (n − 1) messages: one in each direction on every edge,
  * minus one for each node that skips its sender.
  */
-export default function (node: Node) {
+export default function (node: Node<'1.1'>) {
   // A Set doesn't coerce its keys, so 1 and "1" stay distinct.
   const seen = new Set<Value>()
   let neighbors: string[] = []

@@ -10,7 +10,7 @@ type Topology = { [node: string]: string[] }
  * A value crosses each tree edge once, for n − 1 messages. Rooting a breadth-first tree at the graph's center
  * limits the hop count to twice the graph's radius.
  */
-export default function (node: Node) {
+export default function (node: Node<'1.2'>) {
   const seen = new Set<Value>()
   let treeNeighbors: string[] = []
 

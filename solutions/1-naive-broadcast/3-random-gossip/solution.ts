@@ -12,7 +12,7 @@ const fanout = 3
  * The set only grows, so its size works as a version number. A neighbor is up to date if its last confirmed
  * size equals ours. When every neighbor is up to date, the node sends nothing.
  */
-export default function (node: Node) {
+export default function (node: Node<'1.3'>) {
   const seen = new Set<Value>()
   let neighbors: string[] = []
 

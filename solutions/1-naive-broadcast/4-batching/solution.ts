@@ -10,7 +10,7 @@ type Value = number | string
  * so nothing is relayed on a complete graph. And it acks a client only after another node has the value, so
  * an acked value survives this node's crash.
  */
-export default function (node: Node) {
+export default function (node: Node<'1.4'>) {
   const seen = new Set<Value>()
   let topology: { [id: string]: string[] } = {}
   let maxBatch = 10

@@ -16,7 +16,7 @@ const sendIntervalMs = 1000
  * one batch until they are acked. A partition needs no special handling: it's just a long run of lost
  * messages.
  */
-export default function (node: Node) {
+export default function (node: Node<'1.5'>) {
   const seen = new Set<Value>()
   const links = new Map<string, Link>()
 

@@ -7,7 +7,7 @@ type Value = number | string
  * the cost at `fanout` messages per node, but delivery is probabilistic: a value can stop spreading before it
  * reaches every node.
  */
-export default function (node: Node) {
+export default function (node: Node<'2.1'>) {
   const seen = new Set<Value>()
   const stats = { received: 0, forwarded: 0, duplicates: 0 }
   let fanout = 2

@@ -5,7 +5,7 @@ import type { Node } from 'gossip-workbench'
  * probability that it misses a given peer has a closed form. In the epidemic model, every informed node
  * pushes, and the probability that any node is missed comes from a Markov chain.
  */
-export default function (node: Node) {
+export default function (node: Node<'2.2'>) {
   node.on('calc_fanout', ({ nodes, target_prob, rounds, model = 'independent' }) => {
     const missProbability = (fanout: number) =>
       model === 'epidemic'

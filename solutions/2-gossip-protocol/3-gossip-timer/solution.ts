@@ -7,7 +7,7 @@ type Value = number | string
  * eventually repairs lost messages and restarted nodes. The reply carries the values the sender is missing,
  * so a node catches up even if no peer ever picks it.
  */
-export default function (node: Node) {
+export default function (node: Node<'2.3'>) {
   const seen = new Set<Value>()
   let fanout = 2
   let timer = node.every(200, tick)
@@ -47,7 +47,7 @@ export default function (node: Node) {
     const peers = samplePeers(fanout)
     for (const peer of peers) {
       node.rpc(peer, { type: 'gossip_sync', messages: [...seen] }).then(
-        ({ messages }) => learn(messages),
+        ({ messages = [] }) => learn(messages),
         () => {}, // On a timeout, a later round retries.
       )
     }

@@ -13,7 +13,7 @@ const bucketCount = 64
  * An exchange compares root digests first. On a mismatch, it compares the bucket digests (about 1 KB) and
  * transfers only the buckets that differ, so replicas that are nearly in sync send little data.
  */
-export default function (node: Node) {
+export default function (node: Node<'2.4'>) {
   const seen = new Set<Value>()
   const rootDigest = new Digest()
   const bucketDigests = Array.from({ length: bucketCount }, () => new Digest())

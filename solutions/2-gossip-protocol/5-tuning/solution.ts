@@ -16,7 +16,7 @@ const batchDelayMs = 150
  * the hub and `fanout` − 1 random peers, and both sides fill each other's gaps. This repairs message loss and
  * partitions.
  */
-export default function (node: Node) {
+export default function (node: Node<'2.5'>) {
   const hub = node.nodeIds[0] ?? node.id
   const seen = new Set<Value>()
   const logs = new Map<string, (Value | undefined)[]>()

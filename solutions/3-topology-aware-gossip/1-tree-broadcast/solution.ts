@@ -10,7 +10,7 @@ const branchingFactor = 3
  * tree without coordinating. A tree has n − 1 edges and each value crosses each edge once, which is the
  * minimum for reaching n nodes.
  */
-export default function (node: Node) {
+export default function (node: Node<'3.1'>) {
   const seen = new Set<Value>()
   const neighbors = neighborsOf(node.nodeIds, node.id)
   let messageCount = 0

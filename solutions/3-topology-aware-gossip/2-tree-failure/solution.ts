@@ -1,6 +1,7 @@
 import type { Node } from 'gossip-workbench'
 
 type Value = number | string
+type PeerMessages = { broadcast: { request: { origin?: string } } }
 
 const ackTimeoutMs = 500
 /** How long a value's origin waits for receipts before falling back to direct delivery. */
@@ -13,7 +14,7 @@ const receiptTimeoutMs = 1000
  * So every node also sends an end-to-end receipt to the value's origin, which delivers directly to any node
  * whose receipt is missing. `check_acks` handles both timeouts.
  */
-export default function (node: Node) {
+export default function (node: Node<'3.2', PeerMessages>) {
   const tree = buildTree(node.nodeIds)
   const neighbors = tree.get(node.id) ?? []
   const seen = new Set<Value>()

@@ -13,7 +13,7 @@ const gossipIntervalMs = 200
  * IDs of its older values to a random peer, which requests any that it's missing. In a fault-free run, gossip
  * carries only IDs and every value arrives through the tree.
  */
-export default function (node: Node) {
+export default function (node: Node<'3.3'>) {
   /** Unlike an object, a Map keeps 1 and "1" distinct. */
   const known = new Map<Value, Delivery>()
   /** The origin assigns the ID, so a value that clients broadcast at two nodes can have two IDs. */

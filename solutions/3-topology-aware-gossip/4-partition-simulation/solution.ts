@@ -10,7 +10,7 @@ const syncIntervalMs = 500
  * inbound messages and `request` for outbound ones, so no handler can forget to check it. Dropped messages
  * need no retry queue: anti-entropy repairs any difference after healing.
  */
-export default function (node: Node) {
+export default function (node: Node<'3.4'>) {
   const seen = new Set<Value>()
   let blocked = new Set<string>()
   let dropped = 0

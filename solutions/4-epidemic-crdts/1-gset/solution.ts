@@ -9,7 +9,7 @@ const gossipIntervalMs = 200
  * associative and idempotent, so reordered and duplicated messages are harmless. Every round resends the full
  * state, which repairs message loss without acks.
  */
-export default function (node: Node) {
+export default function (node: Node<'4.1'>) {
   const elements = new Set<Element>()
 
   node.on('add', ({ element }) => {

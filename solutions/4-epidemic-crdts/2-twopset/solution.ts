@@ -9,7 +9,7 @@ const gossipIntervalMs = 200
  * deleting an element wouldn't work, because gossip from a stale replica would resurrect it. The trade-off is
  * that tombstones are permanent, so a removed element can never be re-added.
  */
-export default function (node: Node) {
+export default function (node: Node<'4.2'>) {
   const added = new Set<Element>()
   const removed = new Set<Element>()
 

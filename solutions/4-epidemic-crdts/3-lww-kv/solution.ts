@@ -16,7 +16,7 @@ const epsilonSeconds = 1e-6
  * keeps the maximum for each key. That operation is commutative, associative and idempotent, so periodic
  * full-state gossip is enough for the replicas to converge.
  */
-export default function (node: Node) {
+export default function (node: Node<'4.3'>) {
   const store = new Map<string, Entry>()
 
   /** Returns whether the entry won and was stored. */

@@ -11,7 +11,7 @@ type Version = { value: unknown; vc: Vector; clock: number; node: string }
  * keeps them as siblings until a client that has read them all writes again. `lww` keeps only the version
  * with the latest timestamp, and silently loses the others.
  */
-export default function (node: Node) {
+export default function (node: Node<'4.4'>) {
   let mode: 'lww' | 'vv' = 'vv'
   const store = new Map<string, Version[]>()
   // Writes per client and key. A local count is enough, because each client always writes to the same node.
@@ -25,7 +25,7 @@ export default function (node: Node) {
   }
 
   node.on('set_mode', (body) => {
-    mode = body.mode
+    mode = body.mode as typeof mode
     return { type: 'set_mode_ok' }
   })
 

@@ -14,7 +14,7 @@ const gossipIntervalMs = 250
  * new entry to three random peers. It can miss nodes, so anti-entropy guarantees convergence: each round, a
  * node compares digests with a random peer and they exchange newer entries.
  */
-export default function (node: Node) {
+export default function (node: Node<'4.5'>) {
   const store = new Map<string, Entry>()
   const latencies: number[] = []
   let writes = 0

@@ -16,7 +16,7 @@ function isNewer(entry: Entry, current: Entry): boolean {
  *
  * Membership updates piggyback on pings and acks.
  */
-export default function (node: Node) {
+export default function (node: Node<'5.1'>) {
   // Dropped nodes stay in the table as tombstones, so that a stale update can't resurrect them.
   const table = new Map<string, Entry>(
     node.nodeIds.map((id) => [id, { node: id, state: 'alive', incarnation: 0 }]),

@@ -21,7 +21,7 @@ function normalPhi(elapsedMs: number, intervals: number[]): number {
  * window of inter-arrival times per peer. φ is −log₁₀ of the probability that a live peer's heartbeat would
  * be this late, so one threshold adapts to both fast and slow networks.
  */
-export default function (node: Node) {
+export default function (node: Node<'5.2'>) {
   // Only the wall clock survives a crash, so it identifies restarts. It can also jump, so intervals use the
   // monotonic `performance.now()`.
   const generation = node.now()

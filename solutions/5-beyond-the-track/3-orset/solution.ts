@@ -13,7 +13,7 @@ const gossipIntervalMs = 200
  * If a replica has observed a dot but no longer stores it, that add was removed. So a merge keeps a dot only
  * if both replicas store it or one hasn't observed it yet.
  */
-export default function (node: Node) {
+export default function (node: Node<'5.3'>) {
   let elements = new Map<Element, Dots>()
   let seen: Dots = {}
 

@@ -10,7 +10,7 @@ const rpcTimeoutMs = 400
  * A grant carries the cumulative total given to that peer, which makes it idempotent: a duplicate changes
  * nothing, and a lost grant is safe to resend.
  */
-export default function (node: Node) {
+export default function (node: Node<'5.4'>) {
   let share = 0
   let sold = 0
   const granted = new Map<string, number>()

@@ -1,5 +1,5 @@
 import type { Node } from 'gossip-workbench'
 
-export default function (node: Node) {
+export default function (node: Node<'NUMBER'>) {
   node.on('hello', () => ({ type: 'hello_ok', node: node.id }))
 }

@@ -1,12 +1,6 @@
-import { execFile } from 'node:child_process'
-import { join } from 'node:path'
-import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { buildDeclarations } from '../../../bin/build/declarations.mjs'
-import { resolvePackageBin } from '../../../bin/build/modules.mjs'
-import { loadTrack } from '../../../lib/course/track/load.ts'
-import { createWorkspace } from '../../../lib/course/workspace/create.ts'
-import { addFiles, createTempFolder } from '../track/exercises.ts'
+import { typeCheck } from './type-check.ts'
 
 let declarations: string
 
@@ -17,11 +11,11 @@ beforeAll(async () => {
 describe('type checking in a new workspace', () => {
   it("accepts every stub and the simulator's globals, and treats each file as a module", async () => {
     const files = { 'globals.ts': usesEveryGlobal, 'a.ts': 'const seen = 1', 'b.ts': 'const seen = 2' }
-    expect(await typeCheck(files)).toBe('')
+    expect(await typeCheck(declarations, files)).toBe('')
   })
 
   it("rejects globals that the simulator doesn't provide", async () => {
-    const problems = await typeCheck({
+    const problems = await typeCheck(declarations, {
       'a.ts': "fetch('/')\nprocess.exit()\ndocument.title\nrequire('fs')\n",
     })
     for (const name of ['fetch', 'process', 'document', 'require']) {
@@ -30,23 +24,11 @@ describe('type checking in a new workspace', () => {
   })
 
   it('rejects a misspelled Node method', async () => {
-    expect(await typeCheck({ 'a.ts': misspelledMethod })).toContain(
-      "Property 'sned' does not exist on type 'Node'",
+    expect(await typeCheck(declarations, { 'a.ts': misspelledMethod })).toContain(
+      "Property 'sned' does not exist on type 'Node<",
     )
   })
 })
-
-/** Returns tsc's output for a new workspace with extra `files`. It's empty on success. */
-async function typeCheck(files: { [path: string]: string }): Promise<string> {
-  const root = createTempFolder({ 'types.d.ts': declarations })
-  const { folder } = createWorkspace(join(root, 'learner'), loadTrack(), { types: join(root, 'types.d.ts') })
-  addFiles(folder, files)
-  const argv = [resolvePackageBin('typescript', 'tsc'), '--noEmit', '-p', folder]
-  return promisify(execFile)(process.execPath, argv, { cwd: folder }).then(
-    ({ stdout }) => stdout,
-    ({ stdout }) => stdout,
-  )
-}
 
 const usesEveryGlobal = `
 import type { Node } from 'gossip-workbench'

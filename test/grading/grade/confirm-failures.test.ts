@@ -14,7 +14,14 @@ const check: Check = {
   evaluate: ({ trace }) =>
     trace.end.at > 100 ? fail({ reason: 'slow', message: 'It was slow.', steps: [] }) : holds,
 }
-const grader: Grader = { contract: {}, featuredScenario: '', scenarios: [], checks: [check], mistakes: [] }
+const grader: Grader = {
+  contract: {},
+  replySchemas: {},
+  featuredScenario: '',
+  scenarios: [],
+  checks: [check],
+  mistakes: [],
+}
 
 const createAttempt = (at: number, max: number): TimedTrace => ({
   trace: { version: 1, plan, events: [], end: { kind: 'finished', at } },

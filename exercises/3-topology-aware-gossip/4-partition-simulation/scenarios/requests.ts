@@ -19,11 +19,11 @@ export const contract: Contract = {
 
 export const replySchemas: ReplySchemas = {
   ...broadcastReplySchemas,
-  partition: { type: 'partition_ok', fields: [] },
-  heal: { type: 'heal_ok', fields: [] },
+  partition: { type: 'partition_ok', fields: {} },
+  heal: { type: 'heal_ok', fields: {} },
   partition_status: {
     type: 'partition_status_ok',
-    fields: ['blocked', 'is_partitioned', 'messages_dropped'],
+    fields: { blocked: 'strings', is_partitioned: 'boolean', messages_dropped: 'integer' },
   },
 }
 

@@ -1,3 +1,4 @@
+import type { FieldKinds } from '../../../simulator/protocol/contract.ts'
 import { type Body, isHeader, isRecord, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation, SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
@@ -12,8 +13,8 @@ import { describeLoggedError } from './logged-error.ts'
 export type ReplySchemas = { [request: string]: ReplySchema }
 type ReplySchema = {
   type: string
-  /** A trailing `?` marks an optional field. */
-  fields: string[]
+  /** `checkReplies` checks only the names, because other checks judge the values. The kinds are for the editor. */
+  fields: FieldKinds
   /** For each field that holds an array of objects, the fields of those objects. */
   items?: { [field: string]: string[] }
   /** Error codes that are also valid replies. */
@@ -116,7 +117,7 @@ function validateBody(body: Body, schema: ReplySchema): SchemaError | undefined 
     }
   const error = validateFields(
     Object.keys(body).filter((field) => !isHeader(field)),
-    schema.fields,
+    Object.keys(schema.fields),
   )
   if (error !== undefined) return error
   for (const [field, itemFields] of Object.entries(schema.items ?? {})) {
@@ -166,7 +167,9 @@ function explainNoReply(run: Run, operation: Operation, schema: ReplySchema): (S
   const cutoff = events.find((event) => event.at > at) ?? { id: events.length, at }
   const waits = findWaitChain(run, operation, cutoff)
   const [loggedError] = describeLoggedError(run.trace, operation)
-  const fields = schema.fields.filter(isRequired).map((field) => `, ${field}: …`)
+  const fields = Object.keys(schema.fields)
+    .filter(isRequired)
+    .map((field) => `, ${field}: …`)
   const advice = `${node}'s "${request.type}" handler returned nothing or was still waiting. It should promptly return { type: '${schema.type}'${fields.join('')} }.`
   return [
     originalReply &&

@@ -7,8 +7,8 @@ import { storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, read, request, simulateProgram } from '../../../support/run.ts'
 
 const schemas: ReplySchemas = {
-  broadcast: { type: 'broadcast_ok', fields: [] },
-  read: { type: 'read_ok', fields: ['messages'] },
+  broadcast: { type: 'broadcast_ok', fields: {} },
+  read: { type: 'read_ok', fields: { messages: 'values' } },
 }
 
 const check = (main: (node: Node) => void, plan: Partial<Plan> = {}) =>
@@ -34,7 +34,9 @@ describe('checkReplies passes', () => {
   })
 
   it.each([{}, { since: 3 }])('with or without an optional field: %j', (fields) => {
-    const optional = { read: { type: 'read_ok', fields: ['messages', 'since?'] } }
+    const optional: ReplySchemas = {
+      read: { type: 'read_ok', fields: { messages: 'values', 'since?': 'integer' } },
+    }
     const main = handleReads(() => ({ type: 'read_ok', messages: [], ...fields }))
     const run = simulateProgram(main, { operations: [read(100, 'n1', 'c1')] })
     expect(checkReplies(run, optional)).toEqual({ kind: 'holds' })
@@ -123,7 +125,9 @@ describe('checkReplies fails', () => {
     [[{ id: 1 }, {}], 'missing-field', {}],
   ])('when a field that should hold records is %j', (messages, reason, actual) => {
     const main = handleReads(() => ({ type: 'read_ok', messages }))
-    const records = { read: { type: 'read_ok', fields: ['messages'], items: { messages: ['id'] } } }
+    const records: ReplySchemas = {
+      read: { type: 'read_ok', fields: { messages: 'values' }, items: { messages: ['id'] } },
+    }
     const run = simulateProgram(main, { operations: [read(100, 'n1', 'c1')] })
     expect(checkReplies(run, records)).toMatchObject({ reason, actual })
   })

@@ -29,7 +29,7 @@ describe('findWaitChain', () => {
   it('follows nested RPCs to explain a timeout', () => {
     const { run, waits } = simulateWaits({ n1: 'n2', n2: 'n3' }, { n2: 1500, n3: 1400 })
     expect(waits).toEqual({ nodes: ['n1', 'n2', 'n3'], end: 'open' })
-    const { steps } = expectFailure(checkReplies(run, { go: { type: 'go_ok', fields: [] } }))
+    const { steps } = expectFailure(checkReplies(run, { go: { type: 'go_ok', fields: {} } }))
     expect(steps[1]).toMatchObject({ link: { from: 'n1', to: 'n2' }, isCause: true })
   })
 

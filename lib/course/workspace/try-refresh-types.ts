@@ -1,0 +1,14 @@
+import { join } from 'node:path'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { findPackageRoot } from '../track/root.ts'
+import { refreshTypes } from './create.ts'
+import type { Workspace } from './workspace.ts'
+
+/** Brings the type declarations up to this release. Only the editor reads them, so a failed write is ignored. */
+export function tryRefreshTypes(workspace: Workspace): void {
+  try {
+    refreshTypes(workspace, join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts'))
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+  }
+}
