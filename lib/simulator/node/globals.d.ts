@@ -8,6 +8,8 @@ declare global {
     ms?: number,
     ...args: Args
   ): number
+  /** Calls `task` once after `ms` simulated milliseconds. Accepts a promise's `resolve` function. */
+  function setTimeout(task: (value: undefined) => unknown, ms?: number): number
   function clearTimeout(timer: number | undefined): void
 
   /** Calls `task` every `ms` simulated milliseconds (minimum 1). Returns an ID for `clearInterval`. */

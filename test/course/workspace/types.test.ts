@@ -36,6 +36,7 @@ import type { Node } from 'gossip-workbench'
 export default function (node: Node) {
   const timeout: number = setTimeout((peer: string) => node.send(peer, { type: 'hello' }), 10, 'n2')
   const interval: number = setInterval(() => {}, 10)
+  void new Promise((resolve) => setTimeout(resolve, 10))
   clearTimeout(timeout)
   clearInterval(interval)
   queueMicrotask(() => console.log('soon', performance.now().toFixed(), Date.now(), Math.random()))
