@@ -49,5 +49,7 @@ function copyProgram(workspace: Workspace, from: Task, to: Task): string {
     )
   const source = taskFilePath(workspace, from)
   const folder = dirname(taskFilePath({ folder: resolveLinks(workspace.folder) }, to))
-  return rebaseImports(readFileSync(source, 'utf8'), getImportBase(source), resolveLinks(folder))
+  const text = rebaseImports(readFileSync(source, 'utf8'), getImportBase(source), resolveLinks(folder))
+  // The type argument selects the task's message types, as in `Node<'1.1'>`.
+  return text.replace(/(\bNode<\s*['"])\d+\.\d+/g, (_, prefix) => prefix + to.number)
 }
