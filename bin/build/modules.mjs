@@ -50,6 +50,10 @@ export function createRealmPlugins() {
 export const realmSources = new Map([
   ['virtual:realm', () => bundleForRealm('lib/runtime/sandbox/realm/main.ts', '__realm')],
   ['virtual:node-js', () => bundleForRealm('lib/runtime/sandbox/node-js/main.ts', '__nodeJs')],
+  [
+    'virtual:inspector',
+    () => bundleForRealm('node_modules/node-inspect-extracted/dist/inspect.js', '__inspector'),
+  ],
 ])
 
 /**

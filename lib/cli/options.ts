@@ -98,6 +98,7 @@ const specs = {
     help: 'hint level; higher levels reveal more',
     integer: { min: 1, max: 99 },
   },
+  logs: { flags: '--logs', help: "print your program's console output", conflicts: ['json', 'reporter'] },
   logStderr: { flags: '--log-stderr', help: 'print the first lines that nodes wrote to stderr' },
   loss: { flags: '--loss <p>', help: 'probability of dropping a message', probability: true },
   map: { flags: '--map <csv>', help: '"learner,task,file" rows for files that can\'t be identified by name' },

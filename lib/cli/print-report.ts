@@ -9,12 +9,13 @@ import type { CliOptions } from './options.ts'
 export async function printReport(
   report: Report,
   trace: Trace | undefined,
-  { file: fileArg, verbose }: Pick<CliOptions, 'file' | 'verbose'>,
+  { file: fileArg, verbose, logs }: Pick<CliOptions, 'file' | 'verbose' | 'logs'>,
   { style, cwd, print }: CliContext,
   charts: string[] = [],
 ): Promise<void> {
   const { renderReport } = await import('../ui/text/report/report-text.ts')
   const { renderBriefReport, renderNextStep } = await import('../ui/text/report/brief-report.ts')
+  if (logs && trace) print(...(await import('../ui/text/logs.ts')).renderLogs(report.task, trace, style), '')
   const render = verbose ? renderReport : renderBriefReport
   print(...render(report, { ...style, base: cwd, fileArg }))
   if (!verbose && report.verdict !== 'passed') return

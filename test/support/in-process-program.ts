@@ -1,3 +1,4 @@
+import { format } from 'node:util'
 import { describeError, getStack } from '../../lib/runtime/sandbox/realm/errors.ts'
 import { createReplyCache } from '../../lib/runtime/sandbox/realm/reply-cache.ts'
 import type { NodeHost, NodeProgram, ProgramInstance } from '../../lib/simulator/cluster/program.ts'
@@ -47,6 +48,7 @@ function createInstance(main: ProgramMain, host: NodeHost): ProgramInstance {
 function createPort(host: NodeHost): NodePort {
   return {
     id: host.id,
+    print: (...parts) => host.log(format(...parts)),
     nodeIds: [...host.nodeIds],
     send(dest, body, msgId, inReplyTo) {
       const copied = copyBody(body, host.maxMessageBytes)

@@ -1,3 +1,4 @@
+import { format } from 'node:util'
 import { describeError } from '../../lib/runtime/sandbox/realm/errors.ts'
 import { EventQueue } from '../../lib/simulator/cluster/event-queue.ts'
 import type { NodePort } from '../../lib/simulator/node/port.ts'
@@ -40,6 +41,7 @@ export function createNodeHarness(
     now: () => queue.now,
     random: () => 0.5,
     log: (text) => logs.push(text),
+    print: (...parts) => logs.push(format(...parts)),
     fail: (error, during) => failures.push({ error: describeError(error), during }),
     dropMessage: (reason) => rejections.push(reason),
   }

@@ -1,4 +1,5 @@
 import { Console } from 'node:console'
+import * as crypto from 'node:crypto'
 import { basename } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
@@ -8,6 +9,7 @@ import { resolveSubmission } from '../../course/workspace/submission.ts'
 import { loadGrader } from '../../grading/grade/load-grader.ts'
 import { StandaloneNode } from '../../runtime/process/standalone-node.ts'
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
+import type { ProgramFactory } from '../../runtime/sandbox/realm/bridge.ts'
 import { resolveDefaultExport } from '../../runtime/sandbox/realm/default-export.ts'
 import { describeError, getStack } from '../../runtime/sandbox/realm/errors.ts'
 import { compileScript, nodeJsHeader } from '../../runtime/sandbox/script.ts'
@@ -40,7 +42,9 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
     process.on('uncaughtException', (error) => fail(error)).on('unhandledRejection', (error) => fail(error))
     let main: ReturnType<typeof resolveDefaultExport>
     try {
-      main = resolveDefaultExport((compileScript(bundle.code).runInThisContext() as () => unknown)())
+      main = resolveDefaultExport(
+        (compileScript(bundle.code).runInThisContext() as ProgramFactory)(() => crypto),
+      )
     } catch (error) {
       fail(error, 'starting')
       return

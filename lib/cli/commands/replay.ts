@@ -1,4 +1,5 @@
 import { isPassed } from '../../grading/submission/grade-submission.ts'
+import { renderLogs } from '../../ui/text/logs.ts'
 import { buildNetworkView } from '../../ui/text/network/network.ts'
 import { renderFinalState } from '../../ui/text/propagation/render.ts'
 import { renderReport } from '../../ui/text/report/report-text.ts'
@@ -8,6 +9,7 @@ import { resolveRun } from '../resolve-run.ts'
 export async function run(invocation: Invocation): Promise<number> {
   const { options, context } = invocation
   const { report, featuredRun } = await (await resolveRun(invocation)).rerun()
+  if (options.logs && featuredRun) context.print(...renderLogs(report.task, featuredRun, context.style), '')
   const finalState = featuredRun ? renderFinalState(buildNetworkView(featuredRun), context.style) : []
   if (finalState.length > 0) context.print(...finalState, '')
   context.print(...renderReport(report, { ...context.style, base: context.cwd, fileArg: options.file }))

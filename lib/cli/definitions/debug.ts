@@ -11,7 +11,7 @@ export const debugCommands: CliCommand[] = [
     },
     description:
       "Replays a saved run with your current program, checks the result, and shows how the values propagated. An unchanged program produces exactly the same events. If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID.",
-    options: ['file'],
+    options: ['file', 'logs'],
     load: () => import('../commands/replay.ts'),
   },
   {

@@ -52,7 +52,7 @@ export const learnCommands: CliCommand[] = [
     },
     description:
       "Runs your program on simulated clusters in all of the task's scenarios, and explains the first failure. With --watch, it regrades on every save, starting with the run that failed. Exits with code 0 if the program passes and 1 if it fails.",
-    options: ['all', 'file', 'bin', 'seed', 'watch', 'verbose', 'json', 'reporter'],
+    options: ['all', 'file', 'bin', 'seed', 'watch', 'verbose', 'logs', 'json', 'reporter'],
     runsPrograms: true,
     load: () => import('../commands/grade.ts'),
   },

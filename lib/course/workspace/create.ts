@@ -4,6 +4,7 @@ import { localizeCommands } from '../launcher.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './ensure-folder.ts'
+import { nodeCryptoTypes } from './node-crypto-types.ts'
 import { readme } from './readme.ts'
 import { statePath, taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
@@ -24,7 +25,8 @@ export function createWorkspace(folder: string, track: Track, source: WorkspaceS
  * files. Returns the added paths.
  */
 export function ensureWorkspace(workspace: Workspace, track: Track, { types }: WorkspaceSource): string[] {
-  refreshTypes(workspace, types)
+  refreshTypes(workspace, 'gossip-workbench.d.ts', readFileSync(types, 'utf8'))
+  refreshTypes(workspace, 'node-crypto.d.ts', nodeCryptoTypes)
   const files = [
     { path: join(workspace.folder, 'tsconfig.json'), text: () => tsconfig },
     { path: join(workspace.folder, 'README.md'), text: () => localizeCommands(readme) },
@@ -39,9 +41,8 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
   return missing.map(({ path }) => path)
 }
 
-function refreshTypes(workspace: Workspace, source: string): void {
-  const path = statePath(workspace, 'types', 'gossip-workbench.d.ts')
-  const text = readFileSync(source, 'utf8')
+function refreshTypes(workspace: Workspace, name: string, text: string): void {
+  const path = statePath(workspace, 'types', name)
   if (withDiskErrors(path, () => existsSync(path) && readFileSync(path, 'utf8') === text)) return
   writeFileAtomic(workspace, path, text, { durable: false })
 }
@@ -61,7 +62,7 @@ const tsconfig = `{
     "checkJs": false,
     "paths": { "gossip-workbench": ["./.workbench/types/gossip-workbench.d.ts"] }
   },
-  "include": ["**/*", ".workbench/types/gossip-workbench.d.ts"]
+  "include": ["**/*", ".workbench/types/*.d.ts"]
 }
 `
 

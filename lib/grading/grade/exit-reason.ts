@@ -25,7 +25,8 @@ export function getExitReason(end: RunEnd, file: string, { isRealTime = false } 
     case 'threw':
       return {
         verdict: 'threw',
-        problem: `${location}: ${end.error.replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}`.trimEnd(),
+        problem:
+          `${location}: ${end.error.replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}${end.error.startsWith('EvalError: Code generation') ? evalHint : ''}`.trimEnd(),
       }
     case 'stuck':
       return {
@@ -44,6 +45,9 @@ export function getExitReason(end: RunEnd, file: string, { isRealTime = false } 
       }
   }
 }
+
+const evalHint =
+  " The sandbox blocks `eval` and `new Function`, even inside packages (lodash's `template` uses them). Use a plain function instead."
 
 const busyGoroutineHint =
   ' In the simulator, a goroutine that busy-waits blocks all the others: add a time.Sleep, or build the program and pass the binary with --bin.'

@@ -1,3 +1,4 @@
+import { format } from 'node:util'
 import type { Node } from '../../simulator/node/api.ts'
 import type { NodePort } from '../../simulator/node/port.ts'
 import { createRuntime, type NodeRuntime } from '../../simulator/node/runtime.ts'
@@ -53,6 +54,7 @@ export class StandaloneNode {
       now,
       random,
       log,
+      print: (...parts) => log(format(...parts)),
       fail,
       send: (dest, body, msgId, inReplyTo) => {
         const copied = copyBody(body, defaultCaps.messageBytes)

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module'
 import path from 'node:path'
 import type { Message as BuildMessage, BuildOptions, Plugin } from 'esbuild'
 import { builtInModuleNames } from './node-js/names.ts'
-import { createNodeJsBuildOptions, mayReadStdin } from './node-js-build.ts'
+import { createNodeJsBuildOptions, mayReadStdin, shimModules } from './node-js-build.ts'
 import { compileScript, nodeJsHeader } from './script.ts'
 import { programScriptName } from './script-names.ts'
 import {
@@ -25,7 +25,14 @@ export async function bundleProgram(file: string, confinement?: Plugin): Promise
   if (file.endsWith('.go')) return (await import('./go/build.ts')).buildGo(file)
   const bundled = await bundleWith(
     file,
-    { entryPoints: [file], format: 'iife', globalName: '__program' },
+    {
+      entryPoints: [file],
+      format: 'iife',
+      globalName: '__program',
+      plugins: [shimModules(['crypto'])],
+      // Without `global`, packages such as lodash find the global object by evaluating a string, which is blocked.
+      define: { global: 'globalThis' },
+    },
     confinement,
   )
   if (bundled.kind === 'built' && !mayReadStdin(bundled.bundle.code)) return bundled
@@ -182,5 +189,5 @@ async function createBuildError(
 function describeUnresolvedImport(name: string): string {
   return /^(\.|\/(?!\/))/.test(name)
     ? `the file "${name}" was not found`
-    : `"${name}" isn't available in the sandbox. Nodes can use messages, timers, a clock and random numbers, but not the file system, the network or Node.js packages`
+    : `"${name}" isn't available in the sandbox. Nodes can use messages, timers, a clock, random numbers and node:crypto's createHash, but not the file system, the network or other Node.js modules`
 }

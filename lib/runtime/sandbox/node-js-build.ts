@@ -19,22 +19,20 @@ export function createNodeJsBuildOptions(file: string): BuildOptions {
     format: 'esm',
     conditions: ['node'],
     define: { 'require.main': 'module', 'import.meta': '__meta' },
-    plugins: [shimBuiltIns],
+    plugins: [shimModules(builtInModuleNames)],
   }
 }
 
-const shimBuiltIns: Plugin = {
+/** Resolves the Node.js modules in `names` to calls of `__builtIn`. */
+export const shimModules = (names: string[]): Plugin => ({
   name: 'shim-built-ins',
   setup(build) {
-    build.onResolve(
-      { filter: new RegExp(`^(node:)?(${builtInModuleNames.join('|')})$`) },
-      ({ path: name }) => ({
-        path: name.replace('node:', ''),
-        namespace: 'node-js',
-      }),
-    )
+    build.onResolve({ filter: new RegExp(`^(node:)?(${names.join('|')})$`) }, ({ path: name }) => ({
+      path: name.replace('node:', ''),
+      namespace: 'node-js',
+    }))
     build.onLoad({ filter: /.*/, namespace: 'node-js' }, ({ path: name }) => ({
       contents: `module.exports = __builtIn(${JSON.stringify(name)})`,
     }))
   },
-}
+})

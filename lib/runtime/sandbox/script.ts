@@ -13,6 +13,6 @@ export function compileScript(code: string): vm.Script {
   // `lineOffset` cancels the wrapper's extra line, so that the source map still matches.
   const wrapped = code.startsWith(nodeJsHeader)
     ? `(({ ${injectedGlobalNames.join(', ')} }) => (async () => { ${code}\n})())`
-    : `(function () { "use strict";\n${code}\nreturn __program })`
+    : `(function (__builtIn) { "use strict";\n${code}\nreturn __program })`
   return new vm.Script(wrapped, { filename: programScriptName, lineOffset: -1 })
 }

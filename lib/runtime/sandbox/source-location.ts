@@ -30,10 +30,14 @@ export type BuildError = {
   unresolvedImport?: string
 }
 
+/** Every log has a frame to locate, and decoding a source map is slow. */
+const decodedMaps = new WeakMap<Bundle, SourceMap>()
+
 /** The stack frames in the learner's files, innermost first. */
 export function parseStackLocations(stack: string, bundle: Bundle): SourceLocation[] {
   if (isGoProgram(bundle.code)) return parseGoStack(stack, bundle)
-  const map = new SourceMap(bundle.sourceMap)
+  const map = decodedMaps.get(bundle) ?? new SourceMap(bundle.sourceMap)
+  decodedMaps.set(bundle, map)
   const frame = new RegExp(`(?:at (?:async )?([^()]*?) \\()?${programScriptName}:(\\d+):(\\d+)`)
   const locations: SourceLocation[] = []
   for (const line of stack.split('\n')) {
@@ -75,10 +79,13 @@ export function resolveStack(rawStack: string, bundle: Bundle): ExitSite {
   const frames = parseStackLocations(rawStack, bundle)
   if (frames[0] === undefined) return { stack: '' }
   const { file, line, column } = frames[0]
-  const stack = frames
-    .map((frame) => (frame.name ? `${frame.name} (${formatLocation(frame)})` : formatLocation(frame)))
-    .join('\n')
+  const stack = frames.map(formatFrame).join('\n')
   return { stack, location: { file: path.basename(file), line, column } }
+}
+
+/** "gossip (program.ts:12:5)" */
+export function formatFrame(frame: SourceLocation): string {
+  return frame.name ? `${frame.name} (${formatLocation(frame)})` : formatLocation(frame)
 }
 
 /** "program.ts:12:5" */

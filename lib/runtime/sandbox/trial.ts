@@ -3,6 +3,7 @@ import { type ExitSite, type RunEnd, unhandledRejectionLabel } from '../../simul
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { type AttemptOptions, type AttemptResult, maxResidentBytes, runAttempt } from './attempt.ts'
+import { locateLogs } from './console/locate-logs.ts'
 import type { RunnerStep, WatchMode } from './ipc.ts'
 import { memoryLimitBytes, memoryLimitMb } from './limits.ts'
 import type { RunnerProcess } from './runner-process.ts'
@@ -57,6 +58,7 @@ async function resolveAttempt(
   const { bundle, plan } = options
   const finish = (end: RunEnd, { events }: AttemptResult = attempt, keepRunner = false): TrialResult => {
     if (!keepRunner) runner.kill()
+    locateLogs(events, bundle)
     return { trace: { version: 1, plan, events, end }, runner: keepRunner ? runner : undefined }
   }
   switch (attempt.kind) {

@@ -9,3 +9,9 @@ declare module 'virtual:node-js' {
   const source: string
   export default source
 }
+
+/** The bundled source of node-inspect-extracted, supplied by the build. */
+declare module 'virtual:inspector' {
+  const source: string
+  export default source
+}

@@ -22,6 +22,10 @@ export class ResourceBudget {
     return this.#caps.messageBytes
   }
 
+  get keepsLogs(): boolean {
+    return this.#logLines < this.#caps.logLines
+  }
+
   countEvent(): ExceededCap | undefined {
     return checkCap('events', ++this.#events, this.#caps.events)
   }

@@ -18,7 +18,8 @@ export type SimContext = {
   onSend(node: SimNode, dest: string, body: Body, size: number): void
   onOversizedMessage(node: SimNode): void
   onTimerSet(node: SimNode, timer: number, incarnation: number, at: Micros): void
-  onLog(node: SimNode, text: string, level?: 'error'): void
+  onLog(node: SimNode, text: string, level?: 'error', frame?: string): void
+  keepsLogs(): boolean
   onError(node: SimNode, failure: UncaughtError): void
   onDrop(reason: 'filter' | 'unhandled'): void
   onInvalidProgram(problem: string): void
@@ -171,9 +172,10 @@ export class SimNode {
       now: clock,
       uptime: () => toMs(context.now() - startedAt),
       random,
-      log: (text, level) => {
-        if (!this.#observing) context.onLog(this, text, level)
+      log: (text, level, frame) => {
+        if (!this.#observing) context.onLog(this, text, level, frame)
       },
+      keepsLogs: () => !this.#observing && context.keepsLogs(),
       fail: (failure) => context.onError(this, failure),
       dropMessage: (reason) => context.onDrop(reason),
     }

@@ -19,7 +19,10 @@ export type NodeHost = {
   /** Monotonic time since the node started. */
   uptime(): number
   random(): number
-  log(text: string, level?: 'error'): void
+  /** `frame` is the caller's position in the bundle. */
+  log(text: string, level?: 'error', frame?: string): void
+  /** False if the next log would be discarded, so formatting it would be wasted. */
+  keepsLogs(): boolean
   fail(failure: UncaughtError): void
   dropMessage(reason: 'filter' | 'unhandled'): void
 }

@@ -202,7 +202,11 @@ export class Simulation implements SimContext {
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
 
-  onLog(node: SimNode, text: string, level?: 'error'): void {
+  keepsLogs(): boolean {
+    return this.#budget.keepsLogs
+  }
+
+  onLog(node: SimNode, text: string, level?: 'error', frame?: string): void {
     const { kept, exceeded } = this.#budget.countLogLine()
     if (kept)
       this.#record({
@@ -210,6 +214,7 @@ export class Simulation implements SimContext {
         node: node.id,
         text,
         ...(level && { level }),
+        ...(frame !== undefined && { frame }),
         ...toCauseField(node.cause?.resolveId()),
       })
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)

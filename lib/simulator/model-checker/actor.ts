@@ -41,6 +41,7 @@ export class Actor {
           'timer cap exceeded',
         ),
       onLog() {},
+      keepsLogs: () => false,
       onDrop() {},
       onError: (_node, { during, error }) => fail(`threw in ${during}: ${error}`),
       onInvalidProgram: fail,

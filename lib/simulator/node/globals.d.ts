@@ -24,7 +24,7 @@ declare global {
   /** Returns a deep copy of `value`. */
   function structuredClone<T>(value: T): T
 
-  /** Every method writes a line to this node's log, like `node.log`. */
+  /** Works as in Node.js, and writes to this node's log. See it with `--logs` or in the Logs tab. */
   var console: {
     log(...parts: unknown[]): void
     info(...parts: unknown[]): void
@@ -32,6 +32,18 @@ declare global {
     warn(...parts: unknown[]): void
     error(...parts: unknown[]): void
     trace(...parts: unknown[]): void
+    dir(value: unknown, options?: { depth?: number | null; [option: string]: unknown }): void
+    table(data: unknown, columns?: readonly string[]): void
+    assert(condition?: unknown, ...parts: unknown[]): void
+    group(...parts: unknown[]): void
+    groupCollapsed(...parts: unknown[]): void
+    groupEnd(): void
+    count(label?: string): void
+    countReset(label?: string): void
+    /** Starts a timer that measures simulated time. */
+    time(label?: string): void
+    timeLog(label?: string, ...parts: unknown[]): void
+    timeEnd(label?: string): void
   }
 
   var performance: {

@@ -12,6 +12,8 @@ export type NodePort = {
   /** The node's wall-clock time since the Unix epoch. */
   now(): number
   random(): number
+  /** Formats `parts` as `console.log` does, and logs the result. */
+  print(...parts: unknown[]): void
   log(text: string, level?: 'error'): void
   /** Reports an uncaught error. The stack of `registeredAt` shows where the handler was registered. */
   fail(error: unknown, activity: string, registeredAt?: Error): void

@@ -49,9 +49,7 @@ export function createRuntime(port: NodePort): NodeRuntime {
     // The program may have modified the request. `x - x` is 0 only for finite numbers.
     if (typeof msg_id !== 'number' || msg_id - msg_id !== 0) throw new TypeError(describeInvalidMsgId(msg_id))
     if (typeof body !== 'object' || body === null)
-      throw new TypeError(
-        `a reply must be an object with a type, but got ${typeof body}: ${formatValue(body)}`,
-      )
+      throw new TypeError(`a reply must be an object with a type, but got ${typeof body}: ${String(body)}`)
     markReplied(message)
     if (!(msg_id < 0)) port.send(message.src, body, undefined, msg_id)
     else if (msg_id <= firstQueryId) onQueryReply?.(firstQueryId - msg_id, body)
@@ -154,12 +152,7 @@ export function createRuntime(port: NodePort): NodeRuntime {
     },
     now: port.now,
     random: port.random,
-    log(...parts) {
-      let text = ''
-      for (let index = 0; index < parts.length; index++)
-        text += (index === 0 ? '' : ' ') + formatValue(parts[index])
-      port.log(text)
-    },
+    log: port.print,
     error: (code, text) => createNodeError(code, text ?? `error ${code}`, port.skipStackTraces),
   }
 
@@ -198,24 +191,12 @@ function without(ids: string[], id: string): string[] {
 }
 
 // Captured before the learner's code can replace them.
-const stringify = JSON.stringify
 const ErrorConstructor = Error
 const { hasOwn } = Object
 
 /** Ignores inherited IDs, in case the program has polluted `Object.prototype`. */
 function getOwnId(body: Body, field: 'msg_id' | 'in_reply_to'): number | undefined {
   return hasOwn(body, field) ? body[field] : undefined
-}
-
-/** Never throws, so that logging can't crash the program. */
-function formatValue(value: unknown): string {
-  if (typeof value === 'string') return value
-  try {
-    if (value instanceof Error) return `${value.name}: ${value.message}`
-    return stringify(value) ?? `${value as string}`
-  } catch {
-    return '(unprintable value)'
-  }
 }
 
 function describeInvalidMsgId(msgId: unknown): string {

@@ -1,18 +1,29 @@
+import { formatLogLocation } from '../text/logs.ts'
 import type { NetworkView } from '../text/network/network.ts'
 import type { RenderOptions } from '../text/render-options.ts'
 import { renderTimeCell, timeWidth } from '../text/space-time/row.ts'
 import { padEnd, sanitize, truncate, wrapPlain } from '../text/text.ts'
 import { getHighlightStart, type RunViewerState } from './state.ts'
 
-type LogRow = { at: number; node: string; trigger: string; text: string; isContinuation: boolean }
+type LogRow = {
+  at: number
+  node: string
+  location: string
+  trigger: string
+  text: string
+  isContinuation: boolean
+}
 
 const nodeWidth = 6
 
-/** A narrow pane omits the trigger column. */
+/** A narrow pane omits the trigger column, and shows the line number without the file name. */
 const getTriggerWidth = (width: number) => (width < 60 ? 0 : 21)
+const getLocationWidth = (width: number) => (width < 100 ? 5 : 26)
+const getPrefixWidth = (width: number) =>
+  timeWidth + nodeWidth + getLocationWidth(width) + getTriggerWidth(width)
 
 export function layoutLogRows({ trace, index }: NetworkView, width: number): LogRow[] {
-  const textWidth = width - timeWidth - nodeWidth - getTriggerWidth(width)
+  const textWidth = width - getPrefixWidth(width)
   return trace.events.flatMap((event) => {
     if (event.kind !== 'log') return []
     const cause = trace.events[event.cause ?? -1]
@@ -20,9 +31,12 @@ export function layoutLogRows({ trace, index }: NetworkView, width: number): Log
       cause?.kind === 'deliver'
         ? `${index.sent[cause.message]?.event.body.type} from ${cause.src}`
         : (cause?.kind ?? '')
+    const fullLocation = formatLogLocation(event)
+    const location = fullLocation.length < getLocationWidth(width) ? fullLocation : `${event.location?.line}`
     return wrapPlain(sanitize(event.text), textWidth).map((text, line) => ({
       at: event.at,
       node: event.node,
+      location,
       trigger,
       text,
       isContinuation: line > 0,
@@ -34,6 +48,7 @@ export function renderLogHeader(style: RenderOptions): string {
   const columns = [
     '    time'.padEnd(timeWidth),
     'node'.padEnd(nodeWidth),
+    'line'.padEnd(getLocationWidth(style.width)),
     renderTriggerCell('while handling', style),
     'output',
   ]
@@ -48,16 +63,16 @@ function renderTriggerCell(trigger: string, { width, symbols }: RenderOptions): 
 
 /** Marks new entries and dims those that are ahead of the clock. */
 export function renderLogRow(
-  { at, node, trigger, text, isContinuation }: LogRow,
+  { at, node, location, trigger, text, isContinuation }: LogRow,
   viewer: RunViewerState,
   style: RenderOptions,
 ): string {
   const { paint, symbols } = style
   const isNew = getHighlightStart(viewer) < at && at <= viewer.at
   const prefix = isContinuation
-    ? ' '.repeat(timeWidth + nodeWidth + getTriggerWidth(style.width))
+    ? ' '.repeat(getPrefixWidth(style.width))
     : renderTimeCell(at, isNew ? paint('fresh', symbols.pointer) : '', style) +
       paint(node === viewer.node ? 'title' : 'accent', node.padEnd(nodeWidth)) +
-      paint('quiet', renderTriggerCell(trigger, style))
+      paint('quiet', padEnd(location, getLocationWidth(style.width)) + renderTriggerCell(trigger, style))
   return prefix + (at > viewer.at ? paint('quiet', text) : text)
 }

@@ -49,6 +49,7 @@ async function typeCheck(files: { [path: string]: string }): Promise<string> {
 }
 
 const usesEveryGlobal = `
+import { createHash } from 'node:crypto'
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -62,6 +63,7 @@ export default function (node: Node) {
   const bytes: Uint8Array = new TextEncoder().encode(id)
   const text: string = new TextDecoder().decode(bytes)
   for (const write of [console.log, console.info, console.debug, console.warn, console.error]) write(text, copy)
+  console.table([createHash('sha256').update(text).digest('hex').length, createHash('md5').digest().readUInt32BE(0)])
   globalThis.console.log(globalThis.performance.now())
 }
 `

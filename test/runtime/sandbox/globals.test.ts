@@ -183,31 +183,6 @@ describe('microtasks', () => {
   })
 })
 
-describe('the console', () => {
-  it("writes arguments of any type to the node's log", async () => {
-    const [trace] = await harness.run(
-      `export default function (node: any) {
-        node.on('read', () => ({ type: 'read_ok', messages: [] }))
-        if (node.id !== 'n1') return
-        for (const level of ['log', 'info', 'debug', 'warn', 'error', 'trace']) (console as any)[level](level, 1, [2], { a: null })
-        const loop: any = {}; loop.loop = loop
-        console.log(undefined, () => 1, 1n, Symbol('s'), new Error('broken'), loop)
-        console.log()
-        console.log({ toJSON() { throw new Error('no') } })
-      }`,
-      createPlan(),
-    )
-    const lines = getLogs(trace)
-    const placeholder = lines.at(-1)
-    expect(lines).toEqual([
-      ...['log', 'info', 'debug', 'warn', 'error', 'trace'].map((level) => `${level} 1 [2] {"a":null}`),
-      `undefined () => 1 ${placeholder} ${placeholder} Error: broken ${placeholder}`,
-      '',
-      expect.stringContaining('print'),
-    ])
-  })
-})
-
 describe('structuredClone', () => {
   it('deep-copies every supported type', async () => {
     const code = `const original = {

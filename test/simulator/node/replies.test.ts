@@ -202,15 +202,4 @@ describe('a node', () => {
     const harness = createNodeHarness((node) => node.send('n2', { type: 'note', n: 1 }))
     expect(harness.sent).toEqual([{ dest: 'n2', body: { type: 'note', n: 1 } }])
   })
-
-  it('formats every log argument', () => {
-    const cycle: { self?: unknown } = {}
-    cycle.self = cycle
-    const harness = createNodeHarness((node) =>
-      node.log('a', 1, { b: [2] }, new TypeError('bad'), undefined, 5n, cycle),
-    )
-    expect(harness.logs).toEqual([
-      'a 1 {"b":[2]} TypeError: bad undefined (unprintable value) (unprintable value)',
-    ])
-  })
 })

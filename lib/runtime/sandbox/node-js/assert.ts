@@ -1,46 +1,42 @@
-import { inspect } from './inspect.ts'
+import type { Inspector } from '../console/inspector.ts'
 
 class AssertionError extends Error {
   override readonly name = 'AssertionError'
 }
 
-function check(condition: unknown, message: unknown, defaultMessage: string): void {
+function check(condition: unknown, message: unknown, describe: () => string): void {
   if (condition) return
-  throw message instanceof Error
-    ? message
-    : new AssertionError((message as string | undefined) ?? defaultMessage)
+  throw message instanceof Error ? message : new AssertionError((message as string | undefined) ?? describe())
 }
 
-/** Approximates deep equality by comparing `inspect` output. */
-const isDeepEqual = (actual: unknown, expected: unknown) =>
-  inspect(actual, maxDepth) === inspect(expected, maxDepth)
-const maxDepth = 100
-const describeMismatch = (actual: unknown, expected: unknown) =>
-  `expected ${inspect(expected)}, got ${inspect(actual)}`
-const describeMatch = (actual: unknown) => `expected a value other than ${inspect(actual)}`
-
-const ok = (value: unknown, message?: unknown) => check(value, message, `${inspect(value)} is not true`)
-const equal = (actual: unknown, expected: unknown, message?: unknown) =>
-  check(Object.is(actual, expected), message, describeMismatch(actual, expected))
-const notEqual = (actual: unknown, expected: unknown, message?: unknown) =>
-  check(!Object.is(actual, expected), message, describeMatch(actual))
-const deepEqual = (actual: unknown, expected: unknown, message?: unknown) =>
-  check(isDeepEqual(actual, expected), message, describeMismatch(actual, expected))
-const notDeepEqual = (actual: unknown, expected: unknown, message?: unknown) =>
-  check(!isDeepEqual(actual, expected), message, describeMatch(actual))
+const showEverything = { depth: null, maxArrayLength: null, maxStringLength: null, sorted: true }
 
 /** Node's `assert`, which is always strict here. */
-export const assert = Object.assign((value: unknown, message?: unknown) => ok(value, message), {
-  ok,
-  equal,
-  notEqual,
-  deepEqual,
-  notDeepEqual,
-  AssertionError,
-  strictEqual: equal,
-  notStrictEqual: notEqual,
-  deepStrictEqual: deepEqual,
-  notDeepStrictEqual: notDeepEqual,
-  fail: (message?: unknown) => check(false, message, 'failed'),
-})
-Object.assign(assert, { strict: assert })
+export function createAssert(getInspector: () => Inspector): object {
+  const inspect = (value: unknown, options = {}) => getInspector().inspect(value, options)
+  /** Approximates deep equality by comparing `inspect` output. */
+  const isDeepEqual = (actual: unknown, expected: unknown) =>
+    inspect(actual, showEverything) === inspect(expected, showEverything)
+  const expectSame =
+    (isSame: typeof isDeepEqual) => (actual: unknown, expected: unknown, message?: unknown) =>
+      check(isSame(actual, expected), message, () => `expected ${inspect(expected)}, got ${inspect(actual)}`)
+  const expectDifferent =
+    (isSame: typeof isDeepEqual) => (actual: unknown, expected: unknown, message?: unknown) =>
+      check(!isSame(actual, expected), message, () => `expected a value other than ${inspect(actual)}`)
+  const assert = (value: unknown, message?: unknown) =>
+    check(value, message, () => `${inspect(value)} is not true`)
+  return Object.assign(assert, {
+    ok: assert,
+    strict: assert,
+    equal: expectSame(Object.is),
+    strictEqual: expectSame(Object.is),
+    notEqual: expectDifferent(Object.is),
+    notStrictEqual: expectDifferent(Object.is),
+    deepEqual: expectSame(isDeepEqual),
+    deepStrictEqual: expectSame(isDeepEqual),
+    notDeepEqual: expectDifferent(isDeepEqual),
+    notDeepStrictEqual: expectDifferent(isDeepEqual),
+    AssertionError,
+    fail: (message?: unknown) => check(false, message, () => 'failed'),
+  })
+}

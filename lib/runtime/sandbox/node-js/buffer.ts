@@ -22,10 +22,32 @@ class Bytes extends Uint8Array {
     return super.indexOf(typeof value === 'string' ? value.charCodeAt(0) : value, from)
   }
 
+  readUInt16BE(offset = 0): number {
+    return viewOf(this).getUint16(offset)
+  }
+
+  readUInt32BE(offset = 0): number {
+    return viewOf(this).getUint32(offset)
+  }
+
+  readUInt32LE(offset = 0): number {
+    return viewOf(this).getUint32(offset, true)
+  }
+
+  readInt32BE(offset = 0): number {
+    return viewOf(this).getInt32(offset)
+  }
+
+  readBigUInt64BE(offset = 0): bigint {
+    return viewOf(this).getBigUint64(offset)
+  }
+
   toJSON(): object {
     return { type: 'Buffer', data: Array.from(this) }
   }
 }
+
+const viewOf = ({ buffer, byteOffset, length }: Uint8Array) => new DataView(buffer, byteOffset, length)
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 

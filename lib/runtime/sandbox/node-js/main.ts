@@ -3,10 +3,13 @@ import type { NodeRuntime } from '../../../simulator/node/runtime.ts'
 import { StdioNode } from '../../../simulator/node/stdio-node.ts'
 import { protocolViolation, truncateLine } from '../../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel } from '../../../simulator/trace/event.ts'
+import type { Inspector } from '../console/inspector.ts'
 import type { LoadedProgram, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { resolveDefaultExport } from '../realm/default-export.ts'
 import { runGo } from './go.ts'
 import { createNodeJsShim } from './modules.ts'
+
+export { crypto } from './crypto.ts'
 
 // Entry point of the Node.js shim. It's bundled into one script and evaluated for each node incarnation.
 
@@ -19,6 +22,7 @@ export function run(
   port: NodePort,
   runtime: NodeRuntime,
   wasm: WasmContext | undefined,
+  getInspector: () => Inspector,
 ): LoadedProgram {
   const maxLogLines = maxClusterLogLines / port.nodeIds.length
   if (wasm !== undefined)
@@ -37,6 +41,7 @@ export function run(
     id: port.id,
     onStdoutLine: (line) => node.handleLine(line),
     log: port.log,
+    getInspector,
     shouldLog: () => logLineCount++ < maxLogLines,
     defer: (task) => queueMicrotask(() => runGuarded(task)),
     exit(call) {

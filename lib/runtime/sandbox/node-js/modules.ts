@@ -1,9 +1,10 @@
-import { assert } from './assert.ts'
+import { createConsole } from '../console/console.ts'
+import { formatParts, type Inspector } from '../console/inspector.ts'
+import { createAssert } from './assert.ts'
 import { Buffer, toBuffer } from './buffer.ts'
+import { crypto } from './crypto.ts'
 import { EventEmitter } from './events.ts'
 import { createFsShim } from './fs.ts'
-import { createHash } from './hash.ts'
-import { format, inspect } from './inspect.ts'
 import { virtualEntryPath } from './names.ts'
 import { createInterface, Interface } from './readline.ts'
 import { StdinShim, WritableShim } from './streams.ts'
@@ -15,6 +16,7 @@ export type NodeJsHost = {
   log(text: string): void
   /** Counts a log line, and returns false once the limit is reached. */
   shouldLog(): boolean
+  getInspector(): Inspector
   /** Runs `task` as a microtask and reports any error it throws. */
   defer(task: () => void): void
   /** `call` names the API that the program used, such as "process.exit(1)". */
@@ -29,18 +31,14 @@ export function createNodeJsShim(host: NodeJsHost): NodeJsShim {
   const output = new WritableShim(1, host.onStdoutLine)
   const stderr = new WritableShim(2, host.log)
   const process = createProcess(host, input, output, stderr)
-  const print = (...parts: unknown[]) => output.write(`${format(...parts)}\n`)
-  const log = (...parts: unknown[]) => host.shouldLog() && stderr.write(`${format(...parts)}\n`)
-  const console = {
-    log: print,
-    info: print,
-    debug: print,
-    dir: print,
-    error: log,
-    warn: log,
-    trace: log,
-    assert: (condition: unknown, ...parts: unknown[]) => condition || log('Assertion failed:', ...parts),
-  }
+  const { getInspector } = host
+  const console = createConsole({
+    stdout: (render) => output.write(`${render()}\n`),
+    stderr: (render) => host.shouldLog() && stderr.write(`${render()}\n`),
+    getInspector,
+    uptime: performance.now,
+  })
+  const assert = createAssert(getInspector)
   const fs = createFsShim([output, stderr])
   const readline = { createInterface, Interface }
   const builtIns: { [name: string]: unknown } = {
@@ -63,7 +61,7 @@ export function createNodeJsShim(host: NodeJsHost): NodeJsShim {
     'timers/promises': timersPromises,
     tty: { isatty: () => false },
     url,
-    util,
+    util: createUtil(getInspector),
   }
   return {
     input,
@@ -118,24 +116,6 @@ function createProcess(
   })
 }
 
-const randomBytes = (size: number) => {
-  const bytes = Buffer.alloc(size)
-  return bytes.map(() => Math.floor(Math.random() * 256))
-}
-const getRandomValues = <View extends Uint8Array>(view: View): View => {
-  view.set(randomBytes(view.length))
-  return view
-}
-const crypto = {
-  createHash,
-  randomUUID: globalThis.crypto.randomUUID,
-  randomBytes,
-  randomInt: (from: number, to?: number) =>
-    to === undefined ? Math.floor(Math.random() * from) : from + Math.floor(Math.random() * (to - from)),
-  getRandomValues,
-  randomFillSync: getRandomValues,
-}
-
 const createOs = (hostname: string) => ({
   EOL: '\n',
   hostname: () => hostname,
@@ -177,12 +157,15 @@ class StringDecoder {
 
 type Task = (...args: unknown[]) => unknown
 
-const util = {
-  format,
-  inspect,
+const createUtil = (getInspector: () => Inspector) => ({
+  format: (...parts: unknown[]) => formatParts(parts, getInspector),
+  inspect: Object.assign((...args: Parameters<Inspector['inspect']>) => getInspector().inspect(...args), {
+    custom: Symbol.for('nodejs.util.inspect.custom'),
+  }),
   TextEncoder,
   TextDecoder,
-  formatWithOptions: (_options: unknown, ...parts: unknown[]) => format(...parts),
+  formatWithOptions: (options: object, ...parts: unknown[]) =>
+    getInspector().formatWithOptions(options, ...parts),
   deprecate: (fn: Task) => fn,
   inherits(subclass: { prototype: object }, superclass: { prototype: object }) {
     Object.setPrototypeOf(subclass.prototype, superclass.prototype)
@@ -195,4 +178,4 @@ const util = {
         : new Promise((resolve, reject) => {
             fn(...args, (error: unknown, value: unknown) => (error ? reject(error) : resolve(value)))
           }),
-}
+})

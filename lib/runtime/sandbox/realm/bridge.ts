@@ -2,6 +2,7 @@ import type { NodePort } from '../../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../../simulator/node/runtime.ts'
 import type { JsonFactory } from '../../../simulator/protocol/json-copy.ts'
 import type { Body, Message } from '../../../simulator/protocol/message.ts'
+import type { Inspector } from '../console/inspector.ts'
 
 /**
  * The host functions that a realm calls. Pass only primitives and host objects: reading a program's object could run
@@ -29,12 +30,20 @@ export type HostBridge = {
   now(): number
   uptime(): number
   random(): number
-  log(text: string, level?: 'error'): string | undefined
+  /** `stack` is the stack trace of the call. */
+  log(text: string, level?: 'error', stack?: string): string | undefined
+  keepsLogs(): boolean
+  loadLibrary: LibraryLoader
   fail(activity: string, error: string, stack: string): void
   dropMessage(reason: 'filter' | 'unhandled'): void
 }
 
-/** Evaluates the learner's program. `globals` comes from the Node.js or Go shim. */
+export type LibraryName = 'inspector' | 'node-js'
+
+/** Returns a function of the realm that evaluates the library. */
+export type LibraryLoader = (name: LibraryName) => (...parameters: unknown[]) => unknown
+
+/** Evaluates the learner's program. `globals` comes from the Node.js or Go shim. Other programs get `__builtIn`. */
 export type ProgramFactory = (globals?: object) => unknown
 
 /** Implemented by the node runtime and by the stdio adapter. */
@@ -59,7 +68,9 @@ export type NodeJsModule = {
     port: NodePort,
     runtime: NodeRuntime,
     wasm: WasmContext | undefined,
+    getInspector: () => Inspector,
   ): LoadedProgram
+  crypto: object
 }
 
 export type LoadedProgram =

@@ -1,3 +1,5 @@
+const ErrorConstructor = Error
+
 /** Describes any thrown value. Never throws, even if the value's getters do. */
 export function describeError(error: unknown): string {
   try {
@@ -13,6 +15,19 @@ export function describeError(error: unknown): string {
       : `the ${typeof error} ${String(error)} was thrown`
   } catch {
     return 'an unreadable value was thrown'
+  }
+}
+
+/** The innermost frames of the current stack. A full stack trace would cost more than the rest of a log call. */
+export function captureShortStack(): string {
+  try {
+    const limit = ErrorConstructor.stackTraceLimit
+    ErrorConstructor.stackTraceLimit = 12
+    const error = new ErrorConstructor()
+    ErrorConstructor.stackTraceLimit = limit
+    return getStack(error)
+  } catch {
+    return ''
   }
 }
 

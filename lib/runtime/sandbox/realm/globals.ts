@@ -1,5 +1,7 @@
 import type { NodePort } from '../../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../../simulator/node/runtime.ts'
+import type { NodeConsole } from '../console/console.ts'
+import { labelOpaqueObjects } from '../console/inspector.ts'
 import { structuredClonePolyfill } from './structured-clone.ts'
 import { Utf8Decoder, Utf8Encoder } from './text-encoding.ts'
 
@@ -7,7 +9,7 @@ import { Utf8Decoder, Utf8Encoder } from './text-encoding.ts'
 export type IncarnationContext = {
   port: NodePort
   runtime: NodeRuntime
-  log(...parts: unknown[]): void
+  nodeConsole: NodeConsole
   uptime(): number
   startedAt: number
 }
@@ -38,7 +40,7 @@ export function installGlobals(current: () => IncarnationContext): void {
     if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`Symbol.${name}`) })
   }
   const random = () => current().port.random()
-  const log = (...parts: unknown[]) => apply(current().log, undefined, parts)
+  labelOpaqueObjects()
   Math.random = random
   const globals = {
     Date: createDate(() => current().port.now()),
@@ -49,7 +51,7 @@ export function installGlobals(current: () => IncarnationContext): void {
       },
     },
     crypto: { randomUUID: () => randomUUID(random) },
-    console: { log, info: log, warn: log, error: log, debug: log, trace: log },
+    console: createConsoleGlobal(() => current().nodeConsole),
     structuredClone: structuredClonePolyfill,
     TextEncoder: Utf8Encoder,
     TextDecoder: Utf8Decoder,
@@ -58,6 +60,14 @@ export function installGlobals(current: () => IncarnationContext): void {
   for (const [name, value] of Object.entries(globals)) {
     Object.defineProperty(globalThis, name, { value, writable: true, configurable: true, enumerable: false })
   }
+}
+
+function createConsoleGlobal(current: () => NodeConsole): object {
+  const names = `log info debug warn error trace dir dirxml table assert group groupCollapsed groupEnd
+    count countReset time timeLog timeEnd clear`.split(/\s+/) as (keyof NodeConsole)[]
+  return Object.fromEntries(
+    names.map((name) => [name, (...args: unknown[]) => apply(current()[name], undefined, args)]),
+  )
 }
 
 type Callback = (...args: unknown[]) => unknown

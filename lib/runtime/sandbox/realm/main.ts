@@ -4,10 +4,20 @@ import { isThenable } from '../../../simulator/node/timers.ts'
 import { copyBody, defineOwnProperty } from '../../../simulator/protocol/json-copy.ts'
 import type { Body, Json, Message } from '../../../simulator/protocol/message.ts'
 import { startupLabel } from '../../../simulator/trace/event.ts'
-import type { HostBridge, LoadedProgram, MessageReceiver, RealmInstance, WasmContext } from './bridge.ts'
+import { type ConsoleStream, createConsole } from '../console/console.ts'
+import { type Inspector, loadInspector } from '../console/inspector.ts'
+import type {
+  HostBridge,
+  LibraryLoader,
+  LoadedProgram,
+  MessageReceiver,
+  NodeJsModule,
+  RealmInstance,
+  WasmContext,
+} from './bridge.ts'
 import { countBuffers } from './buffers.ts'
 import { resolveDefaultExport } from './default-export.ts'
-import { describeError, getStack } from './errors.ts'
+import { captureShortStack, describeError, getStack } from './errors.ts'
 import { type IncarnationContext, installGlobals } from './globals.ts'
 import { createReplyCache } from './reply-cache.ts'
 
@@ -27,6 +37,8 @@ const isPromise = Object.prototype.isPrototypeOf.bind(Promise.prototype)
 const stackOverflowMessage = 'Maximum call stack size exceeded'
 
 let current: IncarnationContext | undefined
+/** Loaded once per run, because it holds on to built-ins that the program may have replaced temporarily. */
+let inspector: Inspector | undefined
 
 // Leave room for the runtime and host frames above the program's.
 ErrorConstructor.stackTraceLimit = 50
@@ -37,14 +49,25 @@ installGlobals(() => {
 
 /** Creates a node incarnation in this realm. */
 export function boot(bridge: HostBridge): RealmInstance {
-  const port = createPort(bridge)
+  const loadLibrary: LibraryLoader = (name) => callHost(() => bridge.loadLibrary(name))
+  const getInspector = () => {
+    inspector ??= loadInspector(loadLibrary)
+    return inspector
+  }
+  const uptime = () => callHost(bridge.uptime)
+  // A discarded line still counts toward the limit on logs.
+  const write: ConsoleStream = (render) => port.log(callHost(bridge.keepsLogs) ? render() : '')
+  const nodeConsole = createConsole({ stdout: write, stderr: write, getInspector, uptime })
+  let isJavaScript = true
+  const port = createPort(bridge, nodeConsole.log, () =>
+    isJavaScript && bridge.keepsLogs() ? captureShortStack() : undefined,
+  )
   const runtime = createRuntime(port)
   let receiver: MessageReceiver = runtime
   const copyReply = createReplyCache((body, previous) =>
     copyBody(body, bridge.maxMessageBytes, bridge.jsonFactory, previous),
   )
-  const uptime = () => callHost(bridge.uptime)
-  const incarnation = { port, runtime, log: runtime.node.log, uptime, startedAt: port.now() }
+  const incarnation = { port, runtime, nodeConsole, uptime, startedAt: port.now() }
 
   async function reportStartupRejection(startup: PromiseLike<unknown>): Promise<void> {
     try {
@@ -67,11 +90,12 @@ export function boot(bridge: HostBridge): RealmInstance {
   return {
     start(program, nodeJs, module) {
       current = incarnation
+      isJavaScript = module === undefined
       try {
         const loaded: LoadedProgram =
           nodeJs === undefined
-            ? { kind: 'exports', exported: program() }
-            : nodeJs().run(program, port, runtime, module && createWasmContext(module))
+            ? { kind: 'exports', exported: program(() => (loadLibrary('node-js')() as NodeJsModule).crypto) }
+            : nodeJs().run(program, port, runtime, module && createWasmContext(module), getInspector)
         if (loaded.kind === 'stdio') {
           receiver = loaded.receiver
           return undefined
@@ -126,6 +150,7 @@ function createWasmContext(module: object): WasmContext {
 
 export function reset(): void {
   current = undefined
+  inspector = undefined
   for (const release of releaseCallbacks.splice(0).reverse()) release()
   // Clear RegExp.lastMatch and the related statics, which would leak into the next run.
   void /(?:)/.test('')
@@ -143,7 +168,11 @@ export function reportBuffers(report: (bytes: number, stack: string) => void): v
   countBuffers((bytes, stack) => callHost(() => report(bytes, stack)))
 }
 
-function createPort(bridge: HostBridge): NodePort {
+function createPort(
+  bridge: HostBridge,
+  print: NodePort['print'],
+  captureLogSite: () => string | undefined,
+): NodePort {
   const { send, reportOversizedMessage, setTimer, log, fail, jsonFactory, maxMessageBytes } = bridge
   return {
     skipStackTraces: bridge.skipStackTraces,
@@ -170,8 +199,9 @@ function createPort(bridge: HostBridge): NodePort {
     clearTimer: (timer) => callHost(() => bridge.clearTimer(timer)),
     now: () => callHost(bridge.now),
     random: () => callHost(bridge.random),
+    print,
     log(text, level) {
-      const problem = callHost(() => log(text, level))
+      const problem = callHost(() => log(text, level, captureLogSite()))
       if (problem !== undefined) throw new ErrorConstructor(problem)
     },
     fail(error, activity, callSite) {

@@ -1,7 +1,8 @@
 import vm from 'node:vm'
 import realmSource from 'virtual:realm'
-import type { RealmModule } from '../realm/bridge.ts'
+import type { LibraryLoader, RealmModule } from '../realm/bridge.ts'
 import { realmScriptName } from '../script-names.ts'
+import { createLibraryLoader } from './libraries.ts'
 import { ObjectGraphSnapshot } from './object-graph-snapshot.ts'
 
 const realmScript = new vm.Script(`(function () { ${realmSource}\nreturn __realm })()`, {
@@ -9,7 +10,7 @@ const realmScript = new vm.Script(`(function () { ${realmSource}\nreturn __realm
 })
 
 /** `objects` lists the realm's built-ins, collected before any program ran. */
-export type PooledRealm = RealmModule & { context: vm.Context; objects: object[] }
+export type PooledRealm = RealmModule & { context: vm.Context; objects: object[]; loadLibrary: LibraryLoader }
 
 /** Reuses unmodified realms, because creating one takes longer than many runs do. */
 export class RealmPool {
@@ -56,6 +57,11 @@ export class RealmPool {
     const hidden = realm.getHiddenIntrinsics()
     const roots = [...hidden, context]
     this.#snapshot ??= new ObjectGraphSnapshot(roots, hidden.length)
-    return { context, ...realm, objects: this.#snapshot.collectObjects(roots) }
+    return {
+      context,
+      ...realm,
+      objects: this.#snapshot.collectObjects(roots),
+      loadLibrary: createLibraryLoader(context),
+    }
   }
 }

@@ -16,7 +16,7 @@ import { decodeGoProgram, isGoProgram } from '../go/code.ts'
 import type { UnhandledRejection } from '../ipc.ts'
 import type { HostBridge, NodeJsModule, ProgramFactory as Script } from '../realm/bridge.ts'
 import { compileScript, nodeJsHeader } from '../script.ts'
-import { realmScriptName } from '../script-names.ts'
+import { programScriptName, realmScriptName } from '../script-names.ts'
 import type { PooledRealm, RealmPool } from './realm-pool.ts'
 import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
 
@@ -27,6 +27,7 @@ const runAbortedCode = 'ERR_RUN_ABORTED'
 
 const { Module } = (globalThis as unknown as { WebAssembly: { Module: new (code: Buffer) => object } })
   .WebAssembly
+const programFrame = new RegExp(`${programScriptName}:\\d{1,9}:\\d{1,9}`)
 const emptyScript = new vm.Script('')
 const nodeJs = new vm.Script(`(function () { ${nodeJsSource}\nreturn __nodeJs })`, {
   filename: realmScriptName,
@@ -121,7 +122,7 @@ export class RealmProgram implements NodeProgram {
 
   create(host: NodeHost): ProgramInstance {
     const realm = this.#acquireRealm(host.id)
-    const instance = realm.boot(createBridge(host, this.skipStackTraces))
+    const instance = realm.boot(createBridge(host, realm, this.skipStackTraces))
     return {
       start: () => instance.start(...this.#getFactories(realm), this.#wasmModule),
       receive: instance.receive,
@@ -159,7 +160,7 @@ function compileWasmModule(wasm: Buffer): object {
   return Object.setPrototypeOf(new Module(wasm), null)
 }
 
-function createBridge(host: NodeHost, skipStackTraces: boolean): HostBridge {
+function createBridge(host: NodeHost, realm: PooledRealm, skipStackTraces: boolean): HostBridge {
   return {
     skipStackTraces,
     id: host.id,
@@ -174,7 +175,10 @@ function createBridge(host: NodeHost, skipStackTraces: boolean): HostBridge {
     now: host.now,
     uptime: host.uptime,
     random: host.random,
-    log: (text, level) => catchHostError(() => host.log(text, level)),
+    log: (text, level, stack) =>
+      catchHostError(() => host.log(text, level, stack && (programFrame.exec(stack)?.[0] ?? ''))),
+    keepsLogs: host.keepsLogs,
+    loadLibrary: realm.loadLibrary,
     fail: (during, error, stack) =>
       host.fail({ during, error: truncateText(error, maxErrorLength), stack: truncateStack(stack) }),
     dropMessage: host.dropMessage,
