@@ -1,4 +1,4 @@
-/** The part of `node:crypto` that the sandbox provides. Only a file without exports can declare a new module. */
+/** The sandbox's `createHash`. Only a file without exports can declare a new module. */
 export const nodeCryptoTypes = `declare module 'node:crypto' {
   interface Digest extends Uint8Array {
     toString(encoding?: 'hex' | 'base64'): string
@@ -16,8 +16,5 @@ export const nodeCryptoTypes = `declare module 'node:crypto' {
   }
 
   export function createHash(algorithm: 'md5' | 'sha1' | 'sha256'): Hash
-  export function randomUUID(): string
-  export function randomInt(max: number): number
-  export function randomInt(min: number, max: number): number
 }
 `

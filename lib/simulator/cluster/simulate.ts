@@ -202,21 +202,13 @@ export class Simulation implements SimContext {
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
 
-  keepsLogs(): boolean {
-    return this.#budget.keepsLogs
-  }
+  readonly keepsLogs = () => this.#budget.keepsLogs
 
   onLog(node: SimNode, text: string, level?: 'error', frame?: string): void {
     const { kept, exceeded } = this.#budget.countLogLine()
+    const details = { ...(level && { level }), ...(frame !== undefined && { frame }) }
     if (kept)
-      this.#record({
-        kind: 'log',
-        node: node.id,
-        text,
-        ...(level && { level }),
-        ...(frame !== undefined && { frame }),
-        ...toCauseField(node.cause?.resolveId()),
-      })
+      this.#record({ kind: 'log', node: node.id, text, ...details, ...toCauseField(node.cause?.resolveId()) })
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
 

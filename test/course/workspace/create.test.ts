@@ -13,6 +13,7 @@ describe('createWorkspace', () => {
     expect(listFiles(workspace.folder)).toEqual([
       '.gitignore',
       '.workbench/types/gossip-workbench.d.ts',
+      '.workbench/types/node-crypto.d.ts',
       '1-rumors/1-first-word.ts',
       '1-rumors/2-second-hand.ts',
       '2-trees/1-tree-house.ts',

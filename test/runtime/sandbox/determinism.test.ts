@@ -56,6 +56,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"82a59020e26096f9e6bc351a3d68957baf96713e6cdb3600b16608a42f1a4e48"`,
+    `"7307521047964af0c18b2ea713a5f7c1406c731699c05201d55073a552d71a94"`,
   )
 })

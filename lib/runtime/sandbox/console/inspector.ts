@@ -1,5 +1,4 @@
 import type { format, InspectOptions } from 'node:util'
-import type { LibraryLoader } from '../realm/bridge.ts'
 
 /** The exports of node-inspect-extracted, which is Node's own `util.inspect` without its native parts. */
 export type Inspector = {
@@ -13,7 +12,7 @@ const { defineProperty, getOwnPropertyDescriptors, getPrototypeOf, create } = Ob
 const realGlobal = globalThis
 
 /** Evaluates the library in this realm, so that no host code ever touches the program's objects. */
-export function loadInspector(load: LibraryLoader): Inspector {
+export function loadInspector(evaluate: (globals: object, URL: object) => unknown): Inspector {
   // The library reads these globals as it starts, but the sandbox doesn't have them.
   const placeholders = { Atomics: {}, WeakRef: class {}, FinalizationRegistry: class {} }
   const globals = create(null, {
@@ -21,7 +20,7 @@ export function loadInspector(load: LibraryLoader): Inspector {
     ...getOwnPropertyDescriptors(placeholders),
   })
   globals.globalThis = globals
-  return load('inspector')(globals, class {}) as Inspector
+  return evaluate(globals, class {}) as Inspector
 }
 
 /** Only V8 can see inside these objects. The library would show every promise as pending and every iterator as empty. */

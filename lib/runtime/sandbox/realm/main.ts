@@ -51,7 +51,7 @@ installGlobals(() => {
 export function boot(bridge: HostBridge): RealmInstance {
   const loadLibrary: LibraryLoader = (name) => callHost(() => bridge.loadLibrary(name))
   const getInspector = () => {
-    inspector ??= loadInspector(loadLibrary)
+    inspector ??= loadInspector(loadLibrary('inspector'))
     return inspector
   }
   const uptime = () => callHost(bridge.uptime)
