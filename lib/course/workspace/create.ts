@@ -5,6 +5,7 @@ import { allTasks, type Track } from '../track/load.ts'
 import { withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './ensure-folder.ts'
 import { exampleTestFiles } from './example-test.ts'
+import { nodeCryptoTypes } from './node-crypto-types.ts'
 import { readme } from './readme.ts'
 import { statePath, taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
@@ -45,8 +46,12 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
 }
 
 export function refreshTypes(workspace: Workspace, source: string): void {
-  const path = statePath(workspace, 'types', 'gossip-workbench.d.ts')
-  const text = readFileSync(source, 'utf8')
+  writeDeclarations(workspace, 'gossip-workbench.d.ts', readFileSync(source, 'utf8'))
+  writeDeclarations(workspace, 'node-crypto.d.ts', nodeCryptoTypes)
+}
+
+function writeDeclarations(workspace: Workspace, name: string, text: string): void {
+  const path = statePath(workspace, 'types', name)
   if (withDiskErrors(path, () => existsSync(path) && readFileSync(path, 'utf8') === text)) return
   writeFileAtomic(workspace, path, text, { durable: false })
 }
@@ -67,7 +72,7 @@ const tsconfig = `{
     "paths": { "gossip-workbench": ["./.workbench/types/gossip-workbench.d.ts"] }
   },
   "exclude": ["node_modules", "tests"],
-  "include": ["**/*", ".workbench/types/gossip-workbench.d.ts"]
+  "include": ["**/*", ".workbench/types/*.d.ts"]
 }
 `
 

@@ -31,6 +31,7 @@ describe('type checking in a new workspace', () => {
 })
 
 const usesEveryGlobal = `
+import { createHash } from 'node:crypto'
 import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
@@ -45,6 +46,7 @@ export default function (node: Node) {
   const bytes: Uint8Array = new TextEncoder().encode(id)
   const text: string = new TextDecoder().decode(bytes)
   for (const write of [console.log, console.info, console.debug, console.warn, console.error]) write(text, copy)
+  console.table([createHash('sha256').update(text).digest('hex').length, createHash('md5').digest().readUInt32BE(0)])
   globalThis.console.log(globalThis.performance.now())
 }
 `
