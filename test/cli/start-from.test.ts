@@ -48,3 +48,10 @@ it('offers the latest started task that a task builds on, until the task is edit
   }
   expect(offers).toEqual([undefined, '1.1', '1.3', undefined])
 })
+
+it("switches the copy to the new task's message types", async () => {
+  const { cwd, getFile } = await setUp()
+  writeFileSync(getFile('1.1'), "export default (node: Node<'1.1'>) => {}")
+  await runWorkbench('reset 1.5 --from 1.1', { cwd })
+  expect(readFileSync(getFile('1.5'), 'utf8')).toBe("export default (node: Node<'1.5'>) => {}")
+})
