@@ -50,6 +50,7 @@ export function createRealmPlugins() {
 export const realmSources = new Map([
   ['virtual:realm', () => bundleForRealm('lib/runtime/sandbox/realm/main.ts', '__realm')],
   ['virtual:node-js', () => bundleForRealm('lib/runtime/sandbox/node-js/main.ts', '__nodeJs')],
+  ['virtual:probe', () => bundleForRealm('lib/runtime/sandbox/probe/main.ts', '__probe')],
 ])
 
 /**

@@ -5,6 +5,7 @@ import { describeExit } from '../process/subprocess.ts'
 import { EventUnpacker } from './event-packing.ts'
 import type { RunnerMessage, RunnerStep, UnhandledRejection, WatchMode } from './ipc.ts'
 import { memoryLimitBytes } from './limits.ts'
+import type { ProbedStep } from './recording/probe-api.ts'
 import type { RunnerExit, RunnerProcess } from './runner-process.ts'
 
 const tickMs = 100
@@ -13,7 +14,12 @@ const idleAfterMs = 60_000
 /** Limit on a runner's total memory, including typed arrays. */
 export const maxResidentBytes = 900 * 2 ** 20
 
-export type AttemptResult = { events: TraceEvent[]; step?: RunnerStep; stack?: string } & AttemptStatus
+export type AttemptResult = {
+  events: TraceEvent[]
+  codeSteps: ProbedStep[]
+  step?: RunnerStep
+  stack?: string
+} & AttemptStatus
 
 type AttemptStatus =
   | {
@@ -34,6 +40,8 @@ export type AttemptOptions = {
   trial: number
   plan: Plan
   watch?: WatchMode
+  /** The loaded program came from `instrument`. */
+  isInstrumented?: boolean
   /** Measured in CPU time. */
   heartbeatTimeoutMs: number
   maxBytes?: number | undefined
@@ -47,9 +55,18 @@ export type AttemptOptions = {
 
 /** Runs a plan once in a runner process, while monitoring its CPU and memory use. */
 export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
-  const { runner, trial, plan, watch, heartbeatTimeoutMs, maxBytes = maxResidentBytes } = options
+  const {
+    runner,
+    trial,
+    plan,
+    watch,
+    isInstrumented,
+    heartbeatTimeoutMs,
+    maxBytes = maxResidentBytes,
+  } = options
   return new Promise((resolve) => {
     let unpacker = new EventUnpacker(plan)
+    let codeSteps: ProbedStep[] = []
     let step: RunnerStep | undefined
     let stack: string | undefined
     let end: RunEnd | undefined
@@ -67,7 +84,13 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       const finalStatus: AttemptStatus = hasResult
         ? { kind: 'ended', end: end as RunEnd, isOverBufferLimit: false, isReusable: false }
         : status
-      resolve({ events: unpacker.events, ...(step && { step }), ...(stack && { stack }), ...finalStatus })
+      resolve({
+        events: unpacker.events,
+        codeSteps,
+        ...(step && { step }),
+        ...(stack && { stack }),
+        ...finalStatus,
+      })
     }
 
     runner.onMessage = (message: RunnerMessage) => {
@@ -87,7 +110,14 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
           step = message.step
           stack = undefined
           break
+        case 'code':
+          codeSteps.push(...message.steps)
+          break
+        case 'code-too-large':
+          settle({ kind: 'out-of-memory' })
+          break
         case 'restart':
+          codeSteps = []
           unpacker = new EventUnpacker(plan)
           end = undefined
           break
@@ -155,7 +185,13 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
         isOutOfMemory ? { kind: 'out-of-memory' } : { kind: 'runner-failed', detail: describeCrash(exit) },
       )
     }
-    runner.send({ kind: 'trial', trial, plan, ...(watch && { watch }) })
+    runner.send({
+      kind: 'trial',
+      trial,
+      plan,
+      ...(watch && { watch }),
+      ...(isInstrumented && { isInstrumented }),
+    })
   })
 }
 

@@ -3,11 +3,12 @@ import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { PackedEvents } from './event-packing.ts'
+import type { ProbedStep } from './recording/probe-api.ts'
 
 /** Parent to runner, one JSON line each. `program` must come first. */
 export type RunnerCommand =
   | { kind: 'program'; code: string }
-  | { kind: 'trial'; trial: number; plan: Plan; watch?: WatchMode }
+  | { kind: 'trial'; trial: number; plan: Plan; watch?: WatchMode; isInstrumented?: boolean }
   | { kind: 'search'; config: SearchConfig; maxCost: number }
 
 /** Diagnostic modes. Both report every step, and `memory` also locates excessive buffer allocations. */
@@ -23,6 +24,9 @@ export type RunnerMessage =
   | { kind: 'step'; step: RunnerStep }
   /** Watch mode only: the location of an excessive allocation or an infinite promise loop. */
   | { kind: 'stack'; stack: string }
+  /** Instrumented programs only: what their code did, or that the recording has exceeded its limits. */
+  | { kind: 'code'; steps: ProbedStep[] }
+  | { kind: 'code-too-large' }
   /** The trial is starting over, so the parent must discard its events. */
   | { kind: 'restart'; trial: number }
   /** The run's result. The program may still be executing. */

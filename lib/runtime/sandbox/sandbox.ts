@@ -2,18 +2,19 @@ import path from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { type AttemptResult, runAttempt } from './attempt.ts'
 import type { WatchMode } from './ipc.ts'
 import { PrioritySemaphore } from './priority-semaphore.ts'
 import { Reaper } from './reaper.ts'
 import { RunnerProcess } from './runner-process.ts'
 import { type RunnerSearchOptions, type RunnerSearchResult, searchInRunner } from './search-in-runner.ts'
 import type { Bundle } from './source-location.ts'
-import { type RunListeners, runTrial } from './trial.ts'
+import { type RunListeners, runTrial, stuckAfterMs } from './trial.ts'
 
 export type SandboxRunOptions = { stopAtFailure?: boolean; getRunLimit?: () => number } & RunListeners
 
-/** Real-time runners don't support `search`. */
-export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search'>>
+/** Real-time runners don't support `search` or `record`. */
+export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search' | 'record'>>
 
 /**
  * A pool of processes that run learners' programs. They start eagerly, in parallel with bundling. The sandbox contains
@@ -38,7 +39,11 @@ export class Sandbox {
   /** Returns a runner whose calls all take priority over those of later reservations. */
   reserve(): ProgramRunner {
     const priority = this.#reservations++
-    return { run: (...args) => this.#run(priority, ...args), search: (...args) => this.search(...args) }
+    return {
+      run: (...args) => this.#run(priority, ...args),
+      search: (...args) => this.search(...args),
+      record: (...args) => this.record(...args),
+    }
   }
 
   /**
@@ -115,6 +120,23 @@ export class Sandbox {
     if (result.kind === 'searched') this.#idle.push(runner)
     else runner.kill()
     return result
+  }
+
+  /** Runs instrumented code once, without waiting for queued runs. See `recordCode`. */
+  async record(code: string, plan: Plan): Promise<AttemptResult> {
+    const runner = this.#idle.pop() ?? this.#createRunner()
+    runner.load(code)
+    const attempt = await runAttempt({
+      runner,
+      trial: 0,
+      plan,
+      isInstrumented: true,
+      heartbeatTimeoutMs: stuckAfterMs,
+    })
+    if (this.#closed) throw new Error(closedMessage)
+    if (attempt.kind === 'ended' && attempt.isReusable) this.#idle.push(runner)
+    else runner.kill()
+    return attempt
   }
 
   /** Kills all runners. Pending calls reject. */

@@ -11,7 +11,7 @@ import { type Bundle, resolveStack } from './source-location.ts'
 /** CPU time without a message after which the run is repeated in watch mode. */
 const suspectAfterMs = 500
 /** CPU time in a single step after which the program counts as stuck. */
-const stuckAfterMs = 2000
+export const stuckAfterMs = 2000
 
 /** `runner` is undefined if the process can't be reused. */
 export type TrialResult = { trace: Trace; runner: RunnerProcess | undefined }

@@ -9,3 +9,9 @@ declare module 'virtual:node-js' {
   const source: string
   export default source
 }
+
+/** The bundled source of probe/main.ts, supplied by the build. */
+declare module 'virtual:probe' {
+  const source: string
+  export default source
+}

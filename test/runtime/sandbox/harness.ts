@@ -118,10 +118,13 @@ export class SandboxHarness {
     return this.#run(program, 'program.ts', plans)
   }
 
+  async bundle(program: string, name = 'program.ts'): Promise<Bundle> {
+    this.write(name, program)
+    return bundleOrThrow(path.join(this.#folder, name))
+  }
+
   async #run(program: string, name: string, plans: Plan[]): Promise<Trace[]> {
-    const file = path.join(this.#folder, name)
-    writeFileSync(file, program)
-    const bundle = await bundleOrThrow(file)
+    const bundle = await this.bundle(program, name)
     const traces: Trace[] = []
     await this.sandbox.run(bundle, plans, (trace) => traces.push(trace), { stopAtFailure: false })
     return traces

@@ -37,11 +37,14 @@ async function handleCommand(command: RunnerCommand): Promise<void> {
 }
 
 async function runTrial(command: TrialCommand): Promise<void> {
-  const { trial, watch } = command
+  const { trial, watch, isInstrumented } = command
+  // A program without any statement has the same code when it's instrumented.
+  const key = isInstrumented ? `instrumented ${code}` : code
   program =
-    programs.get(code) ?? new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms)
+    programs.get(key) ??
+    new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms, isInstrumented)
   if (watch !== undefined) program.isolateRealms()
-  programs.set(code, program)
+  programs.set(key, program)
   for (const oldest of programs.keys()) if (programs.size > maxCachedPrograms) programs.delete(oldest)
   program.skipStackTraces = watch === undefined
   let end = await runOnce(program, command)

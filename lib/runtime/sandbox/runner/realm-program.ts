@@ -17,6 +17,7 @@ import type { UnhandledRejection } from '../ipc.ts'
 import type { HostBridge, NodeJsModule, ProgramFactory as Script } from '../realm/bridge.ts'
 import { compileScript, nodeJsHeader } from '../script.ts'
 import { realmScriptName } from '../script-names.ts'
+import { CodeRecorder } from './code-recorder.ts'
 import type { PooledRealm, RealmPool } from './realm-pool.ts'
 import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
 
@@ -50,16 +51,21 @@ export class RealmProgram implements NodeProgram {
   #usesPromises = false
   /** Stack traces are expensive, and only needed for a run that throws. */
   skipStackTraces = true
+  readonly #isInstrumented: boolean
+  /** The current run's recorder, if the program is instrumented. */
+  #codeRecorder: CodeRecorder | undefined
 
-  constructor(code: string, pool: RealmPool) {
+  constructor(code: string, pool: RealmPool, isInstrumented = false) {
+    this.#isInstrumented = isInstrumented
     const readsInput = code.startsWith(nodeJsHeader) || isGoProgram(code)
-    this.#scripts = [compileScript(code), ...(readsInput ? [nodeJs] : [])]
+    this.#scripts = [compileScript(code, isInstrumented), ...(readsInput ? [nodeJs] : [])]
     if (isGoProgram(code)) this.#wasmModule = compileWasmModule(decodeGoProgram(code).wasm)
     this.#pool = pool
   }
 
   run(plan: Plan, recorder: Recorder): RunEnd {
-    return this.withPromiseTracking(() => simulate(plan, this, recorder))
+    if (this.#isInstrumented) this.#codeRecorder = new CodeRecorder(recorder, this.#scripts.length > 1)
+    return this.withPromiseTracking(() => simulate(plan, this, this.#codeRecorder ?? recorder))
   }
 
   /** Runs `call` and records whether it creates a promise. */
@@ -123,13 +129,18 @@ export class RealmProgram implements NodeProgram {
     const realm = this.#acquireRealm(host.id)
     const instance = realm.boot(createBridge(host, this.skipStackTraces))
     return {
-      start: () => instance.start(...this.#getFactories(realm), this.#wasmModule),
+      start: () => {
+        const [program, shim] = this.#getFactories(realm)
+        const probe = this.#codeRecorder?.attach(host.id, realm.context)
+        return instance.start(probe ? (program(probe) as Script) : program, shim, this.#wasmModule)
+      },
       receive: instance.receive,
       fireTimer: instance.fireTimer,
       query: instance.query,
       captureStack: instance.captureStack,
       drainMicrotasks: () => {
         if (this.#usesPromises) emptyScript.runInContext(realm.context)
+        this.#codeRecorder?.endStep()
       },
     }
   }

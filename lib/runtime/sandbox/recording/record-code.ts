@@ -1,0 +1,78 @@
+import { isDeepStrictEqual } from 'node:util'
+import { startupLabel, type TraceEvent } from '../../../simulator/trace/event.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { isGoProgram } from '../go/code.ts'
+import type { ProgramRunner } from '../sandbox.ts'
+import type { Bundle } from '../source-location.ts'
+import type { CodeLine, CodeRecording, CodeStep, VariableChange } from './code-recording.ts'
+import { instrument } from './instrument.ts'
+import type { ProbedStep } from './probe-api.ts'
+
+/**
+ * Reruns a trace's plan with instrumentation, and returns what the program's code did in each step. A run that threw or
+ * exceeded a cap is recorded up to that point. Without `variables`, it's much faster and steps have no `changes`.
+ */
+export async function recordCode(
+  sandbox: ProgramRunner,
+  bundle: Bundle,
+  trace: Trace,
+  { variables = true } = {},
+): Promise<CodeRecording> {
+  if (sandbox.record === undefined || isGoProgram(bundle.code))
+    return { kind: 'unavailable', reason: 'unsupported-language' }
+  if (trace.end.kind === 'stuck' || trace.end.kind === 'out-of-memory')
+    return { kind: 'unavailable', reason: 'did-not-finish' }
+  const { code, sites, sources } = instrument(bundle, { variables })
+  const attempt = await sandbox.record(code, trace.plan)
+  if (attempt.kind !== 'ended')
+    return { kind: 'unavailable', reason: attempt.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
+  const { events, end, rejection } = attempt
+  const isSameRun =
+    (rejection === undefined ? end.kind : 'threw') === trace.end.kind &&
+    events.length === trace.events.length &&
+    trace.events.every((event, id) => isSameEvent(event, events[id] as TraceEvent))
+  if (!isSameRun) return { kind: 'unavailable', reason: 'program-changed' }
+  return { kind: 'recorded', sources, steps: resolveSteps(attempt.codeSteps, sites) }
+}
+
+/** Instrumentation shifts the columns in stack traces, which a log may have after its first line. */
+function isSameEvent(a: TraceEvent, b: TraceEvent): boolean {
+  if (a.kind !== 'log' || b.kind !== 'log') return isDeepStrictEqual(a, b)
+  return a.node === b.node && a.at === b.at && a.text.split('\n', 1)[0] === b.text.split('\n', 1)[0]
+}
+
+function resolveSteps(steps: ProbedStep[], sites: CodeLine[]): CodeStep[] {
+  const valuesByNode = new Map<string, Map<string, string>>()
+  return steps.map((step) => {
+    const values = valuesByNode.get(step.node) ?? new Map<string, string>()
+    valuesByNode.set(step.node, values)
+    const lost = step.activity === startupLabel ? [...values.keys()].reverse() : []
+    const changes = [...lost.map((path) => [path, null] as const), ...step.changes]
+    const lines: CodeStep['lines'] = []
+    for (let index = 0; index < step.lines.length; index += 2) {
+      const site = sites[step.lines[index] as number]
+      if (site) lines.push({ file: site.file, line: site.line, count: step.lines[index + 1] as number })
+    }
+    return {
+      ...step,
+      lines,
+      sends: step.sends.map(([eventId, site]) =>
+        sites[site] ? { eventId, line: sites[site] } : { eventId },
+      ),
+      changes: changes.map(([path, value]) => applyChange(values, path, value)),
+      caught: step.caught.flatMap(([site, error]) => (sites[site] ? [{ error, line: sites[site] }] : [])),
+    }
+  })
+}
+
+function applyChange(values: Map<string, string>, path: string, to: string | null): VariableChange {
+  const change: VariableChange = { path: JSON.parse(path) as string[] }
+  const from = values.get(path)
+  if (from !== undefined) change.from = from
+  if (to === null) values.delete(path)
+  else {
+    change.to = to
+    values.set(path, to)
+  }
+  return change
+}

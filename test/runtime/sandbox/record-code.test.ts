@@ -1,0 +1,164 @@
+import path from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { runBundle } from '../../../lib/grading/grade/run-plans.ts'
+import type { CodeStep } from '../../../lib/runtime/sandbox/recording/code-recording.ts'
+import { recordCode } from '../../../lib/runtime/sandbox/recording/record-code.ts'
+import { getHandlerLabel, timerLabel } from '../../../lib/simulator/trace/event.ts'
+import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import type { Trace } from '../../../lib/simulator/trace/trace.ts'
+import { broadcast, createPlan, request } from '../../support/run.ts'
+import { inHandler } from './attacks.ts'
+import { setUpHarness } from './harness.ts'
+
+const harness = await setUpHarness()
+const createOneNodePlan = (overrides: Partial<Plan> = {}) =>
+  createPlan({ nodes: ['n1'], operations: [broadcast(0, 'n1', 7)], until: 100, ...overrides })
+
+async function record(program: string, overrides: Partial<Plan> = {}) {
+  const bundle = await harness.bundle(program)
+  const [trace] = (await runBundle(harness.sandbox, bundle, [createOneNodePlan(overrides)])) as [Trace]
+  const recording = await recordCode(harness.sandbox, bundle, trace)
+  if (recording.kind !== 'recorded') throw new Error(recording.reason)
+  const handled = recording.steps.find(({ activity }) => activity === getHandlerLabel('broadcast')) as CodeStep
+  return { ...recording, trace, handled }
+}
+
+const listLines = ({ lines }: CodeStep) => lines.map(({ line }) => line)
+const listSendLines = ({ sends }: CodeStep) => sends.map(({ line }) => line?.line)
+
+describe('lines', () => {
+  it("are counted in order of execution, without the observer's reads", async () => {
+    const { handled, trace } = await record(
+      inHandler('for (const peer of [1, 2, 3])\n seen.has(peer)\n if (message < 0)\n seen.clear()'),
+    )
+    expect(handled.lines.map(({ line, count }) => [line, count])).toEqual([[6, 1], [7, 1], [8, 3], [9, 1], [11, 1]])
+    expect(trace.events[handled.eventId ?? -1]).toMatchObject({ kind: 'deliver', dest: 'n1' })
+  })
+
+  it('include imported files', async () => {
+    const helper = 'export const calls: number[] = []\nexport function note(n: number) {\n  calls.push(n)\n}\n'
+    harness.write('helper.ts', helper)
+    const { handled, sources } = await record(`import { note } from './helper.ts'; ${inHandler('note(1)')}`)
+    const inHelper = handled.lines.filter(({ file }) => path.basename(file) === 'helper.ts')
+    expect(inHelper.map(({ file, line }) => [sources[file], line])).toEqual([[helper, 3]])
+    expect(handled.changes).toContainEqual({ path: ['calls', '0'], to: '1' })
+  })
+
+  it('end at the throw of a run that threw', async () => {
+    const { handled, steps } = await record(inHandler('throw new Error("no")'))
+    expect(steps.at(-1)).toBe(handled)
+    expect(listLines(handled)).toEqual([6, 7])
+    expect(handled.changes).toContainEqual({ path: ['seen', '7'], to: '7' })
+  })
+
+  it('are recorded for timers, whether or not the trace has their event', async () => {
+    const { steps, trace } = await record(inHandler('node.after(1, () => 0)\nnode.after(2, () => seen.add(8))'))
+    const ticks = steps.filter(({ activity }) => activity === timerLabel)
+    expect(ticks.map(listLines)).toEqual([[7], [8]])
+    expect(ticks.map(({ eventId = -1 }) => trace.events[eventId]?.kind)).toEqual([undefined, 'timer'])
+  })
+})
+
+describe('sends', () => {
+  it('have the line of the call or return, even if other code runs in between', async () => {
+    const { handled } = await record(`const build = () => ({ type: 'x' })
+      export default function (node: any) {
+        node.on('broadcast', async () => {
+          node.send('c9', build())
+          Promise.resolve().then(() => ({ type: 'other' }))
+          return { type: 'broadcast_ok' }
+        })
+      }`)
+    expect(listSendLines(handled)).toEqual([4, 6])
+  })
+
+  it("have the line of a thrown error, and none for the runtime's own reply", async () => {
+    const operations = [broadcast(0, 'n1', 7), request(1, 'n1', 'unknown')]
+    const { steps } = await record(inHandler('throw node.error(11)'), { operations })
+    expect(steps.flatMap(listSendLines)).toEqual([7, undefined])
+  })
+
+  it('are recorded for a program that reads stdin', async () => {
+    const { handled, sources } = await record(`import readline from 'node:readline'
+      let count = 0
+      readline.createInterface({ input: process.stdin }).on('line', (line) => {
+        const { src, dest, body } = JSON.parse(line)
+        if (body.type === 'broadcast') count++
+        const reply = { type: body.type + '_ok', in_reply_to: body.msg_id, messages: [] }
+        console.log(JSON.stringify({ src: dest, dest: src, body: reply }))
+      })`)
+    expect(listSendLines(handled)).toEqual([7])
+    expect(handled.changes).toEqual([{ path: ['count'], from: '0', to: '1' }])
+    expect(Object.keys(sources).map((file) => path.basename(file))).toEqual(['program.ts'])
+  })
+})
+
+describe('variables', () => {
+  it('report additions, updates and removals, including private fields', async () => {
+    const { handled } = await record(`class Server {
+        #pending = new Map<unknown, unknown>([[1, { tries: 0 }], ['1', [true]]])
+        constructor(node: any) {
+          node.on('broadcast', () => { (this.#pending.get(1) as any).tries++; this.#pending.delete('1') })
+        }
+      }
+      export default (node: any) => { new Server(node) }`)
+    expect(handled.changes).toEqual([
+      { path: ['Server', '#pending'], from: 'Map(2)', to: 'Map(1)' },
+      { path: ['Server', '#pending', '1', 'tries'], from: '0', to: '1' },
+      { path: ['Server', '#pending', '"1"', '0'], from: 'true' },
+      { path: ['Server', '#pending', '"1"'], from: 'Array(1)' },
+    ])
+  })
+
+  it('are removed by a restart', async () => {
+    const { steps } = await record(inHandler(''), { faults: [{ kind: 'crash', node: 'n1', at: 5, restartAt: 9 }] })
+    expect(steps.at(-1)?.changes).toEqual([
+      { path: ['seen', '7'], from: '7' },
+      { path: ['seen'], from: 'Set(1)' },
+      { path: ['seen'], to: 'Set(0)' },
+    ])
+  })
+
+  it("are read without running the program's code", async () => {
+    const { handled } = await record(
+      inHandler(`const spy = () => node.log('ran')
+        const traps = new Proxy({}, { get: spy })
+        const cycle: any = { get x() { return spy() }, toJSON: spy, proxy: new Proxy({}, traps) }
+        cycle.self = cycle
+        ;(seen as any).add(cycle).add(Object.create(cycle.proxy))
+        node.on('read', () => ({ type: 'read_ok', messages: [] }))
+        Set.prototype.forEach = Map.prototype.get = Object.keys = JSON.stringify = spy`),
+    )
+    expect(handled.changes).toContainEqual({ path: ['seen', '#1', 'self'], to: '[Circular]' })
+    expect(handled.changes).toContainEqual({ path: ['seen', '#1', 'proxy'], to: 'Proxy' })
+  })
+})
+
+it('records caught exceptions', async () => {
+  const { handled } = await record(
+    inHandler(`try { throw new TypeError('a') } catch {}
+      try { throw new Error('b') } catch ({ message }: any) { node.log(message) }
+      Promise.reject('c')
+        .catch(() => {})
+      Promise.reject(4).then(undefined, node.log)
+      Promise.resolve().catch(() => {})`),
+  )
+  expect(handled.caught.map(({ error, line }) => [error, line.line])).toEqual([
+    ['TypeError: a', 7],
+    ['Error: b', 8],
+    ['"c"', 10],
+    ['4', 11],
+  ])
+})
+
+describe('a recording is unavailable', () => {
+  it.each([
+    ['program-changed', 'seen.add(8)'],
+    ['program-changed', 'Promise.reject(1)'],
+    ['did-not-finish', 'for (;;);'],
+  ])('with the reason %s if the handler now runs %s', async (reason, snippet) => {
+    const [trace] = (await harness.run(inHandler(''), createOneNodePlan())) as [Trace]
+    const changed = await harness.bundle(inHandler(snippet))
+    expect(await recordCode(harness.sandbox, changed, trace)).toEqual({ kind: 'unavailable', reason })
+  })
+})
