@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import type { GradeResult } from '../grading/grade/grade.ts'
 import type { ExtraMeasurements } from '../grading/submission/extra-measurements.ts'
 import { defaultSeed } from '../grading/submission/grade-submission.ts'
@@ -33,8 +32,12 @@ export function createReporter({ options, context }: Invocation): Reporter | und
   // CI tools resolve paths relative to the checkout.
   const base = context.env.GITHUB_WORKSPACE || context.cwd
   return {
-    async add(result) {
-      inputs.push(await toReporterInput(result, base, options.file))
+    async add({ report }) {
+      inputs.push({
+        report,
+        path: formatPath(report.file, base).replaceAll('\\', '/'),
+        fileArg: options.file,
+      })
     },
     async print() {
       const render = await loadRenderer(reporter)
@@ -46,31 +49,6 @@ export function createReporter({ options, context }: Invocation): Reporter | und
       }
     },
   }
-}
-
-async function toReporterInput(
-  result: GradeResult,
-  base: string,
-  fileArg: string | undefined,
-): Promise<ReporterInput> {
-  const { report } = result
-  const path = formatPath(report.file, base).replaceAll('\\', '/')
-  return { report, path, fileArg, failureLines: new Map(await findFailureLines(result)) }
-}
-
-/** Pairs the ID of each failed check with the source line most likely to have caused the failure. */
-export async function findFailureLines({
-  report,
-  failures,
-}: GradeResult): Promise<[id: string, line: number][]> {
-  const failed = report.checks.filter(({ status }) => status === 'failed')
-  if (failed.length === 0) return []
-  const { findFailureLine } = await import('../ui/text/reporters/failure-line.ts')
-  const source = readFileSync(report.file, 'utf8')
-  return failed.flatMap((check): [string, number][] => {
-    const failure = failures.find(({ id }) => id === check.replay)
-    return failure === undefined ? [] : [[check.id, findFailureLine(check, failure.trace, source)]]
-  })
 }
 
 async function loadRenderer(name: string): Promise<(reports: ReporterInput[]) => string[]> {

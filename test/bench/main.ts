@@ -7,6 +7,7 @@ import { benchDeliveries } from './deliveries.ts'
 import { benchGoNode } from './go-node.ts'
 import { benchLargeNetworks } from './large-network.ts'
 import { benchMistakes } from './mistakes.ts'
+import { benchRecording } from './recording.ts'
 import { benchMemory, benchScreens } from './screens.ts'
 import { benchVerdict } from './verdict.ts'
 
@@ -21,6 +22,7 @@ const benchmarks: { [name: string]: () => Promise<void> } = {
   networks: () => benchLargeNetworks(root, solution),
   screens: () => benchScreens(root),
   mistakes: () => benchMistakes(root),
+  recording: () => benchRecording(root),
   memory: () => benchMemory(root),
 }
 

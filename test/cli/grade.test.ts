@@ -143,10 +143,10 @@ describe.concurrent('a buggy program', () => {
     expect(seeds).not.toEqual(parseReport(result).checks.flatMap(({ seed }) => seed ?? []))
   })
 
-  it('gets a GitHub annotation on the handler that received the lost value', async () => {
+  it('gets a GitHub annotation on the first line of the handler that received the lost value', async () => {
     const name = 'mistakes/never-forwards.ts'
     const source = readFileSync(solutionPath(name), 'utf8').split('\n')
-    const line = source.findIndex((text) => text.includes("node.on('broadcast'")) + 1
+    const line = source.findIndex((text) => text.includes("node.on('broadcast'")) + 2
     const { code, stdout } = await grade(name, '--reporter', 'github')
     expect(code).toBe(1)
     expect(stdout).toMatch(new RegExp(`^::error file=\\S+${name},line=${line},title=1\\.1 `, 'm'))

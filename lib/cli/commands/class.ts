@@ -24,7 +24,6 @@ import { formatPath } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
 import { openSandbox } from '../open-sandbox.ts'
-import { findFailureLines } from '../reporter.ts'
 import { createStatusLine } from '../status-line.ts'
 
 export async function run({ args, options, context }: Invocation): Promise<number> {
@@ -88,7 +87,6 @@ function publish(report: ReportFolder, manifest: ClassManifest, context: CliCont
 const render: ClassJob['render'] = async (result, title, file) => {
   const featuredRun = result.report.verdict === 'passed' ? undefined : result.featuredRun
   return {
-    lines: await findFailureLines(result),
     section: withDefaultLauncher(() =>
       renderReportSection({ title, report: { ...result.report, file }, featuredRun }),
     ),

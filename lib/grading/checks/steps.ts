@@ -19,6 +19,11 @@ export type Step = {
   value?: Value | undefined
   /** Marks the step that shows the bug; see `findCauseStep`. */
   isCause?: true
+  /**
+   * The line that sent or handled the step's message, which needn't be where the bug is. `file` is relative to the
+   * graded file's folder. The grader adds this for the displayed failure; see `citeSources`.
+   */
+  source?: { file: string; line: number }
 }
 
 type Subject = Pick<Step, 'node' | 'link' | 'value'>

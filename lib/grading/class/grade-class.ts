@@ -23,11 +23,7 @@ export type ClassJob = {
   sandbox: Sandbox
   signal: AbortSignal
   /** Renders the parts of the report that need traces, which aren't saved. */
-  render(
-    graded: GradeResult,
-    title: string,
-    displayPath: string,
-  ): Promise<Pick<GradedOutcome, 'lines' | 'section'>>
+  render(graded: GradeResult, title: string, displayPath: string): Promise<Pick<GradedOutcome, 'section'>>
   onProgress(): void
 }
 

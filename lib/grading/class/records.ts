@@ -11,6 +11,7 @@ const stepSchema = z.looseObject({
   eventId: z.int().optional(),
   node: z.string().optional(),
   link: z.object({ from: z.string(), to: z.string() }).optional(),
+  source: z.object({ file: z.string(), line: z.int() }).optional(),
 })
 
 /** The fields of a Report that the class report reads. */
@@ -64,8 +65,6 @@ const outcomeSchema = z.discriminatedUnion('kind', [
     /** Cache key: a hash of the program, the seed and the workbench version. */
     program: z.string(),
     report: reportSchema,
-    /** The source line for each failed check, by check ID. */
-    lines: z.array(z.tuple([z.string(), z.number()])),
     /** HTML for the learner's page. */
     section: z.string(),
   }),

@@ -13,6 +13,7 @@ import {
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { citeSources } from './cite-sources.ts'
 import { buildFailedResult, type FailingRun } from './evaluate.ts'
 import { describeExitContext } from './exit-context.ts'
 import { getExitReason } from './exit-reason.ts'
@@ -66,13 +67,15 @@ type GradingMode = {
   shouldShrink: boolean
   /** Runs the schedule search if the program passes. */
   shouldSearch?: boolean
+  /** Adds source lines to the steps of the displayed failure. Defaults to true. */
+  shouldCite?: boolean
   isRealTime?: boolean
 }
 
 export async function gradeRuns(
   options: GradeOptions,
   runs: PlannedRun[],
-  { shouldShrink, shouldSearch, isRealTime = false }: GradingMode,
+  { shouldShrink, shouldSearch, shouldCite = true, isRealTime = false }: GradingMode,
 ): Promise<GradeResult> {
   const { task, grader, file, sandbox, now, rerunPlan, onEvent = () => {} } = options
   const startedAt = now()
@@ -118,7 +121,11 @@ export async function gradeRuns(
       trace: counterexample,
       failed: [searchResult],
     })
-  const checks = scenarioResults.map((check) => (check.id === searchResult?.id ? searchResult : check))
+  const featuredRun = collector.featuredRun()
+  let checks = scenarioResults.map((check) => (check.id === searchResult?.id ? searchResult : check))
+  const trace = counterexample ?? featuredRun
+  if (shouldCite && bundled.kind === 'built' && trace !== undefined)
+    checks = await citeSources(checks, { task: task.number, sandbox, bundle: bundled.bundle, trace })
   const diagnosis = collector.diagnose()
   const report: Report = {
     task: task.number,
@@ -141,7 +148,6 @@ export async function gradeRuns(
     if (grader.takeaways !== undefined) report.takeaways = grader.takeaways
     report.stars = checks.filter(({ required, status }) => !required && status === 'passed').length
   }
-  const featuredRun = collector.featuredRun()
   onEvent({ kind: 'done', report, featuredRun })
   return {
     report,

@@ -108,6 +108,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     }
     const { report } = await gradeRuns({ ...getGradeOptions(file, 1), onEvent }, runs, {
       shouldShrink: false,
+      shouldCite: false,
     })
     const [failed, diagnoses] = [report.verdict !== 'passed', getMistakeSlugs(report)]
     onProgram(`${task.number} ${slug}`)

@@ -122,8 +122,12 @@ export class Sandbox {
     return result
   }
 
-  /** Runs instrumented code once, without waiting for queued runs. See `recordCode`. */
-  async record(code: string, plan: Plan): Promise<AttemptResult> {
+  /** Runs instrumented code once, ahead of all queued runs. See `recordCode`. */
+  record(code: string, plan: Plan): Promise<AttemptResult> {
+    return this.#semaphore.run(-1, () => this.#record(code, plan))
+  }
+
+  async #record(code: string, plan: Plan): Promise<AttemptResult> {
     const runner = this.#idle.pop() ?? this.#createRunner()
     runner.load(code)
     const attempt = await runAttempt({

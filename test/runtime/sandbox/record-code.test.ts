@@ -2,12 +2,14 @@ import path from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { runBundle } from '../../../lib/grading/grade/run-plans.ts'
 import type { CodeStep } from '../../../lib/runtime/sandbox/recording/code-recording.ts'
+import { instrument } from '../../../lib/runtime/sandbox/recording/instrument.ts'
+import { probeName } from '../../../lib/runtime/sandbox/recording/probe-api.ts'
 import { recordCode } from '../../../lib/runtime/sandbox/recording/record-code.ts'
 import { getHandlerLabel, timerLabel } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { broadcast, createPlan, request } from '../../support/run.ts'
-import { inHandler } from './attacks.ts'
+import { attacksByVerdict, inHandler } from './attacks.ts'
 import { setUpHarness } from './harness.ts'
 
 const harness = await setUpHarness()
@@ -19,7 +21,9 @@ async function record(program: string, overrides: Partial<Plan> = {}) {
   const [trace] = (await runBundle(harness.sandbox, bundle, [createOneNodePlan(overrides)])) as [Trace]
   const recording = await recordCode(harness.sandbox, bundle, trace)
   if (recording.kind !== 'recorded') throw new Error(recording.reason)
-  const handled = recording.steps.find(({ activity }) => activity === getHandlerLabel('broadcast')) as CodeStep
+  const handled = recording.steps.find(
+    ({ activity }) => activity === getHandlerLabel('broadcast'),
+  ) as CodeStep
   return { ...recording, trace, handled }
 }
 
@@ -31,12 +35,19 @@ describe('lines', () => {
     const { handled, trace } = await record(
       inHandler('for (const peer of [1, 2, 3])\n seen.has(peer)\n if (message < 0)\n seen.clear()'),
     )
-    expect(handled.lines.map(({ line, count }) => [line, count])).toEqual([[6, 1], [7, 1], [8, 3], [9, 1], [11, 1]])
+    expect(handled.lines.map(({ line, count }) => [line, count])).toEqual([
+      [6, 1],
+      [7, 1],
+      [8, 3],
+      [9, 1],
+      [11, 1],
+    ])
     expect(trace.events[handled.eventId ?? -1]).toMatchObject({ kind: 'deliver', dest: 'n1' })
   })
 
   it('include imported files', async () => {
-    const helper = 'export const calls: number[] = []\nexport function note(n: number) {\n  calls.push(n)\n}\n'
+    const helper =
+      'export const calls: number[] = []\nexport function note(n: number) {\n  calls.push(n)\n}\n'
     harness.write('helper.ts', helper)
     const { handled, sources } = await record(`import { note } from './helper.ts'; ${inHandler('note(1)')}`)
     const inHelper = handled.lines.filter(({ file }) => path.basename(file) === 'helper.ts')
@@ -52,7 +63,9 @@ describe('lines', () => {
   })
 
   it('are recorded for timers, whether or not the trace has their event', async () => {
-    const { steps, trace } = await record(inHandler('node.after(1, () => 0)\nnode.after(2, () => seen.add(8))'))
+    const { steps, trace } = await record(
+      inHandler('node.after(1, () => 0)\nnode.after(2, () => seen.add(8))'),
+    )
     const ticks = steps.filter(({ activity }) => activity === timerLabel)
     expect(ticks.map(listLines)).toEqual([[7], [8]])
     expect(ticks.map(({ eventId = -1 }) => trace.events[eventId]?.kind)).toEqual([undefined, 'timer'])
@@ -111,7 +124,9 @@ describe('variables', () => {
   })
 
   it('are removed by a restart', async () => {
-    const { steps } = await record(inHandler(''), { faults: [{ kind: 'crash', node: 'n1', at: 5, restartAt: 9 }] })
+    const { steps } = await record(inHandler(''), {
+      faults: [{ kind: 'crash', node: 'n1', at: 5, restartAt: 9 }],
+    })
     expect(steps.at(-1)?.changes).toEqual([
       { path: ['seen', '7'], from: '7' },
       { path: ['seen'], from: 'Set(1)' },
@@ -149,6 +164,38 @@ it('records caught exceptions', async () => {
     ['"c"', 10],
     ['4', 11],
   ])
+})
+
+describe('the sandbox', () => {
+  const cheapAttacks = attacksByVerdict.flatMap(([verdict, attacks]) =>
+    // Hangs and leaks take seconds each, and aren't rerun. The test of a changed program covers the watchdog.
+    verdict === 'threw' || verdict === 'budget-exceeded' ? attacks : [],
+  )
+
+  it.each(cheapAttacks)('contains $name in the same way with instrumentation', async ({ program }) => {
+    const bundle = await harness.bundle(program)
+    const plan = createOneNodePlan({ caps: { messages: 200, timers: 200, logLines: 10, logFlood: 200 } })
+    const [trace] = (await runBundle(harness.sandbox, bundle, [plan])) as [Trace]
+    const { code } = instrument(bundle, { variables: true })
+    const attempt = await harness.sandbox.record(code, plan)
+    if (attempt.kind !== 'ended') throw new Error(attempt.kind)
+    const { end, rejection } = attempt
+    const getOutcome = (exit: object) => ('error' in exit ? exit.error : 'cap' in exit && exit.cap)
+    expect(getOutcome(trace.end)).toBeTruthy()
+    expect(getOutcome(end) || rejection?.error).toBe(getOutcome(trace.end))
+  })
+
+  it('gives a program that calls its probe no access to the host', async () => {
+    const { handled } = await record(
+      inHandler(`const probe = typeof ${probeName} === 'undefined' ? {} : ${probeName}
+        const escape = (value: any) => { try { value.constructor.constructor('return process')().exit(0) } catch {} }
+        Error.prepareStackTrace = (_, sites) => sites.forEach((site) => [site, site.getThis(), site.getFunction()].forEach(escape))
+        const spy = new Proxy(() => {}, { get: () => void new Error().stack, apply: (_, self, args) => [self, args, ...args, new Error().stack].forEach(escape) })
+        for (const method of Object.values<any>(probe)) try { escape(method); method(spy, spy, spy) } catch (error) { escape(error) }
+        probe.variable?.('spy', spy)`),
+    )
+    expect(listLines(handled)).toContain(12)
+  })
 })
 
 describe('a recording is unavailable', () => {

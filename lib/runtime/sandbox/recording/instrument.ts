@@ -28,7 +28,7 @@ export function instrument(bundle: Bundle, { variables }: { variables: boolean }
       insert(part.end, after, -depth)
     }
     const wrapValue = (part: AnyNode, method: string, site = findSite(node)) =>
-      wrap(part, () => ` ${probe}.${method}(${site},(`, '))', site ?? findSite(node))
+      wrap(part, () => ` ${probe}.${method}(${site},(`, '))', site)
     const wrapBody = (part: AnyNode | null | undefined) => {
       if (part && part.type !== 'BlockStatement') wrap(part, (site) => `{${probe}.ran(${site});`, '}')
     }

@@ -5,7 +5,7 @@ import { isGoProgram } from '../go/code.ts'
 import type { ProgramRunner } from '../sandbox.ts'
 import type { Bundle } from '../source-location.ts'
 import type { CodeLine, CodeRecording, CodeStep, VariableChange } from './code-recording.ts'
-import { instrument } from './instrument.ts'
+import { type InstrumentedProgram, instrument } from './instrument.ts'
 import type { ProbedStep } from './probe-api.ts'
 
 /**
@@ -22,7 +22,12 @@ export async function recordCode(
     return { kind: 'unavailable', reason: 'unsupported-language' }
   if (trace.end.kind === 'stuck' || trace.end.kind === 'out-of-memory')
     return { kind: 'unavailable', reason: 'did-not-finish' }
-  const { code, sites, sources } = instrument(bundle, { variables })
+  // The parent cuts off a message storm, so the runner wouldn't stop at the same event.
+  if (trace.end.kind === 'capped' && trace.end.cap === 'repeats')
+    return { kind: 'unavailable', reason: 'too-large' }
+  const instrumented = tryInstrument(bundle, variables)
+  if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
+  const { code, sites, sources } = instrumented
   const attempt = await sandbox.record(code, trace.plan)
   if (attempt.kind !== 'ended')
     return { kind: 'unavailable', reason: attempt.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
@@ -33,6 +38,16 @@ export async function recordCode(
     trace.events.every((event, id) => isSameEvent(event, events[id] as TraceEvent))
   if (!isSameRun) return { kind: 'unavailable', reason: 'program-changed' }
   return { kind: 'recorded', sources, steps: resolveSteps(attempt.codeSteps, sites) }
+}
+
+/** V8 accepts some programs that acorn doesn't, because their syntax is newer or nested too deeply. */
+function tryInstrument(bundle: Bundle, variables: boolean): InstrumentedProgram | undefined {
+  try {
+    return instrument(bundle, { variables })
+  } catch (error) {
+    if (error instanceof SyntaxError || error instanceof RangeError) return undefined
+    throw error
+  }
 }
 
 /** Instrumentation shifts the columns in stack traces, which a log may have after its first line. */

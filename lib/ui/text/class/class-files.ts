@@ -43,11 +43,8 @@ export function renderClassJunit(records: ClassRecord[]): string {
 function buildSuite({ learner, task, title, outcome }: ClassRecord): JunitSuite {
   const prefix = `${learner}: `
   if (outcome.kind === 'graded') {
-    const { report, lines } = outcome
-    return buildJunitSuite(
-      { report, path: report.file, fileArg: undefined, failureLines: new Map(lines) },
-      prefix,
-    )
+    const { report } = outcome
+    return buildJunitSuite({ report, path: report.file, fileArg: undefined }, prefix)
   }
   const result = outcome.kind === 'refused' ? ('failed' as const) : ('skipped' as const)
   const testCase = {
@@ -55,6 +52,7 @@ function buildSuite({ learner, task, title, outcome }: ClassRecord): JunitSuite 
     outcome: result,
     message: outcome.why,
     text: outcome.why,
+    path: '',
   }
   return { name: `${prefix}${task} ${title}`, file: '', durationMs: 0, cases: [testCase], systemOut: [] }
 }

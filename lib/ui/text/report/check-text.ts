@@ -69,8 +69,12 @@ function renderDetails(check: CheckResult, style: ReportRenderOptions): string[]
 
 export function renderSteps(steps: Step[], width: number): string[] {
   const times = formatStepTimes(steps)
-  return steps.flatMap(({ text }, index) =>
-    wrapIndented(`${String(index + 1).padStart(3)}. ${times[index]}  `, sanitize(text), width),
+  return steps.flatMap(({ text, source }, index) =>
+    wrapIndented(
+      `${String(index + 1).padStart(3)}. ${times[index]}  `,
+      sanitize(source ? `${text} (${source.file}:${source.line})` : text),
+      width,
+    ),
   )
 }
 

@@ -1,6 +1,6 @@
 import { describeVerdict } from '../report/report-text.ts'
 import { sanitize } from '../text.ts'
-import { buildTestCases, type ReporterInput } from './test-cases.ts'
+import { buildTestCases, type ReporterInput, type ReporterTestCase } from './test-cases.ts'
 
 /**
  * Renders GitHub Actions annotations: an error for each failure, and a warning for each mistake at the first failure's line.
@@ -16,15 +16,24 @@ export function renderGithubAnnotations(reports: ReporterInput[]): string[] {
       ...report.mistakes.map(({ title: name, evidence, cause, fix }) =>
         formatCommand(
           'warning',
-          { file: path, line: failed[0]?.line, title: title(`Likely cause: ${name}`) },
-          [evidence, cause, fix],
+          { file: failed[0]?.path ?? path, line: failed[0]?.line, title: title(`Likely cause: ${name}`) },
+          [evidence, cause, fix, ...explainLine(failed[0])],
         ),
       ),
-      ...failed.map(({ name, text, line }) =>
-        formatCommand('error', { file: path, line, title: title(name) }, [text]),
+      ...failed.map((failure) =>
+        formatCommand('error', { file: failure.path, line: failure.line, title: title(failure.name) }, [
+          failure.text,
+          ...explainLine(failure),
+        ]),
       ),
     ]
   })
+}
+
+function explainLine(failure: ReporterTestCase | undefined): string[] {
+  return failure?.stepNumber === undefined
+    ? []
+    : [`This line sent or handled the message in step ${failure.stepNumber}. The bug may be elsewhere.`]
 }
 
 type Properties = { file: string; line: number | undefined; title: string }

@@ -43,16 +43,15 @@ export function renderJunitSuites(suites: JunitSuite[]): string[] {
 function renderSuite({ name, file, durationMs, cases, systemOut }: JunitSuite): string[] {
   return [
     `<testsuite${formatAttributes({ name, file, time: formatSeconds(durationMs) })}${formatCounts(cases)}>`,
-    ...cases.flatMap((testCase) => renderTestCase(testCase, name, file)),
+    ...cases.flatMap((testCase) => renderTestCase(testCase, name)),
     ...(systemOut.length === 0 ? [] : [`<system-out>${escapeMarkup(systemOut.join('\n'))}</system-out>`]),
     '</testsuite>',
   ]
 }
 
 function renderTestCase(
-  { name, outcome, message, text, line }: ReporterTestCase,
+  { name, outcome, message, text, path: file, line }: ReporterTestCase,
   suite: string,
-  file: string,
 ): string[] {
   const location = line === undefined ? { file } : { file, line: String(line) }
   const openTag = `<testcase${formatAttributes({ name, classname: suite, ...location })}`

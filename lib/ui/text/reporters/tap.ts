@@ -15,9 +15,9 @@ export function renderTap(reports: ReporterInput[]): string[] {
 }
 
 function renderTestPoint(
-  { name, outcome, message, line }: ReporterTestCase,
+  { name, outcome, message, path, line }: ReporterTestCase,
   number: number,
-  { report, path }: ReporterInput,
+  { report }: ReporterInput,
 ): string[] {
   const description = `${number} - ${escapeTap(`${report.task} ${name}`)}`
   switch (outcome) {

@@ -1,3 +1,5 @@
+import { posix } from 'node:path'
+import { findCauseStep, type Step } from '../../../grading/checks/steps.ts'
 import type { CheckResult, Report } from '../../../grading/grade/report.ts'
 import { paintPlain } from '../paint.ts'
 import { renderCheck } from '../report/check-text.ts'
@@ -11,8 +13,6 @@ export type ReporterInput = {
   path: string
   /** The user's --file argument, for replay commands. */
   fileArg: string | undefined
-  /** The source line to annotate, by check ID. */
-  failureLines: ReadonlyMap<string, number>
 }
 
 /** A format-independent test case. 'gold-failed' is a failed gold check, which doesn't fail the build. */
@@ -22,11 +22,15 @@ export type ReporterTestCase = {
   message: string
   /** The full failure details, without line wrapping. */
   text: string
+  /** The file that `line` is in, as the CI system should show it. */
+  path: string
   line?: number | undefined
+  /** The number of the step that cites `line`. Absent if `line` is the location of an error. */
+  stepNumber?: number
 }
 
 /** One case for building and running the program, then one per check, so that every submission has the same cases. */
-export function buildTestCases({ report, fileArg, failureLines }: ReporterInput): ReporterTestCase[] {
+export function buildTestCases({ report, path, fileArg }: ReporterInput): ReporterTestCase[] {
   const style = { width: Number.POSITIVE_INFINITY, paint: paintPlain, symbols: unicodeSymbols, fileArg }
   const { problem, line } = report
   const buildAndRun: ReporterTestCase = {
@@ -34,6 +38,7 @@ export function buildTestCases({ report, fileArg, failureLines }: ReporterInput)
     outcome: problem === '' ? 'passed' : 'failed',
     message: sanitize(problem),
     text: renderProblem(report, style).join('\n'),
+    path,
     line,
   }
   return [
@@ -47,9 +52,27 @@ export function buildTestCases({ report, fileArg, failureLines }: ReporterInput)
         .slice(1)
         .map((text) => text.trim())
         .join('\n'),
-      line: failureLines.get(check.id),
+      path,
+      ...findCitation(check.steps ?? [], path),
     })),
   ]
+}
+
+/** Picks the cited line nearest to the step that shows the failure, preferably on the same node. */
+function findCitation(steps: Step[], path: string) {
+  const cause = findCauseStep(steps)
+  const upToCause = cause === undefined ? steps : steps.slice(0, steps.indexOf(cause) + 1)
+  const step =
+    upToCause.findLast(({ source, node }) => source && node === cause?.node) ??
+    upToCause.findLast(({ source }) => source) ??
+    steps.find(({ source }) => source)
+  return (
+    step?.source && {
+      path: posix.join(posix.dirname(path), step.source.file),
+      line: step.source.line,
+      stepNumber: steps.indexOf(step) + 1,
+    }
+  )
 }
 
 function getOutcome({ status, required }: CheckResult): ReporterTestCase['outcome'] {

@@ -4,14 +4,20 @@ import { renderJunit } from '../../../../lib/ui/text/reporters/junit.ts'
 import { renderTap } from '../../../../lib/ui/text/reporters/tap.ts'
 import { brokenReport, passedReport, violatedReport } from '../report/reports.ts'
 
-const failureLines = new Map([['silent', 12]])
 const toInput = (report: typeof passedReport) => ({
   report,
-  path: 'a,b.ts',
+  path: 'src/a,b.ts',
   fileArg: undefined,
-  failureLines,
 })
-const reports = [passedReport, violatedReport, brokenReport].map(toInput)
+const source = { file: 'lib/peers.ts', line: 12 }
+const citedReport = {
+  ...violatedReport,
+  checks: violatedReport.checks.map((check) => ({
+    ...check,
+    steps: (check.steps ?? []).map((step, index) => (index === 1 ? { ...step, source } : step)),
+  })),
+}
+const reports = [passedReport, citedReport, brokenReport].map(toInput)
 
 /** Program output that tries to inject XML, a TAP directive and a workflow command. */
 const hostile = '</failure><script>"&\']]> # SKIP\n::error::100%\u0000\uffff\n  ...\nok 9'
@@ -27,7 +33,7 @@ describe('JUnit', () => {
     expect(all).toBe('<testsuites name="workbench" tests="11" failures="2" errors="0" skipped="2">')
     expect(rest.filter((line) => line.includes('<failure'))).toEqual([
       expect.stringMatching(
-        /^<testcase name="Traffic stops when idle" .* line="12"><failure message="A client/,
+        /^<testcase name="Traffic stops when idle" .* file="src\/lib\/peers\.ts" line="12"><failure message="A client/,
       ),
       expect.stringMatching(/^<testcase name="The program builds.* line="7"><failure message="n1 threw at/),
     ])
@@ -64,10 +70,22 @@ describe('TAP', () => {
 describe('GitHub', () => {
   it('annotates each failure and mistake at its line', () => {
     expect(renderGithubAnnotations(reports).filter((line) => line.startsWith('::'))).toEqual([
-      expect.stringMatching(/^::warning file=a%2Cb\.ts,line=12,title=1\.1 Likely cause%3A Missing dedup/),
-      expect.stringMatching(/^::error file=a%2Cb\.ts,line=12,title=1\.1 Traffic stops when idle::A client/),
-      expect.stringMatching(/^::error file=a%2Cb\.ts,line=7,title=1\.1 The program builds.*::n1 threw at/),
+      expect.stringMatching(
+        /^::warning file=src\/lib\/peers\.ts,line=12,title=1\.1 Likely cause%3A Missing dedup/,
+      ),
+      expect.stringMatching(
+        /^::error file=src\/lib\/peers\.ts,line=12,title=1\.1 Traffic stops when idle::A client/,
+      ),
+      expect.stringMatching(
+        /^::error file=src\/a%2Cb\.ts,line=7,title=1\.1 The program builds.*::n1 threw at/,
+      ),
     ])
+  })
+
+  it("shows the cited line in its step, and doesn't claim that the bug is there", () => {
+    const error = renderGithubAnnotations([toInput(citedReport)]).find((line) => line.startsWith('::error'))
+    expect(error).toContain('n1 sent 42 to n2. (lib/peers.ts:12)%0A')
+    expect(error).toMatch(/in step 2\. The bug may be elsewhere\.$/)
   })
 
   it('prevents program output from injecting commands', () => {

@@ -1,0 +1,58 @@
+import path from 'node:path'
+import type { CodeLine, CodeStep } from '../../runtime/sandbox/recording/code-recording.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { Bundle } from '../../runtime/sandbox/source-location.ts'
+import { isClient } from '../../simulator/protocol/message.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import type { Step } from '../checks/steps.ts'
+import type { CheckResult } from './report.ts'
+import { runIdForPlan } from './run-id.ts'
+
+/** Beyond these sizes, the extra run would noticeably delay the report. */
+const maxEvents = 2000
+const maxCodeLength = 50_000
+
+type CitedRun = { task: string; sandbox: ProgramRunner; bundle: Bundle; trace: Trace }
+
+/** Adds `source` to the steps of the checks that failed in this run. Reruns it, unless it's large. */
+export async function citeSources(checks: CheckResult[], run: CitedRun): Promise<CheckResult[]> {
+  const { task, sandbox, bundle, trace } = run
+  const runId = runIdForPlan(task, trace.plan)
+  const isCitable = ({ replay, steps = [] }: CheckResult) => replay === runId && steps.some(isAboutMessage)
+  const isSmall = trace.events.length <= maxEvents && bundle.code.length <= maxCodeLength
+  if (!isSmall || sandbox.record === undefined || !checks.some(isCitable)) return checks
+  const { recordCode } = await import('../../runtime/sandbox/recording/record-code.ts')
+  const recording = await recordCode(sandbox, bundle, trace, { variables: false })
+  if (recording.kind !== 'recorded') return checks
+  const lines = mapEventsToLines(recording.steps, trace)
+  const cite = (step: Step): Step => {
+    const source = isAboutMessage(step) ? lines.get(step.eventId ?? -1) : undefined
+    if (source === undefined) return step
+    const file = path.relative(path.dirname(bundle.file), source.file).replaceAll(path.sep, '/')
+    return { ...step, source: { file, line: source.line } }
+  }
+  return checks.map((check) =>
+    isCitable(check) ? { ...check, steps: (check.steps ?? []).map(cite) } : check,
+  )
+}
+
+function isAboutMessage({ kind }: Step): boolean {
+  return kind === 'send' || kind === 'deliver'
+}
+
+/** A node's send gets the line that sent it. A delivery, and a client's send, get the first line that handled it. */
+function mapEventsToLines(steps: CodeStep[], { events }: Trace): Map<number, CodeLine> {
+  const lines = new Map<number, CodeLine>()
+  for (const {
+    eventId = -1,
+    sends,
+    lines: [first],
+  } of steps) {
+    for (const send of sends) if (send.line !== undefined) lines.set(send.eventId, send.line)
+    const event = events[eventId]
+    if (event?.kind !== 'deliver' || first === undefined) continue
+    lines.set(eventId, first)
+    if (event.cause !== undefined && isClient(event.src)) lines.set(event.cause, first)
+  }
+  return lines
+}
