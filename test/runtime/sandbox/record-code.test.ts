@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
+import type { Verdict } from '../../../lib/grading/grade/report.ts'
 import { runBundle } from '../../../lib/grading/grade/run-plans.ts'
 import type { CodeStep } from '../../../lib/runtime/sandbox/recording/code-recording.ts'
 import { instrument } from '../../../lib/runtime/sandbox/recording/instrument.ts'
@@ -167,23 +168,33 @@ it('records caught exceptions', async () => {
 })
 
 describe('the sandbox', () => {
-  const cheapAttacks = attacksByVerdict.flatMap(([verdict, attacks]) =>
-    // Hangs and leaks take seconds each, and aren't rerun. The test of a changed program covers the watchdog.
-    verdict === 'threw' || verdict === 'budget-exceeded' ? attacks : [],
+  /** Attacks that only the watchdog stops take seconds each. Set ALL_PROGRAMS=1 to include them. */
+  const runsAll = process.env.ALL_PROGRAMS === '1'
+  const listAttacks = (...verdicts: Verdict[]) =>
+    attacksByVerdict.flatMap(([verdict, attacks]) => (verdicts.includes(verdict) ? attacks : []))
+  const endingAttacks = listAttacks('threw', 'budget-exceeded').filter(
+    ({ name }) => runsAll || !name.includes('swallows'),
   )
 
-  it.each(cheapAttacks)('contains $name in the same way with instrumentation', async ({ program }) => {
+  it.each(endingAttacks)('contains $name in the same way with instrumentation', async ({ program }) => {
     const bundle = await harness.bundle(program)
     const plan = createOneNodePlan({ caps: { messages: 200, timers: 200, logLines: 10, logFlood: 200 } })
     const [trace] = (await runBundle(harness.sandbox, bundle, [plan])) as [Trace]
-    const { code } = instrument(bundle, { variables: true })
-    const attempt = await harness.sandbox.record(code, plan)
+    const attempt = await harness.sandbox.record(instrument(bundle, { variables: true }).code, plan)
     if (attempt.kind !== 'ended') throw new Error(attempt.kind)
-    const { end, rejection } = attempt
     const getOutcome = (exit: object) => ('error' in exit ? exit.error : 'cap' in exit && exit.cap)
     expect(getOutcome(trace.end)).toBeTruthy()
-    expect(getOutcome(end) || rejection?.error).toBe(getOutcome(trace.end))
+    expect(getOutcome(attempt.end) || attempt.rejection?.error).toBe(getOutcome(trace.end))
   })
+
+  it.runIf(runsAll).each(listAttacks('stuck', 'out-of-memory'))(
+    'stops $name with instrumentation',
+    async ({ program }) => {
+      const { code } = instrument(await harness.bundle(program), { variables: true })
+      const { kind } = await harness.sandbox.record(code, createOneNodePlan({ until: 10_000 }))
+      expect(['unresponsive', 'out-of-memory']).toContain(kind)
+    },
+  )
 
   it('gives a program that calls its probe no access to the host', async () => {
     const { handled } = await record(
