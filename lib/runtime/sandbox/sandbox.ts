@@ -140,7 +140,9 @@ export class Sandbox {
     if (this.#closed) throw new Error(closedMessage)
     if (attempt.kind === 'ended' && attempt.isReusable) this.#idle.push(runner)
     else runner.kill()
-    return attempt
+    return attempt.kind === 'ended' && attempt.isOverBufferLimit
+      ? { ...attempt, kind: 'out-of-memory' }
+      : attempt
   }
 
   /** Kills all runners. Pending calls reject. */
