@@ -22,7 +22,7 @@ export function readOwn(object: object, key: string): unknown {
   return property !== undefined && hasOwn(property, 'value') ? property.value : undefined
 }
 
-export function readInherited(object: object, key: string, isProxy: IsProxy): unknown {
+function readInherited(object: object, key: string, isProxy: IsProxy): unknown {
   let owner: object | null = object
   for (let depth = 0; depth < maxPrototypeDepth && owner !== null && !isProxy(owner); depth++) {
     if (hasOwn(owner, key)) return readOwn(owner, key)
