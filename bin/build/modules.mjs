@@ -54,6 +54,7 @@ export const realmSources = new Map([
     'virtual:inspector',
     () => bundleForRealm('node_modules/node-inspect-extracted/dist/inspect.js', '__inspector'),
   ],
+  ['virtual:probe', () => bundleForRealm('lib/runtime/sandbox/probe/main.ts', '__probe')],
 ])
 
 /**

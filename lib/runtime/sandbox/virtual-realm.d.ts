@@ -15,3 +15,9 @@ declare module 'virtual:inspector' {
   const source: string
   export default source
 }
+
+/** The bundled source of probe/main.ts, supplied by the build. */
+declare module 'virtual:probe' {
+  const source: string
+  export default source
+}
