@@ -14,14 +14,21 @@ type CompletedTest = {
   results: TestResults
   reason?: TestFailureReason
   exitReason: ExitReason
+  /** The program, unless it ran in real time. */
+  file: string | undefined
 }
 
 /** Opens a Maelstrom test in the run screen. Resolves to the UI's exit code. */
 export function openTestRun(test: CompletedTest, context: CliContext): Promise<number> {
+  const shared = createServices(context, loadTrack(), { folder: context.cwd })
   // Tests run outside any workspace, so there is no progress to watch.
   const services: TuiServices = {
-    ...createServices(context, loadTrack(), { folder: context.cwd }),
+    ...shared,
     watchRecord: () => () => {},
+    recordCode: async (_file, trace) =>
+      test.file === undefined
+        ? { kind: 'unavailable', reason: 'unsupported-language' }
+        : shared.recordCode(test.file, trace),
   }
   const { stdin, stdout, stderr } = process
   context.releaseSignalHandlers()

@@ -97,6 +97,15 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
         onProgress,
       )
     },
+    async recordCode(file, trace) {
+      const { bundleProgram } = await import('../runtime/sandbox/bundle.ts')
+      const { recordCode } = await import('../runtime/sandbox/recording/record-code.ts')
+      const bundled = await bundleProgram(file)
+      // The program did build when it produced the trace.
+      if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }
+      sandbox ??= openSandbox(context)
+      return recordCode(sandbox, bundled.bundle, trace)
+    },
     lastResult: ({ number }) => loadLastResult(number, workspace),
     lastRun: () => loadLastRun(allTasks(track), workspace),
     async isCurrent({ file, programHash }) {

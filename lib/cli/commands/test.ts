@@ -46,7 +46,7 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
     open || results.valid !== true ? explainTestRun(trace, results, lateMs !== undefined) : { trace }
   const uiExitCode = open
     ? await (await import('../open-test-run.ts')).openTestRun(
-        { ...explanation, results, exitReason },
+        { ...explanation, results, exitReason, file: lateMs === undefined ? file : undefined },
         context,
       )
     : 0

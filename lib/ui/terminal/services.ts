@@ -8,6 +8,7 @@ import type { ProgramExploration } from '../../grading/grade/explore-program.ts'
 import type { ExplorationProgress } from '../../grading/grade/explore-sizes.ts'
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
 import type { Report } from '../../grading/grade/report.ts'
+import type { CodeRecording } from '../../runtime/sandbox/recording/code-recording.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TaskStatus } from '../text/track-text.ts'
@@ -43,6 +44,8 @@ export type TuiServices = {
     onProgress: (progress: ExplorationProgress) => void,
     signal: AbortSignal,
   ): Promise<ProgramExploration>
+  /** Repeats a run of the program in `file` with instrumentation, for the Code tab. */
+  recordCode(file: string, trace: Trace): Promise<CodeRecording>
   /** Returns the learner's code and the model solution, and records that the solution was viewed. */
   revealSolution(task: Task): SolutionSources
   /** The task's saved result, which may come from another terminal. */

@@ -15,6 +15,7 @@ import {
 } from './keys/keymap.ts'
 import { createRaceLoader } from './lww/loader.ts'
 import { type AppAction, reduce } from './reduce.ts'
+import { getCodeLine, loadCode } from './run/code.ts'
 import { createGrading } from './run/grading.ts'
 import { isAnimating, isShrinking } from './run/reduce.ts'
 import { getReport } from './run/state.ts'
@@ -55,6 +56,7 @@ export function createSession(
     if (actions.some(({ kind }) => kind === 'grade')) savedScroll.clear()
     events.emit('change')
     void loadRace()
+    void loadCode(services, store)
     if (state.screen !== 'explore') cancelSearch?.()
   }
   const notify = (text: string) => dispatch({ kind: 'notice', text })
@@ -160,7 +162,8 @@ export function createSession(
 
   function edit(): void {
     const line = getReport(state.run)?.line
-    if (state.task !== undefined) onLeave({ kind: 'edit', file: state.task.file, ...(line && { line }) })
+    if (state.task !== undefined)
+      onLeave({ kind: 'edit', file: state.task.file, ...(line && { line }), ...getCodeLine(state) })
   }
 
   function setWatching(on: boolean): void {

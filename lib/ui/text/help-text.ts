@@ -83,12 +83,16 @@ const runGlyphs = {
 }
 
 /** The glyphs of the run screen's table, diagrams and timeline. */
-export function listRunGlyphs({ paint, symbols: { network } }: Omit<RenderOptions, 'width'>): HelpRow[] {
+export function listRunGlyphs({
+  paint,
+  symbols: { network, executed },
+}: Omit<RenderOptions, 'width'>): HelpRow[] {
   const names = Object.keys(runGlyphs) as (keyof typeof runGlyphs)[]
   return [
     ...names.map((name) => ({ label: paint(markerStyles[name].tone, network[name]), text: runGlyphs[name] })),
     { label: paint('warn', network.arrowheads.right), text: 'The message is in flight' },
     { label: paint('warn', network.suspect), text: 'The member is suspected' },
     { label: paint('accent', '&'), text: 'The key has siblings (concurrent values)' },
+    { label: paint('good', executed), text: 'The line ran in this step' },
   ]
 }

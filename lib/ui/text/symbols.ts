@@ -9,6 +9,8 @@ export type Symbols = {
   empty: string
   pointer: string
   bullet: string
+  /** Marks a source line that ran. */
+  executed: string
   /** Includes the surrounding spaces. */
   separator: string
   rule: string
@@ -68,6 +70,7 @@ export const unicodeSymbols: Symbols = {
   empty: '·',
   pointer: '▸',
   bullet: '•',
+  executed: '▌',
   separator: ' · ',
   rule: '─',
   shades: ['·', '░', '▒', '▓', '█'],
@@ -111,6 +114,7 @@ export const asciiSymbols: Symbols = {
   empty: '.',
   pointer: '>',
   bullet: '*',
+  executed: '|',
   separator: ' - ',
   rule: '-',
   shades: ['.', ':', '=', '%', '#'],
@@ -155,6 +159,7 @@ export const screenReaderSymbols: Symbols = {
   star: 'star',
   pointer: '',
   bullet: '-',
+  executed: ' ran',
   separator: ', ',
   rule: '',
   empty: '-',

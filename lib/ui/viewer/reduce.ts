@@ -1,10 +1,18 @@
 import { createRunChart } from '../text/chart/chart.ts'
 import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../text/timeline/timeline.ts'
-import { getStepIndex, type RunViewerState, rebuildDiagram, selectValue } from './state.ts'
+import {
+  getSelectedRow,
+  getStepIndex,
+  isMessageRow,
+  type RunViewerState,
+  rebuildDiagram,
+  seek,
+  selectValue,
+} from './state.ts'
 
 export type RunViewerAction =
   | { kind: 'play' | 'go-to-violation' | 'all-messages' }
-  | { kind: 'step' | 'value' | 'node' | 'speed'; by: 1 | -1 }
+  | { kind: 'step' | 'value' | 'node' | 'message' | 'speed'; by: 1 | -1 }
   | { kind: 'clock'; to: 'first' | 'last' }
   | { kind: 'go-to-step'; step: number }
 
@@ -30,7 +38,13 @@ export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): R
         ? cycleChartSubject(viewer, action.by)
         : selectValue(viewer, cycle(network.propagation.values, flow.value, action.by))
     case 'node':
-      return { ...viewer, node: cycle(network.propagation.nodes, viewer.node, action.by) ?? viewer.node }
+      return {
+        ...viewer,
+        code: undefined,
+        node: cycle(network.propagation.nodes, viewer.node, action.by) ?? viewer.node,
+      }
+    case 'message':
+      return stepMessage(viewer, action.by)
     case 'all-messages':
       return rebuildDiagram({ ...viewer, showsAllMessages: !viewer.showsAllMessages })
     case 'speed':
@@ -53,8 +67,16 @@ export function cycle<Item>(items: readonly Item[], current: Item | undefined, b
   return items.at(index === -1 ? 0 : (index + by) % items.length)
 }
 
-function seek(viewer: RunViewerState, at: number, step?: number, node = viewer.node): RunViewerState {
-  return { ...viewer, at, step, node, isPlaying: false }
+/** Moves the clock to the adjacent message. Unlike the clock, this tells apart messages that share a time. */
+function stepMessage(viewer: RunViewerState, by: 1 | -1): RunViewerState {
+  const { rows } = viewer.diagram
+  const current = getSelectedRow(viewer)
+  const row =
+    by === 1
+      ? rows.findIndex((other, index) => index > current && isMessageRow(other))
+      : rows.findLastIndex((other, index) => index < current && isMessageRow(other))
+  const at = rows[row]?.at
+  return at === undefined ? viewer : { ...seek(viewer, at), row }
 }
 
 /** Moves to the adjacent keyframe, stopping at each explanation step if several share a time. */
@@ -87,5 +109,5 @@ function togglePlayback(viewer: RunViewerState): RunViewerState {
   const { isPlaying, timeline, at } = viewer
   if (isPlaying) return { ...viewer, isPlaying: false }
   const [first = 0, last = 0] = [timeline[0]?.at, timeline.at(-1)?.at]
-  return { ...viewer, isPlaying: true, step: undefined, at: at >= last ? first : at }
+  return { ...seek(viewer, at >= last ? first : at), isPlaying: true }
 }

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { CheckResult } from '../../grading/grade/report.ts'
+import type { CodeLine } from '../../runtime/sandbox/recording/code-recording.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { createRunChart } from '../text/chart/chart.ts'
@@ -14,7 +15,7 @@ import {
 import type { TableCursor } from '../text/propagation/model.ts'
 import { type PropagatedValue, presenceAt } from '../text/propagation/propagation.ts'
 import { buildDiagramEvents, type DiagramEvent } from '../text/space-time/events.ts'
-import { buildDiagram, type SpaceTimeDiagram } from '../text/space-time/playback.ts'
+import { buildDiagram, type DiagramRow, type SpaceTimeDiagram } from '../text/space-time/playback.ts'
 import { findKeyframes } from '../text/timeline/keyframes.ts'
 import {
   buildTimeline,
@@ -43,6 +44,12 @@ export type RunViewerState = {
   node: string
   /** The selected explanation step. If undefined, the selection follows the clock. */
   step: number | undefined
+  /** The selected row of the diagram. If undefined, the selection follows the clock. */
+  row?: number | undefined
+  /** The Code tab's position: one of the node's steps, by index or by event, and a line. It too defaults to the clock. */
+  code?: { index?: number; eventId?: number; line?: CodeLine | undefined } | undefined
+  /** The selected variable in the Code tab. */
+  variable?: string | undefined
   /** If false, the diagram is filtered to the selected value. */
   showsAllMessages: boolean
   /** The same run before the learner's last edit. */
@@ -142,6 +149,17 @@ export function getStepIndex({ explanation, step, at }: RunViewerState): number 
   return index === -1 ? undefined : index
 }
 
+/** The selected row of the diagram, or else the last message at or before the clock, or -1. */
+export function getSelectedRow({ diagram, row, at }: RunViewerState): number {
+  return row ?? diagram.rows.findLastIndex((other) => other.at <= at && isMessageRow(other))
+}
+
+export const isMessageRow = (row: DiagramRow) => row.kind === 'event' && row.event.message !== undefined
+
+export function seek(viewer: RunViewerState, at: number, step?: number, node = viewer.node): RunViewerState {
+  return { ...viewer, at, step, node, row: undefined, code: undefined, isPlaying: false }
+}
+
 export function selectValue(
   viewer: Omit<RunViewerState, 'flow' | 'diagram' | 'timeline'>,
   value: PropagatedValue | undefined,
@@ -176,6 +194,7 @@ export function rebuildDiagram(viewer: Omit<RunViewerState, 'diagram'>): RunView
       : new Set([...flow.messages, ...findCitedMessages(network, explanation?.check)])
   return {
     ...viewer,
+    row: undefined,
     diagram: buildDiagram(network.trace, failure, { messages, value: flow.value, node, allEvents: events }),
   }
 }

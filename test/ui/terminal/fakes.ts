@@ -27,6 +27,7 @@ export function fakeServices(
     base: '/home/ada',
     grade: async (_task, onEvent) => gradeImmediately(passedReport, onEvent),
     explore: async () => ({}),
+    recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }),
     revealSolution: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
     lastResult: () => undefined,
     lastRun: () => ringTrace(),

@@ -56,7 +56,7 @@ describe.each(sizes)('at $columns by $rows, every frame fits the window', (size)
     await terminal.waitForText('▸ 2. 10 ms  n1 sent 42 to n2')
     terminal.press(end)
     await terminal.waitForText('▸ 4. 20 ms  n1 sent 42 to n2 again')
-    for (const name of ['Table', 'Network', 'Messages', 'Logs', 'Checks']) {
+    for (const name of ['Table', 'Network', 'Messages', 'Code', 'Logs', 'Checks']) {
       terminal.press(tab)
       await terminal.waitForText(`[${name}]`)
     }

@@ -7,8 +7,18 @@ import type { AppState } from '../state.ts'
 /** Intents that aren't listed here go under "Actions". */
 const intentsBySection: Record<string, Intent['kind'][]> = {
   Playback: ['play', 'step', 'clock', 'speed', 'go-to-step', 'go-to-violation', 'lww-play', 'lww-step'],
+  Code: ['show-code', 'code-step', 'code-line', 'code-variable', 'code-last-change', 'code-sender'],
   Views: ['cycle-tab', 'show-tab', 'run-overlay', 'table-mode', 'all-messages', 'show-rerun', 'details'],
-  Navigation: ['scroll', 'track-select', 'study-select', 'node', 'value', 'cycle-run', 'cycle-failure'],
+  Navigation: [
+    'scroll',
+    'track-select',
+    'study-select',
+    'node',
+    'message',
+    'value',
+    'cycle-run',
+    'cycle-failure',
+  ],
   Learn: ['read-about', 'study', 'order', 'fanout', 'lww'],
   General: ['back', 'help', 'quit'],
 }

@@ -4,6 +4,7 @@ import { appKeys, back, playbackDisabledReason, scrolling } from '../keys/shared
 import { orderQuiz } from '../order/keys.ts'
 import type { AppState } from '../state.ts'
 import { edit, grade, hint, restart, watch } from '../task/keys.ts'
+import { codeKeys, showMessageCode, showStepCode } from './code-keys.ts'
 import { listFindings } from './failures.ts'
 import { getActiveTab, getReport, minSplitColumns, type RunTab } from './state.ts'
 
@@ -47,6 +48,9 @@ const selectNode = bindViewerPair('up down', 'node', 'Select the previous or nex
     const showsRounds = getActiveTab(run) === 'Table' && run.tableMode === 'rounds' && hasRounds(network)
     return !showsRounds || 'Press t to show the nodes.'
   },
+})
+const selectMessage = bindViewerPair('up down k j', 'message', 'Select the previous or next message', {
+  label: 'message',
 })
 const selectValue = bindViewerPair('V v', 'value', 'Select another value, or another node in a chart', {
   label: 'value',
@@ -107,10 +111,11 @@ const seekKeys: KeyBinding[] = [
 ]
 
 const tabKeys: Record<RunTab, KeyBinding[]> = {
-  Why: [stepClock, selectFailure, explain, play, ...seekKeys],
+  Why: [stepClock, selectFailure, explain, showStepCode, play, ...seekKeys],
   Table: [toggleRounds, play, explore, selectNode, selectValue, ...seekKeys],
   Network: [stepClock, play, selectNode, selectValue, ...seekKeys],
-  Messages: [stepClock, openDetails, toggleFilter],
+  Messages: [stepClock, openDetails, showMessageCode, toggleFilter, selectMessage],
+  Code: [...codeKeys, play, ...seekKeys],
   Logs: [stepClock, play],
   Checks: [selectFailure],
 }

@@ -2,10 +2,17 @@ import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
 import type { CheckResult } from '../../../grading/grade/report.ts'
 import { isStoppedAtBudget } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import {
+  type CodeAction,
+  goToExplanationStep,
+  goToSelectedMessage,
+  reduceCode,
+} from '../../viewer/code/navigate.ts'
 import { advancePlayback, cycle, type RunViewerAction, reduceViewer } from '../../viewer/reduce.ts'
 import { createRerunViewer, createViewer, type RunViewerState } from '../../viewer/state.ts'
+import { getCodeView } from './code.ts'
 import { findRequired, isSameRun, listFailures, listFindings } from './failures.ts'
-import { getActiveTab, type RunState, type RunTab, runTabs } from './state.ts'
+import { type CodeRecordingState, getActiveTab, type RunState, type RunTab, runTabs } from './state.ts'
 
 export type RunAction =
   | { kind: 'event'; event: GradeEvent; autoplay: boolean }
@@ -15,6 +22,9 @@ export type RunAction =
   | { kind: 'run-overlay'; overlay: RunState['overlay'] }
   | { kind: 'table-mode' | 'show-rerun' }
   | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
+  | { kind: 'show-code'; of: 'step' | 'message' }
+  | { kind: 'code-recording'; trace: Trace; recording: CodeRecordingState }
+  | CodeAction
   | RunViewerAction
 
 /** Keeps playback from jumping after a pause or a stall. */
@@ -34,6 +44,7 @@ export function startRun(task: string, now: number, lastViewer?: RunViewerState)
     outcome: { kind: 'running' },
     previous: lastViewer?.explanation && lastViewer,
     isPinned: false,
+    recordings: new Map(),
     tableMode: 'nodes',
   }
 }
@@ -72,6 +83,20 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
       const shown = retained.find((other) => isSameRun(other, viewer?.network.trace.plan))
       const next = cycle(retained, shown, action.by)
       return next?.trace ? pinRun(run, next.trace, findRequired(next.failed)) : run
+    }
+    case 'show-code': {
+      const goTo = action.of === 'step' ? goToExplanationStep : goToSelectedMessage
+      return { ...run, tab: 'Code', isPinned: true, viewer: viewer && goTo(viewer) }
+    }
+    case 'code-recording':
+      return { ...run, recordings: new Map(run.recordings).set(action.trace, action.recording) }
+    case 'code-step':
+    case 'code-line':
+    case 'code-variable':
+    case 'code-last-change':
+    case 'code-sender': {
+      const view = getCodeView(run)
+      return viewer && view ? { ...run, isPinned: true, viewer: reduceCode(viewer, view, action) } : run
     }
     default:
       return viewer ? { ...run, isPinned: true, viewer: reduceViewer(viewer, action) } : run

@@ -10,6 +10,7 @@ import { PlaybackBar } from './playback-bar.tsx'
 import { getActiveTab, minSplitColumns, type RunState, runTabs } from './state.ts'
 import { formatStatus, RerunLine, RunStrip } from './status.tsx'
 import { ChecksPane } from './tabs/checks.tsx'
+import { CodePanes } from './tabs/code.tsx'
 import { BodiesPane, LogsPane, MessagesPane } from './tabs/messages.tsx'
 import { hasPlot, NetworkPane, NodePane, TablePane } from './tabs/network.tsx'
 import { WhyPane } from './tabs/why.tsx'
@@ -100,11 +101,13 @@ function TabPanes({ run, viewer, isSplit }: { run: RunState; viewer: RunViewerSt
       const height = rows - frameRows - (run.rerun ? 1 : 0)
       return (
         <>
-          <MessagesPane viewer={viewer} isFocused />
+          <MessagesPane viewer={viewer} isFocused hasSelection />
           <BodiesPane viewer={viewer} space={{ width: getTabWidth(columns, isSplit), height }} />
         </>
       )
     }
+    case 'Code':
+      return <CodePanes run={run} viewer={viewer} />
     case 'Logs':
       return <LogsPane viewer={viewer} />
     case 'Checks':

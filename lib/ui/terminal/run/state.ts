@@ -1,8 +1,9 @@
 import type { CheckResult, Report } from '../../../grading/grade/report.ts'
+import type { CodeRecording } from '../../../runtime/sandbox/recording/code-recording.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 
-export const runTabs = ['Why', 'Table', 'Network', 'Messages', 'Logs', 'Checks'] as const
+export const runTabs = ['Why', 'Table', 'Network', 'Messages', 'Code', 'Logs', 'Checks'] as const
 export type RunTab = (typeof runTabs)[number]
 
 /** From this width, Why stays on the left and the other tabs share the right. */
@@ -29,9 +30,13 @@ export type RunState = {
   isPinned: boolean
   /** Undefined until the learner picks a tab. */
   tab?: RunTab | undefined
+  /** The runs that the Code tab has shown. */
+  recordings: ReadonlyMap<Trace, CodeRecordingState>
   tableMode: 'nodes' | 'rounds'
   overlay?: { kind: 'details' } | { kind: 'solution'; sources: SolutionSources } | undefined
 }
+
+export type CodeRecordingState = CodeRecording | { kind: 'loading' } | { kind: 'error'; message: string }
 
 export type SolutionSources = { own: string; model: string }
 

@@ -1,6 +1,7 @@
 import { bind, type Keymap } from '../keys/keymap.ts'
 import { back, help, interrupt, quit, scrolling } from '../keys/shared-bindings.ts'
 import { orderQuiz } from '../order/keys.ts'
+import { getCodeLine } from '../run/code.ts'
 import { getReport } from '../run/state.ts'
 
 export const grade = bind('g', 'grade', 'Grade your program', {
@@ -20,8 +21,8 @@ export const hint = bind('h', 'hint', 'Show hints, failed checks first', {
 })
 
 export const edit = bind('e', 'edit', 'Open $EDITOR, then grade any changes', {
-  label: ({ run }) => {
-    const line = getReport(run)?.line
+  label: (state) => {
+    const line = getCodeLine(state)?.line ?? getReport(state.run)?.line
     return line === undefined ? 'edit' : `edit line ${line}`
   },
   enabled: ({ editorError }) => editorError ?? true,

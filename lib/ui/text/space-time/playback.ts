@@ -108,8 +108,8 @@ export function renderDiagramRows(
   return rows.flatMap((row) => renderDiagramRow(row, false, grid, style))
 }
 
-/** Events after `since` are highlighted as new, and events after `now` are dimmed. */
-type PlaybackStyle = DiagramRowStyle & { since?: number; now?: number }
+/** Events after `since` are highlighted as new, and events after `now` are dimmed. `selected` is a row's index. */
+type PlaybackStyle = DiagramRowStyle & { since?: number; now?: number; selected?: number | undefined }
 
 /** A run can have tens of thousands of rows, so only this many on each side of the cursor are wrapped. */
 const wrapRadius = 30
@@ -118,7 +118,7 @@ const wrapRadius = 30
 export function layoutDiagramLines(diagram: SpaceTimeDiagram, style: PlaybackStyle) {
   const { rows } = diagram
   const grid = layoutViewportGrid(diagram, style.width)
-  const cursor = rows.findLastIndex(({ at }) => at <= (style.now ?? Infinity))
+  const cursor = style.selected ?? rows.findLastIndex(({ at }) => at <= (style.now ?? Infinity))
   // In a long diagram, wrapped bodies would bury the arrows, so only the rows at the clock wrap.
   const shouldWrap = (row: DiagramRow) => rows.length <= wrapRadius || row.at === rows[cursor]?.at
   const render = (start: number, end: number, canWrap = false) =>
@@ -165,7 +165,8 @@ function renderDiagramRow(
     return renderEventRow(row.event, grid, { ...style, paint: paintPlain }).map((line) =>
       paint('quiet', line),
     )
-  if (row.at <= since) return renderEventRow(row.event, grid, style)
+  if (row.at <= since && !(isCursor && style.selected !== undefined))
+    return renderEventRow(row.event, grid, style)
   return renderEventRow(row.event, grid, style, isCursor ? paint('title', symbols.pointer) : ' ')
 }
 

@@ -10,10 +10,14 @@ import { grade } from '../../../../lib/grading/grade/grade.ts'
 import type { GradeEvent } from '../../../../lib/grading/grade/grade-event.ts'
 import { loadGrader } from '../../../../lib/grading/grade/load-grader.ts'
 import type { Report } from '../../../../lib/grading/grade/report.ts'
+import { bundleProgram } from '../../../../lib/runtime/sandbox/bundle.ts'
+import { recordCode } from '../../../../lib/runtime/sandbox/recording/record-code.ts'
 import { Sandbox } from '../../../../lib/runtime/sandbox/sandbox.ts'
+import { getCodeView } from '../../../../lib/ui/terminal/run/code.ts'
 import { type RunTab, runTabs } from '../../../../lib/ui/terminal/run/state.ts'
 import { buildPropagationModel, hasPropagation } from '../../../../lib/ui/text/propagation/view.ts'
 import { formatExactTime } from '../../../../lib/ui/text/space-time/row.ts'
+import type { CodeView } from '../../../../lib/ui/viewer/code/view.ts'
 import { getTableFailure, type RunViewerState } from '../../../../lib/ui/viewer/state.ts'
 import { renderGraded } from './render-graded.ts'
 
@@ -69,11 +73,16 @@ it.each(['drops-concurrent-on-exchange', 'overwrites-siblings'])(
 
 it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', async ({ task, file }) => {
   const { events, report } = await gradeProgram(task, file)
+  const bundled = await bundleProgram(file)
+  assert(bundled.kind === 'built')
+  let recording: ReturnType<typeof recordCode> | undefined
   for (const size of [
     { columns: 80, rows: 24 },
     { columns: 120, rows: 40 },
   ]) {
-    const { session, press, text } = await renderGraded([events], size)
+    const { session, press, text } = await renderGraded([events], size, {
+      recordCode: (_file, trace) => (recording ??= recordCode(sandbox, bundled.bundle, trace)),
+    })
     const viewer = session.state.run?.viewer
     assert(viewer?.explanation)
     const [why = ''] = readPanes(text())
@@ -83,6 +92,11 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
       text(),
     ).toBe(true)
     for (const tab of runTabs) {
+      if (tab === 'Code') {
+        const { kind } = (await recording) ?? {}
+        if (viewer.network.trace.end.kind === 'finished') expect(kind).toBe('recorded')
+        await press()
+      }
       const frame = text()
       const lines = frame.split('\n')
       expect(frame).toContain(`[${tab}]`)
@@ -91,7 +105,7 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
       expect(lines.at(-1)).toMatch(/e edit.*tab view {2}esc back/)
       const pane = readPanes(frame)[size.columns >= 120 && tab !== 'Why' ? 1 : 0] ?? ''
       if (!/[↑↓]\d+(more|node)/.test(pane))
-        for (const content of listContents(tab, viewer, report))
+        for (const content of listContents(tab, viewer, report, getCodeView(session.state.run)))
           expect(pane, frame).toContain(compact(content))
       await press('tab')
     }
@@ -103,6 +117,7 @@ function listContents(
   tab: RunTab,
   { explanation, network, diagram }: RunViewerState,
   report: Report,
+  code: CodeView | undefined,
 ): string[] {
   switch (tab) {
     case 'Why':
@@ -115,6 +130,10 @@ function listContents(
       return []
     case 'Messages':
       return diagram.rows.map(({ at }) => formatExactTime(at))
+    case 'Code':
+      return (
+        code?.steps[code.index]?.lines.map(({ file, line }) => code.sources[file]?.[line - 1] ?? '') ?? []
+      )
     case 'Logs':
       return network.trace.events.flatMap((event) => (event.kind === 'log' ? event.text : []))
     case 'Checks':

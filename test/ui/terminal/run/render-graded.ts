@@ -1,10 +1,15 @@
 import type { GradeEvent } from '../../../../lib/grading/grade/grade-event.ts'
+import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
 import type { TerminalSize } from '../../../../lib/ui/terminal/state.ts'
 import { fakeServices, manualClock } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
 
 /** Opens a task and grades it once per attempt. An attempt without a `done` event keeps running. */
-export async function renderGraded(attempts: GradeEvent[][], size?: TerminalSize) {
+export async function renderGraded(
+  attempts: GradeEvent[][],
+  size?: TerminalSize,
+  overrides?: Partial<TuiServices>,
+) {
   const clock = manualClock()
   const remaining = [...attempts]
   const services = fakeServices({
@@ -17,6 +22,7 @@ export async function renderGraded(attempts: GradeEvent[][], size?: TerminalSize
           if (event.kind === 'done') resolve(event.report)
         }
       }),
+    ...overrides,
   })
   const app = await renderApp(services, size)
   await app.press('enter', ...attempts.map(() => 'g'))

@@ -9,24 +9,28 @@ import {
 } from '../../../text/space-time/playback.ts'
 import { layoutLogRows, renderLogHeader, renderLogRow } from '../../../viewer/logs.ts'
 import { renderMessagePreview } from '../../../viewer/message-bodies.ts'
-import { getHighlightStart, type RunViewerState } from '../../../viewer/state.ts'
+import { getHighlightStart, getSelectedRow, type RunViewerState } from '../../../viewer/state.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Plot } from '../../components/plot.tsx'
 import { ScrollText } from '../../components/scroll-view.tsx'
 import { type BoxSize, useBoxSize } from '../../hooks/use-box-size.ts'
 import { useTheme } from '../../hooks/use-theme.ts'
 
+type MessagesPaneProps = { viewer: RunViewerState; isFocused: boolean; hasSelection?: boolean }
+
 /** The space-time diagram, scrolled to the clock. */
-export function MessagesPane({ viewer, isFocused }: { viewer: RunViewerState; isFocused: boolean }) {
+export function MessagesPane({ viewer, isFocused, hasSelection = false }: MessagesPaneProps) {
   const isScreenReader = useIsScreenReaderEnabled()
   const { diagram, flow, at, showsAllMessages } = viewer
   const { rows } = diagram
   const [ref, { width }] = useBoxSize()
   const since = getHighlightStart(viewer)
-  const style = { ...useTheme(), width, since, now: at }
+  const row = hasSelection ? getSelectedRow(viewer) : -1
+  const selected = row === -1 ? undefined : row
+  const style = { ...useTheme(), width, since, now: at, selected }
   const sentences = {
     length: Math.max(1, rows.length),
-    cursorLine: rows.findLastIndex((row) => row.at <= at),
+    cursorLine: selected ?? rows.findLastIndex((row) => row.at <= at),
     slice: (first: number, end: number) => describeDiagramRows(rows.slice(first, end), since),
   }
   const lines = isScreenReader || width === 0 ? sentences : layoutDiagramLines(diagram, style)

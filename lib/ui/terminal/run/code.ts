@@ -1,0 +1,53 @@
+import type { CodeLine, CodeRecording } from '../../../runtime/sandbox/recording/code-recording.ts'
+import { buildCodeView, type CodeView } from '../../viewer/code/view.ts'
+import { formatError } from '../format-error.ts'
+import type { TuiServices } from '../services.ts'
+import type { AppState } from '../state.ts'
+import type { AppStore } from '../store.ts'
+import { type CodeRecordingState, getActiveTab, getReport, type RunState } from './state.ts'
+
+/** Call after each state change. Records the run on display the first time that it's shown in the Code tab. */
+export async function loadCode(services: TuiServices, { dispatch, getState }: AppStore): Promise<void> {
+  const { screen, run, task } = getState()
+  if (screen !== 'run' || !run?.viewer || getActiveTab(run) !== 'Code' || getRecording(run)) return
+  const { trace } = run.viewer.network
+  dispatch({ kind: 'code-recording', trace, recording: { kind: 'loading' } })
+  const recording = await services
+    .recordCode(getReport(run)?.file ?? task?.file ?? '', trace)
+    .catch((error): CodeRecordingState => ({ kind: 'error', message: formatError(error) }))
+  // A new grading may have started in the meantime.
+  if (getState().run?.recordings.has(trace)) dispatch({ kind: 'code-recording', trace, recording })
+}
+
+function getRecording({ viewer, recordings }: RunState): CodeRecordingState | undefined {
+  return viewer && recordings.get(viewer.network.trace)
+}
+
+export function getCodeView(run: RunState | undefined): CodeView | undefined {
+  const recording = run && getRecording(run)
+  return run?.viewer && recording?.kind === 'recorded' ? buildCodeView(run.viewer, recording) : undefined
+}
+
+/** The line under the cursor, if the Code tab is on display. */
+export function getCodeLine({ screen, run }: AppState): CodeLine | undefined {
+  return screen === 'run' && run && getActiveTab(run) === 'Code' ? getCodeView(run)?.line : undefined
+}
+
+/** Why `getCodeView` has nothing to show. */
+export function describeMissingCode(run: RunState): string {
+  const recording = getRecording(run)
+  if (recording?.kind === 'unavailable') return unavailableMessages[recording.reason]
+  if (recording?.kind === 'error') return `Recording your code failed. ${recording.message}`
+  return 'Recording your code for this run.'
+}
+
+const unavailableMessages: Record<Extract<CodeRecording, { kind: 'unavailable' }>['reason'], string> = {
+  'unsupported-language':
+    "Executed lines and variables are available only for TypeScript and JavaScript programs that run in the simulator. The Logs tab shows your program's output.",
+  'program-changed':
+    'Your program has changed and no longer produces this run. Grade it again to step through the new code.',
+  'too-large':
+    'This run is too large to record. Select a smaller run with { or }, or add console.log calls and read the Logs tab.',
+  'did-not-finish':
+    "The program ran out of time or memory while its code was being recorded. If it's stuck in a loop, the Why tab shows where.",
+}
