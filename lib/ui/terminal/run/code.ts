@@ -49,5 +49,5 @@ const unavailableMessages: Record<Extract<CodeRecording, { kind: 'unavailable' }
   'too-large':
     'This run is too large to record. Select a smaller run with { or }, or add console.log calls and read the Logs tab.',
   'did-not-finish':
-    "The program ran out of time or memory while its code was being recorded. If it's stuck in a loop, the Why tab shows where.",
+    "This run can't be recorded, because the program ran out of time or memory. If it's stuck in a loop, the Why tab shows where.",
 }

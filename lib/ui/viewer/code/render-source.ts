@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import stringWidth from 'string-width'
 import type { CodeLine, CodeStep } from '../../../runtime/sandbox/recording/code-recording.ts'
 import type { NetworkView } from '../../text/network/network.ts'
 import type { Canvas, RenderOptions } from '../../text/render-options.ts'
@@ -78,19 +79,24 @@ function renderFile(file: string, network: NetworkView, view: CodeView, style: R
   const margin = ' '.repeat(numberWidth + 1)
   return source.map((raw, index) => {
     const number = index + 1
-    const count = counts.get(number) ?? 0
     const isCursor = view.line?.file === file && view.line.line === number
     const isHere = ({ line }: { line?: CodeLine }) => line?.line === number
+    const count = counts.get(number) ?? Number(caught.some(isHere))
     const text = sanitize(raw)
     const indent = ' '.repeat(Math.min(text.length - text.trimStart().length, width / 4))
     const wrap = (part: string) => wrapPlain(part, width - margin.length - 2 - indent.length)
     const label = `${(isCursor && symbols.pointer) || ' '}${String(number).padStart(numberWidth)}`
     const gutter = paint(isCursor ? 'selected' : 'quiet', label)
     const mark = count > 0 ? paint('good', symbols.executed) : ' '
-    const code = wrap(text.trimStart() + (count > 1 ? `  (ran ${count} times)` : '')).map(
+    const code = wrap(text.trimStart()).map(
       (part, row) =>
         `${row === 0 ? gutter : margin}${mark} ${indent}${paint(count > 0 ? 'strong' : 'quiet', part)}`,
     )
+    if (count > 1) {
+      const label = paint('quiet', `  ran ${count} times`)
+      const last = code.pop() ?? ''
+      code.push(...(stringWidth(last + label) <= width ? [last + label] : [last, margin + indent + label]))
+    }
     const errors = new Set(caught.filter(isHere).map(({ error }) => `caught ${error}`))
     const notes = [
       ...describeSends(sends.filter(isHere), network).map((note) => ['accent', note] as const),

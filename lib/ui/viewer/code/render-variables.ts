@@ -22,30 +22,51 @@ export function layoutVariables(
         : [truncate(line.slice(0, 2 * width), available, symbols.ellipsis)]
     }
     if (isSelected) cursorRow = rows.length
-    const [first = '', ...rest] = toRows(tree ? `${name} = ${formatTree(tree)}` : name, 2)
+    const isNew = changes.some(({ path, from }) => path.length === 1 && from === undefined)
+    const [first = '', ...rest] = toRows(
+      tree ? `${name}${isNew ? ' (new)' : ''} = ${formatTree(tree)}` : name,
+      2,
+    )
     const label = `${(isSelected && symbols.pointer) || ' '} ${first}`
-    rows.push(isSelected ? paint('title', label) : label, ...rest.map((row) => `  ${row}`))
-    const notes = changes.map((change) => describeChange(change, style))
-    if (notes.length === 0) continue
+    const tone = isSelected ? 'title' : isNew && 'fresh'
+    rows.push(tone ? paint(tone, label) : label, ...rest.map((row) => `  ${row}`))
+    const notes = changes.map((change) => describeChange(change, tree, symbols.arrows.right))
+    if (isNew || notes.length === 0) continue
     for (const note of isSelected ? notes : [notes.join(', ')])
       rows.push(...toRows(`${symbols.axis.corner} ${note}`, 4).map((row) => `    ${paint('fresh', row)}`))
   }
   return { rows, cursorRow }
 }
 
-function formatTree({ value, parts }: VariableTree): string {
-  if (parts.size === 0) return value ?? '{}'
-  const entries = Array.from(parts, ([key, part]) => formatEntry(key, formatTree(part)))
-  return `${value ? `${value} ` : ''}{ ${entries.join(', ')} }`
+/** The recorder labels a container with its class and size, such as `Set(2)`. */
+const isA = (kind: 'Array' | 'Set', tree: VariableTree | undefined) =>
+  tree?.value === `${kind}(${tree?.parts.size})`
+
+function formatTree(tree: VariableTree): string {
+  const { value = 'Object', parts } = tree
+  const hasKeys = !isA('Array', tree) && !isA('Set', tree)
+  const entries = Array.from(parts, ([key, part]) => (hasKeys ? `${key}: ` : '') + formatTree(part)).join(
+    ', ',
+  )
+  if (isA('Array', tree)) return `[${entries}]`
+  if (value === 'Object') return entries ? `{ ${entries} }` : '{}'
+  return entries ? `${value} { ${entries} }` : value
 }
 
-/** A Set's member is its own key. */
-const formatEntry = (key: string, value: string) =>
-  key === value || !value ? key : key ? `${key}: ${value}` : value
-
-function describeChange({ path, from, to }: VariableChange, { symbols }: RenderOptions): string {
-  const key = path.slice(1).join('.')
-  if (from !== undefined && to !== undefined) return formatEntry(key, `${from} ${symbols.arrows.right} ${to}`)
-  const value = to ?? from ?? ''
-  return `${to === undefined ? 'removed' : 'added'} ${value === path.at(-1) ? key : formatEntry(key, value)}`
+function describeChange(
+  { path, from, to }: VariableChange,
+  root: VariableTree | undefined,
+  arrow: string,
+): string {
+  const keys = path.slice(1)
+  const find = (keys: string[]) => keys.reduce((tree, key) => tree?.parts.get(key), root)
+  const [tree, parent] = [find(keys), find(keys.slice(0, -1))]
+  const value = to !== undefined && tree ? formatTree(tree) : (to ?? from)
+  const isMember = keys.length > 0 && isA('Set', parent)
+  const key = (isMember ? keys.slice(0, -1) : keys).join('.')
+  const label = key && `${key}: `
+  if (from !== undefined && to !== undefined) return `${label}${from} ${arrow} ${value}`
+  const verb = to === undefined ? 'removed' : 'added'
+  if (keys.length === 0) return verb
+  return isMember ? `${label}${verb} ${value}` : `${verb} ${label}${value}`
 }

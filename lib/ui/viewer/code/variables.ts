@@ -11,13 +11,27 @@ export type CodeVariable = { name: string; tree: VariableTree | undefined; chang
 export function listVariables({ steps, index }: CodeView): CodeVariable[] {
   const root: VariableTree = { parts: new Map() }
   for (const { changes } of steps.slice(0, index + 1)) for (const change of changes) applyChange(root, change)
-  const changes = steps[index]?.changes ?? []
+  const changes = dropImpliedChanges(steps[index]?.changes ?? [])
   const names = new Set([...changes.map(({ path: [name = ''] }) => name), ...root.parts.keys()])
   return Array.from(names, (name) => ({
     name,
     tree: root.parts.get(name),
     changes: changes.filter(({ path }) => path[0] === name),
   }))
+}
+
+/** Omits the parts of a value that was added or removed as a whole, and the new size of a container whose parts changed. */
+function dropImpliedChanges(changes: VariableChange[]): VariableChange[] {
+  const getKind = ({ from, to }: VariableChange) =>
+    from === undefined ? 'added' : to === undefined ? 'removed' : 'updated'
+  const toKey = (...parts: string[]) => JSON.stringify(parts)
+  const changed = new Set(changes.map((change) => toKey(getKind(change), ...change.path)))
+  const parents = new Set(changes.map(({ path }) => toKey(...path.slice(0, -1))))
+  return changes.filter((change) =>
+    getKind(change) === 'updated'
+      ? !parents.has(toKey(...change.path))
+      : !changed.has(toKey(getKind(change), ...change.path.slice(0, -1))),
+  )
 }
 
 function applyChange(root: VariableTree, { path, to }: VariableChange): void {

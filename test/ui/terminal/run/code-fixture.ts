@@ -40,6 +40,7 @@ const codeSteps = trace.events.flatMap((event): CodeStep[] => {
   const value = sends.find(({ message }) => message === event.message)?.body.message
   if (value === undefined) return []
   const isNew = trace.events.some(({ kind, cause }) => kind === 'learn' && cause === event.id)
+  const size = value === 42 ? 1 : 2
   const forward = { file: helperFile, line: 2 }
   const forwarded = sends.filter(({ cause, body }) => cause === event.id && body.message === value)
   return [
@@ -54,7 +55,12 @@ const codeSteps = trace.events.flatMap((event): CodeStep[] => {
         ...(isNew ? [{ ...forward, count: forwarded.length }] : []),
       ],
       sends: forwarded.map(({ id }) => ({ eventId: id, line: forward })),
-      changes: isNew ? [{ path: ['seen', `${value}`], to: `${value}` }] : [],
+      changes: isNew
+        ? [
+            { path: ['seen'], from: `Set(${size - 1})`, to: `Set(${size})` },
+            { path: ['seen', `${value}`], to: `${value}` },
+          ]
+        : [],
       caught:
         event.dest === 'n3' ? [{ error: 'TypeError: no peer', line: { file: mainFile, line: 43 } }] : [],
     },

@@ -134,7 +134,7 @@ describe('the Code tab', () => {
     const frame = await (await render()).press('1', 'l')
     expect(frame).toMatch(/Why {2}Table {2}Network {2}Messages \[Code] Logs {2}Checks/)
     expect(frame).toMatch(/n1 received broadcast 42 from c\d.*… \d+ lines.*42▌ seen.add.*forward.ts/s)
-    expect(frame).toMatch(/▸ {2}2▌ +node.send\(peer, body\) +\(ran 2 times\).*sent \w+ 42 to n., n./s)
+    expect(frame).toMatch(/▸ {2}2▌ +node.send\(peer, body\) +ran 2 times.*sent \w+ 42 to n., n./s)
   })
 
   it('unfolds the source when the cursor moves', async () => {
@@ -145,16 +145,16 @@ describe('the Code tab', () => {
   it('shows caught exceptions and what changed', async () => {
     const { press } = await render()
     expect(await press('l', 'left')).toMatch(
-      /43▌ try.*caught TypeError: no peer.*seen = { 42, 43 }.*added 43/s,
+      /43▌ try.*caught TypeError: no peer.*seen = Set\(2\) { 42, 43 }.*└ added 43/s,
     )
-    expect(await press('left')).toMatch(/seen = { 42 }(?!.*added)/s)
+    expect(await press('left')).toMatch(/seen = Set\(1\) { 42 }(?!.*added)/s)
   })
 
   it('shows the source or the variables in the smallest window', async () => {
     const { press } = await render({ columns: 40, rows: 12 })
     const frames = [await press('l'), await press('v')]
     expect(frames[0]).toMatch(/\[Code] 5 of 7.*▸ 43▌ try/s)
-    expect(frames[1]).toContain('▸ seen = { 42, 43 }')
+    expect(frames[1]).toContain('▸ seen = Set(2) { 42, 43 }')
     for (const line of frames.join('\n').split('\n')) expect(stringWidth(line)).toBeLessThanOrEqual(40)
   })
 })

@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest'
 import type { VariableChange } from '../../../../lib/runtime/sandbox/recording/code-recording.ts'
+import { paintPlain } from '../../../../lib/ui/text/paint.ts'
+import { unicodeSymbols } from '../../../../lib/ui/text/symbols.ts'
+import { layoutVariables } from '../../../../lib/ui/viewer/code/render-variables.ts'
 import { listVariables } from '../../../../lib/ui/viewer/code/variables.ts'
 
 const history: VariableChange[][] = [
@@ -15,7 +18,7 @@ const history: VariableChange[][] = [
   [{ path: ['round'], from: '0' }],
 ]
 
-const steps = history.map((changes) => ({
+const toStep = (changes: VariableChange[]) => ({
   node: 'n1',
   at: 0,
   activity: '',
@@ -23,7 +26,8 @@ const steps = history.map((changes) => ({
   sends: [],
   caught: [],
   changes,
-}))
+})
+const steps = history.map(toStep)
 const listAt = (index: number) => listVariables({ sources: {}, line: undefined, steps, index })
 
 it('has no variables before the first step', () => {
@@ -32,7 +36,7 @@ it('has no variables before the first step', () => {
 
 it('lists changed variables first', () => {
   expect(listAt(1).map(({ name, changes }) => [name, changes.length])).toEqual([
-    ['pending', 2],
+    ['pending', 1],
     ['round', 0],
   ])
 })
@@ -43,4 +47,35 @@ it('removes an entry together with its parts', () => {
 
 it('lists a removed variable in the step that removed it', () => {
   expect(listAt(2)[0]).toEqual({ name: 'round', tree: undefined, changes: history[2] })
+})
+
+it('describes each change once, with the whole of an added value', () => {
+  const setup: VariableChange[] = [
+    { path: ['links'], to: 'Map(1)' },
+    { path: ['links', 'n2'], to: 'Set(1)' },
+    { path: ['links', 'n2', 'a'], to: '"a"' },
+  ]
+  const changes: VariableChange[] = [
+    { path: ['links'], from: 'Map(1)', to: 'Map(2)' },
+    { path: ['links', 'n2'], from: 'Set(1)', to: 'Set(0)' },
+    { path: ['links', 'n2', 'a'], from: '"a"' },
+    { path: ['links', 'n3'], to: 'Array(1)' },
+    { path: ['links', 'n3', '0'], to: '7' },
+  ]
+  const variables = listVariables({
+    sources: {},
+    line: undefined,
+    steps: [setup, changes].map(toStep),
+    index: 1,
+  })
+  const { rows } = layoutVariables(variables, 'links', {
+    width: 80,
+    paint: paintPlain,
+    symbols: unicodeSymbols,
+  })
+  expect(rows).toEqual([
+    '▸ links = Map(2) { n2: Set(0), n3: [7] }',
+    '    └ n2: removed "a"',
+    '    └ added n3: [7]',
+  ])
 })
