@@ -160,4 +160,5 @@ function readPanes(frame: string): string[] {
   )
 }
 
-const compact = (text: string) => text.replace(/[\s\p{M}]/gu, '')
+/** Also drops the Code tab's gutter mark, which repeats on each row of a wrapped line. */
+const compact = (text: string) => text.replace(/[\s\p{M}▌]/gu, '')
