@@ -22,7 +22,7 @@ export function describeCodeStep(viewer: RunViewerState, view: CodeView): string
   if (step === undefined) return `${node} hasn't run any code yet.`
   const event = getTriggerEvent(viewer, view)
   const send = event?.kind === 'deliver' ? network.index.sent[event.message]?.event : undefined
-  const received = send && `received ${summarizeBody(send.body)} from ${send.src}`
+  const received = send && `received from ${send.src}: ${summarizeBody(send.body)}`
   const action = event?.kind === 'start' ? `${event.again ? 're' : ''}started` : `ran ${step.activity}`
   const health = network.propagation.health.get(node)?.findLast((change) => change.at <= at)
   const sentences = [

@@ -133,7 +133,7 @@ describe('the Code tab', () => {
   it('marks the executed lines of every file, and folds the rest', async () => {
     const frame = await (await render()).press('1', 'l')
     expect(frame).toMatch(/Why {2}Table {2}Network {2}Messages \[Code] Logs {2}Checks/)
-    expect(frame).toMatch(/n1 received broadcast 42 from c\d.*… \d+ lines.*42▌ seen.add.*forward.ts/s)
+    expect(frame).toMatch(/n1 received from c\d: broadcast 42.*… \d+ lines.*42▌ seen.add.*forward.ts/s)
     expect(frame).toMatch(/▸ {2}2▌ +node.send\(peer, body\) +ran 2 times.*sent \w+ 42 to n., n./s)
   })
 
