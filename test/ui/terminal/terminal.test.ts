@@ -270,7 +270,7 @@ it('screen-reader mode prints static text without borders on the normal screen',
   await terminal.waitForText('started; in Naive broadcast')
   expect(terminal.isAlternateScreen()).toBe(false)
   await gradeTask(terminal)
-  await terminal.waitForText('Why tab, 1 of 6.')
+  await terminal.waitForText('Why tab, 1 of 7.')
   await terminal.waitForText('at 40 ms, ring-of-6, seed 3')
   terminal.press(' ')
   await terminal.waitForText('Playback is off for screen readers.')
