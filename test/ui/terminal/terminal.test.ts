@@ -56,7 +56,7 @@ describe.each(sizes)('at $columns by $rows, every frame fits the window', (size)
     await terminal.waitForText('▸ 2. 10 ms  n1 sent 42 to n2')
     terminal.press(end)
     await terminal.waitForText('▸ 4. 20 ms  n1 sent 42 to n2 again')
-    for (const name of ['Table', 'Network', 'Messages', 'Logs', 'Checks']) {
+    for (const name of ['Table', 'Network', 'Messages', 'Code', 'Logs', 'Checks']) {
       terminal.press(tab)
       await terminal.waitForText(`[${name}]`)
     }
@@ -270,7 +270,7 @@ it('screen-reader mode prints static text without borders on the normal screen',
   await terminal.waitForText('started; in Naive broadcast')
   expect(terminal.isAlternateScreen()).toBe(false)
   await gradeTask(terminal)
-  await terminal.waitForText('Why tab, 1 of 6.')
+  await terminal.waitForText('Why tab, 1 of 7.')
   await terminal.waitForText('at 40 ms, ring-of-6, seed 3')
   terminal.press(' ')
   await terminal.waitForText('Playback is off for screen readers.')

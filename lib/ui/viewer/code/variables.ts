@@ -1,0 +1,47 @@
+import type { VariableChange } from '../../../runtime/sandbox/recording/code-recording.ts'
+import type { CodeView } from './view.ts'
+
+/** A value and its parts, such as the fields of an object or the entries of a Map. */
+export type VariableTree = { value?: string | undefined; parts: Map<string, VariableTree> }
+
+/** `tree` is undefined if the step removed the variable. */
+export type CodeVariable = { name: string; tree: VariableTree | undefined; changes: VariableChange[] }
+
+/** The node's variables after the step on display. Those that the step changed come first. */
+export function listVariables({ steps, index }: CodeView): CodeVariable[] {
+  const root: VariableTree = { parts: new Map() }
+  for (const { changes } of steps.slice(0, index + 1)) for (const change of changes) applyChange(root, change)
+  const changes = dropImpliedChanges(steps[index]?.changes ?? [])
+  const names = new Set([...changes.map(({ path: [name = ''] }) => name), ...root.parts.keys()])
+  return Array.from(names, (name) => ({
+    name,
+    tree: root.parts.get(name),
+    changes: changes.filter(({ path }) => path[0] === name),
+  }))
+}
+
+/** Omits the parts of a value that was added or removed as a whole, and the new size of a container whose parts changed. */
+function dropImpliedChanges(changes: VariableChange[]): VariableChange[] {
+  const getKind = ({ from, to }: VariableChange) =>
+    from === undefined ? 'added' : to === undefined ? 'removed' : 'updated'
+  const toKey = (...parts: string[]) => JSON.stringify(parts)
+  const changed = new Set(changes.map((change) => toKey(getKind(change), ...change.path)))
+  const parents = new Set(changes.map(({ path }) => toKey(...path.slice(0, -1))))
+  return changes.filter((change) =>
+    getKind(change) === 'updated'
+      ? !parents.has(toKey(...change.path))
+      : !changed.has(toKey(getKind(change), ...change.path.slice(0, -1))),
+  )
+}
+
+function applyChange(root: VariableTree, { path, to }: VariableChange): void {
+  let tree = root
+  for (const [depth, key] of path.entries()) {
+    if (to === undefined && (depth === path.length - 1 || !tree.parts.has(key)))
+      return void tree.parts.delete(key)
+    const part = tree.parts.get(key) ?? { parts: new Map() }
+    tree.parts.set(key, part)
+    tree = part
+  }
+  tree.value = to
+}
