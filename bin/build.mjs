@@ -3,7 +3,7 @@
 // Builds dist/. Runs as the "prepare" script and as part of `npm test`.
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { buildCommandLine, buildRunner } from './build/bundles.mjs'
+import { buildCommandLine, buildInspector, buildRunner } from './build/bundles.mjs'
 import { buildDeclarations } from './build/declarations.mjs'
 import { collectThirdPartyLicenses } from './build/licenses.mjs'
 import { realmMetafiles, root } from './build/modules.mjs'
@@ -22,15 +22,17 @@ async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files
   }
 }
 
-const [commandLine, runner, types] = await Promise.all([
+const [commandLine, runner, inspector, types] = await Promise.all([
   buildCommandLine(),
   buildRunner(),
+  buildInspector(),
   buildDeclarations(),
 ])
 
 /** @type {Map<string, string | Uint8Array>} */
 const files = new Map()
-for (const file of [...commandLine.outputFiles, ...runner.outputFiles]) files.set(file.path, file.contents)
+for (const file of [...commandLine.outputFiles, ...runner.outputFiles, ...inspector.outputFiles])
+  files.set(file.path, file.contents)
 files.set(
   path.join(dist, 'gossip-workbench.js'),
   '// Everything this package exports is a type.\nexport {}\n',

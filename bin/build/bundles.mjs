@@ -47,10 +47,15 @@ export async function buildCommandLine() {
 }
 
 /** The runner must be a single file, because its process has no permission to read others. */
-export async function buildRunner() {
+export const buildRunner = () => buildRealmHost('runner')
+
+/** The process behind `replay --inspect`. */
+export const buildInspector = () => buildRealmHost('inspector')
+
+async function buildRealmHost(/** @type {string} */ name) {
   return build({
     ...sharedOptions,
-    entryPoints: [{ in: 'lib/runtime/sandbox/runner/main.ts', out: 'runner' }],
+    entryPoints: [{ in: `lib/runtime/sandbox/${name}/main.ts`, out: name }],
     // Node starts CommonJS about 20 ms faster.
     format: 'cjs',
     outExtension: { '.js': '.cjs' },

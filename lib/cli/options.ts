@@ -52,6 +52,7 @@ export const fanoutQueryOptions = [
 
 const specs = {
   all: { flags: '--all', help: 'include everything', conflicts: ['file', 'task'] },
+  at: { flags: '--at <time>', help: 'with --inspect, start at this simulated time, such as 4.5s' },
   availability: { flags: '--availability <p>', help: 'fraction of requests that must succeed, or "total"' },
   bin: {
     flags: '--bin <command...>',
@@ -80,6 +81,7 @@ const specs = {
     conflicts: fanoutQueryOptions,
   },
   inline: { flags: '--inline', help: 'draw below the prompt and keep the output in the scrollback' },
+  inspect: { flags: '--inspect', help: 'wait for VS Code or Chrome DevTools; not sandboxed' },
   latency: { flags: '--latency <ms>', help: 'mean latency between nodes', integer: { min: 0, max: 60_000 } },
   latencyDist: {
     flags: '--latency-dist <name>',
@@ -109,6 +111,7 @@ const specs = {
     help: 'mean duration of each fault and of the gap after it',
     integer: { min: 1, max: 3600 },
   },
+  node: { flags: '--node <id>', help: 'with --inspect, stop only on this node' },
   nodeCount: { flags: '--node-count <n>', help: 'number of nodes', integer: { min: 1, max: 200 } },
   nodes: {
     flags: '--nodes <n>',
@@ -117,6 +120,11 @@ const specs = {
   },
   open: { flags: '--open', help: 'open the run in the terminal UI', conflicts: ['json'] },
   out: { flags: '--out <file>', help: 'output file' },
+  port: {
+    flags: '--port <n>',
+    help: 'with --inspect, listen on this port (default: 9229)',
+    integer: { min: 0, max: 65_535 },
+  },
   practice: {
     flags: '--practice',
     help: 'ask one question at a time, and reveal the answer on Enter',

@@ -14,6 +14,8 @@ import { openSandbox } from './open-sandbox.ts'
 
 export type ResolvedRun = {
   id: string
+  /** The program's absolute path. */
+  file: string
   /** Undefined if the run wasn't saved or the program has changed since. */
   savedTrace: Trace | undefined
   /** Repeats the run with the current program. */
@@ -44,6 +46,7 @@ export async function resolveRun({ args: [id = ''], options, context }: Invocati
   }
   return {
     id,
+    file,
     savedTrace: isUpToDate ? saved : undefined,
     async rerun() {
       const grader = await loadGrader(findPackageRoot(), task)

@@ -17,6 +17,8 @@ const exceptions = [
   },
   { path: 'lib/runtime/sandbox/runner/main.ts', effect: 'exit', reason: 'it is a process entry point' },
   { path: 'lib/runtime/sandbox/runner/main.ts', effect: 'clock', reason: 'heartbeats use real time' },
+  { path: 'lib/runtime/sandbox/inspector/main.ts', effect: 'exit', reason: 'it is a process entry point' },
+  { path: 'lib/runtime/sandbox/inspector/main.ts', effect: 'console', reason: 'it logs to the debugger' },
   { path: 'lib/runtime/sandbox/realm/', effect: 'randomness', reason: 'it seeds Math.random' },
   ...['exit', 'clock', 'randomness'].map((effect) => ({
     path: 'lib/runtime/sandbox/node-js/',

@@ -1,13 +1,21 @@
 import { isPassed } from '../../grading/submission/grade-submission.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
 import { buildNetworkView } from '../../ui/text/network/network.ts'
 import { renderFinalState } from '../../ui/text/propagation/render.ts'
 import { renderReport } from '../../ui/text/report/report-text.ts'
 import type { Invocation } from '../command.ts'
+import { inspectReplay } from '../inspect-replay.ts'
 import { resolveRun } from '../resolve-run.ts'
 
 export async function run(invocation: Invocation): Promise<number> {
   const { options, context } = invocation
-  const { report, featuredRun } = await (await resolveRun(invocation)).rerun()
+  const stray = (['node', 'at', 'port'] as const).find((name) => options[name] !== undefined)
+  if (stray !== undefined && !options.inspect)
+    throw new UserError('needs-inspect', `--${stray} applies only to the debugger. Add --inspect.`)
+  const resolved = await resolveRun(invocation)
+  const { report, featuredRun } = await (options.inspect
+    ? inspectReplay(resolved, invocation)
+    : resolved.rerun())
   const finalState = featuredRun ? renderFinalState(buildNetworkView(featuredRun), context.style) : []
   if (finalState.length > 0) context.print(...finalState, '')
   context.print(...renderReport(report, { ...context.style, base: context.cwd, fileArg: options.file }))

@@ -8,10 +8,11 @@ export const debugCommands: CliCommand[] = [
     examples: {
       'replay 1.1-ring-of-6-s1001': 'a run from a report',
       'replay 1.1-ring-of-6-s1001 --file a.js': 'with another file',
+      'replay <run> --inspect --node n3': 'debug n3 in VS Code',
     },
     description:
       "Replays a saved run with your current program, checks the result, and shows how the values propagated. An unchanged program produces exactly the same events. If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID.",
-    options: ['file'],
+    options: ['file', 'inspect', 'node', 'at', 'port'],
     load: () => import('../commands/replay.ts'),
   },
   {

@@ -4,6 +4,7 @@ import { localizeCommands } from '../launcher.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './ensure-folder.ts'
+import { ensureLaunchConfig } from './launch-config.ts'
 import { readme } from './readme.ts'
 import { statePath, taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
@@ -36,7 +37,7 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
   ]
   const missing = files.filter(({ path }) => !existsSync(path))
   for (const { path, text } of missing) writeFileAtomic(workspace, path, text(), { durable: false })
-  return missing.map(({ path }) => path)
+  return [...missing.map(({ path }) => path), ...ensureLaunchConfig(workspace)]
 }
 
 function refreshTypes(workspace: Workspace, source: string): void {

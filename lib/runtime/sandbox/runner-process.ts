@@ -134,7 +134,7 @@ export class RunnerProcess {
 }
 
 /** Inherits only SystemRoot, which Windows needs to start a process. */
-function runnerEnvironment(): NodeJS.ProcessEnv {
+export function runnerEnvironment(): NodeJS.ProcessEnv {
   const { SystemRoot } = process.env
   return { TZ: 'UTC', NODE_NO_WARNINGS: '1', ...(SystemRoot === undefined ? {} : { SystemRoot }) }
 }

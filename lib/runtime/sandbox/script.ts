@@ -7,12 +7,12 @@ import { programScriptName } from './script-names.ts'
 export const nodeJsHeader = '// Node.js\n'
 
 /** Compiles a bundle to a script that evaluates to a `ProgramFactory`. Throws V8's SyntaxError. */
-export function compileScript(code: string): vm.Script {
+export function compileScript(code: string, lineOffset = -1): vm.Script {
   if (isGoProgram(code))
     return new vm.Script(`(({ ${goGlobalNames} }) => { ${decodeGoProgram(code).script} })`)
   // `lineOffset` cancels the wrapper's extra line, so that the source map still matches.
   const wrapped = code.startsWith(nodeJsHeader)
     ? `(({ ${injectedGlobalNames.join(', ')} }) => (async () => { ${code}\n})())`
     : `(function () { "use strict";\n${code}\nreturn __program })`
-  return new vm.Script(wrapped, { filename: programScriptName, lineOffset: -1 })
+  return new vm.Script(wrapped, { filename: programScriptName, lineOffset })
 }

@@ -12,6 +12,7 @@ describe('createWorkspace', () => {
   it('creates stubs, a README and editor configuration', ({ workspace }) => {
     expect(listFiles(workspace.folder)).toEqual([
       '.gitignore',
+      '.vscode/launch.json',
       '.workbench/types/gossip-workbench.d.ts',
       '1-rumors/1-first-word.ts',
       '1-rumors/2-second-hand.ts',
@@ -61,6 +62,22 @@ describe('ensureWorkspace', () => {
       ['0-before/1-stretch.ts', '2-trees/2-crown.ts'].map((file) => join(workspace.folder, file)),
     )
     expect(readFileSync(String(added[1]), 'utf8')).toBe('export default 2\n')
+  })
+
+  it('adds launch.json to an older workspace', ({ workspace, track, types }) => {
+    rmSync(join(workspace.folder, '.vscode'), { recursive: true })
+    const path = join(workspace.folder, '.vscode/launch.json')
+    expect(ensureWorkspace(workspace, track, { types })).toEqual([path])
+    expect(JSON.parse(readFileSync(path, 'utf8')).configurations).toMatchObject([
+      { request: 'attach', port: 9229 },
+    ])
+  })
+
+  it("preserves a learner's launch.json", ({ workspace, track, types }) => {
+    const path = join(workspace.folder, '.vscode/launch.json')
+    writeFileSync(path, 'mine')
+    ensureWorkspace(workspace, track, { types })
+    expect(readFileSync(path, 'utf8')).toBe('mine')
   })
 
   it('restores a deleted stub', ({ workspace, track, types, firstTask }) => {

@@ -51,9 +51,9 @@ export class RealmProgram implements NodeProgram {
   /** Stack traces are expensive, and only needed for a run that throws. */
   skipStackTraces = true
 
-  constructor(code: string, pool: RealmPool) {
+  constructor(code: string, pool: RealmPool, script = compileScript(code)) {
     const readsInput = code.startsWith(nodeJsHeader) || isGoProgram(code)
-    this.#scripts = [compileScript(code), ...(readsInput ? [nodeJs] : [])]
+    this.#scripts = [script, ...(readsInput ? [nodeJs] : [])]
     if (isGoProgram(code)) this.#wasmModule = compileWasmModule(decodeGoProgram(code).wasm)
     this.#pool = pool
   }
