@@ -26,7 +26,7 @@ const launchConfig = `{
       "port": ${defaultInspectorPort},
       "autoAttachChildProcesses": false,
       "resolveSourceMapLocations": null,
-      "skipFiles": ["<node_internals>/**", "**/workbench:realm", "**/inspector.cjs"]
+      "skipFiles": ["<node_internals>/**", "**/node:*", "**/workbench:realm", "**/inspector.cjs"]
     }
   ]
 }

@@ -10,7 +10,7 @@ import { Reaper } from '../reaper.ts'
 import { runnerEnvironment } from '../runner-process.ts'
 import type { InspectorJob, InspectorMessage, InspectorOutcome } from './ipc.ts'
 
-export type InspectRunOptions = Omit<InspectorJob, 'plan' | 'endlessStep'> & {
+export type InspectRunOptions = Omit<InspectorJob, 'plan' | 'incarnations' | 'endlessStep'> & {
   /** Contains inspector.cjs. */
   distFolder: string
   onProgress(message: Exclude<InspectorMessage, InspectorOutcome>): void
@@ -23,12 +23,13 @@ export type InspectRunOptions = Omit<InspectorJob, 'plan' | 'endlessStep'> & {
  * process because a paused one can't handle Ctrl-C.
  */
 export async function inspectRun(
-  { plan, end }: Trace,
+  { plan, events, end }: Trace,
   options: InspectRunOptions,
 ): Promise<InspectorOutcome> {
   const { distFolder, onProgress, onExit, ...target } = options
   const isEndless = end.kind === 'stuck' || end.kind === 'out-of-memory'
   const endlessStep = isEndless ? { node: end.node, during: end.while, at: end.at } : undefined
+  const incarnations = Math.max(plan.nodes.length, events.filter(({ kind }) => kind === 'start').length)
   const args = [`--max-old-space-size=${4 * memoryLimitMb}`, path.join(distFolder, 'inspector.cjs')]
   const child = spawn(process.execPath, args, { env: runnerEnvironment(), windowsHide: true })
   const reaper = new Reaper(process.platform)
@@ -51,7 +52,7 @@ export async function inspectRun(
   })
   // The exit status below reports the cause of a failed write.
   child.stdin.on('error', () => {})
-  child.stdin.end(JSON.stringify({ ...target, plan, endlessStep } satisfies InspectorJob))
+  child.stdin.end(JSON.stringify({ ...target, plan, incarnations, endlessStep } satisfies InspectorJob))
   const [code, signal] = await once(child, 'close').finally(stop)
   if (outcome !== undefined) return outcome
   if (isEndless) return { kind: 'finished' }

@@ -6,6 +6,8 @@ import type { Bundle } from '../source-location.ts'
 export type InspectorJob = {
   bundle: Bundle
   plan: Plan
+  /** How many times a node starts or restarts during the run. */
+  incarnations: number
   /** 0 picks a free port. */
   port: number
   /** Breakpoints apply only to this node, or to every node if it's undefined. */

@@ -16,10 +16,7 @@ import type { InspectorJob, InspectorMessage, InspectorOutcome } from './ipc.ts'
 
 const job = JSON.parse(readFileSync(0, 'utf8')) as InspectorJob
 const bundle = toDebuggableBundle(job.bundle)
-const script = compileScript(bundle.code, 0)
-// Debuggers see a script only after it has run. This evaluates the wrapper, but none of the learner's code.
-script.runInThisContext()
-const program = new RealmProgram(bundle.code, new RealmPool(), script)
+const program = new RealmProgram(bundle.code, new RealmPool(), compileScript(bundle.code, 0))
 /** Undefined until a debugger attaches. The run is at full speed until then. */
 let breakpoints: BreakpointControl | undefined
 /** Whether the debugger may stop in the code that is running. */
@@ -90,6 +87,8 @@ const guardedProgram: NodeProgram = {
 
 // The runner detects a program that modifies a shared realm and starts over, which a debugging session can't do.
 program.isolateRealms()
+// A debugger doesn't see the script until it's loaded, and each later load would duplicate the user's breakpoints.
+program.preload(job.incarnations)
 program.skipStackTraces = false
 program.withPromiseTracking(() => simulate(job.plan, guardedProgram, recorder))
 finish()

@@ -89,6 +89,13 @@ export class RealmProgram implements NodeProgram {
     this.#inUse.length = 0
   }
 
+  /** Loads the script into `count` realms ahead of a run, without running any of the learner's code. */
+  preload(count: number): void {
+    const realms = Array.from({ length: count }, () => this.#pool.acquire())
+    for (const realm of realms) this.#getFactories(realm)
+    this.#pool.release(realms)
+  }
+
   describeRejection(promise: object, reason: unknown): UnhandledRejection | undefined {
     const owner = this.#inUse.find(({ realm }) => realm.ownsPromise(promise))
     const description = (owner ?? this.#inUse[0])?.realm.describeRejection(reason)
