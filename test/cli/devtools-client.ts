@@ -48,6 +48,7 @@ export async function attachDebugger(url: string) {
   return {
     script,
     logs,
+    post,
     detach: () => socket.close(),
     async setBreakpoint(file: string, line: number): Promise<void> {
       const start = { scriptId: script.scriptId, lineNumber: 0 }

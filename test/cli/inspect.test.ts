@@ -88,6 +88,16 @@ describe('replay --inspect', () => {
     expect((await exit).stdout).toContain('1.1')
   })
 
+  it('pauses on exceptions only on the chosen node', async () => {
+    const source = program.replace('ticks++', "if (++ticks === 2) try { throw new Error('lost') } catch {}")
+    const { file, url } = await startInspecting(['--node', 'n3'], source)
+    const client = await attachDebugger(url)
+    await client.resume()
+    await client.post('Debugger.setPauseOnExceptions', { state: 'all' })
+    expect(await client.resume('node.id')).toEqual({ file, line: findLine('ticks++'), value: 'n3' })
+    expect(await client.resume('node.id')).toBeUndefined()
+  })
+
   it('maps the lines of a program that reads stdin', async () => {
     const source = `import readline from 'node:readline'
 readline.createInterface({ input: process.stdin }).on('line', (line: string) => {

@@ -1,9 +1,9 @@
 import { type Debugger, Session } from 'node:inspector'
 import { SourceMap } from 'node:module'
-import { programScriptName } from '../script-names.ts'
+import { programScriptName, realmScriptName } from '../script-names.ts'
 import type { Bundle } from '../source-location.ts'
 
-const mutedCallName = '__workbenchMutedCall'
+const callName = '__workbenchCall'
 
 /** Controls where the user's debugger stops, through a second session inside the process. Its calls are synchronous. */
 export class BreakpointControl {
@@ -14,14 +14,15 @@ export class BreakpointControl {
   }
 
   /**
-   * Runs `call` without stopping at breakpoints, steps or exceptions. `Debugger.setSkipAllPauses` would affect only our
-   * own session, whereas `disableBreaks` affects all of them.
+   * Runs `call` with all pauses disabled or enabled. Calls can nest, and the innermost one decides.
+   * `Debugger.setSkipAllPauses` would affect only our own session, whereas `disableBreaks` affects all of them.
+   * `silent` suspends pausing on exceptions, but only if that was turned on before the call.
    */
-  mute<Result>(call: () => Result): Result {
+  run<Result>({ canPause }: { canPause: boolean }, call: () => Result): Result {
     let settle = (): Result => {
       throw new Error("The inspector didn't evaluate the call")
     }
-    Reflect.set(globalThis, mutedCallName, () => {
+    Reflect.set(globalThis, callName, () => {
       try {
         const result = call()
         settle = () => result
@@ -31,7 +32,9 @@ export class BreakpointControl {
         }
       }
     })
-    const params = { expression: `${mutedCallName}()`, disableBreaks: true, silent: true }
+    // Sharing the realm's name lets one rule make a debugger step over both.
+    const expression = `${callName}()\n//# sourceURL=${realmScriptName}`
+    const params = { expression, disableBreaks: !canPause, silent: !canPause }
     this.#session.post('Runtime.evaluate', params)
     return settle()
   }

@@ -17,8 +17,8 @@ import type { InspectorJob, InspectorMessage, InspectorOutcome } from './ipc.ts'
 const job = JSON.parse(readFileSync(0, 'utf8')) as InspectorJob
 const bundle = toDebuggableBundle(job.bundle)
 const program = new RealmProgram(bundle.code, new RealmPool(), compileScript(bundle.code, 0))
-/** Undefined until a debugger attaches. The run is at full speed until then. */
-let breakpoints: BreakpointControl | undefined
+const breakpoints = new BreakpointControl()
+let hasAttached = false
 /** Whether the debugger may stop in the code that is running. */
 let isSelected = false
 
@@ -34,19 +34,18 @@ function exit(outcome: InspectorOutcome): never {
 }
 
 function finish(): never {
-  exit({ kind: breakpoints === undefined ? 'no-such-step' : 'finished' })
+  exit({ kind: hasAttached ? 'finished' : 'no-such-step' })
 }
 
-function waitForDebugger(step: RunnerStep): BreakpointControl {
+function waitForDebugger(step: RunnerStep): void {
   inspector.open(job.port, '127.0.0.1')
   const url = inspector.url()
   if (url === undefined) exit({ kind: 'port-unavailable' })
   send({ kind: 'waiting', url, step })
   inspector.waitForDebugger()
   send({ kind: 'attached' })
-  const control = new BreakpointControl()
-  control.pauseAtNextLine(bundle)
-  return control
+  hasAttached = true
+  breakpoints.pauseAtNextLine(bundle)
 }
 
 let eventCount = 0
@@ -59,13 +58,14 @@ const recorder: Recorder = {
   end() {},
   heartbeat(node, during, at) {
     isSelected = (job.node ?? node) === node && at >= job.fromMs
-    if (isSelected) breakpoints ??= waitForDebugger({ node, during, at })
+    if (isSelected && !hasAttached) waitForDebugger({ node, during, at })
     // No watchdog would end this step, and the debugger couldn't pause it.
-    else if (isDeepStrictEqual({ node, during, at }, job.endlessStep)) finish()
+    if (!isSelected && isDeepStrictEqual({ node, during, at }, job.endlessStep)) finish()
   },
 }
 
-const guard = <Result>(call: () => Result) => (isSelected || !breakpoints ? call() : breakpoints.mute(call))
+const guard = <Result>(call: () => Result) =>
+  hasAttached ? breakpoints.run({ canPause: isSelected }, call) : call()
 
 const guardedProgram: NodeProgram = {
   create(host) {
@@ -90,5 +90,8 @@ program.isolateRealms()
 // A debugger doesn't see the script until it's loaded, and each later load would duplicate the user's breakpoints.
 program.preload(job.incarnations)
 program.skipStackTraces = false
-program.withPromiseTracking(() => simulate(job.plan, guardedProgram, recorder))
+// Pauses are disabled by default, so stepping out of a handler doesn't lead into the simulator.
+breakpoints.run({ canPause: false }, () =>
+  program.withPromiseTracking(() => simulate(job.plan, guardedProgram, recorder)),
+)
 finish()
