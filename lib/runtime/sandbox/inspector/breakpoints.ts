@@ -32,8 +32,9 @@ export class BreakpointControl {
         }
       }
     })
-    // Sharing the realm's name lets one rule make a debugger step over both.
-    const expression = `${callName}()\n//# sourceURL=${realmScriptName}`
+    // Each evaluation is a new script. Debuggers step over the realm's name, and VS Code doesn't list .cdp scripts.
+    const name = canPause ? realmScriptName : 'workbench.cdp'
+    const expression = `${callName}()\n//# sourceURL=${name}`
     const params = { expression, disableBreaks: !canPause, silent: !canPause }
     this.#session.post('Runtime.evaluate', params)
     return settle()
