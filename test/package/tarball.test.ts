@@ -80,7 +80,7 @@ describe('the installed package', () => {
 
 describe('gossip-workbench/testing', () => {
   const project = path.join(folder, 'unit-tests')
-  const guide = 'docs/debugging-testing.md'
+  const guide = 'docs/debugging.md'
   const example = readCodeBlock(guide, 'ts')
   const runTool = (script: string, ...args: string[]) =>
     run(process.execPath, [path.join('node_modules', script), ...args], { cwd: project })

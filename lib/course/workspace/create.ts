@@ -5,6 +5,7 @@ import { allTasks, type Track } from '../track/load.ts'
 import { withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './ensure-folder.ts'
 import { exampleTestFiles } from './example-test.ts'
+import { ensureLaunchConfig } from './launch-config.ts'
 import { nodeCryptoTypes } from './node-crypto-types.ts'
 import { readme } from './readme.ts'
 import { statePath, taskFilePath, type Workspace } from './workspace.ts'
@@ -42,7 +43,7 @@ export function ensureWorkspace(workspace: Workspace, track: Track, { types }: W
   ]
   const missing = files.filter(({ path }) => !existsSync(path))
   for (const { path, text } of missing) writeFileAtomic(workspace, path, text(), { durable: false })
-  return missing.map(({ path }) => path)
+  return [...missing.map(({ path }) => path), ...ensureLaunchConfig(workspace)]
 }
 
 export function refreshTypes(workspace: Workspace, source: string): void {

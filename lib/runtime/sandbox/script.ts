@@ -7,11 +7,16 @@ import { programScriptName } from './script-names.ts'
 /** Marks a bundle that needs the Node.js shim. */
 export const nodeJsHeader = '// Node.js\n'
 
+export type ScriptOptions = { isInstrumented?: boolean | undefined; lineOffset?: number }
+
 /**
  * Compiles a bundle to a script that evaluates to a `ProgramFactory` or, if it's instrumented, to a function from a
  * `Probe` to one. Throws V8's SyntaxError.
  */
-export function compileScript(code: string, isInstrumented = false): vm.Script {
+export function compileScript(
+  code: string,
+  { isInstrumented, lineOffset = -1 }: ScriptOptions = {},
+): vm.Script {
   if (isGoProgram(code))
     return new vm.Script(`(({ ${goGlobalNames} }) => { ${decodeGoProgram(code).script} })`)
   // `lineOffset` cancels the wrapper's extra line, so that the source map still matches.
@@ -20,6 +25,6 @@ export function compileScript(code: string, isInstrumented = false): vm.Script {
     : `(function (__builtIn) { "use strict";\n${code}\nreturn __program })`
   return new vm.Script(isInstrumented ? `(${probeName}) => ${wrapped}` : wrapped, {
     filename: programScriptName,
-    lineOffset: -1,
+    lineOffset,
   })
 }

@@ -42,7 +42,7 @@ async function runTrial(command: TrialCommand): Promise<void> {
   const key = isInstrumented ? `instrumented ${code}` : code
   program =
     programs.get(key) ??
-    new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms, isInstrumented)
+    new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms, { isInstrumented })
   if (watch !== undefined) program.isolateRealms()
   programs.set(key, program)
   for (const oldest of programs.keys()) if (programs.size > maxCachedPrograms) programs.delete(oldest)

@@ -15,7 +15,7 @@ import type { Plan } from '../../../simulator/trace/plan.ts'
 import { decodeGoProgram, isGoProgram } from '../go/code.ts'
 import type { UnhandledRejection } from '../ipc.ts'
 import type { HostBridge, NodeJsModule, ProgramFactory as Script } from '../realm/bridge.ts'
-import { compileScript, nodeJsHeader } from '../script.ts'
+import { compileScript, nodeJsHeader, type ScriptOptions } from '../script.ts'
 import { programScriptName, realmScriptName } from '../script-names.ts'
 import { CodeRecorder } from './code-recorder.ts'
 import type { PooledRealm, RealmPool } from './realm-pool.ts'
@@ -56,10 +56,10 @@ export class RealmProgram implements NodeProgram {
   /** The current run's recorder, if the program is instrumented. */
   #codeRecorder: CodeRecorder | undefined
 
-  constructor(code: string, pool: RealmPool, isInstrumented = false) {
-    this.#isInstrumented = isInstrumented
+  constructor(code: string, pool: RealmPool, scriptOptions: ScriptOptions = {}) {
+    this.#isInstrumented = scriptOptions.isInstrumented === true
     const readsInput = code.startsWith(nodeJsHeader) || isGoProgram(code)
-    this.#scripts = [compileScript(code, isInstrumented), ...(readsInput ? [nodeJs] : [])]
+    this.#scripts = [compileScript(code, scriptOptions), ...(readsInput ? [nodeJs] : [])]
     if (isGoProgram(code)) this.#wasmModule = compileWasmModule(decodeGoProgram(code).wasm)
     this.#pool = pool
   }
@@ -94,6 +94,13 @@ export class RealmProgram implements NodeProgram {
   isolateRealms(): void {
     this.#isShared = false
     this.#inUse.length = 0
+  }
+
+  /** Loads the script into `count` realms ahead of a run, without running any of the learner's code. */
+  preload(count: number): void {
+    const realms = Array.from({ length: count }, () => this.#pool.acquire())
+    for (const realm of realms) this.#getFactories(realm)
+    this.#pool.release(realms)
   }
 
   describeRejection(promise: object, reason: unknown): UnhandledRejection | undefined {
