@@ -67,7 +67,7 @@ describe('the installed package', () => {
 
   it('provides types without any other package', async () => {
     expect(await typeCheck('node.send(peer, { type: "gossip" })')).toBe('')
-    expect(await typeCheck('node.shout(peer)')).toContain("Property 'shout' does not exist on type 'Node'")
+    expect(await typeCheck('node.shout(peer)')).toContain("Property 'shout' does not exist on type 'Node<")
   })
 
   it('declares only the globals that the sandbox provides', async () => {
