@@ -4,7 +4,8 @@ import { createRequire, SourceMap } from 'node:module'
 import { fileURLToPath } from 'node:url'
 
 type Socket = EventEmitter & { send(text: string): void; close(): void }
-const WebSocket: new (url: string) => Socket = createRequire(import.meta.url)('ws')
+const require = createRequire(import.meta.url)
+const WebSocket: new (url: string) => Socket = require('ws')
 
 /** Attaches over the DevTools protocol as an editor does, and addresses code by its original file and line. */
 export async function attachDebugger(url: string) {
