@@ -77,12 +77,13 @@ describe('replay --inspect', () => {
     expect(await client.resume()).toMatchObject({ file })
     const lines = [findLine('const messages'), findLine("'read_ok'")]
     for (const line of lines) await client.setBreakpoint(file, line)
-    const stops: { node: string; id: number; line: number }[] = []
+    const stops: { node: string; line: number | undefined }[] = []
     const resume = () => client.resume('({ node: node.id, id: body.msg_id })')
-    for (let stop = await resume(); stop !== undefined; stop = await resume())
-      stops.push({ ...stop.value, line: stop.line })
-    // The observer's requests have negative IDs.
-    expect(stops.filter(({ id }) => !(id > 0))).toEqual([])
+    for (let stop = await resume(); stop !== undefined; stop = await resume()) {
+      // The observer's requests have negative IDs.
+      expect(stop.value.id).toBeGreaterThan(0)
+      stops.push({ node: stop.value.node, line: stop.line })
+    }
     expect(new Set(stops.map(({ line }) => line))).toEqual(new Set(lines))
     expect(new Set(stops.map(({ node }) => node)).size).toBe(6)
     expect((await exit).stdout).toContain('1.1')

@@ -8,6 +8,7 @@ const callName = '__workbenchCall'
 /** Controls where the user's debugger stops, through a second session inside the process. Its calls are synchronous. */
 export class BreakpointControl {
   readonly #session = new Session()
+  #depth = 0
 
   constructor() {
     this.#session.connect()
@@ -33,10 +34,13 @@ export class BreakpointControl {
       }
     })
     // Each evaluation is a new script. Debuggers step over the realm's name, and VS Code doesn't list .cdp scripts.
-    const name = canPause ? realmScriptName : 'workbench.cdp'
+    // It also ignores exceptions thrown below a .cdp frame, so the outermost call can't be one.
+    const name = canPause || this.#depth === 0 ? realmScriptName : 'workbench.cdp'
     const expression = `${callName}()\n//# sourceURL=${name}`
     const params = { expression, disableBreaks: !canPause, silent: !canPause }
+    this.#depth++
     this.#session.post('Runtime.evaluate', params)
+    this.#depth--
     return settle()
   }
 
