@@ -58,7 +58,7 @@ export async function inspectReplay(
     case 'no-such-step':
       throw new UserError(
         'no-such-step',
-        `${node === undefined ? 'No node runs any' : `${node} runs no`} code from ${at} on. The run ends at ${formatTime(trace.end.at)}. Choose an earlier --at or another --node.`,
+        `${node === undefined ? 'No node runs any' : `${node} runs no`} code from ${at} on. The run's last event is at ${formatTime(trace.events.at(-1)?.at ?? 0)}. Choose an earlier --at or another --node.`,
       )
   }
 }

@@ -38,6 +38,16 @@ describe.concurrent('a shrunk run', () => {
     expect(replayed.stdout).toMatch(/2 of 2 nodes.*✓ 1\.1/s)
   })
 
+  it('of the workspace file can be replayed with a fixed copy', async () => {
+    const cwd = await createDirWithWorkspace()
+    const { id } = await gradeBuggyProgram(cwd)
+    const { code, stdout } = await runWorkbench(['replay', id, '--file', solutionPath('solution.ts')], {
+      cwd,
+    })
+    expect(code).toBe(0)
+    expect(stdout).toContain('2 of 2 nodes')
+  })
+
   it("is shrunk again with a warning if it isn't saved", async () => {
     const folder = await createDirWithWorkspace()
     const { id, openRun } = await gradeBuggyProgram(folder)

@@ -48,8 +48,11 @@ export function loadSavedRun(
   session: UserSession,
 ): SavedRun | undefined {
   const workspace = findWorkspaceForRuns(submission, session)
-  const saved = workspace && readRun(workspace, getRunKey(id, submission))
-  if (saved?.kind !== 'found') return undefined
+  // A run that failed with the workspace file can also be replayed with another file, such as a fixed copy.
+  const saved = [getRunKey(id, submission), id]
+    .map((key) => workspace && readRun(workspace, key))
+    .find((result) => result?.kind === 'found')
+  if (saved === undefined) return undefined
   const run = saved.data as Partial<SavedRun> | null
   return run?.plan !== undefined && runIdForPlan(submission.task.number, run.plan) === id
     ? (run as SavedRun)

@@ -6,6 +6,8 @@ const ErrorConstructor = Error
 
 /** Uses class fields, which work even if the program has frozen the prototypes or added setters to them. */
 class BrandedError extends ErrorConstructor {
+  /** `console.log` prints the constructor's name. */
+  static override readonly name = 'NodeError'
   override readonly name = 'NodeError'
   readonly code: number
   readonly #brand = true

@@ -150,6 +150,10 @@ setTimeout(merge, 1)`
     ])
   })
 
+  it('prints a node error under its public name', async () => {
+    expect(getLogs(await run("console.log(node.error(20, 'absent'))"))[0]).toMatch(/^\[?NodeError: absent/)
+  })
+
   it('survives a value that throws when it is printed', async () => {
     const code = "console.log('%s', { toString() { throw 1 } }); console.log('next')"
     expect(getLogs(await run(code))).toEqual(['(unprintable value)', 'next'])
