@@ -46,8 +46,13 @@ export type RunViewerState = {
   step: number | undefined
   /** The selected row of the diagram. If undefined, the selection follows the clock. */
   row?: number | undefined
-  /** The Code tab's position: one of the node's steps, by index or by event, and a line. It too defaults to the clock. */
-  code?: { index?: number; eventId?: number; line?: CodeLine | undefined } | undefined
+  /**
+   * The Code tab's position: one of the node's steps, by index or by event, and a line. It too defaults to the clock.
+   * Without a line, the cursor is where the step changed the variable `changed`.
+   */
+  code?:
+    | { index?: number; eventId?: number; changed?: string | undefined; line?: CodeLine | undefined }
+    | undefined
   /** The selected variable in the Code tab. */
   variable?: string | undefined
   /** If false, the diagram is filtered to the selected value. */

@@ -46,6 +46,24 @@ describe('lines', () => {
     expect(trace.events[handled.eventId ?? -1]).toMatchObject({ kind: 'deliver', dest: 'n1' })
   })
 
+  it.each([
+    ['for (const peer of [1]) seen.has(peer)', 1],
+    ['for (const peer of [1, 2, 3]) { seen.has(peer); seen.has(0) }', 3],
+    ['if ([1].some((peer) => peer < 0)) return', 1],
+  ])('count the most frequent statement of `%s`', async (snippet, count) => {
+    const { handled } = await record(inHandler(snippet))
+    expect(handled.lines.filter(({ line }) => line === 7)).toMatchObject([{ count }])
+  })
+
+  it.each([
+    '// A comment',
+    "import type { Node } from 'gossip-workbench'",
+    "import { createHash } from 'node:crypto'",
+  ])('leave out `%s` at startup', async (first) => {
+    const { steps } = await record(`${first}\n${inHandler('if (message < 0) createHash("md5")')}`)
+    expect(listLines(steps[0] as CodeStep)).toEqual([3, 4, 5, 6])
+  })
+
   it('include imported files', async () => {
     const helper =
       'export const calls: number[] = []\nexport function note(n: number) {\n  calls.push(n)\n}\n'

@@ -10,7 +10,7 @@ export type CodeStep = {
   activity: string
   /** The `start`, `deliver` or `timer` event that triggered the step, if the trace has one. */
   eventId?: number
-  /** The lines that ran, in order of first execution, and how often each ran. */
+  /** The lines that ran, in order of first execution, and how often each one's most frequent statement ran. */
   lines: (CodeLine & { count: number })[]
   /** The step's `send` events. A reply that the runtime sent on its own has no line. */
   sends: { eventId: number; line?: CodeLine }[]

@@ -7,7 +7,7 @@ import type { Bundle } from '../source-location.ts'
 import type { CodeLine } from './code-recording.ts'
 import { probeName as probe } from './probe-api.ts'
 
-/** `sites` has one entry for each line that has a probe. */
+/** `sites` gives each probe's line. A line can have several entries, because each `ran` call has its own counter. */
 export type InstrumentedProgram = { code: string; sites: CodeLine[]; sources: { [file: string]: string } }
 
 /** Inserts calls to the `Probe` into the learner's own files. Packages and the bundler's helpers are left alone. */
@@ -19,7 +19,10 @@ export function instrument(bundle: Bundle, { variables }: { variables: boolean }
   const insertions: { at: number; rank: number; text: string }[] = []
   const tree = parse(code, { ecmaVersion: 'latest', locations: true, allowAwaitOutsideFunction: true })
 
+  const countRun = (site: number) => `${probe}.ran(${sites.push(sites[site] as CodeLine) - 1})`
+
   fullAncestor(tree, (node, _state, ancestors) => {
+    if (ancestors.some(isModuleGlue)) return
     const depth = ancestors.length
     const insert = (at: number, text: string, rank = depth) => insertions.push({ at, rank, text })
     const wrap = (part: AnyNode, before: (site: number) => string, after: string, site = findSite(part)) => {
@@ -30,15 +33,15 @@ export function instrument(bundle: Bundle, { variables }: { variables: boolean }
     const wrapValue = (part: AnyNode, method: string, site = findSite(node)) =>
       wrap(part, () => ` ${probe}.${method}(${site},(`, '))', site)
     const wrapBody = (part: AnyNode | null | undefined) => {
-      if (part && part.type !== 'BlockStatement') wrap(part, (site) => `{${probe}.ran(${site});`, '}')
+      if (part && part.type !== 'BlockStatement') wrap(part, (site) => `{${countRun(site)};`, '}')
     }
     const markStatements = (parts: AnyNode[]) => {
       let previousSite =
         ancestors.at(-2)?.type === 'IfStatement' ? findSite(ancestors.at(-2) as AnyNode) : undefined
       for (const part of parts.filter(isExecutable)) {
         const site = findSite(part)
-        // Several statements on one line count as one execution of it.
-        if (site !== undefined && site !== previousSite) insert(part.start, `${probe}.ran(${site});`)
+        // Consecutive statements on one line need only one counter.
+        if (site !== undefined && site !== previousSite) insert(part.start, `${countRun(site)};`)
         previousSite = site
       }
     }
@@ -70,8 +73,7 @@ export function instrument(bundle: Bundle, { variables }: { variables: boolean }
       case 'ThrowStatement':
         return wrapValue(node.argument, 'threw')
       case 'ArrowFunctionExpression':
-        if (node.expression)
-          wrap(node.body, (site) => `(${probe}.ran(${site}),${probe}.passed(${site},(`, ')))')
+        if (node.expression) wrap(node.body, (site) => `(${countRun(site)},${probe}.passed(${site},(`, ')))')
         return
       case 'CallExpression': {
         const { name, site } = describeCallee(node, findSite)
@@ -162,7 +164,17 @@ function createSiteTable({ file: entryFile, sourceMap }: Bundle) {
 }
 
 function isExecutable(statement: AnyNode): boolean {
-  return statement.type !== 'FunctionDeclaration' && !('directive' in statement)
+  return statement.type !== 'FunctionDeclaration' && !('directive' in statement) && !isModuleGlue(statement)
+}
+
+/** The bundler's code for imports and exports. The source map attributes it to an import, or to a file's first line. */
+function isModuleGlue(node: AnyNode): boolean {
+  const isNamed = (id: AnyNode, pattern: RegExp) => id.type === 'Identifier' && pattern.test(id.name)
+  if (node.type === 'VariableDeclaration')
+    return node.kind === 'var' && node.declarations.every(({ id }) => isNamed(id, /^import_|_exports\d*$/))
+  const call =
+    node.type === 'ExpressionStatement' ? node.expression : node.type === 'ReturnStatement' && node.argument
+  return !!call && call.type === 'CallExpression' && isNamed(call.callee, /^__(export|reExport|toCommonJS)$/)
 }
 
 /** In a method chain that spans lines, the site is the line of the method's name. */

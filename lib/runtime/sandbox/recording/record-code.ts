@@ -63,14 +63,15 @@ function resolveSteps(steps: ProbedStep[], sites: CodeLine[]): CodeStep[] {
     valuesByNode.set(step.node, values)
     const lost = step.activity === startupLabel ? [...values.keys()].reverse() : []
     const changes = [...lost.map((path) => [path, null] as const), ...step.changes]
-    const lines: CodeStep['lines'] = []
+    // The sites of one line share a `CodeLine` object.
+    const counts = new Map<CodeLine, number>()
     for (let index = 0; index < step.lines.length; index += 2) {
       const site = sites[step.lines[index] as number]
-      if (site) lines.push({ file: site.file, line: site.line, count: step.lines[index + 1] as number })
+      if (site) counts.set(site, Math.max(counts.get(site) ?? 0, step.lines[index + 1] as number))
     }
     return {
       ...step,
-      lines,
+      lines: Array.from(counts, ([{ file, line }, count]) => ({ file, line, count })),
       sends: step.sends.map(([eventId, site]) =>
         sites[site] ? { eventId, line: sites[site] } : { eventId },
       ),

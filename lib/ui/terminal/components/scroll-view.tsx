@@ -30,14 +30,18 @@ export function ScrollView({ children, ...options }: ScrollOptions & { children:
 /** An array of rows, or an object that renders rows on demand. */
 type RowSource = { length: number; slice(start: number, end: number): string[] }
 
+type ScrollKeys = { up: string; down: string }
+
 type ScrollTextProps = ScrollOptions & {
   render: (style: RenderOptions) => RowSource
   /** If correct, this saves drawing a second frame after the view is measured. */
   estimatedSize?: BoxSize
+  /** The keys that reveal hidden rows, if the arrow keys don't. */
+  scrollKeys?: ScrollKeys | undefined
 }
 
 /** A `ScrollView` for long text and lists, which lays out only the visible rows. Memoize `render` if it's slow. */
-export function ScrollText({ render, estimatedSize, ...options }: ScrollTextProps) {
+export function ScrollText({ render, estimatedSize, scrollKeys, ...options }: ScrollTextProps) {
   const theme = useTheme()
   const [ref, { width, height }] = useBoxSize(estimatedSize)
   const lines = useMemo(() => (width > 0 ? render({ ...theme, width }) : []), [render, theme, width])
@@ -46,16 +50,24 @@ export function ScrollText({ render, estimatedSize, ...options }: ScrollTextProp
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
       <Lines lines={lines.slice(first, first + visibleRows)} />
-      <OverflowMarker above={first} below={lines.length - first - visibleRows} />
+      <OverflowMarker above={first} below={lines.length - first - visibleRows} keys={scrollKeys} />
     </Box>
   )
 }
 
-function OverflowMarker({ above, below }: { above: number; below: number }) {
+function OverflowMarker({
+  above,
+  below,
+  keys,
+}: {
+  above: number
+  below: number
+  keys?: ScrollKeys | undefined
+}) {
   const { paint, symbols } = useTheme()
   const parts = [
-    above > 0 && `${symbols.arrows.up} ${above} more`,
-    below > 0 && `${symbols.arrows.down} ${below} more`,
+    above > 0 && (keys ? `${above} above (${keys.up})` : `${symbols.arrows.up} ${above} more`),
+    below > 0 && (keys ? `${below} more (${keys.down})` : `${symbols.arrows.down} ${below} more`),
   ].filter(Boolean)
   if (parts.length === 0) return null
   return (

@@ -31,7 +31,7 @@ export type KeyBinding = {
   help: string
   /** Use a function if the intent depends on which key was pressed. */
   intent: Intent | ((key: KeyName) => Intent)
-  /** Returns true, or the reason that the key is disabled. */
+  /** Returns true, or the reason that the key is disabled. An empty reason ignores the key silently. */
   enabled?(state: AppState): true | string
 }
 

@@ -3,13 +3,15 @@ import { type CodeView, findLastChange, getTriggerEvent } from '../../viewer/cod
 import { getSelectedRow, type RunViewerState } from '../../viewer/state.ts'
 import { bind, bindPair, type KeyBinding } from '../keys/keymap.ts'
 import type { AppState } from '../state.ts'
-import { getCodeView } from './code.ts'
+import { getCodeView, getRecording } from './code.ts'
 
 /** Enables a key once the code is recorded, if `check` also allows it. */
 function requireCode(check: (view: CodeView, viewer: RunViewerState) => true | string = () => true) {
   return ({ run }: AppState) => {
     const view = getCodeView(run)
-    return view && run?.viewer ? check(view, run.viewer) : "This run's code isn't recorded."
+    if (view && run?.viewer) return check(view, run.viewer)
+    // The pane already says that it's recording, and a notice would outlast the wait.
+    return run && getRecording(run)?.kind === 'loading' ? '' : "This run's code isn't recorded."
   }
 }
 
@@ -17,6 +19,18 @@ export const codeKeys: KeyBinding[] = [
   bindPair('left right', 'code-step', "Go to the node's previous or next step", {
     label: 'step',
     enabled: requireCode(),
+  }),
+  bindPair('V v', 'code-variable', 'Select the previous or next variable', {
+    label: 'variable',
+    footerKeys: ['v'],
+    enabled: requireCode(),
+  }),
+  bind('enter', 'code-last-change', "Go to the selected variable's last change", {
+    label: 'last change',
+    enabled: requireCode((view, { variable }) => {
+      if (variable === undefined) return 'Press v to select a variable.'
+      return findLastChange(view, variable) !== -1 || "That variable didn't change before this step."
+    }),
   }),
   bindPair('P p', 'node', 'Select the previous or next node', {
     label: 'node',
@@ -38,18 +52,6 @@ export const codeKeys: KeyBinding[] = [
   bindPair('up down k j', 'code-line', 'Move the cursor through the whole source', {
     label: 'line',
     enabled: requireCode(),
-  }),
-  bindPair('V v', 'code-variable', 'Select the previous or next variable', {
-    label: 'variable',
-    footerKeys: ['v'],
-    enabled: requireCode(),
-  }),
-  bind('enter', 'code-last-change', "Go to the selected variable's last change", {
-    label: 'last change',
-    enabled: requireCode((view, { variable }) => {
-      if (variable === undefined) return 'Press v to select a variable.'
-      return findLastChange(view, variable) !== -1 || "That variable didn't change before this step."
-    }),
   }),
 ]
 

@@ -125,6 +125,9 @@ export function getRunKeymap(state: AppState): Keymap {
   const { run, task } = state
   // A run from the learner's own test has no task.
   const ifTask = (...bindings: KeyBinding[]) => (task ? bindings : [])
+  // The Code tab's own keys need the space in an 80-column footer.
+  const isCode = run?.viewer !== undefined && getActiveTab(run) === 'Code'
+  const nextActions = hasPassed(state) === true ? [nextTask, showSolution] : [edit, hint]
   const bindings = run?.overlay
     ? [
         closeOverlay,
@@ -132,11 +135,11 @@ export function getRunKeymap(state: AppState): Keymap {
         ...ifTask(nextTask, edit, restart),
       ]
     : [
-        ...(hasPassed(state) === true ? ifTask(nextTask, showSolution) : ifTask(edit, hint)),
+        ...(isCode ? ifTask({ ...edit, label: 'edit' }) : ifTask(...nextActions)),
         switchTab,
-        ...ifTask(back, showRerun),
+        ...(isCode ? ifTask(back) : ifTask(back, showRerun)),
         ...(run?.viewer ? tabKeys[getActiveTab(run)] : []),
-        ...ifTask(explain, explore, showSolution, grade, edit),
+        ...ifTask(...nextActions, showRerun, explain, explore, showSolution, grade, edit),
         selectFailure,
         stepClock,
         play,

@@ -13,7 +13,7 @@ export function reduceCode(viewer: RunViewerState, view: CodeView, action: CodeA
     case 'code-step':
       return goToStep(viewer, view, view.index + action.by)
     case 'code-last-change':
-      return goToStep(viewer, view, findLastChange(view, viewer.variable))
+      return goToStep(viewer, view, findLastChange(view, viewer.variable), viewer.variable)
     case 'code-sender':
       return goToSender(viewer, getTriggerEvent(viewer, view))
     case 'code-line': {
@@ -42,16 +42,24 @@ export function goToSelectedMessage(viewer: RunViewerState): RunViewerState {
 
 /** Selects the code behind the selected step of the explanation or, if it has no event, its node and time. */
 export function goToExplanationStep(viewer: RunViewerState): RunViewerState {
-  const index = getStepIndex(viewer)
-  const step = viewer.explanation?.check.steps?.[index ?? -1]
+  // Stepping back through the code can move the clock to before the first step.
+  const index = getStepIndex(viewer) ?? 0
+  const step = viewer.explanation?.check.steps?.[index]
   if (step === undefined) return viewer
   const event = findTrigger(viewer.network, step.eventId)
-  return { ...(event ? goToEvent(viewer, event) : seek(viewer, step.at, index, step.node)), step: index }
+  const moved = event ? goToEvent(viewer, event) : seek(viewer, step.at, index, step.node)
+  // In a short window, a selected variable would hide the source.
+  return { ...moved, step: index, variable: undefined }
 }
 
-function goToStep(viewer: RunViewerState, { steps }: CodeView, index: number): RunViewerState {
+function goToStep(
+  viewer: RunViewerState,
+  { steps }: CodeView,
+  index: number,
+  changed?: string,
+): RunViewerState {
   const step = steps[index]
-  return step ? { ...seek(viewer, step.at), code: { index } } : viewer
+  return step ? { ...seek(viewer, step.at), code: { index, changed } } : viewer
 }
 
 function goToSender(viewer: RunViewerState, event: TraceEvent | undefined): RunViewerState {

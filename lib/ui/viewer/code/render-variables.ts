@@ -3,6 +3,8 @@ import type { RenderOptions } from '../../text/render-options.ts'
 import { sanitize, truncate, wrapPlain } from '../../text/text.ts'
 import type { CodeVariable, VariableTree } from './variables.ts'
 
+const maxRemovedWidth = 60
+
 /** One row for each variable, and one for its changes. The selected variable is shown in full. */
 export function layoutVariables(
   variables: CodeVariable[],
@@ -12,7 +14,8 @@ export function layoutVariables(
   const { paint, symbols, width } = style
   const rows: string[] = []
   let cursorRow: number | undefined
-  for (const { name, tree, changes } of variables) {
+  for (const variable of variables) {
+    const { name, tree, changes } = variable
     const isSelected = name === selected
     const toRows = (text: string, indent: number) => {
       const line = sanitize(text).replaceAll('\n', ' ')
@@ -30,7 +33,7 @@ export function layoutVariables(
     const label = `${(isSelected && symbols.pointer) || ' '} ${first}`
     const tone = isSelected ? 'title' : isNew && 'fresh'
     rows.push(tone ? paint(tone, label) : label, ...rest.map((row) => `  ${row}`))
-    const notes = changes.map((change) => describeChange(change, tree, symbols.arrows.right))
+    const notes = changes.map((change) => describeChange(change, variable, style))
     if (isNew || notes.length === 0) continue
     for (const note of isSelected ? notes : [notes.join(', ')])
       rows.push(...toRows(`${symbols.axis.corner} ${note}`, 4).map((row) => `    ${paint('fresh', row)}`))
@@ -55,17 +58,22 @@ function formatTree(tree: VariableTree): string {
 
 function describeChange(
   { path, from, to }: VariableChange,
-  root: VariableTree | undefined,
-  arrow: string,
+  { tree: after, before }: CodeVariable,
+  { symbols }: RenderOptions,
 ): string {
   const keys = path.slice(1)
-  const find = (keys: string[]) => keys.reduce((tree, key) => tree?.parts.get(key), root)
-  const [tree, parent] = [find(keys), find(keys.slice(0, -1))]
-  const value = to !== undefined && tree ? formatTree(tree) : (to ?? from)
+  const find = (root: VariableTree | undefined, keys: string[]) =>
+    keys.reduce((tree, key) => tree?.parts.get(key), root)
+  const [tree, parent] = [find(to === undefined ? before : after, keys), find(after, keys.slice(0, -1))]
+  const text = tree ? formatTree(tree) : (to ?? from ?? '')
+  const value =
+    to === undefined
+      ? truncate(sanitize(text.slice(0, 2 * maxRemovedWidth)), maxRemovedWidth, symbols.ellipsis)
+      : text
   const isMember = keys.length > 0 && isA('Set', parent)
   const key = (isMember ? keys.slice(0, -1) : keys).join('.')
   const label = key && `${key}: `
-  if (from !== undefined && to !== undefined) return `${label}${from} ${arrow} ${value}`
+  if (from !== undefined && to !== undefined) return `${label}${from} ${symbols.arrows.right} ${value}`
   const verb = to === undefined ? 'removed' : 'added'
   if (keys.length === 0) return verb
   return isMember ? `${label}${verb} ${value}` : `${verb} ${label}${value}`

@@ -1,21 +1,32 @@
 import type { VariableChange } from '../../../runtime/sandbox/recording/code-recording.ts'
+import { createMentionTest } from './mentions.ts'
 import type { CodeView } from './view.ts'
 
 /** A value and its parts, such as the fields of an object or the entries of a Map. */
 export type VariableTree = { value?: string | undefined; parts: Map<string, VariableTree> }
 
-/** `tree` is undefined if the step removed the variable. */
-export type CodeVariable = { name: string; tree: VariableTree | undefined; changes: VariableChange[] }
+/** `tree` is undefined if the step removed the variable. `before` has the old values of the parts that changed. */
+export type CodeVariable = {
+  name: string
+  tree: VariableTree | undefined
+  before: VariableTree | undefined
+  changes: VariableChange[]
+}
 
-/** The node's variables after the step on display. Those that the step changed come first. */
-export function listVariables({ steps, index }: CodeView): CodeVariable[] {
+/** The node's variables after the step on display. Those that it changed come first, then those that it mentions. */
+export function listVariables({ sources, steps, index }: CodeView): CodeVariable[] {
   const root: VariableTree = { parts: new Map() }
   for (const { changes } of steps.slice(0, index + 1)) for (const change of changes) applyChange(root, change)
   const changes = dropImpliedChanges(steps[index]?.changes ?? [])
-  const names = new Set([...changes.map(({ path: [name = ''] }) => name), ...root.parts.keys()])
+  const before: VariableTree = { parts: new Map() }
+  for (const { path, from } of steps[index]?.changes ?? [])
+    if (from !== undefined) applyChange(before, { path, to: from })
+  const mentioned = [...root.parts.keys()].filter(createMentionTest(sources, steps[index]))
+  const names = new Set([...changes.map(({ path: [name = ''] }) => name), ...mentioned, ...root.parts.keys()])
   return Array.from(names, (name) => ({
     name,
     tree: root.parts.get(name),
+    before: before.parts.get(name),
     changes: changes.filter(({ path }) => path[0] === name),
   }))
 }

@@ -3,6 +3,7 @@ import { isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { NetworkView } from '../../text/network/network.ts'
 import { getStepIndex, type RunViewerState } from '../state.ts'
+import { findChangingLine } from './mentions.ts'
 
 /** The selected node's code at the clock. */
 export type CodeView = {
@@ -27,10 +28,17 @@ export function buildCodeView(
   const target = steps.findIndex((step) => isTarget(step) || step.sends.some(isTarget))
   const index = code?.index ?? (target === -1 ? steps.findLastIndex((step) => step.at <= at) : target)
   const step = steps[index]
-  const line = code?.line ?? step?.sends.find(isTarget)?.line ?? step?.caught[0]?.line ?? step?.lines[0]
-  const sources = Object.entries(recording.sources).map(([file, text]) => [file, text.trimEnd().split('\n')])
+  const sources = Object.fromEntries(
+    Object.entries(recording.sources).map(([file, text]) => [file, text.trimEnd().split('\n')]),
+  )
+  const line =
+    code?.line ??
+    (step && code?.changed !== undefined ? findChangingLine(sources, step, code.changed) : undefined) ??
+    step?.sends.find(isTarget)?.line ??
+    step?.caught[0]?.line ??
+    step?.lines[0]
   return {
-    sources: Object.fromEntries(sources),
+    sources,
     steps,
     index,
     line: line && { file: line.file, line: line.line },

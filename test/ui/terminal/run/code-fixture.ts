@@ -16,7 +16,10 @@ export const trace = floodTrace(ring(3), [broadcast(100, 'n1', 42), broadcast(50
 
 const sends = trace.events.filter((event) => event.kind === 'send')
 const toN2 = sends.find(({ src, dest }) => src === 'n1' && dest === 'n2') as EventOf<'send'>
-const steps = [step.event(toN2, 'n1 sent 42 to n2.'), step.missing(600, 'n3 never retried.', { node: 'n3' })]
+const steps = [
+  { ...step.event(toN2, 'n1 sent 42 to n2.'), source: { file: 'forward.ts', line: 2 } },
+  step.missing(600, 'n3 never retried.', { node: 'n3' }),
+]
 
 export const gradedEvents: GradeEvent[] = [
   {

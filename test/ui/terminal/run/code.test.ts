@@ -61,6 +61,12 @@ describe('recording', () => {
     expect(await press('l')).toMatch(sentence)
   })
 
+  it('ignores the keys without a notice while it is in progress', async () => {
+    const { press, session } = await start(() => new Promise(() => {}))
+    expect(await press('l', 'left')).toMatchObject({ at: 600 })
+    expect(session.state.notice).toBe('')
+  })
+
   it('shows an error', async () => {
     const { press } = await render(undefined, () => Promise.reject(new Error('No runner.')))
     expect(await press('l')).toMatch(/Recording your code failed.*No runner/s)
@@ -118,6 +124,19 @@ describe('navigation', () => {
     expect((await press('enter')).at).toBe(110)
   })
 
+  it('puts the cursor on the line that changed the variable', async () => {
+    expect(await (await start()).press('l', 'v', 'enter')).toMatchObject({ file: mainFile, line: 42 })
+  })
+
+  it('returns to the first Why step from code that ran before it', async () => {
+    const startup = { node: 'n1', at: 0, activity: '', lines: [], sends: [], changes: [], caught: [] }
+    const { press } = await start(async () =>
+      recording.kind === 'recorded' ? { ...recording, steps: [startup, ...recording.steps] } : recording,
+    )
+    expect(await press('1', 'l', 'left')).toMatchObject({ at: 0 })
+    expect(await press(...Array(4).fill('shift-tab'), 'l')).toEqual(sendingLine)
+  })
+
   it('opens the editor at the cursor, which crosses files', async () => {
     const { press, leaveRequests } = await start()
     await press('1', 'l', 'e', 'up', 'up', 'e', 'tab', 'e')
@@ -135,6 +154,26 @@ describe('the Code tab', () => {
     expect(frame).toMatch(/Why {2}Table {2}Network {2}Messages \[Code] Logs {2}Checks/)
     expect(frame).toMatch(/n1 received from c\d: broadcast 42.*… \d+ lines.*42▌ seen.add.*forward.ts/s)
     expect(frame).toMatch(/▸ {2}2▌ +node.send\(peer, body\) +ran 2 times.*sent \w+ 42 to n., n./s)
+  })
+
+  it('is cited by the Why tab', async () => {
+    expect(await (await render()).press('1')).toContain('n1 sent 42 to n2. (forward.ts:2)')
+  })
+
+  it('names the variable keys and the step of the last change in 80 columns', async () => {
+    const frame = await (await render({ columns: 80, rows: 24 })).press('l', 'v')
+    expect(frame).toMatch(/its change in step 3, at.*v variable +enter last change/s)
+  })
+
+  it('names the key that reveals more variables', async () => {
+    const changes = [...'abcdefghij'].map((name) => ({ path: [name], to: '0' }))
+    const steps = [{ node: 'n3', at: 0, activity: '', lines: [], sends: [], changes, caught: [] }]
+    const { press } = await render({ columns: 80, rows: 24 }, async () => ({
+      kind: 'recorded',
+      sources: {},
+      steps,
+    }))
+    expect(await press('l')).toMatch(/\d more \(v\)/)
   })
 
   it('unfolds the source when the cursor moves', async () => {

@@ -41,12 +41,48 @@ it('lists changed variables first', () => {
   ])
 })
 
+it('lists the variables that the executed lines mention before the others', () => {
+  const setup = toStep(['a', 'b', 'c', 'd'].map((name) => ({ path: [name], to: '0' })))
+  const step = { ...toStep([{ path: ['d'], from: '0', to: '1' }]), lines: [{ file: 'f', line: 1, count: 1 }] }
+  const sources = { f: ["d = send('a', body.b, ...c) // a", 'b++'] }
+  const variables = listVariables({ sources, line: undefined, steps: [setup, step], index: 1 })
+  expect(variables.map(({ name }) => name)).toEqual(['d', 'c', 'a', 'b'])
+})
+
+it.each([
+  ['7', '[7]'],
+  ['7'.repeat(99), `[${'7'.repeat(58)}…`],
+])('previews the contents of a removed value', (item, preview) => {
+  const changes = [
+    { path: ['queue', 'n2', '0'], from: item },
+    { path: ['queue', 'n2'], from: 'Array(1)' },
+  ]
+  const setup = changes.map(({ path, from }) => ({ path, to: from }))
+  const variables = listVariables({
+    sources: {},
+    line: undefined,
+    steps: [setup, changes].map(toStep),
+    index: 1,
+  })
+  const { rows } = layoutVariables(variables, undefined, {
+    width: 99,
+    paint: paintPlain,
+    symbols: unicodeSymbols,
+  })
+  expect(rows[1]).toBe(`    └ removed n2: ${preview}`)
+})
+
 it('removes an entry together with its parts', () => {
   expect([...(listAt(1)[0]?.tree?.parts.keys() ?? [])]).toEqual(['n3'])
 })
 
 it('lists a removed variable in the step that removed it', () => {
-  expect(listAt(2)[0]).toEqual({ name: 'round', tree: undefined, changes: history[2] })
+  expect(listAt(2)[0]).toEqual({
+    name: 'round',
+    tree: undefined,
+    before: { value: '0', parts: new Map() },
+    changes: history[2],
+  })
 })
 
 it('describes each change once, with the whole of an added value', () => {

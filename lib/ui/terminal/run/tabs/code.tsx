@@ -83,9 +83,10 @@ function VariablesPane({ viewer: { variable }, view }: CodeProps) {
   const theme = useTheme()
   const [ref, { width, height }] = useBoxSize()
   const { rows, cursorRow } = layoutVariables(listVariables(view), variable, { ...theme, width: width || 80 })
-  const lastChange = view.steps[findLastChange(view, variable)]
+  const changeIndex = findLastChange(view, variable)
+  const lastChange = view.steps[changeIndex]
   const action = lastChange
-    ? `enter goes to its change at ${formatExactTime(lastChange.at)}`
+    ? `enter goes to its change in step ${changeIndex + 1}, at ${formatExactTime(lastChange.at)}`
     : 'no earlier change'
   const hint = variable === undefined ? 'v selects one' : `${sanitize(variable)}: ${action}`
   const isFocused = variable !== undefined
@@ -99,6 +100,7 @@ function VariablesPane({ viewer: { variable }, view }: CodeProps) {
           <ScrollText
             render={() => rows}
             isActive={isFocused}
+            scrollKeys={{ up: 'V', down: 'v' }}
             focusRow={cursorRow === undefined ? undefined : cursorRow + Math.floor((height - 1) / 2)}
           />
         )}

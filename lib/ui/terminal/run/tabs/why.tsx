@@ -114,6 +114,8 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
   const times = formatStepTimes(steps, formatExactTime)
   return steps.map(({ text }, index) => {
     const isSelected = index === getStepIndex(viewer)
+    const source = viewer.explanation?.check.steps?.[index]?.source
+    const citation = source ? ` ${paint('quiet', sanitize(`(${source.file}:${source.line})`))}` : ''
     const label = isSelected
       ? paint('title', `${symbols.pointer} ${index + 1}.`)
       : paint('accent', `  ${index + 1}.`)
@@ -125,7 +127,7 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
         marginTop={index === 0 ? 1 : 0}
       >
         <Field label={`${label} ${paint('quiet', times[index] ?? '')} `}>
-          {isSelected ? paint('strong', sanitize(text)) : sanitize(text)}
+          {(isSelected ? paint('strong', sanitize(text)) : sanitize(text)) + citation}
         </Field>
       </Box>
     )

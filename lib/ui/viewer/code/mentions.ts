@@ -1,0 +1,65 @@
+import type { CodeLine, CodeStep } from '../../../runtime/sandbox/recording/code-recording.ts'
+
+// The recording doesn't say which line touched a variable, so this searches the text. A match only orders the variables
+// and places the cursor.
+
+type Sources = { [file: string]: string[] }
+
+const stringsAndComments = /'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|\/\/.*|\/\*.*?\*\//g
+const accessors = String.raw`(?:!?\??\.#?[\w$]+|!?\[[^\]]*\]|\([^()]*\))*!?`
+const assignment = String.raw`\s*(?:\+\+|--|(?:[-+*/%|&^]|\*\*|\|\||&&|\?\?)?=(?![=>]))`
+const mutatingCall = String.raw`\??\.(?:add|set|delete|clear|push|pop|shift|unshift|splice|sort|reverse|fill)\(`
+
+/** Returns a test for whether the lines that ran in `step` mention a variable. */
+export function createMentionTest(sources: Sources, step: CodeStep | undefined): (name: string) => boolean {
+  const text = step?.lines.map((line) => readCode(sources, line)).join('\n') ?? ''
+  return (name) => new RegExp(matchVariable(name)).test(text)
+}
+
+/** The line that most likely made the step's change to a variable. For a new variable, that's its declaration. */
+export function findChangingLine(sources: Sources, step: CodeStep, name: string): CodeLine | undefined {
+  const changes = step.changes.filter(({ path }) => path[0] === name)
+  const variable = matchVariable(name)
+  const find = (lines: CodeLine[], source: string) => {
+    const pattern = new RegExp(source)
+    return lines.find((line) => pattern.test(readCode(sources, line)))
+  }
+  if (changes.some(({ path, from }) => path.length === 1 && from === undefined)) {
+    const declaration = String.raw`(?:\b(?:const|let|var)\s+(?:[[{][^=]*)?|,\s*|^\s*)${variable}\s*(?:[:,;}\]]|=(?![=>])|$)`
+    // A declaration that spans lines is recorded only on its first.
+    const allLines = Object.entries(sources).flatMap(([file, lines]) =>
+      lines.map((_, index) => ({ file, line: index + 1 })),
+    )
+    const line =
+      find(step.lines, String.raw`(?=.*\b(?:const|let|var)\s).*?${declaration}`) ??
+      find(step.lines, String.raw`\bnew\s+${variable}`) ??
+      find(allLines, declaration)
+    if (line) return line
+  }
+  // Methods reach an instance's fields through `this`, without naming the variable.
+  const fields = new Set(changes.flatMap(({ path }) => path.slice(1, 2)))
+  const field = String.raw`\bthis\.(?:${[...fields].map(escapePattern).join('|')})(?![\w$])`
+  return (
+    find(step.lines, matchMutation(variable)) ??
+    find(step.lines, matchMutation(field)) ??
+    find(step.lines, variable) ??
+    find(step.lines, field)
+  )
+}
+
+function readCode(sources: Sources, { file, line }: CodeLine): string {
+  return (sources[file]?.[line - 1] ?? '').replace(stringsAndComments, '')
+}
+
+/** Skips properties of the same name. The recorder numbers variables that share a name, as in `seen (2)`. */
+function matchVariable(name: string): string {
+  return String.raw`(?<![\w$#]|(?<!\.\.)\.)${escapePattern(name.replace(/ \(\d+\)$/, ''))}(?![\w$])`
+}
+
+function matchMutation(target: string): string {
+  return String.raw`(?:\+\+|--|\bdelete\s+)${target}|${target}${accessors}(?:${assignment}|${mutatingCall})`
+}
+
+function escapePattern(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+}
