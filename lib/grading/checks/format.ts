@@ -28,9 +28,23 @@ export function formatTimestamp(ms: number): string {
   return `${(ms / 1000).toFixed(3)} s`
 }
 
-/** JSON, truncated to 60 characters. */
+/** JSON without the padding of long strings, at any depth: `["value 7..."]`. */
+export function formatJson(value: Json | Body, indent?: number): string {
+  return JSON.stringify(
+    value,
+    (_, item) => (typeof item === 'string' ? abbreviatePadding(item) : item),
+    indent,
+  )
+}
+
+/** Only padding is cut, because two digests or IDs may differ only in their last characters. */
+function abbreviatePadding(text: string): string {
+  return text.replace(/ ?\.{8,}/g, '...')
+}
+
+/** Abbreviated JSON, truncated to 60 characters. */
 export function formatValue(value: Json | Body | undefined): string {
-  const text = value === undefined ? 'nothing' : JSON.stringify(value)
+  const text = value === undefined ? 'nothing' : formatJson(value)
   if (text.length <= 60) return text
   return typeof value === 'string' ? `${text.slice(0, 58)}…"` : `${text.slice(0, 59)}…`
 }

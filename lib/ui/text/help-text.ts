@@ -74,6 +74,7 @@ const runGlyphs = {
   pending: "The node doesn't have the latest value yet",
   never: 'Missing: the node lacks a value it should have',
   forgot: 'The node no longer has the value',
+  removed: 'A client removed the value from the set',
   lost: 'The message was dropped',
   unsent: 'A needed message was never sent',
   stray: "The message went to a node that isn't a neighbor",

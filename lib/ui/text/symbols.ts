@@ -42,6 +42,8 @@ type NetworkSymbols = {
   forgot: string
   down: string
   paused: string
+  /** A node without a set element that a client removed. */
+  removed: string
   /** A member that a failure detector suspects. */
   suspect: string
   /** Edge strokes, as [horizontal, vertical]. */
@@ -86,6 +88,7 @@ export const unicodeSymbols: Symbols = {
     pending: '○',
     never: '!',
     forgot: '◌',
+    removed: '⊖',
     down: '✖',
     paused: '‖',
     suspect: '?',
@@ -130,6 +133,7 @@ export const asciiSymbols: Symbols = {
     pending: 'o',
     never: '!',
     forgot: '?',
+    removed: '_',
     down: 'x',
     paused: '=',
     suspect: ':',

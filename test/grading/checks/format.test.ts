@@ -62,6 +62,12 @@ it.each([
   expect(formatValue(value)).toBe(text)
 })
 
+it('formatValue abbreviates padded strings at any depth', () => {
+  const padded = 'value 7 '.padEnd(200, '.')
+  expect(formatValue(padded)).toBe('"value 7..."')
+  expect(formatValue({ values: [padded, 'wait...'] })).toBe('{"values":["value 7...","wait..."]}')
+})
+
 it('formatValue truncates long values', () => {
   expect(formatValue('x'.repeat(100))).toHaveLength(60)
 })

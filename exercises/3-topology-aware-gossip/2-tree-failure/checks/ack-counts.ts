@@ -15,6 +15,7 @@ import { createStartLookup } from './outages.ts'
 import {
   type CounterReply,
   describeWait,
+  explainEndedWaits,
   findCounterReplies,
   findDirectMessages,
   type Tally,
@@ -43,6 +44,9 @@ export function checkAckCounts(run: Run): Finding {
       ({ sent: { event } }) => event.src === node && event.id > startId && event.id < replyEventId,
     )
     const timeouts = nodeWaits.filter((wait) => isTimedOut(wait, at))
+    const ackedInTime = nodeWaits.filter(
+      (wait) => wait.ack !== undefined && wait.ack.id < replyEventId && !isTimedOut(wait, at),
+    )
     const tallies: [Counter, Tally][] = []
     if (body.type === 'check_acks_ok') {
       const incarnation = `${node} ${startId}`
@@ -57,12 +61,12 @@ export function checkAckCounts(run: Run): Finding {
       const sentByCall = direct.filter(({ sent: { event } }) => isSentWhileHandling(event, reply))
       tallies.push(
         ['pending', tallyPending(nodeWaits, reply)],
-        ['timed_out', { min: 0, max: timeouts.length - earlier, explain }],
+        ['timed_out', { min: 0, max: timeouts.length - earlier, explain, excluded: ackedInTime }],
         ['direct_sent', tallyDirectMessages(sentByCall)],
       )
     } else {
       tallies.push(
-        ['total_failures', tallyFailures(timeouts, reply, ackChecks)],
+        ['total_failures', { ...tallyFailures(timeouts, reply, ackChecks), excluded: ackedInTime }],
         ['direct_deliveries', tallyDirectMessages(sent)],
       )
     }
@@ -136,13 +140,13 @@ function isSentWhileHandling(
 function checkCounter(
   { operation, node, at, body }: CounterReply,
   field: Counter,
-  { min, max, explain }: Tally,
+  { min, max, explain, excluded = [] }: Tally,
 ): Violation | undefined {
   const actual = body[field]
   if (typeof actual === 'number' && Number.isInteger(actual) && actual >= min && actual <= max)
     return undefined
   const range = min === max ? formatNumber(min) : `${formatNumber(min)} to ${formatNumber(max)}`
-  const counted = explain()
+  const evidence = [...explain(), ...(Number(actual) > max ? explainEndedWaits(excluded) : [])]
   return fail({
     reason: 'wrong-counter',
     message: `${node} reported ${field}: ${formatValue(actual)}, expected ${range}. It counts ${counterDefinitions[field]}.`,
@@ -150,8 +154,8 @@ function checkCounter(
     expected: { field, min, max },
     actual,
     steps: [
-      ...counted,
-      counted.length === 0 && step.note(at, `${node} had nothing to count in ${field}.`),
+      ...evidence,
+      evidence.length === 0 && step.note(at, `${node} had nothing to count in ${field}.`),
       step.cause(step.replied(operation)),
     ],
   })

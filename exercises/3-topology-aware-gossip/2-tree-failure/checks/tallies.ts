@@ -15,12 +15,19 @@ export type CounterReply = {
 }
 
 /** The acceptable values of a counter, inclusive, and a step for each event that was counted. */
-export type Tally = { min: number; max: number; explain(): Step[] }
+export type Tally = {
+  min: number
+  max: number
+  explain(): Step[]
+  /** Sends that don't count, but could account for a value that is too high. */
+  excluded?: AckWait[]
+}
 
 type DirectMessage = ValueMessage & { isOptional: boolean }
 
 /** A node that looks for timeouts on a periodic timer finds them this much later. */
 const sweepDelayMs = 100
+const maxEndedWaits = 2
 
 export function findCounterReplies({ index }: Run, type: 'check_acks' | 'failure_stats'): CounterReply[] {
   return index.operations.flatMap((operation): CounterReply[] => {
@@ -66,7 +73,12 @@ export function tallyDirectMessages(messages: DirectMessage[]): Tally {
 export function tallyPending(waits: AckWait[], reply: CounterReply): Tally {
   const unacked = waits.filter(({ ack }) => ack === undefined || ack.id > reply.replyEventId)
   const pending = unacked.filter((wait) => !isOverdue(wait, reply))
-  return tallyWaits(pending, ({ timeoutAt }) => reply.at < timeoutAt, reply.at)
+  const overdue = unacked.filter((wait) => isOverdue(wait, reply))
+  const acked = waits.filter((wait) => !unacked.includes(wait))
+  // Show the acked sends only if the timeouts can't account for the reported number.
+  const excluded =
+    Number(reply.body.pending) <= pending.length + overdue.length ? overdue : [...overdue, ...acked]
+  return { ...tallyWaits(pending, ({ timeoutAt }) => reply.at < timeoutAt, reply.at), excluded }
 }
 
 /** A node may count a timeout as soon as it expires, and must by the next `check_acks` unless the ack arrives first. */
@@ -100,4 +112,24 @@ export function describeWait({ node, neighbor, value, send, timeoutAt }: AckWait
 
 function markOptional(counted: Step, isOptional: boolean): Step {
   return isOptional ? { ...counted, text: `${counted.text} Counting it is optional.` } : counted
+}
+
+/** Shows how the latest of these sends ended, for a counter that may wrongly include them. */
+export function explainEndedWaits(waits: AckWait[]): Step[] {
+  return waits
+    .slice(-maxEndedWaits)
+    .flatMap(({ node, neighbor, value, send, timeoutAt, ack }) => [
+      step.event(send, `${node} sent ${formatValue(value)} to ${neighbor}.`, value),
+      ack !== undefined && ack.at < timeoutAt
+        ? step.event(
+            ack,
+            `${node} received ${neighbor}'s ack in time, so the pair was no longer pending.`,
+            value,
+          )
+        : step.note(
+            timeoutAt,
+            `The wait for ${neighbor}'s ack timed out, so the pair was no longer pending.`,
+            { node, value },
+          ),
+    ])
 }

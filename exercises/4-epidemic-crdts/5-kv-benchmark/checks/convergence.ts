@@ -1,6 +1,7 @@
 import {
   describeStoreChange,
   describeWrite,
+  type EntrySpan,
   explainMissingWrite,
   type Finding,
   fail,
@@ -14,7 +15,7 @@ import {
   type Run,
   runEndTime,
 } from '#checks'
-import { findWrite, getWrites } from './writes.ts'
+import { findWrite, getWrites, wasDelivered } from './writes.ts'
 
 /** Within `withinMs` of the last write or heal, all replicas must be equal and stop changing. */
 export function checkConvergence(run: Run, withinMs: number): Finding {
@@ -63,18 +64,32 @@ export function findDeadline(run: Run, withinMs: number): number | undefined {
   return deadline <= runEndTime(run) ? deadline : undefined
 }
 
-/** The first key on which the live nodes disagree at a given time. `newest` is the value that was stored most recently. */
+/**
+ * The first key on which the live nodes disagree at a given time, and the newest write that a replica lacks.
+ * A write that never reached the replica comes first, because one that did may have rightly lost a conflict.
+ */
 export function findDivergence(run: Run, at: number) {
   const history = getStoreHistory(run)
   const nodes = [...run.index.liveNodes]
   const eventId = run.trace.events.find((event) => event.at > at)?.id
+  const getWriteOrder = (span: EntrySpan) => findWrite(run, span)?.received.id ?? span.startEvent.id
   for (const key of history.observedKeys) {
     const getEntry = (node: string) => history.entryAt(node, key, eventId)
-    const entryIds = new Set(nodes.map((node) => getEntry(node)?.entryId))
-    const newest = history.allSpans.findLast(({ entryId }) => entryIds.has(entryId))
-    const upToDateNodes = nodes.filter((node) => getEntry(node)?.entryId === newest?.entryId)
-    const staleNode = nodes.find((node) => !upToDateNodes.includes(node))
-    if (newest && staleNode) return { newest, upToDateNodes, staleNode, staleEntry: getEntry(staleNode) }
+    const gaps = nodes
+      .flatMap((node) => getEntry(node) ?? [])
+      .sort((a, b) => getWriteOrder(b) - getWriteOrder(a))
+      .filter((span, index, sorted) => span.entryId !== sorted[index - 1]?.entryId)
+      .flatMap((newest) => {
+        const upToDateNodes = nodes.filter((node) => getEntry(node)?.entryId === newest.entryId)
+        return nodes
+          .filter((node) => !upToDateNodes.includes(node))
+          .map((staleNode) => ({ newest, upToDateNodes, staleNode, staleEntry: getEntry(staleNode) }))
+      })
+    const undelivered = gaps.find(({ newest, staleNode }) => {
+      const write = findWrite(run, newest)
+      return write && !history.everStored(staleNode, newest) && !wasDelivered(run, write, staleNode)
+    })
+    if (gaps.length > 0) return undelivered ?? gaps[0]
   }
   return undefined
 }

@@ -14,6 +14,7 @@ import {
 import type { Fault } from '#trace'
 import { disseminateWithinMs, dropWithinMs, rejoinWithinMs } from '../bounds.ts'
 import { describeChange, getCrashes } from './history.ts'
+import { explainUndetectedCrash } from './undetected-crash.ts'
 
 export const checkCrashDetected = forEachCrash((run, { node, at, restartAt }) => ({
   reason: 'crashed-member-listed',
@@ -21,6 +22,7 @@ export const checkCrashDetected = forEachCrash((run, { node, at, restartAt }) =>
   trigger: describeFault(run, 'crash', node, at),
   from: at + dropWithinMs,
   to: restartAt,
+  explain: (observer, to) => explainUndetectedCrash(run, { member: node, observer, from: at, to }),
 }))
 
 export const checkDropPropagated = forEachCrash((run, crash) => {
@@ -75,6 +77,8 @@ type Expectation = {
   trigger: Step | undefined
   from: number
   to?: number | undefined
+  /** The steps between the trigger and the observer's wrong entry at time `at`. */
+  explain?: (observer: string, at: number) => Step[]
 }
 
 function checkAllLists(run: Run, member: string, expectation: Expectation): Finding {
@@ -100,6 +104,7 @@ function checkAllLists(run: Run, member: string, expectation: Expectation): Find
     value: member,
     steps: [
       trigger,
+      ...(expectation.explain?.(node, at) ?? []),
       first.at > 0 && describeChange(run, first),
       ownEntry && step.note(at, `${member}'s own incarnation was ${ownEntry.incarnation}.`, { node: member }),
       step.missing(at, `${node} ${problem} ${member}.`, { node }),

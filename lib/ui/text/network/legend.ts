@@ -33,6 +33,7 @@ export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: strin
   partition: { label: 'partition', tone: 'warn' },
   down: { label: 'down', tone: 'bad' },
   forgot: { label: 'lost it', tone: 'bad' },
+  removed: { label: 'removed', tone: 'quiet' },
   paused: { label: 'paused', tone: 'warn' },
   inFlight: { label: 'in flight', tone: 'warn' },
   fresh: { label: 'new', tone: 'fresh' },

@@ -32,6 +32,8 @@ export type ValueFlow = {
   links: Set<string>
   /** So many links lie outside the topology that drawing them would obscure its shape. */
   ignoresTopology: boolean
+  /** When a client first removed the value from a set. Infinity if none did. */
+  removedAt: number
 }
 
 /** The highlighted link. `unsent` means that an expected message was never sent on it. */
@@ -45,7 +47,16 @@ export type NetworkCursor = {
   focus: FocusedLink | undefined
 }
 
-export type NodeMarker = 'origin' | 'fresh' | 'present' | 'pending' | 'never' | 'forgot' | 'down' | 'paused'
+export type NodeMarker =
+  | 'origin'
+  | 'fresh'
+  | 'present'
+  | 'pending'
+  | 'never'
+  | 'forgot'
+  | 'removed'
+  | 'down'
+  | 'paused'
 
 export function buildNetworkView(trace: Trace): NetworkView {
   const index = indexTrace(trace)
@@ -73,12 +84,23 @@ export function buildValueFlow(
   const links = new Set(transmissions.map(({ from, to }) => `${from} ${to}`))
   const extraEdges = new Set(transmissions.map(({ from, to }) => [from, to].sort().join()))
   for (const edge of shape.edges) extraEdges.delete(edge.toSorted().join())
-  return { value, messages, transmissions, links, ignoresTopology: extraEdges.size > maxExtraEdges }
+  const ignoresTopology = extraEdges.size > maxExtraEdges
+  return { value, messages, transmissions, links, ignoresTopology, removedAt: findRemovalTime(index, value) }
+}
+
+/** A client removes an element with an accepted `remove`, or by merging a tombstone for it. */
+function findRemovalTime({ operations }: TraceIndex, tracked: PropagatedValue | undefined): number {
+  if (tracked === undefined) return Number.POSITIVE_INFINITY
+  const removals = operations.filter(({ request, reply }) => {
+    const elements = request.type === 'remove' ? [request.element] : request.remove_set
+    return reply?.body.type !== 'error' && Array.isArray(elements) && elements.includes(tracked.value)
+  })
+  return Math.min(...removals.map(({ invokedAt }) => invokedAt))
 }
 
 export function getNodeMarker(
   { propagation }: NetworkView,
-  { value }: ValueFlow,
+  { value, removedAt }: ValueFlow,
   node: string,
   { at, since }: Pick<NetworkCursor, 'at' | 'since'>,
 ): NodeMarker {
@@ -90,9 +112,14 @@ export function getNodeMarker(
     if (value.written?.node === node && presence.hops === 0) return 'origin'
     return presence.from > since ? 'fresh' : 'present'
   }
-  if (hasDroppedValue(value, node, at)) return 'forgot'
   const intervals = value.presence.get(node) ?? []
+  if (hasDroppedValue(value, node, at)) {
+    const droppedAt = intervals.findLast(({ from }) => from <= at)?.to ?? at
+    return removedAt <= droppedAt && healthAt(propagation, node, droppedAt) !== 'down' ? 'removed' : 'forgot'
+  }
   if (intervals.some(({ from }) => from > at)) return 'pending'
+  // A node that gets the tombstone first is right never to list the element.
+  if (removedAt <= at) return 'removed'
   return (value.written?.at ?? 0) <= at ? 'never' : 'pending'
 }
 

@@ -1,3 +1,4 @@
+import { formatJson } from '../../../grading/checks/format.ts'
 import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
@@ -76,7 +77,7 @@ function describeLastRequest(operations: Operation[], node: string, at: number):
   const reply = last.sent.reply?.event
   const formatBody = (body: Body) => {
     const { type, ...fields } = withoutIds(body)
-    return `${type} ${Object.keys(fields).length === 0 ? '' : JSON.stringify(fields, null, 1).replace(/\n */g, ' ')}`
+    return `${type} ${Object.keys(fields).length === 0 ? '' : formatJson(fields as Body, 1).replace(/\n */g, ' ')}`
   }
   const replyFields: [string, string][] =
     reply === undefined || reply.at > at ? [] : [['sent', sanitize(formatBody(reply.body))]]

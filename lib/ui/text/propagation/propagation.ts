@@ -1,3 +1,4 @@
+import { formatValue } from '../../../grading/checks/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { ReplicaRecord } from '../../../simulator/trace/event.ts'
 import { sanitize } from '../text.ts'
@@ -36,7 +37,7 @@ export type PresenceInterval = {
 }
 
 export function formatValueLabel({ value, record }: PropagatedValue): string {
-  if (record === undefined) return sanitize(JSON.stringify(value))
+  if (record === undefined) return sanitize(formatValue(value))
   return sanitize(record.key === '' ? `""${value}` : String(value))
 }
 

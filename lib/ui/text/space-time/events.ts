@@ -1,3 +1,4 @@
+import { formatJson } from '../../../grading/checks/format.ts'
 import {
   type Body,
   harnessClientId,
@@ -167,7 +168,7 @@ export function summarizeBody(body: Body): string {
 
 function abbreviate(value: Json): string {
   if (Array.isArray(value) && value.length > maxListedItems) return `[${value.length} items]`
-  const text = JSON.stringify(value)
+  const text = formatJson(value)
   return text.length <= maxValueLength ? text : `${text.slice(0, maxValueLength - 3)}...`
 }
 

@@ -196,6 +196,21 @@ describe('checkAckCounts', () => {
     })
   })
 
+  it.each<[string, Fault[], string, object]>([
+    ['timeout', [crash('n2', 1050)], 'n2', { kind: 'note', at: 1600 }],
+    ['ack', [], 'n3', { kind: 'deliver', link: { from: 'n3', to: 'n1' } }],
+  ])('shows the send and the %s that ended it if pending is too high', (_, faults, to, ending) => {
+    const leaks: ProgramMain = (node) => {
+      const start = node.now()
+      rewriteReplies(waitsForSubtree, 'check_acks', (reply) =>
+        node.id === 'n1' && node.now() - start > 1800 ? { ...reply, pending: 1 } : reply,
+      )(node)
+    }
+    const { steps } = expectFailure(checkAckCounts(simulateTree(leaks, values.slice(0, 1), faults)))
+    expect(steps[0]).toMatchObject({ kind: 'send', at: 1100, link: { from: 'n1', to } })
+    expect(steps).toContainEqual(expect.objectContaining({ ...ending, value: 4242 }))
+  })
+
   it.each([
     [0, 'holds'],
     [1, 'holds'],

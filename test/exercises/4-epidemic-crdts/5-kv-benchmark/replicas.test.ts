@@ -42,6 +42,15 @@ describe('checkConvergence', () => {
     ])
   })
 
+  it('points at an overwrite that was never sent, even if the older write was stored last', () => {
+    let writes = 0
+    const sendsFirstWrite: KvStoreOverrides = { selectPeers: (node) => (writes++ === 0 ? node.peers : []) }
+    const overwrite = [write(1000, 'n1', 'x', 1001), write(1005, 'n1', 'x', 1002)]
+    const failure = expectFailure(checkConvergence(runKvStore(sendsFirstWrite, overwrite), 5000))
+    expect(failure).toMatchObject({ expected: 1002, actual: 1001 })
+    expect(failure.steps.at(-1)).toMatchObject({ kind: 'missing', link: { from: 'n1', to: 'n2' } })
+  })
+
   it('points at a node that discarded the value', () => {
     const tiedWrites = [write(1000, 'n1', 'x', 1001), write(1000, 'n2', 'x', 1002)]
     const { steps } = expectFailure(checkConvergence(runKvStore({ wins: () => true }, tiedWrites), 5000))

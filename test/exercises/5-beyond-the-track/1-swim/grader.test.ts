@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { checkCrashDetected } from '../../../../exercises/5-beyond-the-track/1-swim/checks/deadlines.ts'
 import { checkMembershipLists } from '../../../../exercises/5-beyond-the-track/1-swim/checks/lists.ts'
 import { checkMessageSize } from '../../../../exercises/5-beyond-the-track/1-swim/checks/traffic.ts'
 import grader from '../../../../exercises/5-beyond-the-track/1-swim/grader.ts'
@@ -84,4 +85,45 @@ it('holds a node to the deadline again when it crashes a second time', () => {
       }),
     )
   expect([findFailures(67_000), findFailures(69_000)]).toEqual([[], ['dropped']])
+})
+
+function explainCrashOfN1(program: (node: Node) => void) {
+  const faults = [{ kind: 'crash' as const, node: 'n1', at: 2000 }]
+  const run = runPlan(program, { ...buildScenarioPlan(grader, 'crash'), faults, until: 40_000 })
+  return expectFailure(checkCrashDetected(run)).steps
+}
+
+it('shows the probe of a crashed node that no node suspected', () => {
+  const steps = explainCrashOfN1((node) => {
+    createProgram((members) => members)(node)
+    node.on('ping', () => {})
+    node.on('ping_req', () => node.send('n2', { type: 'ping' }))
+    if (node.id !== 'n2') return
+    node.after(3000, () => node.send('n1', { type: 'ping' }))
+    node.after(3300, () => node.send('n3', { type: 'ping_req', target: 'n1' }))
+  })
+  expect(steps).toMatchObject([
+    { kind: 'crash' },
+    { link: { from: 'n2', to: 'n1' } },
+    { link: { from: 'n2', to: 'n3' } },
+    { link: { from: 'n3', to: 'n2' } },
+    { kind: 'missing', isCause: true },
+    { kind: 'missing', node: 'n2' },
+  ])
+})
+
+it('shows a suspicion that never reached the node that still lists the member', () => {
+  const steps = explainCrashOfN1((node) =>
+    createProgram((members, at) =>
+      members.map((entry) =>
+        node.id === 'n3' && entry.node === 'n1' && at >= 5000 ? { ...entry, state: 'suspect' } : entry,
+      ),
+    )(node),
+  )
+  expect(steps).toMatchObject([
+    { kind: 'crash' },
+    { kind: 'learn', node: 'n3' },
+    { kind: 'missing', node: 'n2', isCause: true },
+    { kind: 'missing', node: 'n2' },
+  ])
 })
