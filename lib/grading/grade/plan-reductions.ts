@@ -3,10 +3,22 @@ import type { Fault, Plan, Topology } from '../../simulator/trace/plan.ts'
 import { distancesFrom } from '../checks/network/graph.ts'
 import type { PlanReduction } from './reduction.ts'
 import { sharedItemReduction, sharedRequestReduction, withOperations } from './request-reductions.ts'
+import { getFaultTimes } from './time-reduction.ts'
 
 const faultReduction: PlanReduction = {
   count: (plan) => plan.faults.length,
-  keep: (plan, isKept) => [{ ...plan, faults: plan.faults.filter((_, part) => isKept(part)) }],
+  keep(plan, isKept) {
+    const faults = plan.faults.filter((_, part) => isKept(part))
+    // In a model checker's plan, `calmAt` also covers the scripted message faults.
+    if (plan.calmAt === undefined || plan.fates !== undefined) return [{ ...plan, faults }]
+    // Otherwise, the deadline in the report would count from a fault that the run no longer has.
+    const removedMs = getLastFaultTime(plan.faults) - getLastFaultTime(faults)
+    return [{ ...plan, faults, calmAt: Math.max(0, plan.calmAt - removedMs) }]
+  },
+}
+
+function getLastFaultTime(faults: Fault[]): number {
+  return Math.max(0, ...faults.flatMap(getFaultTimes))
 }
 
 export const requestReduction: PlanReduction = {

@@ -44,7 +44,7 @@ function findLongIntervals({ operations, faults, calmAt }: Plan): { from: number
 
 const timeFields = ['at', 'from', 'to', 'restartAt']
 
-function getFaultTimes(fault: Fault): number[] {
+export function getFaultTimes(fault: Fault): number[] {
   return Object.entries(fault).flatMap(([field, at]) => (timeFields.includes(field) ? Number(at) : []))
 }
 

@@ -79,7 +79,7 @@ function drawPhases(model: FaultModel, rng: Rng, seed: number, nodes: string[]):
         break
       case 'partitions': {
         const links = drawPartitionLinks(rng, nodes, model.partitions?.oneWay === true)
-        const fault: Fault = { kind: 'partition', name: `partition ${index + 1}`, from, to, links }
+        const fault: Fault = { kind: 'partition', name: `split ${index + 1}`, from, to, links }
         phases.push({ from, to, fault, liveNodes: upNodes })
         break
       }

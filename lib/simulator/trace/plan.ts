@@ -29,7 +29,7 @@ export type Plan = {
    * after each delay, so an empty array drops the message.
    */
   fates?: { [message: string]: number[] }
-  /** When the model checker stopped injecting faults. Convergence deadlines start no earlier than this. */
+  /** When a generated or model-checked run stops injecting faults. Convergence deadlines start no earlier than this. */
   calmAt?: number
   /** Each node's clock offset from true time. */
   skew?: { [node: string]: number }

@@ -114,3 +114,17 @@ it('cannot shrink a single request to a single node', () => {
   const minimal = createPlan({ topology: { n1: [] }, operations: [broadcast(0, 'n1', 1)] })
   expect(listShrinkCandidates(minimal)).toEqual([])
 })
+
+it('starts the convergence deadline earlier when the last fault is removed', () => {
+  const pause = (from: number) => ({ kind: 'pause' as const, node: 'n1', from, to: from + 1000 })
+  const plan = createPlan({
+    operations: [broadcast(100, 'n1', 1)],
+    faults: [pause(0), pause(4000)],
+    calmAt: 5000,
+  })
+  const deadlines = listShrinkCandidates(plan)
+    .filter(({ faults }) => faults.length === 1)
+    .map(({ faults, calmAt }) => ({ faults, calmAt }))
+  expect(deadlines).toContainEqual({ faults: [pause(0)], calmAt: 1000 })
+  expect(deadlines).toContainEqual({ faults: [pause(4000)], calmAt: 5000 })
+})

@@ -51,8 +51,8 @@ export function findRetryBursts(
   limits: RetryLimits,
   filter: (sent: SentMessage) => boolean = () => true,
 ): Burst[] {
-  // The model checker, whose plans always have `calmAt`, shifts messages by microseconds. Narrow the window to compensate.
-  const windowMs = run.trace.plan.calmAt === undefined ? secondMs : secondMs - 0.5
+  // The model checker shifts messages by microseconds. Narrow the window to compensate.
+  const windowMs = run.trace.plan.fates === undefined ? secondMs : secondMs - 0.5
   const bursts = groupBlockedSends(run, workload, filter).flatMap((group): Burst[] => {
     const limit = group.value === undefined ? limits.withoutValue : limits.perValue
     const { from, messages } = findBusiestWindow(group.messages, windowMs)
