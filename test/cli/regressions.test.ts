@@ -1,16 +1,16 @@
-import { readFileSync } from 'node:fs'
+import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import { gradeAsJson } from './in-process.ts'
-import { createTempDir } from './workbench.ts'
+import { createDirWithWorkspace, createTempDir } from './workbench.ts'
 
 // Programs that were written from public bug reports, and that an earlier grader judged or explained wrongly.
 // They're stored as text, because learners' code doesn't have to pass our type checks.
 
 /** `name` starts with the task number. */
-async function gradeProgram(name: string, seed = 1) {
-  const cwd = createTempDir({
-    'program.ts': readFileSync(new URL(`regressions/${name}.txt`, import.meta.url), 'utf8'),
-  })
+async function gradeProgram(name: string, seed = 1, cwd = createTempDir()) {
+  copyFileSync(new URL(`regressions/${name}.txt`, import.meta.url), join(cwd, 'program.ts'))
   const { report } = await gradeAsJson([name.slice(0, 3), '--file', 'program.ts', '--seed', String(seed)], {
     cwd,
   })
@@ -30,16 +30,34 @@ it.each([
 })
 
 it.each([
-  ['1.5-one-cursor-for-all-peers', 'push-only-to-one-side', 2],
-  ['4.4-compares-only-its-own-keys', 'compares-by-sum', 1],
-  ['5.3-delta-jumps-the-clock', 'removes-by-name', 1],
-  ['5.3-keys-become-strings', 'removed-for-good', 1],
-  ['5.4-transfer-ids-collide', 'counts-each-gift', 1],
-  ['5.4-writes-back-stale-stock', 'takes-old-copies', 1],
-])('%s fails without being diagnosed as %s', async (name, wrongSlug, seed) => {
-  const { report } = await gradeProgram(name, seed)
-  expect(report.verdict).toBe('violated')
-  expect(report.mistakes.map(({ slug }) => slug)).not.toContain(wrongSlug)
+  ['1.5-one-cursor-for-all-peers', 'value-missing', 2],
+  ['4.4-compares-only-its-own-keys', 'missing-sibling', 1],
+  ['5.3-delta-jumps-the-clock', 'value-disappeared', 1],
+  ['5.3-keys-become-strings', 'coerced-value', 1],
+  ['5.4-transfer-ids-collide', 'rejected-with-seats-left', 1],
+  ['5.4-writes-back-stale-stock', 'oversold', 1],
+])('%s fails with %s, and matches no known mistake', async (name, reason, seed) => {
+  const { report, failure } = await gradeProgram(name, seed)
+  expect({ reason: failure?.reason, mistakes: report.mistakes }).toEqual({ reason, mistakes: [] })
+})
+
+it('shows that a node had the refutation before it dropped the member', async () => {
+  const { failure } = await gradeProgram('5.1-suspicion-outlives-denial')
+  const dropper = failure?.steps?.at(-1)?.node
+  const kinds = failure?.steps?.filter(({ node }) => node === dropper).map(({ kind }) => kind)
+  // The suspicion, the refutation and the drop.
+  expect(kinds).toEqual(['learn', 'learn', 'forget'])
+})
+
+it('keeps the "open" request of every node in a shrunk run', async () => {
+  const cwd = await createDirWithWorkspace()
+  const { failure } = await gradeProgram('5.4-answers-with-total-before', 1, cwd)
+  const folder = join(cwd, 'gossip-workspace', '.workbench', 'runs')
+  const file = readdirSync(folder).find((name) => name.startsWith(`${failure?.replay}.`)) ?? ''
+  const { plan }: Trace = JSON.parse(readFileSync(join(folder, file), 'utf8'))
+  expect(plan.shrunkFrom).toBeDefined()
+  const opened = plan.operations.filter(({ body }) => body.type === 'open').map(({ node }) => node)
+  expect(opened).toEqual(plan.nodes)
 })
 
 it('accepts a 3.2 program that counts its direct deliveries differently', async () => {
