@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
+import { expectSuccess, expectUsageError, gradeAsJson, runJson, runWorkbench } from './in-process.ts'
 import { createTempDir, programPath } from './workbench.ts'
 
 const fuzzArgs = (program: string, ...flags: string[]) => [
@@ -53,4 +53,9 @@ it.each([
   ['fuzz 1.5 --runs 0', /--runs/],
 ])('rejects %s', async (args, expected) => {
   await expectUsageError(args, expected)
+})
+
+it('grade prefers a hand-written counterexample to a smaller generated one', async () => {
+  const { runId } = await gradeAsJson(['1.5', '--file', programPath('1.5', 'mistakes/fire-and-forget.ts')])
+  expect(runId).toMatch(/^1\.5-line-in-two-/)
 })

@@ -123,13 +123,17 @@ export class ResultCollector {
 
   /**
    * Call this after the last run. Picks the first required check that failed, and the smallest of its failing runs that
-   * shows a known mistake, or else the smallest.
+   * shows a known mistake, or else the smallest. Hand-written runs come first, because they were designed to teach.
    */
   selectFailure(): FeaturedFailure | undefined {
-    const { checks, mistakes } = this.#grader
+    const { checks, mistakes, scenarios } = this.#grader
     const check = checks.find((other) => !other.gold && this.#getTally(other).failingRuns.length > 0)
     if (check === undefined) return undefined
-    const failingRuns = sortBySize(this.#getTally(check).failingRuns)
+    const isGenerated = ({ run }: FailingRun) =>
+      scenarios.some(({ name, faultModel }) => name === run.trace.plan.scenario && faultModel !== undefined)
+    const failingRuns = sortBySize(this.#getTally(check).failingRuns).sort(
+      (a, b) => Number(isGenerated(a)) - Number(isGenerated(b)),
+    )
     const found = this.fatalTrace ? undefined : findMistake(mistakes, failingRuns, this.#failedRuns)
     const failingRun = found?.failure ?? (failingRuns[0] as FailingRun)
     return this.setFailure({ check, failingRun, mistake: found?.mistake })
