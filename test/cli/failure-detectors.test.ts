@@ -4,7 +4,7 @@ import { gradeAsJson } from './in-process.ts'
 import { programPath } from './workbench.ts'
 
 it.each([
-  ['5.1', 'mistakes/drops-at-once.ts', 'live-member-dropped', 'n2', 'n5'],
+  ['5.1', 'mistakes/drops-at-once.ts', 'live-member-dropped', 'n5', 'n4'],
   ['5.2', 'mistakes/outage-is-a-gap.ts', 'wrong-phi', 'n1', 'n2'],
 ])(
   '%s blames the observer, not the member that it misjudged',
