@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { spawn } from '@lydell/node-pty'
 import { describe, expect, it } from 'vitest'
-import { type Size, startInTerminal } from '../ui/terminal/harness/terminal.ts'
+import { onOutput, type Size, startInTerminal } from '../ui/terminal/harness/terminal.ts'
 import { runWorkbench } from './in-process.ts'
 import {
   collapseWhitespace,
@@ -28,12 +28,13 @@ async function runInTerminal(args: string[], { env = {}, inputs = [] }: Terminal
     cwd: createTempDir(),
     cols: 100,
     rows: 30,
+    encoding: null,
     name: env.TERM ?? 'xterm-256color',
     env: { ...createCleanEnv(), ...env } as { [name: string]: string },
   })
   const pending = [...inputs]
   let text = ''
-  terminal.onData((data) => {
+  onOutput(terminal, (data) => {
     text += data
     if (pending[0]?.after.test(text)) terminal.write(pending.shift()?.keys ?? '')
   })

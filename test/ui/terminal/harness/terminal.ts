@@ -1,3 +1,5 @@
+import { readSync } from 'node:fs'
+import { StringDecoder } from 'node:string_decoder'
 import pty from '@lydell/node-pty'
 import xterm from '@xterm/headless'
 
@@ -50,6 +52,7 @@ export function startInTerminal(
     cols: size.columns,
     rows: size.rows,
     name: 'xterm-256color',
+    encoding: null,
     env: { ...inherited, LC_ALL: 'C.UTF-8', ...env } as { [name: string]: string },
   })
   running.add(child)
@@ -103,7 +106,7 @@ export function startInTerminal(
     checkWaiters()
     return false
   })
-  child.onData((data) => {
+  onOutput(child, (data) => {
     output += data
     emulator.write(data, checkWaiters)
   })
@@ -152,4 +155,29 @@ export function startInTerminal(
 /** Kills any processes that a failed test left running. */
 export function killAllTerminals(): void {
   for (const child of running) child.kill('SIGKILL')
+}
+
+/**
+ * Linux returns at most 4 KB per read of a pseudoterminal, and libuv takes a short read after a hangup for the end of the
+ * stream. Without the final reads here, a busy machine loses whatever a process wrote just before it exited.
+ * Spawn the child with `encoding: null`.
+ */
+export function onOutput(child: pty.IPty, listener: (text: string) => void): void {
+  const decoder = new StringDecoder('utf8')
+  const stream = child as pty.IPty & { fd: number; on(event: 'end', listener: () => void): void }
+  child.onData((data) => listener(decoder.write(data)))
+  stream.on('end', () => {
+    const buffer = Buffer.alloc(4096)
+    for (let size = tryRead(stream.fd, buffer); size > 0; size = tryRead(stream.fd, buffer))
+      listener(decoder.write(buffer.subarray(0, size)))
+  })
+}
+
+function tryRead(fd: number, buffer: Buffer): number {
+  try {
+    return readSync(fd, buffer)
+  } catch {
+    // A drained pseudoterminal fails with EIO instead of returning 0.
+    return 0
+  }
 }
