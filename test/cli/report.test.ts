@@ -83,7 +83,7 @@ describe.skipIf(executablePath === undefined)('in a browser, the page', () => {
   it('makes no network requests and escapes logged HTML', async () => {
     expect(await page.locator('.moment pre').first().textContent()).toContain('logs   <img src="http://127')
     expect(browserEvents).toEqual([pathToFileURL(file).href])
-    expect(await page.title()).toBe('Gossip Workbench')
+    expect(await page.title()).toMatch(/^Gossip Workbench: /)
   })
 
   it('syncs the network, steps and messages with the slider', async () => {

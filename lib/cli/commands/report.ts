@@ -8,8 +8,10 @@ import { parseRunId } from '../../grading/grade/run-id.ts'
 import { findLastGradedTask, loadLastResult } from '../../grading/submission/saved-runs.ts'
 import { bundleProgram, hashBundle } from '../../runtime/sandbox/bundle.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { renderPage } from '../../ui/html/page.ts'
+import { pageMarker, renderPage } from '../../ui/html/page.ts'
+import { playerScript } from '../../ui/html/player.ts'
 import { renderReportSection } from '../../ui/html/report-section.ts'
+import { reportStyles } from '../../ui/html/report-styles.ts'
 import { formatPath } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
 import { resolveRun } from '../resolve-run.ts'
@@ -21,11 +23,13 @@ export async function run(invocation: Invocation): Promise<number> {
     throw new UserError('no-page', `--out must end in .html, but got "${out}".`)
   const { report, featuredRun } = await loadResult(invocation)
   const { title } = resolveTask(report.task, context)
-  const html = renderPage(pageTitle, [
-    renderReportSection({ title, report, featuredRun, fileArg: options.file }),
-  ])
+  const html = renderPage(
+    title,
+    [renderReportSection({ title, report, featuredRun, fileArg: options.file })],
+    { styles: reportStyles, script: playerScript },
+  )
   const file = resolve(context.cwd, out ?? `${getRunId(invocation.args) ?? report.task}.html`)
-  writeGeneratedFile(file, html, marker)
+  writeGeneratedFile(file, html, pageMarker)
   context.print(`Wrote ${formatPath(file, context.cwd)}.`)
   return 0
 }
@@ -55,7 +59,3 @@ async function loadResult(invocation: Invocation): Promise<Pick<GradeResult, 're
 function getRunId([name = '']: string[]): string | undefined {
   return parseRunId(name) && name
 }
-
-const pageTitle = 'Gossip Workbench'
-/** Every report contains this, including reports from earlier versions. */
-const marker = `<link rel="icon" href="data:,">\n<title>${pageTitle}</title>`

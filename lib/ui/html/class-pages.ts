@@ -1,5 +1,4 @@
 import type { ClassOverview } from '../../grading/class/overview.ts'
-import type { ClassRecord } from '../../grading/class/records.ts'
 import { pageFile } from '../../grading/class/report-folder.ts'
 import { mistakesTitle, stuckTitle } from '../text/class/class-text.ts'
 import { getStandingBadge } from '../text/class/standing.ts'
@@ -9,17 +8,6 @@ import { unicodeSymbols } from '../text/symbols.ts'
 import { pluralize } from '../text/text.ts'
 import { ansiToHtml } from './ansi-to-html.ts'
 import { renderPage } from './page.ts'
-
-export function renderLearnerPage(learner: string, records: ClassRecord[]): string {
-  return renderPage(
-    learner,
-    records.map(({ task, title, outcome }) =>
-      outcome.kind === 'graded'
-        ? outcome.section
-        : `<section id="${escapeMarkup(task)}"><h2>${escapeMarkup(`${task} ${title}`)}</h2><p>${escapeMarkup(outcome.why)}</p></section>`,
-    ),
-  )
-}
 
 /** The teacher's overview, with links to each learner's page. */
 export function renderClassPage({ tasks, learners, mistakes, stuck, skipped }: ClassOverview): string {

@@ -59,7 +59,7 @@ function renderFailedCheck(check: CheckResult, style: Parameters<typeof renderRe
   ].join('\n')
 }
 
-function renderPlayer(viewer: RunViewerState, explanation: string): string {
+export function renderPlayer(viewer: RunViewerState, explanation: string): string {
   const animation = buildAnimation(viewer)
   const { frames, first } = animation
   const title = escapeMarkup(frames[first]?.title ?? '')

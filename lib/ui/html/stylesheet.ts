@@ -1,67 +1,48 @@
+/** The styles that every page shares. Each tone has a text color and a `-soft` background that it's legible on. */
 export const stylesheet = `
 :root {
   color-scheme: light dark;
-  --background: #fff; --text: #1c2026; --muted: #5d6673; --line: #d6dbe2;
-  --red: #b3261e; --green: #1a7431; --yellow: #8a5a00; --cyan: #0b6684; --magenta: #8f2d9c;
+  --background: #f6f7f9; --surface: #fff; --text: #1b1f27; --muted: #566070; --line: #dce0e7; --strong-line: #8791a1;
+  --accent: #2456c9; --accent-soft: #e9effd; --good: #17692f; --good-soft: #e3f5e8;
+  --bad: #b3231b; --bad-soft: #fdebe9; --warn: #7d5200; --warn-soft: #fdf2d7;
+  --mono: ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace;
 }
 @media screen and (prefers-color-scheme: dark) {
   :root {
-    --background: #16191f; --text: #dfe3ea; --muted: #98a2b0; --line: #353b45;
-    --red: #ff8a80; --green: #7ee787; --yellow: #e9b949; --cyan: #6cc7e8; --magenta: #d2a8ff;
+    --background: #0f1217; --surface: #181c24; --text: #e3e7ee; --muted: #9ea8b7; --line: #2d3440; --strong-line: #6b7687;
+    --accent: #8ab0ff; --accent-soft: #1c2946; --good: #72d991; --good-soft: #152e20;
+    --bad: #ff948b; --bad-soft: #3a1d1d; --warn: #ecc05c; --warn-soft: #342a12;
   }
 }
 * { box-sizing: border-box; }
 body {
-  margin: 0 auto; padding: 1.5rem 1rem 4rem; max-width: 86ch;
-  background: var(--background); color: var(--text);
-  font: 1rem/1.5 ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace;
-  overflow-wrap: anywhere;
+  margin: 0; background: var(--background); color: var(--text); overflow-wrap: break-word;
+  font: 1rem/1.5 system-ui, -apple-system, 'Segoe UI', Roboto, sans-serif;
 }
-h1 { font-size: 1.5rem; } h2 { font-size: 1.25rem; } h3 { font-size: 1rem; }
-h1, h2, h3 { line-height: 1.25; margin: 1.5rem 0 .5rem; }
-section { border-top: 1px solid var(--line); margin-top: 2rem; }
+main { margin: 0 auto; padding: 2rem clamp(.75rem, 3vw, 2rem) 4rem; max-width: 80rem; }
+h1, h2, h3, h4 { line-height: 1.25; margin: 0 0 .5rem; }
+h1 { font-size: clamp(1.5rem, 4vw, 2.125rem); letter-spacing: -.02em; }
+h2 { font-size: 1.25rem; } h3, h4 { font-size: 1rem; }
 p { margin: 0 0 .5rem; }
-a { color: var(--cyan); }
-.line {
-  margin: 0 0 0 calc((var(--indent) + var(--hang)) * 1ch); text-indent: calc(var(--hang) * -1ch); white-space: pre-wrap;
-}
-.part { margin-top: 1rem; }
-pre { margin: .75rem 0; font: inherit; line-height: 1.25; overflow-x: auto; }
-i { font-style: normal; }
-pre i { display: inline-block; width: 1ch; height: 1.25em; vertical-align: top; }
-b { font-weight: normal; }
-.ansi-bold { font-weight: bold; }
-.ansi-dim { color: var(--muted); }
-.ansi-red { color: var(--red); } .ansi-green { color: var(--green); }
-.ansi-yellow { color: var(--yellow); } .ansi-cyan { color: var(--cyan); }
-.ansi-magenta { color: var(--magenta); }
-.ansi-reverse { background: var(--text); color: var(--background); }
-ol { padding-left: 3ch; }
-button {
-  font: inherit; color: inherit; background: none; border: 0; border-left: 3px solid transparent;
-  padding: .1rem .5rem; text-align: left; vertical-align: top; cursor: pointer; white-space: pre-wrap;
-}
-button:hover { text-decoration: underline; }
-button[aria-current=step] { border-color: var(--cyan); font-weight: bold; }
-:focus-visible { outline: 2px solid var(--cyan); outline-offset: 2px; }
-.moment { border: 1px solid var(--line); border-radius: .5rem; padding: .75rem 1ch; margin: 1rem 0; }
-label { display: flex; gap: 1ch; }
-input { flex: 1; min-width: 0; accent-color: var(--cyan); }
-output { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
-.messages { position: relative; max-height: 30rem; overflow-y: auto; }
-.later { opacity: .45; } .fresh { font-weight: bold; }
-.w42 { display: none; }
-table { display: block; overflow-x: auto; border-collapse: collapse; white-space: nowrap; }
-td a { display: block; text-decoration: none; } summary { cursor: pointer; font-weight: bold; }
-th, td { text-align: left; padding: .2rem 1ch; border-bottom: 1px solid var(--line); }
-@media screen and (max-width: 52rem) {
-  body { font-size: min(1rem, calc((100vw - 2rem) / 27.5)); }
-  .line { margin-left: min(calc(var(--indent) * 1ch), 5ch); text-indent: 0; }
-  .w76 { display: none; } .w42 { display: block; }
-}
+a { color: var(--accent); }
+code, pre, kbd { font-family: var(--mono); font-size: .875em; }
+button, select { font: inherit; color: inherit; }
+button, summary { cursor: pointer; }
+:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
+table { border-collapse: collapse; font-variant-numeric: tabular-nums; }
+th, td { text-align: left; padding: .375rem .625rem; border-bottom: 1px solid var(--line); }
+thead th { color: var(--muted); font-size: .8125rem; font-weight: 600; }
+.eyebrow { color: var(--muted); font-size: .75rem; font-weight: 600; letter-spacing: .08em; text-transform: uppercase; }
+.card { min-width: 0; padding: 1rem clamp(.75rem, 2vw, 1.25rem); background: var(--surface); border: 1px solid var(--line); border-radius: .75rem; }
+.scroll { position: relative; overflow: auto; }
+.muted { color: var(--muted); } .good { color: var(--good); } .bad { color: var(--bad); }
+.warn { color: var(--warn); } .accent { color: var(--accent); }
+.badge { display: inline-block; padding: .0625rem .5rem; border-radius: 1rem; background: var(--background); font-size: .8125rem; font-weight: 600; white-space: nowrap; }
+.badge.good { background: var(--good-soft); } .badge.bad { background: var(--bad-soft); } .badge.warn { background: var(--warn-soft); }
+.visually-hidden { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
 @media print {
-  body { max-width: none; font-size: 9pt; } label { display: none; }
-  pre, .messages { max-height: none; overflow: visible; }
-  .later { opacity: 1; } section { break-before: page; } section:first-of-type { break-before: avoid; }
+  :root { --background: #fff; font-size: 10pt; print-color-adjust: exact; }
+  main { max-width: none; padding: 0; }
+  .scroll.scroll { max-height: none; overflow: visible; }
 }
 `
