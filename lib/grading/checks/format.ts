@@ -23,9 +23,14 @@ export function formatDuration(ms: number): string {
   return ms < 1000 ? `${formatMetric(ms)} ms` : `${formatMetric(ms / 1000)} s`
 }
 
+/** Seconds with fixed decimals: "17.10 s". Use this instead of `toFixed`, which rounds some halves down. */
+export function formatFixedSeconds(ms: number, decimals: number): string {
+  return `${round(ms / 1000, decimals).toFixed(decimals)} s`
+}
+
 /** Always three decimals, so that timestamps line up: "2.460 s". */
 export function formatTimestamp(ms: number): string {
-  return `${(ms / 1000).toFixed(3)} s`
+  return formatFixedSeconds(ms, 3)
 }
 
 /** JSON without the padding of long strings, at any depth: `["value 7..."]`. */

@@ -1,4 +1,5 @@
 import type { Violation } from '../checks/finding.ts'
+import { formatFixedSeconds } from '../checks/format.ts'
 import type { Step } from '../checks/steps.ts'
 
 /** The fields of a violation that appear in `--json` output. */
@@ -16,5 +17,5 @@ export function formatStep({ at, text }: Step): string {
 }
 
 export function formatStepTime(ms: number): string {
-  return `${(Math.round(ms / 10) / 100).toFixed(2)} s`
+  return formatFixedSeconds(ms, 2)
 }

@@ -1,3 +1,4 @@
+import { formatFixedSeconds } from '../../../grading/checks/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { DropReason } from '../../../simulator/trace/event.ts'
 import type { NetworkView } from '../network/network.ts'
@@ -8,7 +9,7 @@ import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from './
 
 /** At most six characters for times under 100 s. */
 export function formatShortTime(ms: number): string {
-  return ms < 999.5 ? `${Math.round(ms)} ms` : `${(ms / 1000).toFixed(ms < 9995 ? 2 : 1)} s`
+  return ms < 999.5 ? `${Math.round(ms)} ms` : formatFixedSeconds(ms, ms < 9995 ? 2 : 1)
 }
 
 /** When the first node stored the value. Latencies count from here, which leaves out the client's own hop. */

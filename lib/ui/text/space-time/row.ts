@@ -1,3 +1,4 @@
+import { formatFixedSeconds } from '../../../grading/checks/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
@@ -121,7 +122,7 @@ export function renderTimeCell(at: number, glyph: string, { paint }: RenderOptio
 
 /** More precise than `formatDuration` above one second, to distinguish nearby events. */
 export function formatExactTime(ms: number): string {
-  return ms < 1000 ? formatDuration(ms) : `${(ms / 1000).toFixed(ms < 10_000 ? 3 : 2)} s`
+  return ms < 1000 ? formatDuration(ms) : formatFixedSeconds(ms, ms < 10_000 ? 3 : 2)
 }
 
 function toneOf({ kind }: DiagramEvent): Tone | undefined {
