@@ -108,9 +108,8 @@ function describeRun({ scenario, seed, at, size, shrunkFrom }: CheckResult): str
   const run = seed === undefined ? scenario : `${scenario}, seed ${seed}`
   const time = at === undefined ? '' : `; fails at ${formatTime(at)}`
   const shrinkage = formatShrinkage(shrunkFrom, size)
-  return shrinkage
-    ? `Failing run: ${run}, shrunk ${shrinkage}${time}.`
-    : `Smallest failing run: ${run}${time}.`
+  const shrunk = shrunkFrom === undefined ? '' : `, shrunk ${shrinkage}`.trimEnd()
+  return `Failing run: ${run}${shrunk}${time}.`
 }
 
 /** Mentions only the counts that shrank: "from 5 nodes to 2, and from 44 requests to 1". */

@@ -46,7 +46,7 @@ describe('a failing report', () => {
     ['the number of required checks that failed', '✗ 1.1 Not yet: 1 of 3 required checks failed.'],
     ['the first step and its time', '1. 0.00 s  c1 broadcast 42 to n1.\n'],
     ['the next step and its time', '2. 0.01 s  n1 sent 42 to n2.\n'],
-    ['the failing run', 'Smallest failing run: ring-of-6, seed 3; fails at 40 ms.'],
+    ['an unshrunk run without calling it the smallest', 'Failing run: ring-of-6, seed 3; fails at 40 ms.'],
     ['the replay command', 'Replay it: npx workbench replay 1.1-ring-of-6-3'],
     ['the mistake', 'Missing deduplication (no-dedup)'],
     ['its evidence', '  Observed  n2 sent 42 to n1 at 10 ms and again at 30 ms.'],
