@@ -4,8 +4,8 @@ import { toRun } from '../checks/run.ts'
 import { evaluateRun, hasFailed } from './evaluate.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
-import type { Grader, Scenario } from './grader.ts'
-import { buildSeededPlan, type PlannedRun } from './planned-runs.ts'
+import type { Scenario } from './grader.ts'
+import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from './planned-runs.ts'
 
 export type FuzzLimit = { runs: number } | { seconds: number }
 
@@ -17,10 +17,6 @@ const batchSize = 64
 
 /** Fuzzing seed n uses the run seeds from 1,000,000n + 1, which `grade` with a small seed never reaches. */
 const seedStride = 1_000_000
-
-export function getGeneratedScenarios({ scenarios }: Grader): Scenario[] {
-  return scenarios.filter(({ faultModel }) => faultModel !== undefined)
-}
 
 /** Runs a program on generated runs until one fails or the limit is reached. The task must have a generated scenario. */
 export async function fuzz(

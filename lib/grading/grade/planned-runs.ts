@@ -23,3 +23,12 @@ export function planRuns(grader: Grader, seed: number): PlannedRun[] {
   }
   return runs
 }
+
+export function getGeneratedScenarios({ scenarios }: Grader): Scenario[] {
+  return scenarios.filter(({ faultModel }) => faultModel !== undefined)
+}
+
+/** Whether the plan was drawn from a fault model, as opposed to written by hand. */
+export function isGeneratedPlan(grader: Grader, { scenario }: Plan): boolean {
+  return getGeneratedScenarios(grader).some(({ name }) => name === scenario)
+}

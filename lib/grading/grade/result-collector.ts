@@ -14,7 +14,7 @@ import {
   summarizeCheck,
 } from './evaluate.ts'
 import type { Check, Grader, Mistake } from './grader.ts'
-import type { PlannedRun } from './planned-runs.ts'
+import { isGeneratedPlan, type PlannedRun } from './planned-runs.ts'
 import type { CheckResult, Diagnosis } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
 
@@ -126,11 +126,10 @@ export class ResultCollector {
    * shows a known mistake, or else the smallest. Hand-written runs come first, because they were designed to teach.
    */
   selectFailure(): FeaturedFailure | undefined {
-    const { checks, mistakes, scenarios } = this.#grader
+    const { checks, mistakes } = this.#grader
     const check = checks.find((other) => !other.gold && this.#getTally(other).failingRuns.length > 0)
     if (check === undefined) return undefined
-    const isGenerated = ({ run }: FailingRun) =>
-      scenarios.some(({ name, faultModel }) => name === run.trace.plan.scenario && faultModel !== undefined)
+    const isGenerated = ({ run }: FailingRun) => isGeneratedPlan(this.#grader, run.trace.plan)
     const failingRuns = sortBySize(this.#getTally(check).failingRuns).sort(
       (a, b) => Number(isGenerated(a)) - Number(isGenerated(b)),
     )

@@ -8,6 +8,7 @@ import { canEvaluate, type FailingRun, getRunSize } from './evaluate.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
 import type { Check, Grader, Mistake } from './grader.ts'
 import { nodeReduction, reductions, requestReduction, simplifyNetwork } from './plan-reductions.ts'
+import { isGeneratedPlan } from './planned-runs.ts'
 import type { PlanReduction } from './reduction.ts'
 import { runBundle } from './run-plans.ts'
 import { timeReduction } from './time-reduction.ts'
@@ -67,10 +68,7 @@ class Shrinker {
   constructor(options: ShrinkOptions) {
     this.#options = options
     this.best = options.failingRun
-    const { scenario } = options.failingRun.run.trace.plan
-    this.isGenerated = options.grader.scenarios.some(
-      ({ name, faultModel }) => name === scenario && faultModel,
-    )
+    this.isGenerated = isGeneratedPlan(options.grader, this.#plan)
     this.#eventBudget = this.isGenerated ? 4 * eventBudget : eventBudget
     this.#shrunkFrom = getRunSize(options.failingRun.run)
   }
