@@ -12,6 +12,9 @@ export type FuzzLimit = { runs: number } | { seconds: number }
 /** `coverage` counts only the runs that passed. `failure` is the shrunk failing run or the build error, if any. */
 export type FuzzResult = { coverage: FuzzCoverage; durationMs: number; failure?: GradeResult }
 
+/** `hasFailed` is set as soon as a run fails, before that run is shrunk. */
+export type FuzzProgress = Omit<FuzzResult, 'failure'> & { hasFailed: boolean }
+
 /** Plans are built in batches, so that memory stays flat however long the search runs. */
 const batchSize = 64
 
@@ -22,7 +25,7 @@ const seedStride = 1_000_000
 export async function fuzz(
   options: GradeOptions,
   limit: FuzzLimit,
-  onProgress: (progress: FuzzResult) => void = () => {},
+  onProgress: (progress: FuzzProgress) => void = () => {},
 ): Promise<FuzzResult> {
   const { grader, file, sandbox, now } = options
   const startedAt = now()
@@ -45,7 +48,7 @@ export async function fuzz(
       const run = toRun(trace)
       if (hasFailed(evaluateRun(grader, run))) failed.push(runs[index] as PlannedRun)
       else coverage = addToCoverage(coverage, run)
-      onProgress(getProgress())
+      onProgress({ ...getProgress(), hasFailed: failed.length > 0 })
     }
     const getRunLimit = () => (failed.length > 0 || isTimeUp() ? 0 : length)
     await sandbox.run(

@@ -5,7 +5,7 @@ import type { UserSession } from '../../course/workspace/learner.ts'
 import type { TaskSubmission } from '../../course/workspace/submission.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { type FuzzResult, fuzz } from '../grade/fuzz.ts'
+import { type FuzzProgress, type FuzzResult, fuzz } from '../grade/fuzz.ts'
 import type { Grader } from '../grade/grader.ts'
 import { loadGrader } from '../grade/load-grader.ts'
 import { getGeneratedScenarios } from '../grade/planned-runs.ts'
@@ -23,7 +23,7 @@ export async function fuzzSubmission(
   submission: TaskSubmission,
   session: UserSession,
   { runs, seconds = defaultSeconds, seed = defaultSeed }: { runs?: number; seconds?: number; seed?: number },
-  onProgress: (progress: FuzzResult) => void,
+  onProgress: (progress: FuzzProgress) => void,
 ): Promise<FuzzResult> {
   const { task, file } = submission
   const job = { task, grader: await loadFuzzableGrader(task), file, seed, sandbox, now: session.now }

@@ -1,5 +1,5 @@
 import { formatNumber, formatTime } from '../../grading/checks/format.ts'
-import type { FuzzResult } from '../../grading/grade/fuzz.ts'
+import type { FuzzProgress, FuzzResult } from '../../grading/grade/fuzz.ts'
 import type { FaultType } from '../../grading/grade/fuzz-coverage.ts'
 import type { RenderOptions } from './render-options.ts'
 import { renderSuggestedCommand } from './suggested-command.ts'
@@ -22,6 +22,19 @@ export function formatFuzzProgress({ coverage, durationMs }: FuzzResult): string
 /** The line that precedes the report of a failing run. */
 export function renderFuzzFailure({ coverage }: FuzzResult, { width }: RenderOptions): string[] {
   return wrap(`Generated run ${formatNumber(coverage.runs + 1)} failed.`, width)
+}
+
+/** What the search had found when it was interrupted. */
+export function renderInterruptedFuzz(
+  progress: FuzzProgress,
+  nextCommand: string,
+  style: RenderOptions,
+): string[] {
+  if (!progress.hasFailed) return renderFuzzSummary(progress, nextCommand, style)
+  return [
+    ...renderFuzzFailure(progress, style),
+    ...wrap('Shrinking was interrupted. Repeat the command to see the failure.', style.width),
+  ]
 }
 
 /** `nextCommand` repeats the search with different runs. */
