@@ -44,6 +44,8 @@ const fieldKinds = {
   },
 } satisfies Record<string, { description: string; matches(value: Json): boolean }>
 
+export const fieldKindNames = Object.keys(fieldKinds) as FieldKind[]
+
 /** Describes the first invalid field, or returns undefined if the request is valid. */
 export function findContractViolation(contract: Contract, body: Body): string | undefined {
   const schema = Object.hasOwn(contract, body.type) ? contract[body.type] : undefined

@@ -1,0 +1,93 @@
+import { readFileSync, statSync } from 'node:fs'
+import { basename } from 'node:path'
+import { findTaskByName } from '../../course/track/find.ts'
+import { loadTrack } from '../../course/track/load.ts'
+import { getErrorCode, toDiskError } from '../../course/workspace/disk-error.ts'
+import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+
+/** `task` is the task's number. */
+export type PlanFile = { task: string; plan: Plan }
+
+const format = 'gossip-workbench-plan'
+const version = 1
+const maxMegabytes = 16
+
+/** Run IDs and task names never end in `.json`. */
+export function isPlanFilePath(argument: string): boolean {
+  return /\.json$/i.test(argument)
+}
+
+/** Puts each fault and request on its own line, so that the file is easy to edit and to diff. */
+export function serializePlanFile({ task, plan }: PlanFile): string {
+  const fields = Object.entries(plan).flatMap(([name, value]) => {
+    if (value === undefined) return []
+    const items = name === 'faults' || name === 'operations' ? (value as object[]) : []
+    const lines = items.map((item) => `      ${JSON.stringify(item)}`)
+    return `    "${name}": ${lines.length > 0 ? `[\n${lines.join(',\n')}\n    ]` : JSON.stringify(value)}`
+  })
+  return `{
+  "format": "${format}",
+  "version": ${version},
+  "task": ${JSON.stringify(task)},
+  "plan": {
+${fields.join(',\n')}
+  }
+}
+`
+}
+
+/** Replaces an existing file only if it's a plan file. */
+export function writePlanFile(path: string, contents: PlanFile): void {
+  writeGeneratedFile(path, serializePlanFile(contents), format)
+}
+
+/** Plan files get shared, so this trusts nothing in them. Rejects with a UserError that names the invalid field. */
+export async function readPlanFile(path: string): Promise<PlanFile> {
+  const data = parseJson(path, readText(path))
+  // Loading zod is slow, and most commands never read a plan file.
+  const { findPlanFileProblem } = await import('./plan-schema.ts')
+  const problem = findPlanFileProblem(data, { format, version })
+  if (problem !== undefined) throw createInvalidPlanError(path, problem)
+  const { task: name, plan } = data as PlanFile
+  const task = findTaskByName(loadTrack(), name)
+  if (task === undefined)
+    throw createInvalidPlanError(path, `task: expected a task such as "1.1", but got "${name}"`)
+  return { task: task.number, plan }
+}
+
+function readText(path: string): string {
+  try {
+    const stats = statSync(path)
+    if (stats.isDirectory()) throw new UserError('is-a-folder', `${path} is a folder. Specify a plan file.`)
+    // Reading a pipe could block forever.
+    if (!stats.isFile()) throw new UserError('not-a-file', `${path} is a pipe or device. Use a regular file.`)
+    if (stats.size > maxMegabytes * 1e6) throw createInvalidPlanError(path, `it exceeds ${maxMegabytes} MB`)
+    return readFileSync(path, 'utf8')
+  } catch (error) {
+    const code = getErrorCode(error)
+    if (error instanceof UserError) throw error
+    if (code === 'ENOENT' || code === 'ENOTDIR')
+      throw new UserError('no-file', `${path} doesn't exist. Check the path.`)
+    if (code === 'EACCES' || code === 'EPERM')
+      throw new UserError('unreadable-file', `Can't read ${path}. Check its permissions.`)
+    throw toDiskError(error, path) ?? error
+  }
+}
+
+function parseJson(path: string, text: string): unknown {
+  try {
+    // Some Windows editors add a byte order mark.
+    return JSON.parse(text.replace(/^\uFEFF/, ''))
+  } catch (error) {
+    throw createInvalidPlanError(path, `invalid JSON (${(error as Error).message.replace(/\s+/g, ' ')})`)
+  }
+}
+
+function createInvalidPlanError(path: string, problem: string): UserError {
+  return new UserError(
+    'invalid-plan-file',
+    `Can't load the plan file ${basename(path)}: ${problem}. Fix the file, or save the plan again from \`npx workbench play\`.`,
+  )
+}
