@@ -153,6 +153,8 @@ function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): s
       return 'The network lost the message.'
     case 'cut':
       return 'The partition dropped the message.'
+    case 'manual':
+      return 'You dropped the message.'
     case 'crashed':
       return `${dest} was down when it arrived.`
     case 'sender-crashed':

@@ -112,6 +112,10 @@ function restrictFault(fault: Fault, kept: Set<string>): Fault[] {
     case 'clock-step':
       return kept.has(fault.node) ? [fault] : []
     case 'loss':
+    case 'latency':
+    // A fault for a message that is never sent has no effect.
+    case 'drop-message':
+    case 'duplicate-message':
       return [fault]
   }
 }

@@ -1,4 +1,4 @@
-import type { Fault, Plan } from '../../simulator/trace/plan.ts'
+import { type Fault, faultTimeFields, type Plan } from '../../simulator/trace/plan.ts'
 import type { PlanReduction } from './reduction.ts'
 
 /** What remains of a shortened interval: enough for a few round trips. */
@@ -42,16 +42,14 @@ function findLongIntervals({ operations, faults, calmAt }: Plan): { from: number
     .filter(({ from, to }) => from > 0 && to - from >= 3 * minIntervalMs)
 }
 
-const timeFields = ['at', 'from', 'to', 'restartAt']
-
 export function getFaultTimes(fault: Fault): number[] {
-  return Object.entries(fault).flatMap(([field, at]) => (timeFields.includes(field) ? Number(at) : []))
+  return Object.entries(fault).flatMap(([field, at]) => (faultTimeFields.includes(field) ? Number(at) : []))
 }
 
 function shiftFault(fault: Fault, shift: (at: number) => number): Fault {
   const fields = Object.entries(fault).map(([field, value]) => [
     field,
-    timeFields.includes(field) ? shift(Number(value)) : value,
+    faultTimeFields.includes(field) ? shift(Number(value)) : value,
   ])
   return Object.fromEntries(fields) as Fault
 }

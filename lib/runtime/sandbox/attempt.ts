@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
+import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import type { RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { describeExit } from '../process/subprocess.ts'
@@ -42,6 +43,8 @@ export type AttemptOptions = {
   watch?: WatchMode
   /** The loaded program came from `instrument`. */
   isInstrumented?: boolean
+  /** Keeps the simulation open. `resume` continues the runner's open simulation, which has produced `events`. */
+  live?: { resume: { extension: PlanExtension; events: readonly TraceEvent[] } | undefined } | undefined
   /** Measured in CPU time. */
   heartbeatTimeoutMs: number
   maxBytes?: number | undefined
@@ -61,11 +64,12 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
     plan,
     watch,
     isInstrumented,
+    live,
     heartbeatTimeoutMs,
     maxBytes = maxResidentBytes,
   } = options
   return new Promise((resolve) => {
-    let unpacker = new EventUnpacker(plan)
+    let unpacker = new EventUnpacker(plan, live?.resume?.events)
     let codeSteps: ProbedStep[] = []
     let step: RunnerStep | undefined
     let stack: string | undefined
@@ -185,12 +189,14 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
         isOutOfMemory ? { kind: 'out-of-memory' } : { kind: 'runner-failed', detail: describeCrash(exit) },
       )
     }
+    if (live?.resume) return runner.send({ kind: 'extend', extension: live.resume.extension })
     runner.send({
       kind: 'trial',
       trial,
       plan,
       ...(watch && { watch }),
       ...(isInstrumented && { isInstrumented }),
+      ...(live && { isLive: true }),
     })
   })
 }

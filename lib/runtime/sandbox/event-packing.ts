@@ -47,11 +47,14 @@ export function packEvent(event: NewEvent, { topology }: Plan, packed: PackedEve
 
 /** Restores the events of one run, in the order they were packed. */
 export class EventUnpacker {
-  readonly events: TraceEvent[] = []
+  readonly events: TraceEvent[]
   readonly #plan: Plan
-  #nextMessageId = 0
+  #nextMessageId: number
 
-  constructor(plan: Plan) {
+  /** `earlier` contains the events so far of a run that is being extended. */
+  constructor(plan: Plan, earlier: readonly TraceEvent[] = []) {
+    this.events = earlier.slice()
+    this.#nextMessageId = (earlier.findLast((event) => event.kind === 'send')?.message ?? -1) + 1
     this.#plan = plan
   }
 

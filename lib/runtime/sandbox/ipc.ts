@@ -1,3 +1,4 @@
+import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
@@ -8,7 +9,16 @@ import type { ProbedStep } from './recording/probe-api.ts'
 /** Parent to runner, one JSON line each. `program` must come first. */
 export type RunnerCommand =
   | { kind: 'program'; code: string }
-  | { kind: 'trial'; trial: number; plan: Plan; watch?: WatchMode; isInstrumented?: boolean }
+  /** With `isLive`, a run that finishes stays open until the next trial or search, so that `extend` can continue it. */
+  | {
+      kind: 'trial'
+      trial: number
+      plan: Plan
+      watch?: WatchMode
+      isInstrumented?: boolean
+      isLive?: boolean
+    }
+  | { kind: 'extend'; extension: PlanExtension }
   | { kind: 'search'; config: SearchConfig; maxCost: number }
 
 /** Diagnostic modes. Both report every step, and `memory` also locates excessive buffer allocations. */

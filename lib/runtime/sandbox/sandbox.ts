@@ -4,6 +4,7 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { type AttemptResult, runAttempt } from './attempt.ts'
 import type { WatchMode } from './ipc.ts'
+import { createLiveRun, type LiveRun } from './live-run.ts'
 import { PrioritySemaphore } from './priority-semaphore.ts'
 import { Reaper } from './reaper.ts'
 import { RunnerProcess } from './runner-process.ts'
@@ -107,6 +108,14 @@ export class Sandbox {
       throw this.#closed ? new Error(closedMessage) : error
     }
     if (this.#closed) throw new Error(closedMessage)
+  }
+
+  /** Opens a run that can be extended step by step. It has a dedicated runner until it's closed. */
+  openLiveRun(bundle: Bundle): LiveRun {
+    return createLiveRun(
+      bundle,
+      (watch) => (watch ? undefined : this.#idle.pop()) ?? this.#createRunner(watch),
+    )
   }
 
   /** Model-checks a program in a dedicated runner. */

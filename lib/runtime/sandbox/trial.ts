@@ -25,7 +25,8 @@ type TrialOptions = {
   bundle: Bundle
   trial: number
   plan: Plan
-} & RunListeners
+} & RunListeners &
+  Pick<AttemptOptions, 'live'>
 
 /**
  * Runs one plan. A runner that hangs, crashes or runs out of memory may not be the program's fault, so the run is
@@ -47,7 +48,8 @@ async function rerunWatched(
 ): Promise<[AttemptResult, RunnerProcess]> {
   const runner = options.createRunner(watch)
   runner.load(options.bundle.code)
-  return [await runAttempt({ ...options, runner, watch, heartbeatTimeoutMs: stuckAfterMs, maxBytes }), runner]
+  const watched = { ...options, runner, watch, live: undefined, heartbeatTimeoutMs: stuckAfterMs, maxBytes }
+  return [await runAttempt(watched), runner]
 }
 
 async function resolveAttempt(
@@ -58,7 +60,9 @@ async function resolveAttempt(
   const { bundle, plan } = options
   const finish = (end: RunEnd, { events }: AttemptResult = attempt, keepRunner = false): TrialResult => {
     if (!keepRunner) runner.kill()
-    locateLogs(events, bundle)
+    // The events that a live run has kept are already located.
+    const earlier = options.live?.resume?.events ?? []
+    locateLogs(earlier.length > 0 && events[0] === earlier[0] ? events.slice(earlier.length) : events, bundle)
     return { trace: { version: 1, plan, events, end }, runner: keepRunner ? runner : undefined }
   }
   switch (attempt.kind) {

@@ -1,6 +1,6 @@
 import type { Body, Json, Message } from '../protocol/message.ts'
 import type { PlannedOperation } from '../trace/plan.ts'
-import { type Micros, toMicros } from './event-queue.ts'
+import { type Micros, type Rank, toMicros } from './event-queue.ts'
 
 const clientTimeoutMs = 5000
 
@@ -8,7 +8,8 @@ export type ClientHost = {
   now(): Micros
   /** Sends a request and returns its message ID in the trace. */
   send(message: Message): number
-  scheduleAt(at: Micros, action: () => void): void
+  scheduleAt(at: Micros, action: () => void, rank?: Rank): void
+  reserveRank(): Rank
   onTimeout(message: number, src: string, dest: string): void
 }
 
@@ -16,16 +17,25 @@ export type ClientHost = {
 export class SimClient {
   readonly id: string
   readonly #host: ClientHost
-  readonly #operations: PlannedOperation[]
+  readonly #operations: PlannedOperation[] = []
   #position = 0
   #msgId = 0
   #outstanding: { msgId: number; message: number; node: string } | undefined
   #lastReply: Body | undefined
+  /** Set while the client has run out of operations: where it would have scheduled another one. */
+  #idleRank: Rank | undefined
 
-  constructor(id: string, operations: PlannedOperation[], host: ClientHost) {
+  constructor(id: string, host: ClientHost, idleRank: Rank | undefined) {
     this.id = id
-    this.#operations = operations
     this.#host = host
+    this.#idleRank = idleRank
+  }
+
+  add(operation: PlannedOperation): void {
+    this.#operations.push(operation)
+    if (this.#idleRank === undefined) return
+    this.#host.scheduleAt(toMicros(operation.at), () => this.sendNext(), this.#idleRank)
+    this.#idleRank = undefined
   }
 
   /** Sends the next request, or schedules it if it isn't due yet. */
@@ -33,7 +43,11 @@ export class SimClient {
     let operation = this.#operations[this.#position]
     while (operation?.notAfter !== undefined && toMicros(operation.notAfter) < this.#host.now())
       operation = this.#operations[++this.#position]
-    if (operation === undefined || this.#outstanding !== undefined) return
+    if (this.#outstanding !== undefined) return
+    if (operation === undefined) {
+      this.#idleRank = this.#host.reserveRank()
+      return
+    }
     const due = toMicros(operation.at)
     if (due > this.#host.now()) {
       this.#host.scheduleAt(due, () => this.sendNext())
@@ -72,14 +86,4 @@ export class SimClient {
     this.#outstanding = undefined
     this.sendNext()
   }
-}
-
-export function createClients(operations: PlannedOperation[], host: ClientHost): Map<string, SimClient> {
-  const byClient = new Map<string, PlannedOperation[]>()
-  for (const operation of operations) {
-    const list = byClient.get(operation.client)
-    if (list === undefined) byClient.set(operation.client, [operation])
-    else list.push(operation)
-  }
-  return new Map([...byClient].map(([id, list]) => [id, new SimClient(id, list, host)]))
 }

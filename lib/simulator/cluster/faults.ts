@@ -1,5 +1,6 @@
-import type { Fault, Plan } from '../trace/plan.ts'
+import type { Fault } from '../trace/plan.ts'
 import type { CrashAfterSend } from './crash-after-send.ts'
+import type { MessageFault } from './deliveries.ts'
 import type { SimNetwork } from './network.ts'
 import type { SimNode } from './node.ts'
 import type { UntimedEvent } from './recorder.ts'
@@ -8,20 +9,16 @@ export type FaultContext = {
   network: SimNetwork
   crashAfterSend: CrashAfterSend
   node(id: string): SimNode
-  scheduleAt(ms: number, action: () => void): void
   record(event: UntimedEvent): void
   restart(node: SimNode): void
+  applyMessageFault(fault: MessageFault): void
 }
 
-/** Call this before scheduling anything else, so that faults precede other events with the same timestamp. */
-export function scheduleFaults(plan: Plan, context: FaultContext): void {
-  for (const fault of plan.faults) scheduleFault(fault, context)
-}
+/** `begin` is like `scheduleAt`, but at time 0 it acts before the nodes start. */
+type FaultClock = Record<'begin' | 'scheduleAt', (ms: number, action: () => void) => void>
 
-function scheduleFault(fault: Fault, context: FaultContext): void {
-  const { scheduleAt, network, record } = context
-  // Faults at time 0 apply immediately, so they also affect messages sent during startup.
-  const begin = (ms: number, action: () => void) => (ms <= 0 ? action() : scheduleAt(ms, action))
+export function scheduleFault(fault: Fault, context: FaultContext, { begin, scheduleAt }: FaultClock): void {
+  const { network, record } = context
   switch (fault.kind) {
     case 'partition':
       begin(fault.from, () => {
@@ -36,6 +33,14 @@ function scheduleFault(fault: Fault, context: FaultContext): void {
     case 'loss':
       begin(fault.from, () => network.addLoss(fault.probability))
       scheduleAt(fault.to, () => network.removeLoss(fault.probability))
+      return
+    case 'latency':
+      begin(fault.from, () => network.addLatency(fault))
+      scheduleAt(fault.to, () => network.removeLatency(fault))
+      return
+    case 'drop-message':
+    case 'duplicate-message':
+      scheduleAt(fault.at, () => context.applyMessageFault(fault))
       return
     case 'crash':
       scheduleAt(fault.at, () => {

@@ -17,16 +17,8 @@ export class HarnessClient {
     if (topology !== undefined) this.#sendRequest(node, { type: 'topology', topology })
   }
 
-  schedulePolls(scheduleAt: (ms: number, action: () => void) => void, isUp: (node: string) => boolean): void {
-    const { polls = [], nodes, until } = this.#plan
-    for (const { from, everyMs, rounds } of polls) {
-      for (let round = 0; from + everyMs * round < until; round++) {
-        scheduleAt(from + everyMs * round, () => {
-          for (const node of nodes.filter(isUp))
-            for (const body of rounds[round % rounds.length] ?? []) this.#sendRequest(node, body)
-        })
-      }
-    }
+  poll(bodies: Body[], isUp: (node: string) => boolean): void {
+    for (const node of this.#plan.nodes.filter(isUp)) for (const body of bodies) this.#sendRequest(node, body)
   }
 
   #sendRequest(dest: string, body: Body): void {

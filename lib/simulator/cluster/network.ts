@@ -8,6 +8,8 @@ export type DeliveryOutcome =
   | { kind: 'dropped'; reason: DropReason; by?: string }
   | { kind: 'delivered'; delays: Micros[] }
 
+type LatencyOverride = { from: number; latency: Latency }
+
 type Link = {
   /** For example, "n1>n2". Links are directed. */
   name: string
@@ -28,6 +30,7 @@ export class SimNetwork {
   readonly #links = new Map<string, Map<string, Link>>()
   /** Probabilities of the active loss faults, applied in addition to `plan.loss`. */
   readonly #losses: number[] = []
+  #latencies: LatencyOverride[] = []
 
   constructor(plan: Plan) {
     this.#plan = plan
@@ -43,12 +46,17 @@ export class SimNetwork {
     if (planned !== undefined)
       return planned.length === 0 ? lostOutcome : { kind: 'delivered', delays: planned.map(toMicros) }
     link.rng ??= createRng(seed, `link ${link.name}`)
-    const { rng, latency } = link
+    const { rng } = link
+    const latency = this.#latencies.at(-1)?.latency ?? link.latency
     if (loss > 0 && rng() < loss) return lostOutcome
     for (const probability of this.#losses) if (probability > 0 && rng() < probability) return lostOutcome
     const delays = [this.#sampleDelay(latency, rng)]
     if (duplicate !== undefined && rng() < duplicate) delays.push(this.#sampleDelay(latency, rng))
     return { kind: 'delivered', delays }
+  }
+
+  countSent(src: string, dest: string): number {
+    return this.#getLink(src, dest).sentCount
   }
 
   /** Returns the name of a partition that currently blocks the link. */
@@ -71,6 +79,17 @@ export class SimNetwork {
 
   removeLoss(probability: number): void {
     this.#losses.splice(this.#losses.indexOf(probability), 1)
+  }
+
+  addLatency(override: LatencyOverride): void {
+    this.#latencies.push(override)
+  }
+
+  /** Compares by value, because extending a plan replaces its fault objects. */
+  removeLatency(override: LatencyOverride): void {
+    const toKey = ({ from, latency }: LatencyOverride) => JSON.stringify([from, latency])
+    const index = this.#latencies.findIndex((other) => toKey(other) === toKey(override))
+    this.#latencies = this.#latencies.filter((_, other) => other !== index)
   }
 
   #sampleDelay(latency: Latency, rng: Rng): Micros {

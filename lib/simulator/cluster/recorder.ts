@@ -10,7 +10,7 @@ export type UntimedEvent = DistributiveOmit<TraceEvent, 'id' | 'at'>
 export type Recorder = {
   /** Assigns the event an ID and returns it. */
   record(event: NewEvent): number
-  /** Called exactly once per run. */
+  /** Called once per run, and again after each extension. */
   end(end: RunEnd): void
   /** Called before each step, so that a watchdog can distinguish a hung program from a slow one. */
   heartbeat(node: string, activity: string, at: number): void

@@ -3,19 +3,17 @@ import { type DropReason, getHandlerLabel, type RunEnd, startupLabel, timerLabel
 import type { Plan } from '../trace/plan.ts'
 import { type ExceededCap, ResourceBudget } from './budget.ts'
 import { createRecordedCause, type EventCause, TimerCause, toCauseField } from './cause.ts'
-import { createClients, type SimClient } from './clients.ts'
 import { CrashAfterSend, type InFlightMessage } from './crash-after-send.ts'
-import { EventQueue, type Micros, toMicros, toMs } from './event-queue.ts'
+import { type Delivery, PendingDeliveries, type SimAction } from './deliveries.ts'
+import { EventQueue, type Micros, toMs } from './event-queue.ts'
 import * as events from './events.ts'
-import { scheduleFaults } from './faults.ts'
-import { HarnessClient } from './harness-client.ts'
+import type { FaultContext } from './faults.ts'
 import { SimNetwork } from './network.ts'
 import { type SimContext, SimNode } from './node.ts'
+import { type PlanExtension, PlanScheduler } from './plan-scheduler.ts'
 import { type NodeProgram, RunAborted, type UncaughtError } from './program.ts'
 import type { Recorder, UntimedEvent } from './recorder.ts'
 import { MaelstromServices } from './services.ts'
-
-type SimAction = { kind: 'deliver'; inFlight: InFlightMessage } | { kind: 'callback'; run: () => void }
 
 /** Runs a program against a plan and records every event. Deterministic. */
 export function simulate(plan: Plan, program: NodeProgram, recorder: Recorder): RunEnd {
@@ -30,11 +28,11 @@ export class Simulation implements SimContext {
   readonly #queue = new EventQueue<SimAction>()
   readonly #network: SimNetwork
   readonly #nodes: Map<string, SimNode>
-  readonly #clients: Map<string, SimClient>
   readonly #budget: ResourceBudget
   readonly #crashAfterSend = new CrashAfterSend()
   readonly #services: MaelstromServices
-  readonly #harness: HarnessClient
+  readonly #scheduler: PlanScheduler
+  readonly #deliveries = new PendingDeliveries(this.#queue, (sent, reason) => this.#drop(sent, reason))
   #nextMessageId = 0
   #end: RunEnd | undefined
   #activity = startupLabel
@@ -49,19 +47,33 @@ export class Simulation implements SimContext {
     this.maxMessageBytes = this.#budget.maxMessageBytes
     this.#network = new SimNetwork(plan)
     this.#services = new MaelstromServices(plan)
-    this.#harness = new HarnessClient(plan, (message) => this.#dispatch(message, undefined))
     this.#nodes = new Map(plan.nodes.map((id) => [id, new SimNode(id, this)]))
-    this.#clients = createClients(plan.operations, {
-      now: () => this.#queue.now,
-      send: (message) => this.#dispatch(message, undefined),
-      scheduleAt: (at, run) => this.#queue.schedule(at, { kind: 'callback', run }),
-      onTimeout: (message, src, dest) => this.#record({ kind: 'give-up', message, src, dest }),
-    })
+    const context: FaultContext = {
+      network: this.#network,
+      crashAfterSend: this.#crashAfterSend,
+      node: (id) => this.#getNode(id),
+      record: (event) => this.#record(event),
+      restart: (node) => this.#startNode(node, true),
+      applyMessageFault: (fault) => this.#deliveries.applyFault(fault),
+    }
+    this.#scheduler = new PlanScheduler(plan, this.#queue, context, (sent) => this.#dispatch(sent, undefined))
   }
 
   run(): RunEnd {
     this.start()
-    const until = toMicros(this.plan.until)
+    return this.#runToEnd()
+  }
+
+  /** Continues a finished run. Only if it finishes again is the result sure to match a run of the whole plan. */
+  extend(extension: PlanExtension): RunEnd {
+    this.#end = undefined
+    // Starting a client counts toward the event cap.
+    for (let added = this.#scheduler.extend(extension); added > 0; added--) this.#countEvent()
+    return this.#runToEnd()
+  }
+
+  #runToEnd(): RunEnd {
+    const { until } = this.#scheduler
     while (this.#end === undefined) {
       const due = this.#queue.nextDueAt
       if (due === undefined) return this.#finish({ kind: 'finished', at: this.#nowMs })
@@ -83,27 +95,18 @@ export class Simulation implements SimContext {
   }
 
   start(): void {
-    const scheduleAt = (ms: number, run: () => void) =>
-      this.#queue.schedule(toMicros(ms), { kind: 'callback', run })
-    scheduleFaults(this.plan, {
-      network: this.#network,
-      crashAfterSend: this.#crashAfterSend,
-      node: (id) => this.#getNode(id),
-      scheduleAt,
-      record: (event) => this.#record(event),
-      restart: (node) => this.#startNode(node, true),
+    this.#scheduler.start(() => {
+      for (const node of this.#nodes.values()) this.#startNode(node, false)
     })
-    for (const node of this.#nodes.values()) this.#startNode(node, false)
-    scheduleAt(0, () => {
-      for (const id of this.#nodes.keys()) this.#harness.sendTopology(id)
-    })
-    for (const client of this.#clients.values()) scheduleAt(0, () => client.sendNext())
-    this.#harness.schedulePolls(scheduleAt, (id) => this.#getNode(id).isUp)
   }
 
   #execute(action: SimAction): void {
-    if (action.kind === 'deliver') this.#deliver(action.inFlight)
+    if (action.kind === 'deliver') this.#deliver(action)
     else action.run()
+    this.#countEvent()
+  }
+
+  #countEvent(): void {
     const exceeded = this.#budget.countEvent()
     if (exceeded !== undefined) this.#abortAtCap(exceeded, undefined)
   }
@@ -111,15 +114,16 @@ export class Simulation implements SimContext {
   #startNode(node: SimNode, isRestart: boolean): void {
     const id = this.#record({ kind: 'start', node: node.id, again: isRestart })
     this.#step(node, createRecordedCause(id), startupLabel, () => node.start())
-    if (isRestart) this.#harness.sendTopology(node.id)
+    if (isRestart) this.#scheduler.harness.sendTopology(node.id)
   }
 
-  #deliver(inFlight: InFlightMessage): void {
+  #deliver(delivery: Delivery): void {
+    const { inFlight } = delivery
     const { message } = inFlight
     const { src, dest } = message
     if (isClient(dest)) {
       this.#recorder.record(events.createDeliverEvent(inFlight, this.#nowMs))
-      this.#clients.get(dest)?.receive(message)
+      this.#scheduler.deliverToClient(message)
       return
     }
     if (this.#services.has(dest)) {
@@ -131,10 +135,8 @@ export class Simulation implements SimContext {
     const partition = isClient(src) ? undefined : this.#network.findPartition(src, dest)
     if (partition !== undefined) this.#drop(inFlight, 'cut', partition)
     else if (!node.isUp) this.#drop(inFlight, 'crashed')
-    else if (node.isPaused) {
-      const arrive = () => this.#arrive(node, inFlight)
-      node.deferUntilResume(arrive, () => this.#drop(inFlight, 'crashed'))
-    } else this.#arrive(node, inFlight)
+    else if (node.isPaused) this.#deliveries.hold(delivery, node, () => this.#arrive(node, inFlight))
+    else this.#arrive(node, inFlight)
   }
 
   #arrive(node: SimNode, inFlight: InFlightMessage): void {
@@ -252,15 +254,14 @@ export class Simulation implements SimContext {
   /** Messages to and from clients bypass the network, so they have no latency or loss. */
   #route(inFlight: InFlightMessage): void {
     const { src, dest } = inFlight.message
-    const arrival: SimAction = { kind: 'deliver', inFlight }
-    const { now } = this.#queue
-    if (isClient(dest)) this.#queue.schedule(now, arrival)
+    if (isClient(dest)) this.#deliveries.schedule(inFlight)
     else if (!this.#nodes.has(dest) && !this.#services.has(dest)) this.#drop(inFlight, 'no-such-node')
-    else if (isClient(src)) this.#queue.schedule(now, arrival)
+    else if (isClient(src)) this.#deliveries.schedule(inFlight)
     else {
       const outcome = this.#network.decideDelivery(src, dest)
+      const number = this.#network.countSent(src, dest)
       if (outcome.kind === 'dropped') this.#drop(inFlight, outcome.reason, outcome.by)
-      else for (const delay of outcome.delays) this.#queue.schedule(now + delay, arrival)
+      else for (const delay of outcome.delays) this.#deliveries.schedule(inFlight, delay, number)
     }
   }
 

@@ -62,12 +62,13 @@ export type UnreadableReason =
   | 'invalid-value'
 
 /**
- * `loss` is random loss, `cut` is the partition named in the event's `by`, `crashed` means that the receiver was
- * down, and `filter` means that `node.filter` rejected the message.
+ * `loss` is random loss, `cut` is the partition named in the event's `by`, `manual` is a `drop-message` fault,
+ * `crashed` means that the receiver was down, and `filter` means that `node.filter` rejected the message.
  */
 export type DropReason =
   | 'loss'
   | 'cut'
+  | 'manual'
   | 'crashed'
   | 'sender-crashed'
   | 'filter'

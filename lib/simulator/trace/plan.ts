@@ -80,6 +80,16 @@ export type Fault =
   | { kind: 'clock-step'; node: string; at: number; stepMs: number }
   /** Additional loss on all node-to-node links. */
   | { kind: 'loss'; from: number; to: number; probability: number }
+  /** Replaces the latency of all node-to-node links. If several overlap, the one that began last applies. */
+  | { kind: 'latency'; from: number; to: number; latency: Latency }
+  /**
+   * `message` names a message as in `Plan.fates`. The fault acts only if that message is in flight at `at`, or waiting
+   * at a paused node. Unlike `fates`, it doesn't shift the link's RNG.
+   */
+  | { kind: 'drop-message' | 'duplicate-message'; at: number; message: string }
+
+/** The fields of a `Fault` that hold a time. */
+export const faultTimeFields = ['at', 'from', 'to', 'restartAt']
 
 /** A client request. It is sent at `at`, or once the client's previous request completes if that is later. */
 export type PlannedOperation = {

@@ -8,7 +8,12 @@ const framePattern = /(\n +at )(.{0,400}(?::\d+:\d+\)?|<anonymous>\)?|\(index \d
 
 /** Maps each log's call site, and any stack trace in its text, from the bundle to the learner's files. */
 export function locateLogs(events: TraceEvent[], bundle: Bundle): void {
-  const locate = (frame: string) => parseStackLocations(`at ${frame}`, bundle)[0]
+  // A long run logs from the same few lines many times.
+  const cache = new Map<string, ReturnType<typeof parseStackLocations>>()
+  const locate = (frame: string) => {
+    if (!cache.has(frame)) cache.set(frame, parseStackLocations(`at ${frame}`, bundle))
+    return cache.get(frame)?.[0]
+  }
   for (const event of events) {
     if (event.kind !== 'log' || event.frame === undefined) continue
     const location = locate(event.frame)

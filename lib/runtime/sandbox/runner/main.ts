@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { PlanExtension } from '../../../simulator/cluster/plan-scheduler.ts'
 import { type RunEnd, unhandledRejectionLabel } from '../../../simulator/trace/event.ts'
 import type { RunnerCommand, UnhandledRejection } from '../ipc.ts'
 import { isOverBufferLimit, watchBuffers } from './buffers.ts'
@@ -21,6 +22,8 @@ const maxCachedPrograms = 4
 let code = ''
 let program: RealmProgram | undefined
 let rejection: UnhandledRejection | undefined
+/** The live trial that `extend` continues, with its whole plan so far. */
+let openTrial: { command: TrialCommand; program: RealmProgram } | undefined
 
 async function handleCommand(command: RunnerCommand): Promise<void> {
   switch (command.kind) {
@@ -28,9 +31,14 @@ async function handleCommand(command: RunnerCommand): Promise<void> {
       code = command.code
       break
     case 'trial':
+      closeOpenTrial({ reusable: true })
       await runTrial(command)
       break
+    case 'extend':
+      await extendTrial(command.extension)
+      break
     case 'search':
+      closeOpenTrial({ reusable: true })
       await runSearch(command)
       break
   }
@@ -69,8 +77,32 @@ async function runTrial(command: TrialCommand): Promise<void> {
     isOverBufferLimit: isOverBufferLimit(),
     ...(rejection === undefined ? {} : { rejection }),
   })
+  const isClean = end.kind === 'finished' && rejection === undefined
+  if (isClean && command.isLive) openTrial = { command, program }
   // Clean up last, in parallel with the parent's checks.
-  program.release({ reusable: end.kind === 'finished' && rejection === undefined })
+  else program.release({ reusable: isClean })
+}
+
+async function extendTrial(extension: PlanExtension): Promise<void> {
+  if (openTrial === undefined) throw new Error('There is no open trial to extend')
+  const { command, program } = openTrial
+  const { trial, plan } = command
+  command.plan = { ...plan, ...extension, operations: plan.operations.concat(extension.operations) }
+  const end = program.extend(extension)
+  await nextTurn()
+  if (end.kind === 'finished' && rejection === undefined && !(program.isShared && program.hasModifiedRealm)) {
+    sendToParent({ kind: 'done', trial, isOverBufferLimit: isOverBufferLimit() })
+    return
+  }
+  // Starting over gives exactly the result of an ordinary trial, including its stack traces.
+  closeOpenTrial({ reusable: false })
+  sendToParent({ kind: 'restart', trial })
+  await runTrial(command)
+}
+
+function closeOpenTrial(options: { reusable: boolean }): void {
+  openTrial?.program.release(options)
+  openTrial = undefined
 }
 
 async function runOnce(program: RealmProgram, { trial, plan, watch }: TrialCommand): Promise<RunEnd> {

@@ -1,6 +1,7 @@
 import { promiseHooks, setFlagsFromString } from 'node:v8'
 import vm from 'node:vm'
 import nodeJsSource from 'virtual:node-js'
+import type { PlanExtension } from '../../../simulator/cluster/plan-scheduler.ts'
 import {
   type NodeHost,
   type NodeProgram,
@@ -8,7 +9,7 @@ import {
   RunAborted,
 } from '../../../simulator/cluster/program.ts'
 import type { Recorder } from '../../../simulator/cluster/recorder.ts'
-import { simulate } from '../../../simulator/cluster/simulate.ts'
+import { Simulation } from '../../../simulator/cluster/simulate.ts'
 import { defaultJsonFactory } from '../../../simulator/protocol/json-copy.ts'
 import type { RunEnd } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
@@ -55,6 +56,7 @@ export class RealmProgram implements NodeProgram {
   readonly #isInstrumented: boolean
   /** The current run's recorder, if the program is instrumented. */
   #codeRecorder: CodeRecorder | undefined
+  #simulation: Simulation | undefined
 
   constructor(code: string, pool: RealmPool, scriptOptions: ScriptOptions = {}) {
     this.#isInstrumented = scriptOptions.isInstrumented === true
@@ -66,7 +68,14 @@ export class RealmProgram implements NodeProgram {
 
   run(plan: Plan, recorder: Recorder): RunEnd {
     if (this.#isInstrumented) this.#codeRecorder = new CodeRecorder(recorder, this.#scripts.length > 1)
-    return this.withPromiseTracking(() => simulate(plan, this, this.#codeRecorder ?? recorder))
+    const simulation = new Simulation(plan, this, this.#codeRecorder ?? recorder)
+    this.#simulation = simulation
+    return this.withPromiseTracking(() => simulation.run())
+  }
+
+  /** Continues the last run, which must have finished and not been released. */
+  extend(extension: PlanExtension): RunEnd {
+    return this.withPromiseTracking(() => (this.#simulation as Simulation).extend(extension))
   }
 
   /** Runs `call` and records whether it creates a promise. */
@@ -118,6 +127,7 @@ export class RealmProgram implements NodeProgram {
 
   /** Call after each run. Realms aren't `reusable` after an aborted step, which may have left microtasks queued. */
   release({ reusable }: { reusable: boolean }): void {
+    this.#simulation = undefined
     const realms = this.#inUse.map(({ realm }) => realm)
     this.#inUse.length = 0
     if (reusable) this.#pool.release(realms.filter((realm) => this.#isShared || this.#pool.isPristine(realm)))

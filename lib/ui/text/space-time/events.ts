@@ -144,6 +144,8 @@ function describeDrop({ reason, by: partition, src, dest }: EventOf<'drop'>): st
       return 'lost'
     case 'cut':
       return `dropped by partition "${partition}"`
+    case 'manual':
+      return 'dropped by you'
     case 'crashed':
       return `${dest} is down`
     case 'sender-crashed':

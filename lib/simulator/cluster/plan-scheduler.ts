@@ -1,0 +1,120 @@
+import type { Message } from '../protocol/message.ts'
+import type { Fault, Plan, PlannedOperation, PollSchedule } from '../trace/plan.ts'
+import { type ClientHost, SimClient } from './clients.ts'
+import type { SimAction } from './deliveries.ts'
+import { type EventQueue, type Micros, type Rank, toMicros } from './event-queue.ts'
+import { type FaultContext, scheduleFault } from './faults.ts'
+import { HarnessClient } from './harness-client.ts'
+
+/** Continues a plan. `faults` replaces the whole list, and `operations` are appended. The past must be unchanged. */
+export type PlanExtension = Pick<Plan, 'until' | 'faults' | 'operations'>
+
+/** Faults precede other events with the same timestamp. */
+const faultRank: Rank = -1
+
+/**
+ * Puts a plan's faults, requests and polls on the event queue. Whatever an extension adds gets the rank that it would
+ * have had if the plan had contained it from the start, so both runs break ties in the same way.
+ */
+export class PlanScheduler {
+  readonly harness: HarnessClient
+  readonly #plan: Plan
+  readonly #queue: EventQueue<SimAction>
+  readonly #context: FaultContext
+  readonly #clientHost: ClientHost
+  readonly #clients = new Map<string, SimClient>()
+  #polls: (PollSchedule & { rank: Rank; nextRound: number })[] = []
+  /** Where one more client would have scheduled its first request. */
+  #newClientRank: Rank = 0
+  #until: number
+
+  constructor(
+    plan: Plan,
+    queue: EventQueue<SimAction>,
+    context: FaultContext,
+    send: (message: Message) => number,
+  ) {
+    this.#plan = plan
+    this.#queue = queue
+    this.#context = context
+    this.#until = plan.until
+    this.harness = new HarnessClient(plan, send)
+    this.#clientHost = {
+      now: () => queue.now,
+      send,
+      scheduleAt: (at, run, rank) => queue.schedule(at, { kind: 'callback', run }, rank),
+      reserveRank: () => queue.reserveRank(),
+      onTimeout: (message, src, dest) => context.record({ kind: 'give-up', message, src, dest }),
+    }
+  }
+
+  get until(): Micros {
+    return toMicros(this.#until)
+  }
+
+  start(startNodes: () => void): void {
+    const { faults, nodes, operations, polls = [] } = this.#plan
+    this.#scheduleFaults(faults, undefined)
+    startNodes()
+    const scheduleStartup = (run: () => void) =>
+      this.#clientHost.scheduleAt(0, () => {
+        run()
+        this.#newClientRank = this.#queue.reserveRank()
+      })
+    scheduleStartup(() => {
+      for (const node of nodes) this.harness.sendTopology(node)
+    })
+    this.#addOperations(operations, undefined)
+    for (const client of this.#clients.values()) scheduleStartup(() => client.sendNext())
+    this.#polls = polls.map((schedule) => ({ ...schedule, rank: this.#queue.reserveRank(), nextRound: 0 }))
+    this.#schedulePolls()
+  }
+
+  /** Returns the number of new clients. */
+  extend({ until, faults, operations }: PlanExtension): number {
+    const clientCount = this.#clients.size
+    this.#queue.remove(({ kind }) => kind === 'fault')
+    this.#scheduleFaults(faults, this.until)
+    this.#until = until
+    this.#addOperations(operations, this.#newClientRank)
+    this.#schedulePolls()
+    return this.#clients.size - clientCount
+  }
+
+  deliverToClient(message: Message): void {
+    this.#clients.get(message.dest)?.receive(message)
+  }
+
+  /** Everything before `resumeAt` has already happened. */
+  #scheduleFaults(faults: Fault[], resumeAt: Micros | undefined): void {
+    const scheduleAt = (ms: number, run: () => void) => {
+      if (resumeAt === undefined || toMicros(ms) >= resumeAt)
+        this.#queue.schedule(toMicros(ms), { kind: 'fault', run }, faultRank)
+    }
+    // Faults at time 0 apply immediately, so they also affect messages sent during startup.
+    const begin = (ms: number, run: () => void) =>
+      ms <= 0 && resumeAt === undefined ? run() : scheduleAt(ms, run)
+    for (const fault of faults) scheduleFault(fault, this.#context, { begin, scheduleAt })
+  }
+
+  #addOperations(operations: PlannedOperation[], newClientRank: Rank | undefined): void {
+    for (const operation of operations) {
+      const client =
+        this.#clients.get(operation.client) ??
+        new SimClient(operation.client, this.#clientHost, newClientRank)
+      this.#clients.set(client.id, client)
+      client.add(operation)
+    }
+  }
+
+  #schedulePolls(): void {
+    for (const state of this.#polls) {
+      const { from, everyMs, rounds } = state
+      for (; from + everyMs * state.nextRound < this.#until; state.nextRound++) {
+        const bodies = rounds[state.nextRound % rounds.length] ?? []
+        const poll = () => this.harness.poll(bodies, (node) => this.#context.node(node).isUp)
+        this.#clientHost.scheduleAt(toMicros(from + everyMs * state.nextRound), poll, state.rank)
+      }
+    }
+  }
+}
