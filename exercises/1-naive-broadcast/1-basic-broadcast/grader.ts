@@ -2,6 +2,7 @@ import type { Check, Grader, Mistake } from '#checks'
 import {
   broadcastReplySchemas,
   broadcastContract as contract,
+  lineTopology,
   broadcastWorkload as workload,
 } from '#scenarios'
 import {
@@ -69,6 +70,7 @@ const grader: Grader = {
   contract,
   replySchemas: broadcastReplySchemas,
   featuredScenario: 'grid-5x5',
+  playground: { topology: lineTopology },
   writeType: 'broadcast',
   scenarios,
   checks,

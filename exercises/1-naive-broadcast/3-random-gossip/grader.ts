@@ -11,6 +11,7 @@ import {
 import {
   broadcastReplySchemas,
   broadcastContract as contract,
+  fullMeshTopology,
   broadcastWorkload as workload,
 } from '#scenarios'
 import {
@@ -142,6 +143,7 @@ const grader: Grader = {
   contract,
   replySchemas: broadcastReplySchemas,
   featuredScenario: 'grid-5x5',
+  playground: { topology: fullMeshTopology },
   writeType: 'broadcast',
   scenarios,
   checks,

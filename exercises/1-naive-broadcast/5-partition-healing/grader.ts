@@ -2,6 +2,7 @@ import { type Check, checkConvergenceAfterHeal, type Grader, type Mistake } from
 import {
   broadcastReplySchemas,
   broadcastContract as contract,
+  lineTopology,
   broadcastWorkload as workload,
 } from '#scenarios'
 import {
@@ -75,6 +76,7 @@ const grader: Grader = {
   contract,
   replySchemas: broadcastReplySchemas,
   featuredScenario: 'line-in-two',
+  playground: { topology: lineTopology },
   writeType: 'broadcast',
   scenarios,
   checks,

@@ -1,5 +1,5 @@
 import type { Check, Grader, Mistake } from '#checks'
-import { broadcastWorkload as workload } from '#scenarios'
+import { fullMeshTopology, broadcastWorkload as workload } from '#scenarios'
 import { repliesCheck, singleNodeValuesCheck, validReadsCheck } from '../../shared-checks.ts'
 import { checkCoverage, measureCoverage } from './checks/coverage.ts'
 import { checkReceivedValues } from './checks/received-values.ts'
@@ -93,6 +93,7 @@ const grader: Grader = {
   contract,
   replySchemas,
   featuredScenario: 'ten-nodes',
+  playground: { nodes: 8, topology: fullMeshTopology },
   writeType: 'broadcast',
   scenarios,
   checks,

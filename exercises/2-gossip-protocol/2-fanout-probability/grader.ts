@@ -98,6 +98,7 @@ const grader: Grader = {
   contract,
   replySchemas,
   featuredScenario: 'known',
+  playground: { nodes: 1 },
   writeType: 'broadcast',
   scenarios,
   checks,

@@ -105,6 +105,7 @@ const grader: Grader = {
   contract,
   replySchemas,
   featuredScenario: 'grid-25',
+  playground: { nodes: 7 },
   writeType: 'broadcast',
   scenarios,
   checks,

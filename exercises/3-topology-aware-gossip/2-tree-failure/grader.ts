@@ -118,6 +118,7 @@ const grader: Grader = {
   contract,
   replySchemas,
   featuredScenario: 'one-dies',
+  playground: { nodes: 7 },
   writeType: 'broadcast',
   scenarios,
   checks,

@@ -156,6 +156,7 @@ const grader: Grader = {
     },
   },
   featuredScenario: 'calm-25',
+  playground: { nodes: 7, defaults: { delivery_info: ({ existingValue }) => ({ value: existingValue }) } },
   writeType: 'broadcast',
   scenarios,
   checks,

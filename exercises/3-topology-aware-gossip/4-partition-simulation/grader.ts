@@ -94,6 +94,9 @@ const grader: Grader = {
   contract,
   replySchemas,
   featuredScenario: 'two-groups',
+  playground: {
+    defaults: { partition: ({ node, nodes }) => ({ blocked: nodes.filter((other) => other !== node) }) },
+  },
   writeType: 'broadcast',
   scenarios,
   checks,

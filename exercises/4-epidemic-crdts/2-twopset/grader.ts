@@ -97,6 +97,7 @@ const grader: Grader = {
   contract,
   replySchemas,
   featuredScenario: 'halves',
+  playground: { defaults: { merge: () => ({ remove_set: [] }) } },
   writeType: 'add',
   scenarios,
   checks,

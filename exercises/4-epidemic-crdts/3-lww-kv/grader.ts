@@ -127,6 +127,13 @@ const grader: Grader = {
   contract,
   replySchemas,
   featuredScenario: 'halves',
+  playground: {
+    defaults: {
+      kv_merge: ({ key, freshValue, clockMs, node }) => ({
+        entries: { [key]: { value: freshValue, ts: clockMs / 1000, node } },
+      }),
+    },
+  },
   writeType: 'write',
   scenarios,
   checks,

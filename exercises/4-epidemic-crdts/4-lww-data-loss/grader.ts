@@ -162,6 +162,7 @@ const grader: Grader = {
   contract: versionsContract,
   replySchemas: versionsReplySchemas,
   featuredScenario: 'race-vv',
+  playground: { readBeforeWrite: { readType: 'vv_read', field: 'context' } },
   writeType: 'vv_write',
   scenarios,
   checks,

@@ -101,6 +101,7 @@ const grader: Grader = {
   contract,
   replySchemas,
   featuredScenario: 'stall',
+  playground: { latency: { kind: 'uniform', min: 10, max: 50 } },
   scenarios,
   checks,
   mistakes,

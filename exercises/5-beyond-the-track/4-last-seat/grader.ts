@@ -81,6 +81,7 @@ const grader: Grader = {
   contract,
   replySchemas,
   featuredScenario: 'cut-doors',
+  playground: { mainRequest: 'buy' },
   scenarios,
   checks,
   mistakes,

@@ -1,8 +1,8 @@
 import type { NetworkModel } from '../../simulator/model-checker/schedule.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
-import type { Body } from '../../simulator/protocol/message.ts'
+import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
-import type { PlanDraft } from '../../simulator/trace/plan.ts'
+import type { Latency, PlanDraft, Topology } from '../../simulator/trace/plan.ts'
 import type { StoreRequestTypes } from '../../simulator/trace/writes.ts'
 import type { Evidence } from '../checks/evidence.ts'
 import type { Finding, Violation } from '../checks/finding.ts'
@@ -29,10 +29,40 @@ export type Grader = {
   /** Paragraphs shown after a pass, for lessons that are easy to miss. */
   takeaways?: string[]
   scaling?: ScalingSpec
+  playground?: PlaygroundSpec
   /** The ID of the check that the stub should fail. Omit it if the stub replies with a "Not written yet" error. */
   expectedStubFailure?: string
   /** Rebases a request's timestamps for a real-time run that starts at `dateMs` (Unix time). */
   shiftTimestamps?(request: Body, dateMs: number): Body
+}
+
+/** Overrides for `workbench play`, which otherwise derives its cluster from the featured scenario and the contract. */
+export type PlaygroundSpec = {
+  /** The default cluster size. Defaults to 5. */
+  nodes?: number
+  /** Defaults to a grid. Ignored if the featured scenario has no topology. */
+  topology?(count: number): Topology
+  /** Defaults to 100 ms, which is slow enough to watch. */
+  latency?: Latency
+  /** The request that is offered first and sent as steady traffic. Defaults to `writeType`. */
+  mainRequest?: string
+  /** Default fields by request type, for fields whose kind in the contract doesn't suggest a useful value. */
+  defaults?: { [type: string]: (context: RequestDefaultsContext) => { [field: string]: Json } }
+  /** Makes the main request a read-modify-write: its `field` comes from a read of the same key at the same node. */
+  readBeforeWrite?: { readType: string; field: string }
+}
+
+export type RequestDefaultsContext = {
+  node: string
+  nodes: string[]
+  /** A value that no earlier request has used. */
+  freshValue: number
+  /** A value that was written and not removed, preferably at this node. */
+  existingValue: Json
+  /** A key that the observer reads. */
+  key: string
+  /** The node's wall clock in Unix milliseconds, including its skew. */
+  clockMs: number
 }
 
 /** The network model and client requests that the model checker explores. */

@@ -112,6 +112,7 @@ function createPlanSchema(nodes: string[]) {
     notAfter: time.optional(),
     copies: z.record(label, label).optional(),
     isSetup: z.boolean().optional(),
+    isTraffic: z.boolean().optional(),
   })
   const poll = z.strictObject({ from: time, everyMs: time.min(1), rounds: z.array(z.array(body)).min(1) })
   // `satisfies` makes a new field of Plan a type error here.

@@ -4,23 +4,40 @@
 
 import type { Body } from '../../simulator/protocol/message.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import type { Fault, Plan } from '../../simulator/trace/plan.ts'
+import type { Fault, Latency, Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
+import { getNodeState, type LiveNodeState } from './active-faults.ts'
 import { partitionBetween, partitionOneWay } from './partitions.ts'
 
+export { type ActiveFaults, getActiveFaults } from './active-faults.ts'
+
 export type LiveAction =
-  /** Each request gets its own client, so it never waits for an earlier one. */
-  | { kind: 'request'; node: string; body: Body; timeoutMs: number }
+  /** Unless it names a client, each request gets a new one, so it never waits for an earlier request. */
+  | ({ kind: 'request'; node: string; body: Body; timeoutMs: number } & RequestOptions)
   /** `to` defaults to all other nodes. */
-  | { kind: 'partition'; from: readonly string[]; to?: readonly string[] | undefined; isOneWay?: boolean }
-  | { kind: 'heal' }
+  | {
+      kind: 'partition'
+      from: readonly string[]
+      to?: readonly string[] | undefined
+      isOneWay?: boolean
+      name?: string
+    }
+  /** Heals every partition, or only the named one. */
+  | { kind: 'heal'; name?: string }
   | { kind: 'crash' | 'restart' | 'pause' | 'resume'; node: string }
   | { kind: 'clock-step'; node: string; stepMs: number }
   | { kind: 'loss'; probability: number }
+  | { kind: 'latency'; latency: Latency }
+  /** `message` is a label such as "n1>n2#3", the third message from n1 to n2. */
+  | { kind: 'drop-message' | 'duplicate-message'; message: string }
+
+type RequestOptions = Partial<Pick<PlannedOperation, 'client' | 'copies' | 'isTraffic'>>
 
 export type LivePlanSetup = Omit<Plan, 'faults' | 'operations' | 'until'>
 
 /** The simulator reorders actions that share a timestamp, so startup and each action take this long. */
-const tickMs = 1
+export const tickMs = 1
+
+export const defaultRequestTimeoutMs = 5000
 
 export function startLivePlan(setup: LivePlanSetup): Plan {
   return { ...setup, faults: [], operations: [], until: tickMs }
@@ -31,21 +48,53 @@ export function advancePlan(plan: Plan, ms: number): Plan {
   return moveUntil(plan, ms, () => false)
 }
 
+/**
+ * Returns a live plan that reproduces the events before `atMs` and schedules no later fault or request. Requests that
+ * were already waiting for their client are kept.
+ */
+export function truncatePlan(plan: Plan, atMs: number): Plan {
+  const { loss = 0, calmAt: _, ...rest } = plan
+  // Rounded like the simulator's clock, so that the comparisons below agree with it.
+  const until = Math.max(tickMs, Math.round(Math.min(atMs, plan.until) * 1000) / 1000)
+  // As the first fault, the base loss draws the same random numbers, and an action can end it.
+  const baseLoss: Fault[] = loss > 0 ? [{ kind: 'loss', from: 0, to: until, probability: loss }] : []
+  const faults = [...baseLoss, ...plan.faults.flatMap((fault) => truncateFault(fault, until))]
+  // A client sends its requests in order, so a later request also holds back the ones listed after it.
+  const finishedClients = new Set<string>()
+  const operations = plan.operations.filter(({ at, client }) => {
+    if (at >= until) finishedClients.add(client)
+    return !finishedClients.has(client)
+  })
+  return { ...rest, faults, operations, until }
+}
+
+function truncateFault(fault: Fault, until: number): Fault[] {
+  if (('at' in fault ? fault.at : fault.from) >= until) return []
+  if ('to' in fault) return [{ ...fault, to: Math.min(fault.to, until) }]
+  if (fault.kind !== 'crash') return [fault]
+  const { restartAt = until, ...crash } = fault
+  return [restartAt < until ? fault : crash]
+}
+
 /** Applies an action at the current time, and moves past it. Throws a UserError if the action is invalid. */
 export function applyAction(plan: Plan, action: LiveAction): Plan {
   const at = plan.until
   if ('node' in action) requireNodes(plan.nodes, [action.node])
   switch (action.kind) {
     case 'request': {
-      const { node, body, timeoutMs } = action
-      requireNumber('timeoutMs', timeoutMs, tickMs, maxMs)
-      const operation = { at, client: `c${plan.operations.length + 1}`, node, body, timeoutMs }
+      const { kind: _, client = getUnusedClient(plan.operations), ...request } = action
+      requireNumber('timeoutMs', request.timeoutMs, tickMs, maxMs)
+      const operation = { at, client, ...request }
       return advancePlan({ ...plan, operations: [...plan.operations, operation] }, tickMs)
     }
     case 'partition':
       return addFault(plan, createPartition(plan, action))
     case 'heal':
-      return moveUntil(plan, tickMs, ({ kind }) => kind === 'partition')
+      return moveUntil(
+        plan,
+        tickMs,
+        (fault) => fault.kind === 'partition' && (action.name ?? fault.name) === fault.name,
+      )
     case 'crash':
       requireState(plan, action, 'running', 'paused')
       return addFault(plan, { kind: 'crash', node: action.node, at })
@@ -67,7 +116,30 @@ export function applyAction(plan: Plan, action: LiveAction): Plan {
       if (probability === 0) return next
       return { ...next, faults: [...next.faults, { kind: 'loss', from: at, to: next.until, probability }] }
     }
+    case 'latency': {
+      const { latency } = action
+      requireLatency(latency)
+      const next = moveUntil(plan, tickMs, ({ kind }) => kind === 'latency')
+      return { ...next, faults: [...next.faults, { kind: 'latency', from: at, to: next.until, latency }] }
+    }
+    case 'drop-message':
+    case 'duplicate-message':
+      return addFault(plan, { kind: action.kind, at, message: action.message })
   }
+}
+
+/** Client IDs in a graded plan needn't be consecutive, so counting the operations could reuse one. */
+export function getUnusedClient(operations: readonly PlannedOperation[]): string {
+  let highest = 0
+  for (const { client } of operations) highest = Math.max(highest, Number(client.slice(1)) || 0)
+  return `c${highest + 1}`
+}
+
+function requireLatency(latency: Latency): void {
+  if (latency.kind === 'uniform') {
+    requireNumber('The minimum latency', latency.min, 0, maxMs)
+    requireNumber('The maximum latency', latency.max, latency.min, maxMs)
+  } else requireNumber('The latency', latency.kind === 'constant' ? latency.ms : latency.mean, 0, maxMs)
 }
 
 /** About 30 years, which keeps times exact in microseconds. */
@@ -105,13 +177,21 @@ function createPartition(plan: Plan, action: LiveAction & { kind: 'partition' })
   requireNodes(plan.nodes, [...from, ...to])
   if (from.length === 0 || to.length === 0 || from.some((node) => to.includes(node)))
     throw new UserError('invalid-partition', 'A partition needs two nonempty sides with no node in common.')
-  const name = `partition ${plan.faults.filter(({ kind }) => kind === 'partition').length + 1}`
+  const name = action.name ?? getUnusedPartitionName(plan)
   const links = (isOneWay ? partitionOneWay : partitionBetween)(from, to)
   return { kind: 'partition', name, from: plan.until, to: plan.until, links }
 }
 
+function getUnusedPartitionName({ faults }: Plan): string {
+  const names = faults.flatMap((fault) => (fault.kind === 'partition' ? [fault.name] : []))
+  let number = names.length + 1
+  while (names.includes(`partition ${number}`)) number++
+  return `partition ${number}`
+}
+
 function restartNode(plan: Plan, node: string): Plan {
-  const down = getNodeState(plan, node) === 'crashed' ? plan : applyAction(plan, { kind: 'crash', node })
+  const down =
+    getNodeState(plan, node, plan.until) === 'crashed' ? plan : applyAction(plan, { kind: 'crash', node })
   const faults = down.faults.map((fault) =>
     isActiveCrashOf(node, fault) ? { ...fault, restartAt: down.until } : fault,
   )
@@ -119,15 +199,12 @@ function restartNode(plan: Plan, node: string): Plan {
   return moveUntil({ ...down, faults }, tickMs, (fault) => isPauseOf(node, fault))
 }
 
-type NodeState = 'running' | 'paused' | 'crashed'
-
-function getNodeState({ faults, until }: Plan, node: string): NodeState {
-  if (faults.some((fault) => isActiveCrashOf(node, fault))) return 'crashed'
-  return faults.some((fault) => isPauseOf(node, fault) && fault.to === until) ? 'paused' : 'running'
-}
-
-function requireState(plan: Plan, { kind, node }: { kind: string; node: string }, ...allowed: NodeState[]) {
-  const state = getNodeState(plan, node)
+function requireState(
+  plan: Plan,
+  { kind, node }: { kind: string; node: string },
+  ...allowed: LiveNodeState[]
+) {
+  const state = getNodeState(plan, node, plan.until)
   if (!allowed.includes(state))
     throw new UserError('wrong-node-state', `Can't ${kind} ${node}, because it is ${state}.`)
 }

@@ -104,6 +104,8 @@ export type PlannedOperation = {
   copies?: { [field: string]: string }
   /** Every node is promised this request, so shrinking removes it only together with its node. */
   isSetup?: boolean
+  /** The playground's steady traffic sent this request, not the learner. It doesn't affect the run. */
+  isTraffic?: boolean
 }
 
 /**

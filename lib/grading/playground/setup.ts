@@ -1,0 +1,70 @@
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Plan, PlannedOperation, ResourceCaps } from '../../simulator/trace/plan.ts'
+import type { Grader, Scenario } from '../grade/grader.ts'
+import { buildSeededPlan } from '../grade/planned-runs.ts'
+import { startLivePlan, truncatePlan } from '../scenarios/live-plan.ts'
+import { nodeIds, rectangularGridTopology } from '../scenarios/topologies.ts'
+
+const maxNodes = 100
+
+/** Few enough that concurrent writes conflict. */
+const storeKeys = ['x', 'y', 'z']
+
+/** The whole trace stays in memory, so these limits are what keeps a session under 500 MB. */
+const playgroundCaps = {
+  messages: 300_000,
+  events: 3_000_000,
+  bytes: 60_000_000,
+  logFlood: 3_000_000,
+} satisfies Partial<ResourceCaps>
+
+/** Returns a fault-free live plan with the observer, chart, polls and setup requests of the featured scenario. */
+export function createPlaygroundPlan(
+  grader: Grader,
+  options: { nodes?: number | undefined; seed: number },
+): Plan {
+  const { playground = {}, scenarios, featuredScenario, contract } = grader
+  const { nodes: count = playground.nodes ?? 5, seed } = options
+  if (!Number.isInteger(count) || count < 1 || count > maxNodes)
+    throw new UserError('out-of-range', `A playground has from 1 to ${maxNodes} nodes, but got ${count}.`)
+  // A fixed seed, so that `seed` changes the run but not the setup.
+  const featured = buildSeededPlan(scenarios.find(({ name }) => name === featuredScenario) as Scenario, 1)
+  const { observe, chart, polls, services } = featured
+  const { topology = createGrid, latency = { kind: 'constant', ms: 100 } } = playground
+  const hasKeys = 'key' in (contract[grader.writeType ?? ''] ?? {})
+  const nodes = nodeIds(count)
+  const plan = startLivePlan({
+    scenario: 'playground',
+    seed,
+    nodes,
+    ...(featured.topology && { topology: topology(count) }),
+    latency,
+    ...(observe && { observe: hasKeys ? { ...observe, keys: storeKeys } : observe }),
+    ...(chart && { chart }),
+    ...(polls && { polls }),
+    ...(services && { services }),
+    contract,
+    caps: { ...playgroundCaps, logLines: 20_000 },
+  })
+  return { ...plan, operations: copySetupRequests(featured, nodes) }
+}
+
+/** Turns a graded run's plan into a live plan with the same events, and lifts its caps and message budget. */
+export function preparePlanForPlayground(plan: Plan): Plan {
+  const { messageBudget: _, ...live } = truncatePlan(plan, plan.until)
+  const caps = { ...plan.caps }
+  for (const cap of Object.keys(playgroundCaps) as (keyof typeof playgroundCaps)[])
+    caps[cap] = Math.max(caps[cap] ?? 0, playgroundCaps[cap])
+  return { ...live, caps }
+}
+
+function createGrid(count: number) {
+  return rectangularGridTopology(count, Math.ceil(Math.sqrt(count)))
+}
+
+function copySetupRequests(featured: Plan, nodes: string[]): PlannedOperation[] {
+  const requests = featured.operations.filter(({ isSetup, node }) => isSetup && node === featured.nodes[0])
+  return nodes.flatMap((node, index) =>
+    requests.map(({ body }) => ({ at: 0, client: `c${index + 1}`, node, body, isSetup: true })),
+  )
+}
