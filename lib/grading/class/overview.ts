@@ -7,7 +7,7 @@ import { type SkippedFile, skipReasons } from './skipped.ts'
 export type ClassOverview = {
   tasks: { task: string; title: string }[]
   learners: { learner: string; standings: Standing[] }[]
-  mistakes: { task: string; slug: string; title: string; learners: string[] }[]
+  mistakes: { task: string; slug: string; title: string; fix: string; learners: string[] }[]
   /** Failing learners, grouped by task and by the first failed check, or else the verdict. */
   stuck: { task: string; firstFailure: string; learners: string[] }[]
   skipped: SkippedFile[]
@@ -18,7 +18,7 @@ export type Standing =
   | { kind: 'graded'; task: string; report: Report }
   | { kind: 'missing' | 'refused' | 'broke'; task: string; why: string }
 
-/** `records` are sorted by learner, then task. */
+/** Each learner's `records` are sorted by task. The overview lists learners in natural order: s2 before s10. */
 export function summarizeClass(
   records: ClassRecord[],
   manifest: ClassManifest,
@@ -28,19 +28,20 @@ export function summarizeClass(
   const learners = new Map<string, Standing[]>()
   const mistakes = new Map<string, ClassOverview['mistakes'][number]>()
   const stuck = new Map<string, ClassOverview['stuck'][number]>()
-  for (const { learner, task, outcome } of records) {
+  const sorted = records.toSorted((a, b) => compareNaturally(a.learner, b.learner))
+  for (const { learner, task, outcome } of sorted) {
     const standing: Standing =
       outcome.kind === 'graded' ? { kind: 'graded', task, report: outcome.report } : { ...outcome, task }
     learners.set(learner, [...(learners.get(learner) ?? []), standing])
     if (standing.kind !== 'graded' || standing.report.verdict === 'passed') continue
-    for (const { slug, title } of standing.report.mistakes)
-      addToGroup(mistakes, `${task} ${slug}`, { task, slug, title }, learner)
+    for (const { slug, title, fix } of standing.report.mistakes)
+      addToGroup(mistakes, `${task} ${slug}`, { task, slug, title, fix }, learner)
     const failed = standing.report.checks.find((check) => check.required && check.status === 'failed')
     const firstFailure = failed?.name ?? describeVerdict(standing.report)
     addToGroup(stuck, `${task} ${firstFailure}`, { task, firstFailure }, learner)
   }
   return {
-    tasks: [...tasks.values()].sort((a, b) => compareTasks(a.task, b.task)),
+    tasks: [...tasks.values()].sort((a, b) => compareNaturally(a.task, b.task)),
     learners: [...learners].map(([learner, standings]) => ({ learner, standings })),
     mistakes: sortBySize(mistakes),
     stuck: sortBySize(stuck),
@@ -55,9 +56,8 @@ function listSkipped(records: ClassRecord[], { files, shard }: ClassManifest): S
     .sort((a, b) => skipReasons.indexOf(a.reason) - skipReasons.indexOf(b.reason))
 }
 
-function compareTasks(a: string, b: string): number {
-  return a.localeCompare(b, 'en', { numeric: true })
-}
+/** The locale is fixed so that every machine writes the same report. */
+const compareNaturally = new Intl.Collator('en', { numeric: true }).compare
 
 function addToGroup<Group extends { learners: string[] }>(
   groups: Map<string, Group>,
@@ -72,6 +72,6 @@ function addToGroup<Group extends { learners: string[] }>(
 
 function sortBySize<Group extends { task: string; learners: string[] }>(groups: Map<string, Group>): Group[] {
   return [...groups.values()].sort(
-    (a, b) => b.learners.length - a.learners.length || compareTasks(a.task, b.task),
+    (a, b) => b.learners.length - a.learners.length || compareNaturally(a.task, b.task),
   )
 }

@@ -5,7 +5,7 @@ import { isInShard } from '../../grading/class/shard.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderClassJunit, renderGradesCsv, renderSkippedCsv } from '../text/class/class-files.ts'
 import { formatVerdictLabel } from '../text/report/verdict-label.ts'
-import { renderClassPage } from './class-pages.ts'
+import { renderClassPage } from './class/class-page.tsx'
 import { renderLearnerPage } from './learner-page.ts'
 
 /** Writes the learners' pages and the teacher's summaries from the saved records. The output is deterministic. */

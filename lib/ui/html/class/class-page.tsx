@@ -1,0 +1,55 @@
+import { renderToStaticMarkup } from 'react-dom/server'
+import type { ClassOverview } from '../../../grading/class/overview.ts'
+import { countStandings } from '../../../grading/class/totals.ts'
+import { mistakesTitle, stuckTitle } from '../../text/class/class-text.ts'
+import { pluralize } from '../../text/text.ts'
+import { renderPage } from '../page.ts'
+import { LearnerGroups } from './learner-groups.tsx'
+import { ResultsTable } from './results-table.tsx'
+import { sortScript } from './sort-script.ts'
+import { classStyles } from './styles.ts'
+
+/** The teacher's overview, with links to each learner's page. Only sorting needs JavaScript. */
+export function renderClassPage(overview: ClassOverview): string {
+  const html = renderToStaticMarkup(<ClassPage {...overview} />)
+  return renderPage('Class results', [html], { styles: classStyles, script: sortScript })
+}
+
+function ClassPage({ tasks, learners, mistakes, stuck, skipped }: ClassOverview) {
+  if (learners.length === 0) return <p>This shard has no learners.</p>
+  const { passed, failed, missing, ungraded } = countStandings(learners.flatMap(({ standings }) => standings))
+  return (
+    <>
+      <p className="summary">
+        <span>
+          {pluralize(learners.length, 'learner')}, {pluralize(tasks.length, 'task')}
+        </span>
+        <Count count={passed} label="passed" tone="good" />
+        <Count count={failed} label="failed" tone="bad" />
+        <Count count={missing} label="not submitted" tone="muted" />
+        <Count count={ungraded} label="not graded" tone="warn" />
+      </p>
+      <nav aria-label="Results and downloads">
+        <a href="#results">Results by learner</a>
+        <a href="grades.csv">grades.csv</a>
+        {skipped.length > 0 && <a href="skipped.csv">{pluralize(skipped.length, 'skipped file')}</a>}
+      </nav>
+      <div className="findings">
+        <LearnerGroups id="mistakes" heading={mistakesTitle} groups={mistakes} tasks={tasks} />
+        <LearnerGroups
+          id="stuck"
+          heading={stuckTitle}
+          note="Grouped by the first check that failed."
+          groups={stuck.map((group) => ({ ...group, title: group.firstFailure }))}
+          tasks={tasks}
+        />
+      </div>
+      {/* Last, because a keyboard user would have to tab through every cell to get past it. */}
+      <ResultsTable tasks={tasks} learners={learners} />
+    </>
+  )
+}
+
+function Count({ count, label, tone }: { count: number; label: string; tone: string }) {
+  return count > 0 && <span className={`badge ${tone}`}>{pluralize(count, label, label)}</span>
+}
