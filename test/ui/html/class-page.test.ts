@@ -17,13 +17,15 @@ const failed = graded({ ...violatedReport, stars: 1 })
 const missing: ClassOutcome = { kind: 'missing', why: '' }
 const refused: ClassOutcome = { kind: 'refused', why: '' }
 
+const titles = ['Title 1', 'Title 2']
+
 /** Each learner has one outcome per task, from 1.1 up. */
 function writePage(results: Record<string, ClassOutcome[]>): string {
   const records = Object.entries(results).flatMap(([learner, outcomes]) =>
     outcomes.map((outcome, index) => ({
       learner,
       task: `1.${index + 1}`,
-      title: `Title ${index + 1}`,
+      title: titles[index] ?? 'Handle Network Partition Healing and Resynchronization',
       outcome,
     })),
   )
@@ -114,12 +116,15 @@ describe.skipIf(!hasBrowser)('the class page', () => {
     expect(problems).toEqual([])
   })
 
-  it('fits 200 learners and 19 tasks on a phone and on paper', async () => {
+  it('fits 200 learners and 19 tasks on a phone, a laptop and paper', async () => {
     const outcomes = Array.from({ length: 19 }, (_, task) => (task % 3 === 0 ? failed : starred))
     const learners = Array.from({ length: 200 }, (_, index) => [`${'long'.repeat(20)}${index}`, outcomes])
     const { page } = await open(writePage(Object.fromEntries(learners)))
     expect(await page.locator('#mistakes a').count()).toBe(7 * 200)
     expect(await measurePhoneOverflow(page)).toBe(0)
+    await page.setViewportSize({ width: 1280, height: 900 })
+    const overflow = "((box) => box.scrollWidth - box.clientWidth)(document.querySelector('.scroll'))"
+    expect(await page.evaluate(overflow)).toBe(0)
     // A4 within the default margins.
     const width = 718
     await page.emulateMedia({ media: 'print' })

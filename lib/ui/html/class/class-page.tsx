@@ -1,4 +1,5 @@
 import { renderToStaticMarkup } from 'react-dom/server'
+import { capitalize } from '../../../grading/checks/format.ts'
 import type { ClassOverview } from '../../../grading/class/overview.ts'
 import { countStandings } from '../../../grading/class/totals.ts'
 import { mistakesTitle, stuckTitle } from '../../text/class/class-text.ts'
@@ -40,7 +41,7 @@ function ClassPage({ tasks, learners, mistakes, stuck, skipped }: ClassOverview)
           id="stuck"
           heading={stuckTitle}
           note="Grouped by the first check that failed."
-          groups={stuck.map((group) => ({ ...group, title: group.firstFailure }))}
+          groups={stuck.map((group) => ({ ...group, title: `✗ ${capitalize(group.firstFailure)}` }))}
           tasks={tasks}
         />
       </div>

@@ -1,5 +1,4 @@
 import { Fragment } from 'react'
-import { capitalize } from '../../../grading/checks/format.ts'
 import type { ClassOverview } from '../../../grading/class/overview.ts'
 import { pluralize } from '../../text/text.ts'
 import { LearnerLink } from './learner-link.tsx'
@@ -45,7 +44,7 @@ function GroupList({ groups, tasks }: ListProps) {
             <strong>{learners.length}</strong> {learners.length === 1 ? 'learner' : 'learners'}
           </p>
           <div>
-            <h3>{capitalize(title)}</h3>
+            <h3>{title}</h3>
             <p className="muted small">
               {task} {tasks.find((other) => other.task === task)?.title}
             </p>

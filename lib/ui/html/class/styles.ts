@@ -20,13 +20,13 @@ nav { column-gap: 1.25rem; margin-bottom: 1.25rem; font-size: .875rem; }
 .findings summary { color: var(--muted); }
 .more-groups > summary { padding: .5rem 0; border-top: 1px solid var(--line); font-weight: 600; }
 
-#results .scroll { max-height: 92vh; scroll-padding: 14rem 0 0 8rem; }
+#results .scroll { max-height: 92vh; scroll-padding: 14rem 0 0 min(12rem, 34vw); }
 #results table { border-collapse: separate; border-spacing: 0; font-size: .875rem; }
 #results .rotated { width: 100%; }
 #results :is(th, td) { padding: .25rem .375rem; text-align: center; white-space: nowrap; }
 #results th { background: var(--surface); }
 #results tr > :first-child { position: sticky; left: 0; text-align: left; font-weight: normal; border-right: 1px solid var(--line); }
-#learners th a { display: block; width: max-content; max-width: min(14rem, 30vw); overflow: hidden; text-overflow: ellipsis; }
+#learners th a { display: block; width: max-content; max-width: min(11rem, 30vw); overflow: hidden; text-overflow: ellipsis; }
 #results thead th { position: sticky; top: 0; z-index: 1; padding: 0; vertical-align: bottom; white-space: normal; font-weight: normal; }
 #results thead th:first-child { z-index: 2; }
 #results button { width: 100%; padding: 0; border: 0; background: none; text-align: inherit; outline-offset: -2px; }
@@ -36,7 +36,11 @@ th:first-child .label { justify-content: start; }
 .label strong { color: var(--text); }
 .label > span { max-width: 10rem; }
 .rotated th + th .label { flex-direction: column; padding-inline: .125rem; }
-.rotated .label > span { max-height: 11.5rem; writing-mode: vertical-rl; rotate: 180deg; text-align: left; }
+/* The size is explicit because browsers misjudge the width of wrapped vertical text in a table. */
+.rotated .label > span {
+  align-content: center; width: 3.5em; height: 16em; font-size: .875em;
+  writing-mode: vertical-rl; rotate: 180deg; text-align: left;
+}
 button .label::after { content: '↕' / ''; }
 [aria-sort] .label { color: var(--accent); }
 [aria-sort=ascending] button .label::after { content: '↑' / ''; }
@@ -51,13 +55,20 @@ button .label::after { content: '↕' / ''; }
 .ungraded { color: var(--warn); background: var(--warn-soft); font-weight: bold; }
 .missing { color: var(--muted); }
 
+/* Pinned task names would fill most of a phone in landscape. */
+@media (max-height: 32rem) {
+  #results thead th { top: auto; }
+  #results .scroll { max-height: none; scroll-padding-top: 0; }
+}
 @media print {
   nav, .screen-only, button .label::after { display: none; }
   a { color: inherit; text-decoration: none; }
   .findings { display: block; }
   .card { padding: 0; border: 0; }
-  h2 { break-after: avoid; } tr { break-inside: avoid; }
-  #results table { font-size: 7pt; }
+  tr { break-inside: avoid; }
+  h2 { margin-top: 1rem; break-after: avoid; }
+  #results table, #results thead th { font-size: 7pt; }
+  .rotated .label > span { width: 2.4em; height: 20em; }
   #results tr > * { position: static !important; }
   #results :is(th, td) { padding-inline: .125rem; }
   #learners td a { min-width: 0; }
