@@ -1,5 +1,5 @@
-import type { EventOf } from '../../simulator/trace/event.ts'
-import { memoizePerRun } from './memoize-per-run.ts'
+import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import { memoizeFold } from './memoize-per-run.ts'
 import type { Run } from './run.ts'
 
 /** `observer`'s view of `member`, starting at `at`. The state is "dropped" once the member leaves the list. */
@@ -42,18 +42,18 @@ export function membershipEntryAt(
   return history.findLast((entry) => entry.observer === observer && entry.at <= at)
 }
 
-const getHistoriesByMember = memoizePerRun(({ trace }) => {
+const getHistoriesByMember = memoizeFold(({ trace }) => {
   const histories = new Map(trace.plan.nodes.map((node): [string, MembershipEntry[]] => [node, []]))
   const latest = new Map<string, unknown>()
-  for (const event of trace.events) {
-    if (event.kind !== 'learn' && event.kind !== 'forget') continue
+  function append(event: TraceEvent): void {
+    if (event.kind !== 'learn' && event.kind !== 'forget') return
     const entry = parseMembershipEntry(event)
     const pair = `${entry.observer} ${entry.member}`
     if (event.kind === 'learn') latest.set(pair, event.value)
     // An update appears as a `learn` and then a `forget`, so only forgetting the latest record is a removal.
     else if (latest.get(pair) === event.value) entry.state = 'dropped'
-    else continue
+    else return
     histories.get(entry.member)?.push(entry)
   }
-  return histories
+  return { append, read: () => histories }
 })

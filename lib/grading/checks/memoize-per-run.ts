@@ -1,3 +1,6 @@
+import { createTraceReader, type TraceFold } from '../../simulator/trace/incremental.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
 import type { Run } from './run.ts'
 
 /** Caches a result per run, because many checks and mistake detectors derive the same data. */
@@ -6,5 +9,14 @@ export function memoizePerRun<T>(compute: (run: Run) => T): (run: Run) => T {
   return (run) => {
     if (!cache.has(run)) cache.set(run, compute(run))
     return cache.get(run) as T
+  }
+}
+
+/** Like `memoizePerRun`, but keeps up with a run in progress, whose snapshots all share one index. */
+export function memoizeFold<T>(createFold: (run: Run) => TraceFold<T>): (run: Run) => T {
+  const readers = new WeakMap<TraceIndex, (trace: Trace) => T>()
+  return (run) => {
+    if (!readers.has(run.index)) readers.set(run.index, createTraceReader(createFold(run)))
+    return readers.get(run.index)?.(run.trace) as T
   }
 }

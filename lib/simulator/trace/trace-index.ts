@@ -1,5 +1,7 @@
 import { type Body, isClient, isHeader, type Json, type Value, valueKey } from '../protocol/message.ts'
 import type { EventOf, ReplicaRecord, TraceEvent } from './event.ts'
+import { createTraceReader, type TraceFold } from './incremental.ts'
+import type { Plan } from './plan.ts'
 import type { Trace } from './trace.ts'
 
 /** A message and its outcome. A duplicated message has two deliveries, and one still in flight has none. */
@@ -48,7 +50,12 @@ export type TraceIndex = {
   lastInvokedAt: number
 }
 
-export function indexTrace({ plan, events }: Trace): TraceIndex {
+export function indexTrace(trace: Trace): TraceIndex {
+  return createTraceReader(foldIndex(trace.plan))(trace)
+}
+
+/** Extends one index in place. */
+export function foldIndex(plan: Plan): TraceFold<TraceIndex> {
   const index: TraceIndex = {
     sent: [],
     operations: [],
@@ -58,8 +65,7 @@ export function indexTrace({ plan, events }: Trace): TraceIndex {
     lastInvokedAt: 0,
   }
   const pending: PendingRequests = { operations: new Map(), requests: new Map() }
-  for (const event of events) indexEvent(event, index, pending)
-  return index
+  return { append: (event) => indexEvent(event, index, pending), read: () => index }
 }
 
 /** Used to match replies to requests. Each delivery of a request allows one reply. */

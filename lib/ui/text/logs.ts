@@ -1,10 +1,14 @@
+import { memoizeFold } from '../../grading/checks/memoize-per-run.ts'
 import { runIdForPlan } from '../../grading/grade/run-id.ts'
 import type { EventOf } from '../../simulator/trace/event.ts'
+import { foldEventsOfKind } from '../../simulator/trace/incremental.ts'
 import { defaultCaps } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { RenderOptions } from './render-options.ts'
 import { renderTimeCell, timeWidth } from './space-time/row.ts'
 import { padEnd, sanitize, wrap } from './text.ts'
+
+export const listLogs = memoizeFold(() => foldEventsOfKind('log'))
 
 /** "program.ts:12", or an empty string for a language without source lines. */
 export function formatLogLocation({ location }: EventOf<'log'>): string {

@@ -1,39 +1,118 @@
+import { memoizeFold } from '../../grading/checks/memoize-per-run.ts'
 import { harnessClientId } from '../../simulator/protocol/message.ts'
+import { countPrefix } from '../../simulator/trace/incremental.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { healthAt, presenceAt, valuesAt } from '../text/propagation/propagation.ts'
-import { createViewer, type RunViewerState, selectValue } from './state.ts'
+import { createRunChart } from '../text/chart/chart.ts'
+import { buildLiveNetworkView, type NetworkView } from '../text/network/network.ts'
+import { listLaggingNodes } from '../text/propagation/agreement.ts'
+import { type PropagatedValue, valuesAt } from '../text/propagation/propagation.ts'
+import { foldDiagramEvents } from '../text/space-time/events.ts'
+import { findSameValue, type RunViewerState, selectValue } from './state.ts'
 
 export type ClusterStatus = {
-  /** `nodes` are the running nodes that lack something another one has. */
+  /** `nodes` are the nodes that are behind. Crashed nodes don't count. */
   agreement: { kind: 'agree' } | { kind: 'differ'; nodes: string[] } | { kind: 'unobserved' }
   messagesPerOperation: number | undefined
 }
 
 /** A viewer for a run that is still in progress. */
 export function createLiveViewer(trace: Trace, at: number): RunViewerState {
-  const viewer = createViewer(trace, undefined)
-  const newest = viewer.chart ? undefined : valuesAt(viewer.network.propagation, at).at(-1)
-  return { ...selectValue({ ...viewer, showsAllMessages: true }, newest), at }
+  const node = trace.plan.nodes[0] ?? ''
+  return showRun(
+    { isPlaying: false, speed: 1, node, showsAllMessages: true },
+    buildLiveNetworkView(trace),
+    at,
+  )
 }
 
+/**
+ * Moves to a newer trace or another time, and keeps the selection. It's fast if `trace` extends the viewer's trace.
+ * The two viewers then share mutable data, so use only the new one.
+ */
 export function updateLiveViewer(viewer: RunViewerState, trace: Trace, at: number): RunViewerState {
-  const { node, isPlaying, speed } = viewer
-  return { ...createLiveViewer(trace, at), node, isPlaying, speed }
+  const isSameTrace = trace === viewer.network.trace
+  const next = showRun(viewer, isSameTrace ? viewer.network : buildLiveNetworkView(trace, viewer.network), at)
+  return isSameTrace && at === viewer.at && next.flow.value === viewer.flow.value
+    ? { ...next, row: viewer.row }
+    : next
 }
 
-export function getClusterStatus({ network, at }: RunViewerState): ClusterStatus {
-  const { propagation, index, trace } = network
-  const running = propagation.nodes.filter((node) => healthAt(propagation, node, at) !== 'down')
-  const held = propagation.values.filter((value) => running.some((node) => presenceAt(value, node, at)))
-  const nodes = running.filter((node) => held.some((value) => !presenceAt(value, node, at)))
-  const operations = index.operations.filter((op) => op.client !== harnessClientId && op.invokedAt <= at)
-  const messages = index.serverMessages.filter(({ event }) => event.at <= at)
-  return {
-    agreement: !trace.plan.observe
-      ? { kind: 'unobserved' }
-      : nodes.length === 0
-        ? { kind: 'agree' }
-        : { kind: 'differ', nodes },
-    messagesPerOperation: operations.length === 0 ? undefined : messages.length / operations.length,
+type Selection = Pick<RunViewerState, 'isPlaying' | 'speed' | 'node' | 'showsAllMessages'> &
+  Partial<RunViewerState>
+
+const getDiagramEvents = memoizeFold(({ trace }) => foldDiagramEvents(trace.plan))
+
+function showRun(selection: Selection, network: NetworkView, at: number): RunViewerState {
+  const { isPlaying, speed, showsAllMessages } = selection
+  const { nodes } = network.propagation
+  const picked = selection.isFollowing === false ? selection : undefined
+  const subject = nodes.find((node) => node === picked?.chart?.subject)
+  const chart = createRunChart(network, undefined, subject ?? findLastFaultyNode(network, at))
+  // A branch can erase the value that the user picked.
+  const value = findSameValue(network, picked?.flow?.value)
+  return selectValue(
+    {
+      network,
+      events: getDiagramEvents(network),
+      explanation: undefined,
+      chart,
+      at,
+      isPlaying,
+      speed,
+      node: nodes.includes(selection.node) ? selection.node : (nodes[0] ?? ''),
+      step: undefined,
+      isFollowing: (subject ?? value) === undefined,
+      showsAllMessages,
+      previous: undefined,
+    },
+    chart ? undefined : (value ?? pickFollowedValue(network, at)),
+  )
+}
+
+/** The node that crashed or paused most recently, or else the first node. */
+function findLastFaultyNode({ propagation: { health, nodes } }: NetworkView, at: number): string | undefined {
+  const faults = [...health].flatMap(([node, changes]) =>
+    changes
+      .filter((change) => change.state !== 'up' && change.at <= at)
+      .map((change) => ({ node, at: change.at })),
+  )
+  return faults.sort((a, b) => a.at - b.at).at(-1)?.node ?? nodes[0]
+}
+
+/** Writes that follow each other this closely count as steady traffic. */
+const maxTrafficGapMs = 600
+const holdMs = 2000
+
+/** The newest value. In steady traffic, it holds each value for a while, so that the user can watch it spread. */
+function pickFollowedValue({ propagation }: NetworkView, at: number): PropagatedValue | undefined {
+  const values = valuesAt(propagation, at)
+  let followed: PropagatedValue | undefined
+  let previousAt = -Infinity
+  for (const value of values) {
+    if (value.written === undefined) continue
+    const { at: writtenAt } = value.written
+    if (writtenAt - previousAt > maxTrafficGapMs || writtenAt - (followed?.written?.at ?? 0) >= holdMs)
+      followed = value
+    previousAt = writtenAt
   }
+  return followed ?? values.at(-1)
+}
+
+/** The state of the cluster at the viewer's clock. */
+export function getClusterStatus({ network, at }: RunViewerState): ClusterStatus {
+  const { operations, serverMessages } = network.index
+  const requests = operations.filter(({ client, invokedAt }) => client !== harnessClientId && invokedAt <= at)
+  const messages = countPrefix(serverMessages, ({ event }) => event.at <= at)
+  return {
+    agreement: getAgreement(network, at),
+    messagesPerOperation: requests.length === 0 ? undefined : messages / requests.length,
+  }
+}
+
+function getAgreement(network: NetworkView, at: number): ClusterStatus['agreement'] {
+  const { trace, index } = network
+  const isUnreadable = index.replicaState.size === 0 && trace.events.some(({ kind }) => kind === 'unreadable')
+  if (trace.plan.observe === undefined || isUnreadable) return { kind: 'unobserved' }
+  const nodes = listLaggingNodes(network, at)
+  return nodes.length === 0 ? { kind: 'agree' } : { kind: 'differ', nodes }
 }

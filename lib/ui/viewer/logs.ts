@@ -1,4 +1,4 @@
-import { formatLogLocation } from '../text/logs.ts'
+import { formatLogLocation, listLogs } from '../text/logs.ts'
 import type { NetworkView } from '../text/network/network.ts'
 import type { RenderOptions } from '../text/render-options.ts'
 import { renderTimeCell, timeWidth } from '../text/space-time/row.ts'
@@ -24,8 +24,7 @@ const getPrefixWidth = (width: number) =>
 
 export function layoutLogRows({ trace, index }: NetworkView, width: number): LogRow[] {
   const textWidth = width - getPrefixWidth(width)
-  return trace.events.flatMap((event) => {
-    if (event.kind !== 'log') return []
+  return listLogs({ trace, index }).flatMap((event) => {
     const cause = trace.events[event.cause ?? -1]
     const trigger =
       cause?.kind === 'deliver'

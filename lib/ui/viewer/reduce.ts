@@ -3,6 +3,7 @@ import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../text/ti
 import {
   getSelectedRow,
   getStepIndex,
+  getTableValue,
   isMessageRow,
   type RunViewerState,
   rebuildDiagram,
@@ -17,7 +18,7 @@ export type RunViewerAction =
   | { kind: 'go-to-step'; step: number }
 
 export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): RunViewerState {
-  const { timeline, explanation, network, flow } = viewer
+  const { timeline, explanation, network } = viewer
   switch (action.kind) {
     case 'play':
       return togglePlayback(viewer)
@@ -34,9 +35,7 @@ export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): R
       return step ? seek(viewer, step.at, action.step, step.node) : viewer
     }
     case 'value':
-      return viewer.chart
-        ? cycleChartSubject(viewer, action.by)
-        : selectValue(viewer, cycle(network.propagation.values, flow.value, action.by))
+      return viewer.chart ? cycleChartSubject(viewer, action.by) : cycleValue(viewer, action.by)
     case 'node':
       return {
         ...viewer,
@@ -91,6 +90,15 @@ function stepClock(viewer: RunViewerState, by: 1 | -1): RunViewerState {
   return seek(viewer, next, step === -1 ? undefined : step)
 }
 
+/** In a live run, moving past the newest value goes back to following the clock. */
+function cycleValue(viewer: RunViewerState, by: 1 | -1): RunViewerState {
+  const { propagation, isLive } = viewer.network
+  const current = getTableValue(viewer)
+  if (!isLive) return selectValue(viewer, cycle(propagation.values, current, by))
+  if (by === 1 && current === propagation.values.at(-1)) return { ...viewer, isFollowing: true }
+  return selectValue({ ...viewer, isFollowing: false }, cycle(propagation.values, current, by))
+}
+
 function cycleChartSubject(viewer: RunViewerState, by: 1 | -1): RunViewerState {
   const subject = cycle(viewer.network.propagation.nodes, viewer.chart?.subject, by)
   const setSubject = (state: RunViewerState) => ({
@@ -101,6 +109,7 @@ function cycleChartSubject(viewer: RunViewerState, by: 1 | -1): RunViewerState {
     { ...setSubject(viewer), previous: viewer.previous && setSubject(viewer.previous) },
     undefined,
   )
+  if (next.network.isLive) return { ...next, isFollowing: false }
   return seek(next, next.timeline.at(-1)?.at ?? 0)
 }
 

@@ -1,4 +1,5 @@
 import stringWidth from 'string-width'
+import { describeActiveFaults } from '../text/network/faults.ts'
 import { renderNetwork } from '../text/network/render.ts'
 import { renderNodeDetails } from '../text/node/render.ts'
 import { formatValueLabel, listHolders } from '../text/propagation/propagation.ts'
@@ -55,7 +56,9 @@ export function formatHeadline(
     chart?.summary(at, node),
     value && `${listHolders(value, at).length} of ${nodes.length} know ${formatValueLabel(value)}`,
     inFlight > 0 && `${inFlight} in flight`,
-    ...partitions.map(({ name }) => `partition: ${name}`),
+    ...(network.isLive
+      ? describeActiveFaults(network, at)
+      : partitions.map(({ name }) => `partition: ${name}`)),
   ]
   return parts.filter(Boolean).join(separator)
 }

@@ -13,10 +13,10 @@ import {
   type ValueFlow,
 } from '../text/network/network.ts'
 import type { TableCursor } from '../text/propagation/model.ts'
-import { type PropagatedValue, presenceAt } from '../text/propagation/propagation.ts'
+import { type PropagatedValue, presenceAt, valuesAt } from '../text/propagation/propagation.ts'
 import { buildDiagramEvents, type DiagramEvent } from '../text/space-time/events.ts'
 import { buildDiagram, type DiagramRow, type SpaceTimeDiagram } from '../text/space-time/playback.ts'
-import { findKeyframes } from '../text/timeline/keyframes.ts'
+import { buildLiveTimeline, findKeyframes } from '../text/timeline/keyframes.ts'
 import {
   buildTimeline,
   findAdjacentKeyframe,
@@ -55,6 +55,8 @@ export type RunViewerState = {
     | undefined
   /** The selected variable in the Code tab. */
   variable?: string | undefined
+  /** In a live run, the selected value and the chart's subject follow the clock until the user picks one. */
+  isFollowing?: boolean
   /** If false, the diagram is filtered to the selected value. */
   showsAllMessages: boolean
   /** The same run before the learner's last edit. */
@@ -127,13 +129,28 @@ export function getPreviousViewer({
   )
 }
 
+const liveHighlightMs = 400
+
 /** Changes after this time are highlighted as new: those of the last keyframe, or of the last tenth of playback. */
-export function getHighlightStart({ timeline, at, isPlaying }: RunViewerState): number {
+export function getHighlightStart({ network, timeline, at, isPlaying }: RunViewerState): number {
+  if (network.isLive) return at - liveHighlightMs
   if (!isPlaying && at === timeline.at(-1)?.at) return at
   const start = isPlaying
     ? positionToTime(timeline, timeToPosition(timeline, at) - 1 / 10)
     : findAdjacentKeyframe(timeline, at, -1)
   return start < at ? start : -1
+}
+
+/** The column that the table keeps in view. In steady traffic, that's newer than the value the network follows. */
+export function getTableValue({
+  network,
+  flow,
+  at,
+  isFollowing,
+}: RunViewerState): PropagatedValue | undefined {
+  return isFollowing && flow.value
+    ? (valuesAt(network.propagation, at).findLast(({ written }) => written) ?? flow.value)
+    : flow.value
 }
 
 /** The failure as the propagation table shows it, or undefined until the clock reaches it. */
@@ -171,6 +188,7 @@ export function selectValue(
 ): RunViewerState {
   const { network, chart, explanation } = viewer
   const flow = buildValueFlow(network, value)
+  if (network.isLive) return rebuildDiagram({ ...viewer, flow, timeline: buildLiveTimeline(network, flow) })
   // A run that crashed early may not contain the value.
   const previous =
     viewer.previous &&
@@ -229,7 +247,7 @@ function sampleChangeTimes({ propagation: { changeTimes } }: NetworkView): numbe
   return changeTimes.filter((_, index) => index % stride === 0 || index === changeTimes.length - 1)
 }
 
-function findSameValue(
+export function findSameValue(
   { propagation }: NetworkView,
   value: PropagatedValue | undefined,
 ): PropagatedValue | undefined {

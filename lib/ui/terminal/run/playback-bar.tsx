@@ -32,7 +32,9 @@ export function PlaybackBar({ viewer }: { viewer: RunViewerState }) {
           <Text>{formatExactTime(timeline[0]?.at ?? 0)}</Text>
           <Plot draw={(canvas) => [renderTimeAxis(timeToPosition(timeline, at), markers, canvas)]} />
           <Text>{formatExactTime(timeline.at(-1)?.at ?? 0)}</Text>
-          {timeline.length > 2 && columns >= 80 && <Text>{paint('quiet', '(not to scale)')}</Text>}
+          {timeline.length > 2 && !network.isLive && columns >= 80 && (
+            <Text>{paint('quiet', '(not to scale)')}</Text>
+          )}
         </Box>
       )}
       <Box height={1} flexShrink={0} paddingX={1} columnGap={2} flexWrap="wrap" overflowY="hidden">

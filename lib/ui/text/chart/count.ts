@@ -1,18 +1,19 @@
 import type { ChartConfig } from '../../../simulator/trace/plan.ts'
 import type { NetworkView } from '../network/network.ts'
 import { renderAreaChart } from './area.ts'
-import type { RunChart } from './run-chart.ts'
+import { getChartEnd, type RunChart } from './run-chart.ts'
 
 /** Plots the cumulative number of replies of one type against a limit. */
 export function createCountChart(
-  { index, partitions, trace }: NetworkView,
+  network: NetworkView,
   { reply: replyType, limit, caption }: ChartConfig & { kind: 'count' },
 ): RunChart {
+  const { index, partitions } = network
   const replyTimes = index.operations.flatMap(({ reply }) =>
     reply?.body.type === replyType ? [reply.at] : [],
   )
   const valueAt = (at: number) => replyTimes.filter((time) => time <= at).length
-  const until = trace.end.at
+  const until = getChartEnd(network)
   return {
     keyframes: [
       0,
@@ -24,7 +25,9 @@ export function createCountChart(
     render(at, _node, canvas) {
       const { partition: partitionGlyph } = canvas.symbols.network
       const markerAt = (time: number) =>
-        partitions.some(({ from, to }) => from <= time && time < to) ? partitionGlyph : undefined
+        time <= network.propagation.end && partitions.some(({ from, to }) => from <= time && time < to)
+          ? partitionGlyph
+          : undefined
       const legend = partitions.length === 0 ? caption : `${caption}; ${partitionGlyph} partitioned`
       return renderAreaChart(
         {

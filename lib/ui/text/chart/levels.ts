@@ -5,7 +5,7 @@ import type { NetworkView } from '../network/network.ts'
 import { healthAt } from '../propagation/propagation.ts'
 import { padEnd } from '../text.ts'
 import { renderAreaChart } from './area.ts'
-import type { RunChart } from './run-chart.ts'
+import { getChartEnd, type RunChart } from './run-chart.ts'
 
 const minSideBySideWidth = 56
 
@@ -14,10 +14,11 @@ const minSideBySideWidth = 56
  * if no node reported one.
  */
 export function createLevelsChart(
-  { index, propagation }: NetworkView,
+  network: NetworkView,
   subject: string,
   { field, lines: thresholds }: ChartConfig & { kind: 'levels' },
 ): RunChart | undefined {
+  const { index, propagation } = network
   const points = index.operations.flatMap(({ node, reply }) => {
     const value = (reply?.body[field] as { [node: string]: Json } | null | undefined)?.[subject]
     return reply !== undefined && typeof value === 'number' ? [{ node, at: reply.at, value }] : []
@@ -43,11 +44,11 @@ export function createLevelsChart(
       const observers = pickObservers(node).slice(0, canvas.width < minSideBySideWidth ? 1 : 2)
       const width = Math.floor((canvas.width + 2) / observers.length) - 2
       const { down } = canvas.symbols.network
-      const markerAt = (time: number) => (isDown(subject, time) ? down : undefined)
+      const markerAt = (time: number) => (time <= propagation.end && isDown(subject, time) ? down : undefined)
       const legend = propagation.health.has(subject) ? `; ${down} ${subject} is down` : ''
       const scale = {
         at,
-        until: propagation.end,
+        until: getChartEnd(network),
         maxValue: 1.25 * Math.max(...thresholds),
         thresholds,
         markerAt,

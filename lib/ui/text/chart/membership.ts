@@ -8,7 +8,7 @@ import type { Tone } from '../paint.ts'
 import { healthAt } from '../propagation/propagation.ts'
 import type { Canvas, RenderOptions } from '../render-options.ts'
 import { formatDuration, justify, truncate } from '../text.ts'
-import type { RunChart } from './run-chart.ts'
+import { getChartEnd, type RunChart } from './run-chart.ts'
 
 const states = ['alive', 'suspect', 'dropped']
 /** Shown before the first change and after the last. */
@@ -29,8 +29,8 @@ export function createMembershipChart(
     ({ at }) => at,
   )
   const times = changes.length === 0 ? [0, end] : [...changes, ...(failedAt === undefined ? [] : [failedAt])]
-  const from = Math.max(0, Math.min(...times) - marginMs)
-  const to = Math.min(end, Math.max(...times) + marginMs)
+  const from = network.isLive ? 0 : Math.max(0, Math.min(...times) - marginMs)
+  const to = network.isLive ? getChartEnd(network) : Math.min(end, Math.max(...times) + marginMs)
   const others = nodes.filter((node) => node !== subject)
 
   function renderRow(node: string, now: number, columns: number, style: RenderOptions): string {

@@ -1,3 +1,4 @@
+import type { NetworkView } from '../network/network.ts'
 import type { Canvas } from '../render-options.ts'
 
 /** A chart of a run up to the simulated time `at`, in ms. `node` is the selected node. */
@@ -11,4 +12,11 @@ export type RunChart = {
   render(at: number, node: string, canvas: Canvas): string[]
   /** Replaces the list of values in the node details pane. */
   describeState?(at: number, node: string): string
+}
+
+const liveAxisStepMs = 10_000
+
+/** A live chart's time axis grows in steps, so that the plot doesn't rescale on every frame. */
+export function getChartEnd({ propagation: { end }, isLive }: NetworkView): number {
+  return isLive ? Math.max(1, Math.ceil(end / liveAxisStepMs)) * liveAxisStepMs : end
 }

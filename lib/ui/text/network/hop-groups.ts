@@ -56,7 +56,7 @@ export function renderHopGroups(
  * adjacent distances to fit in `rows`.
  */
 function groupByHops(
-  { shape, propagation, trace }: NetworkView,
+  { shape, propagation, trace, isLive }: NetworkView,
   { value, ignoresTopology }: ValueFlow,
   rows: number,
 ): { name: string; nodes: string[] }[] {
@@ -76,7 +76,9 @@ function groupByHops(
     const name = first === last ? pluralize(first, 'hop') : `${first}-${last} hops`
     groups.push({ name, nodes: nearestFirst.filter((node) => isBetween(hopsTo(node), first, last)) })
   }
-  return [...groups, { name: 'never', nodes: unreached }].filter((group) => group.nodes.length > 0)
+  return [...groups, { name: isLive ? 'not yet' : 'never', nodes: unreached }].filter(
+    (group) => group.nodes.length > 0,
+  )
 }
 
 function isBetween(hops: number | undefined, first: number, last: number): boolean {

@@ -1,9 +1,13 @@
+import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import { areNeighbors } from '../../../grading/checks/network/edges.ts'
 import { findPartitions, type PartitionInterval } from '../../../grading/checks/network/partitions.ts'
+import type { TraceEvent } from '../../../simulator/trace/event.ts'
+import { createTraceReader, foldEventsOfKind } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { indexTrace, type TraceIndex } from '../../../simulator/trace/trace-index.ts'
-import { buildPropagation } from '../propagation/build.ts'
+import { foldIndex, indexTrace, type TraceIndex } from '../../../simulator/trace/trace-index.ts'
+import { foldPropagation } from '../propagation/build.ts'
 import {
+  getFirstAppearance,
   hasDroppedValue,
   healthAt,
   type PropagatedValue,
@@ -11,7 +15,7 @@ import {
   presenceAt,
 } from '../propagation/propagation.ts'
 import { detectShape, type TopologyShape } from './shape.ts'
-import { findMessagesCarrying, listTransmissions, type ValueTransmission } from './transmissions.ts'
+import { type FlowMessages, foldFlowMessages } from './transmissions.ts'
 
 /** Data derived once from a trace and shared by all views of the run. */
 export type NetworkView = {
@@ -20,16 +24,13 @@ export type NetworkView = {
   propagation: Propagation
   shape: TopologyShape
   partitions: PartitionInterval[]
+  /** The run is still in progress, so anything that hasn't happened yet may still happen. */
+  isLive: boolean
 }
 
 /** The messages that carry one value, or all messages if `value` is undefined. */
-export type ValueFlow = {
+export type ValueFlow = FlowMessages & {
   value: PropagatedValue | undefined
-  /** Message numbers, including client traffic. Undefined means all messages. */
-  messages: Set<number> | undefined
-  transmissions: ValueTransmission[]
-  /** Directed links that were used, keyed like "n1 n2". */
-  links: Set<string>
   /** So many links lie outside the topology that drawing them would obscure its shape. */
   ignoresTopology: boolean
   /** When a client first removed the value from a set. Infinity if none did. */
@@ -59,33 +60,67 @@ export type NodeMarker =
   | 'paused'
 
 export function buildNetworkView(trace: Trace): NetworkView {
-  const index = indexTrace(trace)
-  const { nodes, topology } = trace.plan
+  return createView(trace, indexTrace(trace), false)
+}
+
+const liveRuns = new WeakMap<TraceIndex, { readIndex(trace: Trace): TraceIndex; lastEvent: TraceEvent }>()
+
+/**
+ * The view of a run in progress. If `trace` extends the trace of `previous`, with the same event objects, this reads
+ * only the new events, and updates the data that both views share in place.
+ */
+export function buildLiveNetworkView(trace: Trace, previous?: NetworkView): NetworkView {
+  const live = previous && liveRuns.get(previous.index)
+  const isExtension = live !== undefined && trace.events[live.lastEvent.id] === live.lastEvent
+  const readIndex = isExtension ? live.readIndex : createTraceReader(foldIndex(trace.plan))
+  const index = readIndex(trace)
+  const lastEvent = trace.events.at(-1)
+  if (lastEvent) liveRuns.set(index, { readIndex, lastEvent })
+  return createView(trace, index, true)
+}
+
+function createView(trace: Trace, index: TraceIndex, isLive: boolean): NetworkView {
+  const { nodes, topology, until } = trace.plan
+  const run = { trace, index }
+  // An idle cluster runs out of events, but its clock keeps going.
+  const end = isLive && trace.end.kind === 'finished' ? until : trace.end.at
   return {
     trace,
     index,
-    propagation: buildPropagation(trace),
+    propagation: { ...getPropagation(run), end },
     shape: detectShape(nodes, topology),
-    partitions: findPartitions({ trace, index }),
+    partitions: findPartitions({ trace: { ...trace, events: listPartitionEvents(run) }, index }),
+    isLive,
   }
 }
 
+const getPropagation = memoizeFold(foldPropagation)
+const listPartitionEvents = memoizeFold(() => foldEventsOfKind('cut', 'heal'))
+
+/** Only the selected value's flow is kept, because a long run has hundreds of large ones. */
+const lastFlows = new WeakMap<
+  TraceIndex,
+  { value: PropagatedValue | undefined; read(trace: Trace): FlowMessages }
+>()
+
 export function buildValueFlow(
-  { trace, index, shape }: NetworkView,
+  { trace, index, shape, isLive }: NetworkView,
   value: PropagatedValue | undefined,
 ): ValueFlow {
-  const messages = value && findMessagesCarrying(index, value)
-  // Include messages that evicted the value without containing it, such as a newer write to the same key.
-  for (const event of messages === undefined ? [] : trace.events) {
-    const cause = event.kind === 'forget' && event.value === value?.value && trace.events[event.cause ?? -1]
-    if (cause && cause.kind === 'deliver') messages?.add(cause.message)
+  let last = lastFlows.get(index)
+  if (last === undefined || last.value !== value) {
+    // A live view keeps moving on to new values, and can't afford to search all earlier messages for each.
+    const from = isLive && value ? getFirstAppearance(value) : 0
+    last = { value, read: createTraceReader(foldFlowMessages(value, from)) }
+    lastFlows.set(index, last)
   }
-  const transmissions = listTransmissions(index, messages)
-  const links = new Set(transmissions.map(({ from, to }) => `${from} ${to}`))
-  const extraEdges = new Set(transmissions.map(({ from, to }) => [from, to].sort().join()))
+  const flow = last.read(trace)
+  const extraEdges = new Set(
+    [...flow.links.values()].map(([first]) => [first?.from, first?.to].sort().join()),
+  )
   for (const edge of shape.edges) extraEdges.delete(edge.toSorted().join())
   const ignoresTopology = extraEdges.size > maxExtraEdges
-  return { value, messages, transmissions, links, ignoresTopology, removedAt: findRemovalTime(index, value) }
+  return { ...flow, value, ignoresTopology, removedAt: findRemovalTime(index, value) }
 }
 
 /** A client removes an element with an accepted `remove`, or by merging a tombstone for it. */
@@ -99,7 +134,7 @@ function findRemovalTime({ operations }: TraceIndex, tracked: PropagatedValue | 
 }
 
 export function getNodeMarker(
-  { propagation }: NetworkView,
+  { propagation, isLive }: NetworkView,
   { value, removedAt }: ValueFlow,
   node: string,
   { at, since }: Pick<NetworkCursor, 'at' | 'since'>,
@@ -120,7 +155,7 @@ export function getNodeMarker(
   if (intervals.some(({ from }) => from > at)) return 'pending'
   // A node that gets the tombstone first is right never to list the element.
   if (removedAt <= at) return 'removed'
-  return (value.written?.at ?? 0) <= at ? 'never' : 'pending'
+  return !isLive && (value.written?.at ?? 0) <= at ? 'never' : 'pending'
 }
 
 export function isOutsideTopology(
@@ -137,4 +172,4 @@ export function isUnsent({ links, value }: ValueFlow, from: string, to: string, 
 }
 
 /** The number of edges in a full mesh of six nodes. */
-const maxExtraEdges = 15
+export const maxExtraEdges = 15

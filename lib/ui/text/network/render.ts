@@ -1,9 +1,11 @@
 import { findPartitionOnLink } from '../../../grading/checks/network/partitions.ts'
+import { countPrefix } from '../../../simulator/trace/incremental.ts'
 import type { Tone } from '../paint.ts'
 import { healthAt } from '../propagation/propagation.ts'
 import type { Canvas } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'
 import { renderAnnotations } from './annotations.ts'
+import { listCutLinks } from './faults.ts'
 import { renderHopGroups } from './hop-groups.ts'
 import { layoutNodes, type NodePosition } from './layout.ts'
 import { type EdgeMarker, markerStyles, renderNetworkLegend } from './legend.ts'
@@ -11,13 +13,14 @@ import {
   getNodeMarker,
   isOutsideTopology,
   isUnsent,
+  maxExtraEdges,
   type NetworkCursor,
   type NetworkView,
   type NodeMarker,
   type ValueFlow,
 } from './network.ts'
 import { Plotter, type Point, type Stroke } from './plotter.ts'
-import type { ValueTransmission } from './transmissions.ts'
+import { getProgress, type ValueTransmission } from './transmissions.ts'
 
 /**
  * Draws the topology at the cursor's time, with each node's state and the messages in flight. Falls back to
@@ -31,13 +34,16 @@ export function renderNetwork(
 ): string[] {
   const { shape } = network
   const bounds = { width: canvas.width, height: canvas.height - 1 }
+  // A live graph thins out its messages instead, because switching layouts would make it flicker.
+  const isCluttered = flow.ignoresTopology && !network.isLive
   const positions =
-    shape.order.length <= maxGraphNodes && !flow.ignoresTopology ? layoutNodes(shape, bounds) : undefined
+    shape.order.length <= maxGraphNodes && !isCluttered ? layoutNodes(shape, bounds) : undefined
   if (positions === undefined) return renderHopGroups(network, flow, cursor, canvas)
   const { symbols, paint } = canvas
   const graphHeight = Math.max(...[...positions.values()].map(({ y }) => y)) + 1
   // Reserve a line for detours below the last row, so the layout doesn't shift when one appears.
-  const hasStrays = flow.transmissions.some((transmission) => isOutsideTopology(network, transmission))
+  const hasStrays =
+    network.isLive || [...flow.links.values()].some(([first]) => first && isOutsideTopology(network, first))
   const height = Math.min(bounds.height, graphHeight + (hasStrays ? 1 : 0))
   const plotter = new Plotter(bounds.width, height, symbols)
   const usedMarkers = new Set<NodeMarker | EdgeMarker>(
@@ -75,7 +81,7 @@ function drawEdges(
   network: NetworkView,
   flow: ValueFlow,
   { at, focus }: NetworkCursor,
-  { network: glyphs }: Symbols,
+  { network: glyphs, arrows }: Symbols,
 ): Set<EdgeMarker> {
   const usedMarkers = new Set<EdgeMarker>()
   const occupied = findOccupiedCells(positions)
@@ -96,8 +102,7 @@ function drawEdges(
   }
   const links = network.shape.edges.map(([from, to]) => ({ from, to }))
   for (const link of links) drawEdge(link, 'idle', 'quiet')
-  const started = flow.transmissions.filter(({ sentAt }) => sentAt <= at)
-  const latest = [...new Map(started.map((sent) => [`${sent.from} ${sent.to}`, sent])).values()]
+  const latest = listDrawnTransmissions(flow, at)
   const columnOf = (node: string) => positions.get(node)?.x ?? 0
   // Draw short links over long ones, and the focused link on top.
   const zIndex = ({ from, to }: Link) =>
@@ -117,22 +122,40 @@ function drawEdges(
     { from, to },
     { from: to, to: from },
   ])
-  const unsent = directedLinks.filter(({ from, to }) => isUnsent(flow, from, to, at))
+  const unsent = directedLinks.filter(({ from, to }) => !network.isLive && isUnsent(flow, from, to, at))
   if (focus?.unsent === true) unsent.push(focus)
   // The link stays idle: a red or dashed line means that a message was sent and dropped.
   for (const link of unsent) drawMarker(drawEdge(link, 'idle', 'quiet'), 0.5, 'unsent', glyphs.unsent)
   const findPartition = (from: string, to: string) => findPartitionOnLink(network.partitions, from, to, at)
-  for (const link of links.filter(({ from, to }) => findPartition(from, to) ?? findPartition(to, from)))
-    drawMarker(drawEdge(link, 'idle', 'warn'), 0.5, 'partition', glyphs.partition)
+  const cuts = listCutLinks(network, at)
+  // A full mesh has no edges to mark, so a live graph adds the cut links if there are few.
+  const drawsAllCuts = network.isLive && links.length === 0 && cuts.length <= maxExtraEdges
+  const cutLinks = drawsAllCuts
+    ? cuts
+    : links.filter(({ from, to }) => findPartition(from, to) ?? findPartition(to, from))
+  const drawCut = ({ from, to }: Link) => {
+    const points = drawEdge({ from, to }, 'idle', 'warn')
+    drawMarker(points, 0.5, 'partition', glyphs.partition)
+    if (!network.isLive || (findPartition(from, to) && findPartition(to, from))) return
+    const blocked = findPartition(from, to) ? { from, to } : { from: to, to: from }
+    const arrow = pickArrowhead(blocked, positions, arrows)
+    const middle = Math.floor(points.length / 2)
+    if (arrow.length === 1) drawMarker(points.slice(Math.max(0, middle - 1)), 0, 'partition', arrow)
+  }
+  cutLinks.forEach(drawCut)
   for (const transmission of latest) {
     if (transmission.endsAt > at) {
       const points = drawTransmission(transmission, 'used', 'warn')
-      const fraction = (at - transmission.sentAt) / (transmission.endsAt - transmission.sentAt)
       const arrowhead = pickArrowhead(transmission, positions, glyphs.arrowheads)
-      drawMarker(points, Number.isFinite(fraction) ? fraction : 0, 'inFlight', arrowhead)
+      drawMarker(points, getProgress(network.trace.plan, transmission, at), 'inFlight', arrowhead)
     } else if (transmission.outcome !== 'arrives') {
       const isPartitioned =
         transmission.outcome === 'cut' && findPartition(transmission.from, transmission.to)
+      // The cut link is already drawn, with its direction.
+      const isOnCutLink = cutLinks.some(({ from, to }) =>
+        [from, to].every((end) => end === transmission.from || end === transmission.to),
+      )
+      if (network.isLive && isPartitioned && isOnCutLink) continue
       const kind = isPartitioned ? 'partition' : 'lost'
       // Once the fault is over, the link works again, so only the marker recalls the drop.
       const hasRecovered =
@@ -145,6 +168,18 @@ function drawEdges(
     }
   }
   return usedMarkers
+}
+
+/** The latest message on each link. If that's too many, only the newest of those in flight. */
+function listDrawnTransmissions({ links, ignoresTopology }: ValueFlow, at: number): ValueTransmission[] {
+  const latest = [...links.values()].flatMap(
+    (sent) => sent[countPrefix(sent, ({ sentAt }) => sentAt <= at) - 1] ?? [],
+  )
+  if (!ignoresTopology) return latest
+  return latest
+    .filter(({ endsAt }) => endsAt > at)
+    .sort((a, b) => a.sentAt - b.sentAt)
+    .slice(-maxExtraEdges)
 }
 
 /** Whether `other` lies on the segment between `from` and `to`. */

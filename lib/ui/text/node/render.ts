@@ -1,7 +1,7 @@
 import { formatJson } from '../../../grading/checks/format.ts'
 import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
-import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { listLogs } from '../logs.ts'
 import type { NetworkView, ValueFlow } from '../network/network.ts'
 import { describeDelivery } from '../propagation/describe.ts'
 import {
@@ -40,9 +40,11 @@ export function renderNodeDetails(
     text === '' ? [] : wrapIndented(`  ${paint('strong', padEnd(name, 6))} `, text, width)
   const state = healthAt(propagation, node, at)
   const describeMissing = (value: PropagatedValue) =>
-    value.presence.has(node) ? formatValueLabel(value) : `${formatValueLabel(value)} (never learns it)`
+    network.isLive || value.presence.has(node)
+      ? formatValueLabel(value)
+      : `${formatValueLabel(value)} (never learns it)`
   const title = `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` ${healthLabels[state]}`)}`
-  const logs = renderField('logs', lastLog(trace.events, node, at))
+  const logs = renderField('logs', lastLog(network, node, at))
   if (stateSummary !== undefined) return [title, ...renderField('holds', sanitize(stateSummary)), ...logs]
   const reason =
     selected && missing.includes(selected)
@@ -100,10 +102,8 @@ function describeDropped(value: PropagatedValue, node: string, at: number): stri
   return `${formatValueLabel(value)}, until ${formatExactTime(last?.to ?? at)}`
 }
 
-function lastLog(events: NetworkView['trace']['events'], node: string, at: number): string {
-  const logged = events.findLast(
-    (event): event is EventOf<'log'> => event.kind === 'log' && event.node === node && event.at <= at,
-  )
+function lastLog(network: NetworkView, node: string, at: number): string {
+  const logged = listLogs(network).findLast((event) => event.node === node && event.at <= at)
   return logged === undefined ? '' : sanitize(logged.text).replaceAll('\n', ' ')
 }
 

@@ -1,12 +1,20 @@
 import { type Body, isClient, isRecord, type Json, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
+import { createTraceReader, type TraceFold } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { formatStoreEntry } from '../../../simulator/trace/writes.ts'
 import type { NodeHealth, PresenceInterval, PropagatedValue, Propagation } from './propagation.ts'
 
-export function buildPropagation({ plan, events, end }: Trace): Propagation {
+export function buildPropagation(trace: Trace): Propagation {
+  return createTraceReader(foldPropagation())(trace)
+}
+
+export function foldPropagation(): TraceFold<Propagation> {
   const tracked = new Map<string, PropagatedValue>()
-  const changeTimes = new Set<number>()
+  const changeTimes: number[] = []
+  const recordChange = (at: number) => {
+    if (at !== changeTimes.at(-1)) changeTimes.push(at)
+  }
   const health: Propagation['health'] = new Map()
   const track = ({ value, record }: ValueRef): PropagatedValue => {
     const entry = tracked.get(valueKey(value)) ?? { value, record, presence: new Map() }
@@ -15,25 +23,25 @@ export function buildPropagation({ plan, events, end }: Trace): Propagation {
   }
   const recordHealth = (node: string, at: number, state: NodeHealth) => {
     health.set(node, [...(health.get(node) ?? []), { at, state }])
-    changeTimes.add(at)
+    recordChange(at)
   }
 
-  for (const event of events) {
+  function append(event: TraceEvent, { plan, events }: Trace): void {
     const { at } = event
     switch (event.kind) {
       case 'send':
         for (const value of findWrittenValues(event, plan)) {
           track(value).written ??= { at, node: event.dest, client: event.src }
-          changeTimes.add(at)
+          recordChange(at)
         }
         break
       case 'learn':
         openInterval(track(event), event, events)
-        changeTimes.add(at)
+        recordChange(at)
         break
       case 'forget':
         closeInterval(track(event), event)
-        changeTimes.add(at)
+        recordChange(at)
         break
       case 'crash':
         for (const value of tracked.values()) closeInterval(value, event)
@@ -46,22 +54,24 @@ export function buildPropagation({ plan, events, end }: Trace): Propagation {
         recordHealth(event.node, at, 'paused')
         break
       case 'resume':
-        recordHealth(event.node, at, 'up')
+        // A node that crashed while paused stays down.
+        if (health.get(event.node)?.at(-1)?.state !== 'down') recordHealth(event.node, at, 'up')
         break
       case 'cut':
       case 'heal':
-        changeTimes.add(at)
+        recordChange(at)
         break
       default:
     }
   }
-  return {
+  const read = ({ plan, end }: Trace) => ({
     nodes: plan.nodes,
     values: [...tracked.values()].sort((a, b) => Number(!a.written) - Number(!b.written)),
-    changeTimes: [...changeTimes].sort((a, b) => a - b),
+    changeTimes,
     health,
     end: end.at,
-  }
+  })
+  return { append, read }
 }
 
 /** The values that a client request writes: entries under observed keys, or the contract's `value` fields. */

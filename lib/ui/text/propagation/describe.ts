@@ -47,7 +47,9 @@ export function describeDelivery(
     return `${removal.state}${removal.isCrash ? ' in a crash' : ''} at ${formatExactTime(removal.at)}.`
   if (at < (value.written?.at ?? getOriginTime(value))) return 'not written yet.'
 
-  const attempts = listInbound(network, node, at).filter((message) => carriesValue(network, message, value))
+  const attempts = listInbound(network, node, at, value.written?.at).filter((message) =>
+    carriesValue(network, message, value),
+  )
   const last = attempts.at(-1)
   if (last === undefined) {
     return value.written?.node === node

@@ -64,7 +64,7 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
       return first.hops === 0
         ? createEvent(first.from, 'accent', 'written', `to ${node} by ${first.source ?? node}`)
         : createEvent(first.from, 'good', 'delivered', `from ${first.source} to ${node}`)
-    const dropped = listInbound(network, node, at).findLast(
+    const dropped = listInbound(network, node, at, value.written?.at).findLast(
       (message) => message.drops.length > 0 && carriesValue(network, message, value),
     )
     return (

@@ -1,3 +1,4 @@
+import { formatClockSkew } from '../network/faults.ts'
 import type { NetworkView } from '../network/network.ts'
 import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
@@ -61,7 +62,10 @@ function formatNodeLabel(node: string, { network, cursor, layout, paint, symbols
   const health = healthAt(network.propagation, node, cursor.at)
   const name =
     node === cursor.node ? paint('title', layout.density === 'glyph' ? symbols.pointer + node : node) : node
-  return health === 'up' ? name : `${name} ${paint('bad', symbols.network[health])}`
+  const skew = formatClockSkew(network, node, cursor.at)
+  return [name, health !== 'up' && paint('bad', symbols.network[health]), skew && paint('warn', skew)]
+    .filter(Boolean)
+    .join(' ')
 }
 
 function formatCells(

@@ -70,6 +70,11 @@ export function valuesAt({ values }: Propagation, at: number): PropagatedValue[]
   return values.filter(({ written, presence }) => (written?.at ?? firstSeen(presence)) <= at)
 }
 
+/** When a client wrote the value or a node stored it, whichever came first. */
+export function getFirstAppearance({ written, presence }: PropagatedValue): number {
+  return Math.min(written?.at ?? Infinity, firstSeen(presence))
+}
+
 function firstSeen(presence: Map<string, PresenceInterval[]>): number {
   return Math.min(...[...presence.values()].map(([first]) => first?.from ?? Number.POSITIVE_INFINITY))
 }

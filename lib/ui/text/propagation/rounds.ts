@@ -22,6 +22,8 @@ type GossipSchedule = { intervalMs: number | undefined; fanout: number | undefin
 
 export function hasRounds(network: NetworkView): boolean {
   return (
+    // Detecting the schedule reads the whole trace, which is too slow for every frame.
+    !network.isLive &&
     hasPropagation(network) &&
     'broadcast' in network.trace.plan.contract &&
     detectSchedule(network) !== undefined

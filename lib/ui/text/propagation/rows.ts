@@ -1,3 +1,4 @@
+import { describeCuts, listCutLinks } from '../network/faults.ts'
 import type { NetworkView } from '../network/network.ts'
 import { formatExactTime } from '../space-time/row.ts'
 
@@ -7,7 +8,12 @@ export type NodeRow = string | { divider: string }
 const maxSides = 3
 
 /** Groups the nodes by side during a partition. If it has no clear sides, one divider goes above all the nodes. */
-export function listNodeRows({ propagation: { nodes }, partitions }: NetworkView, at: number): NodeRow[] {
+export function listNodeRows(network: NetworkView, at: number): NodeRow[] {
+  const {
+    propagation: { nodes },
+    partitions,
+    isLive,
+  } = network
   const active = partitions.filter(({ from, to }) => from <= at && at < to)
   const newest = active.at(-1)
   if (newest === undefined) return nodes
@@ -16,9 +22,14 @@ export function listNodeRows({ propagation: { nodes }, partitions }: NetworkView
     (a, b) => !active.some(({ links }) => links.has(`${a}>${b}`) || links.has(`${b}>${a}`)),
   )
   const since = `since ${formatExactTime(newest.from)}`
+  // The user cut these links, and needs to see which ones and in which direction.
+  const cuts = isLive ? describeCuts(network, at) : undefined
+  if (cuts && (sides.length === 1 || sides.length > maxSides)) return [{ divider: cuts }, ...nodes]
   if (sides.length === 1) return [{ divider: `partial partition ${since}` }, ...nodes]
   if (sides.length > maxSides) return [{ divider: `${sides.length}-way partition ${since}` }, ...nodes]
-  return sides.flatMap((side) => [{ divider: `partitioned ${since}` }, ...side]).slice(1)
+  const divider =
+    cuts && listCutLinks(network, at).some(({ isOneWay }) => isOneWay) ? cuts : `partitioned ${since}`
+  return sides.flatMap((side) => [{ divider }, ...side]).slice(1)
 }
 
 function findComponents(nodes: string[], areConnected: (a: string, b: string) => boolean): string[][] {

@@ -3,9 +3,11 @@ import type { NetworkView } from '../network/network.ts'
 import { pluralize, sanitize, truncateStart } from '../text.ts'
 import { describeDelivery, getOriginTime } from './describe.ts'
 import { listWriteEvents } from './history.ts'
+import { describeLostWrite, findLostWrite } from './lost-write.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
 import {
   formatStored,
+  formatValueLabel,
   hasDroppedValue,
   hasUnusualKey,
   listHolders,
@@ -32,7 +34,9 @@ export function buildStoreModel(
     const latest = writes.findLast((write) => listHolders(write, at).length > 0)
     const holders = latest ? listHolders(latest, at) : []
     const siblings = writes.filter((write) => holders.some((node) => presenceAt(write, node, at)))
-    return { key, writes, latest, siblings }
+    // A graded run has a check to say which write was lost.
+    const discarded = network.isLive ? findLostWrite(network, writes, at) : undefined
+    return { key, writes, latest, siblings, discarded }
   })
   const lost = failure?.missing
   // Writes of equal values share one entry, so the failing node can appear to hold the write that it lost.
@@ -62,6 +66,9 @@ export function buildStoreModel(
     const isMissing = lost !== undefined && findMissing(node, column) === lost
     // Next to the "missing" glyph, the value that the node holds would read as the missing one.
     if (isMissing) return { state: 'missing', text: formatLack(node), shortText: formatLack(node) }
+    const discarded = keys[column]?.discarded
+    if (discarded?.written?.node === node)
+      return { state: 'missing', text: formatLoss(discarded), shortText: formatLoss(discarded) }
     if (held.length === 0) return { state: 'absent' }
     const intervals = held.flatMap((write) => presenceAt(write, node, at) ?? [])
     const text = held.map(formatStored).join(' | ')
@@ -74,6 +81,8 @@ export function buildStoreModel(
   function describeCell(node: string, column: number, arrow: string): string {
     const held = listHeld(node, column)
     const latest = keys[column]?.latest
+    const discarded = keys[column]?.discarded
+    if (discarded) return `${describeLostWrite(network, discarded, latest, at)}.`
     if (latest === undefined) return 'no node has a value.'
     const unstored = keys[column]?.writes.find((write) => write === selected && write.presence.size === 0)
     const missing = unstored ?? findMissing(node, column)
@@ -91,6 +100,9 @@ export function buildStoreModel(
   )
 
   function summarize(): string {
+    const losses = keys.flatMap(({ discarded }) => discarded ?? [])
+    if (losses.length > 0)
+      return `Lost ${losses.length === 1 ? 'write' : 'writes'}: ${losses.map(formatValueLabel).join(', ')}`
     if (selected?.presence.size === 0 && getOriginTime(selected) <= at)
       return `No node stored the write of ${formatStored(selected)}`
     const lacking = nodes.filter(lacksLost).length
@@ -105,14 +117,14 @@ export function buildStoreModel(
 
   return {
     noun: 'key',
-    columns: keys.map(({ key, writes }) => {
+    columns: keys.map(({ key, writes, discarded }) => {
       const widest = Math.min(
         maxValueWidth,
         Math.max(...writes.map((write) => stringWidth(formatStored(write)))),
       )
       const heldWidth = hasSiblings ? Math.min(maxSiblingsWidth, writes.length * (widest + 3) - 3) : widest
       const lackWidth = lost && writes.includes(lost) ? stringWidth(formatLack(failure.node)) : 0
-      const width = Math.max(heldWidth, lackWidth)
+      const width = Math.max(heldWidth, lackWidth, discarded ? stringWidth(formatLoss(discarded)) : 0)
       return { label: sanitize(JSON.stringify(key)), textWidth: width, shortTextWidth: width }
     }),
     focusColumn: Math.max(
@@ -131,3 +143,6 @@ export function buildStoreModel(
 }
 
 const getKey = ({ record }: PropagatedValue) => String(record?.key)
+
+const formatLoss = (write: PropagatedValue) =>
+  `lost ${truncateStart(formatStored(write), maxValueWidth, '...')}`

@@ -1,5 +1,7 @@
-import { memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
-import { isHeader, type Value } from '../../../simulator/protocol/message.ts'
+import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
+import { isClient, isHeader, type Json, type Value } from '../../../simulator/protocol/message.ts'
+import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
+import { countPrefix } from '../../../simulator/trace/incremental.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../network/network.ts'
 import { toPayloadValue } from '../network/transmissions.ts'
@@ -7,21 +9,18 @@ import { type PropagatedValue, presenceAt } from './propagation.ts'
 
 /** Counts the messages that a node sent to peers, and the forwards it received that held only known values. */
 export function countTraffic(network: NetworkView, node: string, at: number) {
-  const { byNode, stateChangeCauses, payloads } = indexTraffic(network)
-  const traffic = byNode.get(node)
-  if (traffic === undefined) return { sent: 0, duplicates: 0 }
-  traffic.duplicateTimes ??= traffic.inbound
-    .filter(({ event, isReply }) => !isReply && containsAny(event.body, payloads))
-    .flatMap(({ deliveries }) => deliveries.filter(({ id }) => !stateChangeCauses.has(id)))
-    .map((delivery) => delivery.at)
-  const count = (times: number[]) => times.filter((time) => time <= at).length
-  return { sent: count(traffic.sendTimes), duplicates: count(traffic.duplicateTimes) }
+  const { sent = [], duplicates = [] } = indexTraffic(network).get(node) ?? {}
+  const count = (events: TraceEvent[]) => countPrefix(events, (event) => event.at <= at)
+  return { sent: count(sent), duplicates: count(duplicates) }
 }
 
-/** The messages that peers sent to `node` by time `at`, in send order. */
-export function listInbound(network: NetworkView, node: string, at: number): SentMessage[] {
-  const inbound = indexTraffic(network).byNode.get(node)?.inbound ?? []
-  return inbound.filter(({ event }) => event.at <= at)
+/** The messages that peers sent to `node` from time `from` through `at`, in send order. */
+export function listInbound(network: NetworkView, node: string, at: number, from = 0): SentMessage[] {
+  const inbound = indexTraffic(network).get(node)?.inbound ?? []
+  return inbound.slice(
+    countPrefix(inbound, ({ event }) => event.at < from),
+    countPrefix(inbound, ({ event }) => event.at <= at),
+  )
 }
 
 export function deliveryStatusAt({ deliveries, drops }: SentMessage, at: number) {
@@ -43,26 +42,38 @@ export function carriesValue(
 
 export const supportsRemoval = ({ trace }: NetworkView) => 'remove' in trace.plan.contract
 
-type NodeTraffic = { sendTimes: number[]; inbound: SentMessage[]; duplicateTimes?: number[] }
+type NodeTraffic = { sent: EventOf<'send'>[]; inbound: SentMessage[]; duplicates: EventOf<'deliver'>[] }
 
-const indexTraffic = memoizePerRun(({ trace, index }) => {
+const indexTraffic = memoizeFold(({ trace, index }) => {
   const byNode = new Map<string, NodeTraffic>(
-    trace.plan.nodes.map((node) => [node, { sendTimes: [], inbound: [] }]),
+    trace.plan.nodes.map((node) => [node, { sent: [], inbound: [], duplicates: [] }]),
   )
-  for (const message of index.serverMessages) {
-    byNode.get(message.event.src)?.sendTimes.push(message.event.at)
-    byNode.get(message.event.dest)?.inbound.push(message)
+  const payloads = new Set<Value>()
+  function append(event: TraceEvent): void {
+    if (event.kind === 'learn' || event.kind === 'forget') {
+      payloads.add(toPayloadValue(event))
+      // A delivery counts as a duplicate until it turns out to have changed the node's state.
+      const { duplicates = [] } = byNode.get(event.node) ?? {}
+      const position = countPrefix(duplicates, ({ id }) => id < (event.cause ?? Infinity))
+      if (duplicates[position]?.id === event.cause) duplicates.splice(position, 1)
+    }
+    if ((event.kind !== 'send' && event.kind !== 'deliver') || isClient(event.src) || isClient(event.dest))
+      return
+    const message = index.sent[event.message]
+    if (message === undefined) return
+    if (event.kind === 'send') {
+      byNode.get(event.src)?.sent.push(event)
+      byNode.get(event.dest)?.inbound.push(message)
+    } else if (!message.isReply && containsAny(message.event.body as Json, payloads))
+      byNode.get(event.dest)?.duplicates.push(event)
   }
-  const stateChanges = trace.events.filter(({ kind }) => kind === 'learn' || kind === 'forget')
-  return {
-    byNode,
-    stateChangeCauses: new Set(stateChanges.map(({ cause }) => cause)),
-    payloads: new Set([...index.replicaState.values()].map(toPayloadValue)),
-  }
+  return { append, read: () => byNode }
 })
 
-function containsAny(json: unknown, values: Set<Value>): boolean {
+function containsAny(json: Json | undefined, values: Set<Value>): boolean {
   if (typeof json === 'string' || typeof json === 'number') return values.has(json)
+  if (typeof json !== 'object' || json === null) return false
   if (Array.isArray(json)) return json.some((item) => containsAny(item, values))
-  return Object.entries(json ?? {}).some(([field, item]) => !isHeader(field) && containsAny(item, values))
+  for (const field in json) if (!isHeader(field) && containsAny(json[field], values)) return true
+  return false
 }

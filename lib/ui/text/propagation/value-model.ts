@@ -16,14 +16,17 @@ export function buildValueModel(
 ): PropagationModel {
   const { nodes, values } = network.propagation
   const written = valuesAt(network.propagation, at)
-  const undeliveredByNode = new Map<string, SentMessage[]>()
+  const undeliveredByNode = new Map<string, { from: number; messages: SentMessage[] }>()
   const getValue = (column: number) => values[column] as PropagatedValue
 
-  function listUndelivered(node: string): SentMessage[] {
-    const messages =
-      undeliveredByNode.get(node) ??
-      listInbound(network, node, at).filter((message) => deliveryStatusAt(message, at) !== 'delivered')
-    undeliveredByNode.set(node, messages)
+  /** May include messages sent before `from`. */
+  function listUndelivered(node: string, from = 0): SentMessage[] {
+    const cached = undeliveredByNode.get(node)
+    if (cached && cached.from <= from) return cached.messages
+    const messages = listInbound(network, node, at, from).filter(
+      (message) => deliveryStatusAt(message, at) !== 'delivered',
+    )
+    undeliveredByNode.set(node, { from, messages })
     return messages
   }
 
@@ -37,7 +40,9 @@ export function buildValueModel(
     }
     const removal = findRemoval(network, value, node, at)
     if (removal) return { state: removal.state, changedAt: removal.at }
-    const attempt = listUndelivered(node).findLast((message) => carriesValue(network, message, value))
+    const attempt = listUndelivered(node, value.written?.at).findLast((message) =>
+      carriesValue(network, message, value),
+    )
     if (attempt === undefined)
       return { state: value === failure?.missing && node === failure.node ? 'missing' : 'absent' }
     return { state: deliveryStatusAt(attempt, at) === 'dropped' ? 'dropped' : 'in flight' }

@@ -1,4 +1,5 @@
 import stringWidth from 'string-width'
+import { formatClockSkew } from '../network/faults.ts'
 import type { NetworkView } from '../network/network.ts'
 import type { Canvas } from '../render-options.ts'
 import { formatExactTime } from '../space-time/row.ts'
@@ -27,9 +28,9 @@ export type PropagationView = {
 }
 
 /** Whether the run has observable state. Tasks that plot a number, such as phi or seats sold, don't count. */
-export function hasReplicaState({ trace: { plan }, propagation }: NetworkView): boolean {
+export function hasReplicaState({ trace: { plan }, propagation, isLive }: NetworkView): boolean {
   if (plan.observe === undefined || (plan.chart && plan.chart.kind !== 'members')) return false
-  return propagation.values.length > 0
+  return isLive || propagation.values.length > 0
 }
 
 export function hasPropagation(network: NetworkView): boolean {
@@ -56,7 +57,9 @@ export function buildPropagationView(
 ): PropagationView {
   const { width, height, paint, symbols } = canvas
   const model = buildPropagationModel(network, cursor)
-  const labelWidth = Math.max(6, ...network.propagation.nodes.map((node) => `${node} x `.length))
+  const measureLabel = (node: string) =>
+    `${node} x ${formatClockSkew(network, node, cursor.at)}`.trimEnd().length + 1
+  const labelWidth = Math.max(6, ...network.propagation.nodes.map(measureLabel))
   const layout = chooseLayout(model, { width, labelWidth, canScroll: Number.isFinite(height) })
   const hasNotes = height >= minHeightForNotes
   const captionText = layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption
@@ -158,7 +161,7 @@ export function describePropagation(network: NetworkView, cursor: TableCursor): 
   const model = buildPropagationModel(network, cursor)
   const { summary, noun, columns, focusColumn } = model
   const { node } = cursor
-  if (node === undefined) return `${summary}.`
+  if (node === undefined || columns.length === 0) return `${summary}.`
   return `${summary}. ${titles[noun]} ${columns[focusColumn]?.label} at ${node}: ${model.describeCell(node, focusColumn, 'to')}`
 }
 

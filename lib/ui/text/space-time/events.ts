@@ -8,6 +8,7 @@ import {
   withoutIds,
 } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
+import { createTraceReader, type TraceFold } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { formatDuration } from '../text.ts'
 
@@ -31,65 +32,102 @@ export type DiagramEvent = {
  * Selects the trace events to draw. A message appears when it's delivered or dropped, or at the end if it's still
  * in flight. The harness's setup messages are hidden unless they cause an error reply or end the run.
  */
-export function buildDiagramEvents({ plan, events, end }: Trace): DiagramEvent[] {
-  const sends = new Map<number, EventOf<'send'>>()
-  const learned = groupLearnedByCause(events)
-  const completed = new Set<number>()
+export function buildDiagramEvents(trace: Trace): DiagramEvent[] {
+  return createTraceReader(foldDiagramEvents(trace.plan))(trace)
+}
+
+export function foldDiagramEvents(plan: Trace['plan']): TraceFold<DiagramEvent[]> {
+  const sends: EventOf<'send'>[] = []
+  const inFlight = new Set<EventOf<'send'>>()
   const rows: DiagramEvent[] = []
-  const failedNode = 'node' in end ? end.node : undefined
-  const fatalDelivery = events.findLast((event) => event.kind === 'deliver' && event.dest === failedNode)
+  /** Each node's last delivery if it's hidden, in case it turns out to have ended the run. */
+  const hiddenDeliveries = new Map<string, { position: number; row: DiagramEvent }>()
+  const learned = new Map<number, Value[]>()
   // A store entry's ID is already a readable label.
   const isStore = plan.observe !== undefined && 'keys' in plan.observe
   const formatLabel = (value: Value) => (isStore ? `${value}` : abbreviate(value))
-  for (const event of events) {
-    if (event.kind === 'send') sends.set(event.message, event)
-    if (event.kind === 'deliver' || event.kind === 'drop') completed.add(event.message)
-    const isSetup = event.kind === 'deliver' && isSetupMessage(sends.get(event.message), plan.contract)
-    if (isSetup && event !== fatalDelivery) continue
-    const row = toDiagramEvent(event, sends, learned, formatLabel)
-    if (row !== undefined) rows.push(row)
+  const listLearned = (delivery: number) => (learned.get(delivery) ?? []).map(formatLabel)
+
+  function append(event: TraceEvent): void {
+    if (event.kind === 'send') {
+      sends[event.message] = event
+      inFlight.add(event)
+    } else if (event.kind === 'deliver' || event.kind === 'drop') appendOutcome(event)
+    else if (event.kind === 'learn' && event.cause !== undefined)
+      learned.set(event.cause, [...(learned.get(event.cause) ?? []), event.value])
+    else {
+      const row = toDiagramEvent(event, formatLabel)
+      if (row !== undefined) rows.push(row)
+    }
   }
-  for (const [message, { at, src, dest, body }] of sends) {
-    if (completed.has(message)) continue
-    rows.push({
-      at: end.at,
-      from: src,
-      to: dest,
-      kind: 'in-flight',
-      text: `${summarizeBody(body)}: sent at ${formatDuration(at)}, still in flight`,
-      message,
-    })
+
+  function appendOutcome(event: EventOf<'deliver' | 'drop'>): void {
+    const send = sends[event.message]
+    if (send === undefined) return
+    inFlight.delete(send)
+    const row = new MessageOutcome(event, send.body, listLearned)
+    if (event.kind === 'deliver' && isSetupMessage(send, plan.contract)) {
+      hiddenDeliveries.set(event.dest, { position: rows.length, row })
+      return
+    }
+    if (event.kind === 'deliver') hiddenDeliveries.delete(event.dest)
+    rows.push(row)
   }
-  return rows
+
+  function read({ end }: Trace): DiagramEvent[] {
+    const fatal = 'node' in end ? hiddenDeliveries.get(end.node) : undefined
+    const unfinished = Array.from(
+      inFlight,
+      ({ message, at, src, dest, body }): DiagramEvent => ({
+        at: end.at,
+        from: src,
+        to: dest,
+        kind: 'in-flight',
+        get text() {
+          return `${summarizeBody(body)}: sent at ${formatDuration(at)}, still in flight`
+        },
+        message,
+      }),
+    )
+    return (fatal ? rows.toSpliced(fatal.position, 0, fatal.row) : rows).concat(unfinished)
+  }
+  return { append, read }
 }
 
-function toDiagramEvent(
-  event: TraceEvent,
-  sends: Map<number, EventOf<'send'>>,
-  learned: Map<number, Value[]>,
-  formatLabel: (value: Value) => string,
-): DiagramEvent | undefined {
+/** A class, because creating tens of thousands of object literals with a getter is several times slower. */
+class MessageOutcome implements DiagramEvent {
+  readonly at: number
+  readonly from: string
+  readonly to: string
+  readonly kind: 'loss' | 'arrival'
+  readonly message: number
+  readonly #event: EventOf<'deliver' | 'drop'>
+  readonly #body: Body
+  readonly #listLearned: (delivery: number) => string[]
+
+  constructor(event: EventOf<'deliver' | 'drop'>, body: Body, listLearned: (delivery: number) => string[]) {
+    this.at = event.at
+    this.from = event.src
+    this.to = event.dest
+    this.kind = event.kind === 'drop' ? 'loss' : 'arrival'
+    this.message = event.message
+    this.#event = event
+    this.#body = body
+    this.#listLearned = listLearned
+  }
+
+  get text(): string {
+    const summary = summarizeBody(this.#body)
+    if (this.#event.kind === 'drop') return `${summary}: ${describeDrop(this.#event)}`
+    const labels = this.#listLearned(this.#event.id)
+    return labels.length === 0 ? summary : `${summary}; ${this.to} learns ${labels.join(', ')}`
+  }
+}
+
+function toDiagramEvent(event: TraceEvent, formatLabel: (value: Value) => string): DiagramEvent | undefined {
   const { at } = event
   const local = (to: string, text: string): DiagramEvent => ({ at, to, kind: 'event', text })
   switch (event.kind) {
-    case 'deliver':
-    case 'drop': {
-      const send = sends.get(event.message)
-      if (send === undefined) return undefined
-      return {
-        at,
-        from: event.src,
-        to: event.dest,
-        kind: event.kind === 'drop' ? 'loss' : 'arrival',
-        message: event.message,
-        get text() {
-          const summary = summarizeBody(send.body)
-          if (event.kind === 'drop') return `${summary}: ${describeDrop(event)}`
-          const labels = (learned.get(event.id) ?? []).map(formatLabel)
-          return labels.length === 0 ? summary : `${summary}; ${event.dest} learns ${labels.join(', ')}`
-        },
-      }
-    }
     case 'start':
       return event.again ? local(event.node, `${event.node} restarts with no state`) : undefined
     case 'crash':
@@ -113,6 +151,8 @@ function toDiagramEvent(
     case 'unreadable':
       return local(event.node, event.problem)
     case 'send':
+    case 'deliver':
+    case 'drop':
     case 'timer':
     case 'learn':
     case 'repeat':
@@ -120,20 +160,8 @@ function toDiagramEvent(
   }
 }
 
-/** Maps an event ID to the values learned as a result of that event. */
-function groupLearnedByCause(events: TraceEvent[]): Map<number, Value[]> {
-  const learned = new Map<number, Value[]>()
-  for (const event of events) {
-    if (event.kind !== 'learn' || event.cause === undefined) continue
-    learned.set(event.cause, [...(learned.get(event.cause) ?? []), event.value])
-  }
-  return learned
-}
-
 /** Error replies don't count as routine setup if the task requires a `topology` handler. */
-function isSetupMessage(send: EventOf<'send'> | undefined, contract: object): boolean {
-  if (send === undefined) return false
-  const { src, dest, body } = send
+function isSetupMessage({ src, dest, body }: EventOf<'send'>, contract: object): boolean {
   if (body.type === 'error' && 'topology' in contract) return false
   return src === harnessClientId || dest === harnessClientId || (isClient(src) && isClient(dest))
 }

@@ -53,18 +53,34 @@ export function buildDiagram(
   filter: DiagramFilter = {},
 ): SpaceTimeDiagram {
   const { messages, value, node, allEvents = buildDiagramEvents(trace) } = filter
-  const events =
-    messages === undefined ? allEvents : allEvents.filter((event) => passesFilter(event, messages, value))
-  const involved = [node, ...listParticipantColumns([failure?.unsent ?? {}, ...events])]
-  const { nodes } = trace.plan
-  return {
+  let diagram: SpaceTimeDiagram | undefined
+  function build(): SpaceTimeDiagram {
+    const events =
+      messages === undefined ? allEvents : allEvents.filter((event) => passesFilter(event, messages, value))
+    const { nodes } = trace.plan
     // In a large cluster, omit the nodes that aren't involved.
-    nodes:
+    const involved =
       messages === undefined || nodes.length <= smallClusterSize
         ? nodes
-        : nodes.filter((name) => involved.includes(name)),
-    hasClients: involvesClients(events),
-    rows: buildRows(events, failure),
+        : [node, ...listParticipantColumns([failure?.unsent ?? {}, ...events])]
+    return {
+      nodes: nodes.filter((name) => involved.includes(name)),
+      hasClients: involvesClients(events),
+      rows: buildRows(events, failure),
+    }
+  }
+  // A live run gets a new diagram on every frame, and most frames don't show it.
+  const get = () => (diagram ??= build())
+  return {
+    get nodes() {
+      return get().nodes
+    },
+    get hasClients() {
+      return get().hasClients
+    },
+    get rows() {
+      return get().rows
+    },
   }
 }
 

@@ -1,5 +1,6 @@
 import type { FailureExplanation } from '../explanation/steps.ts'
 import type { NetworkView, ValueFlow } from '../network/network.ts'
+import type { Timeline } from './timeline.ts'
 
 /**
  * The times that playback steps through: when the value is written, learned, forgotten or lost, each explanation
@@ -39,6 +40,24 @@ export function findKeyframes(
   const healthTimes = [...propagation.health.values()].flat().map(({ at }) => at)
   const faultTimes = [...healthTimes, ...partitions.flatMap(({ from, to }) => [from, to])]
   return [...finite, ...faultTimes.filter((at) => start <= at && at <= last)]
+}
+
+/** Covers the whole run so far, to scale, so that its markers don't jump as the run grows. */
+export function buildLiveTimeline(network: NetworkView, flow: ValueFlow): Timeline {
+  const { propagation, partitions } = network
+  const { values, health, end } = propagation
+  const times = new Set([
+    0,
+    ...findKeyframes(network, flow, undefined),
+    ...values.flatMap(({ written }) => written?.at ?? []),
+    ...partitions.flatMap(({ from, to }) => [from, to]),
+    ...[...health.values()].flat().map(({ at }) => at),
+    end,
+  ])
+  return [...times]
+    .filter((at) => at <= end)
+    .sort((a, b) => a - b)
+    .map((at) => ({ at, position: at === end ? 1 : at / end }))
 }
 
 /** Keeps a retry storm from flooding the timeline. */

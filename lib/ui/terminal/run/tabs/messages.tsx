@@ -1,5 +1,6 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { useMemo } from 'react'
+import { listLogs } from '../../../text/logs.ts'
 import { formatValueLabel } from '../../../text/propagation/propagation.ts'
 import type { RenderOptions } from '../../../text/render-options.ts'
 import {
@@ -67,7 +68,7 @@ export function BodiesPane({ viewer, space }: { viewer: RunViewerState; space: B
 /** The console output of all nodes, scrolled to the clock. */
 export function LogsPane({ viewer }: { viewer: RunViewerState }) {
   const { network } = viewer
-  const logCount = network.trace.events.filter(({ kind }) => kind === 'log').length
+  const logCount = listLogs(network).length
   const [ref, { width }] = useBoxSize()
   const rows = useMemo(() => (width > 0 ? layoutLogRows(network, width) : []), [network, width])
   const render = (style: RenderOptions) => ({

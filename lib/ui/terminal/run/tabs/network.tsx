@@ -9,6 +9,7 @@ import {
   getHighlightStart,
   getPreviousViewer,
   getTableFailure,
+  getTableValue,
   type RunViewerState,
 } from '../../../viewer/state.ts'
 import { Pane } from '../../components/pane.tsx'
@@ -30,7 +31,7 @@ export function hasPlot({ chart, network }: RunViewerState): boolean {
 
 /** If the run has no replica state, shows the task's chart or the messages instead. */
 export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tableMode'] }) {
-  const { network, at, node, flow, chart } = viewer
+  const { network, at, node, chart } = viewer
   if (!hasReplicaState(network))
     return chart ? <NetworkPane viewer={viewer} isFocused /> : <MessagesPane viewer={viewer} isFocused />
   // A chart's keyframes can be many seconds apart, which would mark half of a paused table as new.
@@ -43,7 +44,7 @@ export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tabl
         since={since}
         failure={getTableFailure(viewer)}
         node={node}
-        value={flow.value}
+        value={getTableValue(viewer)}
         member={chart?.subject}
         mode={hasRounds(network) ? mode : 'nodes'}
       />

@@ -1,0 +1,43 @@
+import { formatClockSkew } from '../network/faults.ts'
+import type { NetworkView } from '../network/network.ts'
+import { formatExactTime } from '../space-time/row.ts'
+import { findRemoval, getOriginTime } from './describe.ts'
+import { formatStored, listHolders, type PropagatedValue } from './propagation.ts'
+
+/** A key's newest write, if the cluster accepted it and no node holds it anymore. `writes` are oldest first. */
+export function findLostWrite(
+  { index }: NetworkView,
+  writes: PropagatedValue[],
+  at: number,
+): PropagatedValue | undefined {
+  const newest = writes.findLast((write) => getOriginTime(write) <= at)
+  if (newest?.written === undefined || listHolders(newest, at).length > 0) return undefined
+  if (newest.presence.size > 0) return newest
+  const { client, at: writtenAt } = newest.written
+  const reply = index.operations.findLast(
+    (operation) => operation.client === client && operation.invokedAt === writtenAt,
+  )?.reply
+  return reply && reply.at <= at && reply.body.type !== 'error' ? newest : undefined
+}
+
+/** `survivor` is the write that nodes hold instead. */
+export function describeLostWrite(
+  network: NetworkView,
+  lost: PropagatedValue,
+  survivor: PropagatedValue | undefined,
+  at: number,
+): string {
+  const describe = (write: PropagatedValue) => {
+    const { node = '', at: writtenAt = getOriginTime(write) } = write.written ?? {}
+    const skew = formatClockSkew(network, node, writtenAt)
+    const details = [node, formatExactTime(writtenAt), skew && `clock ${skew}`]
+    return `${formatStored(write)} (${details.filter(Boolean).join(', ')})`
+  }
+  const [lastRemoval] = [...lost.presence.keys()]
+    .flatMap((node) => findRemoval(network, lost, node, at) ?? [])
+    .sort((a, b) => b.at - a.at)
+  if (lastRemoval?.isCrash) return `${describe(lost)} was lost in a crash`
+  return survivor
+    ? `${describe(lost)} lost to the older write ${describe(survivor)}`
+    : `no node holds ${describe(lost)}`
+}
