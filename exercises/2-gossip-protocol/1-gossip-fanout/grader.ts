@@ -1,5 +1,5 @@
 import type { Check, Grader, Mistake } from '#checks'
-import { fullMeshTopology, broadcastWorkload as workload } from '#scenarios'
+import { broadcastWorkload as workload } from '#scenarios'
 import { repliesCheck, singleNodeValuesCheck, validReadsCheck } from '../../shared-checks.ts'
 import { checkCoverage, measureCoverage } from './checks/coverage.ts'
 import { checkReceivedValues } from './checks/received-values.ts'
@@ -93,7 +93,7 @@ const grader: Grader = {
   contract,
   replySchemas,
   featuredScenario: 'ten-nodes',
-  playground: { nodes: 8, topology: fullMeshTopology },
+  playground: { nodes: 8, defaults: { configure: () => ({ fanout: 3 }) } },
   writeType: 'broadcast',
   scenarios,
   checks,

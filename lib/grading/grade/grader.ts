@@ -40,7 +40,7 @@ export type Grader = {
 export type PlaygroundSpec = {
   /** The default cluster size. Defaults to 5. */
   nodes?: number
-  /** Defaults to a grid. Ignored if the featured scenario has no topology. */
+  /** Defaults to a grid. Ignored if the contract has no `topology` request. */
   topology?(count: number): Topology
   /** Defaults to 100 ms, which is slow enough to watch. */
   latency?: Latency

@@ -48,7 +48,10 @@ export function sendRequest(grader: Grader, plan: Plan, node: string, body: Body
     return applyAction(plan, { ...request, body })
   const client = findSessionClient(plan, node, body.type)
   const isEdited = Object.keys(body[spec.field] ?? {}).length > 0
-  if (isEdited) return applyAction(plan, { ...request, client, body })
+  const isFirstWrite = !plan.operations.some(
+    (earlier) => earlier.body.type === body.type && earlier.body.key === body.key,
+  )
+  if (isEdited || isFirstWrite) return applyAction(plan, { ...request, client, body })
   const read = applyAction(plan, { ...request, client, body: { type: spec.readType, key: body.key ?? null } })
   return applyAction(read, { ...request, client, body, copies: { [spec.field]: spec.field } })
 }

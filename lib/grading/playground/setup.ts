@@ -37,7 +37,7 @@ export function createPlaygroundPlan(
     scenario: 'playground',
     seed,
     nodes,
-    ...(featured.topology && { topology: topology(count) }),
+    ...('topology' in contract && { topology: topology(count) }),
     latency,
     ...(observe && { observe: hasKeys ? { ...observe, keys: storeKeys } : observe }),
     ...(chart && { chart }),

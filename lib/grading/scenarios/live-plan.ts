@@ -54,8 +54,7 @@ export function advancePlan(plan: Plan, ms: number): Plan {
  */
 export function truncatePlan(plan: Plan, atMs: number): Plan {
   const { loss = 0, calmAt: _, ...rest } = plan
-  // Rounded like the simulator's clock, so that the comparisons below agree with it.
-  const until = Math.max(tickMs, Math.round(Math.min(atMs, plan.until) * 1000) / 1000)
+  const until = Math.max(tickMs, roundToMicros(Math.min(atMs, plan.until)))
   // As the first fault, the base loss draws the same random numbers, and an action can end it.
   const baseLoss: Fault[] = loss > 0 ? [{ kind: 'loss', from: 0, to: until, probability: loss }] : []
   const faults = [...baseLoss, ...plan.faults.flatMap((fault) => truncateFault(fault, until))]
@@ -159,11 +158,16 @@ export function requireNodes(known: readonly string[], nodes: readonly string[])
 
 /** Extends the active faults to the new time, except for those that end now. */
 function moveUntil(plan: Plan, ms: number, endsNow: (fault: Fault) => boolean): Plan {
-  const until = plan.until + ms
+  const until = roundToMicros(plan.until + ms)
   const faults = plan.faults.map((fault) =>
     'to' in fault && fault.to === plan.until && !endsNow(fault) ? { ...fault, to: until } : fault,
   )
   return { ...plan, faults, until }
+}
+
+/** Matches the simulator's clock, so that comparing times gives the same answer in both places. */
+function roundToMicros(ms: number): number {
+  return Math.round(ms * 1000) / 1000
 }
 
 function addFault(plan: Plan, fault: Fault): Plan {
