@@ -3,20 +3,19 @@ import { findPackageRoot } from '../course/track/root.ts'
 import { defaultInspectorPort, ensureLaunchConfig } from '../course/workspace/launch-config.ts'
 import { locateWorkspace } from '../course/workspace/learner.ts'
 import { formatTime } from '../grading/checks/format.ts'
-import type { GradeResult } from '../grading/grade/grade.ts'
+import type { Trace } from '../simulator/trace/trace.ts'
 import { bundleProgram } from '../runtime/sandbox/bundle.ts'
 import { inspectRun } from '../runtime/sandbox/inspector/inspect-run.ts'
 import type { RunnerStep } from '../runtime/sandbox/ipc.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import { formatPath } from '../ui/text/text.ts'
 import type { Invocation } from './command.ts'
-import type { ResolvedRun } from './resolve-run.ts'
 
 /** Replays a run in the sandbox, then again under a debugger. The debugger can't affect the returned result. */
-export async function inspectReplay(
-  run: ResolvedRun,
+export async function inspectReplay<Result extends { featuredRun?: Trace | undefined }>(
+  run: { id: string; file: string; rerun(): Promise<Result> },
   { options, context }: Invocation,
-): Promise<GradeResult> {
+): Promise<Result> {
   const { node, at = '0ms', port = defaultInspectorPort } = options
   const fromMs = parseStartTime(at)
   if (run.file.endsWith('.go'))

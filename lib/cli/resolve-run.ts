@@ -28,7 +28,7 @@ export async function resolveRun({ args: [id = ''], options, context }: Invocati
   if (run === undefined)
     throw new UserError(
       'not-a-run',
-      `"${id}" isn't a run ID. Copy one from a report, such as 1.1-ring-of-6-s1001.`,
+      `"${id}" isn't a run ID. Copy one from a report, such as 1.1-ring-of-6-s1001, or specify a .plan.json file.`,
     )
   const submission = resolveSubmission(resolveTask(run.task, context), options.file, context)
   const { task, file } = submission

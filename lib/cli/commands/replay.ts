@@ -4,15 +4,18 @@ import { renderLogs } from '../../ui/text/logs.ts'
 import { buildNetworkView } from '../../ui/text/network/network.ts'
 import { renderFinalState } from '../../ui/text/propagation/render.ts'
 import { renderReport } from '../../ui/text/report/report-text.ts'
+import { isPlanFilePath } from '../../grading/playground/plan-file.ts'
+import { resolvePlanFile } from '../resolve-plan-file.ts'
 import type { Invocation } from '../command.ts'
 import { inspectReplay } from '../inspect-replay.ts'
 import { resolveRun } from '../resolve-run.ts'
 
 export async function run(invocation: Invocation): Promise<number> {
-  const { options, context } = invocation
+  const { args, options, context } = invocation
   const stray = (['node', 'at', 'port'] as const).find((name) => options[name] !== undefined)
   if (stray !== undefined && !options.inspect)
     throw new UserError('needs-inspect', `--${stray} applies only to the debugger. Add --inspect.`)
+  if (isPlanFilePath(args[0] ?? '')) return replayPlanFile(invocation)
   const resolved = await resolveRun(invocation)
   const { report, featuredRun } = await (options.inspect
     ? inspectReplay(resolved, invocation)
@@ -22,4 +25,16 @@ export async function run(invocation: Invocation): Promise<number> {
   if (finalState.length > 0) context.print(...finalState, '')
   context.print(...renderReport(report, { ...context.style, base: context.cwd, fileArg: options.file }))
   return isPassed(report) ? 0 : 1
+}
+
+async function replayPlanFile(invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
+  const resolved = await resolvePlanFile(invocation)
+  const result = await (options.inspect ? inspectReplay(resolved, invocation) : resolved.rerun())
+  const { task, file } = resolved
+  const { featuredRun } = result
+  if (options.logs && featuredRun) context.print(...renderLogs(task.number, featuredRun, context.style), '')
+  const { renderPlanReplay } = await import('../../ui/text/plan-replay.ts')
+  context.print(...renderPlanReplay({ task, file, result }, { ...context.style, base: context.cwd }))
+  return result.outcome.kind === 'error' || result.outcome.kind === 'diverged' ? 1 : 0
 }

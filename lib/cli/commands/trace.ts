@@ -1,11 +1,15 @@
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderSpaceTime } from '../../ui/text/space-time/diagram.ts'
+import { isPlanFilePath } from '../../grading/playground/plan-file.ts'
+import { resolvePlanFile } from '../resolve-plan-file.ts'
 import type { Invocation } from '../command.ts'
 import { resolveRun } from '../resolve-run.ts'
 
 export async function run(invocation: Invocation): Promise<number> {
-  const { id, savedTrace, rerun } = await resolveRun(invocation)
-  const trace = savedTrace ?? (await rerun()).featuredRun
+  const [id = ''] = invocation.args
+  const resolved = await (isPlanFilePath(id) ? resolvePlanFile : resolveRun)(invocation)
+  const savedTrace = 'savedTrace' in resolved ? resolved.savedTrace : undefined
+  const trace = savedTrace ?? (await resolved.rerun()).featuredRun
   if (trace === undefined)
     throw new UserError('no-run', `Can't draw ${id} because the program doesn't build. Grade it to see why.`)
   invocation.context.print(

@@ -1,4 +1,5 @@
 import { readdirSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { type OptionHandler, RootCommand } from '@bomb.sh/tab'
 import { allTasks, loadTrack } from '../../course/track/load.ts'
 import { locateWorkspace } from '../../course/workspace/learner.ts'
@@ -32,7 +33,7 @@ export function listCompletions(words: string[], cwd: string): string[] {
     }
     const listCandidates = () => [
       ...(/task|run\]/.test(operands) ? listTasks(current) : []),
-      ...(/run/.test(operands) ? listSavedRuns(cwd) : []),
+      ...(/run/.test(operands) ? [...listSavedRuns(cwd), ...listPlanFiles(current, cwd)] : []),
     ]
     command.argument(
       operands,
@@ -42,7 +43,11 @@ export function listCompletions(words: string[], cwd: string): string[] {
       operands.includes('...'),
     )
   }
-  return captureConsoleLog(() => root.parse([...words]))
+  const lines = captureConsoleLog(() => root.parse([...words]))
+  // A word that matches no run may be the start of a path to a plan file.
+  const takesRun = /run/.test(commands.find(({ name }) => name === words[0])?.arguments ?? '')
+  const hasCandidates = lines.some((line) => !line.startsWith(':'))
+  return takesRun && !hasCandidates && !current.startsWith('-') ? [completeFilesDirective] : lines
 }
 
 type Candidate = { value: string; description: string }
@@ -63,6 +68,18 @@ function listSavedRuns(cwd: string): Candidate[] {
     return names.filter(parseRunId).map((value) => ({ value, description: 'saved run' }))
   } catch {
     // The folder doesn't exist until a task is graded.
+    return []
+  }
+}
+
+/** Searches the folder that has been typed so far. */
+function listPlanFiles(current: string, cwd: string): Candidate[] {
+  const folder = current.slice(0, current.lastIndexOf('/') + 1)
+  try {
+    return readdirSync(resolve(cwd, folder))
+      .filter((name) => /^\P{Cc}+\.plan\.json$/u.test(name))
+      .map((name) => ({ value: folder + name, description: 'plan file' }))
+  } catch {
     return []
   }
 }

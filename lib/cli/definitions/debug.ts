@@ -8,10 +8,11 @@ export const debugCommands: CliCommand[] = [
     examples: {
       'replay 1.1-ring-of-6-s1001': 'a run from a report',
       'replay 1.1-ring-of-6-s1001 --file a.js': 'with another file',
+      'replay cut.plan.json': 'a plan saved in the playground',
       'replay <run> --inspect --node n3': 'debug n3 in VS Code',
     },
     description:
-      "Replays a saved run with your current program, checks the result, and shows how the values propagated. An unchanged program produces exactly the same events. If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID.",
+      "Replays a saved run with your current program, checks the result, and shows how the values propagated. An unchanged program produces exactly the same events. If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID. A plan file isn't graded: the command exits with code 1 if your program fails with an error, or if replicas still differ 5 s after the last request or fault.",
     options: ['file', 'logs', 'inspect', 'node', 'at', 'port'],
     load: () => import('../commands/replay.ts'),
   },
@@ -24,7 +25,7 @@ export const debugCommands: CliCommand[] = [
       'trace 1.1-ring-of-6-s1001 --file a.js': 'with another file',
     },
     description:
-      'Draws a run with one column per node, time flowing down, and an arrow for each delivered or dropped message. If your program has changed since the run was saved, the run is repeated with the new version first.',
+      'Draws a run with one column per node, time flowing down, and an arrow for each delivered or dropped message. Takes a run ID or a plan file. If your program has changed since the run was saved, the run is repeated with the new version first.',
     options: ['file'],
     load: () => import('../commands/trace.ts'),
   },
@@ -38,7 +39,7 @@ export const debugCommands: CliCommand[] = [
       'report 1.1-ring-of-6-s1001-min': 'a specific run',
     },
     description:
-      'Writes a self-contained HTML file with the verdict, the explanation, and a slider for stepping through the run. Takes a run ID or a task, and defaults to the task you graded last.',
+      'Writes a self-contained HTML file with the verdict, the explanation, and a slider for stepping through the run. Takes a run ID, a plan file or a task, and defaults to the task you graded last.',
     options: ['out', 'file'],
     load: () => import('../commands/report.ts'),
   },

@@ -1,22 +1,17 @@
-import { readFile } from 'node:fs/promises'
-import path from 'node:path'
 import { solutionFile } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
 import { bundleProgram, hashBundle } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import {
-  type BuildError,
   type Bundle,
   type BundleResult,
-  readCodeFrame,
 } from '../../runtime/sandbox/source-location.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { citeSources } from './cite-sources.ts'
 import { buildFailedResult, type FailingRun } from './evaluate.ts'
-import { describeExitContext } from './exit-context.ts'
-import { getExitReason } from './exit-reason.ts'
+import { explainBuildError, explainExit } from './fatal-error.ts'
 import type { GradeEvent } from './grade-event.ts'
 import type { Grader } from './grader.ts'
 import { type PlannedRun, planRuns } from './planned-runs.ts'
@@ -179,46 +174,6 @@ async function shrink(options: GradeOptions, program: Bundle, failure: FeaturedF
     onShrink,
     shrinkSignal,
   })
-}
-
-type FatalError = Pick<Report, 'verdict' | 'problem' | 'line' | 'sourceLine' | 'frame' | 'endedIn'>
-
-function explainBuildError({ message, location, frame }: BuildError, file: string): FatalError {
-  return {
-    verdict: 'build-error',
-    problem: message,
-    ...(location?.file === file && { line: location.line }),
-    ...(frame !== undefined && { frame }),
-  }
-}
-
-async function explainExit(
-  trace: Trace | undefined,
-  bundle: Bundle,
-  { task, file }: GradeOptions,
-  isRealTime: boolean,
-): Promise<FatalError | undefined> {
-  const reason = trace && getExitReason(trace.end, file, { isRealTime })
-  if (trace === undefined || reason === undefined) return undefined
-  const { plan, end } = trace
-  const endedIn = {
-    scenario: plan.scenario,
-    seed: plan.seed,
-    replay: runIdForPlan(task.number, plan),
-    circumstances: describeExitContext(trace),
-  }
-  // Only the entry file gets a code frame. A location in an imported file appears in `problem`.
-  if (!('location' in end) || end.location.file !== path.basename(bundle.file)) return { ...reason, endedIn }
-  const { line, column } = end.location
-  const frame = await readCodeFrame({ file: bundle.file, line, column })
-  const source = await readFile(bundle.file, 'utf8').catch(() => undefined)
-  return {
-    ...reason,
-    endedIn,
-    ...(bundle.file === file && { line }),
-    ...(frame !== undefined && { frame }),
-    sourceLine: source?.split('\n')[line - 1]?.trim(),
-  }
 }
 
 function isFailed({ status, required }: CheckResult): boolean {

@@ -125,7 +125,7 @@ export function describeVerdict({ verdict, checks, durationMs, realTime }: Repor
 
 /** Renders a build error or fatal error, with its code frame and replay command. */
 export function renderProblem(
-  { problem, frame = '', endedIn }: Report,
+  { problem, frame = '', endedIn }: Pick<Report, 'problem' | 'frame' | 'endedIn'>,
   style: ReportRenderOptions,
 ): string[] {
   if (problem === '') return []

@@ -1,0 +1,70 @@
+import type { Task } from '../../course/track/task.ts'
+import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { Bundle } from '../../runtime/sandbox/source-location.ts'
+import type { Value } from '../../simulator/protocol/message.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { explainBuildError, explainExit, type FatalError } from '../grade/fatal-error.ts'
+import { runBundle } from '../grade/run-plans.ts'
+
+/** How long replicas have to converge after the last request or fault. */
+export const settleMs = 5000
+
+/** `nodes` are the live nodes that lack something that another live node has. */
+export type PlanOutcome =
+  | { kind: 'error'; error: FatalError }
+  | { kind: 'agree' | 'unobserved' }
+  /** `unsettled` means that the plan ends too soon to expect agreement. */
+  | { kind: 'diverged' | 'unsettled'; nodes: string[] }
+
+/** `featuredRun` and `bundle` are undefined if the program doesn't build. */
+export type PlanReplay = { outcome: PlanOutcome; featuredRun?: Trace; bundle?: Bundle }
+
+/** Runs a free-form plan. The task's checks don't apply, because each assumes the workload of its own scenarios. */
+export async function replayPlan(
+  sandbox: ProgramRunner,
+  program: { task: Task; file: string },
+  plan: Plan,
+): Promise<PlanReplay> {
+  const bundled = await bundleProgram(program.file)
+  if (bundled.kind === 'build-error')
+    return { outcome: { kind: 'error', error: explainBuildError(bundled.problem, program.file) } }
+  const { bundle } = bundled
+  const [trace] = (await runBundle(sandbox, bundle, [plan])) as [Trace]
+  const error = await explainExit(trace, bundle, program, false)
+  return { outcome: error ? { kind: 'error', error } : compareReplicas(trace), featuredRun: trace, bundle }
+}
+
+/** Each live node's observed state at the end of the run. Equal states list their values in the same order. */
+export function getReplicaStates(trace: Trace): { [node: string]: Value[] } {
+  const { liveNodes, replicaState } = indexTrace(trace)
+  const values = [...replicaState.values()]
+  const getState = (node: string) => values.filter(({ holders }) => holders.has(node)).map(({ value }) => value)
+  return Object.fromEntries(
+    trace.plan.nodes.filter((node) => liveNodes.has(node)).map((node) => [node, getState(node)]),
+  )
+}
+
+function compareReplicas(trace: Trace): PlanOutcome {
+  const { plan, events } = trace
+  // Replicas that can't be read would all look empty, and so agree.
+  if (plan.observe === undefined || events.some(({ kind }) => kind === 'unreadable'))
+    return { kind: 'unobserved' }
+  const states = getReplicaStates(trace)
+  const { size } = new Set(Object.values(states).flat())
+  const nodes = Object.keys(states).filter((node) => states[node]?.length !== size)
+  if (nodes.length === 0) return { kind: 'agree' }
+  return { kind: plan.until - getLastDisturbance(plan) < settleMs ? 'unsettled' : 'diverged', nodes }
+}
+
+/** A latency change doesn't prevent convergence, so it counts only when it starts. */
+function getLastDisturbance({ operations, faults }: Plan): number {
+  const faultTimes = faults.map((fault) => {
+    if (fault.kind === 'crash') return fault.restartAt ?? fault.at
+    if ('at' in fault) return fault.at
+    return 'to' in fault && fault.kind !== 'latency' ? fault.to : fault.from
+  })
+  return [...operations.map(({ at }) => at), ...faultTimes].reduce((a, b) => Math.max(a, b), 0)
+}
