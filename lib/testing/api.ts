@@ -36,6 +36,13 @@ export type ProgramPath = string | { readonly href: string }
 
 export interface ClusterOptions {
   file: ProgramPath
+  /**
+   * Starts the cluster that `workbench play` starts for this task, such as `'1.5'`. The task then supplies the defaults
+   * for `nodes`, `topology` and `latencyMs`, and enables `replicas` and steady traffic.
+   */
+  task?: string
+  /** Runs a plan file that the playground saved, and continues from its end. Allows no other option but `file`. */
+  plan?: ProgramPath
   /** The number of nodes, from 1 to 100. Their IDs are `n1`, `n2`, and so on. Default: 3. */
   nodes?: number
   /** The same program, seed and calls always produce the same trace. Default: 1. */
@@ -46,12 +53,15 @@ export interface ClusterOptions {
    */
   topology?: 'mesh' | 'line' | 'ring' | 'star' | { readonly [node: string]: readonly string[] } | false
   /** The delay of each message between nodes. A range also reorders messages. Default: 10. */
-  latencyMs?: number | { min: number; max: number }
+  latencyMs?: LatencyMs
   /** The probability that a message between nodes arrives twice. Default: 0. */
   duplicate?: number
   /** The initial offset of each node's wall clock, such as `{ n2: -500 }`. */
   clockSkewMs?: { readonly [node: string]: number }
 }
+
+/** A constant, a uniform range, or the mean of an exponential distribution. */
+export type LatencyMs = number | { min: number; max: number } | { mean: number }
 
 /**
  * A simulated cluster. Time passes only during calls. Calls take effect in order, and each takes at least 1 ms of
@@ -64,9 +74,14 @@ export interface Cluster {
   readonly now: number
   /** Every event so far, such as sends, deliveries, drops and log lines. Still readable after the program fails. */
   readonly trace: readonly TraceEvent[]
+  /**
+   * The state of each live node, as the grader observes it: the values of a set, or a label for each entry of a store.
+   * Equal states are equal arrays. Throws if the cluster has no task with replicated state, or can't read a node's state.
+   */
+  readonly replicas: { readonly [node: string]: readonly (number | string)[] }
 
-  /** Runs the cluster for `ms` simulated milliseconds. */
-  advance(ms: number): Promise<void>
+  /** Runs the cluster for `ms` simulated milliseconds, optionally sending the task's main request to random nodes. */
+  advance(ms: number, traffic?: { requestsPerSecond: number }): Promise<void>
 
   /**
    * Sends a request from a new client, runs the cluster until the node replies, and resolves with the reply. Partitions
@@ -74,17 +89,26 @@ export interface Cluster {
    * reply, or 0 if no reply arrives within `timeoutMs` (default: 5,000).
    */
   request(node: string, body: ClientBody, options?: { timeoutMs?: number }): Promise<ClientBody>
-  /** Sends a request without waiting for the reply, so that it can overlap with other requests and faults. */
+  /**
+   * Sends a request without waiting for the reply, so that it can overlap with other requests and faults. If the task's
+   * clients read a key's context before they write, so does this.
+   */
   send(node: string, body: ClientBody): Promise<void>
 
   /** Drops messages between two groups, including messages in flight. `right` defaults to all other nodes. */
-  partition(left: readonly string[], right?: readonly string[]): Promise<void>
+  partition(left: readonly string[], right?: readonly string[], options?: { name?: string }): Promise<void>
   /** Drops messages in one direction only. `to` defaults to all other nodes. */
-  partitionOneWay(from: readonly string[], to?: readonly string[]): Promise<void>
-  /** Ends all partitions. */
-  heal(): Promise<void>
+  partitionOneWay(from: readonly string[], to?: readonly string[], options?: { name?: string }): Promise<void>
+  /** Ends the partition with this name, or all partitions. */
+  heal(name?: string): Promise<void>
   /** Drops each message between nodes with this probability, until the next call to `setLoss`. */
   setLoss(probability: number): Promise<void>
+  /** Changes the delay of messages between nodes, except those already in flight. */
+  setLatency(latencyMs: LatencyMs): Promise<void>
+  /** Drops a message if it's in flight. `'n1>n2#3'` is the third message from n1 to n2. */
+  dropMessage(message: string): Promise<void>
+  /** Delivers a message twice if it's in flight. */
+  duplicateMessage(message: string): Promise<void>
 
   /** Stops a node. It loses its state, and messages to it are dropped. */
   crash(node: string): Promise<void>

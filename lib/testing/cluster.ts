@@ -1,7 +1,9 @@
 import { formatValue } from '../grading/checks/format.ts'
 import { describeExitContext } from '../grading/grade/exit-context.ts'
 import { getExitReason } from '../grading/grade/exit-reason.ts'
-import { advancePlan, applyAction, type LiveAction, startLivePlan } from '../grading/scenarios/live-plan.ts'
+import { advancePlan, applyAction, defaultRequestTimeoutMs, type LiveAction, requireNumber } from '../grading/scenarios/live-plan.ts'
+import { getReplicaStates } from '../grading/playground/replay-plan.ts'
+import { advanceWithTraffic, sendRequest } from '../grading/playground/requests.ts'
 import { bundleProgram } from '../runtime/sandbox/bundle.ts'
 import type { Bundle } from '../runtime/sandbox/source-location.ts'
 import { type Body, withoutIds } from '../simulator/protocol/message.ts'
@@ -10,23 +12,23 @@ import type { EventOf, TraceEvent } from '../simulator/trace/event.ts'
 import type { Plan, PlannedOperation } from '../simulator/trace/plan.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 import type * as api from './api.ts'
-import { copyRequest, resolveProgram, toPlanSetup } from './options.ts'
+import { copyRequest, loadInitialPlan, resolveProgram, toLatency } from './options.ts'
 import { withSandbox } from './shared-sandbox.ts'
 
-const defaultTimeoutMs = 5000
+const maxTrafficMs = 3_600_000
 
 /** Runs are deterministic, so the cluster keeps no process alive: each call extends a plan and reruns it. */
 export const createCluster: typeof api.createCluster = async (options) => {
   const file = resolveProgram(options.file)
-  let plan = startLivePlan(toPlanSetup(options))
+  const { plan: initialPlan, grader } = await loadInitialPlan(options)
+  let plan = initialPlan
   const bundle = await buildProgram(file)
-  let events: TraceEvent[] = []
+  let trace: Trace
   const enqueue = createQueue()
 
   async function commit(next: Plan): Promise<void> {
-    const trace = await runPlan(bundle, next)
+    trace = await runPlan(bundle, next)
     plan = next
-    events = trace.events
     throwIfFailed(trace, file)
   }
 
@@ -38,12 +40,12 @@ export const createCluster: typeof api.createCluster = async (options) => {
     const operation = plan.operations.at(-1) as PlannedOperation
     const deadline = operation.at + timeoutMs
     // Reply times aren't known in advance, so look ahead, and then keep the run only up to the reply.
-    if (findReply(events, operation, deadline) === undefined) {
+    if (findReply(trace.events, operation, deadline) === undefined) {
       const future = await runPlan(bundle, advancePlan(plan, timeoutMs))
       const endedAt = findReply(future.events, operation, deadline)?.at ?? deadline
       await commit(advancePlan(plan, Math.floor(endedAt) + 1 - plan.until))
     }
-    const reply = findReply(events, operation, deadline)?.body
+    const reply = findReply(trace.events, operation, deadline)?.body
     if (reply === undefined)
       throw createRequestError(0, `${node} didn't reply to ${formatValue(body)} within ${timeoutMs} ms.`)
     if (reply.type === 'error')
@@ -61,18 +63,34 @@ export const createCluster: typeof api.createCluster = async (options) => {
       return plan.until
     },
     get trace() {
-      return events
+      return trace.events
     },
-    advance: (ms) => enqueue(() => commit(advancePlan(plan, ms))),
-    async request(node, body, { timeoutMs = defaultTimeoutMs } = {}) {
+    get replicas() {
+      return readReplicas(trace)
+    },
+    async advance(ms, traffic) {
+      if (traffic === undefined) return await enqueue(() => commit(advancePlan(plan, ms)))
+      if (grader === undefined) throw createNoTaskError('Steady traffic needs a task')
+      const { requestsPerSecond } = traffic
+      // Unlike advancePlan, advanceWithTraffic accepts any duration.
+      requireNumber('The duration', ms, 0, maxTrafficMs)
+      await enqueue(() => commit(advanceWithTraffic(grader, plan, ms, requestsPerSecond)))
+    },
+    async request(node, body, { timeoutMs = defaultRequestTimeoutMs } = {}) {
       const action = { kind: 'request', node, body: copyRequest(body), timeoutMs } as const
       return await enqueue(() => request(action))
     },
-    send: async (node, body) =>
-      await act({ kind: 'request', node, body: copyRequest(body), timeoutMs: defaultTimeoutMs }),
-    partition: (from, to) => act({ kind: 'partition', from, to }),
-    partitionOneWay: (from, to) => act({ kind: 'partition', from, to, isOneWay: true }),
-    heal: () => act({ kind: 'heal' }),
+    async send(node, request) {
+      const body = copyRequest(request)
+      if (grader === undefined) await act({ kind: 'request', node, body, timeoutMs: defaultRequestTimeoutMs })
+      else await enqueue(() => commit(sendRequest(grader, plan, node, body)))
+    },
+    partition: (from, to, { name } = {}) => act({ kind: 'partition', from, to, ...(name && { name }) }),
+    partitionOneWay: (from, to, { name } = {}) => act({ kind: 'partition', from, to, isOneWay: true, ...(name && { name }) }),
+    heal: (name) => act({ kind: 'heal', ...(name && { name }) }),
+    setLatency: async (latencyMs) => await act({ kind: 'latency', latency: toLatency(latencyMs) }),
+    dropMessage: (message) => act({ kind: 'drop-message', message }),
+    duplicateMessage: (message) => act({ kind: 'duplicate-message', message }),
     setLoss: (probability) => act({ kind: 'loss', probability }),
     crash: (node) => act({ kind: 'crash', node }),
     restart: (node) => act({ kind: 'restart', node }),
@@ -101,6 +119,18 @@ function throwIfFailed(trace: Trace, file: string): void {
   const reason = getExitReason(trace.end, file)
   if (reason === undefined) return
   throw new UserError(reason.verdict, [reason.problem, ...describeExitContext(trace)].join(' '))
+}
+
+function readReplicas(trace: Trace): api.Cluster['replicas'] {
+  if (trace.plan.observe === undefined) throw createNoTaskError('`replicas` needs a task with replicated state')
+  const unreadable = trace.events.find((event) => event.kind === 'unreadable')
+  if (unreadable !== undefined)
+    throw new UserError('unreadable-state', `Can't read the state of ${unreadable.node}: ${unreadable.problem}.`)
+  return getReplicaStates(trace)
+}
+
+function createNoTaskError(problem: string): UserError {
+  return new UserError('no-task', `${problem}, as in createCluster({ file, task: '1.5' }).`)
 }
 
 function findReply(events: TraceEvent[], { client, node }: PlannedOperation, deadline: number) {

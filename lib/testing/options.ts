@@ -1,7 +1,13 @@
 import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { resolveTask } from '../course/track/resolve-task.ts'
+import { findPackageRoot } from '../course/track/root.ts'
+import type { Grader } from '../grading/grade/grader.ts'
+import { loadGrader } from '../grading/grade/load-grader.ts'
+import { readPlanFile } from '../grading/playground/plan-file.ts'
+import { createPlaygroundPlan, preparePlanForPlayground } from '../grading/playground/setup.ts'
 import { checkProgramFile } from '../course/workspace/program-file.ts'
-import { type LivePlanSetup, maxMs, requireNodes, requireNumber } from '../grading/scenarios/live-plan.ts'
+import { type LivePlanSetup, maxMs, requireNodes, requireNumber, startLivePlan } from '../grading/scenarios/live-plan.ts'
 import {
   fullMeshTopology,
   lineTopology,
@@ -13,8 +19,8 @@ import { defaultSeed } from '../grading/submission/grade-submission.ts'
 import { copyBody } from '../simulator/protocol/json-copy.ts'
 import type { Body } from '../simulator/protocol/message.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
-import { defaultCaps, type Latency, type Topology } from '../simulator/trace/plan.ts'
-import type { ClusterOptions, ProgramPath } from './api.ts'
+import { defaultCaps, type Latency, type Plan, type Topology } from '../simulator/trace/plan.ts'
+import type { ClusterOptions, LatencyMs, ProgramPath } from './api.ts'
 
 const maxNodes = 100
 /** The same limit as `--seed`. */
@@ -44,8 +50,38 @@ export function resolveSeed(seed = defaultSeed): number {
   return seed
 }
 
+/** Returns the plan that a cluster starts with, and the grader of its task, if it has one. */
+export async function loadInitialPlan(options: ClusterOptions): Promise<{ plan: Plan; grader?: Grader }> {
+  const { file: _, plan: planPath, ...others } = options
+  if (planPath !== undefined) {
+    const [conflict] = Object.keys(others)
+    if (conflict !== undefined)
+      throw new UserError('conflicting-options', `The plan file sets up the cluster, so remove "${conflict}".`)
+    const { task, plan } = await readPlanFile(typeof planPath === 'string' ? planPath : fileURLToPath(planPath.href))
+    return { plan: preparePlanForPlayground(plan), grader: await loadTaskGrader(task) }
+  }
+  if (options.task === undefined) return { plan: startLivePlan(toPlanSetup(options)) }
+  const { task, nodes, seed, ...overrides } = structuredClone(others)
+  const grader = await loadTaskGrader(String(task))
+  const { topology: taskTopology, ...base } = createPlaygroundPlan(grader, { nodes, seed: resolveSeed(seed) })
+  const custom = toPlanSetup({ ...overrides, nodes: base.nodes.length })
+  const topology = overrides.topology === undefined ? taskTopology : custom.topology
+  const plan = {
+    ...base,
+    ...(topology && { topology }),
+    ...(overrides.latencyMs !== undefined && { latency: custom.latency }),
+    ...(overrides.duplicate !== undefined && { duplicate: overrides.duplicate }),
+    ...(overrides.clockSkewMs !== undefined && { skew: overrides.clockSkewMs }),
+  }
+  return { plan, grader }
+}
+
+function loadTaskGrader(name: string): Promise<Grader> {
+  return loadGrader(findPackageRoot(), resolveTask(name, { cwd: process.cwd() }))
+}
+
 /** Validates and copies the options. Later changes to them would otherwise rewrite the cluster's history. */
-export function toPlanSetup(options: ClusterOptions): LivePlanSetup {
+function toPlanSetup(options: Omit<ClusterOptions, 'file'>): LivePlanSetup {
   const { nodes: count = 3, topology = 'mesh', latencyMs = 10, duplicate = 0, clockSkewMs = {} } = options
   requireInteger('nodes', count, 1, maxNodes)
   requireNumber('duplicate', duplicate, 0, 1)
@@ -87,10 +123,14 @@ function toTopology(
   )
 }
 
-function toLatency(latencyMs: NonNullable<ClusterOptions['latencyMs']>): Latency {
+export function toLatency(latencyMs: LatencyMs): Latency {
   if (typeof latencyMs !== 'object') {
     requireNumber('latencyMs', latencyMs, 0, maxMs)
     return { kind: 'constant', ms: latencyMs }
+  }
+  if ('mean' in latencyMs) {
+    requireNumber('latencyMs.mean', latencyMs.mean, 0, maxMs)
+    return { kind: 'exponential', mean: latencyMs.mean }
   }
   const { min, max } = latencyMs
   requireNumber('latencyMs.min', min, 0, maxMs)
