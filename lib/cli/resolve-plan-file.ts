@@ -11,7 +11,11 @@ import { openSandbox } from './open-sandbox.ts'
 type ResolvedPlanFile = { id: string; task: Task; file: string; rerun(): Promise<PlanReplay> }
 
 /** Loads the plan file in the first argument, and finds the program to run it with. */
-export async function resolvePlanFile({ args: [id = ''], options, context }: Invocation): Promise<ResolvedPlanFile> {
+export async function resolvePlanFile({
+  args: [id = ''],
+  options,
+  context,
+}: Invocation): Promise<ResolvedPlanFile> {
   const { task: number, plan } = await readPlanFile(resolve(context.cwd, id))
   const { task, file } = resolveSubmission(resolveTask(number, context), options.file, context)
   return {

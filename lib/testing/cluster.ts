@@ -1,9 +1,15 @@
 import { formatValue } from '../grading/checks/format.ts'
 import { describeExitContext } from '../grading/grade/exit-context.ts'
 import { getExitReason } from '../grading/grade/exit-reason.ts'
-import { advancePlan, applyAction, defaultRequestTimeoutMs, type LiveAction, requireNumber } from '../grading/scenarios/live-plan.ts'
 import { getReplicaStates } from '../grading/playground/replay-plan.ts'
 import { advanceWithTraffic, sendRequest } from '../grading/playground/requests.ts'
+import {
+  advancePlan,
+  applyAction,
+  defaultRequestTimeoutMs,
+  type LiveAction,
+  requireNumber,
+} from '../grading/scenarios/live-plan.ts'
 import { bundleProgram } from '../runtime/sandbox/bundle.ts'
 import type { Bundle } from '../runtime/sandbox/source-location.ts'
 import { type Body, withoutIds } from '../simulator/protocol/message.ts'
@@ -86,7 +92,8 @@ export const createCluster: typeof api.createCluster = async (options) => {
       else await enqueue(() => commit(sendRequest(grader, plan, node, body)))
     },
     partition: (from, to, { name } = {}) => act({ kind: 'partition', from, to, ...(name && { name }) }),
-    partitionOneWay: (from, to, { name } = {}) => act({ kind: 'partition', from, to, isOneWay: true, ...(name && { name }) }),
+    partitionOneWay: (from, to, { name } = {}) =>
+      act({ kind: 'partition', from, to, isOneWay: true, ...(name && { name }) }),
     heal: (name) => act({ kind: 'heal', ...(name && { name }) }),
     setLatency: async (latencyMs) => await act({ kind: 'latency', latency: toLatency(latencyMs) }),
     dropMessage: (message) => act({ kind: 'drop-message', message }),
@@ -122,10 +129,14 @@ function throwIfFailed(trace: Trace, file: string): void {
 }
 
 function readReplicas(trace: Trace): api.Cluster['replicas'] {
-  if (trace.plan.observe === undefined) throw createNoTaskError('`replicas` needs a task with replicated state')
+  if (trace.plan.observe === undefined)
+    throw createNoTaskError('`replicas` needs a task with replicated state')
   const unreadable = trace.events.find((event) => event.kind === 'unreadable')
   if (unreadable !== undefined)
-    throw new UserError('unreadable-state', `Can't read the state of ${unreadable.node}: ${unreadable.problem}.`)
+    throw new UserError(
+      'unreadable-state',
+      `Can't read the state of ${unreadable.node}: ${unreadable.problem}.`,
+    )
   return getReplicaStates(trace)
 }
 

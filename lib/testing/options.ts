@@ -2,12 +2,18 @@ import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { resolveTask } from '../course/track/resolve-task.ts'
 import { findPackageRoot } from '../course/track/root.ts'
+import { checkProgramFile } from '../course/workspace/program-file.ts'
 import type { Grader } from '../grading/grade/grader.ts'
 import { loadGrader } from '../grading/grade/load-grader.ts'
 import { readPlanFile } from '../grading/playground/plan-file.ts'
 import { createPlaygroundPlan, preparePlanForPlayground } from '../grading/playground/setup.ts'
-import { checkProgramFile } from '../course/workspace/program-file.ts'
-import { type LivePlanSetup, maxMs, requireNodes, requireNumber, startLivePlan } from '../grading/scenarios/live-plan.ts'
+import {
+  type LivePlanSetup,
+  maxMs,
+  requireNodes,
+  requireNumber,
+  startLivePlan,
+} from '../grading/scenarios/live-plan.ts'
 import {
   fullMeshTopology,
   lineTopology,
@@ -56,8 +62,13 @@ export async function loadInitialPlan(options: ClusterOptions): Promise<{ plan: 
   if (planPath !== undefined) {
     const [conflict] = Object.keys(others)
     if (conflict !== undefined)
-      throw new UserError('conflicting-options', `The plan file sets up the cluster, so remove "${conflict}".`)
-    const { task, plan } = await readPlanFile(typeof planPath === 'string' ? planPath : fileURLToPath(planPath.href))
+      throw new UserError(
+        'conflicting-options',
+        `The plan file sets up the cluster, so remove "${conflict}".`,
+      )
+    const { task, plan } = await readPlanFile(
+      typeof planPath === 'string' ? planPath : fileURLToPath(planPath.href),
+    )
     return { plan: preparePlanForPlayground(plan), grader: await loadTaskGrader(task) }
   }
   if (options.task === undefined) return { plan: startLivePlan(toPlanSetup(options)) }

@@ -1,13 +1,15 @@
+import { isPlanFilePath } from '../../grading/playground/plan-file.ts'
+import { isFailedOutcome } from '../../grading/playground/replay-plan.ts'
 import { isPassed } from '../../grading/submission/grade-submission.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderLogs } from '../../ui/text/logs.ts'
 import { buildNetworkView } from '../../ui/text/network/network.ts'
+import { renderPlanReplay } from '../../ui/text/plan-replay.ts'
 import { renderFinalState } from '../../ui/text/propagation/render.ts'
 import { renderReport } from '../../ui/text/report/report-text.ts'
-import { isPlanFilePath } from '../../grading/playground/plan-file.ts'
-import { resolvePlanFile } from '../resolve-plan-file.ts'
 import type { Invocation } from '../command.ts'
 import { inspectReplay } from '../inspect-replay.ts'
+import { resolvePlanFile } from '../resolve-plan-file.ts'
 import { resolveRun } from '../resolve-run.ts'
 
 export async function run(invocation: Invocation): Promise<number> {
@@ -34,7 +36,6 @@ async function replayPlanFile(invocation: Invocation): Promise<number> {
   const { task, file } = resolved
   const { featuredRun } = result
   if (options.logs && featuredRun) context.print(...renderLogs(task.number, featuredRun, context.style), '')
-  const { renderPlanReplay } = await import('../../ui/text/plan-replay.ts')
   context.print(...renderPlanReplay({ task, file, result }, { ...context.style, base: context.cwd }))
-  return result.outcome.kind === 'error' || result.outcome.kind === 'diverged' ? 1 : 0
+  return isFailedOutcome(result.outcome) ? 1 : 0
 }

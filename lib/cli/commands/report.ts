@@ -1,26 +1,49 @@
-import { resolve } from 'node:path'
+import { basename, resolve } from 'node:path'
 import { loadTrack } from '../../course/track/load.ts'
 import { resolveTask } from '../../course/track/resolve-task.ts'
 import { requireWorkspace } from '../../course/workspace/learner.ts'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import type { GradeResult } from '../../grading/grade/grade.ts'
 import { parseRunId } from '../../grading/grade/run-id.ts'
+import { isPlanFilePath } from '../../grading/playground/plan-file.ts'
 import { findLastGradedTask, loadLastResult } from '../../grading/submission/saved-runs.ts'
 import { bundleProgram, hashBundle } from '../../runtime/sandbox/bundle.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { pageMarker, renderPage } from '../../ui/html/page.ts'
 import { playerScript } from '../../ui/html/player.ts'
+import { renderPlaygroundPage } from '../../ui/html/playground-page.ts'
 import { renderReportSection } from '../../ui/html/report-section.ts'
 import { reportStyles } from '../../ui/html/report-styles.ts'
 import { formatPath } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
+import { resolvePlanFile } from '../resolve-plan-file.ts'
 import { resolveRun } from '../resolve-run.ts'
 
 export async function run(invocation: Invocation): Promise<number> {
-  const { options, context } = invocation
+  const { args, options, context } = invocation
   const { out } = options
   if (out !== undefined && !/\.html?$/i.test(out))
     throw new UserError('no-page', `--out must end in .html, but got "${out}".`)
+  const { html, name } = await (isPlanFilePath(args[0] ?? '') ? renderPlanFile : renderResult)(invocation)
+  const file = resolve(context.cwd, out ?? `${name}.html`)
+  writeGeneratedFile(file, html, pageMarker)
+  context.print(`Wrote ${formatPath(file, context.cwd)}.`)
+  return 0
+}
+
+type NamedPage = { html: string; name: string }
+
+async function renderPlanFile(invocation: Invocation): Promise<NamedPage> {
+  const { id, task, rerun } = await resolvePlanFile(invocation)
+  const { featuredRun: trace, bundle } = await rerun()
+  if (trace === undefined)
+    throw new UserError('no-run', `Can't run ${id} because the program doesn't build. Grade it to see why.`)
+  const html = await renderPlaygroundPage({ title: `${task.number} ${task.title}`, trace, bundle })
+  return { html, name: basename(id).replace(/(\.plan)?\.json$/i, '') }
+}
+
+async function renderResult(invocation: Invocation): Promise<NamedPage> {
+  const { args, options, context } = invocation
   const { report, featuredRun } = await loadResult(invocation)
   const { title } = resolveTask(report.task, context)
   const html = renderPage(
@@ -28,10 +51,7 @@ export async function run(invocation: Invocation): Promise<number> {
     [renderReportSection({ title, report, featuredRun, fileArg: options.file })],
     { styles: reportStyles, script: playerScript },
   )
-  const file = resolve(context.cwd, out ?? `${getRunId(invocation.args) ?? report.task}.html`)
-  writeGeneratedFile(file, html, pageMarker)
-  context.print(`Wrote ${formatPath(file, context.cwd)}.`)
-  return 0
+  return { html, name: getRunId(args) ?? report.task }
 }
 
 /** Reruns the given run ID, or loads the saved result of the given task. */

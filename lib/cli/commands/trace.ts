@@ -1,8 +1,8 @@
+import { isPlanFilePath } from '../../grading/playground/plan-file.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderSpaceTime } from '../../ui/text/space-time/diagram.ts'
-import { isPlanFilePath } from '../../grading/playground/plan-file.ts'
-import { resolvePlanFile } from '../resolve-plan-file.ts'
 import type { Invocation } from '../command.ts'
+import { resolvePlanFile } from '../resolve-plan-file.ts'
 import { resolveRun } from '../resolve-run.ts'
 
 export async function run(invocation: Invocation): Promise<number> {

@@ -48,4 +48,3 @@ export async function explainExit(
     sourceLine: source?.split('\n')[line - 1]?.trim(),
   }
 }
-

@@ -2,10 +2,7 @@ import { solutionFile } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
 import { bundleProgram, hashBundle } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import {
-  type Bundle,
-  type BundleResult,
-} from '../../runtime/sandbox/source-location.ts'
+import type { Bundle, BundleResult } from '../../runtime/sandbox/source-location.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'

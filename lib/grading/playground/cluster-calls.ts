@@ -64,7 +64,9 @@ function findTrafficCalls(
     .map((rate) => {
       const firstSlot = Math.round((first * rate) / 1000)
       const getTime = (index: number) => Math.round(((firstSlot + index) * 1000) / rate)
-      const mismatch = starts.findIndex(({ at, action }, index) => !isTraffic(action) || at !== getTime(index))
+      const mismatch = starts.findIndex(
+        ({ at, action }, index) => !isTraffic(action) || at !== getTime(index),
+      )
       return { rate, getTime, count: mismatch === -1 ? starts.length : mismatch }
     })
     .filter(({ count }) => count > 0)

@@ -48,7 +48,10 @@ function renderVitestTest(
         `const cluster = await createCluster({ file, task: ${toLiteral(task)}, nodes: ${plan.nodes.length}, seed: ${plan.seed} })`,
         ...renderCalls(source),
       ]
-    : [`const plan = ${renderUrl(source.planPath, testPath)}`, 'const cluster = await createCluster({ file, plan })']
+    : [
+        `const plan = ${renderUrl(source.planPath, testPath)}`,
+        'const cluster = await createCluster({ file, plan })',
+      ]
   const claim = plan.observe ? 'the replicas converge' : 'the program runs without errors'
   const title = `${basename(testPath).replace(/(\.test)?\.\w+$/, '')}: ${claim}`
   const body = [...setup, '', ...renderAssertions(plan)]
@@ -65,7 +68,9 @@ ${body.map((line) => line && `  ${line}`).join('\n')}
 
 function renderAssertions(plan: Plan): string[] {
   if (plan.observe === undefined)
-    return ['// Each call rejects if the program throws. Add your own assertions, on `cluster.request(...)` replies.']
+    return [
+      '// Each call rejects if the program throws. Add your own assertions, on `cluster.request(...)` replies.',
+    ]
   const { partitions, loss, nodeStates } = getActiveFaults(plan, plan.until)
   const repairs: ClusterCall[] = []
   if (partitions.length > 0) repairs.push({ kind: 'heal' })
@@ -87,7 +92,9 @@ function renderCalls(calls: ClusterCall[]): string[] {
   let partitionCount = 0
   return calls.map((call) => {
     const isNameImplied =
-      call.kind === 'partition' && call.name === `partition ${++partitionCount}` && !healedByName.has(call.name)
+      call.kind === 'partition' &&
+      call.name === `partition ${++partitionCount}` &&
+      !healedByName.has(call.name)
     const [method, ...args] = toMethodCall(call, isNameImplied)
     return `await cluster.${method}(${args.map(toLiteral).join(', ')})`
   })

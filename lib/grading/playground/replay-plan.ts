@@ -15,7 +15,9 @@ export const settleMs = 5000
 /** `nodes` are the live nodes that lack something that another live node has. */
 export type PlanOutcome =
   | { kind: 'error'; error: FatalError }
-  | { kind: 'agree' | 'unobserved' }
+  | { kind: 'agree' }
+  | { kind: 'unobserved' }
+  | { kind: 'unreadable'; node: string; problem: string }
   /** `unsettled` means that the plan ends too soon to expect agreement. */
   | { kind: 'diverged' | 'unsettled'; nodes: string[] }
 
@@ -37,11 +39,16 @@ export async function replayPlan(
   return { outcome: error ? { kind: 'error', error } : compareReplicas(trace), featuredRun: trace, bundle }
 }
 
+export function isFailedOutcome({ kind }: PlanOutcome): boolean {
+  return kind === 'error' || kind === 'unreadable' || kind === 'diverged'
+}
+
 /** Each live node's observed state at the end of the run. Equal states list their values in the same order. */
 export function getReplicaStates(trace: Trace): { [node: string]: Value[] } {
   const { liveNodes, replicaState } = indexTrace(trace)
   const values = [...replicaState.values()]
-  const getState = (node: string) => values.filter(({ holders }) => holders.has(node)).map(({ value }) => value)
+  const getState = (node: string) =>
+    values.filter(({ holders }) => holders.has(node)).map(({ value }) => value)
   return Object.fromEntries(
     trace.plan.nodes.filter((node) => liveNodes.has(node)).map((node) => [node, getState(node)]),
   )
@@ -49,9 +56,11 @@ export function getReplicaStates(trace: Trace): { [node: string]: Value[] } {
 
 function compareReplicas(trace: Trace): PlanOutcome {
   const { plan, events } = trace
+  if (plan.observe === undefined) return { kind: 'unobserved' }
   // Replicas that can't be read would all look empty, and so agree.
-  if (plan.observe === undefined || events.some(({ kind }) => kind === 'unreadable'))
-    return { kind: 'unobserved' }
+  const unreadable = events.find((event) => event.kind === 'unreadable')
+  if (unreadable !== undefined)
+    return { kind: 'unreadable', node: unreadable.node, problem: unreadable.problem }
   const states = getReplicaStates(trace)
   const { size } = new Set(Object.values(states).flat())
   const nodes = Object.keys(states).filter((node) => states[node]?.length !== size)

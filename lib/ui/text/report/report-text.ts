@@ -93,7 +93,12 @@ export function renderVerdict(report: Report, { width, paint, symbols }: RenderO
   return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
 }
 
-export function describeVerdict({ verdict, checks, durationMs, realTime }: Report): string {
+export function describeVerdict({
+  verdict,
+  checks,
+  durationMs,
+  realTime,
+}: Pick<Report, 'verdict' | 'checks' | 'durationMs' | 'realTime'>): string {
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required)
   switch (verdict) {
