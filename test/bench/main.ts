@@ -6,6 +6,7 @@ import { benchCommands } from './commands.ts'
 import { benchDeliveries } from './deliveries.ts'
 import { benchGoNode } from './go-node.ts'
 import { benchLargeNetworks } from './large-network.ts'
+import { benchLiveRun } from './live-run.ts'
 import { benchMistakes } from './mistakes.ts'
 import { benchRecording } from './recording.ts'
 import { benchMemory, benchScreens } from './screens.ts'
@@ -23,6 +24,7 @@ const benchmarks: { [name: string]: () => Promise<void> } = {
   screens: () => benchScreens(root),
   mistakes: () => benchMistakes(root),
   recording: () => benchRecording(root),
+  live: () => benchLiveRun(root),
   memory: () => benchMemory(root),
 }
 

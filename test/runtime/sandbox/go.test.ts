@@ -128,6 +128,20 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     expect(await run(...operations)).toEqual(first)
   })
 
+  it('continues in a live run while a goroutine sleeps', async () => {
+    const whole = await run(request(20, 'n1', 'sleep'), broadcast(30, 'n2', 7, 'c3'))
+    const live = sandbox.openLiveRun(bundle as Bundle)
+    const first = await live.runTo({
+      ...whole.plan,
+      operations: whole.plan.operations.slice(0, 1),
+      until: 21,
+    })
+    const second = await live.runTo(whole.plan)
+    live.close()
+    expect(second).toEqual(whole)
+    expect(second.events[0]).toBe(first.events[0])
+  })
+
   it.each([
     ['index', 'known[len(known)+3]', /^n1 .*index out of range \[3\] with length 0$/],
     ['exit', 'os.Exit(3)', /^n1 .*os\.Exit\(3\).*fatal$/],

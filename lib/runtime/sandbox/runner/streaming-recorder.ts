@@ -4,7 +4,7 @@ import type { RunEnd } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import { type PackedEvents, packEvent } from '../event-packing.ts'
 import type { RunnerMessage } from '../ipc.ts'
-import { maxLogLineLength, truncateText } from './truncate.ts'
+import { getMaxLogLineLength, truncateText } from './truncate.ts'
 
 export const batchSize = 1500
 const heartbeatIntervalMs = 100
@@ -34,6 +34,7 @@ export class StreamingRecorder implements Recorder {
   readonly #write: typeof sendToParent
   #batch: PackedEvents = []
   #count = 0
+  #loggedLength = 0
   #lastSentAt: number
 
   /** With `reportsSteps`, each step is reported before it runs. */
@@ -53,7 +54,10 @@ export class StreamingRecorder implements Recorder {
   record(event: Parameters<Recorder['record']>[0]): number {
     const id = this.#count++
     // Truncating here skips the lines that the log cap has already discarded.
-    if (event.kind === 'log') event.text = truncateText(event.text, maxLogLineLength)
+    if (event.kind === 'log') {
+      event.text = truncateText(event.text, getMaxLogLineLength(this.#loggedLength))
+      this.#loggedLength += event.text.length
+    }
     packEvent(event, this.#plan, this.#batch)
     if (this.#count % batchSize === 0) this.flush()
     return id

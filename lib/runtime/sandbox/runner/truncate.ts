@@ -1,7 +1,12 @@
 // Limits on strings that a program puts in the trace, so that it can't exhaust the parent's memory.
-export const maxLogLineLength = 10_000
+const maxLogLineLength = 10_000
 export const maxErrorLength = 2_000
 const maxStackLength = 20_000
+
+/** A playground run keeps many more lines than a graded run, so it shortens them once their total length is large. */
+export function getMaxLogLineLength(loggedLength: number): number {
+  return loggedLength < 20_000_000 ? maxLogLineLength : 200
+}
 
 export function truncateText(text: string, maxLength: number): string {
   const { length } = text
