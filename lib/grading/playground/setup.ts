@@ -15,6 +15,7 @@ const playgroundCaps = {
   messages: 300_000,
   events: 3_000_000,
   bytes: 60_000_000,
+  logLines: 100_000,
   logFlood: 3_000_000,
 } satisfies Partial<ResourceCaps>
 
@@ -44,12 +45,12 @@ export function createPlaygroundPlan(
     ...(polls && { polls }),
     ...(services && { services }),
     contract,
-    caps: { ...playgroundCaps, logLines: 20_000 },
+    caps: playgroundCaps,
   })
   return { ...plan, operations: copySetupRequests(featured, nodes) }
 }
 
-/** Turns a graded run's plan into a live plan with the same events, and lifts its caps and message budget. */
+/** Turns a graded run's plan into a live plan that behaves the same, and lifts its caps and message budget. */
 export function preparePlanForPlayground(plan: Plan): Plan {
   const { messageBudget: _, ...live } = truncatePlan(plan, plan.until)
   const caps = { ...plan.caps }
