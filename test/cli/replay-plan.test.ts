@@ -1,0 +1,79 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { listCompletions } from '../../lib/cli/completion/candidates.ts'
+import { serializePlanFile } from '../../lib/grading/playground/plan-file.ts'
+import type { Plan } from '../../lib/simulator/trace/plan.ts'
+import { runWorkbench } from './in-process.ts'
+import { collapseWhitespace, createTempDir, programPath } from './workbench.ts'
+
+const plan: Plan = {
+  scenario: 'playground',
+  seed: 1,
+  nodes: ['n1', 'n2'],
+  topology: { n1: ['n2'], n2: ['n1'] },
+  latency: { kind: 'constant', ms: 10 },
+  faults: [{ kind: 'partition', name: 'cut', from: 1, to: 1000, links: [{ from: ['n1'], to: ['n2'] }] }],
+  operations: [{ at: 100, client: 'c1', node: 'n1', body: { type: 'broadcast', message: 7 } }],
+  observe: { request: { type: 'read' }, reply: 'read_ok', field: 'messages' },
+  contract: { broadcast: { message: 'value' } },
+  until: 7000,
+}
+
+const cwd = createTempDir({
+  'cut.plan.json': serializePlanFile({ task: '1.1', plan }),
+  'plans/short.plan.json': serializePlanFile({ task: '1.1', plan: { ...plan, until: 1500 } }),
+  'bad.plan.json': serializePlanFile({ task: '1.1', plan: { ...plan, until: -1 } }),
+  'throws.ts': `export default function (node) {
+  node.on('read', () => ({ type: 'read_ok', messages: [] }))
+  node.on('broadcast', () => { console.log('last words'); throw new Error('boom') })
+}`,
+  'unreadable.ts': 'export default function () {}',
+  'broken.ts': 'export default function ( {',
+})
+const floods = programPath('1.1', 'solution.ts')
+const retries = programPath('1.5', 'solution.ts')
+
+describe.concurrent('a plan file', () => {
+  it.each([
+    [
+      'cut',
+      floods,
+      1,
+      /Block messages from n1 to n2.*n1: broadcast.*Heal.*1 of 2 nodes.*didn't converge.* n2/,
+    ],
+    ['cut', retries, 0, /2 of 2 nodes.*replicas agree/],
+    ['plans/short', floods, 0, /differ so far/],
+    ['cut', 'throws.ts', 1, /last words.*threw an error.*throws\.ts:3:\d+: Error: boom/],
+    ['cut', 'unreadable.ts', 1, /Can't read the state of n1/],
+    ['cut', 'broken.ts', 1, /does not build/],
+  ])('%s is replayed with %s', async (name, file, code, output) => {
+    const result = await runWorkbench(['replay', `${name}.plan.json`, '--file', file, '--logs'], { cwd })
+    expect(result).toMatchObject({ code, stderr: '' })
+    expect(collapseWhitespace(result.stdout)).toMatch(output)
+  })
+
+  it('is drawn by trace', async () => {
+    const result = await runWorkbench(['trace', 'cut.plan.json', '--file', floods], { cwd })
+    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('Network: n1-n2') })
+  })
+
+  it('becomes a page with report', async () => {
+    expect(await runWorkbench(['report', 'cut.plan.json', '--file', floods], { cwd })).toMatchObject({
+      code: 0,
+    })
+    expect(readFileSync(join(cwd, 'cut.html'), 'utf8')).toContain('1.1')
+  })
+
+  it.each(['replay', 'trace', 'report'])('is a usage error for %s if it is invalid', async (command) => {
+    const result = await runWorkbench([command, 'bad.plan.json', '--file', floods], { cwd })
+    expect(result).toMatchObject({ code: 2, stdout: '', errorCode: 'invalid-plan-file' })
+  })
+})
+
+it('completion offers plan files, and falls back to paths', () => {
+  const complete = (word: string) => listCompletions(['replay', word], cwd).map((line) => line.split('\t')[0])
+  expect(complete('c')).toContain('cut.plan.json')
+  expect(complete('plans/')).toContain('plans/short.plan.json')
+  expect(complete('pla')).toEqual([':0'])
+})
