@@ -15,7 +15,7 @@ import { readPlanFile, writePlanFile } from '../../lib/grading/playground/plan-f
 import { advanceWithTraffic, sendRequest } from '../../lib/grading/playground/requests.ts'
 import { createPlaygroundPlan, preparePlanForPlayground } from '../../lib/grading/playground/setup.ts'
 import { advancePlan, applyAction, truncatePlan } from '../../lib/grading/scenarios/live-plan.ts'
-import type { Plan } from '../../lib/simulator/trace/plan.ts'
+import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
 import type { Cluster, ClusterOptions } from '../../lib/testing/api.ts'
 import { createCluster } from '../../lib/testing/main.ts'
 import { createCleanEnv, createTempDir, programPath } from '../cli/workbench.ts'
@@ -64,12 +64,16 @@ it.each(['1.5', '2.4', '4.3', '4.4'])(
 )
 
 describe('an exported test', () => {
-  it.each(['1.5', '4.4', '5.2'])('reproduces random sessions of task %s with calls', async (task) => {
+  it.each(['1.5', '4.4', '5.2'])('reproduces random sessions of task %s', async (task) => {
     const { grader, live, exportTest } = await setUp(task)
     for (let index = 0; index < 2; index++) {
       const shown = await playRandomSession(live, grader, Number(task) * 1000 + index, 12)
       const [testPath = '', ...others] = exportTest(shown.plan)
-      expect(others).toEqual([])
+      // No call sends only the read of a read-then-write, which is what a rewind between the two leaves.
+      const count = (isMatch: (operation: PlannedOperation) => unknown) =>
+        shown.plan.operations.filter(isMatch).length
+      const isSplit = count(({ body }) => body.type === 'vv_read') > count(({ copies }) => copies)
+      expect(others).toHaveLength(isSplit ? 1 : 0)
       expect((await runUntilAssertions(testPath))?.trace).toEqual(shown.events)
     }
   })

@@ -1,4 +1,4 @@
-import { basename, dirname, isAbsolute, relative, sep } from 'node:path'
+import { dirname, isAbsolute, relative, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
@@ -31,7 +31,8 @@ export function exportVitestTest(input: VitestExport): string[] {
   const { task, grader, plan, testPath } = input
   const calls = listClusterCalls(grader, plan)
   const usesCalls = calls !== undefined && calls.length <= maxCalls
-  const planPath = `${testPath.replace(/(\.test)?\.\w+$/, '')}.plan.json`
+  // Keeping ".test" in the name avoids replacing a plan that the learner saved.
+  const planPath = `${testPath.replace(/\.\w+$/, '')}.plan.json`
   const text = renderVitestTest(input, usesCalls ? calls : { planPath })
   writeGeneratedFile(testPath, text, text)
   if (usesCalls) return [testPath]
@@ -53,7 +54,7 @@ function renderVitestTest(
         'const cluster = await createCluster({ file, plan })',
       ]
   const claim = plan.observe ? 'the replicas converge' : 'the program runs without errors'
-  const title = `${basename(testPath).replace(/(\.test)?\.\w+$/, '')}: ${claim}`
+  const title = `task ${task}: ${claim}`
   const body = [...setup, '', ...renderAssertions(plan)]
   return `import { createCluster } from 'gossip-workbench/testing'
 import { ${plan.observe ? 'expect, ' : ''}test } from 'vitest'
