@@ -10,11 +10,14 @@ const maxNodes = 100
 /** Few enough that concurrent writes conflict. */
 const storeKeys = ['x', 'y', 'z']
 
-/** The whole trace stays in memory, so these limits are what keeps a session under 500 MB. */
+/**
+ * The whole trace stays in memory, and a parsed body takes 4 to 8 times its serialized size. These limits keep a
+ * session near 500 MB.
+ */
 const playgroundCaps = {
-  messages: 300_000,
+  messages: 200_000,
   events: 3_000_000,
-  bytes: 60_000_000,
+  bytes: 36_000_000,
   logLines: 100_000,
   logFlood: 3_000_000,
 } satisfies Partial<ResourceCaps>
