@@ -6,6 +6,15 @@ import { localizeCommands } from '../../course/launcher.ts'
 
 export { formatDuration, formatMetric, pluralize } from '../../grading/checks/format.ts'
 
+/** ASCII, and the arrows, box-drawing characters and shapes that the views use. All are one column wide. */
+const narrowText = /^[ -~·«»×‖…←-↓─-◯✓✖✗]*$/
+
+/** `stringWidth` segments any text that isn't ASCII, which took a quarter of a large table's render time. */
+function measureWidth(text: string): number {
+  const plain = text.includes('\u001b') ? stripVTControlCharacters(text) : text
+  return narrowText.test(plain) ? plain.length : stringWidth(text)
+}
+
 /** Strips terminal escapes and control characters, except newlines, from untrusted text. */
 export function sanitize(text: string): string {
   return stripVTControlCharacters(text).replaceAll('\t', '  ').replace(controlCharacters, '')
@@ -51,7 +60,7 @@ export function wrapPlain(text: string, width: number): string[] {
 
 function wrapLines(text: string, width: number, hard: boolean): string[] {
   // Fast path: wrap-ansi takes about 1 ms per line.
-  if (!text.includes('\n') && stringWidth(text) <= width) return [text.trim()]
+  if (!text.includes('\n') && measureWidth(text) <= width) return [text.trim()]
   return wrapAnsi(text, Math.max(1, width), { hard })
     .split('\n')
     .map((line) => line.trimEnd())
@@ -59,15 +68,15 @@ function wrapLines(text: string, width: number, hard: boolean): string[] {
 
 /** Wraps `text` after `prefix`, with a hanging indent. */
 export function wrapIndented(prefix: string, text: string, width: number): string[] {
-  const indent = Math.min(stringWidth(prefix), Math.max(0, width - 10))
+  const indent = Math.min(measureWidth(prefix), Math.max(0, width - 10))
   const [head = '', ...rest] = wrap(text, width - indent)
   return [`${prefix}${head}`.trimEnd(), ...rest.map((line) => `${' '.repeat(indent)}${line}`)]
 }
 
 /** Truncates a line that may contain ANSI styles. `width` includes the ellipsis. */
 export function truncate(line: string, width: number, ellipsis: string): string {
-  if (stringWidth(line) <= width) return line
-  let available = width - stringWidth(ellipsis)
+  if (measureWidth(line) <= width) return line
+  let available = width - measureWidth(ellipsis)
   if (available < 0) return ellipsis.slice(0, width)
   let clipped = ''
   let isFull = false
@@ -77,7 +86,7 @@ export function truncate(line: string, width: number, ellipsis: string): string 
     else if (!isFull) {
       graphemes ??= new Intl.Segmenter()
       for (const { segment } of graphemes.segment(part)) {
-        available -= stringWidth(segment)
+        available -= measureWidth(segment)
         isFull = available < 0
         clipped += isFull ? ellipsis : segment
         if (isFull) break
@@ -105,17 +114,17 @@ export function truncateStart(path: string, width: number, ellipsis: string): st
 }
 
 export function padEnd(text: string, width: number): string {
-  return text + ' '.repeat(Math.max(0, width - stringWidth(text)))
+  return text + ' '.repeat(Math.max(0, width - measureWidth(text)))
 }
 
 export function padStart(text: string, width: number): string {
-  return ' '.repeat(Math.max(0, width - stringWidth(text))) + text
+  return ' '.repeat(Math.max(0, width - measureWidth(text))) + text
 }
 
 /** Aligns `left` and `right` to the two edges, truncating `left` if needed. */
 export function justify(left: string, right: string, width: number, ellipsis: string): string {
   if (right === '') return truncate(left, width, ellipsis)
-  const available = width - stringWidth(right) - 1
+  const available = width - measureWidth(right) - 1
   if (available < 1) return truncate(right, width, ellipsis)
   return `${padEnd(truncate(left, available, ellipsis), available)} ${right}`
 }

@@ -6,6 +6,7 @@ import { createRunChart } from '../text/chart/chart.ts'
 import { buildLiveNetworkView, type NetworkView } from '../text/network/network.ts'
 import { listLaggingNodes } from '../text/propagation/agreement.ts'
 import { type PropagatedValue, valuesAt } from '../text/propagation/propagation.ts'
+import { hasReplicaState } from '../text/propagation/view.ts'
 import { foldDiagramEvents } from '../text/space-time/events.ts'
 import { findSameValue, type RunViewerState, selectValue } from './state.ts'
 
@@ -112,7 +113,7 @@ export function getClusterStatus({ network, at }: RunViewerState): ClusterStatus
 function getAgreement(network: NetworkView, at: number): ClusterStatus['agreement'] {
   const { trace, index } = network
   const isUnreadable = index.replicaState.size === 0 && trace.events.some(({ kind }) => kind === 'unreadable')
-  if (trace.plan.observe === undefined || isUnreadable) return { kind: 'unobserved' }
+  if (!hasReplicaState(network) || isUnreadable) return { kind: 'unobserved' }
   const nodes = listLaggingNodes(network, at)
   return nodes.length === 0 ? { kind: 'agree' } : { kind: 'differ', nodes }
 }

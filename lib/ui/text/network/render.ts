@@ -133,16 +133,19 @@ function drawEdges(
   const cutLinks = drawsAllCuts
     ? cuts
     : links.filter(({ from, to }) => findPartition(from, to) ?? findPartition(to, from))
-  const drawCut = ({ from, to }: Link) => {
-    const points = drawEdge({ from, to }, 'idle', 'warn')
+  const cutPaths = cutLinks.map((link) => ({ ...link, points: drawEdge(link, 'idle', 'warn') }))
+  const markCut = ({ from, to, points }: Link & { points: Point[] }) => {
     drawMarker(points, 0.5, 'partition', glyphs.partition)
     if (!network.isLive || (findPartition(from, to) && findPartition(to, from))) return
-    const blocked = findPartition(from, to) ? { from, to } : { from: to, to: from }
-    const arrow = pickArrowhead(blocked, positions, arrows)
+    const arrow = pickArrowhead(
+      findPartition(from, to) ? { from, to } : { from: to, to: from },
+      positions,
+      arrows,
+    )
     const middle = Math.floor(points.length / 2)
-    if (arrow.length === 1) drawMarker(points.slice(Math.max(0, middle - 1)), 0, 'partition', arrow)
+    if (arrow.length === 1 && middle > 0) drawMarker(points.slice(middle - 1), 0, 'partition', arrow)
   }
-  cutLinks.forEach(drawCut)
+  cutPaths.forEach(markCut)
   for (const transmission of latest) {
     if (transmission.endsAt > at) {
       const points = drawTransmission(transmission, 'used', 'warn')
@@ -167,6 +170,8 @@ function drawEdges(
       drawMarker(points, 0.7, kind, glyphs[kind])
     }
   }
+  // Messages in the open direction would hide a cut that the user has just made.
+  if (network.isLive) cutPaths.forEach(markCut)
   return usedMarkers
 }
 

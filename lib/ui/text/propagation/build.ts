@@ -108,7 +108,7 @@ function openInterval({ presence }: PropagatedValue, event: EventOf<'learn'>, ev
     hops: countHops(delivery, presence, events),
     ...(delivery && { source: delivery.src }),
   }
-  presence.set(event.node, [...(presence.get(event.node) ?? []), learned])
+  presence.set(event.node, presence.get(event.node)?.concat(learned) ?? [learned])
 }
 
 function closeInterval({ presence }: PropagatedValue, { node, at }: EventOf<'forget' | 'crash'>): void {

@@ -53,7 +53,14 @@ export function presenceAt(
   node: string,
   at: number,
 ): PresenceInterval | undefined {
-  return presence.get(node)?.findLast(({ from, to }) => from <= at && at < to)
+  const intervals = presence.get(node)
+  if (intervals === undefined) return undefined
+  // A large table calls this 50,000 times per frame, and `findLast` is several times slower than a loop.
+  for (let index = intervals.length - 1; index >= 0; index--) {
+    const interval = intervals[index] as PresenceInterval
+    if (interval.from <= at && at < interval.to) return interval
+  }
+  return undefined
 }
 
 export function hasDroppedValue({ presence }: PropagatedValue, node: string, at: number): boolean {

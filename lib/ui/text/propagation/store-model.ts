@@ -31,12 +31,13 @@ export function buildStoreModel(
     const writes = values
       .filter((write) => getKey(write) === key)
       .sort((a, b) => getOriginTime(a) - getOriginTime(b))
-    const latest = writes.findLast((write) => listHolders(write, at).length > 0)
+    const current = writes.filter((write) => listHolders(write, at).length > 0)
+    const latest = current.at(-1)
     const holders = latest ? listHolders(latest, at) : []
-    const siblings = writes.filter((write) => holders.some((node) => presenceAt(write, node, at)))
+    const siblings = current.filter((write) => holders.some((node) => presenceAt(write, node, at)))
     // A graded run has a check to say which write was lost.
     const discarded = network.isLive ? findLostWrite(network, writes, at) : undefined
-    return { key, writes, latest, siblings, discarded }
+    return { key, writes, current, latest, siblings, discarded }
   })
   const lost = failure?.missing
   // Writes of equal values share one entry, so the failing node can appear to hold the write that it lost.
@@ -47,7 +48,7 @@ export function buildStoreModel(
       ? `lacks ${holdsTwin(node) ? 'another ' : ''}${truncateStart(formatStored(lost), maxValueWidth, '...')}`
       : ''
   const listHeld = (node: string, column: number) =>
-    keys[column]?.writes.filter((write) => presenceAt(write, node, at)) ?? []
+    keys[column]?.current.filter((write) => presenceAt(write, node, at)) ?? []
 
   function findMissing(node: string, column: number): PropagatedValue | undefined {
     const { latest, siblings = [], writes = [] } = keys[column] ?? {}
@@ -95,8 +96,8 @@ export function buildStoreModel(
   }
 
   const written = keys.filter(({ latest }) => latest)
-  const agreed = written.filter(({ writes }) =>
-    writes.every((write) => new Set(nodes.map((node) => !presenceAt(write, node, at))).size === 1),
+  const agreed = written.filter(({ current }) =>
+    current.every((write) => new Set(nodes.map((node) => !presenceAt(write, node, at))).size === 1),
   )
 
   function summarize(): string {

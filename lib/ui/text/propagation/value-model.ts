@@ -56,7 +56,9 @@ export function buildValueModel(
       )
       return `All nodes agree on ${agreed.length} of ${pluralize(written.length, 'value')}`
     }
-    const complete = nodes.filter((node) => written.every((value) => presenceAt(value, node, at)))
+    // The newest values are the likeliest to be missing.
+    const newestFirst = written.toReversed()
+    const complete = nodes.filter((node) => newestFirst.every((value) => presenceAt(value, node, at)))
     const verb = complete.length === 1 ? 'has' : 'have'
     return `${complete.length} of ${pluralize(nodes.length, 'node')} ${verb} every value${written.length < values.length ? ' so far' : ''}`
   }
