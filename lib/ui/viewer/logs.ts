@@ -1,3 +1,4 @@
+import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
 import { formatLogLocation, listLogs } from '../text/logs.ts'
 import type { NetworkView } from '../text/network/network.ts'
 import type { RenderOptions } from '../text/render-options.ts'
@@ -22,9 +23,15 @@ const getLocationWidth = (width: number) => (width < 100 ? 5 : 26)
 const getPrefixWidth = (width: number) =>
   timeWidth + nodeWidth + getLocationWidth(width) + getTriggerWidth(width)
 
+/** A live run asks on every frame, so only its new logs are wrapped. */
+const layouts = new WeakMap<TraceIndex, { width: number; logCount: number; rows: LogRow[] }>()
+
 export function layoutLogRows({ trace, index }: NetworkView, width: number): LogRow[] {
   const textWidth = width - getPrefixWidth(width)
-  return listLogs({ trace, index }).flatMap((event) => {
+  const logs = listLogs({ trace, index })
+  const last = layouts.get(index)
+  const { logCount = 0, rows: earlier = [] } = last?.width === width ? last : {}
+  const added = logs.slice(logCount).flatMap((event) => {
     const cause = trace.events[event.cause ?? -1]
     const trigger =
       cause?.kind === 'deliver'
@@ -41,6 +48,9 @@ export function layoutLogRows({ trace, index }: NetworkView, width: number): Log
       isContinuation: line > 0,
     }))
   })
+  const rows = earlier.concat(added)
+  layouts.set(index, { width, logCount: logs.length, rows })
+  return rows
 }
 
 export function renderLogHeader(style: RenderOptions): string {

@@ -9,7 +9,7 @@ import { createRng } from '../../../lib/simulator/random.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { describeActiveFaults } from '../../../lib/ui/text/network/faults.ts'
-import { getProgress } from '../../../lib/ui/text/network/transmissions.ts'
+import { getProgress } from '../../../lib/ui/text/network/progress.ts'
 import { listNodeRows } from '../../../lib/ui/text/propagation/rows.ts'
 import {
   buildPropagationModel,

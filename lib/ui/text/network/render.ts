@@ -20,7 +20,8 @@ import {
   type ValueFlow,
 } from './network.ts'
 import { Plotter, type Point, type Stroke } from './plotter.ts'
-import { getProgress, type ValueTransmission } from './transmissions.ts'
+import { getProgress } from './progress.ts'
+import type { ValueTransmission } from './transmissions.ts'
 
 /**
  * Draws the topology at the cursor's time, with each node's state and the messages in flight. Falls back to

@@ -1,11 +1,9 @@
 import { isClient, type Value } from '../../../simulator/protocol/message.ts'
 import type { DropReason, EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import type { TraceFold } from '../../../simulator/trace/incremental.ts'
-import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import type { PropagatedValue } from '../propagation/propagation.ts'
-import { findLatencyFault } from './faults.ts'
 
 /** A message between two nodes. `endsAt` is Infinity if it's still in flight when the run ends. */
 export type ValueTransmission = {
@@ -70,22 +68,6 @@ export function foldFlowMessages(value: PropagatedValue | undefined, from: numbe
     }
   }
   return { append, read: () => flow }
-}
-
-/** An overdue message waits just short of its receiver, which may be paused. */
-const maxEstimatedProgress = 0.9
-
-/** How far a message has traveled, from 0 to 1. If the trace ends before it arrives, that's an estimate. */
-export function getProgress(plan: Plan, { from, to, sentAt, endsAt }: ValueTransmission, at: number): number {
-  if (Number.isFinite(endsAt)) return at >= endsAt ? 1 : (at - sentAt) / (endsAt - sentAt)
-  const latency = findLatencyFault(plan, sentAt) ?? plan.links?.[`${from}>${to}`] ?? plan.latency
-  const expectedMs =
-    latency.kind === 'uniform'
-      ? (latency.min + latency.max) / 2
-      : latency.kind === 'constant'
-        ? latency.ms
-        : latency.mean
-  return Math.min(maxEstimatedProgress, (at - sentAt) / Math.max(expectedMs, 1))
 }
 
 /** The value to look for in message bodies. For a store entry, that's the stored value rather than its ID. */
