@@ -1,0 +1,82 @@
+import { isDeepStrictEqual } from 'node:util'
+import { capitalize, formatDuration, formatJson, formatList, formatMetric } from '../../../grading/checks/format.ts'
+import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
+import type { Latency } from '../../../simulator/trace/plan.ts'
+import { getClusterStatus } from '../../viewer/live.ts'
+import type { RunViewerState } from '../../viewer/state.ts'
+import type { Theme } from '../hooks/use-theme.ts'
+import { getFaults } from './reduce.ts'
+import type { PlayState } from './state.ts'
+
+export const formatPercent = (probability: number) => `${formatMetric(probability * 100)}%`
+
+const formatOffset = (ms: number) => `${ms < 0 ? '-' : '+'}${formatDuration(Math.abs(ms))}`
+
+export function formatLatency(latency: Latency): string {
+  if (latency.kind === 'constant') return formatDuration(latency.ms)
+  if (latency.kind === 'exponential') return `about ${formatDuration(latency.mean)}`
+  return `${formatDuration(latency.min)} to ${formatDuration(latency.max)}`
+}
+
+export function describeAction(action: LiveAction, nodes: string[]): string {
+  switch (action.kind) {
+    case 'request': {
+      const { type, ...fields } = action.body
+      return `${action.node}: ${type}${Object.keys(fields).length > 0 ? ` ${formatJson(fields)}` : ''}`
+    }
+    case 'partition': {
+      const { from, to = nodes.filter((node) => !from.includes(node)), isOneWay } = action
+      if (isOneWay) return `Block messages from ${formatList(from)} to ${formatList(to)}`
+      if (from.length === 1 && to.length === 1) return `Cut the link between ${from[0]} and ${to[0]}`
+      return `Partition ${formatList(from)} from ${formatList(to)}`
+    }
+    case 'heal':
+      return 'Heal the partition'
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return `${capitalize(action.kind)} ${action.node}`
+    case 'clock-step':
+      return `Skew the clock of ${action.node} by ${formatOffset(action.stepMs)}`
+    case 'loss':
+      return `Set the loss to ${formatPercent(action.probability)}`
+    case 'latency':
+      return `Set the latency to ${formatLatency(action.latency)}`
+    case 'drop-message':
+      return `Drop message ${action.message}`
+    case 'duplicate-message':
+      return `Duplicate message ${action.message}`
+  }
+}
+
+export function listFaultLabels(play: PlayState): string[] {
+  const { nodes, partitions, loss, latency, clockOffsets } = getFaults(play)
+  const listNodes = (state: string) => {
+    const matching = play.plan.nodes.filter((node) => nodes[node] === state)
+    return matching.length > 0 ? `${formatList(matching, 3)} ${state}` : []
+  }
+  const formatSide = (side: string[]) => (side.length > 4 ? `${side.length} nodes` : side.join(','))
+  const cuts = partitions.map(({ links: [first, ...rest] }) =>
+    first ? `cut ${formatSide(first.from)} ${rest.length === 0 ? 'to' : '|'} ${formatSide(first.to)}` : [],
+  )
+  return [
+    ...cuts,
+    listNodes('crashed'),
+    listNodes('paused'),
+    loss > 0 ? `${formatPercent(loss)} loss` : [],
+    latency && !isDeepStrictEqual(latency, play.plan.latency) ? `latency ${formatLatency(latency)}` : [],
+    Object.entries(clockOffsets).flatMap(([node, ms]) => (ms === 0 ? [] : `${node} clock ${formatOffset(ms)}`)),
+  ].flat()
+}
+
+export function formatClusterStatus(viewer: RunViewerState, { paint, symbols }: Theme, isShort: boolean): string {
+  const { agreement, messagesPerOperation } = getClusterStatus(viewer)
+  return [
+    agreement.kind === 'agree' && paint('good', `${symbols.passed} replicas agree`),
+    agreement.kind === 'differ' && paint('warn', `${symbols.network.stray} replicas differ`),
+    !isShort && messagesPerOperation !== undefined && `${formatMetric(messagesPerOperation)} msgs/op`,
+  ]
+    .filter(Boolean)
+    .join(symbols.separator)
+}

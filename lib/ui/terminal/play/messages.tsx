@@ -1,0 +1,123 @@
+import { Box } from 'ink'
+import { localizeCommands } from '../../../course/launcher.ts'
+import { formatDuration, formatList, formatMetric } from '../../../grading/checks/format.ts'
+import { getExitReason } from '../../../grading/grade/exit-reason.ts'
+import { formatExactTime } from '../../text/space-time/row.ts'
+import { sanitize } from '../../text/text.ts'
+import { Pane } from '../components/pane.tsx'
+import { Paragraph } from '../components/paragraph.tsx'
+import { useTheme } from '../hooks/use-theme.ts'
+import { listUserActions } from './action-log.ts'
+import { getFaults } from './reduce.ts'
+import {
+  getAbnormalEnd,
+  getClock,
+  getProgramFile,
+  getSelectedNode,
+  isAtAbnormalEnd,
+  isClockRunning,
+  type PlayFeedback,
+  type PlayState,
+  type RunSummary,
+} from './state.ts'
+
+export function ErrorPane({ play }: { play: PlayState }) {
+  const { paint } = useTheme()
+  const error = describeError(play)
+  if (!error) return null
+  return (
+    <Pane title={error.title} fitsContent borderColor="red">
+      <Paragraph>{paint('bad', sanitize(error.message).slice(0, maxErrorLength))}</Paragraph>
+      <Paragraph>{error.advice}</Paragraph>
+    </Pane>
+  )
+}
+
+const maxErrorLength = 400
+
+function describeError(play: PlayState) {
+  if (play.problem)
+    return {
+      title: "Can't run the program",
+      message: play.problem.message,
+      advice: 'Your actions are kept. Fix the file and save it to replay them.',
+    }
+  const end = getAbnormalEnd(play)
+  if (!end || !isAtAbnormalEnd(play)) return undefined
+  const reason = getExitReason(play.isReference ? { ...end, location: undefined } as typeof end : end, play.isReference ? 'reference solution' : getProgramFile(play))
+  const message = reason?.problem ?? ''
+  if (end.kind === 'capped' && ['messages', 'events', 'bytes'].includes(end.cap))
+    return {
+      title: 'The run reached its size limit',
+      message: `A run can have at most ${formatMetric(end.limit)} ${end.cap}.`,
+      advice: 'Press [ or Home to rewind and try something else, or w to save the plan.',
+    }
+  const advice = `Your actions are kept. Press [ to rewind${play.isReference ? '' : ', or fix the file and save it'}.`
+  return { title: 'The program stopped', message, advice }
+}
+
+/** The result of the last command, or else a suggestion. */
+export function Feedback({ play, isScreenReader }: { play: PlayState; isScreenReader: boolean }) {
+  const { paint } = useTheme()
+  const { feedback, picker, viewer } = play
+  const hasTip = viewer && !picker && !play.problem && !isAtAbnormalEnd(play)
+  if (!feedback && !hasTip) return null
+  return (
+    <Box flexShrink={0} paddingX={1}>
+      <Paragraph>
+        {feedback
+          ? paint(feedback.kind === 'rejected' ? 'bad' : 'strong', sanitize(describeFeedback(feedback)))
+          : paint('accent', suggestNextStep(play, isScreenReader))}
+      </Paragraph>
+    </Box>
+  )
+}
+
+function describeFeedback(feedback: PlayFeedback): string {
+  switch (feedback.kind) {
+    case 'branched':
+      return `Branched at ${formatExactTime(feedback.at)} and discarded the next ${formatDuration(feedback.discardedMs)}. Press u to undo.`
+    case 'undone':
+      return 'Undid the last action. Press space to run.'
+    case 'nothing-in-flight':
+      return 'No node sends a message in the next 2 s. Press s to send a request first.'
+    case 'stopped':
+      return 'The run stopped here. Press [ to rewind first.'
+    case 'rejected':
+      return feedback.message
+    case 'saved':
+      return `Wrote ${feedback.file}. ${feedback.command ? `Run: ${localizeCommands(feedback.command)}` : 'Open it in a browser.'}`
+    case 'reloaded':
+      return feedback.isIdentical
+        ? 'Replayed your actions with the new code. Nothing changed.'
+        : `Replayed your actions. Before: ${describeRun(feedback.before)}. Now: ${describeRun(feedback.after)}.`
+  }
+}
+
+function describeRun({ end, agreement, messagesPerOperation }: RunSummary): string {
+  if (end !== 'finished') return end === 'capped' ? 'reached a limit' : 'stopped with an error'
+  const parts = [
+    agreement.kind === 'agree' && 'replicas agree',
+    agreement.kind === 'differ' && `replicas differ at ${formatList(agreement.nodes, 3)}`,
+    messagesPerOperation !== undefined && `${formatMetric(messagesPerOperation)} msgs/op`,
+  ]
+  return parts.filter(Boolean).join(', ') || 'no errors'
+}
+
+function suggestNextStep(play: PlayState, isScreenReader: boolean): string {
+  const { plan, hasTraffic, reached } = play
+  const node = getSelectedNode(play)
+  const isQuiet = !hasTraffic && plan.chart?.kind !== 'members'
+  if (isScreenReader) return 'Press ] to advance 1 s, or enter to list every action.'
+  if (getClock(play) < reached - 1) return 'This is the past. Space replays it, End returns, and any action branches.'
+  if (!isClockRunning(play)) return 'The clock is paused. Press space to run it.'
+  if (getFaults(play).partitions.length > 0)
+    return isQuiet
+      ? 'Press s to send a request during the partition, then h to heal it.'
+      : 'Watch the two sides drift apart, then press h to heal the partition.'
+  const actions = listUserActions(play)
+  if (isQuiet && actions.length === 0) return `Try it: press s to send a request to ${node}, or t for steady traffic.`
+  if (plan.nodes.length > 1 && !plan.faults.some(({ kind }) => kind === 'partition'))
+    return `Try it: press p, then enter, to cut ${node} off from the other nodes.`
+  return 'Press [ to rewind and try something else, or enter to list every action.'
+}
