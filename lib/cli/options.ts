@@ -133,6 +133,7 @@ const specs = {
     conflicts: ['json', 'all'],
   },
   pull: { flags: '--pull', help: 'spread the rumor by pull instead of push' },
+  reference: { flags: '--reference', help: 'run the reference solution, without showing its source' },
   replicas: { flags: '--replicas <n>', help: 'number of replicas', integer: { min: 2, max: 5 } },
   report: { flags: '--report <folder>', help: 'output folder' },
   rate: { flags: '--rate <n>', help: 'total client requests per second', integer: { min: 1, max: 10_000 } },

@@ -28,6 +28,7 @@ import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { TuiServices } from '../ui/terminal/services.ts'
 import type { CliContext } from './context.ts'
 import { openSandbox } from './open-sandbox.ts'
+import { createPlaygroundServices } from './playground.ts'
 
 /** Connects the terminal UI to the workspace, the sandbox and the editor. */
 export function createServices(context: CliContext, track: Track, workspace: Workspace): TuiServices {
@@ -136,6 +137,10 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       if (editor !== undefined) await openInEditor(editor, { file, line }, process.platform)
       return read() !== before
     },
+    playground: createPlaygroundServices(workspace, cwd, () => {
+      sandbox ??= openSandbox(context)
+      return sandbox
+    }),
     clock: {
       now,
       every(ms, run) {

@@ -12,6 +12,7 @@ import { getKeymap } from './keys/current-keymap.ts'
 import { listKeyHints } from './keys/keymap.ts'
 import { LwwScreen } from './lww/screen.tsx'
 import { OrderScreen } from './order/screen.tsx'
+import { PlayScreen } from './play/screen.tsx'
 import { RunScreen } from './run/screen.tsx'
 import type { TuiSession } from './session.ts'
 import type { AppState } from './state.ts'
@@ -23,6 +24,7 @@ const screens = {
   track: TrackScreen,
   task: TaskScreen,
   run: RunScreen,
+  play: PlayScreen,
   explore: ExploreScreen,
   fanout: FanoutScreen,
   lww: LwwScreen,

@@ -8,6 +8,8 @@ import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
 import { listHints } from './hints/state.ts'
 import { type LwwAction, openLww, pauseLww, reduceLww } from './lww/state.ts'
 import { openOrder } from './order/state.ts'
+import { type PlayAction, reducePlay } from './play/reduce.ts'
+import { openPlayground, type PlaygroundSetup } from './play/state.ts'
 import { type RunAction, reduceRun, startRun } from './run/reduce.ts'
 import type { LastGradingResult, TaskProgressSummary } from './services.ts'
 import type { AppState, TerminalSize } from './state.ts'
@@ -42,13 +44,16 @@ export type AppAction =
   | { kind: 'study'; texts: StudyTexts; seed: number }
   | StudyAction
   | RunAction
+  | { kind: 'playground-open'; setup: PlaygroundSetup }
+  | PlayAction
 
 export function reduce(state: AppState, action: AppAction): AppState {
-  const { track, task, run, fanout, lww, order, study } = state
+  const { track, task, run, fanout, lww, order, study, play } = state
   if (isFor('track', action)) return { ...state, track: reduceTrack(track, action) }
   if (isFor('fanout', action)) return { ...state, fanout: fanout && reduceFanout(fanout, action) }
   if (isFor('lww', action)) return { ...state, lww: lww && reduceLww(lww, action) }
   if (isFor('study', action)) return { ...state, study: study && reduceStudy(study, action) }
+  if (isFor('play', action)) return { ...state, play: play && reducePlay(play, action) }
   switch (action.kind) {
     case 'resize':
       return { ...state, size: action.size }
@@ -76,7 +81,14 @@ export function reduce(state: AppState, action: AppAction): AppState {
     }
     case 'details':
       return { ...state, task: task && { ...task, isDetailed: !task.isDetailed } }
+    case 'playground-open': {
+      const from = state.screen === 'task' || state.screen === 'run' ? state.screen : undefined
+      const setup = { ...action.setup, isPlaying: action.setup.isPlaying && !state.isScreenReader }
+      const pausedRun = run?.viewer ? { ...run, viewer: { ...run.viewer, isPlaying: false } } : run
+      return { ...state, screen: 'play', play: openPlayground(setup, from), run: pausedRun }
+    }
     case 'back':
+      if (state.screen === 'play') return { ...state, screen: play?.from ?? 'track', play: undefined }
       if (state.screen === 'order') return { ...state, screen: order?.from ?? 'track' }
       // If a task is open, the study screen was opened from its result.
       if (state.screen === 'study' && task !== undefined) return { ...state, screen: 'run' }

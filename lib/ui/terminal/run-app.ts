@@ -7,6 +7,7 @@ import { detectSymbols, screenReaderSymbols } from '../text/symbols.ts'
 import { App } from './app.tsx'
 import { formatError } from './format-error.ts'
 import { createInbox } from './inbox.ts'
+import type { PlaygroundSetup } from './play/state.ts'
 import type { LastGradingResult, TuiServices } from './services.ts'
 import { createSession, type LeaveRequest, sigintExitCode, type TuiSession } from './session.ts'
 import {
@@ -22,6 +23,8 @@ export type AppOptions = TerminalStreams & {
   inline: boolean
   /** Opens this standalone result instead of the track. */
   only?: LastGradingResult
+  /** Opens this playground instead of the track. */
+  playground?: PlaygroundSetup
   env: { readonly [name: string]: string | undefined }
   /** Emits signals and uncaught errors. It's `process`, except in tests. */
   signals: Pick<EventEmitter, 'on' | 'off'>
@@ -44,6 +47,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
     size: getTerminalSize(stdout),
     isScreenReader,
     only: options.only,
+    playground: options.playground,
     onLeave: exits.offer,
   })
   const onResize = () => session.resize(getTerminalSize(stdout))
@@ -93,6 +97,8 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
 async function edit(session: TuiSession, services: TuiServices, file: string, line?: number) {
   try {
     const isChanged = await services.openEditor(file, line)
+    // The playground watches the file itself.
+    if (session.state.play) return
     if (!isChanged) session.notify('The file is unchanged. Press g to grade it.')
     // In watch mode, saving the file has already started grading.
     else if (!session.state.task?.watching) session.grade()

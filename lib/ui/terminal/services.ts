@@ -12,6 +12,7 @@ import type { CodeRecording } from '../../runtime/sandbox/recording/code-recordi
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TaskStatus } from '../text/track-text.ts'
+import type { PlaygroundServices } from './play/services.ts'
 import type { SolutionSources } from './run/state.ts'
 import type { StudyTexts } from './study/items.ts'
 
@@ -67,6 +68,7 @@ export type TuiServices = {
   editorError: string | undefined
   /** Resolves when the editor exits, to whether the file changed. */
   openEditor(file: string, line?: number): Promise<boolean>
+  playground: PlaygroundServices
   clock: TuiClock
 }
 

@@ -14,6 +14,8 @@ import {
   type ScrollCommand,
 } from './keys/keymap.ts'
 import { createRaceLoader } from './lww/loader.ts'
+import { createPlayDriver } from './play/driver.ts'
+import { getErrorLine, type PlaygroundSetup } from './play/state.ts'
 import { type AppAction, reduce } from './reduce.ts'
 import { getCodeLine } from './run/code.ts'
 import { loadCode } from './run/code-loader.ts'
@@ -35,13 +37,15 @@ export type TuiSession = ReturnType<typeof createSession>
 type SessionOptions = Pick<AppState, 'size' | 'isScreenReader'> & {
   /** Opens this standalone result instead of the track. */
   only?: LastGradingResult | undefined
+  /** Opens this playground instead of the track. */
+  playground?: PlaygroundSetup | undefined
   onLeave: (request: LeaveRequest) => void
 }
 
 /** Owns the UI state, maps keys to actions, and runs their side effects. */
 export function createSession(
   services: TuiServices,
-  { size, isScreenReader, only, onLeave }: SessionOptions,
+  { size, isScreenReader, only, playground, onLeave }: SessionOptions,
 ) {
   // `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text.
   const events = new EventEmitter<{ change: []; input: []; scroll: [ScrollCommand]; suspend: [] }>()
@@ -57,21 +61,24 @@ export function createSession(
     setTicking((isAnimating(state.run) || state.lww?.shownSince !== undefined) && !isScreenReader)
     if (actions.some(({ kind }) => kind === 'grade')) savedScroll.clear()
     events.emit('change')
+    playDriver.sync()
     void loadRace()
     void loadCode(services, store)
     if (state.screen !== 'explore') cancelSearch?.()
   }
   const notify = (text: string) => dispatch({ kind: 'notice', text })
   const store = { dispatch, notify, getState: () => state }
-  const grade = () => state.task && grading.start(state.task.task)
+  const grade = () => state.task && !state.play && grading.start(state.task.task)
   const grading = createGrading(services, store, refreshProgress)
   const loadRace = createRaceLoader(services, store)
+  const playDriver = createPlayDriver(services, store, () => events.emit('input'))
   const unwatchRecord = services.watchRecord(() => {
     refreshProgress()
     if (attempt(() => loadSavedResult(services, store)))
       notify('Your program was graded in another terminal.')
   })
   if (only) state = reduce({ ...state, screen: 'run' }, { kind: 'result', result: only, at: 0 })
+  else if (playground) dispatch({ kind: 'playground-open', setup: playground })
   else state = initialState(environment, services.track.subtracks, attempt(loadEntries) ?? [])
 
   /** Shows a service's error as a notice instead of crashing the UI. */
@@ -164,7 +171,12 @@ export function createSession(
     dispatch({ kind: 'progress', entries: track.entries, task: progress })
   }
 
-  function edit(): void {
+  function edit() {
+    const { play } = state
+    if (play?.ownFile) {
+      dispatch({ kind: 'play-clock', isPlaying: false })
+      return onLeave({ kind: 'edit', file: play.ownFile, ...getErrorLine(play) })
+    }
     const line = getReport(state.run)?.line
     if (state.task !== undefined)
       onLeave({ kind: 'edit', file: state.task.file, ...(line && { line }), ...getCodeLine(state) })
@@ -176,7 +188,7 @@ export function createSession(
     dispatch({ kind: 'watching', on: unwatch !== undefined })
   }
 
-  function handleIntent(intent: Intent) {
+  function handleIntent(intent: Intent): unknown {
     switch (intent.kind) {
       case 'scroll':
         return void events.emit('scroll', intent)
@@ -206,6 +218,13 @@ export function createSession(
         cancelSearch?.()
         cancelSearch = state.task && startSearch(services, state.task.task, dispatch)
         return
+      case 'playground':
+        return void playDriver.open()
+      case 'playground-save':
+        return void playDriver.save(intent.format)
+      case 'playground-menu':
+        dispatch({ kind: 'play-picker', picker: undefined })
+        return press(intent.key)
       case 'hint':
         return showHint()
       case 'hint-reveal':
@@ -226,20 +245,7 @@ export function createSession(
     }
   }
 
-  return {
-    get state() {
-      return state
-    },
-    events,
-    savedScroll,
-    /** The newest report for the task last graded here, even if another terminal has graded it since. */
-    get lastReport() {
-      const report = grading.lastReport
-      return report && (attempt(() => services.lastResult({ number: report.task }))?.report ?? report)
-    },
-    previewTask: (task: Task) => attempt(() => services.readTask(task)),
-    grade,
-    press(key: KeyName) {
+function press(key: KeyName) {
       savedScroll.clear()
       events.emit('input')
       if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
@@ -254,7 +260,22 @@ export function createSession(
       }
       const character = key === 'space' ? ' ' : key
       if ([...character].length === 1 && keymap.typed !== undefined) handleIntent(keymap.typed(character))
+    }
+
+  return {
+    get state() {
+      return state
     },
+    events,
+    savedScroll,
+    /** The newest report for the task last graded here, even if another terminal has graded it since. */
+    get lastReport() {
+      const report = grading.lastReport
+      return report && (attempt(() => services.lastResult({ number: report.task }))?.report ?? report)
+    },
+    previewTask: (task: Task) => attempt(() => services.readTask(task)),
+    grade,
+    press,
     /** Types into the focused text field. Pasted text never triggers key bindings. */
     paste(text: string) {
       events.emit('input')
@@ -271,6 +292,7 @@ export function createSession(
       unwatchRecord()
       setTicking(false)
       cancelSearch?.()
+      playDriver.close()
       await grading.close()
     },
   }

@@ -4,6 +4,7 @@ import type { ExploreState } from './explore/search.ts'
 import type { FanoutState } from './fanout/state.ts'
 import type { LwwState } from './lww/state.ts'
 import type { OrderState } from './order/state.ts'
+import type { PlayState } from './play/state.ts'
 import type { RunState } from './run/state.ts'
 import type { StudyState } from './study/state.ts'
 import type { TaskState } from './task/state.ts'
@@ -11,7 +12,7 @@ import type { TrackState } from './track/state.ts'
 
 export type AppState = {
   size: TerminalSize
-  screen: 'track' | 'task' | 'run' | 'explore' | 'fanout' | 'lww' | 'order' | 'study'
+  screen: 'track' | 'task' | 'run' | 'play' | 'explore' | 'fanout' | 'lww' | 'order' | 'study'
   isHelpOpen: boolean
   /** The hint that is open over the task or run screen. */
   hintLevel?: number | undefined
@@ -21,6 +22,7 @@ export type AppState = {
   task?: TaskState | undefined
   /** The current or most recent grading. */
   run?: RunState | undefined
+  play?: PlayState | undefined
   explore: ExploreState
   fanout?: FanoutState | undefined
   lww?: LwwState | undefined

@@ -41,6 +41,11 @@ export function fakeServices(
     watch: () => () => {},
     editorError: undefined,
     openEditor: async () => false,
+    playground: {
+      load: () => Promise.reject(new Error('This test has no playground.')),
+      build: async () => ({ problem: { message: 'This test has no program.' } }),
+      save: async (format) => ({ file: `play.${format}`, command: undefined }),
+    },
     clock: manualClock(),
     ...overrides,
   }

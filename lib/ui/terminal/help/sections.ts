@@ -6,13 +6,15 @@ import type { AppState } from '../state.ts'
 
 /** Intents that aren't listed here go under "Actions". */
 const intentsBySection: Record<string, Intent['kind'][]> = {
-  Playback: ['play', 'step', 'clock', 'speed', 'go-to-step', 'go-to-violation', 'lww-play', 'lww-step'],
+  Playback: ['play', 'step', 'clock', 'speed', 'go-to-step', 'go-to-violation', 'lww-play', 'lww-step', 'play-clock', 'play-step', 'play-skip', 'play-seek', 'play-speed'],
   Code: ['show-code', 'code-step', 'code-line', 'code-variable', 'code-last-change', 'code-sender'],
-  Views: ['cycle-tab', 'show-tab', 'run-overlay', 'table-mode', 'all-messages', 'show-rerun', 'details'],
+  Views: ['cycle-tab', 'show-tab', 'run-overlay', 'table-mode', 'all-messages', 'show-rerun', 'details', 'play-tab'],
   Navigation: [
     'scroll',
     'track-select',
     'study-select',
+    'play-node',
+    'play-value',
     'node',
     'message',
     'value',
@@ -39,7 +41,7 @@ export function listHelpSections(state: AppState, theme: Theme): HelpSection[] {
   const sections = ['Actions', ...Object.keys(intentsBySection), 'Unavailable']
     .map((title) => ({ title, rows: rows.filter(({ section }) => section === title) }))
     .filter((section) => section.rows.length > 0)
-  const showsRun = state.screen === 'run' && state.hintLevel === undefined
+  const showsRun = ['run', 'play'].includes(state.screen) && state.hintLevel === undefined
   const glyphs = [...listStatusGlyphs(theme), ...(showsRun ? listRunGlyphs(theme) : [])]
   return state.isScreenReader ? sections : [...sections, { title: 'Symbols', rows: glyphs }]
 }

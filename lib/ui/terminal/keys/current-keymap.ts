@@ -3,6 +3,7 @@ import { fanoutKeys } from '../fanout/keys.ts'
 import { hintKeys } from '../hints/keys.ts'
 import { lwwKeys } from '../lww/keys.ts'
 import { orderKeys } from '../order/keys.ts'
+import { getPlayKeymap } from '../play/keys.ts'
 import { getRunKeymap } from '../run/keys.ts'
 import type { AppState } from '../state.ts'
 import { getStudyKeymap } from '../study/keys.ts'
@@ -21,6 +22,7 @@ const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
   track: ({ track }) => (track.searching ? searchKeys : trackKeys),
   task: () => taskKeys,
   run: getRunKeymap,
+  play: getPlayKeymap,
   fanout: ({ fanout }) => fanoutKeys[fanout?.view ?? 'calculator'],
   explore: () => exploreKeys,
   lww: () => lwwKeys,

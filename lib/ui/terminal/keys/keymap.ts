@@ -1,4 +1,5 @@
 import type { Symbols } from '../../text/symbols.ts'
+import type { PlaygroundFormat } from '../play/services.ts'
 import type { AppAction } from '../reduce.ts'
 import type { AppState } from '../state.ts'
 
@@ -18,6 +19,10 @@ type SessionCommand =
   /** Starts the happens-before quiz on the displayed run, or else the last saved one. */
   | { kind: 'order' }
   | { kind: 'lww-play' | 'study' | 'study-task' | 'next-task' | 'solution' }
+  | { kind: 'playground' }
+  | { kind: 'playground-save'; format: PlaygroundFormat }
+  /** Closes the playground's menu, then presses the key. */
+  | { kind: 'playground-menu'; key: KeyName }
   /** Opens the study material for the current task. */
   | { kind: 'read-about'; tab: 'interview' | 'mistakes' | 'concepts' }
 

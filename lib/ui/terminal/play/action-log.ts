@@ -1,16 +1,15 @@
-import { formatJson } from '../../../grading/checks/format.ts'
 import { listActions } from '../../../grading/playground/actions.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { formatExactTime } from '../../text/space-time/row.ts'
 import { sanitize } from '../../text/text.ts'
 import type { Theme } from '../hooks/use-theme.ts'
-import { describeAction } from './format.ts'
+import { describeAction, formatBody } from './format.ts'
 import { getClock, type PlayState } from './state.ts'
 
 /** The actions up to the clock, without steady traffic. */
 export function listUserActions(play: PlayState) {
   const clock = getClock(play)
-  return listActions(play.plan).filter(({ at }) => at <= clock)
+  return listActions(play.plan).filter(({ at, action }) => at <= clock && !(action.kind === 'request' && action.isTraffic))
 }
 
 /** The last `count` actions, oldest first, each request with its reply. */
@@ -21,15 +20,12 @@ export function listActionLines(play: PlayState, { paint, symbols }: Theme, coun
     .map(({ at, action }) => {
       const line = `${paint('quiet', formatExactTime(at).padStart(8))}  ${sanitize(describeAction(action, play.plan.nodes))}`
       if (action.kind !== 'request') return line
-      const operation = operations.findLast(({ invokedAt, node }) => invokedAt === at && node === action.node)
+      const operation = operations.find(({ invokedAt, node, client, request }) => invokedAt >= at && node === action.node && client === action.client && request.type === action.body.type)
       return `${line} ${symbols.arrows.right} ${paint('accent', describeReply(operation, getClock(play)))}`
     })
 }
 
 function describeReply(operation: Operation | undefined, clock: number): string {
-  if (operation?.reply && operation.reply.at <= clock) {
-    const { type, msg_id: _id, in_reply_to: _request, ...fields } = operation.reply.body
-    return sanitize(Object.keys(fields).length > 0 ? `${type} ${formatJson(fields)}` : type)
-  }
+  if (operation?.reply && operation.reply.at <= clock) return sanitize(formatBody(operation.reply.body))
   return (operation?.timedOutAt ?? Infinity) <= clock ? 'timed out' : 'no reply yet'
 }

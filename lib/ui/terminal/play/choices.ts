@@ -1,10 +1,10 @@
-import { formatDuration, formatJson } from '../../../grading/checks/format.ts'
+import { formatDuration } from '../../../grading/checks/format.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
 import { sanitize } from '../../text/text.ts'
 import type { Intent } from '../keys/keymap.ts'
 import { listMessages } from './clock.ts'
-import { describeAction, formatLatency, formatPercent } from './format.ts'
+import { describeAction, formatBody, formatLatency, formatPercent } from './format.ts'
 import { type LinkDirection, type ListPicker, openEditor } from './picker.ts'
 import { listDefaultRequests } from './reduce.ts'
 import { getSelectedNode, type PlayState } from './state.ts'
@@ -43,7 +43,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
       return {
         title: `Send a request to ${node}`,
         choices: listDefaultRequests(play).map((body) => ({
-          label: sanitize(formatJson(body)),
+          label: sanitize(formatBody(body)),
           intent: { kind: 'play-send', body },
           alternative: { kind: 'play-picker', picker: openEditor(body) },
         })),
@@ -52,7 +52,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
       return {
         title: 'Messages in flight',
         choices: listMessages(play).map(({ message, src, dest, body }) => ({
-          label: sanitize(`${src} to ${dest}  ${formatJson(body)}`),
+          label: sanitize(`${src} to ${dest}  ${formatBody(body)}`),
           intent: toIntent({ kind: 'drop-message', message }),
           alternative: toIntent({ kind: 'duplicate-message', message }),
         })),

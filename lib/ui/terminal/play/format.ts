@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { capitalize, formatDuration, formatJson, formatList, formatMetric } from '../../../grading/checks/format.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
+import type { Body, Json } from '../../../simulator/protocol/message.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
 import { getClusterStatus } from '../../viewer/live.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
@@ -18,12 +19,14 @@ export function formatLatency(latency: Latency): string {
   return `${formatDuration(latency.min)} to ${formatDuration(latency.max)}`
 }
 
+export function formatBody({ type, msg_id: _id, in_reply_to: _request, ...fields }: Body): string {
+  return Object.keys(fields).length > 0 ? `${type} ${formatJson(fields as Json)}` : type
+}
+
 export function describeAction(action: LiveAction, nodes: string[]): string {
   switch (action.kind) {
-    case 'request': {
-      const { type, ...fields } = action.body
-      return `${action.node}: ${type}${Object.keys(fields).length > 0 ? ` ${formatJson(fields)}` : ''}`
-    }
+    case 'request':
+      return `${action.node}: ${formatBody(action.body)}`
     case 'partition': {
       const { from, to = nodes.filter((node) => !from.includes(node)), isOneWay } = action
       if (isOneWay) return `Block messages from ${formatList(from)} to ${formatList(to)}`
@@ -51,9 +54,9 @@ export function describeAction(action: LiveAction, nodes: string[]): string {
 }
 
 export function listFaultLabels(play: PlayState): string[] {
-  const { nodes, partitions, loss, latency, clockOffsets } = getFaults(play)
+  const { nodeStates, partitions, loss, latency, clockOffsets } = getFaults(play)
   const listNodes = (state: string) => {
-    const matching = play.plan.nodes.filter((node) => nodes[node] === state)
+    const matching = play.plan.nodes.filter((node) => nodeStates[node] === state)
     return matching.length > 0 ? `${formatList(matching, 3)} ${state}` : []
   }
   const formatSide = (side: string[]) => (side.length > 4 ? `${side.length} nodes` : side.join(','))
@@ -65,7 +68,7 @@ export function listFaultLabels(play: PlayState): string[] {
     listNodes('crashed'),
     listNodes('paused'),
     loss > 0 ? `${formatPercent(loss)} loss` : [],
-    latency && !isDeepStrictEqual(latency, play.plan.latency) ? `latency ${formatLatency(latency)}` : [],
+    !isDeepStrictEqual(latency, play.plan.latency) ? `latency ${formatLatency(latency)}` : [],
     Object.entries(clockOffsets).flatMap(([node, ms]) => (ms === 0 ? [] : `${node} clock ${formatOffset(ms)}`)),
   ].flat()
 }

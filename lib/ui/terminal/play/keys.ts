@@ -36,7 +36,7 @@ export function getPlayKeymap(state: AppState): Keymap {
 export function listClusterBindings(play: PlayState): KeyBinding[] {
   const node = getSelectedNode(play)
   const faults = getFaults(play)
-  const nodeState = faults.nodes[node]
+  const nodeState = faults.nodeStates[node]
   const index = play.plan.nodes.indexOf(node)
   const hasPeers = when(play.plan.nodes.length > 1, 'This cluster has only one node.')
   const isCrashed = nodeState === 'crashed'

@@ -44,7 +44,8 @@ function describeError(play: PlayState) {
     }
   const end = getAbnormalEnd(play)
   if (!end || !isAtAbnormalEnd(play)) return undefined
-  const reason = getExitReason(play.isReference ? { ...end, location: undefined } as typeof end : end, play.isReference ? 'reference solution' : getProgramFile(play))
+  const { location: _, ...unlocated } = { location: undefined, ...end }
+  const reason = play.isReference ? getExitReason(unlocated, 'reference solution') : getExitReason(end, getProgramFile(play))
   const message = reason?.problem ?? ''
   if (end.kind === 'capped' && ['messages', 'events', 'bytes'].includes(end.cap))
     return {

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
-import { listRequests } from '../../../grading/playground/requests.ts'
+import { branchFromTrace } from '../../../grading/playground/messages.ts'
+import { listRequests, sendRequest } from '../../../grading/playground/requests.ts'
 import {
   applyAction,
   getActiveFaults,
   type LiveAction,
-  truncatePlan,
 } from '../../../grading/scenarios/live-plan.ts'
 import type { Body } from '../../../simulator/protocol/message.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
@@ -43,7 +43,6 @@ export type PlayAction =
   | { kind: 'play-step' | 'play-skip' | 'play-speed' | 'play-node' | 'play-value' | 'play-tab'; by: 1 | -1 }
   | PickerAction
 
-const requestTimeoutMs = 5000
 const skipMs = 1000
 const maxUndoSteps = 100
 /** The slowest speed stretches a 10 ms message over several frames. */
@@ -70,11 +69,11 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'play-feedback':
       return { ...play, feedback: action.feedback }
     case 'play-act':
-      return act(play, action.action)
+      return act(play, (plan) => applyAction(plan, action.action))
     case 'play-send': {
       const body = action.body ?? listDefaultRequests(play)[0]
       const node = getSelectedNode(play)
-      return body ? act(play, { kind: 'request', node, body, timeoutMs: requestTimeoutMs }) : play
+      return body ? act(play, (plan) => sendRequest(play.grader, plan, node, body)) : play
     }
     case 'play-picker':
       return { ...play, picker: action.picker, now: 0, feedback: undefined }
@@ -116,11 +115,12 @@ export function listDefaultRequests(play: PlayState): Body[] {
   return listRequests(play.grader, getPlanSoFar(play), getSelectedNode(play))
 }
 
-export const getFaults = (play: PlayState) => getActiveFaults(play.plan, getClock(play))
+export const getFaults = (play: PlayState) => getActiveFaults(play.plan, getActionTime(play))
 
 function getPlanSoFar(play: PlayState): Plan {
   const at = getActionTime(play)
-  return at < play.plan.until ? truncatePlan(play.plan, at) : play.plan
+  const { plan, viewer } = play
+  return viewer && at < plan.until ? branchFromTrace({ ...viewer.network.trace, plan }, at) : plan
 }
 
 function reload(play: PlayState): PlayState {
@@ -128,11 +128,11 @@ function reload(play: PlayState): PlayState {
 }
 
 /** An action in the past discards the rest of the plan. */
-function act(play: PlayState, action: LiveAction): PlayState {
+function act(play: PlayState, apply: (plan: Plan) => Plan): PlayState {
   if (isAtAbnormalEnd(play)) return { ...play, picker: undefined, feedback: { kind: 'stopped' } }
   const at = getActionTime(play)
   try {
-    const plan = applyAction(getPlanSoFar(play), action)
+    const plan = apply(getPlanSoFar(play))
     const previous = { plan: play.plan, at: play.at, reached: play.reached }
     return {
       ...play,

@@ -1,5 +1,6 @@
 import { Box, Text } from 'ink'
 import { formatExactTime } from '../../text/space-time/row.ts'
+import { buildTimeline } from '../../text/timeline/timeline.ts'
 import { Footer } from '../components/footer.tsx'
 import { Screen, StatusLine } from '../components/screen.tsx'
 import { Tabs } from '../components/tabs.tsx'
@@ -47,7 +48,7 @@ export function PlayScreen({ state }: { state: AppState }) {
           right={formatClusterStatus(viewer, theme, columns < 70)}
         />
       )}
-      {viewer && isRoomy && <TimeAxis viewer={viewer} />}
+      {viewer && isRoomy && <TimeAxis viewer={{ ...viewer, timeline: buildTimeline([0, play.reached]) }} />}
       {state.notice === '' && <Feedback play={play} isScreenReader={isScreenReader} />}
       {!picker && rows >= 16 && (
         <Footer hints={listKeyHints({ bindings: clusterKeys }, state, symbols)} pinsLast={false} />

@@ -1,3 +1,4 @@
+import { basename } from 'node:path'
 import type { Task } from '../../../course/track/task.ts'
 import type { Grader } from '../../../grading/grade/grader.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
@@ -95,6 +96,15 @@ export function getAbnormalEnd({ viewer }: PlayState) {
 /** The clock can't pass an error. `at` may, so that fixing the error returns to where the learner was. */
 export function getClock(play: PlayState): number {
   return Math.min(play.at, getAbnormalEnd(play)?.at ?? Infinity)
+}
+
+/** The line of the learner's file that the editor should open at. */
+export function getErrorLine(play: PlayState): { line: number } | undefined {
+  const end = getAbnormalEnd(play)
+  const location = end && 'location' in end ? end.location : undefined
+  const isOwnFile = location?.file === basename(getProgramFile(play))
+  const line = play.problem ? play.problem.line : isOwnFile ? location?.line : undefined
+  return line === undefined ? undefined : { line }
 }
 
 export function isAtAbnormalEnd(play: PlayState): boolean {

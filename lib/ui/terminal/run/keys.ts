@@ -3,7 +3,7 @@ import { bind, bindPair, type KeyBinding, type Keymap, type StepKind } from '../
 import { appKeys, back, playbackDisabledReason, scrolling } from '../keys/shared-bindings.ts'
 import { orderQuiz } from '../order/keys.ts'
 import type { AppState } from '../state.ts'
-import { edit, grade, hint, restart, watch } from '../task/keys.ts'
+import { edit, grade, hint, playground, restart, watch } from '../task/keys.ts'
 import { codeKeys, showMessageCode, showStepCode } from './code-keys.ts'
 import { listFindings } from './failures.ts'
 import { getActiveTab, getReport, minSplitColumns, type RunTab } from './state.ts'
@@ -21,6 +21,8 @@ const explore = bind('X', 'explore', 'Explore every schedule of a small cluster'
     getReport(state.run)?.explorable ??
     (hasPassed(state) === true ? "This task doesn't support exploration." : hasPassed(state)),
 })
+
+const playFromHere = { ...playground, help: 'Open this run in the playground, at this time', enabled: hasViewer }
 
 const explain = bind('x', { kind: 'read-about', tab: 'mistakes' }, 'Read about the likely cause', {
   label: 'explain',
@@ -139,7 +141,7 @@ export function getRunKeymap(state: AppState): Keymap {
         switchTab,
         ...(isCode ? ifTask(back) : ifTask(back, showRerun)),
         ...(run?.viewer ? tabKeys[getActiveTab(run)] : []),
-        ...ifTask(...nextActions, showRerun, explain, explore, showSolution, grade, edit),
+        ...ifTask(...nextActions, playFromHere, showRerun, explain, explore, showSolution, grade, edit),
         selectFailure,
         stepClock,
         play,

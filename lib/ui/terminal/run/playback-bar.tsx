@@ -12,14 +12,9 @@ import { useWindowSize } from '../hooks/use-window-size.ts'
 /** The clock that all tabs share, with the run's name and as much of the legend as fits. */
 export function PlaybackBar({ viewer }: { viewer: RunViewerState }) {
   const { paint, symbols } = useTheme()
-  const { columns } = useWindowSize()
   const { timeline, network, at, isPlaying, speed } = viewer
   const { scenario, seed, nodes, shrunkFrom } = network.trace.plan
-  const markers = listTimelineMarkers(viewer, symbols).map((marker) => ({
-    ...marker,
-    from: timeToPosition(timeline, marker.at),
-    to: timeToPosition(timeline, marker.until ?? marker.at),
-  }))
+  const markers = listTimelineMarkers(viewer, symbols)
   const legend = new Set(markers.map(({ glyph, tone, label }) => `${paint(tone, glyph)} ${label}`))
   const clock = `${isPlaying ? symbols.play : 'at'} ${formatExactTime(at)}${isPlaying || speed !== 1 ? ` ${speed}x` : ''}`
   const shrunk =
@@ -27,16 +22,7 @@ export function PlaybackBar({ viewer }: { viewer: RunViewerState }) {
   const name = `${scenario}, ${shrunkFrom ? shrunk : `seed ${seed}`}`
   return (
     <>
-      {timeline.length > 1 && (
-        <Box height={1} flexShrink={0} paddingX={1} columnGap={1} aria-hidden>
-          <Text>{formatExactTime(timeline[0]?.at ?? 0)}</Text>
-          <Plot draw={(canvas) => [renderTimeAxis(timeToPosition(timeline, at), markers, canvas)]} />
-          <Text>{formatExactTime(timeline.at(-1)?.at ?? 0)}</Text>
-          {timeline.length > 2 && !network.isLive && columns >= 80 && (
-            <Text>{paint('quiet', '(not to scale)')}</Text>
-          )}
-        </Box>
-      )}
+      <TimeAxis viewer={viewer} />
       <Box height={1} flexShrink={0} paddingX={1} columnGap={2} flexWrap="wrap" overflowY="hidden">
         <Box flexGrow={1}>
           <Text wrap="truncate">{paint('strong', clock) + symbols.separator + sanitize(name)}</Text>
@@ -50,4 +36,24 @@ export function PlaybackBar({ viewer }: { viewer: RunViewerState }) {
       </Box>
     </>
   )
+}
+
+export function TimeAxis({ viewer }: { viewer: RunViewerState }) {
+  const { paint, symbols } = useTheme()
+  const { columns } = useWindowSize()
+  const { timeline, at } = viewer
+  if (timeline.length <= 1) return null
+  const markers = listTimelineMarkers(viewer, symbols).map((marker) => ({
+    ...marker,
+    from: timeToPosition(timeline, marker.at),
+    to: timeToPosition(timeline, marker.until ?? marker.at),
+  }))
+  return (
+        <Box height={1} flexShrink={0} paddingX={1} columnGap={1} aria-hidden>
+          <Text>{formatExactTime(timeline[0]?.at ?? 0)}</Text>
+          <Plot draw={(canvas) => [renderTimeAxis(timeToPosition(timeline, at), markers, canvas)]} />
+          <Text>{formatExactTime(timeline.at(-1)?.at ?? 0)}</Text>
+          {timeline.length > 2 && !viewer.network.isLive && columns >= 80 && <Text>{paint('quiet', '(not to scale)')}</Text>}
+        </Box>
+      )
 }

@@ -30,6 +30,10 @@ export const edit = bind('e', 'edit', 'Open $EDITOR, then grade any changes', {
 
 export const watch = bind('w', 'watch', 'Toggle grading on every save', { label: 'watch' })
 
+export const playground = bind('o', 'playground', 'Open the playground: run a live cluster and inject faults', {
+  label: 'playground',
+})
+
 const details = bind('tab', 'details', 'Switch between the overview and the full specification', {
   label: ({ task }) => (task?.isDetailed ? 'overview' : 'full spec'),
 })
@@ -45,6 +49,6 @@ const startFrom = bind('s', 'start-from', 'Start from your code for an earlier t
     task?.startingPoint !== undefined || "This needs an untouched task that builds on one you've started.",
 })
 
-const commands = [edit, startFrom, grade, result, details, hint, back, watch, restart, orderQuiz]
+const commands = [edit, startFrom, grade, result, details, hint, back, playground, watch, restart, orderQuiz]
 
 export const taskKeys: Keymap = { bindings: [...commands, quit, help, ...scrolling, interrupt] }

@@ -82,11 +82,11 @@ export function RunPlot({ viewer, isOptional = false }: ViewerProps & { isOption
   )
 }
 
-export function NodePane({ viewer }: ViewerProps) {
+export function NodePane({ viewer, isFullHeight = false }: ViewerProps & { isFullHeight?: boolean }) {
   return (
     <Pane
       title={hasPlot(viewer) ? 'Node' : 'One node, no network'}
-      {...(hasPlot(viewer) ? { height: '30%' } : { isFocused: true })}
+      {...(hasPlot(viewer) && !isFullHeight ? { height: '30%' } : { isFocused: true })}
     >
       <ScrollText
         render={(style) => renderSelectedNode(viewer, style).flatMap((line) => hardWrap(line, style.width))}
