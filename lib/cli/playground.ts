@@ -77,15 +77,16 @@ export function createPlaygroundServices(
       return { problem: { message, line: location?.file === file ? location.line : undefined } }
     },
     async save(format, playground) {
-      const { task, plan, file } = playground
-      const path = findUnusedPath(cwd, `play-${task.number}`, extensions[format])
+      const { task, grader, plan, file } = playground
+      const path = findUnusedStem(cwd, `play-${task.number}`) + extensions[format]
       const name = formatPath(path, cwd)
       if (format === 'html') {
         writeNewFile(path, await renderPage(playground))
         return { file: name, command: undefined }
       }
       if (format === 'test') {
-        TEST
+        const { exportVitestTest } = await import('../grading/playground/export-test.ts')
+        exportVitestTest({ task: task.number, grader, plan, programPath: file, testPath: path })
         return { file: name, command: `npx vitest run ${name}` }
       }
       writeNewFile(path, serializePlanFile({ task: task.number, plan }))
@@ -98,10 +99,12 @@ export function createPlaygroundServices(
 
 const extensions: Record<PlaygroundFormat, string> = { plan: '.plan.json', test: '.test.ts', html: '.html' }
 
-function findUnusedPath(folder: string, stem: string, extension: string): string {
+/** The stem must be free in every format, because a test may come with a plan file. */
+function findUnusedStem(folder: string, name: string): string {
+  const exists = (path: string) => withDiskErrors(path, () => lstatSync(path, { throwIfNoEntry: false }))
   for (let number = 1; ; number++) {
-    const path = join(folder, `${stem}${number === 1 ? '' : `-${number}`}${extension}`)
-    if (!withDiskErrors(path, () => lstatSync(path, { throwIfNoEntry: false }))) return path
+    const stem = join(folder, `${name}-${number}`)
+    if (!Object.values(extensions).some((extension) => exists(stem + extension))) return stem
   }
 }
 

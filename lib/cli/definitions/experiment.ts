@@ -10,7 +10,7 @@ export const experimentCommands: CliCommand[] = [
       play: 'a gossip cluster to try',
       'play 1.5 --nodes 9': 'your program',
       'play 4.3 --reference': 'our solution',
-      'play play-1.5.plan.json': 'a saved plan',
+      'play play-1.5-1.plan.json': 'a saved plan',
     },
     description:
       'Runs a cluster in the terminal. Send requests, partition the network, crash nodes, skew clocks and drop messages, then rewind and try something else. Saving your file replays the same actions with the new code. Takes a task or a saved plan file. Without a workspace or --file, it runs the reference solution.',

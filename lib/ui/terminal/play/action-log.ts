@@ -3,7 +3,7 @@ import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { formatExactTime } from '../../text/space-time/row.ts'
 import { sanitize } from '../../text/text.ts'
 import type { Theme } from '../hooks/use-theme.ts'
-import { describeAction, formatBody } from './format.ts'
+import { describeAction, formatBody } from '../../text/actions.ts'
 import { getClock, type PlayState } from './state.ts'
 
 /** The actions up to the clock, without steady traffic. */

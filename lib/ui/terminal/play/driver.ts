@@ -94,10 +94,11 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
   async function save(format: PlaygroundFormat): Promise<void> {
     const { play } = store.getState()
     if (!play) return
-    const { task, isReference, plan, reached } = play
+    const { task, grader, isReference, plan, reached } = play
     try {
       const saved = await services.playground.save(format, {
         task,
+        grader,
         plan: reached < plan.until ? truncatePlan(plan, Math.floor(reached) + 1) : plan,
         file: getProgramFile(play),
         isReference,

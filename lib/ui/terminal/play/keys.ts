@@ -149,11 +149,11 @@ function getPickerKeymap(state: AppState, play: PlayState, picker: ListPicker): 
   const bindings = [
     choice && bind('enter', choice.intent, 'Apply the selection', { label: enterLabel }),
     menuItem && { ...closeMenu(menuItem), keys: ['enter'], label: enterLabel },
-    bind('up down', select(1), 'Move up or down', { label: 'move', footerKeys: ['up', 'down'] }),
     key && label && choice?.alternative && bind(key, choice.alternative, capitalize(label), { label }),
     'direction' in picker &&
       bindPair('left right', 'play-direction', 'Block both directions, or only one', { label: 'direction' }),
     cancel,
+    bind('up down', select(1), 'Move up or down', { label: 'move', footerKeys: ['up', 'down'] }),
     bind('page-up page-down', select(pageSize), 'Move by a page'),
     ...menu.map(closeMenu),
     ...appKeys,

@@ -155,13 +155,15 @@ function showTrace(play: PlayState, { trace, plan, revision }: PlayAction & { ki
   const previous = play.viewer
   const endsAt = trace.end.kind === 'finished' ? plan.until : trace.end.at
   const at = Math.min(play.at, endsAt)
+  const isReload = previous && play.shown?.revision !== revision && !play.problem
+  const before = isReload && summarize(previous)
   const viewer = previous ? updateLiveViewer(previous, trace, at) : createLiveViewer(trace, at)
   const next: PlayState = { ...play, viewer, shown: { plan, revision } }
   if (isAtAbnormalEnd(next)) next.isPlaying = false
-  if (previous && play.shown?.revision !== revision && !play.problem)
+  if (before)
     next.feedback = {
       kind: 'reloaded',
-      before: summarize(previous),
+      before,
       after: summarize(viewer),
       isIdentical: isDeepStrictEqual(previous.network.trace.events, trace.events),
     }

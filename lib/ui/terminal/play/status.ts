@@ -1,0 +1,39 @@
+import { isDeepStrictEqual } from 'node:util'
+import { formatList, formatMetric } from '../../../grading/checks/format.ts'
+import { formatLatency, formatOffset, formatPercent } from '../../text/actions.ts'
+import { getClusterStatus } from '../../viewer/live.ts'
+import type { RunViewerState } from '../../viewer/state.ts'
+import type { Theme } from '../hooks/use-theme.ts'
+import { getFaults } from './reduce.ts'
+import type { PlayState } from './state.ts'
+
+export function listFaultLabels(play: PlayState): string[] {
+  const { nodeStates, partitions, loss, latency, clockOffsets } = getFaults(play)
+  const listNodes = (state: string) => {
+    const matching = play.plan.nodes.filter((node) => nodeStates[node] === state)
+    return matching.length > 0 ? `${formatList(matching, 3)} ${state}` : []
+  }
+  const formatSide = (side: string[]) => (side.length > 4 ? `${side.length} nodes` : side.join(','))
+  const cuts = partitions.map(({ links: [first, ...rest] }) =>
+    first ? `cut ${formatSide(first.from)} ${rest.length === 0 ? 'to' : '|'} ${formatSide(first.to)}` : [],
+  )
+  return [
+    ...cuts,
+    listNodes('crashed'),
+    listNodes('paused'),
+    loss > 0 ? `${formatPercent(loss)} loss` : [],
+    !isDeepStrictEqual(latency, play.plan.latency) ? `latency ${formatLatency(latency)}` : [],
+    Object.entries(clockOffsets).flatMap(([node, ms]) => (ms === 0 ? [] : `${node} clock ${formatOffset(ms)}`)),
+  ].flat()
+}
+
+export function formatClusterStatus(viewer: RunViewerState, { paint, symbols }: Theme, isShort: boolean): string {
+  const { agreement, messagesPerOperation } = getClusterStatus(viewer)
+  return [
+    agreement.kind === 'agree' && paint('good', `${symbols.passed} replicas agree`),
+    agreement.kind === 'differ' && paint('warn', `${symbols.network.stray} replicas differ`),
+    !isShort && messagesPerOperation !== undefined && `${formatMetric(messagesPerOperation)} msgs/op`,
+  ]
+    .filter(Boolean)
+    .join(symbols.separator)
+}

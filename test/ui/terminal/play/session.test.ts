@@ -1,0 +1,251 @@
+import { describe, expect, it } from 'vitest'
+import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
+import { listActions } from '../../../../lib/grading/playground/actions.ts'
+import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.ts'
+import { UserError } from '../../../../lib/simulator/protocol/user-error.ts'
+import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import { getFaults } from '../../../../lib/ui/terminal/play/reduce.ts'
+import type { PlaygroundServices } from '../../../../lib/ui/terminal/play/services.ts'
+import { getClock, isAtAbnormalEnd, type PlaygroundSetup, type PlayState } from '../../../../lib/ui/terminal/play/state.ts'
+import { getClusterStatus } from '../../../../lib/ui/viewer/live.ts'
+import type { RunViewerState } from '../../../../lib/ui/viewer/state.ts'
+import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
+import retry from '../../../../solutions/1-naive-broadcast/5-partition-healing/solution.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { runPlan } from '../../../support/run.ts'
+import { manualClock } from '../fakes.ts'
+import { flushPromises, startSession } from '../start-session.ts'
+
+const throwOnBroadcast: ProgramMain = (node) => {
+  node.on('topology', () => ({ type: 'topology_ok' }))
+  node.on('read', () => ({ type: 'read_ok', messages: [] }))
+  node.on('broadcast', () => {
+    throw new Error('oops')
+  })
+}
+
+/** Opens the playground from the task screen. An undefined program doesn't build. */
+async function startPlayground(setup: Partial<PlaygroundSetup> = {}, overrides: Partial<PlaygroundServices> = {}) {
+  const clock = manualClock()
+  const world = {
+    program: flood as ProgramMain | undefined,
+    onSave: undefined as (() => void) | undefined,
+    built: [] as string[],
+    simulated: [] as Plan[],
+    openRuns: 0,
+    delay: Promise.resolve(),
+  }
+  const playground: PlaygroundServices = {
+    load: async (task, run) => ({
+      task,
+      grader,
+      plan: run?.plan ?? createPlaygroundPlan(grader, { seed: 1 }),
+      at: run?.at ?? 1,
+      ownFile: 'own.ts',
+      referenceFile: 'reference.ts',
+      isReference: false,
+      isStub: false,
+      isPlaying: !run,
+      hasTraffic: false,
+      ...setup,
+    }),
+    async build(file) {
+      const { program } = world
+      world.built.push(file)
+      if (!program) return { problem: { message: 'syntax error', line: 3 } }
+      world.openRuns++
+      const runTo = async (plan: Plan) => {
+        world.simulated.push(plan)
+        await world.delay
+        return runPlan(program, plan).trace
+      }
+      return { run: { runTo, close: () => void world.openRuns-- } }
+    },
+    save: async () => ({ file: 'saved', command: undefined }),
+    ...overrides,
+  }
+  const watch = (_file: string, onChange: () => void) => {
+    world.onSave = onChange
+    return () => {
+      world.onSave = undefined
+    }
+  }
+  const { session, leaveRequests } = startSession({ playground, clock, watch })
+  const press = async (...keys: string[]) => {
+    for (const key of keys) {
+      session.press(key)
+      await flushPromises()
+    }
+  }
+  await press('enter', 'o')
+  const play = () => session.state.play as PlayState
+  return {
+    session,
+    leaveRequests,
+    clock,
+    world,
+    press,
+    play,
+    actions: () => listActions(play().plan).map(({ action }) => action),
+    agreement: () => getClusterStatus(play().viewer as RunViewerState).agreement,
+    async tick(count: number) {
+      for (let index = 0; index < count; index++) {
+        clock.advance(100)
+        await flushPromises()
+      }
+    },
+    async saveFile(program: unknown) {
+      world.program = program as ProgramMain | undefined
+      world.onSave?.()
+      await flushPromises()
+    },
+  }
+}
+
+describe('the clock', () => {
+  it('follows real time at the chosen speed, and waits while a picker is open', async () => {
+    const { press, play, tick } = await startPlayground()
+    await tick(3)
+    expect(play().at).toBe(201)
+    await press('>', 'p')
+    await tick(5)
+    expect(play().at).toBe(201)
+    await press('esc')
+    await tick(2)
+    expect(play().at).toBe(401)
+  })
+
+  it('slows down instead of queueing simulations', async () => {
+    const { play, tick, world } = await startPlayground()
+    await tick(1)
+    let finish = () => {}
+    world.delay = new Promise((resolve) => {
+      finish = resolve
+    })
+    world.simulated.length = 0
+    await tick(30)
+    expect([world.simulated.length, play().at]).toEqual([1, 101])
+    finish()
+    await flushPromises()
+    await tick(1)
+    expect(play()).toMatchObject({ at: 501, isBehind: true })
+  })
+
+  it('steps past the end of the plan, and an action there is not a branch', async () => {
+    const { press, play } = await startPlayground()
+    await press(']', 's', 'right')
+    const { at, viewer } = play()
+    expect(viewer?.network.trace.events.some((event) => event.at === at)).toBe(true)
+    expect(at).toBeGreaterThan(1002)
+    await press('c')
+    expect(play().feedback).toBeUndefined()
+    expect(play().plan.until).toBe(Math.floor(at) + 2)
+  })
+})
+
+describe('actions', () => {
+  it.each([
+    ['p down space enter', { kind: 'partition', from: ['n1', 'n2'], to: ['n3', 'n4', 'n5'] }],
+    ['l left enter', { kind: 'partition', from: ['n2'], to: ['n1'], isOneWay: true }],
+    ['down c', { kind: 'crash', node: 'n2' }],
+    ['c c', { kind: 'restart', node: 'n1' }],
+    ['z', { kind: 'pause', node: 'n1' }],
+    ['k down enter', { kind: 'clock-step', node: 'n1', stepMs: 10_000 }],
+    ['o enter', { kind: 'loss', probability: 0.1 }],
+    ['d enter', { kind: 'latency', latency: { kind: 'constant', ms: 1000 } }],
+    ['r e backspace 4 2 enter', { kind: 'request', body: { type: 'broadcast', message: 42 } }],
+    ['] s m enter', { kind: 'drop-message', message: 'n1>n2#1' }],
+    ['] s m d', { kind: 'duplicate-message', message: 'n1>n2#1' }],
+    ['enter enter', { kind: 'request', node: 'n1' }],
+    ['enter c', { kind: 'crash', node: 'n1' }],
+  ])('%s', async (keys, action) => {
+    const { press, actions, play } = await startPlayground()
+    await press(...keys.split(' '))
+    expect(actions().at(-1)).toMatchObject(action)
+    expect(play().picker).toBeUndefined()
+  })
+
+  it.each([
+    ['an empty side', 'p space enter', 'partition'],
+    ['malformed JSON', 'r e end backspace enter', 'editor'],
+  ])('keeps the picker open for %s', async (_name, keys, kind) => {
+    const { press, actions, play } = await startPlayground()
+    await press(...keys.split(' '))
+    expect([actions(), play().picker?.kind]).toEqual([[], kind])
+  })
+
+  it('branches in the past, and undo restores the discarded future', async () => {
+    const { press, play, actions } = await startPlayground()
+    await press(']', ']', 'p', 'enter', ']')
+    const { plan } = play()
+    await press('[', '[')
+    expect(play().plan).toBe(plan)
+    expect(getFaults(play()).partitions).toEqual([])
+    await press('c')
+    expect(play().feedback?.kind).toBe('branched')
+    expect(actions()).toEqual([{ kind: 'crash', node: 'n1' }])
+    await press('u')
+    expect(play().viewer?.network.trace.plan).toBe(plan)
+  })
+})
+
+describe('the program', () => {
+  it('replays the plan after a save, and keeps it through a build error', async () => {
+    const { press, play, saveFile, agreement, world } = await startPlayground()
+    await press(']', 'p', 'enter', 's', ']', 'h', ']', ']', ']')
+    const { plan } = play()
+    expect(agreement().kind).toBe('differ')
+    await saveFile(undefined)
+    expect(play().problem?.line).toBe(3)
+    await saveFile(retry)
+    expect(play().plan).toBe(plan)
+    expect(play()).toMatchObject({
+      problem: undefined,
+      feedback: { before: { agreement: { kind: 'differ' } }, after: { agreement: { kind: 'agree' } } },
+    })
+    expect(world.openRuns).toBe(1)
+  })
+
+  it('stops at a throw, and recovers by rewinding or by a fix', async () => {
+    const { press, play, saveFile, actions } = await startPlayground()
+    await press(']', ']', 's', ']')
+    await saveFile(throwOnBroadcast)
+    expect(isAtAbnormalEnd(play())).toBe(true)
+    expect(getClock(play())).toBeLessThan(2200)
+    await press('c')
+    expect(actions()).toHaveLength(1)
+    await saveFile(flood)
+    expect(getClock(play())).toBe(3002)
+    await saveFile(throwOnBroadcast)
+    await press('[', 'z', ']', ']')
+    expect(isAtAbnormalEnd(play())).toBe(false)
+  })
+
+  it('offers the reference solution for a stub, and never opens it in the editor', async () => {
+    const { press, world, leaveRequests } = await startPlayground({ isStub: true })
+    await press('enter', 'e')
+    expect(world.built.at(-1)).toBe('reference.ts')
+    expect(leaveRequests).toEqual([])
+    await press('R', 'e')
+    expect(leaveRequests).toEqual([{ kind: 'edit', file: 'own.ts' }])
+  })
+})
+
+it('keeps the plan if saving fails', async () => {
+  const save = () => Promise.reject(new UserError('disk-full', 'full'))
+  const { press, play, actions } = await startPlayground({}, { save })
+  await press('c', 'w')
+  expect(play().feedback).toEqual({ kind: 'rejected', message: 'full' })
+  expect(actions()).toHaveLength(1)
+})
+
+it('releases its resources on esc, and opens a graded run at the time on screen', async () => {
+  const { press, play, session, world, clock } = await startPlayground()
+  await press('esc')
+  expect([session.state.screen, world.openRuns, world.onSave, clock.timerCount]).toEqual(['task', 0, undefined, 0])
+  await press('g', 'home', 'right', 'o')
+  const { at, network } = session.state.run?.viewer as RunViewerState
+  expect(play()).toMatchObject({ at, plan: network.trace.plan, isPlaying: false })
+  await press('esc')
+  expect(session.state.screen).toBe('run')
+})
