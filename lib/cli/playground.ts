@@ -1,5 +1,5 @@
-import { lstatSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, lstatSync, readFileSync } from 'node:fs'
+import { basename, join, relative } from 'node:path'
 import { quoteForShell } from '../course/launcher.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { solutionFile } from '../course/track/solutions.ts'
@@ -78,7 +78,10 @@ export function createPlaygroundServices(
     },
     async save(format, playground) {
       const { task, grader, plan, file } = playground
-      const path = findUnusedStem(cwd, `play-${task.number}`) + extensions[format]
+      const testsFolder = join(workspace.folder, 'tests')
+      const isWorkspaceTest = format === 'test' && existsSync(testsFolder)
+      const path =
+        findUnusedStem(isWorkspaceTest ? testsFolder : cwd, `play-${task.number}`) + extensions[format]
       const name = formatPath(path, cwd)
       if (format === 'html') {
         writeNewFile(path, await renderPage(playground))
@@ -87,11 +90,16 @@ export function createPlaygroundServices(
       if (format === 'test') {
         const { exportVitestTest } = await import('../grading/playground/export-test.ts')
         exportVitestTest({ task: task.number, grader, plan, programPath: file, testPath: path })
-        return { file: name, command: `npx vitest run ${name}` }
+        const root = isWorkspaceTest ? relative(cwd, workspace.folder) : ''
+        return {
+          file: name,
+          command: `npx vitest run ${basename(path)}${root && ` --root ${quoteForShell(root)}`}`,
+        }
       }
       writeNewFile(path, serializePlanFile({ task: task.number, plan }))
       if (playground.isReference) return { file: name, command: `npx workbench play ${name} --reference` }
-      const option = file === taskFilePath(workspace, task) ? '' : ` --file ${quoteForShell(formatPath(file, cwd))}`
+      const option =
+        file === taskFilePath(workspace, task) ? '' : ` --file ${quoteForShell(formatPath(file, cwd))}`
       return { file: name, command: `npx workbench replay ${name}${option}` }
     },
   }

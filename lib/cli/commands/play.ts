@@ -41,7 +41,10 @@ async function resolveSetup({ args: [name], options, context }: Invocation): Pro
     throw new UserError('no-task', '--file needs a task, as in: npx workbench play 1.1 --file a.js')
   const isPlanFile = name !== undefined && isPlanFilePath(name)
   if (isPlanFile && (nodes !== undefined || seed !== undefined))
-    throw new UserError('plan-conflict', 'A plan file sets its own nodes and seed. Remove --nodes and --seed.')
+    throw new UserError(
+      'plan-conflict',
+      'A plan file sets its own nodes and seed. Remove --nodes and --seed.',
+    )
   const saved = isPlanFile ? await readPlanFile(resolve(context.cwd, name)) : undefined
   const task = resolveTask(saved?.task ?? name ?? demoTask, context)
   const hasProgram = file !== undefined || (name !== undefined && locateWorkspace(context.cwd) !== undefined)

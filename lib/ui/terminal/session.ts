@@ -4,7 +4,7 @@ import type { Task } from '../../course/track/task.ts'
 import type { TrackEntry } from '../text/track-text.ts'
 import { startSearch } from './explore/search.ts'
 import { formatError } from './format-error.ts'
-import { chooseHint, isHintRevealed, isSpoiler } from './hints/state.ts'
+import { revealHint, showHint } from './hints/reveal.ts'
 import { getKeymap } from './keys/current-keymap.ts'
 import {
   findBinding,
@@ -155,22 +155,6 @@ export function createSession(
     dispatch({ kind: 'track-select-task', task: next.number })
   }
 
-  function showHint(): void {
-    const hint = chooseHint(state)
-    dispatch({ kind: 'hint-select', level: hint?.level })
-    if (hint && !isSpoiler(hint)) revealHint()
-  }
-
-  function revealHint(): void {
-    const { task, track, hintLevel } = state
-    if (task === undefined || hintLevel === undefined || isHintRevealed(state)) return
-    const progress = { ...task.progress, hints: [...task.progress.hints, hintLevel] }
-    attempt(() =>
-      Promise.resolve(services.recordHint(task.task, hintLevel)).catch((error) => notify(formatError(error))),
-    )
-    dispatch({ kind: 'progress', entries: track.entries, task: progress })
-  }
-
   function edit() {
     const { play } = state
     if (play?.ownFile) {
@@ -226,9 +210,9 @@ export function createSession(
         dispatch({ kind: 'play-picker', picker: undefined })
         return press(intent.key)
       case 'hint':
-        return showHint()
+        return showHint(services, store)
       case 'hint-reveal':
-        return revealHint()
+        return revealHint(services, store)
       case 'edit':
         return edit()
       case 'start-from':
@@ -245,22 +229,22 @@ export function createSession(
     }
   }
 
-function press(key: KeyName) {
-      savedScroll.clear()
-      events.emit('input')
-      if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
-      if (isShrinking(state.run)) grading.stopShrinking()
-      const keymap = getKeymap(state)
-      const binding = findBinding(keymap, key)
-      if (state.notice !== '') notify('')
-      if (binding !== undefined) {
-        const reason = getDisabledReason(binding, state)
-        if (reason !== undefined) return notify(reason)
-        return handleIntent(typeof binding.intent === 'function' ? binding.intent(key) : binding.intent)
-      }
-      const character = key === 'space' ? ' ' : key
-      if ([...character].length === 1 && keymap.typed !== undefined) handleIntent(keymap.typed(character))
+  function press(key: KeyName) {
+    savedScroll.clear()
+    events.emit('input')
+    if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
+    if (isShrinking(state.run)) grading.stopShrinking()
+    const keymap = getKeymap(state)
+    const binding = findBinding(keymap, key)
+    if (state.notice !== '') notify('')
+    if (binding !== undefined) {
+      const reason = getDisabledReason(binding, state)
+      if (reason !== undefined) return notify(reason)
+      return handleIntent(typeof binding.intent === 'function' ? binding.intent(key) : binding.intent)
     }
+    const character = key === 'space' ? ' ' : key
+    if ([...character].length === 1 && keymap.typed !== undefined) handleIntent(keymap.typed(character))
+  }
 
   return {
     get state() {

@@ -7,7 +7,12 @@ import { useTheme } from '../hooks/use-theme.ts'
 import type { AppState } from '../state.ts'
 import { listHelpSections } from './sections.ts'
 
-const screenNames: Record<string, string> = { track: 'task list', lww: 'lost write', order: 'quiz', play: 'playground' }
+const screenNames: Record<string, string> = {
+  track: 'task list',
+  lww: 'lost write',
+  order: 'quiz',
+  play: 'playground',
+}
 
 export function HelpScreen({ state }: { state: AppState }) {
   const name = state.hintLevel === undefined ? (screenNames[state.screen] ?? state.screen) : 'hints'

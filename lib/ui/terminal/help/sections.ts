@@ -6,9 +6,32 @@ import type { AppState } from '../state.ts'
 
 /** Intents that aren't listed here go under "Actions". */
 const intentsBySection: Record<string, Intent['kind'][]> = {
-  Playback: ['play', 'step', 'clock', 'speed', 'go-to-step', 'go-to-violation', 'lww-play', 'lww-step', 'play-clock', 'play-step', 'play-skip', 'play-seek', 'play-speed'],
+  Playback: [
+    'play',
+    'step',
+    'clock',
+    'speed',
+    'go-to-step',
+    'go-to-violation',
+    'lww-play',
+    'lww-step',
+    'play-clock',
+    'play-step',
+    'play-skip',
+    'play-seek',
+    'play-speed',
+  ],
   Code: ['show-code', 'code-step', 'code-line', 'code-variable', 'code-last-change', 'code-sender'],
-  Views: ['cycle-tab', 'show-tab', 'run-overlay', 'table-mode', 'all-messages', 'show-rerun', 'details', 'play-tab'],
+  Views: [
+    'cycle-tab',
+    'show-tab',
+    'run-overlay',
+    'table-mode',
+    'all-messages',
+    'show-rerun',
+    'details',
+    'play-tab',
+  ],
   Navigation: [
     'scroll',
     'track-select',

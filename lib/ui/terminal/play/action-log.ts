@@ -1,15 +1,17 @@
 import { listActions } from '../../../grading/playground/actions.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { describeAction, formatBody } from '../../text/actions.ts'
 import { formatExactTime } from '../../text/space-time/row.ts'
 import { sanitize } from '../../text/text.ts'
 import type { Theme } from '../hooks/use-theme.ts'
-import { describeAction, formatBody } from '../../text/actions.ts'
 import { getClock, type PlayState } from './state.ts'
 
 /** The actions up to the clock, without steady traffic. */
 export function listUserActions(play: PlayState) {
   const clock = getClock(play)
-  return listActions(play.plan).filter(({ at, action }) => at <= clock && !(action.kind === 'request' && action.isTraffic))
+  return listActions(play.plan).filter(
+    ({ at, action }) => at <= clock && !(action.kind === 'request' && action.isTraffic),
+  )
 }
 
 /** The last `count` actions, oldest first, each request with its reply. */
@@ -20,7 +22,13 @@ export function listActionLines(play: PlayState, { paint, symbols }: Theme, coun
     .map(({ at, action }) => {
       const line = `${paint('quiet', formatExactTime(at).padStart(8))}  ${sanitize(describeAction(action, play.plan.nodes))}`
       if (action.kind !== 'request') return line
-      const operation = operations.find(({ invokedAt, node, client, request }) => invokedAt >= at && node === action.node && client === action.client && request.type === action.body.type)
+      const operation = operations.find(
+        ({ invokedAt, node, client, request }) =>
+          invokedAt >= at &&
+          node === action.node &&
+          client === action.client &&
+          request.type === action.body.type,
+      )
       return `${line} ${symbols.arrows.right} ${paint('accent', describeReply(operation, getClock(play)))}`
     })
 }

@@ -1,10 +1,10 @@
 import { formatDuration } from '../../../grading/checks/format.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
+import { describeAction, formatBody, formatLatency, formatPercent } from '../../text/actions.ts'
 import { sanitize } from '../../text/text.ts'
 import type { Intent } from '../keys/keymap.ts'
 import { listMessages } from './clock.ts'
-import { describeAction, formatBody, formatLatency, formatPercent } from '../../text/actions.ts'
 import { type LinkDirection, type ListPicker, openEditor } from './picker.ts'
 import { listDefaultRequests } from './reduce.ts'
 import { getSelectedNode, type PlayState } from './state.ts'
@@ -35,7 +35,10 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
         title: "You haven't started this task",
         caption: 'Which program should the nodes run?',
         choices: [
-          { label: 'The reference solution (source hidden)', intent: { kind: 'play-program', isReference: true } },
+          {
+            label: 'The reference solution (source hidden)',
+            intent: { kind: 'play-program', isReference: true },
+          },
           { label: 'My untouched stub', intent: { kind: 'play-picker', picker: undefined } },
         ],
       }
@@ -95,8 +98,14 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
       return {
         title: 'Latency on every link',
         choices: [
-          ...latencies.map((latency) => ({ label: formatLatency(latency), intent: toIntent({ kind: 'latency', latency }) })),
-          { label: `Normal (${formatLatency(play.plan.latency)})`, intent: toIntent({ kind: 'latency', latency: play.plan.latency }) },
+          ...latencies.map((latency) => ({
+            label: formatLatency(latency),
+            intent: toIntent({ kind: 'latency', latency }),
+          })),
+          {
+            label: `Normal (${formatLatency(play.plan.latency)})`,
+            intent: toIntent({ kind: 'latency', latency: play.plan.latency }),
+          },
         ],
       }
     case 'skew':

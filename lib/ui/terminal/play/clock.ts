@@ -3,7 +3,14 @@ import { advanceWithTraffic } from '../../../grading/playground/requests.ts'
 import { advancePlan } from '../../../grading/scenarios/live-plan.ts'
 import { harnessClientId, isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
-import { getAbnormalEnd, getActionTime, getClock, isClockRunning, isTraceCurrent, type PlayState } from './state.ts'
+import {
+  getAbnormalEnd,
+  getActionTime,
+  getClock,
+  isClockRunning,
+  isTraceCurrent,
+  type PlayState,
+} from './state.ts'
 
 /** A slow simulation slows the clock, instead of making it jump. */
 const maxTickMs = 400

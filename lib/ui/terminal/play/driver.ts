@@ -19,7 +19,10 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
 
   function sync(): void {
     const { play, isScreenReader, isHelpOpen } = store.getState()
-    if (!play) return close()
+    if (!play) {
+      close()
+      return
+    }
     setTicking(isClockRunning(play) && !isScreenReader && !isHelpOpen)
     session ??= { revision: -1, isBusy: false, unwatch: watch(play) }
     if (!session.isBusy && !play.problem && !isTraceCurrent(play)) void simulate(session, play)
@@ -84,7 +87,10 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
     if (!task || (screen !== 'task' && screen !== 'run')) return
     const viewer = screen === 'run' ? run?.viewer : undefined
     try {
-      const setup = await services.playground.load(task.task, viewer && { plan: viewer.network.trace.plan, at: viewer.at })
+      const setup = await services.playground.load(
+        task.task,
+        viewer && { plan: viewer.network.trace.plan, at: viewer.at },
+      )
       if (store.getState().screen === screen) store.dispatch({ kind: 'playground-open', setup })
     } catch (error) {
       store.notify(formatError(error))

@@ -20,7 +20,10 @@ export function getPlayKeymap(state: AppState): Keymap {
   const bindings = [
     bind('enter', openPicker({ kind: 'menu', index: 0 }), 'List every action', { label: 'all actions' }),
     ...listClockBindings(state, play),
-    bindPair('shift-tab tab', 'play-tab', 'Open the previous or next tab', { label: 'view', footerKeys: ['tab'] }),
+    bindPair('shift-tab tab', 'play-tab', 'Open the previous or next tab', {
+      label: 'view',
+      footerKeys: ['tab'],
+    }),
     ...(play.from ? [back] : []),
     quit,
     // The screen lists these above the footer.
@@ -44,26 +47,50 @@ export function listClusterBindings(play: PlayState): KeyBinding[] {
   return [
     bindPair('up down', 'play-node', 'Select a node', { label: node }),
     bind('s', { kind: 'play-send' }, `Send the main request to ${node}`, { label: 'send' }),
-    bind('r', openPicker({ kind: 'request', index: 0 }), `Choose or edit a request for ${node}`, { label: 'request' }),
-    bind('t', 'play-traffic', `Turn steady traffic ${play.hasTraffic ? 'off' : 'on'}`, { label: 'traffic' }),
-    bind('p', openPicker({ kind: 'partition', index, side: [node], direction: 'both' }), 'Partition the network', {
-      label: 'partition',
-      ...hasPeers,
+    bind('r', openPicker({ kind: 'request', index: 0 }), `Choose or edit a request for ${node}`, {
+      label: 'request',
     }),
+    bind('t', 'play-traffic', `Turn steady traffic ${play.hasTraffic ? 'off' : 'on'}`, { label: 'traffic' }),
+    bind(
+      'p',
+      openPicker({ kind: 'partition', index, side: [node], direction: 'both' }),
+      'Partition the network',
+      {
+        label: 'partition',
+        ...hasPeers,
+      },
+    ),
     bind('h', toIntent({ kind: 'heal' }), 'Heal all partitions and cut links', {
       label: 'heal',
       ...when(faults.partitions.length > 0, 'There is no partition to heal. Press p to create one.'),
     }),
-    bind('c', toIntent({ kind: isCrashed ? 'restart' : 'crash', node }), `${isCrashed ? 'Restart' : 'Crash'} ${node}`, {
-      label: isCrashed ? 'restart' : 'crash',
-    }),
-    bind('l', openPicker({ kind: 'link', index: 0, direction: 'both' }), `Cut a link of ${node}, one way or both`, {
-      label: 'cut link',
+    bind(
+      'c',
+      toIntent({ kind: isCrashed ? 'restart' : 'crash', node }),
+      `${isCrashed ? 'Restart' : 'Crash'} ${node}`,
+      {
+        label: isCrashed ? 'restart' : 'crash',
+      },
+    ),
+    bind(
+      'l',
+      openPicker({ kind: 'link', index: 0, direction: 'both' }),
+      `Cut a link of ${node}, one way or both`,
+      {
+        label: 'cut link',
+        ...hasPeers,
+      },
+    ),
+    bind(
+      'z',
+      toIntent({ kind: isPaused ? 'resume' : 'pause', node }),
+      isPaused ? `Resume ${node}` : `Pause ${node}, as in a long GC pause`,
+    ),
+    bind('k', openPicker({ kind: 'skew', index: 0 }), `Skew the clock of ${node}`, { label: 'skew' }),
+    bind('m', 'play-pick-message', 'Drop or duplicate a message in flight', {
+      label: 'drop message',
       ...hasPeers,
     }),
-    bind('z', toIntent({ kind: isPaused ? 'resume' : 'pause', node }), isPaused ? `Resume ${node}` : `Pause ${node}, as in a long GC pause`),
-    bind('k', openPicker({ kind: 'skew', index: 0 }), `Skew the clock of ${node}`, { label: 'skew' }),
-    bind('m', 'play-pick-message', 'Drop or duplicate a message in flight', { label: 'drop message', ...hasPeers }),
     bind('o', openPicker({ kind: 'loss', index: 0 }), 'Set the message loss'),
     bind('d', openPicker({ kind: 'latency', index: 0 }), 'Set the latency (delay)'),
   ]
@@ -109,7 +136,11 @@ function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBindin
 
 /** The menu lists each single key, and the first of each pair. */
 export function listMenuBindings(state: AppState, play: PlayState): KeyBinding[] {
-  const singles = [...listClusterBindings(play), ...listPlanBindings(state, play), ...listClockBindings(state, play)]
+  const singles = [
+    ...listClusterBindings(play),
+    ...listPlanBindings(state, play),
+    ...listClockBindings(state, play),
+  ]
   return [
     ...singles.filter(({ keys }) => keys.length === 1),
     bind('[', { kind: 'play-skip', by: -1 }, 'Rewind 1 s'),
@@ -121,11 +152,12 @@ export function listMenuBindings(state: AppState, play: PlayState): KeyBinding[]
   ]
 }
 
-const alternativeKeys: Partial<Record<ListPicker['kind'], [key: string, label: string, enterLabel: string]>> = {
-  request: ['e', 'edit the JSON', 'send'],
-  message: ['d', 'duplicate', 'drop'],
-  partition: ['space', 'switch sides', 'partition'],
-}
+const alternativeKeys: Partial<Record<ListPicker['kind'], [key: string, label: string, enterLabel: string]>> =
+  {
+    request: ['e', 'edit the JSON', 'send'],
+    message: ['d', 'duplicate', 'drop'],
+    partition: ['space', 'switch sides', 'partition'],
+  }
 
 const pageSize = 8
 
@@ -136,11 +168,13 @@ function getPickerKeymap(state: AppState, play: PlayState, picker: ListPicker): 
   const choice = choices[picker.index]
   const menuItem = menu[picker.index]
   const [key, label, enterLabel = 'choose'] = alternativeKeys[picker.kind] ?? []
-  const select = (distance: number) => (name: string): Intent => ({
-    kind: 'play-select',
-    by: name.endsWith('up') ? -distance : distance,
-    count,
-  })
+  const select =
+    (distance: number) =>
+    (name: string): Intent => ({
+      kind: 'play-select',
+      by: name.endsWith('up') ? -distance : distance,
+      count,
+    })
   const closeMenu = (binding: KeyBinding): KeyBinding => ({
     ...binding,
     label: '',
@@ -166,7 +200,9 @@ function getEditorKeymap(editor: RequestEditor): Keymap {
   const problem = 'A request must be a JSON object with a string "type".'
   return {
     bindings: [
-      bind('enter', body ? { kind: 'play-send', body } : { kind: 'notice', text: problem }, 'Send', { label: 'send' }),
+      bind('enter', body ? { kind: 'play-send', body } : { kind: 'notice', text: problem }, 'Send', {
+        label: 'send',
+      }),
       bindPair('left right', 'play-cursor', 'Move the cursor', { label: 'move' }),
       bind('home', { kind: 'play-cursor', by: -Infinity }, 'Go to the start'),
       bind('end', { kind: 'play-cursor', by: Infinity }, 'Go to the end'),

@@ -45,7 +45,9 @@ function describeError(play: PlayState) {
   const end = getAbnormalEnd(play)
   if (!end || !isAtAbnormalEnd(play)) return undefined
   const { location: _, ...unlocated } = { location: undefined, ...end }
-  const reason = play.isReference ? getExitReason(unlocated, 'reference solution') : getExitReason(end, getProgramFile(play))
+  const reason = play.isReference
+    ? getExitReason(unlocated, 'reference solution')
+    : getExitReason(end, getProgramFile(play))
   const message = reason?.problem ?? ''
   if (end.kind === 'capped' && ['messages', 'events', 'bytes'].includes(end.cap))
     return {
@@ -110,14 +112,16 @@ function suggestNextStep(play: PlayState, isScreenReader: boolean): string {
   const node = getSelectedNode(play)
   const isQuiet = !hasTraffic && plan.chart?.kind !== 'members'
   if (isScreenReader) return 'Press ] to advance 1 s, or enter to list every action.'
-  if (getClock(play) < reached - 1) return 'This is the past. Space replays it, End returns, and any action branches.'
+  if (getClock(play) < reached - 1)
+    return 'This is the past. Space replays it, End returns, and any action branches.'
   if (!isClockRunning(play)) return 'The clock is paused. Press space to run it.'
   if (getFaults(play).partitions.length > 0)
     return isQuiet
       ? 'Press s to send a request during the partition, then h to heal it.'
       : 'Watch the two sides drift apart, then press h to heal the partition.'
   const actions = listUserActions(play)
-  if (isQuiet && actions.length === 0) return `Try it: press s to send a request to ${node}, or t for steady traffic.`
+  if (isQuiet && actions.length === 0)
+    return `Try it: press s to send a request to ${node}, or t for steady traffic.`
   if (plan.nodes.length > 1 && !plan.faults.some(({ kind }) => kind === 'partition'))
     return `Try it: press p, then enter, to cut ${node} off from the other nodes.`
   return 'Press [ to rewind and try something else, or enter to list every action.'

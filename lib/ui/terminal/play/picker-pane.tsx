@@ -24,7 +24,9 @@ export function PickerPane({ state, play, picker }: PickerPaneProps) {
       ? listMenuBindings(state, play).map((binding) => {
           const key = padEnd(formatKeys(binding.keys, symbols), 6)
           const isDisabled = getDisabledReason(binding, state) !== undefined
-          return isDisabled ? paint('quiet', `${key} ${binding.help}`) : `${paint('title', key)} ${binding.help}`
+          return isDisabled
+            ? paint('quiet', `${key} ${binding.help}`)
+            : `${paint('title', key)} ${binding.help}`
         })
       : choices.map(({ label }) => label)
   const showsNetwork = 'direction' in picker && state.size.columns >= 72 && !state.isScreenReader

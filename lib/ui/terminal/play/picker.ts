@@ -55,7 +55,8 @@ export function parseRequest({ characters }: RequestEditor): Body | undefined {
 
 function reduceEditor(editor: RequestEditor, action: PickerAction): RequestEditor {
   const { characters, cursor } = editor
-  if (action.kind === 'play-cursor') return { ...editor, cursor: clamp(cursor + action.by, characters.length) }
+  if (action.kind === 'play-cursor')
+    return { ...editor, cursor: clamp(cursor + action.by, characters.length) }
   if (action.kind === 'play-type')
     return { ...editor, characters: characters.toSpliced(cursor, 0, action.character), cursor: cursor + 1 }
   if (action.kind === 'play-erase' && cursor > 0)

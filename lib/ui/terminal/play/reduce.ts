@@ -1,11 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { branchFromTrace } from '../../../grading/playground/messages.ts'
 import { listRequests, sendRequest } from '../../../grading/playground/requests.ts'
-import {
-  applyAction,
-  getActiveFaults,
-  type LiveAction,
-} from '../../../grading/scenarios/live-plan.ts'
+import { applyAction, getActiveFaults, type LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Body } from '../../../simulator/protocol/message.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
@@ -90,7 +86,12 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'play-traffic':
       return { ...play, hasTraffic: !play.hasTraffic }
     case 'play-undo':
-      return { ...paused, ...play.history.at(-1), history: play.history.slice(0, -1), feedback: { kind: 'undone' } }
+      return {
+        ...paused,
+        ...play.history.at(-1),
+        history: play.history.slice(0, -1),
+        feedback: { kind: 'undone' },
+      }
     case 'play-seek':
       return moveClock(paused, action.to === 'start' ? 0 : play.reached)
     case 'play-step':
@@ -151,7 +152,10 @@ function act(play: PlayState, apply: (plan: Plan) => Plan): PlayState {
   }
 }
 
-function showTrace(play: PlayState, { trace, plan, revision }: PlayAction & { kind: 'play-trace' }): PlayState {
+function showTrace(
+  play: PlayState,
+  { trace, plan, revision }: PlayAction & { kind: 'play-trace' },
+): PlayState {
   const previous = play.viewer
   const endsAt = trace.end.kind === 'finished' ? plan.until : trace.end.at
   const at = Math.min(play.at, endsAt)

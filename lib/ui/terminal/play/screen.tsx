@@ -9,12 +9,12 @@ import { useWindowSize } from '../hooks/use-window-size.ts'
 import { listKeyHints } from '../keys/keymap.ts'
 import { TimeAxis } from '../run/playback-bar.tsx'
 import type { AppState } from '../state.ts'
-import { formatClusterStatus, listFaultLabels } from './status.ts'
 import { listClusterBindings } from './keys.ts'
 import { ErrorPane, Feedback } from './messages.tsx'
 import { RecentActions, TabPanes } from './panes.tsx'
 import { PickerPane } from './picker-pane.tsx'
 import { getClock, isClockRunning, type PlayState, playTabs } from './state.ts'
+import { formatClusterStatus, listFaultLabels } from './status.ts'
 
 const minRowsForHistory = 22
 

@@ -23,11 +23,17 @@ export function listFaultLabels(play: PlayState): string[] {
     listNodes('paused'),
     loss > 0 ? `${formatPercent(loss)} loss` : [],
     !isDeepStrictEqual(latency, play.plan.latency) ? `latency ${formatLatency(latency)}` : [],
-    Object.entries(clockOffsets).flatMap(([node, ms]) => (ms === 0 ? [] : `${node} clock ${formatOffset(ms)}`)),
+    Object.entries(clockOffsets).flatMap(([node, ms]) =>
+      ms === 0 ? [] : `${node} clock ${formatOffset(ms)}`,
+    ),
   ].flat()
 }
 
-export function formatClusterStatus(viewer: RunViewerState, { paint, symbols }: Theme, isShort: boolean): string {
+export function formatClusterStatus(
+  viewer: RunViewerState,
+  { paint, symbols }: Theme,
+  isShort: boolean,
+): string {
   const { agreement, messagesPerOperation } = getClusterStatus(viewer)
   return [
     agreement.kind === 'agree' && paint('good', `${symbols.passed} replicas agree`),

@@ -22,7 +22,11 @@ const explore = bind('X', 'explore', 'Explore every schedule of a small cluster'
     (hasPassed(state) === true ? "This task doesn't support exploration." : hasPassed(state)),
 })
 
-const playFromHere = { ...playground, help: 'Open this run in the playground, at this time', enabled: hasViewer }
+const playFromHere = {
+  ...playground,
+  help: 'Open this run in the playground, at this time',
+  enabled: hasViewer,
+}
 
 const explain = bind('x', { kind: 'read-about', tab: 'mistakes' }, 'Read about the likely cause', {
   label: 'explain',

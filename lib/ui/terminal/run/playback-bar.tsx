@@ -49,11 +49,13 @@ export function TimeAxis({ viewer }: { viewer: RunViewerState }) {
     to: timeToPosition(timeline, marker.until ?? marker.at),
   }))
   return (
-        <Box height={1} flexShrink={0} paddingX={1} columnGap={1} aria-hidden>
-          <Text>{formatExactTime(timeline[0]?.at ?? 0)}</Text>
-          <Plot draw={(canvas) => [renderTimeAxis(timeToPosition(timeline, at), markers, canvas)]} />
-          <Text>{formatExactTime(timeline.at(-1)?.at ?? 0)}</Text>
-          {timeline.length > 2 && !viewer.network.isLive && columns >= 80 && <Text>{paint('quiet', '(not to scale)')}</Text>}
-        </Box>
-      )
+    <Box height={1} flexShrink={0} paddingX={1} columnGap={1} aria-hidden>
+      <Text>{formatExactTime(timeline[0]?.at ?? 0)}</Text>
+      <Plot draw={(canvas) => [renderTimeAxis(timeToPosition(timeline, at), markers, canvas)]} />
+      <Text>{formatExactTime(timeline.at(-1)?.at ?? 0)}</Text>
+      {timeline.length > 2 && !viewer.network.isLive && columns >= 80 && (
+        <Text>{paint('quiet', '(not to scale)')}</Text>
+      )}
+    </Box>
+  )
 }

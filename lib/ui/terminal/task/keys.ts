@@ -30,9 +30,14 @@ export const edit = bind('e', 'edit', 'Open $EDITOR, then grade any changes', {
 
 export const watch = bind('w', 'watch', 'Toggle grading on every save', { label: 'watch' })
 
-export const playground = bind('o', 'playground', 'Open the playground: run a live cluster and inject faults', {
-  label: 'playground',
-})
+export const playground = bind(
+  'o',
+  'playground',
+  'Open the playground: run a live cluster and inject faults',
+  {
+    label: 'playground',
+  },
+)
 
 const details = bind('tab', 'details', 'Switch between the overview and the full specification', {
   label: ({ task }) => (task?.isDetailed ? 'overview' : 'full spec'),

@@ -1,7 +1,13 @@
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
-import { createCleanEnv, createTempDir, executable, programPath, spawnWorkbench } from '../../../cli/workbench.ts'
+import {
+  createCleanEnv,
+  createTempDir,
+  executable,
+  programPath,
+  spawnWorkbench,
+} from '../../../cli/workbench.ts'
 import { keys } from '../harness/keys.ts'
 import { killAllTerminals, startInTerminal } from '../harness/terminal.ts'
 
@@ -10,7 +16,13 @@ afterAll(killAllTerminals)
 /** Starts with the clock paused at a known time, so that nothing depends on the machine's speed. */
 async function startPaused(args: string[], cwd = createTempDir()) {
   const size = { columns: 80, rows: 24 }
-  const terminal = startInTerminal(process.execPath, [executable, 'play', ...args], size, createCleanEnv(), cwd)
+  const terminal = startInTerminal(
+    process.execPath,
+    [executable, 'play', ...args],
+    size,
+    createCleanEnv(),
+    cwd,
+  )
   const press = async (text: string, expected: string | RegExp) => {
     terminal.press(text)
     await terminal.waitForText(expected)
@@ -31,7 +43,10 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
     await press('s]', 'broadcast_ok')
     await press('h]]]]]', /paused at 7\.00.*No faults .*replicas differ/s)
 
-    writeFileSync(file, "export default (node) => {\n  node.on('topology', () => { throw new Error('oops') })\n}")
+    writeFileSync(
+      file,
+      "export default (node) => {\n  node.on('topology', () => { throw new Error('oops') })\n}",
+    )
     await terminal.waitForText(/a\.ts:2.*oops/)
     copyFileSync(programPath('1.5', 'solution.ts'), file)
     await terminal.waitForText(/paused at 7\.00.*No faults .*replicas agree/s)
@@ -50,12 +65,12 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
   it('loses the later write in 4.3 when a clock is skewed', async () => {
     const { press } = await startPaused(['4.3', '--reference'])
     const write = (value: string) =>
-      `re${keys.end}${'\b'.repeat(80)}{"type":"kv_write","key":"x","value":"${value}"}\r`
+      `re${keys.end}${'\b'.repeat(80)}{"type":"kv_put","key":"x","value":"${value}"}\r`
     await press('k\r', 'n1 clock +60 s')
     await press('p\r', 'cut n1')
-    await press(`${write('old')}]`, /"old".*kv_write_ok/)
+    await press(`${write('old')}]`, /"old".*kv_put_ok/)
     await press(keys.down, /↓ n2/)
-    await press(`${write('new')}]`, /"new".*kv_write_ok/)
+    await press(`${write('new')}]`, /"new".*kv_put_ok/)
     await press('h]]]]]', /(│ n\d +\W*old.*){5}replicas agree/s)
   })
 

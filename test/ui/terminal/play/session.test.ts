@@ -6,7 +6,12 @@ import { UserError } from '../../../../lib/simulator/protocol/user-error.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { getFaults } from '../../../../lib/ui/terminal/play/reduce.ts'
 import type { PlaygroundServices } from '../../../../lib/ui/terminal/play/services.ts'
-import { getClock, isAtAbnormalEnd, type PlaygroundSetup, type PlayState } from '../../../../lib/ui/terminal/play/state.ts'
+import {
+  getClock,
+  isAtAbnormalEnd,
+  type PlaygroundSetup,
+  type PlayState,
+} from '../../../../lib/ui/terminal/play/state.ts'
 import { getClusterStatus } from '../../../../lib/ui/viewer/live.ts'
 import type { RunViewerState } from '../../../../lib/ui/viewer/state.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
@@ -25,7 +30,10 @@ const throwOnBroadcast: ProgramMain = (node) => {
 }
 
 /** Opens the playground from the task screen. An undefined program doesn't build. */
-async function startPlayground(setup: Partial<PlaygroundSetup> = {}, overrides: Partial<PlaygroundServices> = {}) {
+async function startPlayground(
+  setup: Partial<PlaygroundSetup> = {},
+  overrides: Partial<PlaygroundServices> = {},
+) {
   const clock = manualClock()
   const world = {
     program: flood as ProgramMain | undefined,
@@ -242,10 +250,15 @@ it('keeps the plan if saving fails', async () => {
 it('releases its resources on esc, and opens a graded run at the time on screen', async () => {
   const { press, play, session, world, clock } = await startPlayground()
   await press('esc')
-  expect([session.state.screen, world.openRuns, world.onSave, clock.timerCount]).toEqual(['task', 0, undefined, 0])
+  expect([session.state.screen, world.openRuns, world.onSave, clock.timerCount]).toEqual([
+    'task',
+    0,
+    undefined,
+    0,
+  ])
   await press('g', 'home', 'right', 'o')
-  const { at, network } = session.state.run?.viewer as RunViewerState
-  expect(play()).toMatchObject({ at, plan: network.trace.plan, isPlaying: false })
+  const viewer = session.state.run?.viewer
+  expect(play()).toMatchObject({ at: viewer?.at, plan: viewer?.network.trace.plan, isPlaying: false })
   await press('esc')
   expect(session.state.screen).toBe('run')
 })
