@@ -65,12 +65,12 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
   it('loses the later write in 4.3 when a clock is skewed', async () => {
     const { press } = await startPaused(['4.3', '--reference'])
     const write = (value: string) =>
-      `re${keys.end}${'\b'.repeat(80)}{"type":"kv_put","key":"x","value":"${value}"}\r`
+      `re${keys.end}${'\b'.repeat(80)}{"type":"write","key":"x","value":"${value}"}\r`
     await press('k\r', 'n1 clock +60 s')
     await press('p\r', 'cut n1')
-    await press(`${write('old')}]`, /"old".*kv_put_ok/)
+    await press(`${write('old')}]`, /"old".*write_ok/)
     await press(keys.down, /↓ n2/)
-    await press(`${write('new')}]`, /"new".*kv_put_ok/)
+    await press(`${write('new')}]`, /"new".*write_ok/)
     await press('h]]]]]', /(│ n\d +\W*old.*){5}replicas agree/s)
   })
 
