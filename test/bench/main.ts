@@ -8,6 +8,7 @@ import { benchGoNode } from './go-node.ts'
 import { benchLargeNetworks } from './large-network.ts'
 import { benchLiveRun } from './live-run.ts'
 import { benchMistakes } from './mistakes.ts'
+import { benchPlayground } from './playground.ts'
 import { benchRecording } from './recording.ts'
 import { benchMemory, benchScreens } from './screens.ts'
 import { benchVerdict } from './verdict.ts'
@@ -22,6 +23,7 @@ const benchmarks: { [name: string]: () => Promise<void> } = {
   class: () => benchClass(root, solution),
   networks: () => benchLargeNetworks(root, solution),
   screens: () => benchScreens(root),
+  playground: () => benchPlayground(root),
   mistakes: () => benchMistakes(root),
   recording: () => benchRecording(root),
   live: () => benchLiveRun(root),

@@ -10,7 +10,7 @@ import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { keys } from '../ui/terminal/harness/keys.ts'
 import { startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
 import { runNode } from './commands.ts'
-import { bestWallTime, print } from './measure.ts'
+import { bestWallTime, formatMs, formatTarget, print, quantile } from './measure.ts'
 import { processTree, residentMb } from './proc.ts'
 
 // For a quick run: BENCH_TASKS=1.1 BENCH_KEYS=10 BENCH_GRADINGS=10 npm run bench -- screens memory
@@ -184,11 +184,4 @@ async function openTask(root: string, number: string) {
       rmSync(folder, { recursive: true })
     },
   }
-}
-
-const formatMs = (ms: number) => `${ms.toFixed(0)} ms`
-const formatTarget = (isMet: boolean, target: string) => `${isMet ? 'ok' : 'MISSED'} (target ${target})`
-
-function quantile(values: number[], fraction: number): number {
-  return values.toSorted((a, b) => a - b)[Math.ceil(fraction * values.length) - 1] ?? Number.NaN
 }

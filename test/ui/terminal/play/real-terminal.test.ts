@@ -71,7 +71,7 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
     await press(`${write('old')}]`, /"old".*write_ok/)
     await press(keys.down, /↓ n2/)
     await press(`${write('new')}]`, /"new".*write_ok/)
-    await press('h]]]]]', /(│ n\d +\W*old.*){5}replicas agree/s)
+    await press('h]]]]]', /Lost write: x = "new".*n5 +● "old".*replicas agree/s)
   })
 
   it('opens a running cluster without a workspace, and exits with 130 on Ctrl-C', async () => {

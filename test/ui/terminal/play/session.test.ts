@@ -85,7 +85,7 @@ async function startPlayground(
       await flushPromises()
     }
   }
-  await press('enter', 'o')
+  await press('enter', 'p')
   const play = () => session.state.play as PlayState
   return {
     session,
@@ -256,7 +256,7 @@ it('releases its resources on esc, and opens a graded run at the time on screen'
     undefined,
     0,
   ])
-  await press('g', 'home', 'right', 'o')
+  await press('g', 'home', 'right', 'p')
   const viewer = session.state.run?.viewer
   expect(play()).toMatchObject({ at: viewer?.at, plan: viewer?.network.trace.plan, isPlaying: false })
   await press('esc')
