@@ -31,7 +31,7 @@ export const edit = bind('e', 'edit', 'Open $EDITOR, then grade any changes', {
 export const watch = bind('w', 'watch', 'Toggle grading on every save', { label: 'watch' })
 
 export const playground = bind(
-  'o',
+  'p',
   'playground',
   'Open the playground: run a live cluster and inject faults',
   {
