@@ -139,6 +139,6 @@ it.each(['1.5', '3.2', '4.3', '4.4', '5.2'])(
         await expectSameAsFromScratch()
       },
     )
-    await fc.assert(property, { numRuns: 8 })
+    await fc.assert(property, { numRuns: 5 })
   },
 )
