@@ -1,7 +1,8 @@
 import { findPartitionOnLink } from '../../../grading/checks/network/partitions.ts'
 import type { Latency, Plan } from '../../../simulator/trace/plan.ts'
+import { formatLatency, formatOffset, formatPercent } from '../actions.ts'
 import { healthAt } from '../propagation/propagation.ts'
-import { formatDuration, pluralize } from '../text.ts'
+import { pluralize } from '../text.ts'
 import type { NetworkView } from './network.ts'
 
 /** If `isOneWay` is set, only messages from `from` to `to` are blocked. */
@@ -44,7 +45,7 @@ export function formatClockSkew({ trace: { plan }, isLive }: NetworkView, node: 
   let offset = plan.skew?.[node] ?? 0
   for (const fault of plan.faults)
     if (fault.kind === 'clock-step' && fault.node === node && fault.at <= at) offset += fault.stepMs
-  return offset === 0 ? '' : `${offset > 0 ? '+' : '-'}${formatDuration(Math.abs(offset))}`
+  return offset === 0 ? '' : formatOffset(offset)
 }
 
 /** A fault that lasts until the end of the plan hasn't ended. */
@@ -74,14 +75,9 @@ export function describeActiveFaults(network: NetworkView, at: number): string[]
     }),
     ...plan.faults.map(
       (fault) =>
-        fault.kind === 'loss' && isActive(plan, fault, at) && `${Math.round(fault.probability * 100)}% loss`,
+        fault.kind === 'loss' && isActive(plan, fault, at) && `${formatPercent(fault.probability)} loss`,
     ),
     latency && `latency ${formatLatency(latency)}`,
   ]
   return phrases.flatMap((phrase) => phrase || [])
-}
-
-function formatLatency(latency: Latency): string {
-  if (latency.kind === 'uniform') return `${formatDuration(latency.min)} to ${formatDuration(latency.max)}`
-  return latency.kind === 'constant' ? formatDuration(latency.ms) : `about ${formatDuration(latency.mean)}`
 }
