@@ -15,7 +15,7 @@ import type { Bundle } from '../runtime/sandbox/source-location.ts'
 import { type Body, withoutIds } from '../simulator/protocol/message.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import type { EventOf, TraceEvent } from '../simulator/trace/event.ts'
-import type { Plan, PlannedOperation } from '../simulator/trace/plan.ts'
+import { observesReplicas, type Plan, type PlannedOperation } from '../simulator/trace/plan.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 import type * as api from './api.ts'
 import { copyRequest, loadInitialPlan, resolveProgram, toLatency } from './options.ts'
@@ -129,8 +129,7 @@ function throwIfFailed(trace: Trace, file: string): void {
 }
 
 function readReplicas(trace: Trace): api.Cluster['replicas'] {
-  if (trace.plan.observe === undefined)
-    throw createNoTaskError('`replicas` needs a task with replicated state')
+  if (!observesReplicas(trace.plan)) throw createNoTaskError('`replicas` needs a task with replicated state')
   const unreadable = trace.events.find((event) => event.kind === 'unreadable')
   if (unreadable !== undefined)
     throw new UserError(

@@ -155,9 +155,22 @@ describe('a cluster for a task', () => {
   it.each<[string, Partial<ClusterOptions>, (cluster: Cluster) => unknown]>([
     ['no-task', {}, (cluster) => cluster.replicas],
     ['no-task', {}, (cluster) => cluster.advance(100, { requestsPerSecond: 10 })],
+    ['no-task', { task: '5.4', file: programPath('5.4', 'solution.ts') }, (cluster) => cluster.replicas],
     ['unreadable-state', { task: '4.3' }, (cluster) => cluster.replicas],
     ['conflicting-options', { plan: 'a.plan.json', seed: 2 }, () => {}],
   ])('rejects misuse with %s', async (code, options, use) => {
     await expect(createCluster({ file, ...options }).then(use)).rejects.toMatchObject({ code })
   })
+})
+
+it('membership lists are equal even if each omits its own node', async () => {
+  const folder = createTempDir({
+    'node.ts': `export default function (node) {
+  const list = () => node.peers.map((peer) => ({ node: peer, state: 'alive', incarnation: 0 }))
+  node.on('members', () => ({ type: 'members_ok', members: list() }))
+}`,
+  })
+  const { replicas } = await createCluster({ file: join(folder, 'node.ts'), task: '5.1', nodes: 2 })
+  expect(replicas.n1).toHaveLength(2)
+  expect(replicas.n2).toEqual(replicas.n1)
 })

@@ -2,7 +2,7 @@ import { dirname, isAbsolute, relative, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
-import type { Latency, Plan } from '../../simulator/trace/plan.ts'
+import { type Latency, observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
 import type { Grader } from '../grade/grader.ts'
 import { getActiveFaults } from '../scenarios/live-plan.ts'
 import { type ClusterCall, listClusterCalls } from './cluster-calls.ts'
@@ -53,11 +53,11 @@ function renderVitestTest(
         `const plan = ${renderUrl(source.planPath, testPath)}`,
         'const cluster = await createCluster({ file, plan })',
       ]
-  const claim = plan.observe ? 'the replicas converge' : 'the program runs without errors'
+  const claim = observesReplicas(plan) ? 'the replicas converge' : 'the program runs without errors'
   const title = `task ${task}: ${claim}`
   const body = [...setup, '', ...renderAssertions(plan)]
   return `import { createCluster } from 'gossip-workbench/testing'
-import { ${plan.observe ? 'expect, ' : ''}test } from 'vitest'
+import { ${observesReplicas(plan) ? 'expect, ' : ''}test } from 'vitest'
 
 const file = ${renderUrl(programPath, testPath)}
 
@@ -68,7 +68,7 @@ ${body.map((line) => line && `  ${line}`).join('\n')}
 }
 
 function renderAssertions(plan: Plan): string[] {
-  if (plan.observe === undefined)
+  if (!observesReplicas(plan))
     return [
       '// Each call rejects if the program throws. Add your own assertions, on `cluster.request(...)` replies.',
     ]

@@ -3,9 +3,9 @@ import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
+import { observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
+import { indexTrace, type ValueReplicas } from '../../simulator/trace/trace-index.ts'
 import { explainBuildError, explainExit, type FatalError } from '../grade/fatal-error.ts'
 import { runBundle } from '../grade/run-plans.ts'
 
@@ -47,8 +47,13 @@ export function isFailedOutcome({ kind }: PlanOutcome): boolean {
 export function getReplicaStates(trace: Trace): { [node: string]: Value[] } {
   const { liveNodes, replicaState } = indexTrace(trace)
   const values = [...replicaState.values()]
+  const holds = (node: string, { holders, record }: ValueReplicas) =>
+    // A membership list need not include the node itself, so only the other nodes' entries for it count.
+    trace.plan.chart?.kind === 'members' && record?.node === node
+      ? [...holders].some((holder) => holder !== node)
+      : holders.has(node)
   const getState = (node: string) =>
-    values.filter(({ holders }) => holders.has(node)).map(({ value }) => value)
+    values.filter((replicas) => holds(node, replicas)).map(({ value }) => value)
   return Object.fromEntries(
     trace.plan.nodes.filter((node) => liveNodes.has(node)).map((node) => [node, getState(node)]),
   )
@@ -56,7 +61,7 @@ export function getReplicaStates(trace: Trace): { [node: string]: Value[] } {
 
 function compareReplicas(trace: Trace): PlanOutcome {
   const { plan, events } = trace
-  if (plan.observe === undefined) return { kind: 'unobserved' }
+  if (!observesReplicas(plan)) return { kind: 'unobserved' }
   // Replicas that can't be read would all look empty, and so agree.
   const unreadable = events.find((event) => event.kind === 'unreadable')
   if (unreadable !== undefined)

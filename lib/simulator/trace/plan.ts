@@ -138,6 +138,11 @@ export type ChartConfig =
   /** The number of replies of type `reply` that clients received, plotted against a limit. */
   | { kind: 'count'; reply: string; limit: number; caption: string }
 
+/** Whether the nodes should converge on the observed state. Tasks that plot a number, such as phi or seats sold, don't. */
+export function observesReplicas({ observe, chart }: Plan): boolean {
+  return observe !== undefined && (chart === undefined || chart.kind === 'members')
+}
+
 /** Limits that stop a runaway program. `bytes` is the total size of all message bodies. */
 export type ResourceCaps = {
   messages: number

@@ -1,4 +1,5 @@
 import stringWidth from 'string-width'
+import { observesReplicas } from '../../../simulator/trace/plan.ts'
 import { formatClockSkew } from '../network/faults.ts'
 import type { NetworkView } from '../network/network.ts'
 import type { Canvas } from '../render-options.ts'
@@ -27,10 +28,9 @@ export type PropagationView = {
   notes: string[]
 }
 
-/** Whether the run has observable state. Tasks that plot a number, such as phi or seats sold, don't count. */
+/** Whether the run has observable state. */
 export function hasReplicaState({ trace: { plan }, propagation, isLive }: NetworkView): boolean {
-  if (plan.observe === undefined || (plan.chart && plan.chart.kind !== 'members')) return false
-  return isLive || propagation.values.length > 0
+  return observesReplicas(plan) && (isLive || propagation.values.length > 0)
 }
 
 export function hasPropagation(network: NetworkView): boolean {
