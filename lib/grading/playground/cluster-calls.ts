@@ -10,8 +10,8 @@ import { createPlaygroundPlan } from './setup.ts'
 
 export type ClusterCall = LiveAction | { kind: 'advance'; ms: number; requestsPerSecond: number }
 
-/** A plan doesn't record the traffic's rate, so these are tried against its requests. */
-const candidateRates = [10, ...Array.from({ length: 200 }, (_, index) => index + 1), 0.5]
+/** A plan doesn't record the traffic's rate, so these are tried in order, starting with the playground's own. */
+const candidateRates = [1, 10, ...Array.from({ length: 199 }, (_, index) => index + 2)]
 
 /** Returns undefined unless the calls rebuild exactly this plan, starting from the task's playground. */
 export function listClusterCalls(grader: Grader, plan: Plan): ClusterCall[] | undefined {
