@@ -42,6 +42,15 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
           { label: 'My untouched stub', intent: { kind: 'play-picker', picker: undefined } },
         ],
       }
+    case 'leave':
+      return {
+        title: 'Leave the playground?',
+        caption: "Your actions aren't saved.",
+        choices: [
+          { label: 'Leave', intent: { kind: 'back' } },
+          { label: 'Save the plan first', intent: { kind: 'playground-menu', key: 'w' } },
+        ],
+      }
     case 'request':
       return {
         title: `Send a request to ${node}`,

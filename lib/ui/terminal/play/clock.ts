@@ -29,7 +29,8 @@ export function tickPlayground(play: PlayState, now: number): PlayState {
 
 /** Extends the plan if the clock passes its end. */
 export function moveClock(play: PlayState, to: number): PlayState {
-  const endsAt = getAbnormalEnd(play)?.at ?? Infinity
+  // An error in the previous plan's trace may not happen in this one.
+  const endsAt = (play.shown?.plan === play.plan ? getAbnormalEnd(play)?.at : undefined) ?? Infinity
   if (to >= endsAt) return { ...play, at: endsAt, isPlaying: false }
   const at = Math.max(0, to)
   return { ...extendPlan(play, at), at, reached: Math.max(play.reached, at) }

@@ -9,6 +9,8 @@ import { getSelectedNode, isAtAbnormalEnd, type PlayState } from './state.ts'
 
 const openPicker = (picker: Picker | undefined): Intent => ({ kind: 'play-picker', picker })
 const cancel = bind('esc', openPicker(undefined), 'Close this list', { label: 'cancel' })
+// Esc also closes the pickers, so one press too many must not discard the plan.
+const confirmBack = { ...back, intent: openPicker({ kind: 'leave', index: 0 }) }
 const when = (isEnabled: boolean, reason: string) => ({ enabled: () => isEnabled || reason })
 
 export function getPlayKeymap(state: AppState): Keymap {
@@ -17,6 +19,7 @@ export function getPlayKeymap(state: AppState): Keymap {
   const { picker } = play
   if (picker?.kind === 'editor') return getEditorKeymap(picker)
   if (picker) return getPickerKeymap(state, play, picker)
+  const hasUnsavedActions = play.history.length > 0 && play.feedback?.kind !== 'saved'
   const bindings = [
     bind('enter', openPicker({ kind: 'menu', index: 0 }), 'List every action', { label: 'all actions' }),
     ...listClockBindings(state, play),
@@ -24,7 +27,7 @@ export function getPlayKeymap(state: AppState): Keymap {
       label: 'view',
       footerKeys: ['tab'],
     }),
-    ...(play.from ? [back] : []),
+    ...(play.from ? [hasUnsavedActions ? confirmBack : back] : []),
     quit,
     // The screen lists these above the footer.
     ...listClusterBindings(play).map((binding) => ({ ...binding, label: '' })),
@@ -119,7 +122,7 @@ function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBindin
   const { isReference, ownFile, history } = play
   return [
     bind('u', 'play-undo', 'Undo the last action or branch', when(history.length > 0, 'Nothing to undo.')),
-    bind('w', { kind: 'playground-save', format: 'plan' }, 'Save the plan, for `play` and `replay`'),
+    bind('w', { kind: 'playground-save', format: 'plan' }, 'Save the plan to a file'),
     bind('x', { kind: 'playground-save', format: 'test' }, 'Export a vitest test'),
     bind('H', { kind: 'playground-save', format: 'html' }, 'Export an HTML page'),
     bind('e', 'edit', 'Edit your program; saving replays the plan', {

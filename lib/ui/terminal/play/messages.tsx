@@ -52,7 +52,7 @@ function describeError(play: PlayState) {
   if (end.kind === 'capped' && ['messages', 'events', 'bytes'].includes(end.cap))
     return {
       title: 'The run reached its size limit',
-      message: `A run can have at most ${formatMetric(end.limit)} ${end.cap}.`,
+      message: `A run can have at most ${formatMetric(end.limit)} ${end.cap}. If it was short, look for a message or timer storm.`,
       advice: 'Press [ or Home to rewind and try something else, or w to save the plan.',
     }
   const advice = `Your actions are kept. Press [ to rewind${play.isReference ? '' : ', or fix the file and save it'}.`

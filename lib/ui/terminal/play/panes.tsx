@@ -52,8 +52,8 @@ export function TabPanes({ play }: { play: PlayState }) {
 
 function StatePane({ viewer }: { viewer: RunViewerState }) {
   const { network, chart } = viewer
-  if (hasReplicaState(network)) return <TablePane viewer={viewer} mode="nodes" />
-  if (chart || !network.trace.plan.observe) return <MessagesPane viewer={viewer} isFocused />
+  if (hasReplicaState(network) || chart || !network.trace.plan.observe)
+    return <TablePane viewer={viewer} mode="nodes" />
   return (
     <Pane title="Propagation table" isFocused>
       <Paragraph>No node has stored anything yet. Each value gets a column here.</Paragraph>
@@ -67,7 +67,10 @@ export function SideNetwork({ viewer }: { viewer: RunViewerState }) {
   if (!hasPlot(viewer)) return null
   const { value } = viewer.flow
   return (
-    <Pane title={value ? `Network: ${formatValueLabel(value)}` : 'Network'} width={Math.round(columns * 0.4)}>
+    <Pane
+      title={value ? `Network: ${value.record ? '' : 'value '}${formatValueLabel(value)}` : 'Network'}
+      width={Math.round(columns * 0.4)}
+    >
       <RunPlot viewer={viewer.chart ? { ...viewer, chart: undefined } : viewer} />
     </Pane>
   )

@@ -4,7 +4,7 @@ export const linkDirections = ['both', 'outgoing', 'incoming'] as const
 export type LinkDirection = (typeof linkDirections)[number]
 
 export type ListPicker = { index: number } & (
-  | { kind: 'menu' | 'stub' | 'request' | 'message' | 'loss' | 'latency' | 'skew' }
+  | { kind: 'menu' | 'stub' | 'leave' | 'request' | 'message' | 'loss' | 'latency' | 'skew' }
   | { kind: 'link'; direction: LinkDirection }
   | { kind: 'partition'; direction: LinkDirection; side: string[] }
 )

@@ -16,7 +16,6 @@ import {
   getClock,
   getSelectedNode,
   isAtAbnormalEnd,
-  isTraceCurrent,
   type PlayFeedback,
   type PlayState,
   playTabs,
@@ -48,7 +47,7 @@ export function reducePlay(play: PlayState, action: PlayAction): PlayState {
   const next = applyPlayAction(play, action)
   const { viewer } = next
   // While the trace catches up, the viewer stays on the last complete frame.
-  if (!viewer || !isTraceCurrent(next) || viewer.at === getClock(next)) return next
+  if (!viewer || next.shown?.plan !== next.plan || viewer.at === getClock(next)) return next
   return { ...next, viewer: updateLiveViewer(viewer, viewer.network.trace, getClock(next)) }
 }
 

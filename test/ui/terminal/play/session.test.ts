@@ -239,6 +239,23 @@ describe('the program', () => {
   })
 })
 
+it('asks before esc discards actions', async () => {
+  const { press, session } = await startPlayground()
+  await press('c', 'esc', 'esc', 'esc')
+  expect(session.state.play?.picker?.kind).toBe('leave')
+  await press('enter')
+  expect(session.state.screen).toBe('task')
+})
+
+it('pauses at the size limit', async () => {
+  const plan = { ...createPlaygroundPlan(grader, { seed: 1 }), caps: { messages: 40 } }
+  const { press, play, tick } = await startPlayground({ plan, hasTraffic: true })
+  await press('>', '>', '>')
+  await tick(20)
+  expect(play().viewer?.network.trace.end).toMatchObject({ kind: 'capped', cap: 'messages' })
+  expect([play().isPlaying, isAtAbnormalEnd(play())]).toEqual([false, true])
+})
+
 it('keeps the plan if saving fails', async () => {
   const save = () => Promise.reject(new UserError('disk-full', 'full'))
   const { press, play, actions } = await startPlayground({}, { save })
