@@ -1,9 +1,9 @@
-import { isDeepStrictEqual } from 'node:util'
 import { branchFromTrace } from '../../../grading/playground/messages.ts'
 import { listRequests, sendRequest } from '../../../grading/playground/requests.ts'
 import { applyAction, getActiveFaults, type LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Body } from '../../../simulator/protocol/message.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
+import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../viewer/live.ts'
@@ -168,11 +168,24 @@ function showTrace(
       kind: 'reloaded',
       before,
       after: summarize(viewer),
-      isIdentical: isDeepStrictEqual(previous.network.trace.events, trace.events),
+      isIdentical: hasSameBehavior(previous.network.trace, trace),
     }
   return next.pendingStep ? stepForward(next, next.pendingStep) : next
 }
 
 function summarize(viewer: RunViewerState): RunSummary {
   return { ...getClusterStatus(viewer), end: viewer.network.trace.end.kind }
+}
+
+/** Compares the order of events, the messages and the logs. A deep comparison of a long run would delay the reload. */
+function hasSameBehavior(a: Trace, b: Trace): boolean {
+  const getContent = (event: TraceEvent) => {
+    if (event.kind === 'send') return event.dest + JSON.stringify(event.body)
+    return 'text' in event ? event.text : 'value' in event && event.value
+  }
+  const isSameEvent = (event: TraceEvent, index: number) => {
+    const other = b.events[index]
+    return other?.kind === event.kind && other.at === event.at && getContent(other) === getContent(event)
+  }
+  return a.end.kind === b.end.kind && a.events.length === b.events.length && a.events.every(isSameEvent)
 }

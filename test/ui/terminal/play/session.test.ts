@@ -203,13 +203,19 @@ describe('the program', () => {
     await press(']', 'p', 'enter', 's', ']', 'h', ']', ']', ']')
     const { plan } = play()
     expect(agreement().kind).toBe('differ')
+    await saveFile(flood)
+    expect(play().feedback).toMatchObject({ isIdentical: true })
     await saveFile(undefined)
     expect(play().problem?.line).toBe(3)
     await saveFile(retry)
     expect(play().plan).toBe(plan)
     expect(play()).toMatchObject({
       problem: undefined,
-      feedback: { before: { agreement: { kind: 'differ' } }, after: { agreement: { kind: 'agree' } } },
+      feedback: {
+        isIdentical: false,
+        before: { agreement: { kind: 'differ' } },
+        after: { agreement: { kind: 'agree' } },
+      },
     })
     expect(world.openRuns).toBe(1)
   })
