@@ -21,10 +21,12 @@ const lookaheadMs = 2000
 export const getTrafficRate = ({ plan }: PlayState) => (plan.nodes.length >= 25 ? 10 : 1)
 
 export function tickPlayground(play: PlayState, now: number): PlayState {
-  if (!isClockRunning(play) || !isTraceCurrent(play)) return play
+  if (!isClockRunning(play)) return play
   const elapsedMs = play.now === 0 ? 0 : now - play.now
+  const isBehind = elapsedMs > maxTickMs
+  if (!isTraceCurrent(play)) return { ...play, isBehind }
   const next = moveClock(play, getClock(play) + Math.min(elapsedMs, maxTickMs) * play.speed)
-  return { ...next, now, isBehind: elapsedMs > maxTickMs }
+  return { ...next, now, isBehind }
 }
 
 /** Extends the plan if the clock passes its end. */
@@ -42,9 +44,11 @@ export function stepBack(play: PlayState): PlayState {
   return moveClock(play, event?.at ?? 0)
 }
 
-/** Moves to the next event, or to the next message between nodes, whose picker then opens. */
+/** Moves to the next event, or to the first time that a message is in flight, and then opens its picker. */
 export function stepForward(play: PlayState, target: 'event' | 'message'): PlayState {
   if (!isTraceCurrent(play)) return { ...play, pendingStep: target }
+  if (target === 'message' && listMessages(play).length > 0)
+    return { ...play, pendingStep: undefined, picker: { kind: 'message', index: 0 } }
   const clock = getClock(play)
   const matches = target === 'event' ? isVisible : isNodeMessage
   const event = play.viewer?.network.trace.events.find(

@@ -9,7 +9,7 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../viewer/live.ts'
 import { cycle, reduceViewer } from '../../viewer/reduce.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
-import { listMessages, moveClock, stepBack, stepForward, tickPlayground } from './clock.ts'
+import { moveClock, stepBack, stepForward, tickPlayground } from './clock.ts'
 import { type Picker, type PickerAction, reducePicker } from './picker.ts'
 import {
   getActionTime,
@@ -73,9 +73,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'play-picker':
       return { ...play, picker: action.picker, now: 0, feedback: undefined }
     case 'play-pick-message':
-      return listMessages(play).length > 0
-        ? { ...paused, picker: { kind: 'message', index: 0 } }
-        : stepForward(paused, 'message')
+      return stepForward(paused, 'message')
     case 'play-program':
       return { ...reload(play), isReference: action.isReference, picker: undefined }
     case 'play-reload':

@@ -37,7 +37,7 @@ export function formatClusterStatus(
   const { agreement, messagesPerOperation } = getClusterStatus(viewer)
   return [
     agreement.kind === 'agree' && paint('good', `${symbols.passed} replicas agree`),
-    agreement.kind === 'differ' && paint('warn', `${symbols.network.stray} replicas differ`),
+    agreement.kind === 'differ' && paint('warn', 'replicas differ'),
     !isShort && messagesPerOperation !== undefined && `${formatMetric(messagesPerOperation)} msgs/op`,
   ]
     .filter(Boolean)
