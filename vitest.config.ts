@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { defineConfig } from 'vitest/config'
-import { realmSources } from './bin/build/modules.mjs'
+import { virtualSources } from './bin/build/modules.mjs'
 
 /** These tests spawn processes, measure resource use or take over the terminal, so each file runs in isolation. */
 const processTests = [
@@ -18,10 +18,10 @@ const harnessTests = ['test/{cli,ui/terminal}/**/*.test.{ts,tsx}']
 export default defineConfig({
   plugins: [
     {
-      name: 'realm-sources',
-      resolveId: (id) => (realmSources.has(id) ? id : undefined),
+      name: 'virtual-sources',
+      resolveId: (id) => (virtualSources.has(id) ? id : undefined),
       load: (id) =>
-        realmSources
+        virtualSources
           .get(id)?.()
           .then((text) => `export default ${JSON.stringify(text)}`),
     },

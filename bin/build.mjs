@@ -6,7 +6,7 @@ import path from 'node:path'
 import { buildCommandLine, buildInspector, buildRunner } from './build/bundles.mjs'
 import { buildDeclarations } from './build/declarations.mjs'
 import { collectThirdPartyLicenses } from './build/licenses.mjs'
-import { realmMetafiles, root } from './build/modules.mjs'
+import { scriptMetafiles, root } from './build/modules.mjs'
 import { buildTestingDeclarations } from './build/testing-declarations.mjs'
 
 const dist = path.join(root, 'dist')
@@ -43,7 +43,7 @@ files.set(path.join(dist, 'package.json'), '{ "type": "module" }\n')
 files.set(path.join(dist, 'types/gossip-workbench.d.ts'), types)
 files.set(
   path.join(dist, 'THIRD-PARTY-LICENSES.txt'),
-  await collectThirdPartyLicenses([commandLine.metafile, runner.metafile, ...realmMetafiles]),
+  await collectThirdPartyLicenses([commandLine.metafile, runner.metafile, ...scriptMetafiles]),
 )
 for (const [file, text] of await buildTestingDeclarations()) files.set(path.join(dist, 'types', file), text)
 await replaceDist(files)

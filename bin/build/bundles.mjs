@@ -2,7 +2,7 @@
 import { readdir } from 'node:fs/promises'
 import path from 'node:path'
 import { build } from 'esbuild'
-import { createRealmPlugins, disableInkDevtoolsPlugin, root } from './modules.mjs'
+import { createRealmPlugins, disableInkDevtoolsPlugin, playerPlugin, root } from './modules.mjs'
 
 const sharedOptions = /** @satisfies {import('esbuild').BuildOptions} */ ({
   absWorkingDir: root,
@@ -31,7 +31,7 @@ export const commandLineOptions = {
   chunkNames: 'chunks/[name]-[hash]',
   // esbuild has a native binary, which npm installs per platform.
   external: ['esbuild'],
-  plugins: [disableInkDevtoolsPlugin],
+  plugins: [disableInkDevtoolsPlugin, playerPlugin],
 }
 
 /** The CLI, graders and comparisons share chunks, most of which load lazily. */
@@ -61,7 +61,7 @@ async function buildRealmHost(/** @type {string} */ name) {
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
     banner: { js: "'use strict';" },
-    plugins: await createRealmPlugins(),
+    plugins: createRealmPlugins(),
   })
 }
 

@@ -7,10 +7,10 @@ import { build } from 'esbuild'
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 
 /**
- * Metafiles of the realm scripts built so far, used to collect licenses.
+ * Metafiles of the embedded scripts built so far, used to collect licenses.
  * @type {import('esbuild').Metafile[]}
  */
-export const realmMetafiles = []
+export const scriptMetafiles = []
 
 /**
  * Bundles a script for the realm (the vm context that runs the learner's code) and assigns its exports to a global.
@@ -33,21 +33,17 @@ async function bundleForRealm(entryPoint, globalName) {
     write: false,
     metafile: true,
   })
-  realmMetafiles.push(metafile)
+  scriptMetafiles.push(metafile)
   return /** @type {import('esbuild').OutputFile} */ (outputFiles[0]).text
 }
 
 /** Plugins that let the runner import the realm scripts as strings. */
 export function createRealmPlugins() {
-  return Promise.all(
-    [...realmSources].map(async ([specifier, buildSource]) =>
-      createTextPlugin(specifier, await buildSource()),
-    ),
-  )
+  return [...realmSources].map(([specifier, buildSource]) => createTextPlugin(specifier, buildSource))
 }
 
 /** Maps each virtual module to a function that builds its source. */
-export const realmSources = new Map([
+const realmSources = new Map([
   ['virtual:realm', () => bundleForRealm('lib/runtime/sandbox/realm/main.ts', '__realm')],
   ['virtual:node-js', () => bundleForRealm('lib/runtime/sandbox/node-js/main.ts', '__nodeJs')],
   [
@@ -57,19 +53,44 @@ export const realmSources = new Map([
   ['virtual:probe', () => bundleForRealm('lib/runtime/sandbox/probe/main.ts', '__probe')],
 ])
 
+/** Bundles the script that HTML reports inline. */
+async function bundlePlayer() {
+  const { outputFiles, metafile } = await build({
+    absWorkingDir: root,
+    entryPoints: ['lib/ui/html/player/main.tsx'],
+    bundle: true,
+    minify: true,
+    format: 'iife',
+    target: 'es2022',
+    define: { 'process.env.NODE_ENV': '"production"' },
+    // Reports get shared, so they carry React's license notice.
+    legalComments: 'eof',
+    logLevel: 'warning',
+    write: false,
+    metafile: true,
+  })
+  scriptMetafiles.push(metafile)
+  return /** @type {import('esbuild').OutputFile} */ (outputFiles[0]).text
+}
+
+export const playerPlugin = createTextPlugin('virtual:player', bundlePlayer)
+
+/** Every virtual module, for vitest. */
+export const virtualSources = new Map([...realmSources, ['virtual:player', bundlePlayer]])
+
 /**
- * Resolves `specifier` to a module whose default export is `text`.
+ * Resolves `specifier` to a module whose default export is the result of `buildText`.
  * @param {string} specifier
- * @param {string} text
+ * @param {() => Promise<string>} buildText
  * @returns {import('esbuild').Plugin}
  */
-function createTextPlugin(specifier, text) {
+function createTextPlugin(specifier, buildText) {
   return {
     name: specifier,
     setup({ onResolve, onLoad }) {
       const filter = new RegExp(`^${specifier}$`)
       onResolve({ filter }, () => ({ path: specifier, namespace: 'text' }))
-      onLoad({ filter, namespace: 'text' }, () => ({ contents: text, loader: 'text' }))
+      onLoad({ filter, namespace: 'text' }, async () => ({ contents: await buildText(), loader: 'text' }))
     },
   }
 }

@@ -18,7 +18,7 @@ import { ConfinedBuilder } from '../../runtime/sandbox/confined/builder.ts'
 import { hasGoToolchain } from '../../runtime/sandbox/go/build.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { writeClassReport } from '../../ui/html/class-report.ts'
-import { renderReportSection } from '../../ui/html/report-section.ts'
+import { renderReportSection } from '../../ui/html/report-section.tsx'
 import { renderClassOverview } from '../../ui/text/class/class-text.ts'
 import { formatPath } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
@@ -84,11 +84,11 @@ function publish(report: ReportFolder, manifest: ClassManifest, context: CliCont
   return overview.learners.some(({ standings }) => standings.some(({ kind }) => kind === 'broke')) ? 3 : 0
 }
 
-const render: ClassJob['render'] = async (result, title, file) => {
+const render: ClassJob['render'] = async (result, title, file, bundle) => {
   const featuredRun = result.report.verdict === 'passed' ? undefined : result.featuredRun
   return {
     section: withDefaultLauncher(() =>
-      renderReportSection({ title, report: { ...result.report, file }, featuredRun }),
+      renderReportSection({ title, report: { ...result.report, file }, featuredRun, bundle }),
     ),
   }
 }

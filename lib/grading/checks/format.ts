@@ -28,6 +28,11 @@ export function formatFixedSeconds(ms: number, decimals: number): string {
   return `${round(ms / 1000, decimals).toFixed(decimals)} s`
 }
 
+/** More precise than `formatDuration` above one second, to distinguish nearby events. */
+export function formatExactTime(ms: number): string {
+  return ms < 1000 ? formatDuration(ms) : formatFixedSeconds(ms, ms < 10_000 ? 3 : 2)
+}
+
 /** Always three decimals, so that timestamps line up: "2.460 s". */
 export function formatTimestamp(ms: number): string {
   return formatFixedSeconds(ms, 3)

@@ -6,6 +6,7 @@ import { hashBundle } from '../../runtime/sandbox/bundle.ts'
 import type { ConfinedBuilder } from '../../runtime/sandbox/confined/builder.ts'
 import { readBounded } from '../../runtime/sandbox/confined/files.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
+import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import { type GradeResult, grade } from '../grade/grade.ts'
 import { loadGrader } from '../grade/load-grader.ts'
 import { mapInOrder } from '../grade/map-in-order.ts'
@@ -23,9 +24,12 @@ export type ClassJob = {
   sandbox: Sandbox
   signal: AbortSignal
   /** Renders the parts of the report that need traces, which aren't saved. */
-  render(graded: GradeResult, title: string, displayPath: string): Promise<Pick<GradedOutcome, 'section'>>
+  render(graded: GradeResult, title: string, displayPath: string, bundle: Bundle | undefined): Promise<Pick<GradedOutcome, 'section'>>
   onProgress(): void
 }
+
+/** Increase this when saved sections no longer fit the page's styles or script, so that they're rendered again. */
+const sectionFormat = 2
 
 /** Keeps the runners busy while the last runs of one submission finish. */
 const lookahead = 3
@@ -78,7 +82,7 @@ async function gradeSubmission(
 
   const { seed, version } = job.manifest
   const cacheKey = createHash('sha256')
-    .update(JSON.stringify([hashBundle(bundled), source, path, seed, version]))
+    .update(JSON.stringify([hashBundle(bundled), source, path, seed, version, sectionFormat]))
     .digest('hex')
   if (previous?.kind === 'graded' && previous.program === cacheKey) return { inputs, outcome: previous }
   const grader = await loadGrader(findPackageRoot(), task)
@@ -93,7 +97,7 @@ async function gradeSubmission(
     now: () => 0,
   })
   const report = { ...graded.report, file: path }
-  const rendered = await job.render(graded, task.title, path)
+  const rendered = await job.render(graded, task.title, path, bundled.kind === 'built' ? bundled.bundle : undefined)
   return { inputs, outcome: { kind: 'graded', program: cacheKey, report, ...rendered } }
 }
 

@@ -1,67 +1,133 @@
-export const reportStyles = `
-:root {
-  color-scheme: light dark;
-  --background: #fff; --text: #1c2026; --muted: #5d6673; --line: #d6dbe2;
-  --red: #b3261e; --green: #1a7431; --yellow: #8a5a00; --cyan: #0b6684; --magenta: #8f2d9c;
+const layout = `
+h1 { margin-bottom: 1.25rem; }
+.stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; overflow-wrap: anywhere; }
+.report + .report { margin-top: 3rem; }
+.task { margin: 0; font-size: 1.5rem; }
+.columns { display: flex; flex-wrap: wrap; gap: 1rem; }
+.columns > * { flex: 1 1 26rem; min-width: 0; }
+.columns:empty, .columns > :empty, .legend:empty, p:empty { display: none; }
+.panel-head { display: flex; flex-wrap: wrap; align-items: baseline; column-gap: .75rem; }
+.panel-head p, .aside, .omissions, details { font-size: .875rem; }
+.aside { color: var(--muted); }
+.report ul, .scroll ol { margin: 0; padding: 0; list-style: none; }
+.report .legend { display: flex; flex-wrap: wrap; gap: .125rem 1rem; margin-top: .5rem; color: var(--muted); font-size: .8125rem; }
+.time { color: var(--muted); font-variant-numeric: tabular-nums; white-space: nowrap; text-align: right; }
+`
+
+const cards = `
+.verdict { border-top: 4px solid var(--bad); } .verdict.passed { border-top-color: var(--good); }
+.verdict h2 { margin-bottom: .75rem; } .verdict h3 { font-size: 1.125rem; }
+.lead { white-space: pre-line; }
+.takeaway { max-width: 52rem; padding-left: .75rem; border-left: 3px solid var(--line); }
+.cause { padding: .875rem 1rem .5rem; border-radius: .5rem; background: var(--accent-soft); }
+.cause h3 { color: var(--accent); }
+.command { color: var(--text); user-select: all; }
+.frame { margin: .5rem 0; padding: .75rem; border-radius: .5rem; background: var(--background); white-space: pre-wrap; }
+.checks { flex-grow: 4; }
+.checks ul > li { display: grid; grid-template-columns: 5.5rem minmax(0, 1fr); gap: .5rem; align-items: baseline; padding: .5rem 0; border-top: 1px solid var(--line); }
+.checks .badge { justify-self: start; } .checks p { margin: 0; }
+.columns > .metrics { flex-basis: 16rem; align-self: start; }
+.metrics dl, .metrics dd { margin: 0; } .metrics dd { font-weight: 600; font-variant-numeric: tabular-nums; }
+.metrics dl div { display: flex; justify-content: space-between; gap: 1rem; padding: .375rem 0; border-top: 1px solid var(--line); }
+`
+
+const clock = `
+.clock { position: sticky; top: 0; z-index: 2; padding-block: .625rem .375rem; box-shadow: 0 2px 10px #0002; }
+html { scroll-padding-top: 7rem; }
+.controls { display: flex; align-items: center; gap: .375rem; white-space: nowrap; }
+.controls button { flex: none; min-width: 2.25rem; height: 2.25rem; border: 1px solid var(--strong-line); border-radius: .5rem; background: none; }
+.controls .play { width: 4.25rem; border: 0; background: var(--accent); color: var(--surface); font-weight: 600; }
+.now { min-width: 4.25rem; margin-left: .375rem; font-variant-numeric: tabular-nums; }
+.status { flex: 1; overflow: hidden; text-overflow: ellipsis; }
+.keys { color: var(--muted); font-size: .8125rem; }
+/* The slider and the plots share these margins, which lines their cursors up. */
+.track { position: relative; margin: .25rem .75rem 0 3.25rem; }
+.track svg { display: block; overflow: visible; }
+.clock input { position: absolute; top: 0; left: -9px; width: calc(100% + 18px); height: 24px; margin: 0; appearance: none; background: none; cursor: pointer; }
+${['-webkit-slider-thumb', '-moz-range-thumb']
+  .map(
+    (thumb) =>
+      `.clock input::${thumb} { appearance: none; box-sizing: border-box; width: 18px; height: 18px; border: 3px solid var(--surface); border-radius: 50%; background: var(--accent); box-shadow: 0 0 0 2px var(--accent); }`,
+  )
+  .join('\n')}
+.rail { fill: var(--line); } .stop { fill: currentColor; }
+`
+
+const lists = `
+.steps .scroll, .events .scroll, .source .scroll { max-height: 26rem; }
+.steps button { display: grid; grid-template-columns: 1.5rem 3.75rem minmax(0, 1fr); gap: .5rem; align-items: baseline; width: 100%; padding: .5rem; border: 0; border-radius: .5rem; background: none; text-align: left; outline-offset: -2px; }
+.steps button:hover { background: var(--background); }
+.steps button[aria-current] { background: var(--accent-soft); }
+.steps .time { font-size: .875rem; }
+.number { border: 1px solid var(--strong-line); border-radius: 1rem; font-size: .8125rem; line-height: 1.375rem; font-weight: 600; text-align: center; }
+[aria-current] .number { border-color: var(--accent); background: var(--accent); color: var(--surface); }
+.citation { display: block; margin-top: .125rem; color: var(--muted); font-size: .75rem; white-space: pre-wrap; }
+.events li { display: grid; grid-template-columns: 4.25rem minmax(0, 1fr); gap: .75rem; font: .8125rem/1.6 var(--mono); white-space: pre-wrap; }
+.events [aria-current] ~ li, .events ol:not(:has([aria-current])) li { color: var(--muted); }
+.source pre { margin: 0; min-width: max-content; font-size: .8125rem; line-height: 1.6; }
+.source pre span { display: block; }
+.source pre span::before { content: attr(data-line); display: inline-block; width: 4ch; margin-right: 2ch; color: var(--muted); text-align: right; }
+.events [aria-current], .source [aria-current] { background: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
+.propagation table { font-size: .875rem; white-space: nowrap; border-collapse: separate; border-spacing: 2px; }
+.propagation caption { caption-side: bottom; padding-top: .25rem; color: var(--muted); font-size: .8125rem; text-align: left; }
+.propagation th, .propagation td { padding: .1875rem .625rem; border: 0; border-radius: .25rem; }
+.propagation td { min-width: 6.5rem; } .propagation .compact :is(td, thead th) { min-width: 2.25rem; padding-inline: .25rem; text-align: center; }
+.propagation tr > th:first-child { position: sticky; left: 0; width: 4rem; background: var(--surface); }
+.propagation .followed { color: var(--accent); text-decoration: underline; text-underline-offset: .25em; }
+.propagation td.muted { background: var(--background); }
+${['good', 'bad', 'warn', 'accent'].map((tone) => `.propagation td.${tone}, .node.${tone} { --fill: var(--${tone}-soft); background: var(--fill); }`).join('\n')}
+.propagation .divider td { padding-block: 0; border-top: 2px dashed var(--warn); border-radius: 0; color: var(--warn); font-size: .75rem; }
+`
+
+const drawings = `
+.network { display: flex; flex-direction: column; }
+.network svg { width: 100%; max-width: 32rem; margin: auto; text-anchor: middle; overflow: visible; }
+.link { stroke: var(--strong-line); stroke-width: 1.25; } .link.cut { stroke: var(--bad); stroke-dasharray: 4 4; }
+.focus { stroke: var(--accent); stroke-width: 10; stroke-linecap: round; opacity: .2; } .focus.unsent { stroke: var(--bad); }
+.node circle { fill: var(--fill, var(--background)); stroke: currentColor; stroke-width: 2; }
+.node.down circle { stroke-dasharray: 4 3; } .node.down .name { text-decoration: line-through; }
+.node circle.halo { fill: none; stroke: var(--accent); stroke-width: 5; opacity: .3; }
+.node .name { fill: var(--text); font-weight: 600; }
+.glyph, .side, .cut-mark { fill: currentColor; stroke: var(--surface); stroke-width: 5; stroke-linejoin: round; paint-order: stroke; font-size: 14px; font-weight: 700; }
+.side { fill: var(--warn); font-size: 11px; } .cut-mark { fill: var(--bad); }
+.packet circle { fill: currentColor; stroke: var(--surface); } .trail { stroke: currentColor; stroke-width: 2; opacity: .5; }
+.plot { color: var(--muted); font-size: 12px; } .plot text { fill: currentColor; }
+.plot svg { overflow: visible; }
+.partition { fill: var(--warn-soft); } .outage, .state { fill: currentColor; }
+.plot .state-name { fill: var(--surface); font-size: 11px; font-weight: 600; }
+.tick line { stroke: var(--line); } .axis, .lifeline { stroke: var(--strong-line); }
+.message line { stroke: currentColor; stroke-width: 1.5; } .message circle { fill: currentColor; }
+.message.bad line { stroke-dasharray: 4 3; } .message text { font-size: 15px; }
+.dense .message line { stroke-width: 1; opacity: .55; } .dense .message circle { r: 1.75px; } .dense .message text { font-size: 11px; }
+.dense .lifeline { stroke: var(--line); }
+.message:hover line { stroke-width: 3; opacity: 1; }
+.step-mark circle { fill: var(--surface); stroke: var(--strong-line); } .step-mark { color: var(--text); font-size: 11px; font-weight: 600; }
+.step-mark.current circle { fill: var(--accent); stroke: var(--accent); } .step-mark.current { color: var(--surface); }
+.future { fill: var(--surface); opacity: .55; pointer-events: none; }
+.cursor { stroke: var(--accent); stroke-width: 2; }
+.failure, .threshold { stroke: var(--bad); stroke-dasharray: 3 3; } .failure { stroke-width: 2; }
+.curve { fill: none; stroke: currentColor; stroke-width: 2; vector-effect: non-scaling-stroke; } .curve.dashed { stroke-dasharray: 5 3; }
+`
+
+const media = `
+@media (max-width: 56rem) { .keys { display: none; } }
+@media (max-width: 40rem) {
+  .tick.minor, .state-name { display: none; }
+  .plot { font-size: 11px; } .status { font-size: .8125rem; line-height: 1.2; white-space: normal; }
+  .steps button { grid-template-columns: 1.5rem minmax(0, 1fr); row-gap: 0; }
+  .steps .time { text-align: left; } .steps .text { grid-column: 2; }
 }
-@media screen and (prefers-color-scheme: dark) {
-  :root {
-    --background: #16191f; --text: #dfe3ea; --muted: #98a2b0; --line: #353b45;
-    --red: #ff8a80; --green: #7ee787; --yellow: #e9b949; --cyan: #6cc7e8; --magenta: #d2a8ff;
-  }
-}
-* { box-sizing: border-box; }
-body {
-  margin: 0 auto; padding: 1.5rem 1rem 4rem; max-width: 86ch;
-  background: var(--background); color: var(--text);
-  font: 1rem/1.5 ui-monospace, SFMono-Regular, Menlo, Consolas, 'DejaVu Sans Mono', monospace;
-  overflow-wrap: anywhere;
-}
-h1 { font-size: 1.5rem; } h2 { font-size: 1.25rem; } h3 { font-size: 1rem; }
-h1, h2, h3 { line-height: 1.25; margin: 1.5rem 0 .5rem; }
-section { border-top: 1px solid var(--line); margin-top: 2rem; }
-p { margin: 0 0 .5rem; }
-a { color: var(--cyan); }
-.line {
-  margin: 0 0 0 calc((var(--indent) + var(--hang)) * 1ch); text-indent: calc(var(--hang) * -1ch); white-space: pre-wrap;
-}
-.part { margin-top: 1rem; }
-pre { margin: .75rem 0; font: inherit; line-height: 1.25; overflow-x: auto; }
-i { font-style: normal; }
-pre i { display: inline-block; width: 1ch; height: 1.25em; vertical-align: top; }
-b { font-weight: normal; }
-.ansi-bold { font-weight: bold; }
-.ansi-dim { color: var(--muted); }
-.ansi-red { color: var(--red); } .ansi-green { color: var(--green); }
-.ansi-yellow { color: var(--yellow); } .ansi-cyan { color: var(--cyan); }
-.ansi-magenta { color: var(--magenta); }
-.ansi-reverse { background: var(--text); color: var(--background); }
-ol { padding-left: 3ch; }
-button {
-  font: inherit; color: inherit; background: none; border: 0; border-left: 3px solid transparent;
-  padding: .1rem .5rem; text-align: left; vertical-align: top; cursor: pointer; white-space: pre-wrap;
-}
-button:hover { text-decoration: underline; }
-button[aria-current=step] { border-color: var(--cyan); font-weight: bold; }
-:focus-visible { outline: 2px solid var(--cyan); outline-offset: 2px; }
-.moment { border: 1px solid var(--line); border-radius: .5rem; padding: .75rem 1ch; margin: 1rem 0; }
-label { display: flex; gap: 1ch; }
-input { flex: 1; min-width: 0; accent-color: var(--cyan); }
-output { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
-.messages { position: relative; max-height: 30rem; overflow-y: auto; }
-.later { opacity: .45; } .fresh { font-weight: bold; }
-.w42 { display: none; }
-table { display: block; overflow-x: auto; border-collapse: collapse; white-space: nowrap; }
-td a { display: block; text-decoration: none; } summary { cursor: pointer; font-weight: bold; }
-th, td { text-align: left; padding: .2rem 1ch; border-bottom: 1px solid var(--line); }
-@media screen and (max-width: 52rem) {
-  body { font-size: min(1rem, calc((100vw - 2rem) / 27.5)); }
-  .line { margin-left: min(calc(var(--indent) * 1ch), 5ch); text-indent: 0; }
-  .w76 { display: none; } .w42 { display: block; }
+@media (max-height: 30rem) { .clock { position: static; } }
+@media print, (scripting: none) {
+  .clock { position: static; box-shadow: none; }
+  .controls button, .keys, .clock .track, .future { display: none; }
 }
 @media print {
-  body { max-width: none; font-size: 9pt; } label { display: none; }
-  pre, .messages { max-height: none; overflow: visible; }
-  .later { opacity: 1; } section { break-before: page; } section:first-of-type { break-before: avoid; }
+  .report + .report { break-before: page; }
+  .verdict, .network, .chart, .space-time { break-inside: avoid; }
+  .source pre { min-width: 0; white-space: pre-wrap; }
+  .propagation td { min-width: 0; white-space: normal; }
 }
 `
+
+export const reportStyles = [layout, cards, clock, lists, drawings, media].join('')

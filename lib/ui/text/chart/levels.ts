@@ -40,6 +40,18 @@ export function createLevelsChart(
       `${field} of ${subject}: ${pickObservers(node)
         .map((observer) => `${formatNumber(valueOn(observer, at))} on ${observer}`)
         .join(', ')}`,
+    plot: (node) => ({
+      kind: 'lines',
+      title: `${field} of ${subject}`,
+      maxValue: 1.25 * Math.max(...thresholds),
+      thresholds,
+      lines: pickObservers(node).map((observer) => ({
+        label: `on ${observer}`,
+        points: [...points.filter((point) => point.node === observer), ...(propagation.health.get(observer) ?? [])]
+          .sort((a, b) => a.at - b.at)
+          .map(({ at }) => [at, valueOn(observer, at)]),
+      })),
+    }),
     render(at, node, canvas) {
       const observers = pickObservers(node).slice(0, canvas.width < minSideBySideWidth ? 1 : 2)
       const width = Math.floor((canvas.width + 2) / observers.length) - 2

@@ -101,11 +101,28 @@ export function createMembershipChart(
     return `views of ${subject}: ${counts.join(', ')}`
   }
 
+  function listStates(node: string): [number, string][] {
+    const entries = history.filter(({ observer }) => observer === node)
+    const times = new Set([...entries, ...(propagation.health.get(node) ?? [])].map(({ at }) => at))
+    return [...times]
+      .sort((a, b) => a - b)
+      .map((at): [number, string] => {
+        const health = healthAt(propagation, node, at)
+        return [at, health === 'up' ? (membershipEntryAt(entries, node, at)?.state ?? 'unknown') : health]
+      })
+      .filter(([, state], index, all) => state !== all[index - 1]?.[1])
+  }
+
   return {
     subject,
     keyframes: [from, ...changes, to],
     summary,
     render,
+    plot: () => ({
+      kind: 'lanes',
+      title: `Each node's view of ${subject}`,
+      lanes: [subject, ...others].map((label) => ({ label, states: listStates(label) })),
+    }),
     describeState: (at, node) => describeMembers(network, node, at),
   }
 }

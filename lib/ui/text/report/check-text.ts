@@ -103,7 +103,7 @@ export function renderCheckRule(
   return wrapIndented('Rule: ', rule, width).map((line) => paint('quiet', line))
 }
 
-function describeRun({ scenario, seed, at, size, shrunkFrom }: CheckResult): string {
+export function describeRun({ scenario, seed, at, size, shrunkFrom }: CheckResult): string {
   if (scenario === undefined) return ''
   const run = seed === undefined ? scenario : `${scenario}, seed ${seed}`
   const time = at === undefined ? '' : `; fails at ${formatTime(at)}`

@@ -169,14 +169,18 @@ function renderDiagnosis(mistake: Diagnosis, { task }: Report, style: RenderOpti
   ]
 }
 
-/** Identifies the run that the evidence comes from, unless a failed check already shows that run. */
-export function renderMetrics({ metrics, measured }: Report, { width, paint }: RenderOptions): string[] {
-  const entries = Object.entries(metrics)
+export function listMetrics({ metrics }: Report): { name: string; text: string }[] {
+  // Single-node tasks have no network metrics to show.
+  if (Object.entries(metrics).every(([name, value]) => name === 'operations' || value === 0)) return []
+  return Object.entries(metrics)
     .filter(([name]) => metrics.writes !== 0 || !writeMetrics.includes(name))
     .map(([name, value]) => formatMetricRow(name, value))
-  // Single-node tasks have no network metrics to show.
-  const isEmpty = Object.entries(metrics).every(([name, value]) => name === 'operations' || value === 0)
-  if (isEmpty) return []
+}
+
+export function renderMetrics(report: Report, { width, paint }: RenderOptions): string[] {
+  const { measured } = report
+  const entries = listMetrics(report)
+  if (entries.length === 0) return []
   const nameWidth = Math.max(...entries.map(({ name }) => name.length))
   const valueWidth = Math.max(...entries.map(({ text }) => text.length))
   const rows = entries.map(({ name, text }) => `  ${padEnd(name, nameWidth)}  ${padStart(text, valueWidth)}`)

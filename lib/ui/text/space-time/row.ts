@@ -1,9 +1,10 @@
+import { formatExactTime } from '../../../grading/checks/format.ts'
 import { formatFixedSeconds } from '../../../grading/checks/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'
-import { formatDuration, padEnd, padStart, sanitize, truncate, wrapPlain } from '../text.ts'
+import { padEnd, padStart, sanitize, truncate, wrapPlain } from '../text.ts'
 import type { DiagramEvent } from './events.ts'
 
 /** With no columns, each row has a labeled arrow instead of lifelines. */
@@ -120,10 +121,7 @@ export function renderTimeCell(at: number, glyph: string, { paint }: RenderOptio
   return glyph === '' ? paint('quiet', ` ${text}`) : glyph + text
 }
 
-/** More precise than `formatDuration` above one second, to distinguish nearby events. */
-export function formatExactTime(ms: number): string {
-  return ms < 1000 ? formatDuration(ms) : formatFixedSeconds(ms, ms < 10_000 ? 3 : 2)
-}
+export { formatExactTime }
 
 function toneOf({ kind }: DiagramEvent): Tone | undefined {
   if (kind === 'arrival') return undefined

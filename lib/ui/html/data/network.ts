@@ -1,0 +1,98 @@
+import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
+import { layoutNodes } from '../../text/network/layout.ts'
+import { getNodeMarker } from '../../text/network/network.ts'
+import type { TopologyShape } from '../../text/network/shape.ts'
+import { formatValueLabel, healthAt } from '../../text/propagation/propagation.ts'
+import type { RunViewerState } from '../../viewer/state.ts'
+import type { PageNetwork, PageNodeState, TimeSeries } from '../player/run-data.ts'
+import { clip, sampleSeries } from './sampling.ts'
+
+type Point = { id: string; x: number; y: number }
+
+const width = 440
+const margin = 32
+/** A larger mesh has too many edges to draw. */
+const maxMeshNodes = 8
+
+export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefined {
+  const { shape } = viewer.network
+  const { order } = shape
+  if (order.length < 2) return undefined
+  const points = placeNodes(shape)
+  const pairs = points.flatMap((a, index) => points.slice(index + 1).map((b) => [a, b] as const))
+  const gap = pairs.reduce((min, [a, b]) => Math.min(min, Math.hypot(a.x - b.x, a.y - b.y)), Infinity)
+  const isSmallMesh = shape.edges.length === 0 && order.length <= maxMeshNodes
+  const { caption, getStates } = describeNodes(viewer)
+  return {
+    caption,
+    width,
+    height: Math.max(...points.map(({ y }) => y)) + margin,
+    radius: Math.round(Math.max(7, Math.min(22, gap * (shape.kind === 'grid' ? 0.28 : 0.38)))),
+    nodes: points.map((point) => ({ ...point, states: getStates(point.id) })),
+    edges: isSmallMesh ? pairs.map(([a, b]) => [a.id, b.id]) : shape.edges,
+  }
+}
+
+/** A node's marker shows its view of the followed member, or else whether it has the followed value. */
+function describeNodes({ network, flow, chart }: RunViewerState): {
+  caption: string
+  getStates(node: string): TimeSeries<PageNodeState>
+} {
+  const { propagation, trace } = network
+  const { value, removedAt } = flow
+  const member = trace.plan.chart?.kind === 'members' ? chart?.subject : undefined
+  const history = member === undefined ? [] : getMemberHistory(network, member)
+
+  function getState(node: string, at: number): PageNodeState {
+    const health = healthAt(propagation, node, at)
+    if (health !== 'up') return health
+    if (value) return getNodeMarker(network, flow, node, { at, since: at }) as PageNodeState
+    const state = membershipEntryAt(history, node, at)?.state
+    if (state === undefined) return 'up'
+    return state === 'alive' || state === 'suspect' ? state : 'removed'
+  }
+
+  const listTimes = (node: string) => [
+    removedAt,
+    value?.written?.at ?? 0,
+    ...(value?.presence.get(node) ?? []).flatMap(({ from, to }) => [from, to]),
+    ...(propagation.health.get(node) ?? []).map(({ at }) => at),
+    ...history.filter(({ observer }) => observer === node).map(({ at }) => at),
+  ]
+  const valueCaption = value ? `Which nodes have ${clip(formatValueLabel(value), 40)}` : ''
+  return {
+    caption: member === undefined ? valueCaption : `Each node's view of ${member}`,
+    getStates: (node) => sampleSeries(listTimes(node), (at) => getState(node, at)),
+  }
+}
+
+function placeNodes(shape: TopologyShape): Point[] {
+  const { kind, order } = shape
+  const isRound = kind === 'ring' || kind === 'star' || (kind === 'circle' && order.length > 2)
+  // The terminal's layout wraps a line at the given width. It rounds to cells, which is too coarse for a circle.
+  const cells = isRound ? undefined : layoutNodes(shape, { width: kind === 'line' ? 44 : 2000, height: 200 })
+  if (cells === undefined) return placeOnCircle(shape)
+  const points = [...cells].map(([id, { x, y }]) => ({ id, x, y }))
+  const [maxX, maxY] = [Math.max(...points.map(({ x }) => x)), Math.max(...points.map(({ y }) => y))]
+  const spanX = Math.min(width - 2 * margin, 200 * (order.length - 1))
+  const spanY = Math.min(280, 100 * (new Set(points.map(({ y }) => y)).size - 1))
+  return points.map(({ id, x, y }) => ({
+    id,
+    x: Math.round((width - spanX) / 2 + (x / (maxX || 1)) * spanX),
+    y: Math.round(margin + (y / (maxY || 1)) * spanY),
+  }))
+}
+
+function placeOnCircle({ kind, order }: TopologyShape): Point[] {
+  const rim = kind === 'star' ? order.slice(1) : order
+  const radius = Math.min(170, 85 + 6 * rim.length)
+  return order.map((id) => {
+    const angle = (2 * Math.PI * rim.indexOf(id)) / rim.length
+    const distance = rim.includes(id) ? radius : 0
+    return {
+      id,
+      x: Math.round(width / 2 + Math.sin(angle) * distance),
+      y: Math.round(margin + radius - Math.cos(angle) * distance),
+    }
+  })
+}

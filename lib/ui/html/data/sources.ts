@@ -1,0 +1,29 @@
+import { basename, dirname, join, resolve, sep } from 'node:path'
+import { findPackageRoot } from '../../../course/track/root.ts'
+import type { Bundle } from '../../../runtime/sandbox/source-location.ts'
+import type { PageSource, PageStep } from '../player/run-data.ts'
+import { clip } from './sampling.ts'
+
+const maxLines = 600
+const maxFiles = 4
+
+/**
+ * The program's main file and the files that steps cite, except for reference solutions. The text comes from the
+ * bundle and never from disk, so it's what ran, and a confined build can't reveal a file outside its submission.
+ */
+export function listPageSources(bundle: Bundle | undefined, steps: Pick<PageStep, 'source'>[], omit: (note: string) => void): PageSource[] {
+  if (bundle === undefined) return []
+  const { sources, sourcesContent } = bundle.sourceMap
+  const citations = steps.flatMap(({ source }) => source ?? [])
+  const solutions = join(findPackageRoot(), 'solutions') + sep
+  const files = new Set([basename(bundle.file), ...citations.map(({ file }) => file)])
+  return [...files].slice(0, maxFiles).flatMap((file) => {
+    const text = sourcesContent[sources.indexOf(file)]
+    if (!text || resolve(dirname(bundle.file), file).startsWith(solutions)) return []
+    const lines = text.trimEnd().split(/\r\n|[\n\r\u2028\u2029]/)
+    const cited = citations.find((citation) => citation.file === file)?.line ?? 0
+    const start = Math.max(0, Math.min(cited - maxLines / 2, lines.length - maxLines))
+    if (lines.length > maxLines) omit(`Only ${maxLines} of the ${lines.length} lines of ${file} are shown.`)
+    return [{ file, firstLine: start + 1, lines: lines.slice(start, start + maxLines).map((line) => clip(line, 240)) }]
+  })
+}

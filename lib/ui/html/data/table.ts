@@ -1,0 +1,72 @@
+import type { PropagationModel } from '../../text/propagation/model.ts'
+import { buildPropagationModel, hasReplicaState } from '../../text/propagation/view.ts'
+import { getTableFailure, type RunViewerState } from '../../viewer/state.ts'
+import type { PageCell, PageTable, TimeSeries } from '../player/run-data.ts'
+import { appendChange, clip, sortTimes, thin } from './sampling.ts'
+
+const maxColumns = { value: 10, key: 10, member: 25 }
+const maxRows = 50
+/** Limits the number of samples times the number of cells. */
+const maxEvaluations = 30_000
+const maxSamples = 500
+
+/** Records the propagation table as it changes. It's exact at `anchors`, and at any time if the run is small. */
+export function buildPageTable(viewer: RunViewerState, anchors: number[], omit: (note: string) => void): PageTable | undefined {
+  const { network, flow, chart } = viewer
+  if (!hasReplicaState(network)) return undefined
+  const buildModel = (at: number) =>
+    buildPropagationModel(network, {
+      at,
+      since: at,
+      value: flow.value,
+      member: chart?.subject,
+      failure: getTableFailure({ ...viewer, at }),
+    })
+  const allNodes = network.propagation.nodes
+  const nodes = allNodes.slice(0, maxRows)
+  const initial = buildModel(viewer.at)
+  const columns = pickColumns(initial, nodes)
+  if (columns.length < initial.columns.length)
+    omit(`The table shows ${columns.length} of ${initial.columns.length} ${initial.noun}s.`)
+  if (nodes.length < allNodes.length) omit(`The table shows ${nodes.length} of ${allNodes.length} nodes.`)
+
+  // Only a value's cells show messages in flight.
+  const transmissions = initial.noun === 'value' ? network.index.serverMessages : []
+  const changes = sortTimes([
+    ...network.propagation.changeTimes,
+    ...transmissions.flatMap(({ event, deliveries, drops }) => [event, ...deliveries, ...drops].map(({ at }) => at)),
+  ])
+  const budget = Math.min(maxSamples, Math.ceil(maxEvaluations / (nodes.length * columns.length)))
+  const times = sortTimes([0, ...anchors, ...thin(changes, budget)])
+  if (changes.length > budget) omit(`The table was sampled at ${times.length} times, and can lag between them.`)
+
+  const summary: TimeSeries<string> = []
+  const rows = nodes.map((node) => ({ node, cells: columns.map((): TimeSeries<PageCell> => []) }))
+  for (const [sample, at] of times.entries()) {
+    const model = buildModel(at)
+    appendChange(summary, at, clip(model.summary, 120))
+    for (const { node, cells } of rows)
+      for (const [index, column] of columns.entries()) {
+        const { state, text = state === 'absent' ? '' : state, changedAt = at } = model.getCell(node, column)
+        // A cell knows when it changed, so arrivals are exact even between samples.
+        const from = changedAt > (times[sample - 1] ?? at) ? changedAt : at
+        appendChange(cells[index] ?? [], from, [state, clip(text.trim(), 32), model.isUpToDate(node, column)])
+      }
+  }
+  return {
+    caption: initial.caption,
+    columns: columns.map((column) => clip(initial.columns[column]?.label ?? '', 24)),
+    focusColumn: flow.value || chart ? columns.indexOf(initial.focusColumn) : -1,
+    totalHeading: initial.totals.column,
+    summary,
+    rows,
+  }
+}
+
+/** The followed column, some that the nodes disagree on, and then its neighbors. */
+function pickColumns({ columns, focusColumn, noun, isUpToDate }: PropagationModel, nodes: string[]): number[] {
+  const nearest = [...columns.keys()].sort((a, b) => Math.abs(a - focusColumn) - Math.abs(b - focusColumn))
+  const disputed = nearest.filter((column) => new Set(nodes.map((node) => isUpToDate(node, column))).size > 1)
+  const ranked = new Set([...nearest.slice(0, 1), ...disputed.slice(0, maxColumns[noun] / 2), ...nearest])
+  return [...ranked].slice(0, maxColumns[noun]).sort((a, b) => a - b)
+}

@@ -1,0 +1,66 @@
+import { memo } from 'react'
+import { formatExactTime } from '../../../grading/checks/format.ts'
+import { Panel, Prose, Scroller } from './panel.tsx'
+import type { PageEvent, PageSource, PlayerClock, RunData } from './run-data.ts'
+
+type StepsProps = { run: RunData; current: number; seek(clock: PlayerClock): void }
+
+export const Steps = memo(({ run: { steps, sources }, current, seek }: StepsProps) => (
+  <Panel name="steps" title="Steps">
+    <Scroller label="Steps" current={current}>
+      <ol>
+        {steps.map(({ at, text, source }, step) => {
+          const excerpt = sources.find(({ file }) => file === source?.file)
+          const code = source && excerpt?.lines[source.line - excerpt.firstLine]?.trim()
+          return (
+            <li key={step}>
+              <button type="button" aria-current={step === current ? 'step' : undefined} onClick={() => seek({ at, step })}>
+                <span className="number">{step + 1}</span>
+                <span className="time">{formatExactTime(at)}</span>
+                <span className="text">
+                  <Prose text={text} />
+                  {source && <code className="citation">{`${source.file}:${source.line}  ${code ?? ''}`}</code>}
+                </span>
+              </button>
+            </li>
+          )
+        })}
+      </ol>
+    </Scroller>
+  </Panel>
+))
+
+const eventTones: Partial<Record<PageEvent['kind'], string>> = { loss: 'bad', event: 'warn', network: 'warn' }
+
+export const Events = memo(({ events, current }: { events: PageEvent[]; current: number }) => (
+  <Panel name="events" title="Events" caption="Messages, faults and logs">
+    <Scroller label="Events" current={current}>
+      <ol>
+        {events.map(({ at, from, to, kind, text }, index) => (
+          <li key={index} aria-current={index === current ? 'time' : undefined} className={eventTones[kind]}>
+            <span className="time">{formatExactTime(at)}</span>
+            <span>{from === undefined ? text : `${from} → ${to}  ${text}`}</span>
+          </li>
+        ))}
+      </ol>
+    </Scroller>
+  </Panel>
+))
+
+/** `current` is the number of the highlighted line. */
+export const Source = memo(({ source, current }: { source: PageSource; current: number | undefined }) => (
+  <Panel name="source" title="Source" caption={source.file}>
+    <Scroller label={`Source of ${source.file}`} current={current}>
+      <pre>
+        {source.lines.map((text, index) => {
+          const line = source.firstLine + index
+          return (
+            <span key={line} data-line={line} aria-current={line === current ? 'location' : undefined}>
+              {text}
+            </span>
+          )
+        })}
+      </pre>
+    </Scroller>
+  </Panel>
+))

@@ -1,0 +1,104 @@
+import { timeToPosition } from '../../text/timeline/timeline.ts'
+import { Panel } from './panel.tsx'
+import { type PageNetwork, type PageStep, type RunData, sampleAt } from './run-data.ts'
+import { appearances, Legend } from './states.tsx'
+
+type NetworkProps = { run: RunData; network: PageNetwork; at: number; step: PageStep | undefined }
+
+/** More cut links than this would hide the nodes, so only those of the topology are drawn. */
+const maxExtraCuts = 24
+
+export function Network({ run, network, at, step }: NetworkProps) {
+  const { width, height, radius, nodes, edges } = network
+  const positions = new Map(nodes.map((node) => [node.id, node]))
+  const cuts = new Set(run.partitions.flatMap(({ from, to, links }) => (from <= at && at < to ? links : [])))
+  const links = new Map(edges.map((edge) => [edge.toSorted().join(), edge]))
+  for (const cut of cuts.size <= maxExtraCuts && edges.length === 0 ? cuts : []) {
+    const edge = cut.split('>') as [string, string]
+    links.set(edge.toSorted().join(), edge)
+  }
+  const rows = sampleAt(run.rows, at) ?? []
+  const getSide = (id: string) => rows.slice(0, rows.indexOf(id)).filter((row) => typeof row !== 'string').length
+  const hasSides = typeof rows[0] === 'string' && rows.length > nodes.length
+
+  /** A point on the link, from 0 at the edge of the sender's circle to 1 at the receiver's. */
+  function locate(from: string, to: string, fraction: number) {
+    const [a, b] = [positions.get(from), positions.get(to)]
+    if (a === undefined || b === undefined || a === b) return undefined
+    const margin = (radius + 4) / Math.sqrt((b.x - a.x) ** 2 + (b.y - a.y) ** 2)
+    const along = margin + fraction * (1 - 2 * margin)
+    return { x: Math.round(a.x + (b.x - a.x) * along), y: Math.round(a.y + (b.y - a.y) * along) }
+  }
+
+  function drawLine(from: string, to: string, className: string, fraction = 1) {
+    const [start, end] = [locate(from, to, 0), locate(from, to, fraction)]
+    return start && end && <line className={className} x1={start.x} y1={start.y} x2={end.x} y2={end.y} />
+  }
+
+  const toPosition = (time: number) => timeToPosition(run.timeline, time)
+  const messages = run.events.map(({ from = '', to = '', sentAt = Infinity, at: endsAt, kind }, index) => {
+    if (at < sentAt || at > endsAt) return null
+    const length = toPosition(endsAt) - toPosition(sentAt)
+    const progress = length === 0 ? 1 : (toPosition(at) - toPosition(sentAt)) / length
+    const fraction = kind === 'arrival' ? progress : progress * 0.4
+    const point = locate(from, to, fraction)
+    return (
+      point && (
+        <g key={index} className={kind === 'loss' ? 'packet bad' : 'packet accent'}>
+          {drawLine(from, to, 'trail', fraction)}
+          <circle cx={point.x} cy={point.y} r={Math.max(3, radius / 4)} />
+        </g>
+      )
+    )
+  })
+  const states = nodes.map((node) => sampleAt(node.states, at) ?? 'up')
+  const description = nodes.map(({ id }, index) => `${id} ${states[index]}`).join(', ')
+  return (
+    <Panel name="network" title="Network" caption={network.caption}>
+      <svg viewBox={`0 0 ${width} ${height}`} role="img" aria-label={description}>
+        {step?.focus && drawLine(step.focus.from, step.focus.to, step.focus.unsent ? 'focus unsent' : 'focus')}
+        {[...links].map(([key, [a, b]]) => {
+          const directions = Number(cuts.has(`${a}>${b}`)) + Number(cuts.has(`${b}>${a}`))
+          const middle = directions > 0 && locate(a, b, 0.5)
+          return (
+            <g key={key}>
+              {drawLine(a, b, middle ? 'link cut' : 'link')}
+              {middle && (
+                <text className="cut-mark" x={middle.x} y={middle.y + 5}>
+                  {directions === 2 ? '✕' : '/'}
+                </text>
+              )}
+            </g>
+          )
+        })}
+        {nodes.map(({ id, x, y }, index) => {
+          const state = states[index] ?? 'up'
+          const { glyph, tone } = appearances[state]
+          const corner = Math.round(radius * 0.8)
+          return (
+            <g key={id} className={`node ${tone} ${state}`} transform={`translate(${x} ${y})`}>
+              {step?.node === id && <circle className="halo" r={radius + 5} />}
+              <circle r={radius} />
+              <text className="name" dy=".35em" fontSize={Math.round(radius * 0.75)}>
+                {id}
+              </text>
+              <text className="glyph" x={corner} y={-corner} dy=".35em">
+                {glyph}
+              </text>
+              {hasSides && (
+                <text className="side" x={-corner - 3} y={corner + 3} dy=".35em">
+                  {'ABC'[getSide(id)]}
+                </text>
+              )}
+            </g>
+          )
+        })}
+        {messages}
+      </svg>
+      <Legend
+        states={nodes.flatMap((node) => node.states.map(([, state]) => state))}
+        extra={run.partitions.length > 0 ? ['✕ cut link', '/ cut one way', 'A, B: partition sides'] : []}
+      />
+    </Panel>
+  )
+}

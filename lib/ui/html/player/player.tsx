@@ -1,0 +1,35 @@
+import { Chart } from './chart.tsx'
+import { ClockBar } from './clock-bar.tsx'
+import { Events, Source, Steps } from './lists.tsx'
+import { Network } from './network.tsx'
+import type { RunData } from './run-data.ts'
+import { SpaceTime } from './space-time.tsx'
+import { PropagationTable } from './table.tsx'
+import { useClock } from './use-clock.ts'
+
+/** Rendered into the page when it's written, and then hydrated by main.tsx. */
+export function RunPlayer({ run }: { run: RunData }) {
+  const { steps, events, network, table, chart, sources, omissions } = run
+  const clock = useClock(run)
+  const { at } = clock
+  const step = steps[clock.step]
+  const source = sources.find(({ file }) => file === step?.source?.file) ?? sources[0]
+  const line = source?.file === step?.source?.file ? step?.source?.line : undefined
+  return (
+    <>
+      <ClockBar run={run} clock={clock} />
+      <div className="columns">
+        {steps.length > 0 && <Steps run={run} current={clock.step} seek={clock.seek} />}
+        {network && <Network run={run} network={network} at={at} step={step} />}
+      </div>
+      {chart && <Chart run={run} chart={chart} at={at} />}
+      <SpaceTime run={run} at={at} step={clock.step} />
+      {table && <PropagationTable run={run} table={table} at={at} />}
+      <div className="columns">
+        {source && <Source source={source} current={line} />}
+        {events.length > 0 && <Events events={events} current={events.findLastIndex((event) => event.at <= at)} />}
+      </div>
+      {omissions.length > 0 && <p className="omissions muted">{`To keep this page small: ${omissions.join(' ')}`}</p>}
+    </>
+  )
+}

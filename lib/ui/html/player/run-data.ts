@@ -1,0 +1,81 @@
+// The code in this folder runs in the browser too, so it can't import anything that needs Node.js.
+import type { ChartPlot } from '../../text/chart/run-chart.ts'
+import type { FocusedLink, NodeMarker } from '../../text/network/network.ts'
+import type { CellState } from '../../text/propagation/model.ts'
+import type { NodeRow } from '../../text/propagation/rows.ts'
+import type { DiagramEvent } from '../../text/space-time/events.ts'
+import type { Timeline } from '../../text/timeline/timeline.ts'
+
+/** A value that changes over time. Each entry holds until the next. Times are simulated ms, in ascending order. */
+export type TimeSeries<T> = [at: number, value: T][]
+
+/** The first entry also stands for any earlier time. */
+export function sampleAt<T>(series: TimeSeries<T>, at: number): T | undefined {
+  return (series.findLast(([from]) => from <= at) ?? series[0])?.[1]
+}
+
+/** Everything that the player draws. It's embedded in the page as JSON, so every number is finite. */
+export type RunData = {
+  timeline: Timeline
+  initial: PlayerClock
+  failedAt: number | undefined
+  status: TimeSeries<string>
+  steps: PageStep[]
+  events: PageEvent[]
+  /** Says which messages `events` has. */
+  eventsCaption: string
+  lanes: string[]
+  partitions: { name: string; from: number; to: number; links: string[] }[]
+  outages: { node: string; from: number; to: number; state: 'down' | 'paused' }[]
+  /** The nodes, grouped by their side of a partition. */
+  rows: TimeSeries<NodeRow[]>
+  network: PageNetwork | undefined
+  table: PageTable | undefined
+  chart: ChartPlot | undefined
+  sources: PageSource[]
+  /** Sentences that say what was left out to keep the page small. */
+  omissions: string[]
+}
+
+/** Several steps can share a time, so `step` says which one is selected. If undefined, it follows `at`. */
+export type PlayerClock = { at: number; step?: number | undefined }
+
+export type PageStep = {
+  at: number
+  text: string
+  node?: string | undefined
+  focus?: FocusedLink | undefined
+  source?: { file: string; line: number } | undefined
+}
+
+/** Only messages have `sentAt`. */
+export type PageEvent = Pick<DiagramEvent, 'at' | 'kind' | 'text'> & {
+  from?: string | undefined
+  to?: string | undefined
+  sentAt?: number | undefined
+}
+
+export type PageNodeState = Exclude<NodeMarker, 'fresh'> | 'up' | 'alive' | 'suspect' | 'agrees' | 'differs'
+
+export type PageNetwork = {
+  caption: string
+  width: number
+  height: number
+  radius: number
+  nodes: { id: string; x: number; y: number; states: TimeSeries<PageNodeState> }[]
+  edges: [string, string][]
+}
+
+export type PageCell = [state: CellState, text: string, isUpToDate: boolean]
+
+export type PageTable = {
+  caption: string
+  columns: string[]
+  focusColumn: number
+  totalHeading: string
+  summary: TimeSeries<string>
+  rows: { node: string; cells: TimeSeries<PageCell>[] }[]
+}
+
+/** An excerpt that starts at `firstLine`. `file` is relative to the graded file's folder. */
+export type PageSource = { file: string; firstLine: number; lines: string[] }

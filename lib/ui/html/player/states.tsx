@@ -1,0 +1,47 @@
+import type { CellState } from '../../text/propagation/model.ts'
+import type { PageNodeState } from './run-data.ts'
+
+type State = CellState | PageNodeState
+
+/** Every state has a glyph, so that color is never the only signal. */
+export const appearances: Record<State, { glyph: string; tone: string; label?: string }> = {
+  origin: { glyph: '◆', tone: 'accent' },
+  present: { glyph: '●', tone: 'good' },
+  alive: { glyph: '●', tone: 'good' },
+  agrees: { glyph: '●', tone: 'good' },
+  siblings: { glyph: '&', tone: 'accent' },
+  'in flight': { glyph: '→', tone: 'warn' },
+  stale: { glyph: '○', tone: 'warn' },
+  differs: { glyph: '≠', tone: 'warn' },
+  suspect: { glyph: '?', tone: 'warn' },
+  paused: { glyph: '‖', tone: 'warn' },
+  dropped: { glyph: '✗', tone: 'bad' },
+  missing: { glyph: '!', tone: 'bad' },
+  never: { glyph: '!', tone: 'bad', label: 'never gets it' },
+  removed: { glyph: '−', tone: 'accent' },
+  forgotten: { glyph: '∅', tone: 'bad' },
+  forgot: { glyph: '∅', tone: 'bad', label: 'no longer has it' },
+  down: { glyph: '↓', tone: 'bad' },
+  absent: { glyph: '·', tone: 'muted' },
+  pending: { glyph: '·', tone: 'muted', label: 'not yet' },
+  up: { glyph: '', tone: 'muted' },
+}
+
+/** Lists the states of the whole run, so that it keeps its size during playback. */
+export function Legend({ states, extra = [] }: { states: State[]; extra?: string[] }) {
+  const used = new Set<string>(states)
+  return (
+    <ul className="legend">
+      {Object.entries(appearances)
+        .filter(([state, { glyph }]) => glyph !== '' && used.has(state))
+        .map(([state, { glyph, tone, label = state }]) => (
+          <li key={state}>
+            <b className={tone}>{glyph}</b> {label}
+          </li>
+        ))}
+      {extra.map((text) => (
+        <li key={text}>{text}</li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,144 @@
+import { localizeCommands } from '../../course/launcher.ts'
+import { formatStep } from '../../grading/grade/failure-details.ts'
+import type { CheckResult, Diagnosis, Report } from '../../grading/grade/report.ts'
+import { describeRun, failedChecks, formatReplayCommand, getCheckBadge } from '../text/report/check-text.ts'
+import { describeVerdict, listMetrics } from '../text/report/report-text.ts'
+import { formatMistakeCommand } from '../text/study/mistake-text.ts'
+import { unicodeSymbols } from '../text/symbols.ts'
+import { Panel, Prose } from './player/panel.tsx'
+
+type CardProps = { report: Report; fileArg?: string | undefined }
+
+/** A fatal error comes before any failed check. */
+const findFeaturedCheck = (report: Report) => (report.problem === '' ? failedChecks(report)[0] : undefined)
+
+export function VerdictCard({ report, fileArg }: CardProps) {
+  const { problem, frame, endedIn, stars, takeaways = [], mistakes } = report
+  const hasPassed = report.verdict === 'passed'
+  const check = findFeaturedCheck(report)
+  const replay = check?.replay ?? endedIn?.replay
+  return (
+    <div className={`card verdict ${hasPassed ? 'passed' : 'failed'}`}>
+      <h2 className={hasPassed ? 'good' : 'bad'}>
+        {`${hasPassed ? '✓' : '✗'} ${describeVerdict({ ...report, durationMs: 0 })} `}
+        {stars > 0 && <span className="badge warn">{`${'★'.repeat(stars)} gold`}</span>}
+      </h2>
+      <div className="columns">
+        <div>
+          {check && <h3>{check.name}</h3>}
+          {(check || problem) && (
+            <p className="lead">
+              <Text>{check?.message ?? [problem, ...(endedIn?.circumstances ?? [])].join(' ')}</Text>
+            </p>
+          )}
+          {frame && <pre className="frame">{frame}</pre>}
+          {check && <CheckContext check={check} />}
+          {replay && <Command label="Replay it" command={formatReplayCommand(replay, fileArg)} />}
+          {takeaways.map((text) => (
+            <p key={text} className="takeaway">
+              <Text>{text}</Text>
+            </p>
+          ))}
+        </div>
+        {mistakes.map((mistake) => (
+          <LikelyCause key={mistake.slug} mistake={mistake} task={report.task} />
+        ))}
+      </div>
+    </div>
+  )
+}
+
+function LikelyCause({ mistake: { slug, title, cause, fix, evidence }, task }: { mistake: Diagnosis; task: string }) {
+  return (
+    <div className="cause">
+      <h3>{`Likely cause: ${title}`}</h3>
+      {Object.entries({ Fix: fix, Why: cause, Observed: evidence }).map(([label, text]) => (
+        <p key={label} className={label === 'Fix' ? undefined : 'aside'}>
+          <strong>{`${label}: `}</strong>
+          <Text>{text}</Text>
+        </p>
+      ))}
+      <Command label="More" command={formatMistakeCommand({ slug, task })} />
+    </div>
+  )
+}
+
+export function Checks({ report, fileArg }: CardProps) {
+  const featured = findFeaturedCheck(report)
+  if (report.checks.length === 0) return null
+  return (
+    <Panel name="checks" title="Checks">
+      <ul>
+        {report.checks.map((check, index) => {
+          const { glyph, label, tone } = getCheckBadge(check, unicodeSymbols)
+          const isRepeated = check.status === 'skipped' && report.checks[index - 1]?.message === check.message
+          return (
+            <li key={check.id}>
+              <span className={`badge ${{ gold: 'warn', quiet: 'muted' }[tone as string] ?? tone}`}>{`${glyph} ${label.toLowerCase()}`}</span>
+              <div>
+                <strong>{check.name}</strong>
+                <p className="aside">
+                  <Text>{isRepeated ? '' : check.message}</Text>
+                </p>
+                {check.status === 'failed' && check !== featured && (
+                  <details>
+                    <summary>Details</summary>
+                    <ol>
+                      {check.steps?.map((step, number) => (
+                        <li key={number}>{formatStep(step)}</li>
+                      ))}
+                    </ol>
+                    <CheckContext check={check} />
+                    {check.replay && <Command label="Replay it" command={formatReplayCommand(check.replay, fileArg)} />}
+                  </details>
+                )}
+              </div>
+            </li>
+          )
+        })}
+      </ul>
+    </Panel>
+  )
+}
+
+export function Measurements({ report }: CardProps) {
+  const { measured } = report
+  const metrics = listMetrics(report)
+  if (metrics.length === 0) return null
+  return (
+    <Panel name="metrics" title="Measured" caption={measured && `${measured.scenario}, seed ${measured.seed}`}>
+      <dl>
+        {metrics.map(({ name, text }) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{text}</dd>
+          </div>
+        ))}
+      </dl>
+    </Panel>
+  )
+}
+
+function CheckContext({ check }: { check: CheckResult }) {
+  return [check.rule && `Rule: ${check.rule}`, describeRun(check)].map(
+    (text) =>
+      text && (
+        <p key={text} className="aside">
+          <Text>{text}</Text>
+        </p>
+      ),
+  )
+}
+
+function Command({ label, command }: { label: string; command: string }) {
+  return (
+    <p className="aside">
+      {`${label}: `}
+      <code className="command">{localizeCommands(command)}</code>
+    </p>
+  )
+}
+
+function Text({ children }: { children: string }) {
+  return <Prose text={localizeCommands(children)} />
+}

@@ -1,0 +1,58 @@
+import { basename } from 'node:path'
+import { renderToString } from 'react-dom/server'
+import type { CheckResult, Report } from '../../grading/grade/report.ts'
+import type { Bundle } from '../../runtime/sandbox/source-location.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { failedChecks } from '../text/report/check-text.ts'
+import { createCrashCheck, crashCheckId } from '../viewer/crash-check.ts'
+import { createViewer } from '../viewer/state.ts'
+import { buildRunData } from './data/run.ts'
+import { listPageSources } from './data/sources.ts'
+import { EmbeddedPlayer, sanitizeData } from './embed.tsx'
+import { Source } from './player/lists.tsx'
+import type { RunData } from './player/run-data.ts'
+import { Checks, Measurements, VerdictCard } from './report-cards.tsx'
+
+export type ReportSectionInput = {
+  /** The task's title. Omit it if the page's heading already names the task. */
+  title?: string
+  report: Report
+  featuredRun?: Trace | undefined
+  /** The program that was graded, whose source the section shows. */
+  bundle?: Bundle | undefined
+  /** The path given on the command line, if the file is outside the workspace. */
+  fileArg?: string | undefined
+}
+
+/** One task's result, for `renderReportPage`. The same input always gives the same HTML. */
+export function renderReportSection({ title, featuredRun: trace, bundle, fileArg, ...input }: ReportSectionInput): string {
+  const report = sanitizeData(input.report)
+  const crash = trace && createCrashCheck(input.report, trace)
+  const run = trace && buildReportRun(input.report, trace, crash ?? failedChecks(input.report)[0], bundle)
+  const notes: string[] = []
+  const [source] = run ? [] : sanitizeData(listPageSources(bundle, [], (note) => notes.push(note)))
+  return renderToString(
+    <section id={report.task} className="stack report">
+      {title !== undefined && <h2 className="task">{`${report.task} ${title}`}</h2>}
+      <VerdictCard report={report} fileArg={fileArg} />
+      {run && <EmbeddedPlayer run={run} />}
+      <div className="columns">
+        <Checks report={report} fileArg={fileArg} />
+        <Measurements report={report} />
+      </div>
+      {source && <Source source={source} current={report.line} />}
+      {notes.length > 0 && <p className="omissions muted">{sanitizeData(notes.join(' '))}</p>}
+    </section>,
+  )
+}
+
+function buildReportRun(report: Report, trace: Trace, check: CheckResult | undefined, bundle: Bundle | undefined): RunData {
+  const viewer = createViewer(trace, check)
+  const crashSite =
+    check?.id === crashCheckId && report.line ? { file: basename(report.file), line: report.line } : undefined
+  const steps = (viewer.explanation?.steps ?? []).map((step, index) => ({
+    ...step,
+    source: check?.steps?.[index]?.source ?? crashSite,
+  }))
+  return buildRunData({ viewer, steps, bundle })
+}
