@@ -6,7 +6,7 @@ import path from 'node:path'
 import { buildCommandLine, buildInspector, buildRunner } from './build/bundles.mjs'
 import { buildDeclarations } from './build/declarations.mjs'
 import { collectThirdPartyLicenses } from './build/licenses.mjs'
-import { scriptMetafiles, root } from './build/modules.mjs'
+import { root, scriptMetafiles } from './build/modules.mjs'
 import { buildTestingDeclarations } from './build/testing-declarations.mjs'
 
 const dist = path.join(root, 'dist')

@@ -1,4 +1,5 @@
-import { basename, resolve } from 'node:path'
+import { existsSync, statSync } from 'node:fs'
+import { basename, dirname, resolve } from 'node:path'
 import { loadTrack } from '../../course/track/load.ts'
 import { resolveTask } from '../../course/track/resolve-task.ts'
 import { requireWorkspace } from '../../course/workspace/learner.ts'
@@ -6,14 +7,14 @@ import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import type { GradeResult } from '../../grading/grade/grade.ts'
 import { parseRunId } from '../../grading/grade/run-id.ts'
 import { isPlanFilePath } from '../../grading/playground/plan-file.ts'
-import { findLastGradedTask, loadLastResult } from '../../grading/submission/saved-runs.ts'
+import { findLastGradedTask, getGradedTime, loadLastResult } from '../../grading/submission/saved-runs.ts'
 import { bundleProgram, hashBundle } from '../../runtime/sandbox/bundle.ts'
+import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { pageMarker, renderPage } from '../../ui/html/page.ts'
-import { playerScript } from '../../ui/html/player.ts'
+import { pageMarker } from '../../ui/html/page.ts'
 import { renderPlaygroundPage } from '../../ui/html/playground-page.ts'
-import { renderReportSection } from '../../ui/html/report-section.ts'
-import { reportStyles } from '../../ui/html/report-styles.ts'
+import { renderReportPage } from '../../ui/html/report-page.ts'
+import { renderReportSection } from '../../ui/html/report-section.tsx'
 import { formatPath } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
 import { resolvePlanFile } from '../resolve-plan-file.ts'
@@ -38,27 +39,32 @@ async function renderPlanFile(invocation: Invocation): Promise<NamedPage> {
   const { featuredRun: trace, bundle } = await rerun()
   if (trace === undefined)
     throw new UserError('no-run', `Can't run ${id} because the program doesn't build. Grade it to see why.`)
-  const html = await renderPlaygroundPage({ title: `${task.number} ${task.title}`, trace, bundle })
+  const html = renderPlaygroundPage({ title: `${task.number} ${task.title}`, trace, bundle })
   return { html, name: basename(id).replace(/(\.plan)?\.json$/i, '') }
 }
 
 async function renderResult(invocation: Invocation): Promise<NamedPage> {
   const { args, options, context } = invocation
-  const { report, featuredRun } = await loadResult(invocation)
+  const { report, featuredRun, bundle } = await loadResult(invocation)
   const { title } = resolveTask(report.task, context)
-  const html = renderPage(
-    title,
-    [renderReportSection({ title, report, featuredRun, fileArg: options.file })],
-    { styles: reportStyles, script: playerScript },
-  )
+  const html = renderReportPage(`${report.task} ${title}`, [
+    renderReportSection({ report, featuredRun, bundle, fileArg: options.file }),
+  ])
   return { html, name: getRunId(args) ?? report.task }
 }
 
 /** Reruns the given run ID, or loads the saved result of the given task. */
-async function loadResult(invocation: Invocation): Promise<Pick<GradeResult, 'report' | 'featuredRun'>> {
+async function loadResult(
+  invocation: Invocation,
+): Promise<Pick<GradeResult, 'report' | 'featuredRun'> & { bundle: Bundle | undefined }> {
   const { args, options, context } = invocation
   const [name] = args
-  if (getRunId(args) !== undefined) return (await resolveRun(invocation)).rerun()
+  if (getRunId(args) !== undefined) {
+    const result = await (await resolveRun(invocation)).rerun()
+    const bundled = await bundleProgram(result.report.file)
+    const isSame = bundled.kind === 'built' && hashBundle(bundled) === result.report.programHash
+    return { ...result, bundle: isSame ? bundled.bundle : undefined }
+  }
   if (options.file !== undefined)
     throw new UserError('no-run', '--file requires a run ID. `npx workbench grade` lists the failed runs.')
   const workspace = requireWorkspace(context)
@@ -71,9 +77,23 @@ async function loadResult(invocation: Invocation): Promise<Pick<GradeResult, 're
       `Nothing to report yet. First run: npx workbench grade ${task ?? '1.1'}`,
     )
   const { file, programHash } = result.report
-  if (hashBundle(await bundleProgram(file)) !== programHash)
-    context.notify('The program has changed since it was graded. The report shows the earlier version.')
-  return result
+  const bundled = await bundleProgram(file)
+  const bundle = bundled.kind === 'built' ? bundled.bundle : undefined
+  if (hashBundle(bundled) !== programHash)
+    context.notify(
+      'The program has changed since it was graded. The report shows the earlier version, without its source.',
+    )
+  // The hash ignores comments and formatting, but they move the lines that the steps cite.
+  else if (bundle && isEditedAfter(bundle, getGradedTime(result.report.task, workspace) ?? 0))
+    context.notify('The program was edited after it was graded. Grade it again to include its source.')
+  else return { ...result, bundle }
+  return { ...result, bundle: undefined }
+}
+
+function isEditedAfter({ file, sourceMap }: Bundle, timeMs: number): boolean {
+  return sourceMap.sources
+    .map((source) => resolve(dirname(file), source))
+    .some((path) => existsSync(path) && statSync(path).mtimeMs > timeMs)
 }
 
 function getRunId([name = '']: string[]): string | undefined {

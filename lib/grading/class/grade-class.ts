@@ -24,7 +24,12 @@ export type ClassJob = {
   sandbox: Sandbox
   signal: AbortSignal
   /** Renders the parts of the report that need traces, which aren't saved. */
-  render(graded: GradeResult, title: string, displayPath: string, bundle: Bundle | undefined): Promise<Pick<GradedOutcome, 'section'>>
+  render(
+    graded: GradeResult,
+    title: string,
+    displayPath: string,
+    bundle: Bundle | undefined,
+  ): Promise<Pick<GradedOutcome, 'section'>>
   onProgress(): void
 }
 
@@ -97,7 +102,12 @@ async function gradeSubmission(
     now: () => 0,
   })
   const report = { ...graded.report, file: path }
-  const rendered = await job.render(graded, task.title, path, bundled.kind === 'built' ? bundled.bundle : undefined)
+  const rendered = await job.render(
+    graded,
+    task.title,
+    path,
+    bundled.kind === 'built' ? bundled.bundle : undefined,
+  )
   return { inputs, outcome: { kind: 'graded', program: cacheKey, report, ...rendered } }
 }
 

@@ -77,13 +77,17 @@ export function loadLastResult(
   }
 }
 
+/** When the task's latest report was saved, as a file's `mtimeMs`. */
+export function getGradedTime(task: string, workspace: Workspace): number | undefined {
+  return statSync(statePath(workspace, 'runs', `${getResultKey(task)}.json`), { throwIfNoEntry: false })
+    ?.mtimeMs
+}
+
 /** Returns the number of the most recently graded task. */
 export function findLastGradedTask(tasks: Task[], workspace: Workspace): string | undefined {
   const graded = tasks.flatMap(({ number }) => {
-    const file = statSync(statePath(workspace, 'runs', `${getResultKey(number)}.json`), {
-      throwIfNoEntry: false,
-    })
-    return file === undefined ? [] : [{ number, at: file.mtimeMs }]
+    const at = getGradedTime(number, workspace)
+    return at === undefined ? [] : [{ number, at }]
   })
   return graded.sort((a, b) => b.at - a.at)[0]?.number
 }

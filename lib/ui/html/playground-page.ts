@@ -1,10 +1,17 @@
+import { formatNumber, pluralize } from '../../grading/checks/format.ts'
+import { getExitReason } from '../../grading/grade/exit-reason.ts'
+import { listActions, type TimedAction } from '../../grading/playground/actions.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { createViewer } from '../viewer/state.ts'
-import { renderPage } from './page.ts'
-import { playerScript } from './player.ts'
-import { renderPlayer } from './report-section.ts'
-import { reportStyles } from './report-styles.ts'
+import { describeAction, formatBody } from '../text/actions.ts'
+import { getClusterStatus } from '../viewer/live.ts'
+import { createViewer, rebuildDiagram } from '../viewer/state.ts'
+import { maxPageMessages } from './data/events.ts'
+import { buildRunData } from './data/run.ts'
+import { clip } from './data/sampling.ts'
+import type { PageStep } from './player/run-data.ts'
+import { renderPlaygroundSection } from './playground-section.tsx'
+import { renderReportPage } from './report-page.ts'
 
 export type PlaygroundPageInput = {
   /** For example, "1.5 Partition Healing". */
@@ -14,8 +21,47 @@ export type PlaygroundPageInput = {
   bundle?: Bundle | undefined
 }
 
-/** Write the result with `writeGeneratedFile` and `pageMarker`. */
-export function renderPlaygroundPage({ title, trace }: PlaygroundPageInput): string {
-  const player = renderPlayer(createViewer(trace, undefined), '')
-  return renderPage(title, [player], { styles: reportStyles, script: playerScript })
+const maxSteps = 100
+
+/** The user's actions are the page's steps. Write the result with `writeGeneratedFile` and `pageMarker`. */
+export function renderPlaygroundPage({ title, trace, bundle }: PlaygroundPageInput): string {
+  const { plan, end } = trace
+  const actions = listActions(plan).filter(
+    ({ at, action }) => at <= end.at && !(action.kind === 'request' && action.isTraffic),
+  )
+  const steps = actions.slice(-maxSteps).map((action) => toStep(action, plan.nodes))
+  const omissions =
+    actions.length > maxSteps ? [`Only the last ${maxSteps} of ${actions.length} actions are listed.`] : []
+  const problem = getExitReason(end, bundle?.file ?? 'The program')?.problem
+  if (problem) {
+    const location = 'location' in end ? end.location : undefined
+    steps.push({
+      at: end.at,
+      text: clip(problem, 500),
+      source: location && { file: location.file, line: location.line },
+    })
+  }
+  const featured = { ...createViewer(trace, undefined), at: end.at }
+  const { sent, serverMessages } = featured.network.index
+  // In a busy run, all of one value's messages say more than a small share of everything.
+  const viewer =
+    sent.length <= maxPageMessages ? rebuildDiagram({ ...featured, showsAllMessages: true }) : featured
+  const { agreement, messagesPerOperation } = getClusterStatus(viewer)
+  const facts = [
+    pluralize(plan.nodes.length, 'node'),
+    `seed ${plan.seed}`,
+    pluralize(actions.length, 'action'),
+    `${pluralize(serverMessages.length, 'message')} between nodes`,
+    ...(messagesPerOperation === undefined ? [] : [`${formatNumber(messagesPerOperation)} per operation`]),
+  ]
+  const run = buildRunData({ viewer, steps, bundle, omissions, followsCluster: viewer.showsAllMessages })
+  return renderReportPage(title, [renderPlaygroundSection({ run, agreement, problem, facts })])
+}
+
+function toStep({ at, action }: TimedAction, nodes: string[]): PageStep {
+  const text =
+    action.kind === 'request'
+      ? `Send ${formatBody(action.body)} to ${action.node}`
+      : describeAction(action, nodes)
+  return { at, text: clip(text, 300), node: 'node' in action ? action.node : undefined }
 }

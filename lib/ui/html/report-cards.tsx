@@ -48,7 +48,13 @@ export function VerdictCard({ report, fileArg }: CardProps) {
   )
 }
 
-function LikelyCause({ mistake: { slug, title, cause, fix, evidence }, task }: { mistake: Diagnosis; task: string }) {
+function LikelyCause({
+  mistake: { slug, title, cause, fix, evidence },
+  task,
+}: {
+  mistake: Diagnosis
+  task: string
+}) {
   return (
     <div className="cause">
       <h3>{`Likely cause: ${title}`}</h3>
@@ -74,7 +80,9 @@ export function Checks({ report, fileArg }: CardProps) {
           const isRepeated = check.status === 'skipped' && report.checks[index - 1]?.message === check.message
           return (
             <li key={check.id}>
-              <span className={`badge ${{ gold: 'warn', quiet: 'muted' }[tone as string] ?? tone}`}>{`${glyph} ${label.toLowerCase()}`}</span>
+              <span
+                className={`badge ${{ gold: 'warn', quiet: 'muted' }[tone as string] ?? tone}`}
+              >{`${glyph} ${label.toLowerCase()}`}</span>
               <div>
                 <strong>{check.name}</strong>
                 <p className="aside">
@@ -89,7 +97,9 @@ export function Checks({ report, fileArg }: CardProps) {
                       ))}
                     </ol>
                     <CheckContext check={check} />
-                    {check.replay && <Command label="Replay it" command={formatReplayCommand(check.replay, fileArg)} />}
+                    {check.replay && (
+                      <Command label="Replay it" command={formatReplayCommand(check.replay, fileArg)} />
+                    )}
                   </details>
                 )}
               </div>
@@ -106,7 +116,11 @@ export function Measurements({ report }: CardProps) {
   const metrics = listMetrics(report)
   if (metrics.length === 0) return null
   return (
-    <Panel name="metrics" title="Measured" caption={measured && `${measured.scenario}, seed ${measured.seed}`}>
+    <Panel
+      name="metrics"
+      title="Measured"
+      caption={measured && `${measured.scenario}, seed ${measured.seed}`}
+    >
       <dl>
         {metrics.map(({ name, text }) => (
           <div key={name}>

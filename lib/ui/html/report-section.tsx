@@ -4,7 +4,7 @@ import type { CheckResult, Report } from '../../grading/grade/report.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { failedChecks } from '../text/report/check-text.ts'
-import { createCrashCheck, crashCheckId } from '../viewer/crash-check.ts'
+import { crashCheckId, createCrashCheck } from '../viewer/crash-check.ts'
 import { createViewer } from '../viewer/state.ts'
 import { buildRunData } from './data/run.ts'
 import { listPageSources } from './data/sources.ts'
@@ -25,7 +25,13 @@ export type ReportSectionInput = {
 }
 
 /** One task's result, for `renderReportPage`. The same input always gives the same HTML. */
-export function renderReportSection({ title, featuredRun: trace, bundle, fileArg, ...input }: ReportSectionInput): string {
+export function renderReportSection({
+  title,
+  featuredRun: trace,
+  bundle,
+  fileArg,
+  ...input
+}: ReportSectionInput): string {
   const report = sanitizeData(input.report)
   const crash = trace && createCrashCheck(input.report, trace)
   const run = trace && buildReportRun(input.report, trace, crash ?? failedChecks(input.report)[0], bundle)
@@ -46,7 +52,12 @@ export function renderReportSection({ title, featuredRun: trace, bundle, fileArg
   )
 }
 
-function buildReportRun(report: Report, trace: Trace, check: CheckResult | undefined, bundle: Bundle | undefined): RunData {
+function buildReportRun(
+  report: Report,
+  trace: Trace,
+  check: CheckResult | undefined,
+  bundle: Bundle | undefined,
+): RunData {
   const viewer = createViewer(trace, check)
   const crashSite =
     check?.id === crashCheckId && report.line ? { file: basename(report.file), line: report.line } : undefined

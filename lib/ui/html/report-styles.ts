@@ -16,6 +16,7 @@ h1 { margin-bottom: 1.25rem; }
 
 const cards = `
 .verdict { border-top: 4px solid var(--bad); } .verdict.passed { border-top-color: var(--good); }
+.verdict .columns:not(:has(p)) { display: none; } .verdict h2:not(:has(~ p, ~ * p)) { margin: 0; }
 .verdict h2 { margin-bottom: .75rem; } .verdict h3 { font-size: 1.125rem; }
 .lead { white-space: pre-line; }
 .takeaway { max-width: 52rem; padding-left: .75rem; border-left: 3px solid var(--line); }
@@ -50,6 +51,7 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
       `.clock input::${thumb} { appearance: none; box-sizing: border-box; width: 18px; height: 18px; border: 3px solid var(--surface); border-radius: 50%; background: var(--accent); box-shadow: 0 0 0 2px var(--accent); }`,
   )
   .join('\n')}
+.clock .outage { opacity: .45; }
 .rail { fill: var(--line); } .stop { fill: currentColor; }
 `
 
@@ -68,8 +70,9 @@ const lists = `
 .source pre span { display: block; }
 .source pre span::before { content: attr(data-line); display: inline-block; width: 4ch; margin-right: 2ch; color: var(--muted); text-align: right; }
 .events [aria-current], .source [aria-current] { background: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
+.columns > .propagation { flex-basis: 22rem; } .columns > .wide { flex-basis: 100%; } .columns > .source { flex-basis: 36rem; }
 .propagation table { font-size: .875rem; white-space: nowrap; border-collapse: separate; border-spacing: 2px; }
-.propagation caption { caption-side: bottom; padding-top: .25rem; color: var(--muted); font-size: .8125rem; text-align: left; }
+.propagation caption { caption-side: bottom; padding-top: .25rem; color: var(--muted); font-size: .8125rem; text-align: left; white-space: normal; }
 .propagation th, .propagation td { padding: .1875rem .625rem; border: 0; border-radius: .25rem; }
 .propagation td { min-width: 6.5rem; } .propagation .compact :is(td, thead th) { min-width: 2.25rem; padding-inline: .25rem; text-align: center; }
 .propagation tr > th:first-child { position: sticky; left: 0; width: 4rem; background: var(--surface); }
@@ -113,7 +116,9 @@ const media = `
 @media (max-width: 56rem) { .keys { display: none; } }
 @media (max-width: 40rem) {
   .tick.minor, .state-name { display: none; }
-  .plot { font-size: 11px; } .status { font-size: .8125rem; line-height: 1.2; white-space: normal; }
+  .plot { font-size: 11px; } 
+  .controls { flex-wrap: wrap; row-gap: .125rem; } .status { flex-basis: 100%; font-size: .8125rem; }
+  .checks ul > li { display: block; }
   .steps button { grid-template-columns: 1.5rem minmax(0, 1fr); row-gap: 0; }
   .steps .time { text-align: left; } .steps .text { grid-column: 2; }
 }

@@ -1,14 +1,19 @@
 import { expect, it } from 'vitest'
-import { renderReportSection } from '../../../lib/ui/html/report-section.ts'
+import { renderReportPage } from '../../../lib/ui/html/report-page.ts'
+import { renderReportSection } from '../../../lib/ui/html/report-section.tsx'
 import { brokenReport, violatedReport } from '../text/report/reports.ts'
 
 it('reports a crash once, with its source line', () => {
-  const html = renderReportSection({ title: 'Broadcast', report: brokenReport })
+  const html = renderReportSection({ report: brokenReport })
   expect(html.match(/seen is not defined/g)).toHaveLength(1)
   expect(html).toContain('seen.add(message)')
 })
 
-it('shows each check exactly once', () => {
-  const text = renderReportSection({ title: 'Broadcast', report: violatedReport }).replace(/<[^>]*>/g, '')
-  for (const { name } of violatedReport.checks) expect(text.split(name)).toHaveLength(2)
+it('lists each check once', () => {
+  const [, list = ''] = renderReportSection({ report: violatedReport }).split('<h3>Checks</h3>')
+  for (const { name } of violatedReport.checks) expect(list.split(name)).toHaveLength(2)
+})
+
+it('leaves the script out of a page without a run', () => {
+  expect(renderReportPage('1.1', [renderReportSection({ report: brokenReport })])).not.toContain('<script')
 })

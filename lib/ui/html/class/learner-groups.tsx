@@ -1,6 +1,7 @@
 import { Fragment } from 'react'
 import type { ClassOverview } from '../../../grading/class/overview.ts'
 import { pluralize } from '../../text/text.ts'
+import { Prose } from '../player/panel.tsx'
 import { LearnerLink } from './learner-link.tsx'
 
 /** The learners who share a mistake or a failed check in one task. */
@@ -50,7 +51,7 @@ function GroupList({ groups, tasks }: ListProps) {
             </p>
             {fix && (
               <p className="fix">
-                <strong>Fix:</strong> <InlineCode text={fix} />
+                <strong>Fix:</strong> <Prose text={fix} />
               </p>
             )}
             <div className="names small">
@@ -76,10 +77,4 @@ function Names({ learners, task }: Pick<LearnerGroup, 'learners' | 'task'>) {
       <LearnerLink learner={learner} task={task} />
     </Fragment>
   ))
-}
-
-function InlineCode({ text }: { text: string }) {
-  const parts = text.split(/`([^`]+)`/)
-  // biome-ignore lint/suspicious/noArrayIndexKey: the parts never change
-  return parts.map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part))
 }

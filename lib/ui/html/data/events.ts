@@ -1,28 +1,37 @@
 import { formatNumber } from '../../../grading/checks/format.ts'
+import { isClient } from '../../../simulator/protocol/message.ts'
 import type { DiagramEvent } from '../../text/space-time/events.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import type { PageEvent } from '../player/run-data.ts'
 import { clip } from './sampling.ts'
 
-const limits = { messages: 500, logs: 100, 'other events': 100 }
+export const maxPageMessages = 500
+const limits = { messages: maxPageMessages, logs: 100, 'other events': 100 }
 
 const classify = ({ message, kind }: DiagramEvent): keyof typeof limits =>
   message !== undefined ? 'messages' : kind === 'note' ? 'logs' : 'other events'
 
 /** The diagram's events and the logs. If there are too many, keeps those nearest to the `anchors` times. */
 export function pickPageEvents(
-  { diagram, events, network }: RunViewerState,
+  { diagram, events, network, explanation, showsAllMessages }: RunViewerState,
   anchors: number[],
   omit: (note: string) => void,
 ): PageEvent[] {
   const drawn = new Set(diagram.rows.flatMap((row) => (row.kind === 'event' ? [row.event] : [])))
-  const candidates = events.filter((event) => drawn.has(event) || event.kind === 'note')
+  // Every later read returns the followed value, which would bury how it spread.
+  const hidesReplies = explanation === undefined && !showsAllMessages
+  const candidates = events.filter(
+    (event) => event.kind === 'note' || (drawn.has(event) && !(hidesReplies && isClient(event.to ?? ''))),
+  )
   const kept = new Set(
     Object.entries(limits).flatMap(([group, limit]) => {
       const members = candidates.filter((event) => classify(event) === group)
       if (members.length <= limit) return members
-      omit(`Only ${limit} of ${formatNumber(members.length)} ${group} are shown, from around the key moments.`)
-      const measure = ({ at }: DiagramEvent) => anchors.reduce((min, time) => Math.min(min, Math.abs(at - time)), Infinity)
+      omit(
+        `Only ${limit} of ${formatNumber(members.length)} ${group} are shown, from around the key moments.`,
+      )
+      const measure = ({ at }: DiagramEvent) =>
+        anchors.reduce((min, time) => Math.min(min, Math.abs(at - time)), Infinity)
       return members
         .map((event) => ({ event, distance: measure(event) }))
         .sort((a, b) => a.distance - b.distance)

@@ -2,9 +2,10 @@ import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/mem
 import { layoutNodes } from '../../text/network/layout.ts'
 import { getNodeMarker } from '../../text/network/network.ts'
 import type { TopologyShape } from '../../text/network/shape.ts'
+import { listLaggingNodes } from '../../text/propagation/agreement.ts'
 import { formatValueLabel, healthAt } from '../../text/propagation/propagation.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
-import type { PageNetwork, PageNodeState, TimeSeries } from '../player/run-data.ts'
+import { type PageNetwork, type PageNodeState, sampleAt, type TimeSeries } from '../player/run-data.ts'
 import { clip, sampleSeries } from './sampling.ts'
 
 type Point = { id: string; x: number; y: number }
@@ -14,7 +15,7 @@ const margin = 32
 /** A larger mesh has too many edges to draw. */
 const maxMeshNodes = 8
 
-export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefined {
+export function buildPageNetwork(viewer: RunViewerState, followsCluster: boolean): PageNetwork | undefined {
   const { shape } = viewer.network
   const { order } = shape
   if (order.length < 2) return undefined
@@ -22,7 +23,7 @@ export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefine
   const pairs = points.flatMap((a, index) => points.slice(index + 1).map((b) => [a, b] as const))
   const gap = pairs.reduce((min, [a, b]) => Math.min(min, Math.hypot(a.x - b.x, a.y - b.y)), Infinity)
   const isSmallMesh = shape.edges.length === 0 && order.length <= maxMeshNodes
-  const { caption, getStates } = describeNodes(viewer)
+  const { caption, getStates } = followsCluster ? describeAgreement(viewer) : describeNodes(viewer)
   return {
     caption,
     width,
@@ -33,11 +34,24 @@ export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefine
   }
 }
 
+type NodeMarkers = { caption: string; getStates(node: string): TimeSeries<PageNodeState> }
+
+function describeAgreement({ network }: RunViewerState): NodeMarkers {
+  const { propagation } = network
+  const lagging = sampleSeries(propagation.changeTimes, (at) => listLaggingNodes(network, at))
+  return {
+    caption: 'Which replicas are up to date',
+    getStates: (node) =>
+      sampleSeries(propagation.changeTimes, (at) => {
+        const health = healthAt(propagation, node, at)
+        if (health !== 'up') return health
+        return sampleAt(lagging, at)?.includes(node) ? 'behind' : 'up to date'
+      }),
+  }
+}
+
 /** A node's marker shows its view of the followed member, or else whether it has the followed value. */
-function describeNodes({ network, flow, chart }: RunViewerState): {
-  caption: string
-  getStates(node: string): TimeSeries<PageNodeState>
-} {
+function describeNodes({ network, flow, chart }: RunViewerState): NodeMarkers {
   const { propagation, trace } = network
   const { value, removedAt } = flow
   const member = trace.plan.chart?.kind === 'members' ? chart?.subject : undefined

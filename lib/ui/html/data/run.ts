@@ -1,6 +1,7 @@
 import type { Bundle } from '../../../runtime/sandbox/source-location.ts'
 import { formatValueLabel, listHolders } from '../../text/propagation/propagation.ts'
 import { listNodeRows } from '../../text/propagation/rows.ts'
+import { findKeyframes } from '../../text/timeline/keyframes.ts'
 import { buildTimeline } from '../../text/timeline/timeline.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import type { PageStep, RunData, TimeSeries } from '../player/run-data.ts'
@@ -8,23 +9,42 @@ import { pickPageEvents } from './events.ts'
 import { buildPageNetwork } from './network.ts'
 import { clip, sampleSeries, sortTimes, thin } from './sampling.ts'
 import { listPageSources } from './sources.ts'
-import { buildPageTable } from './table.ts'
+import { buildPageTable, maxColumns } from './table.ts'
 
-type RunDataInput = { viewer: RunViewerState; steps: PageStep[]; bundle: Bundle | undefined; omissions?: string[] }
+type RunDataInput = {
+  viewer: RunViewerState
+  steps: PageStep[]
+  bundle: Bundle | undefined
+  omissions?: string[]
+  /** Shows whether the replicas agree, instead of following one value. */
+  followsCluster?: boolean
+}
 
 const maxKeyframes = 120
 
 /** Turns the viewer's models, which need the whole trace, into plain data of a bounded size. */
-export function buildRunData({ viewer, steps, bundle, omissions: earlier = [] }: RunDataInput): RunData {
+export function buildRunData({
+  viewer,
+  steps,
+  bundle,
+  omissions: earlier = [],
+  followsCluster = false,
+}: RunDataInput): RunData {
   const { network, explanation, chart, flow, diagram } = viewer
   const omissions = [...earlier]
   const omit = (note: string) => omissions.push(note)
   const anchors = sortTimes([viewer.at, ...steps.map(({ at }) => at)])
-  const keyframes = thin(viewer.timeline, maxKeyframes).map(({ at }) => at)
-  const events = pickPageEvents(viewer, steps.length > 0 ? anchors : thin(keyframes, 6), omit)
+  // The viewer's keyframes also cover the other values, but the table has room for few of them.
+  const hasManyValues = flow.value !== undefined && network.propagation.values.length > maxColumns.value
+  const allKeyframes = hasManyValues
+    ? findKeyframes(network, flow, explanation)
+    : viewer.timeline.map(({ at }) => at)
+  const keyframes = thin(sortTimes(allKeyframes), maxKeyframes)
+  const events = pickPageEvents(viewer, explanation ? anchors : thin(keyframes, 6), omit)
   const plot = chart?.plot(viewer.node)
   // Messages get room on the axis so that they slant. That would distort a curve.
-  const eventTimes = plot?.kind === 'lines' ? [] : sortTimes(events.flatMap(({ at, sentAt = at }) => [sentAt, at]))
+  const eventTimes =
+    plot?.kind === 'lines' ? [] : sortTimes(events.flatMap(({ at, sentAt = at }) => [sentAt, at]))
   const timeline = buildTimeline([...anchors, ...keyframes, ...thin(eventTimes, maxKeyframes)])
   // JSON has no Infinity.
   const never = Math.max(network.trace.end.at, timeline.at(-1)?.at ?? 0) + 1
@@ -34,19 +54,27 @@ export function buildRunData({ viewer, steps, bundle, omissions: earlier = [] }:
     timeline,
     initial: { at: viewer.at, step: viewer.step },
     failedAt: explanation?.violation.at,
-    status: buildStatus(viewer) ?? table?.summary ?? [],
+    status: (followsCluster && !chart ? undefined : buildStatus(viewer)) ?? table?.summary ?? [],
     steps,
     events,
     eventsCaption: flow.value && isFiltered ? `Messages about ${clip(formatValueLabel(flow.value), 40)}` : '',
     lanes: ['clients', ...diagram.nodes],
-    partitions: network.partitions.map(({ name, from, to, links }) => ({ name, from, to: Math.min(to, never), links: [...links] })),
+    partitions: network.partitions.map(({ name, from, to, links }) => ({
+      name,
+      from,
+      to: Math.min(to, never),
+      links: [...links],
+    })),
     outages: diagram.nodes.flatMap((node) =>
       (network.propagation.health.get(node) ?? []).flatMap(({ at, state }, index, changes) =>
         state === 'up' ? [] : [{ node, from: at, to: changes[index + 1]?.at ?? never, state }],
       ),
     ),
-    rows: sampleSeries(network.partitions.flatMap(({ from, to }) => [from, to]), (at) => listNodeRows(network, at)),
-    network: buildPageNetwork(viewer),
+    rows: sampleSeries(
+      network.partitions.flatMap(({ from, to }) => [from, to]),
+      (at) => listNodeRows(network, at),
+    ),
+    network: buildPageNetwork(viewer, followsCluster && !chart && table !== undefined),
     table,
     chart: plot,
     sources: listPageSources(bundle, steps, omit),
@@ -54,7 +82,12 @@ export function buildRunData({ viewer, steps, bundle, omissions: earlier = [] }:
   }
 }
 
-function buildStatus({ network, chart, flow: { value }, node }: RunViewerState): TimeSeries<string> | undefined {
+function buildStatus({
+  network,
+  chart,
+  flow: { value },
+  node,
+}: RunViewerState): TimeSeries<string> | undefined {
   if (chart) return sampleSeries(thin(sortTimes(chart.keyframes), 1000), (at) => chart.summary(at, node))
   if (value === undefined) return undefined
   const times = [...value.presence.values()].flat().flatMap(({ from, to }) => [from, to])

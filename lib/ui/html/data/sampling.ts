@@ -8,7 +8,10 @@ export function sortTimes(times: number[]): number[] {
 /** At most `max` evenly spaced items, including the first and the last. */
 export function thin<T>(items: T[], max: number): T[] {
   if (items.length <= max) return items
-  return Array.from({ length: max }, (_, index) => items[Math.round((index * (items.length - 1)) / (max - 1))] as T)
+  return Array.from(
+    { length: max },
+    (_, index) => items[Math.round((index * (items.length - 1)) / (max - 1))] as T,
+  )
 }
 
 /** Does nothing if the series already has this value. */

@@ -11,7 +11,11 @@ const maxFiles = 4
  * The program's main file and the files that steps cite, except for reference solutions. The text comes from the
  * bundle and never from disk, so it's what ran, and a confined build can't reveal a file outside its submission.
  */
-export function listPageSources(bundle: Bundle | undefined, steps: Pick<PageStep, 'source'>[], omit: (note: string) => void): PageSource[] {
+export function listPageSources(
+  bundle: Bundle | undefined,
+  steps: Pick<PageStep, 'source'>[],
+  omit: (note: string) => void,
+): PageSource[] {
   if (bundle === undefined) return []
   const { sources, sourcesContent } = bundle.sourceMap
   const citations = steps.flatMap(({ source }) => source ?? [])
@@ -24,6 +28,12 @@ export function listPageSources(bundle: Bundle | undefined, steps: Pick<PageStep
     const cited = citations.find((citation) => citation.file === file)?.line ?? 0
     const start = Math.max(0, Math.min(cited - maxLines / 2, lines.length - maxLines))
     if (lines.length > maxLines) omit(`Only ${maxLines} of the ${lines.length} lines of ${file} are shown.`)
-    return [{ file, firstLine: start + 1, lines: lines.slice(start, start + maxLines).map((line) => clip(line, 240)) }]
+    return [
+      {
+        file,
+        firstLine: start + 1,
+        lines: lines.slice(start, start + maxLines).map((line) => clip(line, 240)),
+      },
+    ]
   })
 }

@@ -4,14 +4,18 @@ import { getTableFailure, type RunViewerState } from '../../viewer/state.ts'
 import type { PageCell, PageTable, TimeSeries } from '../player/run-data.ts'
 import { appendChange, clip, sortTimes, thin } from './sampling.ts'
 
-const maxColumns = { value: 10, key: 10, member: 25 }
+export const maxColumns = { value: 10, key: 10, member: 25 }
 const maxRows = 50
 /** Limits the number of samples times the number of cells. */
 const maxEvaluations = 30_000
 const maxSamples = 500
 
 /** Records the propagation table as it changes. It's exact at `anchors`, and at any time if the run is small. */
-export function buildPageTable(viewer: RunViewerState, anchors: number[], omit: (note: string) => void): PageTable | undefined {
+export function buildPageTable(
+  viewer: RunViewerState,
+  anchors: number[],
+  omit: (note: string) => void,
+): PageTable | undefined {
   const { network, flow, chart } = viewer
   if (!hasReplicaState(network)) return undefined
   const buildModel = (at: number) =>
@@ -34,11 +38,14 @@ export function buildPageTable(viewer: RunViewerState, anchors: number[], omit: 
   const transmissions = initial.noun === 'value' ? network.index.serverMessages : []
   const changes = sortTimes([
     ...network.propagation.changeTimes,
-    ...transmissions.flatMap(({ event, deliveries, drops }) => [event, ...deliveries, ...drops].map(({ at }) => at)),
+    ...transmissions.flatMap(({ event, deliveries, drops }) =>
+      [event, ...deliveries, ...drops].map(({ at }) => at),
+    ),
   ])
   const budget = Math.min(maxSamples, Math.ceil(maxEvaluations / (nodes.length * columns.length)))
   const times = sortTimes([0, ...anchors, ...thin(changes, budget)])
-  if (changes.length > budget) omit(`The table was sampled at ${times.length} times, and can lag between them.`)
+  if (changes.length > budget)
+    omit(`The table was sampled at ${times.length} times, and can lag between them.`)
 
   const summary: TimeSeries<string> = []
   const rows = nodes.map((node) => ({ node, cells: columns.map((): TimeSeries<PageCell> => []) }))
@@ -64,7 +71,10 @@ export function buildPageTable(viewer: RunViewerState, anchors: number[], omit: 
 }
 
 /** The followed column, some that the nodes disagree on, and then its neighbors. */
-function pickColumns({ columns, focusColumn, noun, isUpToDate }: PropagationModel, nodes: string[]): number[] {
+function pickColumns(
+  { columns, focusColumn, noun, isUpToDate }: PropagationModel,
+  nodes: string[],
+): number[] {
   const nearest = [...columns.keys()].sort((a, b) => Math.abs(a - focusColumn) - Math.abs(b - focusColumn))
   const disputed = nearest.filter((column) => new Set(nodes.map((node) => isUpToDate(node, column))).size > 1)
   const ranked = new Set([...nearest.slice(0, 1), ...disputed.slice(0, maxColumns[noun] / 2), ...nearest])

@@ -17,7 +17,11 @@ const getLaneTone = (state: string) => (Object.hasOwn(laneTones, state) ? laneTo
 export function Chart({ run, chart, at }: ChartProps<string> & { at: number }) {
   const isLines = chart.kind === 'lines'
   const legend = isLines
-    ? chart.lines.map(({ label }, index) => ({ label, tone: lineTones[index], glyph: index === 0 ? '──' : '╌╌' }))
+    ? chart.lines.map(({ label }, index) => ({
+        label,
+        tone: lineTones[index],
+        glyph: index === 0 ? '──' : '╌╌',
+      }))
     : [...new Set(chart.lanes.flatMap(({ states }) => states.map(([, state]) => state)))].map((label) => ({
         label,
         tone: getLaneTone(label),
@@ -25,7 +29,12 @@ export function Chart({ run, chart, at }: ChartProps<string> & { at: number }) {
       }))
   return (
     <Panel name="chart" title={chart.title}>
-      <TimePlot run={run} at={at} label={chart.title} height={isLines ? linesHeight : chart.lanes.length * laneHeight}>
+      <TimePlot
+        run={run}
+        at={at}
+        label={chart.title}
+        height={isLines ? linesHeight : chart.lanes.length * laneHeight}
+      >
         {isLines ? <Lines run={run} chart={chart} /> : <StateLanes run={run} chart={chart} />}
       </TimePlot>
       <ul className="legend">
@@ -47,15 +56,27 @@ const Lines = memo(({ run: { timeline }, chart }: ChartProps<'lines'>) => {
     <>
       {[0, ...chart.thresholds].map((value) => (
         <g key={value}>
-          {value > 0 && <line className="threshold" x2="100%" y1={plotTop + toY(value)} y2={plotTop + toY(value)} />}
+          {value > 0 && (
+            <line className="threshold" x2="100%" y1={plotTop + toY(value)} y2={plotTop + toY(value)} />
+          )}
           <text x={-12} y={plotTop + toY(value) + 4} textAnchor="end">
             {formatMetric(value)}
           </text>
         </g>
       ))}
-      <svg y={plotTop} height={linesHeight} viewBox={`0 0 1000 ${linesHeight}`} preserveAspectRatio="none" aria-hidden="true">
+      <svg
+        y={plotTop}
+        height={linesHeight}
+        viewBox={`0 0 1000 ${linesHeight}`}
+        preserveAspectRatio="none"
+        aria-hidden="true"
+      >
         {chart.lines.map(({ label, points }, index) => (
-          <path key={label} className={`curve ${lineTones[index]}`} d={`M0 ${linesHeight}${toPath(points)}H1000`} />
+          <path
+            key={label}
+            className={`curve ${lineTones[index]}`}
+            d={`M0 ${linesHeight}${toPath(points)}H1000`}
+          />
         ))}
       </svg>
     </>
@@ -76,7 +97,14 @@ const StateLanes = memo(({ run: { timeline }, chart }: ChartProps<'lanes'>) =>
           const isWide = timeToPosition(timeline, to) - timeToPosition(timeline, from) > 0.06
           return (
             <g key={from} className={getLaneTone(state)}>
-              <Band timeline={timeline} from={from} to={to} y={y - height / 2} height={height} className="state" />
+              <Band
+                timeline={timeline}
+                from={from}
+                to={to}
+                y={y - height / 2}
+                height={height}
+                className="state"
+              />
               {state !== 'alive' && isWide && (
                 <text className="state-name" x={toX(timeline, from)} dx={4} y={y + 4}>
                   {state}

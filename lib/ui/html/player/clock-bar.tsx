@@ -53,12 +53,22 @@ export function ClockBar({ run, clock }: { run: RunData; clock: ClockControls })
         <svg width="100%" height={24} aria-hidden="true">
           <rect className="rail" width="100%" y={10} height={4} rx={2} />
           {partitions.map(({ name, from, to }) => (
-            <Band key={`${name} ${from}`} timeline={timeline} from={from} to={to} y={9} height={6} className="outage warn" />
+            <Band
+              key={`${name} ${from}`}
+              timeline={timeline}
+              from={from}
+              to={to}
+              y={9}
+              height={6}
+              className="outage warn"
+            />
           ))}
           {steps.map((step, index) => (
             <circle key={index} className="stop" cx={toX(timeline, step.at)} cy={12} r={3.5} />
           ))}
-          {failedAt !== undefined && <circle className="stop bad" cx={toX(timeline, failedAt)} cy={12} r={5} />}
+          {failedAt !== undefined && (
+            <circle className="stop bad" cx={toX(timeline, failedAt)} cy={12} r={5} />
+          )}
         </svg>
         <input
           type="range"
@@ -69,7 +79,9 @@ export function ClockBar({ run, clock }: { run: RunData; clock: ClockControls })
           step="any"
           value={timeToPosition(timeline, at)}
           onKeyDown={handleKey}
-          onChange={({ target }) => seek({ at: positionToTime(timeline, Number((target as { value?: string }).value)) })}
+          onChange={({ target }) =>
+            seek({ at: positionToTime(timeline, Number((target as { value?: string }).value)) })
+          }
         />
       </div>
     </div>

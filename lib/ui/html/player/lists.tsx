@@ -14,12 +14,18 @@ export const Steps = memo(({ run: { steps, sources }, current, seek }: StepsProp
           const code = source && excerpt?.lines[source.line - excerpt.firstLine]?.trim()
           return (
             <li key={step}>
-              <button type="button" aria-current={step === current ? 'step' : undefined} onClick={() => seek({ at, step })}>
+              <button
+                type="button"
+                aria-current={step === current ? 'step' : undefined}
+                onClick={() => seek({ at, step })}
+              >
                 <span className="number">{step + 1}</span>
                 <span className="time">{formatExactTime(at)}</span>
                 <span className="text">
                   <Prose text={text} />
-                  {source && <code className="citation">{`${source.file}:${source.line}  ${code ?? ''}`}</code>}
+                  {source && (
+                    <code className="citation">{`${source.file}:${source.line}  ${code ?? ''}`}</code>
+                  )}
                 </span>
               </button>
             </li>

@@ -7,6 +7,8 @@ type NetworkProps = { run: RunData; network: PageNetwork; at: number; step: Page
 
 /** More cut links than this would hide the nodes, so only those of the topology are drawn. */
 const maxExtraCuts = 24
+/** As a fraction of the timeline. */
+const lossAfterglow = 0.04
 
 export function Network({ run, network, at, step }: NetworkProps) {
   const { width, height, radius, nodes, edges } = network
@@ -18,7 +20,8 @@ export function Network({ run, network, at, step }: NetworkProps) {
     links.set(edge.toSorted().join(), edge)
   }
   const rows = sampleAt(run.rows, at) ?? []
-  const getSide = (id: string) => rows.slice(0, rows.indexOf(id)).filter((row) => typeof row !== 'string').length
+  const getSide = (id: string) =>
+    rows.slice(0, rows.indexOf(id)).filter((row) => typeof row !== 'string').length
   const hasSides = typeof rows[0] === 'string' && rows.length > nodes.length
 
   /** A point on the link, from 0 at the edge of the sender's circle to 1 at the receiver's. */
@@ -37,16 +40,25 @@ export function Network({ run, network, at, step }: NetworkProps) {
 
   const toPosition = (time: number) => timeToPosition(run.timeline, time)
   const messages = run.events.map(({ from = '', to = '', sentAt = Infinity, at: endsAt, kind }, index) => {
-    if (at < sentAt || at > endsAt) return null
+    const isLost = kind === 'loss' && at >= endsAt
+    // A partition drops a message at once, so the mark stays for a moment.
+    if (at < sentAt || (isLost ? toPosition(at) > toPosition(endsAt) + lossAfterglow : at > endsAt))
+      return null
     const length = toPosition(endsAt) - toPosition(sentAt)
-    const progress = length === 0 ? 1 : (toPosition(at) - toPosition(sentAt)) / length
-    const fraction = kind === 'arrival' ? progress : progress * 0.4
+    const progress = length === 0 || isLost ? 1 : (toPosition(at) - toPosition(sentAt)) / length
+    const fraction = kind === 'arrival' ? progress : progress * 0.3
     const point = locate(from, to, fraction)
     return (
       point && (
         <g key={index} className={kind === 'loss' ? 'packet bad' : 'packet accent'}>
           {drawLine(from, to, 'trail', fraction)}
-          <circle cx={point.x} cy={point.y} r={Math.max(3, radius / 4)} />
+          {isLost ? (
+            <text className="glyph" x={point.x} y={point.y + 5}>
+              ✗
+            </text>
+          ) : (
+            <circle cx={point.x} cy={point.y} r={Math.max(3, radius / 4)} />
+          )}
         </g>
       )
     )
@@ -56,7 +68,8 @@ export function Network({ run, network, at, step }: NetworkProps) {
   return (
     <Panel name="network" title="Network" caption={network.caption}>
       <svg viewBox={`0 0 ${width} ${height}`} role="img" aria-label={description}>
-        {step?.focus && drawLine(step.focus.from, step.focus.to, step.focus.unsent ? 'focus unsent' : 'focus')}
+        {step?.focus &&
+          drawLine(step.focus.from, step.focus.to, step.focus.unsent ? 'focus unsent' : 'focus')}
         {[...links].map(([key, [a, b]]) => {
           const directions = Number(cuts.has(`${a}>${b}`)) + Number(cuts.has(`${b}>${a}`))
           const middle = directions > 0 && locate(a, b, 0.5)
@@ -65,7 +78,7 @@ export function Network({ run, network, at, step }: NetworkProps) {
               {drawLine(a, b, middle ? 'link cut' : 'link')}
               {middle && (
                 <text className="cut-mark" x={middle.x} y={middle.y + 5}>
-                  {directions === 2 ? '✕' : '/'}
+                  {directions === 2 ? '//' : '/'}
                 </text>
               )}
             </g>
@@ -97,7 +110,7 @@ export function Network({ run, network, at, step }: NetworkProps) {
       </svg>
       <Legend
         states={nodes.flatMap((node) => node.states.map(([, state]) => state))}
-        extra={run.partitions.length > 0 ? ['✕ cut link', '/ cut one way', 'A, B: partition sides'] : []}
+        extra={run.partitions.length > 0 ? ['✗ dropped', '// cut link', '/ cut one way', 'A, B: sides'] : []}
       />
     </Panel>
   )

@@ -37,5 +37,7 @@ export function Scroller({ label, current, children }: ScrollerProps) {
 
 /** Renders `code spans`. */
 export function Prose({ text }: { text: string }) {
-  return text.split(/`([^`\n]+)`/).map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part))
+  return text
+    .split(/`([^`\n]+)`/)
+    .map((part, index) => (index % 2 === 1 ? <code key={index}>{part}</code> : part))
 }

@@ -15,21 +15,26 @@ export function RunPlayer({ run }: { run: RunData }) {
   const step = steps[clock.step]
   const source = sources.find(({ file }) => file === step?.source?.file) ?? sources[0]
   const line = source?.file === step?.source?.file ? step?.source?.line : undefined
+  const eventList = events.length > 0 && (
+    <Events events={events} current={events.findLastIndex((event) => event.at <= at)} />
+  )
   return (
     <>
       <ClockBar run={run} clock={clock} />
       <div className="columns">
-        {steps.length > 0 && <Steps run={run} current={clock.step} seek={clock.seek} />}
+        {steps.length > 0 ? <Steps run={run} current={clock.step} seek={clock.seek} /> : eventList}
         {network && <Network run={run} network={network} at={at} step={step} />}
       </div>
       {chart && <Chart run={run} chart={chart} at={at} />}
       <SpaceTime run={run} at={at} step={clock.step} />
-      {table && <PropagationTable run={run} table={table} at={at} />}
       <div className="columns">
+        {table && <PropagationTable run={run} table={table} at={at} />}
         {source && <Source source={source} current={line} />}
-        {events.length > 0 && <Events events={events} current={events.findLastIndex((event) => event.at <= at)} />}
+        {steps.length > 0 && eventList}
       </div>
-      {omissions.length > 0 && <p className="omissions muted">{`To keep this page small: ${omissions.join(' ')}`}</p>}
+      {omissions.length > 0 && (
+        <p className="omissions muted">{`To keep this page small: ${omissions.join(' ')}`}</p>
+      )}
     </>
   )
 }

@@ -55,7 +55,13 @@ export type PageEvent = Pick<DiagramEvent, 'at' | 'kind' | 'text'> & {
   sentAt?: number | undefined
 }
 
-export type PageNodeState = Exclude<NodeMarker, 'fresh'> | 'up' | 'alive' | 'suspect' | 'agrees' | 'differs'
+export type PageNodeState =
+  | Exclude<NodeMarker, 'fresh'>
+  | 'up'
+  | 'alive'
+  | 'suspect'
+  | 'up to date'
+  | 'behind'
 
 export type PageNetwork = {
   caption: string

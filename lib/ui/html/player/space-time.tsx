@@ -1,6 +1,7 @@
 import { memo } from 'react'
+import { timeToPosition } from '../../text/timeline/timeline.ts'
 import { Panel } from './panel.tsx'
-import type { PageEvent, RunData } from './run-data.ts'
+import type { PageEvent, PageStep, RunData } from './run-data.ts'
 import { Legend } from './states.tsx'
 import { Band, plotTop, TimePlot, toX } from './time-plot.tsx'
 
@@ -18,9 +19,19 @@ export function SpaceTime({ run, at, step }: { run: RunData; at: number; step: n
     events.some(({ kind }) => kind === 'loss') && '┄✗ dropped',
     run.outages.length > 0 && '▬ down or paused',
     steps.length > 0 && '① step',
-    failedAt !== undefined && '┆ the check fails',
+    failedAt !== undefined && '▼ the check fails',
   ]
-  const markers = steps.map((other, index) => ({ ...other, index }))
+  // Steps that are close together line up side by side, toward the middle of the plot.
+  const markers = steps.map(({ at: time, node }, index) => {
+    const position = timeToPosition(timeline, time)
+    const isNear = (other: PageStep) =>
+      other.node === node && Math.abs(timeToPosition(timeline, other.at) - position) < 0.015
+    const shift =
+      position < 0.5
+        ? 11 + 19 * steps.slice(0, index).filter(isNear).length
+        : -11 - 19 * steps.slice(index + 1).filter(isNear).length
+    return { at: time, node, index, shift }
+  })
   return (
     <Panel name="space-time" title="Space-time diagram" caption={run.eventsCaption}>
       <TimePlot
@@ -30,19 +41,24 @@ export function SpaceTime({ run, at, step }: { run: RunData; at: number; step: n
         label="Messages between the nodes over time. The Events list has the same content as text."
       >
         <Lanes run={run} />
-        {[...markers.filter(({ index }) => index !== step), ...markers.filter(({ index }) => index === step)].map(
-          ({ at: time, node, index }) => {
-            const [x, y] = [toX(timeline, time), node === undefined ? plotTop : toY(run, node) - 11]
-            return (
-              <g key={index} className={index === step ? 'step-mark current' : 'step-mark'}>
-                <circle cx={x} cy={y} r={9} />
-                <text x={x} y={y + 4} textAnchor="middle">
-                  {index + 1}
-                </text>
-              </g>
-            )
-          },
-        )}
+        {[
+          ...markers.filter(({ index }) => index !== step),
+          ...markers.filter(({ index }) => index === step),
+        ].map(({ at: time, node, index, shift }) => {
+          const [x, y] = [toX(timeline, time), node === undefined ? plotTop + 4 : toY(run, node) - 11]
+          return (
+            <g
+              key={index}
+              className={index === step ? 'step-mark current' : 'step-mark'}
+              transform={`translate(${shift})`}
+            >
+              <circle cx={x} cy={y} r={9} />
+              <text x={x} y={y + 4} textAnchor="middle">
+                {index + 1}
+              </text>
+            </g>
+          )
+        })}
       </TimePlot>
       <Legend states={[]} extra={legend.filter((text) => text !== false)} />
     </Panel>
@@ -71,7 +87,9 @@ const Lanes = memo(({ run }: { run: RunData }) => (
         className={`outage ${state === 'down' ? 'bad' : 'warn'}`}
       />
     ))}
-    {run.events.map((event, index) => event.sentAt !== undefined && <Arrow key={index} run={run} event={event} />)}
+    {run.events.map(
+      (event, index) => event.sentAt !== undefined && <Arrow key={index} run={run} event={event} />,
+    )}
   </g>
 ))
 

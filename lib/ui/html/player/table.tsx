@@ -12,7 +12,11 @@ export function PropagationTable({ run, table, at }: { run: RunData; table: Page
   )
   const rows = (sampleAt(run.rows, at) ?? []).filter((row) => typeof row !== 'string' || cellsByNode.has(row))
   return (
-    <Panel name="propagation" title="Propagation table" caption={sampleAt(table.summary, at)}>
+    <Panel
+      name={columns.length > 3 ? 'propagation wide' : 'propagation'}
+      title="Propagation table"
+      caption={sampleAt(table.summary, at)}
+    >
       <Scroller label="Propagation table">
         <table className={isCompact ? 'compact' : undefined}>
           <caption>{`Columns: ${table.caption}`}</caption>

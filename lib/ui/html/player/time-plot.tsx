@@ -8,7 +8,14 @@ export function toX(timeline: Timeline, at: number): string {
   return `${Number((timeToPosition(timeline, at) * 100).toFixed(2))}%`
 }
 
-type BandProps = { timeline: Timeline; from: number; to: number; y: number; height: number; className: string }
+type BandProps = {
+  timeline: Timeline
+  from: number
+  to: number
+  y: number
+  height: number
+  className: string
+}
 
 export function Band({ timeline, from, to, ...rest }: BandProps) {
   const width = timeToPosition(timeline, to) - timeToPosition(timeline, from)
@@ -49,7 +56,11 @@ export function TimePlot({ run, at, label, height, children }: TimePlotProps) {
         {ticks.map((time, index) => (
           <g key={time} className={index % 2 === 1 ? 'tick minor' : 'tick'}>
             <line {...vertical(time)} y1={plotTop} y2={bottom + 4} />
-            <text x={toX(timeline, time)} y={bottom + 17} textAnchor={toX(timeline, time) === '100%' ? 'end' : 'middle'}>
+            <text
+              x={toX(timeline, time)}
+              y={bottom + 17}
+              textAnchor={toX(timeline, time) === '100%' ? 'end' : 'middle'}
+            >
               {formatExactTime(time)}
             </text>
           </g>
@@ -62,6 +73,11 @@ export function TimePlot({ run, at, label, height, children }: TimePlotProps) {
         <Band timeline={timeline} from={at} to={Infinity} y={plotTop} height={height} className="future" />
         {failedAt !== undefined && <line className="failure" {...vertical(failedAt)} />}
         <line className="cursor" {...vertical(at)} />
+        {failedAt !== undefined && (
+          <text className="bad" x={toX(timeline, failedAt)} y={6} textAnchor="middle">
+            ▼
+          </text>
+        )}
       </svg>
     </div>
   )

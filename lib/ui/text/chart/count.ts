@@ -27,7 +27,9 @@ export function createCountChart(
       title: `${caption.charAt(0).toUpperCase()}${caption.slice(1)} (limit: ${limit})`,
       maxValue: 1.1 * Math.max(limit, replyTimes.length),
       thresholds: [limit],
-      lines: [{ label: caption, points: replyTimes.toSorted((a, b) => a - b).map((at, count) => [at, count + 1]) }],
+      lines: [
+        { label: caption, points: replyTimes.toSorted((a, b) => a - b).map((at, count) => [at, count + 1]) },
+      ],
     }),
     render(at, _node, canvas) {
       const { partition: partitionGlyph } = canvas.symbols.network

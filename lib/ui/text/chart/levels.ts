@@ -47,7 +47,10 @@ export function createLevelsChart(
       thresholds,
       lines: pickObservers(node).map((observer) => ({
         label: `on ${observer}`,
-        points: [...points.filter((point) => point.node === observer), ...(propagation.health.get(observer) ?? [])]
+        points: [
+          ...points.filter((point) => point.node === observer),
+          ...(propagation.health.get(observer) ?? []),
+        ]
           .sort((a, b) => a.at - b.at)
           .map(({ at }) => [at, valueOn(observer, at)]),
       })),

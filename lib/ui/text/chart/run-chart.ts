@@ -3,7 +3,12 @@ import type { Canvas } from '../render-options.ts'
 
 /** A whole chart as data, for the HTML report. Each point or state holds until the next one. */
 export type ChartPlot = { title: string } & (
-  | { kind: 'lines'; maxValue: number; thresholds: number[]; lines: { label: string; points: [at: number, value: number][] }[] }
+  | {
+      kind: 'lines'
+      maxValue: number
+      thresholds: number[]
+      lines: { label: string; points: [at: number, value: number][] }[]
+    }
   | { kind: 'lanes'; lanes: { label: string; states: [at: number, state: string][] }[] }
 )
 

@@ -1,5 +1,4 @@
 import { formatExactTime } from '../../../grading/checks/format.ts'
-import { formatFixedSeconds } from '../../../grading/checks/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'

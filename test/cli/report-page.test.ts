@@ -1,0 +1,147 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Page } from 'playwright-core'
+import { beforeAll, describe, expect, it } from 'vitest'
+import { findAxeViolations, hasBrowser, measurePhoneOverflow, setUpBrowser } from '../support/browser.ts'
+import { expectSuccess, runWorkbench } from './in-process.ts'
+import { createTempDir, programPath } from './workbench.ts'
+
+const attack = '</script><!--<script>alert(1)</script><img src=//a.test onerror=alert(2)>'
+
+/** Puts the attack in its source, logs, messages, stored values and an error. */
+const hostile = `// ${attack}
+const attack = ${JSON.stringify(`${attack}\ud800\r\0`)}
+export default (node) => {
+  const seen = []
+  node.on('topology', () => ({ type: 'topology_ok' }))
+  node.on('broadcast', ({ message }) => {
+    if (seen.length > 0) throw new Error(attack)
+    seen.push(message, attack)
+    node.log(attack)
+    node.send(attack, { type: attack })
+    return { type: 'broadcast_ok' }
+  })
+  node.on('read', () => ({ type: 'read_ok', messages: seen }))
+}
+`
+const hostileName = process.platform === 'win32' ? "a&b'.js" : '<img src=x onerror=alert(3)>.js'
+const noRetries = readFileSync(programPath('1.5', 'mistakes/fire-and-forget.ts'), 'utf8')
+
+describe.skipIf(!hasBrowser)('in a browser', () => {
+  const cwd = createTempDir({
+    'mine.ts': noRetries,
+    [hostileName]: hostile,
+    'in/ada/0.1.js': "export default (node) => node.on('echo', () => ({ type: 'echo_ok', echo: 1 }))",
+    'in/ada/1.1.js': hostile,
+  })
+  const open = setUpBrowser()
+  const failure = join(cwd, 'failure.html')
+
+  beforeAll(async () => {
+    await runWorkbench('report 1.5-line-in-two-s1001-min --file mine.ts --out failure.html', { cwd })
+  })
+
+  const readClock = (page: Page) => page.locator('.now').textContent()
+  const readCells = (page: Page) => page.locator('.propagation tbody th ~ td').allTextContents()
+  const readStep = (page: Page) => page.locator('.steps [aria-current] .number').allTextContents()
+
+  it('a failure has no errors, requests, axe violations or overflow', async () => {
+    const { page, problems } = await open(failure)
+    expect(await findAxeViolations(page)).toEqual([])
+    expect(await measurePhoneOverflow(page)).toBe(0)
+    expect(problems).toEqual([])
+    expect(readFileSync(failure).length).toBeLessThan(1_000_000)
+  })
+
+  it('a step moves the slider, the cursor, the table and the source line', async () => {
+    const { page } = await open(failure)
+    const slider = page.getByRole('slider', { name: 'Time' })
+    await slider.press('Home')
+    expect([await readStep(page), await readCells(page)]).toEqual([[], ['· ', '· ']])
+
+    const step = page.locator('.steps button').nth(1)
+    await step.press('Enter')
+    expect(await readClock(page)).toBe(await step.locator('.time').textContent())
+    expect(await readCells(page)).toEqual(['◆ origin', '✗ dropped'])
+    expect(await page.locator('.source [aria-current]').textContent()).toContain('node.send(')
+    expect(await page.locator('.network .packet.bad').count()).toBe(1)
+
+    for (const width of [1280, 375]) {
+      await page.setViewportSize({ width, height: 900 })
+      const { x = 0, width: length = 0 } = (await slider.boundingBox()) ?? {}
+      const thumbWidth = 18
+      const thumb = x + thumbWidth / 2 + Number(await slider.inputValue()) * (length - thumbWidth)
+      const cursor = await page.evaluate<number>(
+        "(({ left, right }) => (left + right) / 2)(document.querySelector('.cursor').getBoundingClientRect())",
+      )
+      expect(cursor).toBeCloseTo(thumb, 0)
+    }
+  })
+
+  it('the keyboard steps and plays', async () => {
+    const { page } = await open(failure)
+    const slider = page.getByRole('slider', { name: 'Time' })
+    await slider.press('Home')
+    const start = await readClock(page)
+    const visited = []
+    for (const key of ['ArrowDown', 'ArrowDown', 'ArrowDown', 'ArrowUp', 'ArrowLeft']) {
+      await slider.press(key)
+      visited.push(await readStep(page))
+    }
+    expect(visited).toEqual([['1'], ['2'], ['3'], ['2'], []])
+    await slider.press('Space')
+    await expect.poll(() => readClock(page), { timeout: 20_000 }).not.toBe(start)
+    await slider.press('Space')
+    expect(await page.locator('.play').textContent()).toBe('Play')
+  })
+
+  it('with reduced motion, playback jumps between events', async () => {
+    const { page } = await open(failure, { reducedMotion: 'reduce' })
+    await page.clock.install()
+    const eventTimes = [await readClock(page), ...(await page.locator('.events .time').allTextContents())]
+    await page.getByRole('button', { name: 'Play' }).click()
+    const shown = new Set<string | null>()
+    for (let second = 0; second < 5; second++) {
+      await page.clock.runFor(1000)
+      shown.add(await readClock(page))
+    }
+    expect(shown.size).toBeGreaterThan(1)
+    expect(eventTimes).toEqual(expect.arrayContaining([...shown]))
+  })
+
+  it('the failure is readable without JavaScript', async () => {
+    const { page } = await open(failure, { javaScriptEnabled: false })
+    expect([await readStep(page), await readCells(page)]).toEqual([['3'], ['◆ origin', '✗ dropped']])
+    expect(await page.getByRole('heading', { name: 'Likely cause: No retries' }).isVisible()).toBe(true)
+  })
+
+  it('hostile strings are shown as text', async () => {
+    await expectSuccess(['report', '1.1-line-of-5-s1001', '--file', hostileName, '--out', 'hostile.html'], {
+      cwd,
+    })
+    const { page, problems } = await open(join(cwd, 'hostile.html'))
+    for (const panel of ['.verdict', '.events', '.source'])
+      expect(await page.locator(panel).textContent()).toContain(attack)
+    expect(await page.locator('.propagation thead').textContent()).toContain('</script><!--')
+    expect(await page.locator('.source .panel-head p').textContent()).toBe(hostileName)
+    expect(await page.locator('.source [aria-current]').textContent()).toContain('throw new Error')
+    await page.getByRole('slider').press('Home')
+    await expect.poll(() => readStep(page)).toEqual([])
+    expect(await page.locator('img').count()).toBe(0)
+    expect(await measurePhoneOverflow(page)).toBe(0)
+    expect(problems).toEqual([])
+  })
+
+  it("a learner's page has one script, and a clock for each task", async () => {
+    await runWorkbench('class in --report out', { cwd })
+    const { page, problems } = await open(join(cwd, 'out', 'ada.html'))
+    expect(await page.locator('script:not([type])').count()).toBe(1)
+    const readClocks = () => page.locator('.now').allTextContents()
+    const before = await readClocks()
+    await page.getByRole('slider').nth(1).press('Home')
+    await expect
+      .poll(async () => (await readClocks()).map((time, index) => time === before[index]))
+      .toEqual([true, false])
+    expect(problems).toEqual([])
+  })
+})

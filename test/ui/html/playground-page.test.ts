@@ -1,0 +1,86 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import grader from '../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
+import swimGrader from '../../../exercises/5-beyond-the-track/1-swim/grader.ts'
+import { advanceWithTraffic, sendRequest } from '../../../lib/grading/playground/requests.ts'
+import { createPlaygroundPlan } from '../../../lib/grading/playground/setup.ts'
+import { advancePlan, applyAction } from '../../../lib/grading/scenarios/live-plan.ts'
+import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import { buildRunData } from '../../../lib/ui/html/data/run.ts'
+import { sampleAt } from '../../../lib/ui/html/player/run-data.ts'
+import { renderPlaygroundPage } from '../../../lib/ui/html/playground-page.ts'
+import { buildPropagationModel } from '../../../lib/ui/text/propagation/view.ts'
+import { createViewer } from '../../../lib/ui/viewer/state.ts'
+import solution from '../../../solutions/1-naive-broadcast/5-partition-healing/solution.ts'
+import swimSolution from '../../../solutions/5-beyond-the-track/1-swim/solution.ts'
+import { createTempDir } from '../../cli/workbench.ts'
+import { findAxeViolations, hasBrowser, measurePhoneOverflow, setUpBrowser } from '../../support/browser.ts'
+import type { ProgramMain } from '../../support/in-process-program.ts'
+import { simulateProgram } from '../../support/run.ts'
+
+const simulate = (plan: Plan, main: unknown = solution) => simulateProgram(main as ProgramMain, plan).trace
+
+function buildHealingPlan(): Plan {
+  let plan = createPlaygroundPlan(grader, { nodes: 3, seed: 1 })
+  plan = applyAction(advancePlan(plan, 100), { kind: 'partition', from: ['n3'] })
+  plan = sendRequest(grader, advancePlan(plan, 100), 'n1', { type: 'broadcast', message: 7 })
+  return advancePlan(applyAction(advancePlan(plan, 1000), { kind: 'heal' }), 3000)
+}
+
+it("a small run's table matches the terminal's model at every event", () => {
+  const viewer = createViewer(simulate(buildHealingPlan()), undefined)
+  const { table, omissions } = buildRunData({ viewer, steps: [], bundle: undefined })
+  expect(omissions).toEqual([])
+  for (const { at } of viewer.network.trace.events) {
+    const model = buildPropagationModel(viewer.network, { at, since: at })
+    expect(table?.rows.map(({ cells: [series = []] }) => sampleAt(series, at)?.[0])).toEqual(
+      viewer.network.propagation.nodes.map((node) => model.getCell(node, 0).state),
+    )
+  }
+})
+
+it('a busy run stays under 1 MB, and says what it left out', () => {
+  const plan = advanceWithTraffic(grader, createPlaygroundPlan(grader, { nodes: 25, seed: 1 }), 10_000, 10)
+  const html = renderPlaygroundPage({ title: 'Busy', trace: simulate(plan) })
+  expect(Buffer.byteLength(html)).toBeLessThan(1_000_000)
+  expect(html).toMatch(/To keep this page small:[^<]*The table shows 10 of \d+ values/)
+})
+
+describe.skipIf(!hasBrowser)('in a browser', () => {
+  const openFile = setUpBrowser()
+  function open(plan: Plan, main?: unknown) {
+    const file = join(createTempDir(), 'run.html')
+    writeFileSync(file, renderPlaygroundPage({ title: 'Playground', trace: simulate(plan, main) }))
+    return openFile(file)
+  }
+
+  it("the steps are the user's actions, and the network follows them", async () => {
+    const { page, problems } = await open(buildHealingPlan())
+    expect(await page.locator('.steps .text').allTextContents()).toEqual([
+      expect.stringContaining('n3'),
+      'Send broadcast {"message":7} to n1',
+      expect.stringContaining('Heal'),
+    ])
+    const count = (selector: string) => page.locator(`.network ${selector}`).count()
+    await page.locator('.steps button').first().click()
+    await expect.poll(() => count('.cut')).toBeGreaterThan(0)
+    await page.locator('.steps button').last().click()
+    expect([await count('.cut'), await count('.behind')]).toEqual([0, 1])
+    await page.getByRole('slider').press('End')
+    expect(await count('.behind')).toBe(0)
+    expect(problems).toEqual([])
+  })
+
+  it('a SWIM run charts the crashed member', async () => {
+    const start = advancePlan(createPlaygroundPlan(swimGrader, { nodes: 3, seed: 1 }), 1000)
+    const plan = advancePlan(applyAction(start, { kind: 'crash', node: 'n2' }), 12_000)
+    const { page, problems } = await open(plan, swimSolution)
+    expect(await page.locator('.chart h3').textContent()).toBe("Each node's view of n2")
+    expect(await page.locator('.chart .legend').textContent()).toMatch(/down.*suspect.*dropped/)
+    expect(await page.locator('.network .down .name').textContent()).toBe('n2')
+    expect(await findAxeViolations(page)).toEqual([])
+    expect(await measurePhoneOverflow(page)).toBe(0)
+    expect(problems).toEqual([])
+  })
+})
