@@ -32,7 +32,7 @@ export function renderPlaygroundSection({
 function describeOutcome({ agreement, problem }: PlaygroundOutcome): { tone: string; heading: string } {
   if (problem) return { tone: 'bad', heading: '✗ The run stopped early.' }
   if (agreement.kind === 'unobserved') return { tone: 'accent', heading: 'The run finished.' }
-  if (agreement.kind === 'agree') return { tone: 'good', heading: '✓ The replicas agree at the end.' }
+  if (agreement.kind === 'agree') return { tone: 'good', heading: '✓ The running replicas agree at the end.' }
   const { nodes } = agreement
   const subject = nodes.length > 4 ? pluralize(nodes.length, 'node') : formatList(nodes)
   return {

@@ -18,6 +18,7 @@ const cards = `
 .verdict { border-top: 4px solid var(--bad); } .verdict.passed { border-top-color: var(--good); }
 .verdict .columns:not(:has(p)) { display: none; } .verdict h2:not(:has(~ p, ~ * p)) { margin: 0; }
 .verdict h2 { margin-bottom: .75rem; } .verdict h3 { font-size: 1.125rem; }
+.verdict > p:last-child { margin: 0; }
 .lead { white-space: pre-line; }
 .takeaway { max-width: 52rem; padding-left: .75rem; border-left: 3px solid var(--line); }
 .cause { padding: .875rem 1rem .5rem; border-radius: .5rem; background: var(--accent-soft); }
@@ -44,7 +45,7 @@ html { scroll-padding-top: 7rem; }
 /* The slider and the plots share these margins, which lines their cursors up. */
 .track { position: relative; margin: .25rem .75rem 0 3.25rem; }
 .track svg { display: block; overflow: visible; }
-.clock input { position: absolute; top: 0; left: -9px; width: calc(100% + 18px); height: 24px; margin: 0; appearance: none; background: none; cursor: pointer; }
+.clock input { position: absolute; top: 0; left: -9px; width: calc(100% + 18px); height: 24px; margin: 0; appearance: none; border-radius: 12px; outline-offset: 0; background: none; cursor: pointer; }
 ${['-webkit-slider-thumb', '-moz-range-thumb']
   .map(
     (thumb) =>
@@ -57,7 +58,7 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 
 const lists = `
 .steps .scroll, .events .scroll, .source .scroll { max-height: 26rem; }
-.steps button { display: grid; grid-template-columns: 1.5rem 3.75rem minmax(0, 1fr); gap: .5rem; align-items: baseline; width: 100%; padding: .5rem; border: 0; border-radius: .5rem; background: none; text-align: left; outline-offset: -2px; }
+.steps button { display: grid; grid-template-columns: 1.5rem 3.75rem minmax(0, 1fr); gap: .625rem; align-items: baseline; width: 100%; padding: .5rem; border: 0; border-radius: .5rem; background: none; text-align: left; outline-offset: -2px; }
 .steps button:hover { background: var(--background); }
 .steps button[aria-current] { background: var(--accent-soft); }
 .steps .time { font-size: .875rem; }
@@ -85,11 +86,11 @@ ${['good', 'bad', 'warn', 'accent'].map((tone) => `.propagation td.${tone}, .nod
 const drawings = `
 .network { display: flex; flex-direction: column; }
 .network svg { width: 100%; max-width: 32rem; margin: auto; text-anchor: middle; overflow: visible; }
-.link { stroke: var(--strong-line); stroke-width: 1.25; } .link.cut { stroke: var(--bad); stroke-dasharray: 4 4; }
+.link { stroke: var(--strong-line); stroke-width: 1.25; opacity: .6; } .link.cut { opacity: 1; stroke: var(--bad); stroke-dasharray: 4 4; }
 .focus { stroke: var(--accent); stroke-width: 10; stroke-linecap: round; opacity: .2; } .focus.unsent { stroke: var(--bad); }
 .node circle { fill: var(--fill, var(--background)); stroke: currentColor; stroke-width: 2; }
 .node.down circle { stroke-dasharray: 4 3; } .node.down .name { text-decoration: line-through; }
-.node circle.halo { fill: none; stroke: var(--accent); stroke-width: 5; opacity: .3; }
+.node circle.halo { fill: none; stroke-dasharray: none; stroke: var(--accent); stroke-width: 5; opacity: .3; }
 .node .name { fill: var(--text); font-weight: 600; }
 .glyph, .side, .cut-mark { fill: currentColor; stroke: var(--surface); stroke-width: 5; stroke-linejoin: round; paint-order: stroke; font-size: 14px; font-weight: 700; }
 .side { fill: var(--warn); font-size: 11px; } .cut-mark { fill: var(--bad); }

@@ -1,4 +1,4 @@
-import { formatNumber } from '../../../grading/checks/format.ts'
+import { formatExactTime, formatNumber } from '../../../grading/checks/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { DiagramEvent } from '../../text/space-time/events.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
@@ -11,10 +11,11 @@ const limits = { messages: maxPageMessages, logs: 100, 'other events': 100 }
 const classify = ({ message, kind }: DiagramEvent): keyof typeof limits =>
   message !== undefined ? 'messages' : kind === 'note' ? 'logs' : 'other events'
 
-/** The diagram's events and the logs. If there are too many, keeps those nearest to the `anchors` times. */
+/** The diagram's events and the logs, up to `until`. If there are too many, keeps those nearest to the `anchors` times. */
 export function pickPageEvents(
   { diagram, events, network, explanation, showsAllMessages }: RunViewerState,
   anchors: number[],
+  until: number,
   omit: (note: string) => void,
 ): PageEvent[] {
   const drawn = new Set(diagram.rows.flatMap((row) => (row.kind === 'event' ? [row.event] : [])))
@@ -23,9 +24,11 @@ export function pickPageEvents(
   const candidates = events.filter(
     (event) => event.kind === 'note' || (drawn.has(event) && !(hidesReplies && isClient(event.to ?? ''))),
   )
+  if (candidates.some(({ at }) => at > until))
+    omit(`The run is cut off at ${formatExactTime(until)}, after the failure.`)
   const kept = new Set(
     Object.entries(limits).flatMap(([group, limit]) => {
-      const members = candidates.filter((event) => classify(event) === group)
+      const members = candidates.filter((event) => classify(event) === group && event.at <= until)
       if (members.length <= limit) return members
       omit(
         `Only ${limit} of ${formatNumber(members.length)} ${group} are shown, from around the key moments.`,

@@ -3,10 +3,10 @@ import { layoutNodes } from '../../text/network/layout.ts'
 import { getNodeMarker } from '../../text/network/network.ts'
 import type { TopologyShape } from '../../text/network/shape.ts'
 import { listLaggingNodes } from '../../text/propagation/agreement.ts'
-import { formatValueLabel, healthAt } from '../../text/propagation/propagation.ts'
+import { healthAt } from '../../text/propagation/propagation.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import { type PageNetwork, type PageNodeState, sampleAt, type TimeSeries } from '../player/run-data.ts'
-import { clip, sampleSeries } from './sampling.ts'
+import { nameValue, sampleSeries } from './sampling.ts'
 
 type Point = { id: string; x: number; y: number }
 
@@ -73,7 +73,7 @@ function describeNodes({ network, flow, chart }: RunViewerState): NodeMarkers {
     ...(propagation.health.get(node) ?? []).map(({ at }) => at),
     ...history.filter(({ observer }) => observer === node).map(({ at }) => at),
   ]
-  const valueCaption = value ? `Which nodes have ${clip(formatValueLabel(value), 40)}` : ''
+  const valueCaption = value ? `Which nodes have ${nameValue(value)}` : ''
   return {
     caption: member === undefined ? valueCaption : `Each node's view of ${member}`,
     getStates: (node) => sampleSeries(listTimes(node), (at) => getState(node, at)),

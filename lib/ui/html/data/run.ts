@@ -1,5 +1,6 @@
 import type { Bundle } from '../../../runtime/sandbox/source-location.ts'
-import { formatValueLabel, listHolders } from '../../text/propagation/propagation.ts'
+import type { ChartPlot } from '../../text/chart/run-chart.ts'
+import { listHolders } from '../../text/propagation/propagation.ts'
 import { listNodeRows } from '../../text/propagation/rows.ts'
 import { findKeyframes } from '../../text/timeline/keyframes.ts'
 import { buildTimeline } from '../../text/timeline/timeline.ts'
@@ -7,7 +8,7 @@ import type { RunViewerState } from '../../viewer/state.ts'
 import type { PageStep, RunData, TimeSeries } from '../player/run-data.ts'
 import { pickPageEvents } from './events.ts'
 import { buildPageNetwork } from './network.ts'
-import { clip, sampleSeries, sortTimes, thin } from './sampling.ts'
+import { nameValue, sampleSeries, sortTimes, thin } from './sampling.ts'
 import { listPageSources } from './sources.ts'
 import { buildPageTable, maxColumns } from './table.ts'
 
@@ -21,6 +22,7 @@ type RunDataInput = {
 }
 
 const maxKeyframes = 120
+const aftermathMs = 2000
 
 /** Turns the viewer's models, which need the whole trace, into plain data of a bounded size. */
 export function buildRunData({
@@ -31,16 +33,18 @@ export function buildRunData({
   followsCluster = false,
 }: RunDataInput): RunData {
   const { network, explanation, chart, flow, diagram } = viewer
-  const omissions = [...earlier]
-  const omit = (note: string) => omissions.push(note)
+  const omissions = new Set(earlier)
+  const omit = (note: string) => omissions.add(note)
   const anchors = sortTimes([viewer.at, ...steps.map(({ at }) => at)])
+  // A long aftermath would squeeze the failure into a corner.
+  const until = explanation ? (anchors.at(-1) ?? 0) * 1.25 + aftermathMs : Infinity
   // The viewer's keyframes also cover the other values, but the table has room for few of them.
   const hasManyValues = flow.value !== undefined && network.propagation.values.length > maxColumns.value
   const allKeyframes = hasManyValues
     ? findKeyframes(network, flow, explanation)
     : viewer.timeline.map(({ at }) => at)
-  const keyframes = thin(sortTimes(allKeyframes), maxKeyframes)
-  const events = pickPageEvents(viewer, explanation ? anchors : thin(keyframes, 6), omit)
+  const keyframes = thin(sortTimes(allKeyframes.map((at) => Math.min(at, until))), maxKeyframes)
+  const events = pickPageEvents(viewer, explanation ? anchors : thin(keyframes, 6), until, omit)
   const plot = chart?.plot(viewer.node)
   // Messages get room on the axis so that they slant. That would distort a curve.
   const eventTimes =
@@ -57,7 +61,7 @@ export function buildRunData({
     status: (followsCluster && !chart ? undefined : buildStatus(viewer)) ?? table?.summary ?? [],
     steps,
     events,
-    eventsCaption: flow.value && isFiltered ? `Messages about ${clip(formatValueLabel(flow.value), 40)}` : '',
+    eventsCaption: flow.value && isFiltered ? `Messages about ${nameValue(flow.value)}` : '',
     lanes: ['clients', ...diagram.nodes],
     partitions: network.partitions.map(({ name, from, to, links }) => ({
       name,
@@ -76,10 +80,24 @@ export function buildRunData({
     ),
     network: buildPageNetwork(viewer, followsCluster && !chart && table !== undefined),
     table,
-    chart: plot,
+    chart: plot && trimPlot(plot, until, omit),
     sources: listPageSources(bundle, steps, omit),
-    omissions,
+    omissions: [...omissions],
   }
+}
+
+const maxChartPoints = 1500
+
+function trimPlot(plot: ChartPlot, until: number, omit: (note: string) => void): ChartPlot {
+  const limit = Math.floor(maxChartPoints / (plot.kind === 'lines' ? plot.lines : plot.lanes).length)
+  function trim<T>(series: TimeSeries<T>): TimeSeries<T> {
+    const visible = series.filter(([at]) => at <= until)
+    if (visible.length > limit) omit('The chart skips some changes.')
+    return thin(visible, limit)
+  }
+  return plot.kind === 'lines'
+    ? { ...plot, lines: plot.lines.map(({ label, points }) => ({ label, points: trim(points) })) }
+    : { ...plot, lanes: plot.lanes.map(({ label, states }) => ({ label, states: trim(states) })) }
 }
 
 function buildStatus({
@@ -91,6 +109,6 @@ function buildStatus({
   if (chart) return sampleSeries(thin(sortTimes(chart.keyframes), 1000), (at) => chart.summary(at, node))
   if (value === undefined) return undefined
   const times = [...value.presence.values()].flat().flatMap(({ from, to }) => [from, to])
-  const suffix = `of ${network.propagation.nodes.length} have ${clip(formatValueLabel(value), 40)}`
+  const suffix = `of ${network.propagation.nodes.length} have ${nameValue(value)}`
   return sampleSeries(times, (at) => `${listHolders(value, at).length} ${suffix}`)
 }

@@ -1,3 +1,4 @@
+import { formatValueLabel, type PropagatedValue } from '../../text/propagation/propagation.ts'
 import { truncate } from '../../text/text.ts'
 import type { TimeSeries } from '../player/run-data.ts'
 
@@ -29,4 +30,8 @@ export function sampleSeries<T>(times: number[], evaluate: (at: number) => T): T
 /** A program controls the length of its values and logs. */
 export function clip(text: string, maxLength: number): string {
   return text.length <= maxLength ? text : truncate(text.slice(0, maxLength * 2), maxLength, '…')
+}
+
+export function nameValue(value: PropagatedValue): string {
+  return `${value.record ? '' : 'value '}${clip(formatValueLabel(value), 40)}`
 }

@@ -9,6 +9,7 @@ const maxRows = 50
 /** Limits the number of samples times the number of cells. */
 const maxEvaluations = 30_000
 const maxSamples = 500
+const maxCellChanges = 4000
 
 /** Records the propagation table as it changes. It's exact at `anchors`, and at any time if the run is small. */
 export function buildPageTable(
@@ -29,7 +30,11 @@ export function buildPageTable(
   const allNodes = network.propagation.nodes
   const nodes = allNodes.slice(0, maxRows)
   const initial = buildModel(viewer.at)
-  const columns = pickColumns(initial, nodes)
+  const columns = pickColumns(
+    initial,
+    nodes,
+    Math.min(maxColumns[initial.noun], countAffordable(viewer, initial)),
+  )
   if (columns.length < initial.columns.length)
     omit(`The table shows ${columns.length} of ${initial.columns.length} ${initial.noun}s.`)
   if (nodes.length < allNodes.length) omit(`The table shows ${nodes.length} of ${allNodes.length} nodes.`)
@@ -70,13 +75,23 @@ export function buildPageTable(
   }
 }
 
+/** Members and keys can change without limit, and the page stores every change. */
+function countAffordable(
+  { network: { propagation } }: RunViewerState,
+  { columns }: PropagationModel,
+): number {
+  const changes = propagation.values.flatMap(({ presence }) => [...presence.values()].flat()).length
+  return Math.max(1, Math.floor((maxCellChanges * columns.length) / Math.max(1, changes)))
+}
+
 /** The followed column, some that the nodes disagree on, and then its neighbors. */
 function pickColumns(
-  { columns, focusColumn, noun, isUpToDate }: PropagationModel,
+  { columns, focusColumn, isUpToDate }: PropagationModel,
   nodes: string[],
+  limit: number,
 ): number[] {
   const nearest = [...columns.keys()].sort((a, b) => Math.abs(a - focusColumn) - Math.abs(b - focusColumn))
   const disputed = nearest.filter((column) => new Set(nodes.map((node) => isUpToDate(node, column))).size > 1)
-  const ranked = new Set([...nearest.slice(0, 1), ...disputed.slice(0, maxColumns[noun] / 2), ...nearest])
-  return [...ranked].slice(0, maxColumns[noun]).sort((a, b) => a - b)
+  const ranked = new Set([...nearest.slice(0, 1), ...disputed.slice(0, limit / 2), ...nearest])
+  return [...ranked].slice(0, limit).sort((a, b) => a - b)
 }

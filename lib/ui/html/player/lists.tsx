@@ -53,15 +53,22 @@ export const Events = memo(({ events, current }: { events: PageEvent[]; current:
   </Panel>
 ))
 
-/** `current` is the number of the highlighted line. */
-export const Source = memo(({ source, current }: { source: PageSource; current: number | undefined }) => (
+/** `current` is the highlighted line. Without one, the view scrolls to `anchor`. */
+type SourceProps = { source: PageSource; current: number | undefined; anchor?: number | undefined }
+
+export const Source = memo(({ source, current, anchor }: SourceProps) => (
   <Panel name="source" title="Source" caption={source.file}>
-    <Scroller label={`Source of ${source.file}`} current={current}>
+    <Scroller label={`Source of ${source.file}`} current={`${source.file}:${current ?? anchor}`}>
       <pre>
         {source.lines.map((text, index) => {
           const line = source.firstLine + index
           return (
-            <span key={line} data-line={line} aria-current={line === current ? 'location' : undefined}>
+            <span
+              key={line}
+              data-line={line}
+              className={line === (current ?? anchor) ? 'anchor' : undefined}
+              aria-current={line === current ? 'location' : undefined}
+            >
               {text}
             </span>
           )

@@ -17,12 +17,13 @@ export function Panel({ name, title, caption, children }: PanelProps) {
 
 type ScrollerProps = { label: string; current?: number | string | undefined; children: ReactNode }
 
-/** Scrolls to its `aria-current` element when `current` changes, without moving the page. */
+/** Scrolls to its `aria-current` or `.anchor` element when `current` changes, without moving the page. */
 export function Scroller({ label, current, children }: ScrollerProps) {
   const ref = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const box = ref.current as unknown as PageElement
-    const target = current !== undefined && box.querySelector('[aria-current]')?.getBoundingClientRect()
+    const target =
+      current !== undefined && box.querySelector('[aria-current], .anchor')?.getBoundingClientRect()
     const { top, bottom } = box.getBoundingClientRect()
     if (target && (target.top < top || target.bottom > bottom))
       box.scrollTop += target.top - top - box.clientHeight / 3

@@ -15,6 +15,7 @@ export function RunPlayer({ run }: { run: RunData }) {
   const step = steps[clock.step]
   const source = sources.find(({ file }) => file === step?.source?.file) ?? sources[0]
   const line = source?.file === step?.source?.file ? step?.source?.line : undefined
+  const lastCitation = steps.findLast((other) => other.source?.file === source?.file)?.source
   const eventList = events.length > 0 && (
     <Events events={events} current={events.findLastIndex((event) => event.at <= at)} />
   )
@@ -29,7 +30,7 @@ export function RunPlayer({ run }: { run: RunData }) {
       <SpaceTime run={run} at={at} step={clock.step} />
       <div className="columns">
         {table && <PropagationTable run={run} table={table} at={at} />}
-        {source && <Source source={source} current={line} />}
+        {source && <Source source={source} current={line} anchor={lastCitation?.line} />}
         {steps.length > 0 && eventList}
       </div>
       {omissions.length > 0 && (

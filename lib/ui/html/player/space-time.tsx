@@ -32,33 +32,33 @@ export function SpaceTime({ run, at, step }: { run: RunData; at: number; step: n
         : -11 - 19 * steps.slice(index + 1).filter(isNear).length
     return { at: time, node, index, shift }
   })
+  const overlay = markers
+    .toSorted((a, b) => Number(a.index === step) - Number(b.index === step))
+    .map(({ at: time, node, index, shift }) => {
+      const [x, y] = [toX(timeline, time), node === undefined ? plotTop + 6 : toY(run, node) - 11]
+      return (
+        <g
+          key={index}
+          className={index === step ? 'step-mark current' : 'step-mark'}
+          transform={`translate(${shift})`}
+        >
+          <circle cx={x} cy={y} r={9} />
+          <text x={x} y={y + 4} textAnchor="middle">
+            {index + 1}
+          </text>
+        </g>
+      )
+    })
   return (
     <Panel name="space-time" title="Space-time diagram" caption={run.eventsCaption}>
       <TimePlot
         run={run}
         at={at}
+        overlay={overlay}
         height={lanes.length * getLaneHeight(run)}
         label="Messages between the nodes over time. The Events list has the same content as text."
       >
         <Lanes run={run} />
-        {[
-          ...markers.filter(({ index }) => index !== step),
-          ...markers.filter(({ index }) => index === step),
-        ].map(({ at: time, node, index, shift }) => {
-          const [x, y] = [toX(timeline, time), node === undefined ? plotTop + 4 : toY(run, node) - 11]
-          return (
-            <g
-              key={index}
-              className={index === step ? 'step-mark current' : 'step-mark'}
-              transform={`translate(${shift})`}
-            >
-              <circle cx={x} cy={y} r={9} />
-              <text x={x} y={y + 4} textAnchor="middle">
-                {index + 1}
-              </text>
-            </g>
-          )
-        })}
       </TimePlot>
       <Legend states={[]} extra={legend.filter((text) => text !== false)} />
     </Panel>

@@ -26,10 +26,18 @@ export function Band({ timeline, from, to, ...rest }: BandProps) {
 export const plotTop = 20
 const minTickGap = 0.12
 
-type TimePlotProps = { run: RunData; at: number; label: string; height: number; children: ReactNode }
+type TimePlotProps = {
+  run: RunData
+  at: number
+  label: string
+  height: number
+  children: ReactNode
+  /** Drawn above the cursor, and never dimmed. */
+  overlay?: ReactNode
+}
 
 /** The axis, partitions, failure and cursor that the diagram and the charts share. */
-export function TimePlot({ run, at, label, height, children }: TimePlotProps) {
+export function TimePlot({ run, at, label, height, children, overlay }: TimePlotProps) {
   const { timeline, partitions, failedAt } = run
   const bottom = plotTop + height
   const vertical = (time: number) => ({ x1: toX(timeline, time), x2: toX(timeline, time), y2: bottom })
@@ -78,6 +86,7 @@ export function TimePlot({ run, at, label, height, children }: TimePlotProps) {
             ▼
           </text>
         )}
+        {overlay}
       </svg>
     </div>
   )
