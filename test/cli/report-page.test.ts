@@ -31,8 +31,8 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
   const cwd = createTempDir({
     'mine.ts': noRetries,
     [hostileName]: hostile,
-    'in/ada/0.1.js': "export default (node) => node.on('echo', () => ({ type: 'echo_ok', echo: 1 }))",
     'in/ada/1.1.js': hostile,
+    'in/ada/1.5.ts': noRetries,
   })
   const open = setUpBrowser()
   const failure = join(cwd, 'failure.html')
@@ -136,12 +136,11 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     await runWorkbench('class in --report out', { cwd })
     const { page, problems } = await open(join(cwd, 'out', 'ada.html'))
     expect(await page.locator('script:not([type])').count()).toBe(1)
-    const readClocks = () => page.locator('.now').allTextContents()
-    const before = await readClocks()
-    await page.getByRole('slider').nth(1).press('Home')
-    await expect
-      .poll(async () => (await readClocks()).map((time, index) => time === before[index]))
-      .toEqual([true, false])
+    const readSteps = () =>
+      Promise.all(['1.1', '1.5'].map((task) => page.locator(`[id="${task}"] [aria-current=step]`).count()))
+    expect(await readSteps()).toEqual([1, 1])
+    await page.getByRole('slider').last().press('Home')
+    await expect.poll(readSteps).toEqual([1, 0])
     expect(problems).toEqual([])
   })
 })

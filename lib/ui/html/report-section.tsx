@@ -63,7 +63,9 @@ function buildReportRun(
     check?.id === crashCheckId && report.line ? { file: basename(report.file), line: report.line } : undefined
   const steps = (viewer.explanation?.steps ?? []).map((step, index) => ({
     ...step,
-    source: check?.steps?.[index]?.source ?? crashSite,
+    source: check?.steps?.[index]?.source,
+    // The page quotes the line below the step, so the text needn't.
+    ...(crashSite && { text: check?.name ?? '', source: crashSite }),
   }))
   return buildRunData({ viewer, steps, bundle })
 }

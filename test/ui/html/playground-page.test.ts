@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import type { Node } from 'gossip-workbench'
 import { describe, expect, it } from 'vitest'
 import grader from '../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
 import swimGrader from '../../../exercises/5-beyond-the-track/1-swim/grader.ts'
@@ -13,13 +14,26 @@ import { renderPlaygroundPage } from '../../../lib/ui/html/playground-page.ts'
 import { buildPropagationModel } from '../../../lib/ui/text/propagation/view.ts'
 import { createViewer } from '../../../lib/ui/viewer/state.ts'
 import solution from '../../../solutions/1-naive-broadcast/5-partition-healing/solution.ts'
-import swimSolution from '../../../solutions/5-beyond-the-track/1-swim/solution.ts'
 import { createTempDir } from '../../cli/workbench.ts'
 import { findAxeViolations, hasBrowser, measurePhoneOverflow, setUpBrowser } from '../../support/browser.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
 import { simulateProgram } from '../../support/run.ts'
 
 const simulate = (plan: Plan, main: unknown = solution) => simulateProgram(main as ProgramMain, plan).trace
+
+/** Suspects n2 after 2 s, and drops it after 4 s. */
+function scriptedMembership(node: Node) {
+  let seconds = 0
+  node.every(1000, () => {
+    seconds++
+  })
+  node.on('members', () => ({
+    type: 'members_ok',
+    members: node.nodeIds
+      .filter((id) => id !== 'n2' || seconds < 4)
+      .map((id) => ({ node: id, state: id === 'n2' && seconds >= 2 ? 'suspect' : 'alive', incarnation: 0 })),
+  }))
+}
 
 function buildHealingPlan(): Plan {
   let plan = createPlaygroundPlan(grader, { nodes: 3, seed: 1 })
@@ -74,8 +88,8 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
 
   it('a SWIM run charts the crashed member', async () => {
     const start = advancePlan(createPlaygroundPlan(swimGrader, { nodes: 3, seed: 1 }), 1000)
-    const plan = advancePlan(applyAction(start, { kind: 'crash', node: 'n2' }), 12_000)
-    const { page, problems } = await open(plan, swimSolution)
+    const plan = advancePlan(applyAction(start, { kind: 'crash', node: 'n2' }), 5000)
+    const { page, problems } = await open(plan, scriptedMembership)
     expect(await page.locator('.chart h3').textContent()).toBe("Each node's view of n2")
     expect(await page.locator('.chart .legend').textContent()).toMatch(/down.*suspect.*dropped/)
     expect(await page.locator('.network .down .name').textContent()).toBe('n2')

@@ -52,7 +52,11 @@ export function buildRunData({
   const timeline = buildTimeline([...anchors, ...keyframes, ...thin(eventTimes, maxKeyframes)])
   // JSON has no Infinity.
   const never = Math.max(network.trace.end.at, timeline.at(-1)?.at ?? 0) + 1
-  const table = buildPageTable(viewer, [...anchors, ...keyframes], omit)
+  const table = buildPageTable(
+    viewer,
+    timeline.map(({ at }) => at),
+    omit,
+  )
   const isFiltered = flow.value !== undefined && !viewer.showsAllMessages
   return {
     timeline,

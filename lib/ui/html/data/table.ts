@@ -1,5 +1,5 @@
 import type { PropagationModel } from '../../text/propagation/model.ts'
-import { buildPropagationModel, hasReplicaState } from '../../text/propagation/view.ts'
+import { buildPropagationModel, hasPropagation } from '../../text/propagation/view.ts'
 import { getTableFailure, type RunViewerState } from '../../viewer/state.ts'
 import type { PageCell, PageTable, TimeSeries } from '../player/run-data.ts'
 import { appendChange, clip, sortTimes, thin } from './sampling.ts'
@@ -18,7 +18,7 @@ export function buildPageTable(
   omit: (note: string) => void,
 ): PageTable | undefined {
   const { network, flow, chart } = viewer
-  if (!hasReplicaState(network)) return undefined
+  if (!hasPropagation(network)) return undefined
   const buildModel = (at: number) =>
     buildPropagationModel(network, {
       at,

@@ -15,19 +15,21 @@ export function RunPlayer({ run }: { run: RunData }) {
   const step = steps[clock.step]
   const source = sources.find(({ file }) => file === step?.source?.file) ?? sources[0]
   const line = source?.file === step?.source?.file ? step?.source?.line : undefined
+  // A program can fail at the instant it starts.
+  const hasDuration = run.timeline.length > 1
   const lastCitation = steps.findLast((other) => other.source?.file === source?.file)?.source
   const eventList = events.length > 0 && (
     <Events events={events} current={events.findLastIndex((event) => event.at <= at)} />
   )
   return (
     <>
-      <ClockBar run={run} clock={clock} />
+      {hasDuration && <ClockBar run={run} clock={clock} />}
       <div className="columns">
         {steps.length > 0 ? <Steps run={run} current={clock.step} seek={clock.seek} /> : eventList}
         {network && <Network run={run} network={network} at={at} step={step} />}
       </div>
-      {chart && <Chart run={run} chart={chart} at={at} />}
-      <SpaceTime run={run} at={at} step={clock.step} />
+      {hasDuration && chart && <Chart run={run} chart={chart} at={at} />}
+      {hasDuration && <SpaceTime run={run} at={at} step={clock.step} />}
       <div className="columns">
         {table && <PropagationTable run={run} table={table} at={at} />}
         {source && <Source source={source} current={line} anchor={lastCitation?.line} />}
