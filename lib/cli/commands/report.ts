@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
-import { unescape as decodePath } from 'node:querystring'
+
 import { loadTrack } from '../../course/track/load.ts'
 import { resolveTask } from '../../course/track/resolve-task.ts'
 import { requireWorkspace } from '../../course/workspace/learner.ts'
@@ -93,7 +93,7 @@ async function loadResult(
 
 function isEditedAfter({ file, sourceMap }: Bundle, timeMs: number): boolean {
   return sourceMap.sources
-    .map((source) => resolve(dirname(file), decodePath(source)))
+    .map((source) => resolve(dirname(file), source))
     .some((path) => existsSync(path) && statSync(path).mtimeMs > timeMs)
 }
 

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
 import { createRequire } from 'node:module'
 import path from 'node:path'
+import { unescape as decodePath } from 'node:querystring'
 import type { Message as BuildMessage, BuildOptions, Plugin } from 'esbuild'
 import { builtInModuleNames } from './node-js/names.ts'
 import { createNodeJsBuildOptions, mayReadStdin, shimModules } from './node-js-build.ts'
@@ -94,7 +95,10 @@ async function bundleWith(
       code: header + (code?.text ?? '').replace(/^#!.*/, ''),
       sourceMap: JSON.parse(map?.text ?? '{}') as Bundle['sourceMap'],
     }
-    bundle.sourceMap.sources = bundle.sourceMap.sources.map(stripNamespace)
+    // esbuild percent-encodes real paths only. Decoding a confined name could turn it into a path outside the submission.
+    bundle.sourceMap.sources = bundle.sourceMap.sources.map((source) =>
+      confinement ? stripNamespace(source) : decodePath(source),
+    )
     const problem = await findSyntaxError(bundle)
     return problem === undefined ? { kind: 'built', bundle } : { kind: 'build-error', problem }
   } catch (error) {

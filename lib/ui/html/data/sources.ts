@@ -1,5 +1,5 @@
 import { basename, dirname, join, resolve, sep } from 'node:path'
-import { unescape as decodePath } from 'node:querystring'
+
 import { findPackageRoot } from '../../../course/track/root.ts'
 import type { Bundle } from '../../../runtime/sandbox/source-location.ts'
 import type { PageSource, PageStep } from '../player/run-data.ts'
@@ -23,8 +23,7 @@ export function listPageSources(
   const solutions = join(findPackageRoot(), 'solutions') + sep
   const files = new Set([basename(bundle.file), ...citations.map(({ file }) => file)])
   return [...files].slice(0, maxFiles).flatMap((file) => {
-    // A source map lists its files as URLs.
-    const text = sourcesContent[sources.findIndex((source) => source === file || decodePath(source) === file)]
+    const text = sourcesContent[sources.indexOf(file)]
     if (!text || resolve(dirname(bundle.file), file).startsWith(solutions)) return []
     const lines = text.trimEnd().split(/\r\n|[\n\r\u2028\u2029]/)
     const cited = citations.find((citation) => citation.file === file)?.line ?? 0
