@@ -40,7 +40,7 @@ export function shouldUseColor(env: { readonly [name: string]: string | undefine
   return (env.NO_COLOR ?? '') === '' && env.TERM !== 'dumb'
 }
 
-// Callers decide whether to use color: HTML reports need it without a terminal.
+// Callers decide whether to use color; see `shouldUseColor`.
 const chalk = new Chalk({ level: 1 })
 
 const styles: Record<Tone, ChalkInstance> = {

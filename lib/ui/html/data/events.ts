@@ -17,7 +17,7 @@ export function pickPageEvents(
   anchors: number[],
   until: number,
   omit: (note: string) => void,
-): PageEvent[] {
+): { events: PageEvent[]; hasGaps: boolean } {
   const drawn = new Set(diagram.rows.flatMap((row) => (row.kind === 'event' ? [row.event] : [])))
   // Every later read returns the followed value, which would bury how it spread.
   const hidesReplies = explanation === undefined && !showsAllMessages
@@ -26,10 +26,12 @@ export function pickPageEvents(
   )
   if (candidates.some(({ at }) => at > until))
     omit(`The run is cut off at ${formatExactTime(until)}, after the failure.`)
+  let hasGaps = false
   const kept = new Set(
     Object.entries(limits).flatMap(([group, limit]) => {
       const members = candidates.filter((event) => classify(event) === group && event.at <= until)
       if (members.length <= limit) return members
+      hasGaps ||= group === 'messages'
       omit(
         `Only ${limit} of ${formatNumber(members.length)} ${group} are shown, from around the key moments.`,
       )
@@ -42,7 +44,7 @@ export function pickPageEvents(
         .map(({ event }) => event)
     }),
   )
-  return candidates
+  const picked = candidates
     .filter((event) => kept.has(event))
     .map(({ at, from, to, kind, text, message = -1 }) => ({
       at,
@@ -52,4 +54,5 @@ export function pickPageEvents(
       text: clip(text, 160),
       sentAt: network.index.sent[message]?.event.at,
     }))
+  return { events: picked, hasGaps }
 }

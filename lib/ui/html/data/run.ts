@@ -44,7 +44,7 @@ export function buildRunData({
     ? findKeyframes(network, flow, explanation)
     : viewer.timeline.map(({ at }) => at)
   const keyframes = thin(sortTimes(allKeyframes.map((at) => Math.min(at, until))), maxKeyframes)
-  const events = pickPageEvents(viewer, explanation ? anchors : thin(keyframes, 6), until, omit)
+  const { events, hasGaps } = pickPageEvents(viewer, explanation ? anchors : thin(keyframes, 6), until, omit)
   const plot = chart?.plot(viewer.node)
   // Messages get room on the axis so that they slant. That would distort a curve.
   const eventTimes =
@@ -57,7 +57,8 @@ export function buildRunData({
     timeline.map(({ at }) => at),
     omit,
   )
-  const isFiltered = flow.value !== undefined && !viewer.showsAllMessages
+  const subject =
+    flow.value && !viewer.showsAllMessages ? `Messages about ${nameValue(flow.value)}` : 'Messages'
   return {
     timeline,
     initial: { at: viewer.at, step: viewer.step },
@@ -65,7 +66,7 @@ export function buildRunData({
     status: (followsCluster && !chart ? undefined : buildStatus(viewer)) ?? table?.summary ?? [],
     steps,
     events,
-    eventsCaption: flow.value && isFiltered ? `Messages about ${nameValue(flow.value)}` : '',
+    eventsCaption: hasGaps ? `${subject}, only around the key moments` : subject,
     lanes: ['clients', ...diagram.nodes],
     partitions: network.partitions.map(({ name, from, to, links }) => ({
       name,

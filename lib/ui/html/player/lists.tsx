@@ -6,7 +6,7 @@ import type { PageEvent, PageSource, PlayerClock, RunData } from './run-data.ts'
 type StepsProps = { run: RunData; current: number; seek(clock: PlayerClock): void }
 
 export const Steps = memo(({ run: { steps, sources }, current, seek }: StepsProps) => (
-  <Panel name="steps" title="Steps">
+  <Panel name={steps.length > 10 ? 'steps long' : 'steps'} title="Steps">
     <Scroller label="Steps" current={current}>
       <ol>
         {steps.map(({ at, text, source }, step) => {

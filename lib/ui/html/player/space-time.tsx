@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import { timeToPosition } from '../../text/timeline/timeline.ts'
 import { Panel } from './panel.tsx'
-import type { PageEvent, PageStep, RunData } from './run-data.ts'
+import type { PageEvent, RunData } from './run-data.ts'
 import { Legend } from './states.tsx'
 import { Band, plotTop, TimePlot, toX } from './time-plot.tsx'
 
@@ -21,18 +21,7 @@ export function SpaceTime({ run, at, step }: { run: RunData; at: number; step: n
     steps.length > 0 && '① step',
     failedAt !== undefined && '▼ the check fails',
   ]
-  // Steps that are close together line up side by side, toward the middle of the plot.
-  const markers = steps.map(({ at: time, node }, index) => {
-    const position = timeToPosition(timeline, time)
-    const isNear = (other: PageStep) =>
-      other.node === node && Math.abs(timeToPosition(timeline, other.at) - position) < 0.015
-    const shift =
-      position < 0.5
-        ? 11 + 19 * steps.slice(0, index).filter(isNear).length
-        : -11 - 19 * steps.slice(index + 1).filter(isNear).length
-    return { at: time, node, index, shift }
-  })
-  const overlay = markers
+  const overlay = placeStepMarks(run)
     .toSorted((a, b) => Number(a.index === step) - Number(b.index === step))
     .map(({ at: time, node, index, shift }) => {
       const [x, y] = [toX(timeline, time), node === undefined ? plotTop + 6 : toY(run, node) - 11]
@@ -63,6 +52,28 @@ export function SpaceTime({ run, at, step }: { run: RunData; at: number; step: n
       <Legend states={[]} extra={legend.filter((text) => text !== false)} />
     </Panel>
   )
+}
+
+const markWidth = 19
+/** As a fraction of the timeline. On a phone, marks that are closer would overlap. */
+const minMarkGap = 0.05
+
+/** Steps that are close together line up side by side, toward the middle of the plot. `shift` is in pixels. */
+function placeStepMarks({ steps, timeline }: RunData) {
+  const marks = steps.map(({ at, node }, index) => ({
+    at,
+    node,
+    index,
+    position: timeToPosition(timeline, at),
+  }))
+  return marks.map((mark) => {
+    const near = marks.filter(
+      ({ node, position }) => node === mark.node && Math.abs(position - mark.position) < minMarkGap,
+    )
+    const rank = near.indexOf(mark)
+    const slots = (near[0]?.position ?? 0) < 0.5 ? rank + 0.6 : rank - near.length + 0.4
+    return { ...mark, shift: Math.round(slots * markWidth) }
+  })
 }
 
 /** Doesn't depend on the clock, so playback never renders it again. */

@@ -86,7 +86,7 @@ export function formatStepTimes(steps: { at: number }[], format = formatStepTime
 }
 
 /** Identifies the failing run and the command that replays it. */
-export function renderReproduction(check: CheckResult, style: ReportRenderOptions): string[] {
+function renderReproduction(check: CheckResult, style: ReportRenderOptions): string[] {
   const run = describeRun(check)
   const lines = run === '' ? [] : wrap(style.paint('quiet', run), style.width)
   if (check.replay === undefined) return lines
@@ -96,10 +96,7 @@ export function renderReproduction(check: CheckResult, style: ReportRenderOption
   ]
 }
 
-export function renderCheckRule(
-  rule: string,
-  { paint, width }: Pick<RenderOptions, 'paint' | 'width'>,
-): string[] {
+function renderCheckRule(rule: string, { paint, width }: Pick<RenderOptions, 'paint' | 'width'>): string[] {
   return wrapIndented('Rule: ', rule, width).map((line) => paint('quiet', line))
 }
 

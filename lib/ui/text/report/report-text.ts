@@ -85,7 +85,7 @@ function dedupeSkipMessages(checks: CheckResult[]): CheckResult[] {
   })
 }
 
-export function renderVerdict(report: Report, { width, paint, symbols }: RenderOptions): string[] {
+function renderVerdict(report: Report, { width, paint, symbols }: RenderOptions): string[] {
   const passed = report.verdict === 'passed'
   const tone: Tone = passed ? 'good' : 'bad'
   const prefix = `${passed ? symbols.passed : symbols.failed} ${report.task} `

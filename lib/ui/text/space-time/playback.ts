@@ -113,17 +113,6 @@ export function renderDiagramHeader(diagram: SpaceTimeDiagram, style: RenderOpti
   return truncate(header, style.width, style.symbols.ellipsis)
 }
 
-/** One line for each of `rows`, without playback highlights. */
-export function renderDiagramRows(
-  diagram: SpaceTimeDiagram,
-  rows: DiagramRow[],
-  style: RenderOptions,
-): string[] {
-  if (rows.length === 0) return [style.paint('quiet', emptyMessage)]
-  const grid = layoutViewportGrid(diagram, style.width)
-  return rows.flatMap((row) => renderDiagramRow(row, false, grid, style))
-}
-
 /** Events after `since` are highlighted as new, and events after `now` are dimmed. `selected` is a row's index. */
 type PlaybackStyle = DiagramRowStyle & { since?: number; now?: number; selected?: number | undefined }
 
