@@ -18,7 +18,7 @@ const maxTickMs = 400
 const lookaheadMs = 2000
 
 /** Slow enough to follow in a small cluster. */
-export const getTrafficRate = ({ plan }: PlayState) => (plan.nodes.length >= 25 ? 10 : 1)
+const getTrafficRate = ({ plan }: PlayState) => (plan.nodes.length >= 25 ? 10 : 1)
 
 export function tickPlayground(play: PlayState, now: number): PlayState {
   if (!isClockRunning(play)) return play

@@ -1,6 +1,6 @@
 import type { Body } from '../../../simulator/protocol/message.ts'
 
-export const linkDirections = ['both', 'outgoing', 'incoming'] as const
+const linkDirections = ['both', 'outgoing', 'incoming'] as const
 export type LinkDirection = (typeof linkDirections)[number]
 
 export type ListPicker = { index: number } & (
