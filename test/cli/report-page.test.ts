@@ -109,10 +109,15 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     expect(eventTimes).toEqual(expect.arrayContaining([...shown]))
   })
 
-  it('the failure is readable without JavaScript', async () => {
+  it('the failure is readable without JavaScript, and in print', async () => {
     const { page } = await open(failure, { javaScriptEnabled: false })
     expect([await readStep(page), await readCells(page)]).toEqual([['3'], ['◆ origin', '✗ dropped']])
     expect(await page.getByRole('heading', { name: 'Likely cause: No retries' }).isVisible()).toBe(true)
+    await page.emulateMedia({ media: 'print' })
+    const [box, code] = await Promise.all(
+      ['.source .scroll', '.source pre'].map((selector) => page.locator(selector).boundingBox()),
+    )
+    expect(box?.height).toBe(code?.height)
   })
 
   it('hostile strings are shown as text', async () => {

@@ -57,7 +57,7 @@ ${['-webkit-slider-thumb', '-moz-range-thumb']
 `
 
 const lists = `
-.steps.long .scroll, .events .scroll, .source .scroll { max-height: 26rem; }
+@media screen { .steps.long .scroll, .events .scroll, .source .scroll { max-height: 26rem; } }
 .steps button { display: grid; grid-template-columns: 1.5rem 3.75rem minmax(0, 1fr); gap: .625rem; align-items: baseline; width: 100%; padding: .5rem; border: 0; border-radius: .5rem; background: none; text-align: left; outline-offset: -2px; }
 .steps button:hover { background: var(--background); }
 .steps button[aria-current] { background: var(--accent-soft); }

@@ -25,8 +25,9 @@ export function RunPlayer({ run }: { run: RunData }) {
     <>
       {hasDuration && <ClockBar run={run} clock={clock} />}
       <div className="columns">
-        {steps.length > 0 ? <Steps run={run} current={clock.step} seek={clock.seek} /> : eventList}
+        {steps.length > 0 && <Steps run={run} current={clock.step} seek={clock.seek} />}
         {network && <Network run={run} network={network} at={at} step={step} />}
+        {steps.length === 0 && eventList}
       </div>
       {hasDuration && chart && <Chart run={run} chart={chart} at={at} />}
       {hasDuration && <SpaceTime run={run} at={at} step={clock.step} />}
