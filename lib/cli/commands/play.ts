@@ -9,8 +9,8 @@ import type { PlaygroundSetup } from '../../ui/terminal/play/state.ts'
 import type { Invocation } from '../command.ts'
 import { loadPlayground } from '../playground.ts'
 
-/** Its reference solution gossips on a timer, so it visibly recovers from any fault. */
-const demoTask = '2.3'
+/** Its reference solution runs anti-entropy, which recovers from any fault and is slow enough to follow. */
+const demoTask = '2.4'
 
 export async function run(invocation: Invocation): Promise<number> {
   const { context } = invocation

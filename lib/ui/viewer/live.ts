@@ -4,8 +4,8 @@ import { countPrefix } from '../../simulator/trace/incremental.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { createRunChart } from '../text/chart/chart.ts'
 import { buildLiveNetworkView, type NetworkView } from '../text/network/network.ts'
-import { listLaggingNodes } from '../text/propagation/agreement.ts'
-import { type PropagatedValue, valuesAt } from '../text/propagation/propagation.ts'
+import { hasLaggedFor, listLaggingNodes } from '../text/propagation/agreement.ts'
+import { healthAt, listHolders, type PropagatedValue, valuesAt } from '../text/propagation/propagation.ts'
 import { hasReplicaState } from '../text/propagation/view.ts'
 import { foldDiagramEvents } from '../text/space-time/events.ts'
 import { findSameValue, type RunViewerState, selectValue } from './state.ts'
@@ -101,13 +101,33 @@ function pickFollowedValue({ propagation }: NetworkView, at: number): Propagated
 
 /** The state of the cluster at the viewer's clock. */
 export function getClusterStatus({ network, at }: RunViewerState): ClusterStatus {
-  const { operations, serverMessages } = network.index
+  return { agreement: getAgreement(network, at), messagesPerOperation: getMessagesPerOperation(network, at) }
+}
+
+export function getMessagesPerOperation({ index }: NetworkView, at: number): number | undefined {
+  const { operations, serverMessages } = index
   const requests = operations.filter(({ client, invokedAt }) => client !== harnessClientId && invokedAt <= at)
   const messages = countPrefix(serverMessages, ({ event }) => event.at <= at)
-  return {
-    agreement: getAgreement(network, at),
-    messagesPerOperation: requests.length === 0 ? undefined : messages / requests.length,
-  }
+  return requests.length === 0 ? undefined : messages / requests.length
+}
+
+/** Gossip takes a logarithmic number of rounds to spread a value. This allows 1 s for each. */
+const getMaxPropagationMs = ({ propagation }: NetworkView) =>
+  1000 * Math.ceil(Math.log2(propagation.nodes.length))
+
+/** Tells ordinary propagation delay from a lasting difference. Undefined if there's nothing to compare. */
+export function getConvergence({
+  network,
+  at,
+}: RunViewerState): 'agree' | 'propagating' | 'differ' | undefined {
+  const { kind } = getAgreement(network, at)
+  if (kind === 'unobserved') return undefined
+  if (kind === 'differ')
+    return hasLaggedFor(network, at, getMaxPropagationMs(network)) ? 'differ' : 'propagating'
+  const { propagation } = network
+  const running = propagation.nodes.filter((node) => healthAt(propagation, node, at) !== 'down')
+  const hasState = propagation.values.some((value) => listHolders(value, at).length > 0)
+  return running.length > 1 && hasState ? 'agree' : undefined
 }
 
 function getAgreement(network: NetworkView, at: number): ClusterStatus['agreement'] {

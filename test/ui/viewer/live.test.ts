@@ -1,12 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import {
-  advancePlan,
-  applyAction,
-  type LiveAction,
-  startLivePlan,
-} from '../../../lib/grading/scenarios/live-plan.ts'
+import type { LiveAction } from '../../../lib/grading/scenarios/live-plan.ts'
 import { createRng } from '../../../lib/simulator/random.ts'
-import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { describeActiveFaults } from '../../../lib/ui/text/network/faults.ts'
 import { getProgress } from '../../../lib/ui/text/network/progress.ts'
@@ -16,42 +10,26 @@ import {
   buildPropagationView,
   describePropagation,
 } from '../../../lib/ui/text/propagation/view.ts'
-import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../../lib/ui/viewer/live.ts'
+import {
+  createLiveViewer,
+  getClusterStatus,
+  getConvergence,
+  updateLiveViewer,
+} from '../../../lib/ui/viewer/live.ts'
 import { layoutLogRows } from '../../../lib/ui/viewer/logs.ts'
 import { reduceViewer } from '../../../lib/ui/viewer/reduce.ts'
 import { renderRunPlot, renderSelectedNode } from '../../../lib/ui/viewer/render.ts'
 import { getHighlightStart, getTableValue, type RunViewerState } from '../../../lib/ui/viewer/state.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
 import { createLwwStore, runLwwStore } from '../../support/lww-store.ts'
-import { createPlan, runPlan } from '../../support/run.ts'
-import { allNeighbors, createForwardingProgram } from '../../support/tree-programs.ts'
-import { line, ring } from '../text/flood.ts'
+import { createPlan } from '../../support/run.ts'
+import { ring } from '../text/flood.ts'
 import { plainStyle } from '../text/style.ts'
+import { broadcast, flood, floodSetup, open, openFlood, play } from './live-script.ts'
 
 const canvas = { ...plainStyle(90), height: 24 }
-const flood = createForwardingProgram(allNeighbors)
-const floodSetup = createPlan({ topology: line(3), latency: { kind: 'constant', ms: 100 } })
 const storeSetup = { ...runLwwStore({}, [], { until: 1 }).trace.plan, nodes: ['n1', 'n2', 'n3'] }
 
-/** A number advances the clock. */
-type Script = (LiveAction | number)[]
-
-function play(main: ProgramMain, setup: Plan, script: Script): Trace {
-  const plan = script.reduce<Plan>(
-    (current, step) => (typeof step === 'number' ? advancePlan(current, step) : applyAction(current, step)),
-    startLivePlan(setup),
-  )
-  return runPlan(main, plan).trace
-}
-
-const open = (trace: Trace) => createLiveViewer(trace, trace.plan.until)
-const openFlood = (...script: Script) => open(play(flood, floodSetup, script))
-const broadcast = (node: string, message: number): LiveAction => ({
-  kind: 'request',
-  node,
-  body: { type: 'broadcast', message },
-  timeoutMs: 1000,
-})
 const write = (node: string, value: string): LiveAction => ({
   kind: 'request',
   node,
@@ -211,6 +189,32 @@ test('a message in flight moves at the expected speed, and nothing is called los
     agreement: { kind: 'differ', nodes: ['n2', 'n3'] },
     messagesPerOperation: 1,
   })
+})
+
+test('steady traffic counts as propagating, and only a value that stays behind as a difference', () => {
+  const traffic = Array.from({ length: 30 }, (_, value) => [broadcast('n1', value), 100]).flat()
+  const cut: LiveAction = { kind: 'partition', from: ['n3'] }
+  const crashes = ['n2', 'n3'].map((node): LiveAction => ({ kind: 'crash', node }))
+  const scripts = [traffic, [cut, ...traffic], [...traffic, 500], [...traffic, ...crashes, 500], [500]]
+  expect(scripts.map((script) => getConvergence(openFlood(...script)))).toEqual([
+    'propagating',
+    'differ',
+    'agree',
+    undefined,
+    undefined,
+  ])
+})
+
+test('a narrow table shortens its scroll indicators to keep its summary whole', () => {
+  const viewer = openFlood(...[1, 2, 3, 4, 5].flatMap((value) => [broadcast('n1', value), 300]))
+  const getOverflow = (width: number) =>
+    buildPropagationView(viewer.network, getCursor(viewer), { ...canvas, width }).overflow
+  expect([44, 38].map(getOverflow)).toEqual(['← 2 values', '← 3'])
+})
+
+test('a small full mesh shows its links before any message is sent', () => {
+  const mesh = createPlan({ nodes: ['n1', 'n2', 'n3', 'n4'] })
+  expect(renderRunPlot(open(play(flood, mesh, [10])), canvas).join('')).toMatch(/[⠁-⣿]/)
 })
 
 test('active faults show in the table and the network, and not before they begin', () => {

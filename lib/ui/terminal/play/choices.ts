@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { formatDuration } from '../../../grading/checks/format.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
@@ -107,10 +108,12 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
       return {
         title: 'Latency on every link',
         choices: [
-          ...latencies.map((latency) => ({
-            label: formatLatency(latency),
-            intent: toIntent({ kind: 'latency', latency }),
-          })),
+          ...latencies
+            .filter((latency) => !isDeepStrictEqual(latency, play.plan.latency))
+            .map((latency) => ({
+              label: formatLatency(latency),
+              intent: toIntent({ kind: 'latency', latency }),
+            })),
           {
             label: `Normal (${formatLatency(play.plan.latency)})`,
             intent: toIntent({ kind: 'latency', latency: play.plan.latency }),

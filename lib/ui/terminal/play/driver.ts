@@ -1,5 +1,7 @@
 import { truncatePlan } from '../../../grading/scenarios/live-plan.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
 import { formatError } from '../format-error.ts'
 import type { TuiServices } from '../services.ts'
 import type { AppStore } from '../store.ts'
@@ -89,7 +91,7 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
     try {
       const setup = await services.playground.load(
         task.task,
-        viewer && { plan: viewer.network.trace.plan, at: viewer.at },
+        viewer && { plan: trimIdleTime(viewer.network.trace), at: viewer.at },
       )
       if (store.getState().screen === screen) store.dispatch({ kind: 'playground-open', setup })
     } catch (error) {
@@ -116,4 +118,11 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
   }
 
   return { sync, open, save, close }
+}
+
+/** A graded plan allows far more time than most runs need, and the run screen doesn't show the rest. */
+function trimIdleTime({ plan, end }: Trace): Plan {
+  return end.kind === 'finished' && end.at + 1 < plan.until
+    ? truncatePlan(plan, Math.floor(end.at) + 1)
+    : plan
 }

@@ -1,4 +1,5 @@
 import { capitalize } from '../../../grading/checks/format.ts'
+import { getMainRequestType } from '../../../grading/playground/request-defaults.ts'
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../keys/keymap.ts'
 import { appKeys, back, help, interrupt, quit, scrolling } from '../keys/shared-bindings.ts'
 import type { AppState } from '../state.ts'
@@ -49,7 +50,9 @@ export function listClusterBindings(play: PlayState): KeyBinding[] {
   const isPaused = nodeState === 'paused'
   return [
     bindPair('up down', 'play-node', 'Select a node', { label: node }),
-    bind('s', { kind: 'play-send' }, `Send the main request to ${node}`, { label: 'send' }),
+    bind('s', { kind: 'play-send' }, `Send "${getMainRequestType(play.grader)}" to ${node}`, {
+      label: 'send',
+    }),
     bind('r', openPicker({ kind: 'request', index: 0 }), `Choose or edit a request for ${node}`, {
       label: 'request',
     }),

@@ -2,6 +2,7 @@ import { Box } from 'ink'
 import { localizeCommands } from '../../../course/launcher.ts'
 import { formatDuration, formatList, formatMetric } from '../../../grading/checks/format.ts'
 import { getExitReason } from '../../../grading/grade/exit-reason.ts'
+import { describeAction } from '../../text/actions.ts'
 import { formatExactTime } from '../../text/space-time/row.ts'
 import { sanitize } from '../../text/text.ts'
 import { Pane } from '../components/pane.tsx'
@@ -14,6 +15,7 @@ import {
   getClock,
   getProgramFile,
   getSelectedNode,
+  hasError,
   isAtAbnormalEnd,
   isClockRunning,
   type PlayFeedback,
@@ -63,23 +65,30 @@ function describeError(play: PlayState) {
 export function Feedback({ play, isScreenReader }: { play: PlayState; isScreenReader: boolean }) {
   const { paint } = useTheme()
   const { feedback, picker, viewer } = play
-  const hasTip = viewer && !picker && !play.problem && !isAtAbnormalEnd(play)
-  if (!feedback && !hasTip) return null
+  const hasTip = viewer && !picker && !hasError(play)
+  // The error pane already says how the replay ended.
+  const isRedundant = feedback?.kind === 'reloaded' && hasError(play)
+  if (isRedundant || (!feedback && !hasTip)) return null
   return (
     <Box flexShrink={0} paddingX={1}>
       <Paragraph>
         {feedback
-          ? paint(feedback.kind === 'rejected' ? 'bad' : 'strong', sanitize(describeFeedback(feedback)))
+          ? paint(
+              feedback.kind === 'rejected' ? 'bad' : 'strong',
+              sanitize(describeFeedback(feedback, play.plan.nodes)),
+            )
           : paint('accent', suggestNextStep(play, isScreenReader))}
       </Paragraph>
     </Box>
   )
 }
 
-function describeFeedback(feedback: PlayFeedback): string {
+function describeFeedback(feedback: PlayFeedback, nodes: string[]): string {
   switch (feedback.kind) {
     case 'branched':
       return `Branched at ${formatExactTime(feedback.at)} and discarded the next ${formatDuration(feedback.discardedMs)}. Press u to undo.`
+    case 'acted':
+      return `Done: ${describeAction(feedback.action, nodes)}.`
     case 'undone':
       return 'Undid the last action. Press space to run.'
     case 'nothing-in-flight':
@@ -115,10 +124,13 @@ function suggestNextStep(play: PlayState, isScreenReader: boolean): string {
   if (getClock(play) < reached - 1)
     return 'This is the past. Space replays it, End returns, and any action branches.'
   if (!isClockRunning(play)) return 'The clock is paused. Press space to run it.'
-  if (getFaults(play).partitions.length > 0)
+  const { nodeStates, partitions } = getFaults(play)
+  if (nodeStates[node] === 'crashed') return `Press c to restart ${node}. It will have lost its state.`
+  if (nodeStates[node] === 'paused') return `Press z to resume ${node}.`
+  if (partitions.length > 0)
     return isQuiet
-      ? 'Press s to send a request during the partition, then h to heal it.'
-      : 'Watch the two sides drift apart, then press h to heal the partition.'
+      ? 'Select a node on each side and press s to send it a request. Then h heals.'
+      : 'Watch which nodes fall behind, then press h to heal the network.'
   const actions = listUserActions(play)
   if (isQuiet && actions.length === 0)
     return `Try it: press s to send a request to ${node}, or t for steady traffic.`

@@ -63,8 +63,13 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
       return { ...paused, problem: action.problem }
     case 'play-feedback':
       return { ...play, feedback: action.feedback }
-    case 'play-act':
-      return act(play, (plan) => applyAction(plan, action.action))
+    case 'play-act': {
+      const next = act(play, (plan) => applyAction(plan, action.action))
+      const showsActions = play.tab === 'Cluster' || play.tab === 'Actions'
+      return next.feedback || showsActions
+        ? next
+        : { ...next, feedback: { kind: 'acted', action: action.action } }
+    }
     case 'play-send': {
       const body = action.body ?? listDefaultRequests(play)[0]
       const node = getSelectedNode(play)

@@ -13,7 +13,7 @@ import { listClusterBindings } from './keys.ts'
 import { ErrorPane, Feedback } from './messages.tsx'
 import { RecentActions, TabPanes } from './panes.tsx'
 import { PickerPane } from './picker-pane.tsx'
-import { getClock, isClockRunning, type PlayState, playTabs } from './state.ts'
+import { getClock, hasError, isClockRunning, type PlayState, playTabs } from './state.ts'
 import { formatClusterStatus, listFaultLabels } from './status.ts'
 
 const minRowsForHistory = 22
@@ -41,7 +41,7 @@ export function PlayScreen({ state }: { state: AppState }) {
         {picker ? <PickerPane state={state} play={play} picker={picker} /> : <TabPanes play={play} />}
       </Box>
       {!picker && <ErrorPane play={play} />}
-      {!picker && isRoomy && play.tab === 'Cluster' && <RecentActions play={play} />}
+      {!picker && isRoomy && play.tab === 'Cluster' && !hasError(play) && <RecentActions play={play} />}
       {viewer && (
         <StatusLine
           left={faults.length === 0 ? 'No faults' : paint('warn', faults.join(symbols.separator))}

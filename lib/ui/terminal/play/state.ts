@@ -1,6 +1,7 @@
 import { basename } from 'node:path'
 import type { Task } from '../../../course/track/task.ts'
 import type { Grader } from '../../../grading/grade/grader.ts'
+import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { ClusterStatus } from '../../viewer/live.ts'
@@ -56,6 +57,7 @@ export type RunSummary = ClusterStatus & { end: Trace['end']['kind'] }
 
 export type PlayFeedback =
   | { kind: 'branched'; at: number; discardedMs: number }
+  | { kind: 'acted'; action: LiveAction }
   | { kind: 'undone' | 'nothing-in-flight' | 'stopped' }
   | { kind: 'rejected'; message: string }
   | { kind: 'reloaded'; before: RunSummary; after: RunSummary; isIdentical: boolean }
@@ -110,6 +112,8 @@ export function getErrorLine(play: PlayState): { line: number } | undefined {
 export function isAtAbnormalEnd(play: PlayState): boolean {
   return play.at >= (getAbnormalEnd(play)?.at ?? Infinity)
 }
+
+export const hasError = (play: PlayState) => play.problem !== undefined || isAtAbnormalEnd(play)
 
 /** Actions take effect just after the clock, so that they never change an event that is on screen. */
 export function getActionTime(play: PlayState): number {

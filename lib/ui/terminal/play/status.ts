@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatList, formatMetric } from '../../../grading/checks/format.ts'
 import { formatLatency, formatOffset, formatPercent } from '../../text/actions.ts'
-import { getClusterStatus } from '../../viewer/live.ts'
+import { getConvergence, getMessagesPerOperation } from '../../viewer/live.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import type { Theme } from '../hooks/use-theme.ts'
 import { getFaults } from './reduce.ts'
@@ -34,10 +34,12 @@ export function formatClusterStatus(
   { paint, symbols }: Theme,
   isShort: boolean,
 ): string {
-  const { agreement, messagesPerOperation } = getClusterStatus(viewer)
+  const convergence = getConvergence(viewer)
+  const messagesPerOperation = getMessagesPerOperation(viewer.network, viewer.at)
   return [
-    agreement.kind === 'agree' && paint('good', `${symbols.passed} replicas agree`),
-    agreement.kind === 'differ' && paint('warn', 'replicas differ'),
+    convergence === 'agree' && paint('good', `${symbols.passed} replicas agree`),
+    convergence === 'propagating' && paint('quiet', 'propagating'),
+    convergence === 'differ' && paint('warn', 'replicas differ'),
     !isShort && messagesPerOperation !== undefined && `${formatMetric(messagesPerOperation)} msgs/op`,
   ]
     .filter(Boolean)

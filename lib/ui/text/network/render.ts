@@ -101,7 +101,7 @@ function drawEdges(
     plotter.write(point, glyph, markerStyles[kind].tone)
     usedMarkers.add(kind)
   }
-  const links = network.shape.edges.map(([from, to]) => ({ from, to }))
+  const links = listDrawnLinks(network)
   for (const link of links) drawEdge(link, 'idle', 'quiet')
   const latest = listDrawnTransmissions(flow, at)
   const columnOf = (node: string) => positions.get(node)?.x ?? 0
@@ -129,7 +129,7 @@ function drawEdges(
   for (const link of unsent) drawMarker(drawEdge(link, 'idle', 'quiet'), 0.5, 'unsent', glyphs.unsent)
   const findPartition = (from: string, to: string) => findPartitionOnLink(network.partitions, from, to, at)
   const cuts = listCutLinks(network, at)
-  // A full mesh has no edges to mark, so a live graph adds the cut links if there are few.
+  // A large full mesh has no edges to mark, so a live graph adds the cut links if there are few.
   const drawsAllCuts = network.isLive && links.length === 0 && cuts.length <= maxExtraEdges
   const cutLinks = drawsAllCuts
     ? cuts
@@ -174,6 +174,13 @@ function drawEdges(
   // Messages in the open direction would hide a cut that the user has just made.
   if (network.isLive) cutPaths.forEach(markCut)
   return usedMarkers
+}
+
+/** A live graph also draws a small full mesh, which would otherwise go blank whenever it moves on to a new value. */
+function listDrawnLinks({ shape: { edges, order }, isLive }: NetworkView): Link[] {
+  const isSmallMesh = edges.length === 0 && (order.length * (order.length - 1)) / 2 <= maxExtraEdges
+  if (!isLive || !isSmallMesh) return edges.map(([from, to]) => ({ from, to }))
+  return order.flatMap((from, index) => order.slice(index + 1).map((to) => ({ from, to })))
 }
 
 /** The latest message on each link. If that's too many, only the newest of those in flight. */

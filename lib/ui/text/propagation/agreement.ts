@@ -1,14 +1,27 @@
 import type { NetworkView } from '../network/network.ts'
 import { findRemoval } from './describe.ts'
-import { healthAt, presenceAt } from './propagation.ts'
+import { healthAt, type PropagatedValue, presenceAt } from './propagation.ts'
 
 /** The running nodes that lack a value that another one has, or that still hold an obsolete one. */
 export function listLaggingNodes(network: NetworkView, at: number): string[] {
+  const lagging = new Set([...findLaggingNodesByValue(network, at).values()].flat())
+  return network.propagation.nodes.filter((node) => lagging.has(node))
+}
+
+/** Whether a node is behind on the same value as `durationMs` ago. In steady traffic, it's always behind on some value. */
+export function hasLaggedFor(network: NetworkView, at: number, durationMs: number): boolean {
+  const earlier = findLaggingNodesByValue(network, at - durationMs)
+  return [...findLaggingNodesByValue(network, at)].some(([value, nodes]) =>
+    nodes.some((node) => earlier.get(value)?.includes(node)),
+  )
+}
+
+function findLaggingNodesByValue(network: NetworkView, at: number): Map<PropagatedValue, string[]> {
   const { propagation, trace } = network
   const { observe, chart } = trace.plan
   const hasOneValuePerKey = observe !== undefined && 'keys' in observe && !observe.each
   const running = propagation.nodes.filter((node) => healthAt(propagation, node, at) !== 'down')
-  const lagging = new Set<string>()
+  const lagging = new Map<PropagatedValue, string[]>()
   const settledKeys = new Set<unknown>()
   for (const value of propagation.values.toReversed()) {
     // A membership list need not include the node itself.
@@ -20,8 +33,7 @@ export function listLaggingNodes(network: NetworkView, at: number): string[] {
       settledKeys.has(value.record?.key) ||
       lacking.some((node) => findRemoval(network, value, node, at)?.state === 'removed')
     if (hasOneValuePerKey && !isObsolete) settledKeys.add(value.record?.key)
-    for (const node of isObsolete ? replicas.filter((node) => !lacking.includes(node)) : lacking)
-      lagging.add(node)
+    lagging.set(value, isObsolete ? replicas.filter((node) => !lacking.includes(node)) : lacking)
   }
-  return running.filter((node) => lagging.has(node))
+  return lagging
 }

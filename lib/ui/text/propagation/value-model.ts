@@ -59,7 +59,7 @@ export function buildValueModel(
     // The newest values are the likeliest to be missing.
     const newestFirst = written.toReversed()
     const complete = nodes.filter((node) => newestFirst.every((value) => presenceAt(value, node, at)))
-    const verb = complete.length === 1 ? 'has' : 'have'
+    const verb = complete.length === 1 || nodes.length === 1 ? 'has' : 'have'
     return `${complete.length} of ${pluralize(nodes.length, 'node')} ${verb} every value${written.length < values.length ? ' so far' : ''}`
   }
 

@@ -85,18 +85,26 @@ export function buildPropagationView(
   const { up, down, left, right } = symbols.arrows
   const countNodes = (hidden: typeof rows) => hidden.filter((row) => typeof row === 'string').length
   const firstColumn = layout.columns[0]?.index ?? 0
-  const overflow = [
-    formatOverflow(
-      model.noun,
-      [left, firstColumn],
-      [right, model.columns.length - firstColumn - layout.columns.length],
-    ),
-    formatOverflow('node', [up, countNodes(before)], [down, countNodes(after)]),
-    formatHidden(listHiddenCounters(model, layout)),
+  const hiddenColumns: OverflowSide[] = [
+    [left, firstColumn],
+    [right, model.columns.length - firstColumn - layout.columns.length],
   ]
+  const hiddenNodes: OverflowSide[] = [
+    [up, countNodes(before)],
+    [down, countNodes(after)],
+  ]
+  const overflow = [
+    formatOverflow(model.noun, ...hiddenColumns),
+    formatOverflow('node', ...hiddenNodes),
+    // A live table shares its row with the network, and has a tab of its own for the counters.
+    network.isLive ? '' : formatHidden(listHiddenCounters(model, layout)),
+  ]
+    .filter(Boolean)
+    .join('  ')
+  const cutsSummary = network.isLive && stringWidth(`${model.summary}  ${overflow}`) > width
   return {
     summary: model.summary,
-    overflow: overflow.filter(Boolean).join('  '),
+    overflow: cutsSummary ? formatOverflow(undefined, ...hiddenColumns, ...hiddenNodes) : overflow,
     caption,
     table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
     notes: hasNotes
@@ -140,13 +148,15 @@ export function sliceAround<Item>(items: Item[], focus: number, size: number) {
   }
 }
 
+type OverflowSide = [arrow: string, count: number]
+
 /** For example, "↑ 3 ↓ 12 nodes". */
-export function formatOverflow(noun: string, ...sides: [arrow: string, count: number][]): string {
+export function formatOverflow(noun: string | undefined, ...sides: OverflowSide[]): string {
   return sides
     .filter(([, count]) => count > 0)
     .map(
       ([arrow, count], index, { length }) =>
-        `${arrow} ${index === length - 1 ? pluralize(count, noun) : count}`,
+        `${arrow} ${noun && index === length - 1 ? pluralize(count, noun) : count}`,
     )
     .join(' ')
 }

@@ -76,7 +76,7 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
 
   it('opens a running cluster without a workspace, and exits with 130 on Ctrl-C', async () => {
     const { terminal, press } = await startPaused([])
-    await press('p\r]]]', /Propagation table.*Network.*replicas differ/s)
+    await press('p\r]]]]]', /Propagation table.*Network.*replicas differ/s)
     await press('th]]]]]', /No faults .*replicas agree/)
     terminal.resize({ columns: 30, rows: 8 })
     await terminal.waitForText('too small')

@@ -262,6 +262,14 @@ it('pauses at the size limit', async () => {
   expect([play().isPlaying, isAtAbnormalEnd(play())]).toEqual([false, true])
 })
 
+it('confirms an action only on the tabs that hide the action log', async () => {
+  const { press, play } = await startPlayground()
+  await press('z')
+  expect(play().feedback).toBeUndefined()
+  await press('tab', 'c')
+  expect(play().feedback).toEqual({ kind: 'acted', action: { kind: 'crash', node: 'n1' } })
+})
+
 it('keeps the plan if saving fails', async () => {
   const save = () => Promise.reject(new UserError('disk-full', 'full'))
   const { press, play, actions } = await startPlayground({}, { save })
@@ -281,7 +289,8 @@ it('releases its resources on esc, and opens a graded run at the time on screen'
   ])
   await press('g', 'home', 'right', 'p')
   const viewer = session.state.run?.viewer
-  expect(play()).toMatchObject({ at: viewer?.at, plan: viewer?.network.trace.plan, isPlaying: false })
+  const { plan, end } = (viewer as RunViewerState).network.trace
+  expect(play()).toMatchObject({ at: viewer?.at, plan: { ...plan, until: end.at + 1 }, isPlaying: false })
   await press('esc')
   expect(session.state.screen).toBe('run')
 })
