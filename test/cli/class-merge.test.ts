@@ -1,6 +1,8 @@
+import { createHash } from 'node:crypto'
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
+import { bundleProgram, hashBundle } from '../../lib/runtime/sandbox/bundle.ts'
 import { failing, gradeEcho, passing, readCsv, readTree } from './class-fixtures.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir } from './workbench.ts'
@@ -12,6 +14,8 @@ const gradeShard = (cwd: string, part: number, ...options: string[]) =>
   })
 const edit = (file: string, change: (text: string) => string) => (cwd: string) =>
   writeFileSync(join(cwd, file), change(readFileSync(join(cwd, file), 'utf8')))
+const removeSectionFormat = (text: string) =>
+  JSON.stringify({ ...JSON.parse(text), sectionFormat: undefined })
 const record = '2/graded/ada_0.1.json'
 
 beforeAll(() => Promise.all([gradeShard(template, 1), gradeShard(template, 2)]).then(() => {}))
@@ -23,6 +27,7 @@ it.each<[string, string, (cwd: string) => unknown]>([
     'unfinished-shard',
     edit('1/class.json', (text) => JSON.stringify({ ...JSON.parse(text), checksums: undefined })),
   ],
+  ['a shard in the previous format', 'incompatible-shard', edit('1/class.json', removeSectionFormat)],
   ['a missing record', 'missing-record', (cwd) => rmSync(join(cwd, record))],
   ['a truncated record', 'invalid-record', edit(record, (text) => text.slice(0, 99))],
   ['an empty record', 'invalid-record', edit(record, () => '{}')],
@@ -81,4 +86,32 @@ it('regrades a record that was edited', async () => {
   await gradeEcho(cwd)
   edit('out/graded/ada_0.1.json', (text) => text.replaceAll('violated', 'passed'))(cwd)
   expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'violated' })
+})
+
+it.each([
+  { name: 'keeps a section in the current format', isCurrent: true },
+  { name: 'replaces a section in the previous format', isCurrent: false },
+])('resuming $name', async ({ isCurrent }) => {
+  const cwd = createTempDir()
+  cpSync(template, cwd, { recursive: true })
+  const manifest = JSON.parse(readFileSync(join(cwd, '2/class.json'), 'utf8'))
+  const sectionFormat = isCurrent ? manifest.sectionFormat : undefined
+  const bundleHash = hashBundle(await bundleProgram(join(cwd, 'in/ada.ts')))
+  const key = [
+    bundleHash,
+    passing,
+    'ada.ts',
+    manifest.seed,
+    manifest.version,
+    ...(isCurrent ? [sectionFormat] : []),
+  ]
+  const program = createHash('sha256').update(JSON.stringify(key)).digest('hex')
+  edit('2/class.json', () => JSON.stringify({ ...manifest, sectionFormat, checksums: undefined }))(cwd)
+  edit(record, (text) => {
+    const saved = JSON.parse(text)
+    return JSON.stringify({ ...saved, outcome: { ...saved.outcome, program, section: 'saved markup' } })
+  })(cwd)
+  await gradeShard(cwd, 2)
+  expect((await runWorkbench('class merge 1 2 --report all', { cwd })).code).toBe(0)
+  expect(readFileSync(join(cwd, 'all/ada.html'), 'utf8').includes('saved markup')).toBe(isCurrent)
 })

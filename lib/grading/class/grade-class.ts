@@ -33,9 +33,6 @@ export type ClassJob = {
   onProgress(): void
 }
 
-/** Increase this when saved sections no longer fit the page's styles or script, so that they're rendered again. */
-const sectionFormat = 2
-
 /** Keeps the runners busy while the last runs of one submission finish. */
 const lookahead = 3
 
@@ -85,7 +82,7 @@ async function gradeSubmission(
     file.endsWith('.go') ? other.root === root && goInput.test(other.name) : build.inputs.includes(other.file)
   const inputs = [...new Set([path, ...learner.files.filter(isInput).map((input) => input.path)])]
 
-  const { seed, version } = job.manifest
+  const { seed, version, sectionFormat } = job.manifest
   const cacheKey = createHash('sha256')
     .update(JSON.stringify([hashBundle(bundled), source, path, seed, version, sectionFormat]))
     .digest('hex')

@@ -1,6 +1,12 @@
 import { join } from 'node:path'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { type ClassManifest, type ClassRecord, manifestSchema, recordSchema } from './records.ts'
+import {
+  type ClassManifest,
+  type ClassRecord,
+  manifestSchema,
+  recordSchema,
+  sectionFormat,
+} from './records.ts'
 import { listRecordKeys, manifestFile, type ReportFolder, recordFile } from './report-folder.ts'
 
 type FinishedShard = { folder: ReportFolder; manifest: ClassManifest }
@@ -55,6 +61,11 @@ function loadShard(folder: ReportFolder): FinishedShard {
       `${join(folder.path, manifestFile)} is invalid (${loaded.problem}). ${regrade}`,
     )
   const shard = { folder, manifest: loaded.data }
+  if (shard.manifest.sectionFormat !== sectionFormat)
+    reject(
+      'incompatible-shard',
+      `${folder.path} was written by a workbench version with a different page format. ${regrade}`,
+    )
   if (shard.manifest.checksums === undefined)
     reject('unfinished-shard', `the shard in ${folder.path} didn't finish. Run it again to resume.`)
   const expected = listRecordKeys(shard.manifest).map(recordFile)

@@ -6,7 +6,7 @@ import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { isWithin } from '../../runtime/sandbox/confined/files.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { applyMapping, type MappingRow } from './mapping.ts'
-import type { ClassManifest } from './records.ts'
+import { type ClassManifest, sectionFormat } from './records.ts'
 import type { ReportFolder } from './report-folder.ts'
 import { readRoster } from './roster.ts'
 import { isInShard } from './shard.ts'
@@ -49,6 +49,7 @@ export async function planClass(
     manifest: {
       format: 'gossip-workbench-class/1',
       version,
+      sectionFormat,
       seed,
       shard,
       tasks: tasks.map(({ number }) => number),

@@ -81,10 +81,15 @@ export const recordSchema = z.object({
   outcome: outcomeSchema,
 })
 
+/** Increase this when saved sections no longer fit the page's styles or script, so that they're rendered again. */
+export const sectionFormat = 2
+
 /** Describes the run that wrote a report folder. `learners` and `files` cover the whole class, even in a shard. */
 export const manifestSchema = z.object({
   format: z.literal('gossip-workbench-class/1'),
   version: z.string(),
+  /** Absent in format 1. */
+  sectionFormat: z.int().optional(),
   seed: z.int(),
   shard: z.object({ part: z.int().min(1), of: z.int().max(9999) }).refine(({ part, of }) => part <= of),
   tasks: z.array(taskNumber).min(1),
