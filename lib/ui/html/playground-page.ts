@@ -1,9 +1,11 @@
-import { formatNumber, pluralize } from '../../grading/checks/format.ts'
+import { formatMetric, formatTime, pluralize } from '../../grading/checks/format.ts'
 import { getExitReason } from '../../grading/grade/exit-reason.ts'
 import { listActions, type TimedAction } from '../../grading/playground/actions.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { describeAction, formatBody } from '../text/actions.ts'
+import { toPlaygroundView } from '../text/network/network.ts'
+import { describeLostWrite, listLostWrites } from '../text/propagation/lost-write.ts'
 import { getClusterStatus } from '../viewer/live.ts'
 import { createViewer, rebuildDiagram } from '../viewer/state.ts'
 import { maxPageMessages } from './data/events.ts'
@@ -42,20 +44,29 @@ export function renderPlaygroundPage({ title, trace, bundle }: PlaygroundPageInp
     })
   }
   const featured = { ...createViewer(trace, undefined), at: end.at }
-  const { sent, serverMessages } = featured.network.index
+  const network = toPlaygroundView(featured.network)
+  const { sent, serverMessages } = network.index
   // In a busy run, all of one value's messages say more than a small share of everything.
-  const viewer =
-    sent.length <= maxPageMessages ? rebuildDiagram({ ...featured, showsAllMessages: true }) : featured
+  // A store is the exception, because its values replace each other.
+  const isStore = featured.flow.value?.record !== undefined
+  const showsAllMessages = featured.showsAllMessages || isStore || sent.length <= maxPageMessages
+  const viewer = rebuildDiagram({ ...featured, network, showsAllMessages })
   const { agreement, messagesPerOperation } = getClusterStatus(viewer)
   const facts = [
     pluralize(plan.nodes.length, 'node'),
     `seed ${plan.seed}`,
     pluralize(actions.length, 'action'),
     `${pluralize(serverMessages.length, 'message')} between nodes`,
-    ...(messagesPerOperation === undefined ? [] : [`${formatNumber(messagesPerOperation)} per operation`]),
+    ...(messagesPerOperation === undefined ? [] : [`${formatMetric(messagesPerOperation)} per operation`]),
   ]
-  const run = buildRunData({ viewer, steps, bundle, omissions, followsCluster: viewer.showsAllMessages })
-  return renderReportPage(title, [renderPlaygroundSection({ run, agreement, problem, facts })])
+  const lostWrites = listLostWrites(network, end.at).map(({ lost, survivor }) =>
+    clip(
+      `Key ${JSON.stringify(lost.record?.key)}: ${describeLostWrite(network, lost, survivor, end.at, formatTime)}.`,
+      300,
+    ),
+  )
+  const run = buildRunData({ viewer, steps, bundle, omissions, followsCluster: showsAllMessages })
+  return renderReportPage(title, [renderPlaygroundSection({ run, agreement, problem, lostWrites, facts })])
 }
 
 function toStep({ at, action }: TimedAction, nodes: string[]): PageStep {

@@ -5,7 +5,11 @@ import { EmbeddedPlayer, sanitizeData } from './embed.tsx'
 import { Prose } from './player/panel.tsx'
 import type { RunData } from './player/run-data.ts'
 
-type PlaygroundOutcome = { agreement: ClusterStatus['agreement']; problem: string | undefined }
+type PlaygroundOutcome = {
+  agreement: ClusterStatus['agreement']
+  problem: string | undefined
+  lostWrites: string[]
+}
 
 export function renderPlaygroundSection({
   run,
@@ -22,6 +26,11 @@ export function renderPlaygroundSection({
             <Prose text={sanitizeData(outcome.problem)} />
           </p>
         )}
+        {sanitizeData(outcome.lostWrites).map((text) => (
+          <p key={text} className="lead">
+            {text}
+          </p>
+        ))}
         <p className="aside">{['Playground run', ...facts].join(' · ')}</p>
       </div>
       <EmbeddedPlayer run={run} />
@@ -29,9 +38,17 @@ export function renderPlaygroundSection({
   )
 }
 
-function describeOutcome({ agreement, problem }: PlaygroundOutcome): { tone: string; heading: string } {
+function describeOutcome({ agreement, problem, lostWrites }: PlaygroundOutcome): {
+  tone: string
+  heading: string
+} {
   if (problem) return { tone: 'bad', heading: '✗ The run stopped early.' }
   if (agreement.kind === 'unobserved') return { tone: 'accent', heading: 'The run finished.' }
+  if (agreement.kind === 'agree' && lostWrites.length > 0)
+    return {
+      tone: 'warn',
+      heading: `! The replicas agree, but they lost ${pluralize(lostWrites.length, 'write')}.`,
+    }
   if (agreement.kind === 'agree') return { tone: 'good', heading: '✓ The running replicas agree at the end.' }
   const { nodes } = agreement
   const subject = nodes.length > 4 ? pluralize(nodes.length, 'node') : formatList(nodes)

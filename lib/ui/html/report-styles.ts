@@ -72,8 +72,8 @@ const lists = `
 .source pre span::before { content: attr(data-line); display: inline-block; width: 4ch; margin-right: 2ch; color: var(--muted); text-align: right; }
 .events [aria-current], .source [aria-current] { background: var(--accent-soft); box-shadow: inset 3px 0 var(--accent); }
 .columns > .propagation { flex-basis: 22rem; } .columns > .wide { flex-basis: 100%; } .columns > .source { flex-basis: 36rem; }
-.propagation table { min-width: 19rem; font-size: .875rem; white-space: nowrap; border-collapse: separate; border-spacing: 2px; }
-.propagation caption { caption-side: bottom; padding-top: .25rem; color: var(--muted); font-size: .8125rem; text-align: left; white-space: normal; }
+.propagation table { min-width: min(19rem, 100%); font-size: .875rem; white-space: nowrap; border-collapse: separate; border-spacing: 2px; }
+.propagation .caption { margin: .25rem 0 0; color: var(--muted); font-size: .8125rem; }
 .propagation th, .propagation td { padding: .1875rem .625rem; border: 0; border-radius: .25rem; }
 .propagation td { min-width: 6.5rem; } .propagation .compact :is(td, thead th) { min-width: 2.25rem; padding-inline: .25rem; text-align: center; }
 .propagation tr > th:first-child { position: sticky; left: 0; width: 4rem; background: var(--surface); }

@@ -9,7 +9,7 @@ import {
 } from '../../grading/playground/replay-plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { describeAction } from './actions.ts'
-import { buildNetworkView } from './network/network.ts'
+import { buildNetworkView, toPlaygroundView } from './network/network.ts'
 import { renderFinalState } from './propagation/render.ts'
 import type { RenderOptions } from './render-options.ts'
 import { describeVerdict, renderProblem } from './report/report-text.ts'
@@ -30,7 +30,7 @@ export function renderPlanReplay(
   const tone = outcome.kind === 'unsettled' ? 'warn' : isFailedOutcome(outcome) ? 'bad' : 'good'
   const sections = [
     trace ? renderActions(trace, style) : [],
-    trace ? renderFinalState(buildNetworkView(trace), style) : [],
+    trace ? renderFinalState(toPlaygroundView(buildNetworkView(trace)), style) : [],
     [
       ...wrapIndented(
         paint(tone, `${glyph} ${task.number} `),

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { Node } from 'gossip-workbench'
 import { describe, expect, it } from 'vitest'
 import grader from '../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
+import storeGrader from '../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
 import swimGrader from '../../../exercises/5-beyond-the-track/1-swim/grader.ts'
 import { advanceWithTraffic, sendRequest } from '../../../lib/grading/playground/requests.ts'
 import { createPlaygroundPlan } from '../../../lib/grading/playground/setup.ts'
@@ -14,6 +15,7 @@ import { renderPlaygroundPage } from '../../../lib/ui/html/playground-page.ts'
 import { buildPropagationModel } from '../../../lib/ui/text/propagation/view.ts'
 import { createViewer } from '../../../lib/ui/viewer/state.ts'
 import solution from '../../../solutions/1-naive-broadcast/5-partition-healing/solution.ts'
+import store from '../../../solutions/4-epidemic-crdts/3-lww-kv/solution.ts'
 import { createTempDir } from '../../cli/workbench.ts'
 import { findAxeViolations, hasBrowser, measurePhoneOverflow, setUpBrowser } from '../../support/browser.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
@@ -83,6 +85,30 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     expect([await count('.cut'), await count('.behind')]).toEqual([0, 1])
     await page.getByRole('slider').press('End')
     expect(await count('.behind')).toBe(0)
+    expect(problems).toEqual([])
+  })
+
+  it('shows a skewed clock and the write that it lost, and explains only the symbols in use', async () => {
+    const write = (plan: Plan, node: string, value: string) =>
+      advancePlan(sendRequest(storeGrader, plan, node, { type: 'write', key: 'x', value }), 500)
+    let plan = advancePlan(createPlaygroundPlan(storeGrader, { nodes: 3, seed: 1 }), 100)
+    plan = applyAction(plan, { kind: 'partition', from: ['n1'] })
+    plan = applyAction(advancePlan(plan, 134), { kind: 'clock-step', node: 'n1', stepMs: 5000 })
+    plan = write(write(advancePlan(plan, 1000), 'n1', 'old'), 'n2', '<b>')
+    const { page, problems } = await open(advancePlan(applyAction(plan, { kind: 'heal' }), 2000), store)
+    const read = (selector: string) => page.locator(selector).allTextContents()
+    expect(await read('.verdict .lead')).toEqual([
+      'Key "x": "<b>" (n2, 1.74 s) lost to the older write "old" (n1, 1.24 s, clock +5 s).',
+    ])
+    expect(await read('.steps .time')).toContain('1.74 s')
+    expect(await read('.propagation tbody th')).toEqual(['n1 clock +5 s', 'n2', 'n3'])
+    expect(await read('.propagation td.bad')).toEqual(['! lost "<b>"'])
+    expect(await read('.network .side')).toEqual(['clock +5 s'])
+    expect(await read('.network .legend li')).toContain('// cut link')
+    expect(await read('.network .legend li')).not.toContain('/ cut one way')
+    expect(await findAxeViolations(page)).toEqual([])
+    await page.locator('.steps button').first().click()
+    expect(await read('.propagation tbody th')).toEqual(['n1', 'n2', 'n3'])
     expect(problems).toEqual([])
   })
 

@@ -24,7 +24,7 @@ export function ResultsTable({ tasks, learners }: Results) {
     <section id="results" className="card">
       <h2 id="results-heading">Results by learner</h2>
       <p className="muted small">
-        ✓ passed, ★ gold check, ✗ failed, – not submitted, ? not graded.{' '}
+        {`${listSymbols(learners).join(', ')}. `}
         <span className="screen-only">Each symbol opens its report.</span>
       </p>
       <div className="scroll">
@@ -124,4 +124,17 @@ function ResultCell({ learner, standing }: { learner: string; standing: Standing
       </a>
     </td>
   )
+}
+
+function listSymbols(learners: Results['learners']): string[] {
+  const standings = learners.flatMap((learner) => learner.standings)
+  const { passed, failed, missing, ungraded } = countStandings(standings)
+  const hasStars = standings.some((standing) => standing.kind === 'graded' && standing.report.stars > 0)
+  return [
+    passed > 0 && '✓ passed',
+    hasStars && '★ gold check',
+    failed > 0 && '✗ failed',
+    missing > 0 && '– not submitted',
+    ungraded > 0 && '? not graded',
+  ].filter((text) => text !== false)
 }

@@ -1,4 +1,4 @@
-import { formatExactTime, formatNumber } from '../../../grading/checks/format.ts'
+import { formatNumber, formatTime } from '../../../grading/checks/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { DiagramEvent } from '../../text/space-time/events.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
@@ -25,7 +25,7 @@ export function pickPageEvents(
     (event) => event.kind === 'note' || (drawn.has(event) && !(hidesReplies && isClient(event.to ?? ''))),
   )
   if (candidates.some(({ at }) => at > until))
-    omit(`The run is cut off at ${formatExactTime(until)}, after the failure.`)
+    omit(`The run is cut off at ${formatTime(until)}, after the failure.`)
   let hasGaps = false
   const kept = new Set(
     Object.entries(limits).flatMap(([group, limit]) => {

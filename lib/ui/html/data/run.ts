@@ -1,5 +1,7 @@
+import { formatTime } from '../../../grading/checks/format.ts'
 import type { Bundle } from '../../../runtime/sandbox/source-location.ts'
 import type { ChartPlot } from '../../text/chart/run-chart.ts'
+import { formatClockSkew } from '../../text/network/faults.ts'
 import { listHolders } from '../../text/propagation/propagation.ts'
 import { listNodeRows } from '../../text/propagation/rows.ts'
 import { findKeyframes } from '../../text/timeline/keyframes.ts'
@@ -44,7 +46,8 @@ export function buildRunData({
     ? findKeyframes(network, flow, explanation)
     : viewer.timeline.map(({ at }) => at)
   const keyframes = thin(sortTimes(allKeyframes.map((at) => Math.min(at, until))), maxKeyframes)
-  const { events, hasGaps } = pickPageEvents(viewer, explanation ? anchors : thin(keyframes, 6), until, omit)
+  const keyMoments = explanation ? anchors : [...thin(keyframes, 6), ...thin(steps, 12).map(({ at }) => at)]
+  const { events, hasGaps } = pickPageEvents(viewer, keyMoments, until, omit)
   const plot = chart?.plot(viewer.node)
   // Messages get room on the axis so that they slant. That would distort a curve.
   const eventTimes =
@@ -81,14 +84,25 @@ export function buildRunData({
     ),
     rows: sampleSeries(
       network.partitions.flatMap(({ from, to }) => [from, to]),
-      (at) => listNodeRows(network, at),
+      (at) => listNodeRows(network, at, formatTime),
     ),
+    clockSkews: sampleClockSkews(viewer),
     network: buildPageNetwork(viewer, followsCluster && !chart && table !== undefined),
     table,
     chart: plot && trimPlot(plot, until, omit),
     sources: listPageSources(bundle, steps, omit),
     omissions: [...omissions],
   }
+}
+
+function sampleClockSkews({ network }: RunViewerState): RunData['clockSkews'] {
+  const { nodes, faults } = network.trace.plan
+  const times = faults.flatMap((fault) => (fault.kind === 'clock-step' ? fault.at : []))
+  return Object.fromEntries(
+    nodes
+      .map((node) => [node, sampleSeries(times, (at) => formatClockSkew(network, node, at))] as const)
+      .filter(([, series]) => series.some(([, skew]) => skew !== '')),
+  )
 }
 
 const maxChartPoints = 1500

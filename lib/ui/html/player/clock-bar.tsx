@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react'
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatTime } from '../../../grading/checks/format.ts'
 import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../../text/timeline/timeline.ts'
 import { type RunData, sampleAt } from './run-data.ts'
 import { Band, toX } from './time-plot.tsx'
@@ -45,7 +45,7 @@ export function ClockBar({ run, clock }: { run: RunData; clock: ClockControls })
         <button type="button" aria-label={`Next ${unit}`} onClick={() => moveByStep(1)}>
           ›
         </button>
-        <strong className="now">{formatExactTime(at)}</strong>
+        <strong className="now">{formatTime(at)}</strong>
         <span className="status">{status}</span>
         <span className="keys">{`On the slider: ←→ event · ${steps.length > 0 ? '↑↓ step · ' : ''}space play`}</span>
       </div>
@@ -73,7 +73,7 @@ export function ClockBar({ run, clock }: { run: RunData; clock: ClockControls })
         <input
           type="range"
           aria-label="Time"
-          aria-valuetext={`${formatExactTime(at)}. ${status}`}
+          aria-valuetext={`${formatTime(at)}. ${status}`}
           min={0}
           max={1}
           step="any"

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatTime } from '../../../grading/checks/format.ts'
 import { Panel, Prose, Scroller } from './panel.tsx'
 import type { PageEvent, PageSource, PlayerClock, RunData } from './run-data.ts'
 
@@ -20,7 +20,7 @@ export const Steps = memo(({ run: { steps, sources }, current, seek }: StepsProp
                 onClick={() => seek({ at, step })}
               >
                 <span className="number">{step + 1}</span>
-                <span className="time">{formatExactTime(at)}</span>
+                <span className="time">{formatTime(at)}</span>
                 <span className="text">
                   <Prose text={text} />
                   {source && (
@@ -44,7 +44,7 @@ export const Events = memo(({ events, current }: { events: PageEvent[]; current:
       <ol>
         {events.map(({ at, from, to, kind, text }, index) => (
           <li key={index} aria-current={index === current ? 'time' : undefined} className={eventTones[kind]}>
-            <span className="time">{formatExactTime(at)}</span>
+            <span className="time">{formatTime(at)}</span>
             <span>{from === undefined ? text : `${from} → ${to}  ${text}`}</span>
           </li>
         ))}

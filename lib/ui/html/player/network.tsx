@@ -1,3 +1,5 @@
+import { useMemo } from 'react'
+import type { NodeRow } from '../../text/propagation/rows.ts'
 import { timeToPosition } from '../../text/timeline/timeline.ts'
 import { Panel } from './panel.tsx'
 import { type PageNetwork, type PageStep, type RunData, sampleAt } from './run-data.ts'
@@ -11,18 +13,11 @@ const maxExtraCuts = 24
 const lossAfterglow = 0.04
 
 export function Network({ run, network, at, step }: NetworkProps) {
-  const { width, height, radius, nodes, edges } = network
+  const { width, height, radius, nodes } = network
   const positions = new Map(nodes.map((node) => [node.id, node]))
-  const cuts = new Set(run.partitions.flatMap(({ from, to, links }) => (from <= at && at < to ? links : [])))
-  const links = new Map(edges.map((edge) => [edge.toSorted().join(), edge]))
-  for (const cut of cuts.size <= maxExtraCuts && edges.length === 0 ? cuts : []) {
-    const edge = cut.split('>') as [string, string]
-    links.set(edge.toSorted().join(), edge)
-  }
   const rows = sampleAt(run.rows, at) ?? []
   const getSide = (id: string) =>
     rows.slice(0, rows.indexOf(id)).filter((row) => typeof row !== 'string').length
-  const hasSides = typeof rows[0] === 'string' && rows.length > nodes.length
 
   /** A point on the link, from 0 at the edge of the sender's circle to 1 at the receiver's. */
   function locate(from: string, to: string, fraction: number) {
@@ -63,6 +58,7 @@ export function Network({ run, network, at, step }: NetworkProps) {
       )
     )
   })
+  const symbols = useMemo(() => listSymbols(run, network), [run, network])
   const states = nodes.map((node) => sampleAt(node.states, at) ?? 'up')
   const description = nodes.map(({ id }, index) => `${id} ${states[index]}`).join(', ')
   return (
@@ -70,15 +66,14 @@ export function Network({ run, network, at, step }: NetworkProps) {
       <svg viewBox={`0 0 ${width} ${height}`} role="img" aria-label={description}>
         {step?.focus &&
           drawLine(step.focus.from, step.focus.to, step.focus.unsent ? 'focus unsent' : 'focus')}
-        {[...links].map(([key, [a, b]]) => {
-          const directions = Number(cuts.has(`${a}>${b}`)) + Number(cuts.has(`${b}>${a}`))
-          const middle = directions > 0 && locate(a, b, 0.5)
+        {listLinks(run, network, at).map(({ key, a, b, cutMark }) => {
+          const middle = cutMark !== '' && locate(a, b, 0.5)
           return (
             <g key={key}>
               {drawLine(a, b, middle ? 'link cut' : 'link')}
               {middle && (
                 <text className="cut-mark" x={middle.x} y={middle.y + 5}>
-                  {directions === 2 ? '//' : '/'}
+                  {cutMark}
                 </text>
               )}
             </g>
@@ -87,6 +82,7 @@ export function Network({ run, network, at, step }: NetworkProps) {
         {nodes.map(({ id, x, y }, index) => {
           const state = states[index] ?? 'up'
           const { glyph, tone } = appearances[state]
+          const skew = sampleAt(run.clockSkews[id] ?? [], at)
           const corner = Math.round(radius * 0.8)
           return (
             <g key={id} className={`node ${tone} ${state}`} transform={`translate(${x} ${y})`}>
@@ -98,7 +94,8 @@ export function Network({ run, network, at, step }: NetworkProps) {
               <text className="glyph" x={corner} y={-corner} dy=".35em">
                 {glyph}
               </text>
-              {hasSides && (
+              {skew && <text className="side" y={radius + 15}>{`clock ${skew}`}</text>}
+              {hasSides(rows) && (
                 <text className="side" x={-corner - 3} y={corner + 3} dy=".35em">
                   {'ABC'[getSide(id)]}
                 </text>
@@ -108,10 +105,40 @@ export function Network({ run, network, at, step }: NetworkProps) {
         })}
         {messages}
       </svg>
-      <Legend
-        states={nodes.flatMap((node) => node.states.map(([, state]) => state))}
-        extra={run.partitions.length > 0 ? ['✗ dropped', '// cut link', '/ cut one way', 'A, B: sides'] : []}
-      />
+      <Legend states={nodes.flatMap((node) => node.states.map(([, state]) => state))} extra={symbols} />
     </Panel>
   )
+}
+
+const hasSides = (rows: NodeRow[]) =>
+  typeof rows[0] === 'string' && rows.some((row) => typeof row !== 'string')
+
+/** The links to draw. `cutMark` has a slash for each blocked direction. */
+function listLinks({ partitions }: RunData, { edges }: PageNetwork, at: number) {
+  const cuts = new Set(partitions.flatMap(({ from, to, links }) => (from <= at && at < to ? links : [])))
+  const links = new Map(edges.map((edge) => [edge.toSorted().join(), edge]))
+  for (const cut of cuts.size <= maxExtraCuts && edges.length === 0 ? cuts : []) {
+    const edge = cut.split('>') as [string, string]
+    links.set(edge.toSorted().join(), edge)
+  }
+  return [...links].map(([key, [a, b]]) => {
+    const directions = Number(cuts.has(`${a}>${b}`)) + Number(cuts.has(`${b}>${a}`))
+    return { key, a, b, cutMark: '/'.repeat(directions) }
+  })
+}
+
+/** The legend's entries for the faults that are drawn at some time in the run. */
+function listSymbols(run: RunData, network: PageNetwork): string[] {
+  const isNode = (name: string | undefined) => network.nodes.some(({ id }) => id === name)
+  const cutMarks = new Set(
+    run.partitions
+      .flatMap(({ from, to }) => [from, to])
+      .flatMap((at) => listLinks(run, network, at).map(({ cutMark }) => cutMark)),
+  )
+  return [
+    run.events.some(({ kind, from, to }) => kind === 'loss' && isNode(from) && isNode(to)) && '✗ dropped',
+    cutMarks.has('//') && '// cut link',
+    cutMarks.has('/') && '/ cut one way',
+    run.rows.some(([, rows]) => hasSides(rows)) && 'A, B: sides of the partition',
+  ].filter((text) => text !== false)
 }

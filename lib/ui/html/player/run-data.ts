@@ -29,6 +29,8 @@ export type RunData = {
   outages: { node: string; from: number; to: number; state: 'down' | 'paused' }[]
   /** The nodes, grouped by their side of a partition. */
   rows: TimeSeries<NodeRow[]>
+  /** For example, "+10 s". Only nodes whose clock is ever skewed are listed. */
+  clockSkews: { [node: string]: TimeSeries<string> }
   network: PageNetwork | undefined
   table: PageTable | undefined
   chart: ChartPlot | undefined

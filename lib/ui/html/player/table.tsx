@@ -19,7 +19,6 @@ export function PropagationTable({ run, table, at }: { run: RunData; table: Page
     >
       <Scroller label="Propagation table">
         <table className={isCompact ? 'compact' : undefined}>
-          <caption>{`Columns: ${table.caption}`}</caption>
           <thead>
             <tr>
               <th scope="col">node</th>
@@ -34,7 +33,10 @@ export function PropagationTable({ run, table, at }: { run: RunData; table: Page
             {rows.map((row, index) =>
               typeof row === 'string' ? (
                 <tr key={row}>
-                  <th scope="row">{row}</th>
+                  <th scope="row">
+                    {row}
+                    <ClockSkew skew={sampleAt(run.clockSkews[row] ?? [], at)} />
+                  </th>
                   {cellsByNode.get(row)?.map(([state, text], column) => (
                     <td key={column} className={appearances[state].tone} title={isCompact ? text : undefined}>
                       <span role="img" aria-label={state}>
@@ -62,7 +64,12 @@ export function PropagationTable({ run, table, at }: { run: RunData; table: Page
           </tfoot>
         </table>
       </Scroller>
+      <p className="caption">{`Columns: ${table.caption}`}</p>
       <Legend states={table.rows.flatMap(({ cells }) => cells.flat().map(([, [state]]) => state))} />
     </Panel>
   )
+}
+
+function ClockSkew({ skew }: { skew: string | undefined }) {
+  return skew ? <small className="warn">{` clock ${skew}`}</small> : null
 }

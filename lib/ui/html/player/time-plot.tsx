@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatTime } from '../../../grading/checks/format.ts'
 import { type Timeline, timeToPosition } from '../../text/timeline/timeline.ts'
 import type { RunData } from './run-data.ts'
 
@@ -69,7 +69,7 @@ export function TimePlot({ run, at, label, height, children, overlay }: TimePlot
               y={bottom + 17}
               textAnchor={toX(timeline, time) === '100%' ? 'end' : 'middle'}
             >
-              {formatExactTime(time)}
+              {formatTime(time)}
             </text>
           </g>
         ))}

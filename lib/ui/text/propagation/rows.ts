@@ -8,7 +8,7 @@ export type NodeRow = string | { divider: string }
 const maxSides = 3
 
 /** Groups the nodes by side during a partition. If it has no clear sides, one divider goes above all the nodes. */
-export function listNodeRows(network: NetworkView, at: number): NodeRow[] {
+export function listNodeRows(network: NetworkView, at: number, formatTime = formatExactTime): NodeRow[] {
   const {
     propagation: { nodes },
     partitions,
@@ -21,7 +21,7 @@ export function listNodeRows(network: NetworkView, at: number): NodeRow[] {
     nodes,
     (a, b) => !active.some(({ links }) => links.has(`${a}>${b}`) || links.has(`${b}>${a}`)),
   )
-  const since = `since ${formatExactTime(newest.from)}`
+  const since = `since ${formatTime(newest.from)}`
   // The user cut these links, and needs to see which ones and in which direction.
   const cuts = isLive ? describeCuts(network, at) : undefined
   if (cuts && (sides.length === 1 || sides.length > maxSides)) return [{ divider: cuts }, ...nodes]

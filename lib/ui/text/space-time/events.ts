@@ -10,6 +10,7 @@ import {
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, type TraceFold } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { formatOffset } from '../actions.ts'
 import { formatDuration } from '../text.ts'
 
 /** One row of a space-time diagram. */
@@ -137,7 +138,7 @@ function toDiagramEvent(event: TraceEvent, formatLabel: (value: Value) => string
     case 'resume':
       return local(event.node, `${event.node} resumes`)
     case 'clock':
-      return local(event.node, `${event.node}'s clock steps by ${event.stepMs} ms`)
+      return local(event.node, `${event.node}'s clock steps by ${formatOffset(event.stepMs)}`)
     case 'cut':
       return { at, kind: 'network', text: `partition "${event.name}" begins` }
     case 'heal':
