@@ -1,8 +1,6 @@
-import { createHash } from 'node:crypto'
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
-import { bundleProgram, hashBundle } from '../../lib/runtime/sandbox/bundle.ts'
 import { failing, gradeEcho, passing, readCsv, readTree } from './class-fixtures.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir } from './workbench.ts'
@@ -96,20 +94,10 @@ it.each([
   cpSync(template, cwd, { recursive: true })
   const manifest = JSON.parse(readFileSync(join(cwd, '2/class.json'), 'utf8'))
   const sectionFormat = isCurrent ? manifest.sectionFormat : undefined
-  const bundleHash = hashBundle(await bundleProgram(join(cwd, 'in/ada.ts')))
-  const key = [
-    bundleHash,
-    passing,
-    'ada.ts',
-    manifest.seed,
-    manifest.version,
-    ...(isCurrent ? [sectionFormat] : []),
-  ]
-  const program = createHash('sha256').update(JSON.stringify(key)).digest('hex')
   edit('2/class.json', () => JSON.stringify({ ...manifest, sectionFormat, checksums: undefined }))(cwd)
   edit(record, (text) => {
     const saved = JSON.parse(text)
-    return JSON.stringify({ ...saved, outcome: { ...saved.outcome, program, section: 'saved markup' } })
+    return JSON.stringify({ ...saved, outcome: { ...saved.outcome, section: 'saved markup' } })
   })(cwd)
   await gradeShard(cwd, 2)
   expect((await runWorkbench('class merge 1 2 --report all', { cwd })).code).toBe(0)

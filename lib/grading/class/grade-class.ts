@@ -82,9 +82,9 @@ async function gradeSubmission(
     file.endsWith('.go') ? other.root === root && goInput.test(other.name) : build.inputs.includes(other.file)
   const inputs = [...new Set([path, ...learner.files.filter(isInput).map((input) => input.path)])]
 
-  const { seed, version, sectionFormat } = job.manifest
+  const { seed, version } = job.manifest
   const cacheKey = createHash('sha256')
-    .update(JSON.stringify([hashBundle(bundled), source, path, seed, version, sectionFormat]))
+    .update(JSON.stringify([hashBundle(bundled), source, path, seed, version]))
     .digest('hex')
   if (previous?.kind === 'graded' && previous.program === cacheKey) return { inputs, outcome: previous }
   const grader = await loadGrader(findPackageRoot(), task)

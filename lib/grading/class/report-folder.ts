@@ -34,7 +34,7 @@ export class ReportFolder {
   }
 
   /**
-   * Marks the folder as unfinished, and deletes results that were edited or that `manifest` no longer lists.
+   * Marks the folder as unfinished, and deletes results that are edited, in another format, or not in `manifest`.
    * Throws a UserError, before changing anything, if the run would overwrite a file that we didn't write.
    */
   begin(manifest: ClassManifest): void {
@@ -45,7 +45,9 @@ export class ReportFolder {
         'whole-report',
         `${this.path} has the whole class's report. Give the shard its own --report folder.`,
       )
-    const isModified = (name: string) => {
+    const isSameFormat = loaded.kind === 'valid' && loaded.data.sectionFormat === manifest.sectionFormat
+    const isStale = (name: string) => {
+      if (!isSameFormat) return name.startsWith(`${recordsFolder}/`)
       const record = name in checksums && this.load(name, recordSchema)
       return record && record.kind === 'valid' && record.checksum !== checksums[name]
     }
@@ -62,7 +64,7 @@ export class ReportFolder {
       }
       ensureFolder(join(this.path, recordsFolder))
       for (const name of owned)
-        if (!needed.has(name) || isModified(name)) rmSync(join(this.path, name), { force: true })
+        if (!needed.has(name) || isStale(name)) rmSync(join(this.path, name), { force: true })
     })
     this.write(manifestFile, JSON.stringify({ ...manifest, checksums: undefined }))
   }
