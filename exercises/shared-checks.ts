@@ -30,6 +30,7 @@ export const singleNodeValuesCheck = (script: ScriptStep[]): Check => ({
   id: 'one-node',
   name: 'Stores values of every type',
   scenarios: ['one-node'],
+  needsStrings: 'for-types',
   ...createScriptEvaluator(script),
 })
 

@@ -65,6 +65,7 @@ const checks: Check[] = [
     name: 'Uses little bandwidth once healed',
     gold: true,
     scenarios: ['long-values'],
+    needsStrings: 'for-size',
     evaluate: (run) => checkTrafficAfterHeal(run, healedTrafficLimit),
   },
   scheduleSearchCheck,

@@ -90,6 +90,7 @@ const checks: Check[] = [
     name: 'Repairs small differences cheaply',
     gold: true,
     scenarios: ['three-differ'],
+    needsStrings: 'for-size',
     evaluate: (run) => checkRepairCost(run, repairBudgetFraction),
   },
 ]

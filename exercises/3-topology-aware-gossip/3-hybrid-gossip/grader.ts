@@ -126,6 +126,7 @@ const checks: Check[] = [
     name: 'Gossip avoids redundant payloads',
     gold: true,
     scenarios: ['long-values'],
+    needsStrings: 'for-size',
     evaluate: (run) => checkPayloadBytes(run, payloadFactor),
   },
 ]

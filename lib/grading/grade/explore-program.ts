@@ -8,6 +8,7 @@ import {
   type RequestedSearchSize,
 } from './explore-sizes.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
+import { adaptGrader } from './integer-grader.ts'
 import { planRuns } from './planned-runs.ts'
 import type { Diagnosis } from './report.ts'
 
@@ -27,7 +28,7 @@ export async function exploreProgram(
   if (bundled.kind === 'build-error')
     return { gradeResult: await gradeRuns({ ...options, bundled }, [], { shouldShrink: false }) }
   const exploration = await exploreSizes(
-    { ...options, program: bundled.bundle },
+    { ...options, grader: adaptGrader(options.grader, bundled), program: bundled.bundle },
     listSearchSizes(schedules, requestedSize),
     onProgress,
   )

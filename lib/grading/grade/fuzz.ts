@@ -5,6 +5,7 @@ import { evaluateRun, hasFailed } from './evaluate.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
 import type { Scenario } from './grader.ts'
+import { adaptGrader } from './integer-grader.ts'
 import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from './planned-runs.ts'
 
 export type FuzzLimit = { runs: number } | { seconds: number }
@@ -27,11 +28,12 @@ export async function fuzz(
   limit: FuzzLimit,
   onProgress: (progress: FuzzProgress) => void = () => {},
 ): Promise<FuzzResult> {
-  const { grader, file, sandbox, now } = options
+  const { file, sandbox, now } = options
   const startedAt = now()
   let coverage = emptyCoverage
   const getProgress = () => ({ coverage, durationMs: Math.round(now() - startedAt) })
   const bundled = await bundleProgram(file)
+  const grader = adaptGrader(options.grader, bundled)
   const explain = async (runs: PlannedRun[]) => {
     const failure = await gradeRuns({ ...options, bundled }, runs, { shouldShrink: true })
     return { ...getProgress(), failure }
@@ -42,7 +44,7 @@ export async function fuzz(
   do {
     const first = coverage.runs
     const length = Math.min(batchSize, maxRuns - first)
-    const runs = Array.from({ length }, (_, offset) => planFuzzRun(options, first + offset))
+    const runs = Array.from({ length }, (_, offset) => planFuzzRun({ ...options, grader }, first + offset))
     const failed: PlannedRun[] = []
     const onTrace = (trace: Trace, index: number) => {
       const run = toRun(trace)

@@ -2,6 +2,7 @@ import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { type RunPlansInRealTime, runAndConfirmFailures } from './confirm-failures.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
+import { toIntegerGrader } from './integer-grader.ts'
 import { planRealTimeRuns, toRealTimeGrader } from './real-time-runs.ts'
 
 /** Grades a program that runs as real processes. Throws a UserError if the machine is too busy for a verdict. */
@@ -10,7 +11,7 @@ export async function gradeInRealTime(
   run: RunPlansInRealTime,
   runs = planRealTimeRuns(options.grader, options.seed),
 ): Promise<GradeResult> {
-  const grader = toRealTimeGrader(options.grader)
+  const grader = toRealTimeGrader(toIntegerGrader(options.grader))
   const shiftToNow = (plan: Plan): Plan => {
     const date = options.date()
     const operations = plan.operations.map((operation) => ({

@@ -6,11 +6,13 @@ import type { Bundle, BundleResult } from '../../runtime/sandbox/source-location
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { toIntegerPlan } from '../scenarios/integer-values.ts'
 import { citeSources } from './cite-sources.ts'
 import { buildFailedResult, type FailingRun } from './evaluate.ts'
 import { explainBuildError, explainExit } from './fatal-error.ts'
 import type { GradeEvent } from './grade-event.ts'
 import type { Grader } from './grader.ts'
+import { isStdioBundle, toIntegerGrader } from './integer-grader.ts'
 import { type PlannedRun, planRuns } from './planned-runs.ts'
 import type { CheckResult, Report } from './report.ts'
 import { rerunAndEvaluate } from './rerun.ts'
@@ -64,20 +66,42 @@ type GradingMode = {
   isRealTime?: boolean
 }
 
+/** Builds the program and grades it on these runs. A stdin/stdout node gets them with integer values. */
 export async function gradeRuns(
   options: GradeOptions,
   runs: PlannedRun[],
-  { shouldShrink, shouldSearch, shouldCite = true, isRealTime = false }: GradingMode,
+  mode: GradingMode,
 ): Promise<GradeResult> {
-  const { task, grader, file, sandbox, now, rerunPlan, onEvent = () => {} } = options
-  const startedAt = now()
-  const collector = new ResultCollector(grader, runs)
-  onEvent({
+  const { grader, file, rerunPlan } = options
+  const startedAt = options.now()
+  options.onEvent?.({
     kind: 'planned',
     checks: grader.checks.map(({ id, name, gold }) => ({ id, name, required: gold !== true })),
     runs: runs.length,
   })
   const bundled = options.bundled ?? (await bundleProgram(file))
+  if (!mode.isRealTime && !isStdioBundle(bundled))
+    return gradeBundle({ ...options, bundled, startedAt }, runs, mode)
+  return gradeBundle(
+    {
+      ...options,
+      bundled,
+      startedAt,
+      grader: toIntegerGrader(grader),
+      ...(rerunPlan && { rerunPlan: toIntegerPlan(rerunPlan) }),
+    },
+    runs.map((run) => ({ ...run, plan: toIntegerPlan(run.plan) })),
+    mode,
+  )
+}
+
+async function gradeBundle(
+  options: GradeOptions & { bundled: BundleResult; startedAt: number },
+  runs: PlannedRun[],
+  { shouldShrink, shouldSearch, shouldCite = true, isRealTime = false }: GradingMode,
+): Promise<GradeResult> {
+  const { task, grader, file, bundled, startedAt, sandbox, now, rerunPlan, onEvent = () => {} } = options
+  const collector = new ResultCollector(grader, runs)
   if (bundled.kind === 'built') {
     if (rerunPlan !== undefined) onEvent(await rerunAndEvaluate(options, bundled.bundle, rerunPlan))
     const plans = runs.map(({ plan }) => plan)

@@ -147,6 +147,10 @@ export type Check = {
   acceptsPartialRuns?: boolean
   /** Skips the check in real time, where exact times and event order can't be observed. */
   needsExactTiming?: boolean
+  /** Why the check needs string values, which stdin/stdout nodes don't receive: to test value types, or to count bytes. */
+  needsStrings?: 'for-types' | 'for-size'
+  /** Set by `toIntegerGrader`. Unless the check fails, it's reported as skipped, which doesn't prevent a pass. */
+  skipReason?: string
   /** How much scheduling lag the check tolerates in real time. Defaults to 50 ms. */
   slackMs?: number
   /** Set to false if the check only makes sense under the full load, as with a cost budget. */

@@ -3,6 +3,7 @@ import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { canSearch, exploreSchedules, isExplorable } from './explore.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
+import { adaptGrader } from './integer-grader.ts'
 import { buildSeededPlan } from './planned-runs.ts'
 import { restrictGraderToPlan } from './restrict-grader.ts'
 import type { RunId } from './run-id.ts'
@@ -34,7 +35,13 @@ async function searchAgain(options: GradeOptions, scenario: string, seed: number
   const bundled = options.bundled ?? (await bundleProgram(file))
   if (bundled.kind === 'build-error') return undefined
   const size = seedToSearchSize(seed)
-  const result = await exploreSchedules({ task, grader, program: bundled.bundle, sandbox, size })
+  const result = await exploreSchedules({
+    task,
+    grader: adaptGrader(grader, bundled),
+    program: bundled.bundle,
+    sandbox,
+    size,
+  })
   return result.kind === 'counterexample' ? result.evaluation.run.trace.plan : undefined
 }
 

@@ -53,6 +53,8 @@ export type CheckResult = {
   status: 'passed' | 'failed' | 'skipped'
   /** False for a gold check: it earns a star and never fails the task. */
   required: boolean
+  /** Set on a skipped check that never applies to this kind of program, and so doesn't prevent a pass. */
+  notApplicable?: true
   /** The rule that a failed check enforces, quoted from the task description. */
   rule?: string
   message: string

@@ -114,11 +114,14 @@ export class ResultCollector {
       ({ required, status }, index) =>
         !required || status === 'passed' || this.#getTally(this.#grader.checks[index] as Check).planned === 0,
     )
-    return this.#grader.checks.map((check, index) =>
-      check.gold && !hasPassed
-        ? buildResult(check, 'skipped', 'Checked once all required checks pass.')
-        : (results[index] as CheckResult),
-    )
+    return this.#grader.checks.map((check, index) => {
+      const result = results[index] as CheckResult
+      if (check.gold && !hasPassed)
+        return buildResult(check, 'skipped', 'Checked once all required checks pass.')
+      return check.skipReason !== undefined && result.status !== 'failed'
+        ? { ...buildResult(check, 'skipped', check.skipReason), notApplicable: true }
+        : result
+    })
   }
 
   /**

@@ -134,6 +134,7 @@ function createPlanSchema(nodes: string[]) {
     faults: z.array(createFaultSchema(node)).max(5000),
     operations: z.array(operation).max(100_000),
     polls: z.array(poll).max(100).optional(),
+    integersOnly: z.boolean().optional(),
     services: z.boolean().optional(),
     until: z.number().min(0).max(maxDurationMs),
     observe: observer.optional(),

@@ -7,6 +7,11 @@ import { programScriptName } from './script-names.ts'
 /** Marks a bundle that needs the Node.js shim. */
 export const nodeJsHeader = '// Node.js\n'
 
+/** Whether the program speaks Maelstrom's protocol over stdin and stdout, instead of using the workbench's node API. */
+export function isStdioProgram(code: string): boolean {
+  return code.startsWith(nodeJsHeader) || isGoProgram(code)
+}
+
 export type ScriptOptions = { isInstrumented?: boolean | undefined; lineOffset?: number }
 
 /**

@@ -36,6 +36,8 @@ export type Plan = {
   faults: Fault[]
   operations: PlannedOperation[]
   polls?: PollSchedule[]
+  /** Set if the scenario's values were replaced with integers, for a stdin/stdout node. It doesn't affect the run. */
+  integersOnly?: boolean
   /** Enables Maelstrom's services, such as "lin-kv". */
   services?: boolean
   /** The time limit. A run ends earlier if it runs out of events. */

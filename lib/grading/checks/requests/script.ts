@@ -4,6 +4,7 @@ import { type Finding, fail, holds } from '../finding.ts'
 import { formatList, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
+import { toIntegerScript } from './integer-script.ts'
 
 /** `expect` is the exact reply, or a function that returns a description of what is wrong with the reply. */
 export type ScriptStep = { request: Body; expect: Body | ((reply: Body) => string | undefined) }
@@ -15,7 +16,8 @@ const contextSize = 3
 const maxBodyLength = 200
 
 /** Compares a client's replies with the script, ignoring the order of array elements. */
-export function checkScript({ index, trace }: Run, script: ScriptStep[], client = 'c1'): Finding {
+export function checkScript({ index, trace }: Run, steps: ScriptStep[], client = 'c1'): Finding {
+  const script = trace.plan.integersOnly ? toIntegerScript(steps, trace.plan.contract) : steps
   const operations = index.operations.filter((operation) => operation.client === client)
   for (const [i, { request, expect }] of script.entries()) {
     const operation = operations[i]

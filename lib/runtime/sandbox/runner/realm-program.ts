@@ -16,7 +16,7 @@ import type { Plan } from '../../../simulator/trace/plan.ts'
 import { decodeGoProgram, isGoProgram } from '../go/code.ts'
 import type { UnhandledRejection } from '../ipc.ts'
 import type { HostBridge, NodeJsModule, ProgramFactory as Script } from '../realm/bridge.ts'
-import { compileScript, nodeJsHeader, type ScriptOptions } from '../script.ts'
+import { compileScript, isStdioProgram, type ScriptOptions } from '../script.ts'
 import { programScriptName, realmScriptName } from '../script-names.ts'
 import { CodeRecorder } from './code-recorder.ts'
 import type { PooledRealm, RealmPool } from './realm-pool.ts'
@@ -60,7 +60,7 @@ export class RealmProgram implements NodeProgram {
 
   constructor(code: string, pool: RealmPool, scriptOptions: ScriptOptions = {}) {
     this.#isInstrumented = scriptOptions.isInstrumented === true
-    const readsInput = code.startsWith(nodeJsHeader) || isGoProgram(code)
+    const readsInput = isStdioProgram(code)
     this.#scripts = [compileScript(code, scriptOptions), ...(readsInput ? [nodeJs] : [])]
     if (isGoProgram(code)) this.#wasmModule = compileWasmModule(decodeGoProgram(code).wasm)
     this.#pool = pool

@@ -27,9 +27,9 @@ export function renderNextStep({ task, verdict }: Report, style: RenderOptions):
 }
 
 function renderPass(report: Report, style: RenderOptions): string[][] {
-  const missedGold = report.checks.filter(({ status }) => status === 'failed')
+  const notPassed = report.checks.filter(({ status, notApplicable }) => status === 'failed' || notApplicable)
   return [
-    [...missedGold.flatMap((check) => renderFinding(check, style)), ...renderTally(report, style)],
+    [...notPassed.flatMap((check) => renderFinding(check, style)), ...renderTally(report, style)],
     renderMetrics(report, style),
     renderTakeaways(report, style),
   ]

@@ -100,7 +100,7 @@ export function describeVerdict({
   realTime,
 }: Pick<Report, 'verdict' | 'checks' | 'durationMs' | 'realTime'>): string {
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
-  const required = checks.filter((check) => check.required)
+  const required = checks.filter((check) => check.required && !check.notApplicable)
   switch (verdict) {
     case 'passed': {
       const passedCount = required.filter(({ status }) => status === 'passed').length

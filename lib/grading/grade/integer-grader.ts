@@ -1,0 +1,47 @@
+import { isStdioProgram } from '../../runtime/sandbox/script.ts'
+import type { BundleResult } from '../../runtime/sandbox/source-location.ts'
+import { holds } from '../checks/finding.ts'
+import { hasValueFields, toIntegerPlan, toIntegerRequest } from '../scenarios/integer-values.ts'
+import type { Check, Grader } from './grader.ts'
+
+export function isStdioBundle(bundled: BundleResult): boolean {
+  return bundled.kind === 'built' && isStdioProgram(bundled.bundle.code)
+}
+
+/** Maelstrom sends only integers, so nodes that were written for it usually can't parse any other value. */
+export function adaptGrader<Adapted extends Grader>(grader: Adapted, bundled: BundleResult): Adapted {
+  return isStdioBundle(bundled) ? toIntegerGrader(grader) : grader
+}
+
+/** Makes every scenario and schedule search use integer values. Applying it twice changes nothing. */
+export function toIntegerGrader<Adapted extends Grader>(grader: Adapted): Adapted {
+  const { contract, scenarios, checks, schedules } = grader
+  if (!hasValueFields(contract)) return grader
+  return {
+    ...grader,
+    scenarios: scenarios.map((scenario) => ({
+      ...scenario,
+      plan: (rng, seed) => toIntegerPlan(scenario.plan(rng, seed)),
+    })),
+    checks: checks.map(toIntegerCheck),
+    ...(schedules && {
+      schedules: {
+        ...schedules,
+        requests: schedules.requests.map((request) => toIntegerRequest(contract, request)),
+        plan: (nodes, requests, faultFreeAt) => toIntegerPlan(schedules.plan(nodes, requests, faultFreeAt)),
+      },
+    }),
+  } satisfies Grader
+}
+
+function toIntegerCheck(check: Check): Check {
+  const reason = 'stdin/stdout nodes receive only integers, as in Maelstrom'
+  if (check.needsStrings === 'for-size')
+    return {
+      ...check,
+      evaluate: () => holds,
+      skipReason: `Not checked: it needs long strings, but ${reason}.`,
+    }
+  // The value-type script also tests replies and duplicates, so it still runs and can fail.
+  return check.needsStrings === 'for-types' ? { ...check, skipReason: `Not checked: ${reason}.` } : check
+}

@@ -1,0 +1,50 @@
+import type { Contract } from '../../simulator/protocol/contract.ts'
+import type { Body, Json } from '../../simulator/protocol/message.ts'
+import { createRng } from '../../simulator/random.ts'
+import type { PlanDraft } from '../../simulator/trace/plan.ts'
+import { randInt } from './sampling.ts'
+
+const valueKinds = ['value', 'values', 'values|null']
+
+/** Above every integer that a scenario uses, and small enough for a signed 32-bit integer. */
+const substitutes = { min: 100_000_000, max: 999_999_999 }
+
+/** Whether the task broadcasts values or stores them in a set. */
+export function hasValueFields(contract: Contract): boolean {
+  return Object.values(contract).some((fields) =>
+    Object.values(fields).some((kind) => valueKinds.includes(kind)),
+  )
+}
+
+/**
+ * Replaces a string, fraction or negative number, or each one in an array, with a positive integer. The substitute
+ * depends only on the value, so repeated values stay repeated, and 1 and "1" stay distinct.
+ */
+export function toIntegerValue(value: Json): Json {
+  if (Array.isArray(value)) return value.map(toIntegerValue)
+  if (value === null || (typeof value === 'number' && Number.isInteger(value) && value >= 0)) return value
+  return randInt(createRng(0, JSON.stringify(value)), substitutes.min, substitutes.max)
+}
+
+/** The fields of a request that hold a value or an array of values. */
+export function listValueFields(contract: Contract, request: Body): string[] {
+  return Object.keys(request).filter((field) => valueKinds.includes(contract[request.type]?.[field] ?? ''))
+}
+
+export function toIntegerRequest(contract: Contract, request: Body): Body {
+  const fields = listValueFields(contract, request).map((field) => [
+    field,
+    toIntegerValue(request[field] as Json),
+  ])
+  return { ...request, ...Object.fromEntries(fields) }
+}
+
+/** Limits a plan to the values that Maelstrom's broadcast and g-set workloads send: non-negative integers. */
+export function toIntegerPlan<Draft extends PlanDraft>(plan: Draft): Draft {
+  if (!hasValueFields(plan.contract)) return plan
+  const operations = plan.operations.map((operation) => ({
+    ...operation,
+    body: toIntegerRequest(plan.contract, operation.body),
+  }))
+  return { ...plan, operations, integersOnly: true }
+}
