@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process'
-import { existsSync } from 'node:fs'
-import { basename, delimiter, join } from 'node:path'
+import { win32 } from 'node:path'
+import spawn from 'cross-spawn'
+import which from 'which'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 
 /** Returns the user's editor command, which may include arguments. */
@@ -10,29 +10,27 @@ export function findEditor(env: NodeJS.ProcessEnv, platform: NodeJS.Platform): s
   )
   if (configured !== undefined) return configured
   if (platform === 'win32') return 'notepad'
-  const folders = (env.PATH ?? '').split(delimiter).filter((folder) => folder !== '')
-  return fallbackEditors.find((name) => folders.some((folder) => existsSync(join(folder, name))))
+  return fallbackEditors.find((name) => which.sync(name, { path: env.PATH ?? '', nothrow: true }) !== null)
 }
 
-/** Resolves when the editor exits. As in Git, `command` is interpreted by the shell. */
+/** Resolves when the editor exits. As in Git, a POSIX shell interprets `command`. Windows only splits it. */
 export async function openInEditor(
   command: string,
   location: { file: string; line?: number | undefined },
   platform: NodeJS.Platform,
 ): Promise<void> {
   const args = buildEditorArgs(command, location)
-  const child =
-    platform === 'win32'
-      ? spawn(`${command} ${args.map((argument) => `"${argument}"`).join(' ')}`, {
-          stdio: 'inherit',
-          shell: true,
-        })
-      : spawn('/bin/sh', ['-c', `${command} "$@"`, 'sh', ...args], { stdio: 'inherit' })
-  const code = await new Promise<number | null>((resolve, reject) => {
-    child.once('error', reject).once('exit', resolve)
+  const [program = '', ...programArgs] =
+    platform === 'win32' ? splitWords(command) : ['/bin/sh', '-c', `${command} "$@"`, 'sh']
+  const child = spawn(program, [...programArgs, ...args], { stdio: 'inherit' })
+  const status = await new Promise<string | undefined>((resolve) => {
+    child.once('error', () => resolve("didn't start"))
+    child.once('exit', (code) => {
+      if (code === 0) resolve(undefined)
+      else resolve(code === null ? 'was killed by a signal' : `exited with code ${code}`)
+    })
   })
-  if (code === 0) return
-  const status = code === null ? 'was killed by a signal' : `exited with code ${code}`
+  if (status === undefined) return
   throw new UserError('editor-failed', `The editor (${command}) ${status}. If it didn't open, change EDITOR.`)
 }
 
@@ -42,11 +40,16 @@ export function buildEditorArgs(
   { file, line }: { file: string; line?: number | undefined },
 ): string[] {
   if (line === undefined) return [file]
-  const [, quoted, bare = ''] = /^\s*(?:"([^"]+)"|(\S+))/.exec(command) ?? []
-  const name = basename(quoted ?? bare).replace(/\.(exe|cmd)$/, '')
+  // The Windows version accepts both path separators.
+  const name = win32.basename(splitWords(command)[0] ?? '').replace(/\.(exe|cmd)$/i, '')
   if (plusLineEditors.test(name)) return [`+${line}`, file]
   if (gotoFlagEditors.test(name)) return ['--goto', `${file}:${line}`]
   return colonLineEditors.test(name) ? [`${file}:${line}`] : [file]
+}
+
+/** Splits at spaces outside double quotes. */
+function splitWords(command: string): string[] {
+  return (command.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ''))
 }
 
 const plusLineEditors = /^([gmn]?vim?|nano|pico|emacs(client)?|micro|kak|joe|gedit)$/

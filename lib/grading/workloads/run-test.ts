@@ -74,7 +74,7 @@ async function buildCommand(file: string, { onExit }: TestContext): Promise<stri
   const folder = mkdtempSync(join(tmpdir(), 'gossip-workbench-'))
   onExit(() => rmSync(folder, { recursive: true, force: true }))
   if (file.endsWith('.go')) {
-    const program = join(folder, 'node')
+    const program = join(folder, process.platform === 'win32' ? 'node.exe' : 'node')
     const problem = await buildNative(file, program)
     if (problem !== undefined) throw toUserError(problem)
     return [program]

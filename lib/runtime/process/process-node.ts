@@ -90,8 +90,7 @@ export class ProcessNode implements ProgramInstance {
   /** Kills the whole process group. */
   async kill(): Promise<void> {
     clearTimeout(this.#idleTimer)
-    this.#child.signal('SIGKILL')
-    await this.#child.exited
+    await this.#child.kill()
   }
 
   attach(host: NodeHost): this {
@@ -166,8 +165,8 @@ export class ProcessNode implements ProgramInstance {
   }
 
   applyFault(fault: 'crash' | 'pause' | 'resume'): void {
-    if (fault === 'crash') clearTimeout(this.#idleTimer)
-    this.#child.signal(({ crash: 'SIGKILL', pause: 'SIGSTOP', resume: 'SIGCONT' } as const)[fault])
+    if (fault === 'crash') void this.kill()
+    else this.#child.signal(fault === 'pause' ? 'SIGSTOP' : 'SIGCONT')
   }
 
   #handleLine(text: string | undefined): void {

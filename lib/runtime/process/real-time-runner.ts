@@ -1,7 +1,8 @@
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace } from '../../simulator/trace/trace.ts'
+import { killGroupsSync } from './process-group.ts'
 import { type RealTimeHost, type RealTimeOptions, RealTimeRun } from './real-time-run.ts'
-import { type SpawnCommand, signalGroup } from './subprocess.ts'
+import type { SpawnCommand } from './subprocess.ts'
 
 /** Runs a program outside the sandbox: a process for each node, in real time. */
 export class RealTimeRunner {
@@ -17,7 +18,7 @@ export class RealTimeRunner {
       onSpawn: (group) => {
         host.onSpawn(group)
         this.#groups.add(group)
-        if (this.#isClosed) signalGroup(group, 'SIGKILL')
+        if (this.#isClosed) killGroupsSync([group])
       },
       onExit: (group) => {
         host.onExit(group)
@@ -29,7 +30,7 @@ export class RealTimeRunner {
   /** Kills all running processes. */
   close(): void {
     this.#isClosed = true
-    for (const group of this.#groups) signalGroup(group, 'SIGKILL')
+    killGroupsSync(this.#groups)
   }
 
   /** Runs the plans concurrently, phase by phase, so that startup and shutdown don't distort another run's timing. */

@@ -1,6 +1,7 @@
-import { accessSync, constants, existsSync, statSync } from 'node:fs'
-import { basename, delimiter, resolve } from 'node:path'
+import { existsSync } from 'node:fs'
+import { basename, resolve } from 'node:path'
 import { UserError } from '../../simulator/protocol/user-error.ts'
+import { findExecutable } from './find-executable.ts'
 import type { SpawnCommand } from './subprocess.ts'
 
 /** Resolves a command line to an executable, as a shell would. Throws a UserError if there is none. */
@@ -8,31 +9,19 @@ export function resolveCommand(
   [name = '', ...args]: string[],
   { cwd, env }: { cwd: string; env: NodeJS.ProcessEnv },
 ): SpawnCommand {
-  const program = /[\\/]/.test(name) ? resolve(cwd, name) : findOnPath(name, env)
-  if (program === undefined) {
+  const isPath = /[\\/]/.test(name)
+  const file = resolve(cwd, name)
+  const program = findExecutable(isPath ? file : name, env)
+  if (program !== undefined) return { program, args, cwd }
+  if (!isPath) {
     const quotingTip = name.includes(' ') ? ' Put its arguments outside the quotes.' : ''
-    const tip = existsSync(resolve(cwd, name)) ? ` For the file in this folder, use ./${name}.` : quotingTip
+    const tip = existsSync(file) ? ` For the file in this folder, use ./${name}.` : quotingTip
     throw new UserError('no-program', `"${name}" isn't on your PATH.${tip}`)
   }
-  if (!existsSync(program)) throw new UserError('no-file', `${program} doesn't exist.`)
-  if (!isExecutable(program))
-    throw new UserError(
-      'not-executable',
-      `${basename(program)} isn't executable. Run \`chmod +x ${name}\`, or specify an interpreter, as in \`--bin python3 ${name}\`.`,
-    )
-  return { program, args, cwd }
-}
-
-function findOnPath(name: string, { PATH = '' }: NodeJS.ProcessEnv): string | undefined {
-  const folders = PATH.split(delimiter).filter((folder) => folder !== '')
-  return folders.map((folder) => resolve(folder, name)).find((file) => existsSync(file) && isExecutable(file))
-}
-
-function isExecutable(file: string): boolean {
-  try {
-    accessSync(file, constants.X_OK)
-    return statSync(file).isFile()
-  } catch {
-    return false
-  }
+  if (!existsSync(file)) throw new UserError('no-file', `${file} doesn't exist.`)
+  const fix = process.platform === 'win32' ? 'Specify' : `Run \`chmod +x ${name}\`, or specify`
+  throw new UserError(
+    'not-executable',
+    `${basename(file)} isn't executable. ${fix} an interpreter, as in \`--bin python3 ${name}\`.`,
+  )
 }

@@ -1,6 +1,7 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { defaultCaps } from '../../simulator/trace/plan.ts'
+import { getGroupId, killGroup, signalGroup, spawnGroup } from './process-group.ts'
 
 export type SpawnCommand = { program: string; args: string[]; cwd: string }
 
@@ -31,11 +32,12 @@ export class Subprocess {
   #hasEnded = false
   /** True until the first complete line on stdout. */
   #isSilent = true
-  readonly exited: Promise<void>
+  #killed: Promise<unknown> | undefined
+  readonly #exited: Promise<void>
 
   constructor({ program, args, cwd }: SpawnCommand, listener: SubprocessListener) {
     this.#listener = listener
-    this.#child = spawn(program, args, { cwd, stdio: 'pipe', detached: process.platform !== 'win32' })
+    this.#child = spawnGroup(program, args, { cwd, stdio: 'pipe' })
     this.#child.stdin?.on('error', () => {})
     this.#child.stdout?.on('data', (chunk: Buffer) => this.#read(chunk))
     let partialLine = ''
@@ -44,7 +46,7 @@ export class Subprocess {
       partialLine = (lines.pop() ?? '').slice(0, maxLogLineLength)
       for (const line of lines) this.#log(line.slice(0, maxLogLineLength))
     })
-    this.exited = new Promise((resolve) => {
+    this.#exited = new Promise((resolve) => {
       this.#child.once('error', (error: NodeJS.ErrnoException) => {
         this.#end(`failed to start: ${error.code ?? error.message}`)
         resolve()
@@ -70,8 +72,7 @@ export class Subprocess {
 
   /** The ID to pass to `process.kill` to signal the whole group. */
   get processGroup(): number | undefined {
-    const { pid } = this.#child
-    return pid === undefined || process.platform === 'win32' ? pid : -pid
+    return getGroupId(this.#child)
   }
 
   /** Time spent waiting for a CPU since the last call. Always 0 outside Linux. */
@@ -89,9 +90,15 @@ export class Subprocess {
     this.#child.stdin?.write(`${line}\n`)
   }
 
-  /** Signals the whole process group. */
-  signal(name: 'SIGKILL' | 'SIGSTOP' | 'SIGCONT'): void {
-    if (name === 'SIGKILL') this.#hasEnded = true
+  /** Kills the whole process group, and resolves when the program has exited. */
+  async kill(): Promise<void> {
+    this.#hasEnded = true
+    this.#killed ??= Promise.all([killGroup(this.processGroup), this.#exited])
+    await this.#killed
+  }
+
+  /** Pauses or resumes the whole process group. */
+  signal(name: 'SIGSTOP' | 'SIGCONT'): void {
     signalGroup(this.processGroup, name)
   }
 
@@ -150,15 +157,6 @@ export class Subprocess {
     if (this.#hasEnded) return
     this.#hasEnded = true
     this.#listener.onExit(description)
-  }
-}
-
-export function signalGroup(group: number | undefined, name: NodeJS.Signals): void {
-  if (group === undefined) return
-  try {
-    process.kill(group, name)
-  } catch {
-    // The group has already exited.
   }
 }
 

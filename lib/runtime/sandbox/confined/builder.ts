@@ -1,7 +1,7 @@
-import { type ChildProcess, spawn } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import path from 'node:path'
 import { HarnessFailure } from '../../../simulator/protocol/harness-failure.ts'
-import { signalGroup } from '../../process/subprocess.ts'
+import { getGroupId, killGroupsSync, spawnGroup } from '../../process/process-group.ts'
 import { Reaper } from '../reaper.ts'
 import type { BundleResult } from '../source-location.ts'
 
@@ -64,27 +64,25 @@ export class ConfinedBuilder {
   async #start(): Promise<ChildProcess> {
     const limit = isWindows ? [] : ['/bin/sh', '-c', `ulimit -c 0; ulimit -d ${maxMemoryKb}; exec "$@"`, 'sh']
     const [command = '', ...args] = [...limit, process.execPath, this.#script]
-    const child = spawn(command, args, {
+    // A group of its own lets us kill the compilers along with it.
+    const child = spawnGroup(command, args, {
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-      env: { ...process.env, TMPDIR: this.#tempFolder, TEMP: this.#tempFolder },
-      // Its own process group lets us kill the compilers along with it.
-      detached: !isWindows,
+      env: { ...process.env, TMPDIR: this.#tempFolder, TEMP: this.#tempFolder, TMP: this.#tempFolder },
     })
     // A failed spawn or send also emits "close", which `receive` handles.
     child.on('error', () => {})
     this.#child = child
-    this.#reaper.watch(child.pid && -child.pid)
+    this.#reaper.watch(getGroupId(child))
     if ((await receive(child, timeoutMs.script)) === 'ready') return child
     this.#kill()
     throw new HarnessFailure("The build process didn't start.")
   }
 
   #kill(): void {
-    const pid = this.#child?.pid
+    const group = this.#child && getGroupId(this.#child)
     this.#child = undefined
-    if (pid === undefined) return
-    this.#reaper.unwatch(-pid)
-    signalGroup(isWindows ? pid : -pid, 'SIGKILL')
+    this.#reaper.unwatch(group)
+    killGroupsSync([group])
   }
 }
 

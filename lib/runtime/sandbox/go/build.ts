@@ -1,9 +1,13 @@
-import { execFile } from 'node:child_process'
+import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { createHash } from 'node:crypto'
+import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { mkdir, readdir, readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { text } from 'node:stream/consumers'
+import spawn from 'cross-spawn'
+import { findExecutable } from '../../process/find-executable.ts'
 import {
   type BuildError,
   type BundleResult,
@@ -90,13 +94,20 @@ async function toBuildError(error: unknown, file: string): Promise<BuildError> {
 
 export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
 
-export function go(args: string[], cwd: string, overrides: object): Promise<string> {
+/** Resolves to the command's stdout. A failure has `stderr`, or the code ENOENT if Go isn't installed. */
+export async function go(args: string[], cwd: string, overrides: object): Promise<string> {
   const env = { ...process.env, ...overrides }
-  return new Promise((resolve, reject) => {
-    execFile('go', args, { cwd, env, maxBuffer: 1e8 }, (error, stdout, stderr) =>
-      error === null ? resolve(stdout) : reject(Object.assign(error, { stderr })),
-    )
-  })
+  // Windows would otherwise prefer a go.exe in `cwd`, which may be a submission's folder.
+  const program = findExecutable('go', env)
+  if (program === undefined) throw Object.assign(new Error("go isn't on the PATH."), { code: 'ENOENT' })
+  const child = spawn(program, args, { cwd, env, windowsHide: true }) as ChildProcessWithoutNullStreams
+  const [stdout, stderr, [code]] = await Promise.all([
+    text(child.stdout),
+    text(child.stderr),
+    once(child, 'close'),
+  ])
+  if (code === 0) return stdout
+  throw Object.assign(new Error(`go ${args.join(' ')} failed: ${stderr}`), { code, stderr })
 }
 
 /** The whole package, or only the file if its folder has several programs or isn't in a module. */
