@@ -10,6 +10,7 @@ import {
   type TopologyName,
   type WorkloadName,
 } from '../../grading/workloads/settings.ts'
+import { listUnsupportedFaults } from '../../runtime/process/unsupported-faults.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Latency } from '../../simulator/trace/plan.ts'
 import { sanitize } from '../../ui/text/text.ts'
@@ -50,7 +51,11 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
         context,
       )
     : 0
-  const details = { problem: exitReason?.problem, reason: explanation.reason, lateMs }
+  const unsupportedFaults = lateMs === undefined ? [] : listUnsupportedFaults(process.platform)
+  const uninjectedFaults = unsupportedFaults.filter((fault) =>
+    settings.nemesis.some((name) => name === fault),
+  )
+  const details = { problem: exitReason?.problem, reason: explanation.reason, lateMs, uninjectedFaults }
   if (json) context.printJson({ ...results, ...details })
   else context.print(...renderTestResults(results, { ...details, settings, elapsedMs }, context.style))
   if (context.interactive && !open && !json) context.print('', 'To step through the run, add --open.')

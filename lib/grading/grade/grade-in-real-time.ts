@@ -3,7 +3,7 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import { type RunPlansInRealTime, runAndConfirmFailures } from './confirm-failures.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
 import { toIntegerGrader } from './integer-grader.ts'
-import { planRealTimeRuns, toRealTimeGrader } from './real-time-runs.ts'
+import { findUninjectedFaults, planRealTimeRuns, toRealTimeGrader } from './real-time-runs.ts'
 
 /** Grades a program that runs as real processes. Throws a UserError if the machine is too busy for a verdict. */
 export async function gradeInRealTime(
@@ -43,7 +43,11 @@ export async function gradeInRealTime(
           message: 'Only checked in simulated time, because it needs exact timing.',
         }),
       })),
-      realTime: { scenarios: runCount, of: grader.scenarios.filter(({ seeds }) => seeds > 0).length },
+      realTime: {
+        scenarios: runCount,
+        of: grader.scenarios.filter(({ seeds }) => seeds > 0).length,
+        uninjectedFaults: findUninjectedFaults(options.grader, options.seed),
+      },
     },
   }
 }

@@ -1,3 +1,9 @@
+import {
+  hasFault,
+  listUnsupportedFaults,
+  removeUnsupportedFaults,
+  type UnsupportedFault,
+} from '../../runtime/process/unsupported-faults.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Grader } from './grader.ts'
 import { type PlannedRun, planRuns } from './planned-runs.ts'
@@ -19,11 +25,11 @@ export function toRealTimeGrader(grader: Grader): Grader {
 }
 
 /** One run of each small scenario, plus a large one for each required check that isn't covered yet. */
-export function planRealTimeRuns(grader: Grader, seed: number): PlannedRun[] {
+export function planRealTimeRuns(grader: Grader, seed: number, platform = process.platform): PlannedRun[] {
   const candidates = planRuns(grader, seed)
     .filter(({ scenario }, index, all) => all.findIndex((run) => run.scenario === scenario) === index)
-    .filter(({ plan }) => fits(plan, large) && !needsSimulation(plan))
-    .map((run) => ({ ...run, plan: removeClockSkew(run.plan) }))
+    .filter(({ plan }) => fits(plan, large) && !needsSimulation(plan, platform))
+    .map((run) => ({ ...run, plan: removeUnsupportedFaults(run.plan, platform) }))
   const chosen = new Set(candidates.filter(({ plan }) => fits(plan, small)))
   for (const { scenarios, gold } of toRealTimeGrader(grader).checks) {
     const applicable = candidates.filter(({ plan }) => scenarios.includes(plan.scenario))
@@ -33,17 +39,24 @@ export function planRealTimeRuns(grader: Grader, seed: number): PlannedRun[] {
   return candidates.filter((run) => chosen.has(run))
 }
 
+export function findUninjectedFaults(
+  grader: Grader,
+  seed: number,
+  platform = process.platform,
+): UnsupportedFault[] {
+  const runs = planRuns(grader, seed)
+  return listUnsupportedFaults(platform).filter((fault) => runs.some(({ plan }) => hasFault(plan, fault)))
+}
+
 /** A single-node run ends with its last reply, so its planned duration doesn't matter. */
 function fits({ nodes, until }: Plan, limits: typeof small): boolean {
   return nodes.length === 1 || (nodes.length <= limits.nodes && until <= limits.ms)
 }
 
-/** A real process can't be crashed precisely between two sends. */
-function needsSimulation({ faults, operations }: Plan): boolean {
-  return operations.length > maxRequests || faults.some(({ kind }) => kind === 'crash-after-sending')
-}
-
-/** Processes share the machine's clock. */
-function removeClockSkew({ skew: _, ...plan }: Plan): Plan {
-  return { ...plan, faults: plan.faults.filter(({ kind }) => kind !== 'clock-step') }
+/** A scenario still makes sense with synchronized clocks, but not without its pauses or crashes. */
+function needsSimulation(plan: Plan, platform: NodeJS.Platform): boolean {
+  return (
+    plan.operations.length > maxRequests ||
+    listUnsupportedFaults(platform).some((fault) => fault !== 'clock-skew' && hasFault(plan, fault))
+  )
 }

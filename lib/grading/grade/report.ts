@@ -1,3 +1,4 @@
+import type { UnsupportedFault } from '../../runtime/process/unsupported-faults.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
 import type { Step } from '../checks/steps.ts'
@@ -26,7 +27,7 @@ export type Report = {
   /** 0 if timing was omitted to keep the report reproducible. */
   durationMs: number
   /** Set for real-time grading: how many of the task's scenarios ran. These runs can't be replayed. */
-  realTime?: { scenarios: number; of: number }
+  realTime?: { scenarios: number; of: number; uninjectedFaults: UninjectedFaults }
   /** In declaration order. */
   checks: CheckResult[]
   /** At most one: the likely cause of the fatal error or, without one, of the first failed check. */
@@ -37,6 +38,9 @@ export type Report = {
   /** The grader's takeaways, set after a pass. */
   takeaways?: string[]
 }
+
+/** Faults that a task or `--nemesis` calls for, but that can't be injected into real processes on this platform. */
+export type UninjectedFaults = UnsupportedFault[]
 
 export type Verdict =
   | 'passed'

@@ -3,6 +3,7 @@ import type { TimedTrace } from '../../simulator/trace/trace.ts'
 import { killGroupsSync } from './process-group.ts'
 import { type RealTimeHost, type RealTimeOptions, RealTimeRun } from './real-time-run.ts'
 import type { SpawnCommand } from './subprocess.ts'
+import { removeUnsupportedFaults } from './unsupported-faults.ts'
 
 /** Runs a program outside the sandbox: a process for each node, in real time. */
 export class RealTimeRunner {
@@ -35,7 +36,10 @@ export class RealTimeRunner {
 
   /** Runs the plans concurrently, phase by phase, so that startup and shutdown don't distort another run's timing. */
   async run(plans: Plan[], options: RealTimeOptions = {}): Promise<TimedTrace[]> {
-    const runs = plans.map((plan) => new RealTimeRun(plan, this.#command, this.#host, options))
+    const runs = plans.map(
+      (plan) =>
+        new RealTimeRun(removeUnsupportedFaults(plan, process.platform), this.#command, this.#host, options),
+    )
     await Promise.all(runs.map((run) => run.start()))
     await Promise.all(runs.map((run) => run.execute()))
     return Promise.all(runs.map((run) => run.stop()))

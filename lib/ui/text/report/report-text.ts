@@ -22,6 +22,7 @@ import {
   type ReportRenderOptions,
   renderCheck,
 } from './check-text.ts'
+import { renderUninjectedFaults } from './uninjected-faults.ts'
 
 /** The full report, with every check and diagnosis. */
 export function renderReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
@@ -37,10 +38,13 @@ export function renderHeader(report: Report, style: RenderOptions & { base: stri
   return [...renderVerdict(report, style), ...file, ...renderRealTimeNote(report, style)]
 }
 
-function renderRealTimeNote({ realTime }: Report, { width, paint }: RenderOptions): string[] {
+function renderRealTimeNote({ realTime }: Report, style: RenderOptions): string[] {
   if (realTime === undefined) return []
   const note = `Ran ${realTime.scenarios} of ${pluralize(realTime.of, 'scenario')} in real time, with one process per node. Results can vary between runs.`
-  return wrap(paint('quiet', note), width)
+  return [
+    ...wrap(style.paint('quiet', note), style.width),
+    ...renderUninjectedFaults(realTime.uninjectedFaults, style),
+  ]
 }
 
 /** For a program that has changed since it was graded. */

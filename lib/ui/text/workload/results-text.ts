@@ -1,3 +1,4 @@
+import type { UninjectedFaults } from '../../../grading/grade/report.ts'
 import type { TestResults } from '../../../grading/workloads/results.ts'
 import type { TestSettings } from '../../../grading/workloads/settings.ts'
 import type { TestFailureReason } from '../../../grading/workloads/workload-result.ts'
@@ -5,6 +6,7 @@ import type { Json } from '../../../simulator/protocol/message.ts'
 import type { TimedTrace } from '../../../simulator/trace/trace.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { renderSteps } from '../report/check-text.ts'
+import { renderUninjectedFaults } from '../report/uninjected-faults.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatDuration, formatMetric, pluralize, sanitize, truncate, wrap, wrapIndented } from '../text.ts'
 
@@ -14,12 +16,13 @@ type TestRunDetails = {
   elapsedMs: number
   reason: TestFailureReason | undefined
   lateMs: TimedTrace['lateMs'] | undefined
+  uninjectedFaults: UninjectedFaults
 }
 
 /** Renders test results using Maelstrom's field names. */
 export function renderTestResults(
   results: TestResults,
-  { settings, problem, elapsedMs, reason, lateMs }: TestRunDetails,
+  { settings, problem, elapsedMs, reason, lateMs, uninjectedFaults }: TestRunDetails,
   style: RenderOptions,
 ): string[] {
   const { width, paint, symbols } = style
@@ -49,6 +52,7 @@ export function renderTestResults(
   const summary = [
     `${heading} ${paint('strong', isTruncated ? truncatedVerdict : verdicts[`${valid}`])}`,
     ...wrap(paint('quiet', configuration), width),
+    ...renderUninjectedFaults(uninjectedFaults, style),
     ...(problem === undefined ? [] : ['', ...wrap(sanitize(problem), width)]),
     ...(reason === undefined ? [] : ['', ...wrap(sanitize(reason.message), width)]),
     ...renderSteps(reason?.steps ?? [], width),
