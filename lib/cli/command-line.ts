@@ -1,10 +1,11 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import { defaultLauncher, localizeCommands } from '../course/launcher.ts'
-import type { CliCommand, UsageExamples } from './command.ts'
+import { UserError } from '../simulator/protocol/user-error.ts'
+import { type CliCommand, getOptionSpec, type UsageExamples } from './command.ts'
 import { commands, helpGroups } from './commands.ts'
 import type { CliContext } from './context.ts'
 import { devCommands } from './definitions/dev.ts'
-import { type CliOptions, type OptionName, type OptionSpec, optionSpecs } from './options.ts'
+import type { CliOptions, OptionName, OptionSpec } from './options.ts'
 
 /** Parses the arguments, runs the command and resolves to its exit code. */
 export async function runCommandLine(argv: string[], version: string, context: CliContext): Promise<number> {
@@ -14,6 +15,9 @@ export async function runCommandLine(argv: string[], version: string, context: C
     context.print(...listCompletions(argv.slice(2), context.cwd))
     return 0
   }
+  // A pasted command may still start with the path to Maelstrom.
+  if (/(^|[\\/])maelstrom$/.test(argv[0] ?? '') && argv[1] === 'test')
+    return runCommandLine(argv.slice(1), version, context)
   let exitCode = 0
   const program = new Command('workbench')
     .description('Learn gossip, broadcast and CRDTs by writing them.')
@@ -42,7 +46,8 @@ export async function runCommandLine(argv: string[], version: string, context: C
       .summary(definition.summary)
       .description(localizeCommands(definition.description))
     if (definition.arguments) command.arguments(definition.arguments)
-    for (const name of definition.options) command.addOption(createOption(name))
+    for (const name of definition.options)
+      command.addOption(createOption(name, getOptionSpec(definition, name)))
     configureHelp(command, definition.examples, context)
     command.action(async () => {
       if (definition.runsPrograms) (await import('./open-sandbox.ts')).prewarmSandbox(context)
@@ -81,13 +86,22 @@ function configureHelp(command: Command, examples: UsageExamples, { notify }: Cl
     .configureOutput({ outputError: (text) => notify(formatUsageError(text, command)) })
 }
 
-function createOption(name: OptionName): Option {
-  const { flags, help, integer, probability, choices, conflicts = [] } = optionSpecs[name]
-  const option = new Option(flags, help).conflicts([...conflicts])
+function createOption(name: OptionName, spec: OptionSpec): Option {
+  const { flags, help, integer, decimal, choices, unsupported, repeatable, conflicts = [] } = spec
+  const option = new Option(flags, help).conflicts([...conflicts]).hideHelp(help === undefined)
   // Commander derives the name from the flag, but `task` and `tasks` share the flag --task.
   option.attributeName = () => name
-  if (choices !== undefined) return option.choices(choices)
-  if (probability) return option.argParser(parseProbability)
+  // Commander would treat --no-ssh as the negation of an option that is on by default.
+  option.negate = false
+  if (choices !== undefined) {
+    const { parseArg: parseChoice } = option.choices(choices)
+    return option.argParser((text) => {
+      if (unsupported?.values.includes(text)) throw new UserError('unsupported', unsupported.describe(text))
+      return parseChoice?.(text, text)
+    })
+  }
+  if (repeatable) return option.argParser((text, previous: string[] = []) => [...previous, text])
+  if (decimal) return option.argParser((text) => parseDecimal(text, decimal))
   return integer === undefined ? option : option.argParser((text) => parseInteger(text, integer))
 }
 
@@ -105,10 +119,10 @@ function parseInteger(
   return number
 }
 
-function parseProbability(text: string): number {
+function parseDecimal(text: string, { min, max }: NonNullable<OptionSpec['decimal']>): number {
   const number = Number(text)
-  if (!/^\d*\.?\d+(e-?\d+)?$/i.test(text) || !(number >= 0 && number <= 1)) {
-    throw new InvalidArgumentError('Expected a number from 0 to 1.')
+  if (!/^\d*\.?\d+(e-?\d+)?$/i.test(text) || !(number >= min && number <= max)) {
+    throw new InvalidArgumentError(`Expected a number from ${min} to ${max}.`)
   }
   return number
 }

@@ -1,5 +1,5 @@
 import type { CliContext } from './context.ts'
-import type { CliOptions, OptionName } from './options.ts'
+import { type CliOptions, type OptionName, type OptionSpec, optionSpecs } from './options.ts'
 
 export type CliCommand = {
   name: string
@@ -10,10 +10,16 @@ export type CliCommand = {
   examples: UsageExamples
   description: string
   options: OptionName[]
+  /** The command's own help text and range for a shared option. */
+  optionOverrides?: { [Name in OptionName]?: Pick<OptionSpec, 'help' | 'integer'> }
   /** Starts the sandbox processes while the command's module is still loading. */
   runsPrograms?: true
   /** Imports the handler lazily, to keep startup fast. */
   load(): Promise<{ run: CommandHandler }>
+}
+
+export function getOptionSpec(command: CliCommand, name: OptionName): OptionSpec {
+  return { ...optionSpecs[name], ...command.optionOverrides?.[name] }
 }
 
 /** Maps the arguments after `npx workbench` to a short description. */

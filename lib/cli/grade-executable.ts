@@ -6,7 +6,6 @@ import { findPackageRoot } from '../course/track/root.ts'
 import { gradeInRealTime } from '../grading/grade/grade-in-real-time.ts'
 import { loadGrader } from '../grading/grade/load-grader.ts'
 import { defaultSeed, isPassed } from '../grading/submission/grade-submission.ts'
-import { resolveCommand } from '../runtime/process/resolve-command.ts'
 import type { SpawnCommand } from '../runtime/process/subprocess.ts'
 import { emptySourceMap } from '../runtime/sandbox/source-location.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
@@ -15,6 +14,7 @@ import { showProgress } from './grading-progress.ts'
 import { openProcesses } from './open-processes.ts'
 import { printReport } from './print-report.ts'
 import { createReporter } from './reporter.ts'
+import { describeProgramWarning, resolveExecutable } from './resolve-program.ts'
 
 /** Grades a `--bin` program in real time. The attempt isn't recorded, because it isn't a workspace file. */
 export async function gradeExecutable(invocation: Invocation, commandLine: string[]): Promise<number> {
@@ -24,7 +24,8 @@ export async function gradeExecutable(invocation: Invocation, commandLine: strin
   if (name === undefined)
     throw new UserError('no-task', 'Specify the task first: npx workbench grade 1.1 --bin ./node')
   const task = resolveTask(name, context)
-  const command = resolveCommand([...commandLine, ...programArgs], context)
+  const { command, warning } = resolveExecutable([...commandLine, ...programArgs], context)
+  if (warning) context.notify(describeProgramWarning(warning, '--file'))
   const { seed = defaultSeed } = options
   const reporter = createReporter(invocation)
   const processes = openProcesses(command, context)

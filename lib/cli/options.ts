@@ -1,4 +1,5 @@
-import { topologyNames, workloadNames } from '../grading/workloads/settings.ts'
+import { topologyNames, unsupportedWorkloadNames, workloadNames } from '../grading/workloads/settings.ts'
+import { maelstromOptionSpecs } from './maelstrom-options.ts'
 
 /** The options of all commands. Each command lists the ones it accepts. */
 export type CliOptions = { [Name in OptionName]?: OptionValue<(typeof specs)[Name]> }
@@ -8,9 +9,11 @@ export type OptionName = keyof typeof specs
 /** The value that Commander parses for an option. */
 type OptionValue<Spec> = Spec extends { integer: { keyword: infer Keyword } }
   ? number | Keyword
-  : Spec extends { integer: object } | { probability: true }
+  : Spec extends { integer: object } | { decimal: object }
     ? number
-    : FlagValue<Spec>
+    : Spec extends { repeatable: true }
+      ? string[]
+      : FlagValue<Spec>
 
 type FlagValue<Spec> = Spec extends { flags: `${string}<${infer Placeholder}>` }
   ? Placeholder extends `${string}...`
@@ -20,12 +23,19 @@ type FlagValue<Spec> = Spec extends { flags: `${string}<${infer Placeholder}>` }
 
 export type OptionSpec = {
   flags: string
-  help: string
+  /** An option without help text is hidden. */
+  help?: string
   /** Accepts an integer in this range, or the keyword. */
   integer?: { min: number; max: number; keyword?: string }
-  /** Accepts a number from 0 to 1. */
-  probability?: true
+  /** Accepts any number in this range. */
+  decimal?: { min: number; max: number }
   choices?: readonly string[]
+  /** Values that users have reason to try, and that deserve a better error than a typo gets. */
+  unsupported?: { values: readonly string[]; describe(value: string): string }
+  /** Collects the value of every occurrence. */
+  repeatable?: true
+  /** Why the option is accepted but has no effect. */
+  ignoredBecause?: string
   conflicts?: readonly OptionName[]
 }
 
@@ -34,6 +44,10 @@ const maxSeed = 999_999_999_999
 
 /** 1,000 times the largest cluster that the formulas were tested with. */
 const maxNodes = 1_000_000_000
+
+export const maxTestNodes = 200
+
+const probability = { min: 0, max: 1 }
 
 /** The options of `fanout`, except for --guess. */
 export const fanoutQueryOptions = [
@@ -51,6 +65,7 @@ export const fanoutQueryOptions = [
 ] as const
 
 const specs = {
+  ...maelstromOptionSpecs,
   all: { flags: '--all', help: 'include everything', conflicts: ['file', 'task'] },
   at: { flags: '--at <time>', help: 'with --inspect, start at this simulated time, such as 4.5s' },
   availability: { flags: '--availability <p>', help: 'fraction of requests that must succeed, or "total"' },
@@ -66,7 +81,7 @@ const specs = {
     help: 'number of crashed nodes; peers still contact them but get no reply',
     integer: { min: 0, max: maxNodes },
   },
-  duplicate: { flags: '--duplicate <p>', help: 'probability of duplicating a message', probability: true },
+  duplicate: { flags: '--duplicate <p>', help: 'probability of duplicating a message', decimal: probability },
   fanout: {
     flags: '--fanout <k>',
     help: 'number of peers each node picks per round',
@@ -103,7 +118,7 @@ const specs = {
   },
   logs: { flags: '--logs', help: "print your program's console output", conflicts: ['json', 'reporter'] },
   logStderr: { flags: '--log-stderr', help: 'print the first lines that nodes wrote to stderr' },
-  loss: { flags: '--loss <p>', help: 'probability of dropping a message', probability: true },
+  loss: { flags: '--loss <p>', help: 'probability of dropping a message', decimal: probability },
   map: { flags: '--map <csv>', help: '"learner,task,file" rows for files that can\'t be identified by name' },
   mine: { flags: '--mine', help: "use your own programs for the tasks you've started" },
   model: { flags: '--model <name>', help: 'gossip model (see above)' },
@@ -111,10 +126,10 @@ const specs = {
   nemesisInterval: {
     flags: '--nemesis-interval <s>',
     help: 'mean duration of each fault and of the gap after it',
-    integer: { min: 1, max: 3600 },
+    decimal: { min: 0.1, max: 3600 },
   },
   node: { flags: '--node <id>', help: 'with --inspect, stop only on this node' },
-  nodeCount: { flags: '--node-count <n>', help: 'number of nodes', integer: { min: 1, max: 200 } },
+  nodeCount: { flags: '--node-count <n>', help: 'number of nodes', integer: { min: 1, max: maxTestNodes } },
   nodes: {
     flags: '--nodes <n>',
     help: 'number of nodes, including the source and crashed nodes',
@@ -136,7 +151,7 @@ const specs = {
   reference: { flags: '--reference', help: 'run the reference solution, without showing its source' },
   replicas: { flags: '--replicas <n>', help: 'number of replicas', integer: { min: 2, max: 5 } },
   report: { flags: '--report <folder>', help: 'output folder' },
-  rate: { flags: '--rate <n>', help: 'total client requests per second', integer: { min: 1, max: 10_000 } },
+  rate: { flags: '--rate <n>', help: 'total client requests per second', decimal: { min: 0, max: 10_000 } },
   real: { flags: '--real', help: 'run a Go or JavaScript program in real time, without the sandbox' },
   reporter: {
     flags: '--reporter <format>',
@@ -175,7 +190,7 @@ const specs = {
   target: {
     flags: '--target <p>',
     help: 'required probability of reaching every live node',
-    probability: true,
+    decimal: probability,
   },
   task: { flags: '--task <task>', help: 'limit to one task' },
   tasks: {
@@ -194,7 +209,16 @@ const specs = {
   variants: { flags: '--variants', help: 'also print alternative solutions' },
   verbose: { flags: '--verbose', help: 'show details of every check, plus metrics and a diagram' },
   watch: { flags: '--watch', help: 'regrade on every save', conflicts: ['json', 'all'] },
-  workload: { flags: '-w, --workload <name>', help: 'workload to run', choices: workloadNames },
+  workload: {
+    flags: '-w, --workload <name>',
+    help: 'workload to run',
+    choices: workloadNames,
+    unsupported: {
+      values: unsupportedWorkloadNames,
+      describe: (name: string) =>
+        `The ${name} workload isn't supported, so run it in Maelstrom. The workbench supports ${workloadNames.join(', ')}.`,
+    },
+  },
   writes: { flags: '--writes <n>', help: 'writes per client', integer: { min: 1, max: 9 } },
 } as const
 

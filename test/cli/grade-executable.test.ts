@@ -6,7 +6,7 @@ import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir, startWorkbench, waitForExit } from './workbench.ts'
 
 /** Creates a folder with a shell-script node that replies only to `init` and spawns a long-lived child. */
-function createShellNode(mode = 0o755): string {
+function createShellNode(): string {
   const folder = createTempDir()
   writeFileSync(
     join(folder, 'node.sh'),
@@ -20,7 +20,7 @@ while read -r line; do
   esac
 done
 `,
-    { mode },
+    { mode: 0o755 },
   )
   return folder
 }
@@ -56,11 +56,9 @@ describe.concurrent('grade --bin', () => {
 
   it.each([
     ['--bin ./node.sh', 'no-task', 'grade 1.1 --bin'],
-    ['1.1 --bin node.sh', 'no-program', './node.sh'],
     ['1.1 --bin ./none', 'no-file', '/none'],
-    ['1.1 --bin ./node.sh', 'not-executable', 'chmod +x ./node.sh'],
     ['1.1 --bin no-such-program', 'no-program', 'no-such-program'],
   ])('rejects %s with %s', async (args, errorCode, detail) => {
-    expect(await expectUsageError(`grade ${args}`, errorCode, createShellNode(0o644))).toContain(detail)
+    expect(await expectUsageError(`grade ${args}`, errorCode, createShellNode())).toContain(detail)
   })
 })

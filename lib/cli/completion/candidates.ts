@@ -5,6 +5,7 @@ import { allTasks, loadTrack } from '../../course/track/load.ts'
 import { locateWorkspace } from '../../course/workspace/learner.ts'
 import { statePath } from '../../course/workspace/workspace.ts'
 import { parseRunId } from '../../grading/grade/run-id.ts'
+import { getOptionSpec } from '../command.ts'
 import { commands } from '../commands.ts'
 import { type OptionName, optionSpecs } from '../options.ts'
 import { captureConsoleLog } from './capture-console.ts'
@@ -17,10 +18,12 @@ export function listCompletions(words: string[], cwd: string): string[] {
   if (expectsPath(words)) return [completeFilesDirective]
   const root = new RootCommand()
   const current = words.at(-1) ?? ''
-  for (const { name, summary, arguments: operands = '', options } of commands) {
+  for (const definition of commands) {
+    const { name, summary, arguments: operands = '', options } = definition
     const command = root.command(name, summary)
     for (const option of options) {
-      const { flags, help, choices: values = [] } = optionSpecs[option]
+      const { flags, help, choices: values = [] } = getOptionSpec(definition, option)
+      if (help === undefined) continue
       const handler: OptionHandler = (complete) => {
         const candidates = /<task/.test(flags)
           ? listTasks(current)
@@ -93,7 +96,7 @@ function expectsPath(words: string[]): boolean {
 }
 
 function longName(option: OptionName): string {
-  return /^--([\w-]+)/.exec(optionSpecs[option].flags)?.[1] ?? option
+  return /--([\w-]+)/.exec(optionSpecs[option].flags)?.[1] ?? option
 }
 
 /** Tells the shell to use its own file name completion. */

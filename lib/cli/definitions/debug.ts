@@ -69,6 +69,7 @@ export const debugCommands: CliCommand[] = [
     description:
       'Grading samples a few schedules. This command tries all of them, smallest clusters first: every ordering of messages, drops, delays, duplicates, partitions and client requests. If it finds a failure, it prints the shortest failing schedule and exits with code 1. Open that schedule with `replay` or `trace`. Otherwise, it prints the sizes it verified and exits with code 0.',
     options: ['nodes', 'values', 'faults', 'seconds', 'file', 'json'],
+    optionOverrides: { nodes: { help: 'number of nodes' } },
     load: () => import('../commands/explore.ts'),
   },
 ]

@@ -1,3 +1,4 @@
+import { maxPlaygroundNodes } from '../../grading/playground/limits.ts'
 import type { CliCommand } from '../command.ts'
 import { fanoutQueryOptions } from '../options.ts'
 
@@ -15,6 +16,7 @@ export const experimentCommands: CliCommand[] = [
     description:
       'Runs a cluster in the terminal. Send requests, partition the network, crash nodes, skew clocks and drop messages, then rewind and try something else. Saving your file replays the same actions with the new code. Takes a task or a saved plan file. Without a workspace or --file, it runs the reference solution.',
     options: ['file', 'nodes', 'seed', 'reference'],
+    optionOverrides: { nodes: { help: 'number of nodes', integer: { min: 1, max: maxPlaygroundNodes } } },
     load: () => import('../commands/play.ts'),
   },
   {
@@ -83,6 +85,7 @@ export const experimentCommands: CliCommand[] = [
     description:
       'Crashes nodes in clusters of increasing size. Charts how long it takes for a crash to be suspected, first by one node and then by all nodes. Compares your program with all-to-all heartbeats.',
     options: ['nodes', 'seed', 'file', 'json'],
+    optionOverrides: { nodes: { help: 'largest cluster size to measure' } },
     load: () => import('../commands/scale.ts'),
   },
   {

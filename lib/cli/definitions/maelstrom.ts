@@ -1,4 +1,5 @@
 import type { CliCommand } from '../command.ts'
+import { maelstromOptionNames } from '../maelstrom-options.ts'
 
 export const maelstromCommands: CliCommand[] = [
   {
@@ -29,6 +30,7 @@ export const maelstromCommands: CliCommand[] = [
       'seed',
       'real',
       'logStderr',
+      ...maelstromOptionNames,
       'open',
       'json',
     ],

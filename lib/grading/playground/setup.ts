@@ -4,8 +4,7 @@ import type { Grader, Scenario } from '../grade/grader.ts'
 import { buildSeededPlan } from '../grade/planned-runs.ts'
 import { startLivePlan, truncatePlan } from '../scenarios/live-plan.ts'
 import { nodeIds, rectangularGridTopology } from '../scenarios/topologies.ts'
-
-const maxNodes = 100
+import { maxPlaygroundNodes } from './limits.ts'
 
 /** Few enough that concurrent writes conflict. */
 const storeKeys = ['x', 'y', 'z']
@@ -29,8 +28,11 @@ export function createPlaygroundPlan(
 ): Plan {
   const { playground = {}, scenarios, featuredScenario, contract } = grader
   const { nodes: count = playground.nodes ?? 5, seed } = options
-  if (!Number.isInteger(count) || count < 1 || count > maxNodes)
-    throw new UserError('out-of-range', `A playground has from 1 to ${maxNodes} nodes, but got ${count}.`)
+  if (!Number.isInteger(count) || count < 1 || count > maxPlaygroundNodes)
+    throw new UserError(
+      'out-of-range',
+      `A playground has from 1 to ${maxPlaygroundNodes} nodes, but got ${count}.`,
+    )
   // A fixed seed, so that `seed` changes the run but not the setup.
   const featured = buildSeededPlan(scenarios.find(({ name }) => name === featuredScenario) as Scenario, 1)
   const { observe, chart, polls, services } = featured

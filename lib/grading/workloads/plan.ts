@@ -6,7 +6,6 @@ import { pickRandom } from '../scenarios/sampling.ts'
 import {
   fullMeshTopology,
   lineTopology,
-  nodeIds,
   rectangularGridTopology,
   treeTopology,
 } from '../scenarios/topologies.ts'
@@ -20,14 +19,14 @@ const finalReplyMs = 1000
 /** Builds the plan for a Maelstrom-style test. The result depends only on the settings and their seed. */
 export function buildTestPlan(settings: TestSettings): Plan {
   const { workload, timeLimitMs, latency, seed, loss, duplicate } = settings
-  const nodes = nodeIds(settings.nodes).map(toMaelstromId)
+  const nodes = settings.nodeIds ?? Array.from({ length: settings.nodes }, (_, index) => `n${index}`)
   const rng = createRng(seed, 'test')
   return {
     scenario: workload,
     seed,
     nodes,
     ...(workload === 'broadcast' && {
-      topology: toMaelstromTopology(buildTopology(settings.topology, nodes.length)),
+      topology: renameNodes(buildTopology(settings.topology, nodes.length), nodes),
     }),
     latency,
     loss,
@@ -115,14 +114,11 @@ function createRequest(workload: WorkloadName, index: number, rng: Rng): Body {
   }
 }
 
-/** Maelstrom numbers nodes from n0, and some programs rely on that. */
-function toMaelstromId(id: string): string {
-  return `n${Number(id.slice(1)) - 1}`
-}
-
-function toMaelstromTopology(topology: Topology): Topology {
+/** The topology builders number nodes from n1, but programs may rely on Maelstrom's IDs. */
+function renameNodes(topology: Topology, nodes: string[]): Topology {
+  const rename = (id: string) => nodes[Number(id.slice(1)) - 1] as string
   return Object.fromEntries(
-    Object.entries(topology).map(([id, neighbors]) => [toMaelstromId(id), neighbors.map(toMaelstromId)]),
+    Object.entries(topology).map(([id, neighbors]) => [rename(id), neighbors.map(rename)]),
   )
 }
 

@@ -1,7 +1,6 @@
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { extname, join, resolve } from 'node:path'
-import { checkProgramFile, resolveGoMainFile } from '../../course/workspace/program-file.ts'
+import { join } from 'node:path'
 import type { RealTimeRunner } from '../../runtime/process/real-time-runner.ts'
 import { resolveCommand } from '../../runtime/process/resolve-command.ts'
 import type { SpawnCommand } from '../../runtime/process/subprocess.ts'
@@ -27,45 +26,62 @@ type TestContext = {
 /** `lateMs` is set only for real-time runs. */
 type TestRunResult = Partial<TimedTrace> & { trace: Trace; file: string }
 
-/** Runs a Maelstrom test in the simulator if possible, and as real processes otherwise. */
-export async function runTest(argv: string[], plan: Plan, context: TestContext): Promise<TestRunResult> {
-  const file = findSourceFile(argv, context)
+export type TestRunner = (plan: Plan) => Promise<TestRunResult>
+
+/** A source file in a language that the simulator supports, or any other program. */
+export type TestProgram =
+  | { kind: 'source'; file: string; args: string[] }
+  | { kind: 'command'; command: SpawnCommand }
+
+type PlanRunner = (plan: Plan, onProgress: (ms: number) => void) => Promise<TestRunResult>
+
+/** Builds the program once, for any number of runs. They're simulated if possible, and use real processes otherwise. */
+export async function prepareTest(program: TestProgram, context: TestContext): Promise<TestRunner> {
   const { showStatus, forceRealTime } = context
-  let lastSeconds = -1
-  const onProgress = (ms: number) => {
-    const seconds = Math.floor(ms / 1000)
-    if (seconds !== lastSeconds) showStatus(`${seconds} of ${plan.until / 1000} s`)
-    lastSeconds = seconds
-  }
-  showStatus(file?.endsWith('.go') ? 'Building' : 'Starting')
-  try {
-    if (file === undefined || forceRealTime) {
-      const command = resolveCommand(file === undefined ? argv : await buildCommand(file, context), context)
-      const [result] = await context.openProcesses(command).run([plan], { onProgress })
-      return { ...(result as TimedTrace), file: file ?? argv.join(' ') }
+  showStatus(program.kind === 'source' && program.file.endsWith('.go') ? 'Building' : 'Starting')
+  // The simulator can't pass arguments.
+  const isSimulated = program.kind === 'source' && program.args.length === 0 && !forceRealTime
+  const preparing = isSimulated
+    ? prepareSimulation(program.file, context)
+    : prepareProcesses(program, context)
+  const runPlan = await preparing.finally(() => showStatus(''))
+  return (plan) => {
+    let lastSeconds = -1
+    const onProgress = (ms: number) => {
+      const seconds = Math.floor(ms / 1000)
+      if (seconds !== lastSeconds) showStatus(`${seconds} of ${plan.until / 1000} s`)
+      lastSeconds = seconds
     }
-    const sandbox = context.openSandbox()
-    const bundled = await bundleProgram(file)
-    if (bundled.kind === 'build-error') throw toUserError(bundled.problem)
+    showStatus('Starting')
+    return runPlan(plan, onProgress).finally(() => showStatus(''))
+  }
+}
+
+async function prepareSimulation(file: string, context: TestContext): Promise<PlanRunner> {
+  const sandbox = context.openSandbox()
+  const bundled = await bundleProgram(file)
+  if (bundled.kind === 'build-error') throw toUserError(bundled.problem)
+  return async (plan, onProgress) => {
     const traces: Trace[] = []
     await sandbox.run(bundled.bundle, [plan], (trace) => traces.push(trace), {
       onProgress,
       findCutoff: (events, from) => findStormCutoff(events, from, plan),
     })
     return { trace: traces[0] as Trace, file }
-  } finally {
-    showStatus('')
   }
 }
 
-/** Returns the source file if the command is `<file>` or `node <file>` and the simulator supports its language. */
-function findSourceFile(argv: string[], { cwd }: TestContext): string | undefined {
-  const [path = '', ...extraArgs] = argv[0] === 'node' ? argv.slice(1) : argv
-  const file = resolveGoMainFile(resolve(cwd, path))
-  if (extraArgs.length > 0 || !existsSync(file) || !/^\.(go|[mc]?[jt]s)$/.test(extname(file)))
-    return undefined
-  checkProgramFile(file)
-  return file
+async function prepareProcesses(program: TestProgram, context: TestContext): Promise<PlanRunner> {
+  const command =
+    program.kind === 'command'
+      ? program.command
+      : resolveCommand([...(await buildCommand(program.file, context)), ...program.args], context)
+  const file = program.kind === 'source' ? program.file : [command.program, ...command.args].join(' ')
+  const processes = context.openProcesses(command)
+  return async (plan, onProgress) => {
+    const [result] = await processes.run([plan], { onProgress })
+    return { ...(result as TimedTrace), file }
+  }
 }
 
 /** Returns the command that runs a source file as a process. Go and TypeScript are built first. */

@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { defaultCaps } from '../../simulator/trace/plan.ts'
 import { getGroupId, killGroup, signalGroup, spawnGroup } from './process-group.ts'
+import { StderrExcerpt } from './stderr-excerpt.ts'
 
 export type SpawnCommand = { program: string; args: string[]; cwd: string }
 
@@ -16,8 +17,6 @@ export type SubprocessListener = {
 const decoder = new TextDecoder('utf-8', { fatal: true })
 const newlineByte = 10
 const maxLogLineLength = 10_000
-const stderrTailLines = 5
-const maxQuoteLength = 200
 /** How long to wait for buffered output after exit, if a grandchild keeps the pipes open. */
 const drainTimeoutMs = 50
 
@@ -25,7 +24,7 @@ const drainTimeoutMs = 50
 export class Subprocess {
   readonly #child: ChildProcess
   readonly #listener: SubprocessListener
-  readonly #stderrTail: string[] = []
+  readonly #stderr = new StderrExcerpt()
   #lineChunks: Buffer[] = []
   #lineBytes = 0
   #waitedMs = 0
@@ -55,10 +54,7 @@ export class Subprocess {
         resolve()
         const end = () => {
           if (partialLine !== '') this.#log(partialLine)
-          const hint =
-            code === 0 && this.#isSilent
-              ? '. If the program exports a function, use --file instead of --bin'
-              : ''
+          const hint = code === 0 && this.#isSilent ? describeEarlyExit(args) : ''
           this.#end(`${describeExit(code, signal)}${this.#describeStderr()}${hint}`)
           // A child that left the process group may hold the pipes open, which would keep the workbench from exiting.
           for (const pipe of this.#child.stdio) pipe?.destroy()
@@ -105,7 +101,7 @@ export class Subprocess {
   /** Hints to append to an error about a missing reply. */
   describeSilence(): string {
     const hint = this.#lineBytes > 0 ? newlineHint : this.#isSilent ? flushHint : ''
-    return hint + (this.#stderrTail.length === 0 ? '' : this.#describeStderr())
+    return hint + (this.#stderr.lines.length === 0 ? '' : this.#describeStderr())
   }
 
   #read(chunk: Buffer): void {
@@ -139,15 +135,12 @@ export class Subprocess {
   }
 
   #log(line: string): void {
-    this.#stderrTail.push(line)
-    if (this.#stderrTail.length > stderrTailLines) this.#stderrTail.shift()
+    this.#stderr.add(line)
     if (!this.#hasEnded) this.#listener.onStderrLine(line)
   }
 
   #describeStderr(): string {
-    const lines = this.#stderrTail
-      .map((line) => line.trim().slice(0, maxQuoteLength))
-      .filter((line) => line !== '')
+    const { lines } = this.#stderr
     return lines.length === 0
       ? ' and wrote nothing to stderr'
       : `. Last output on stderr: ${lines.join(' | ')}`
@@ -162,6 +155,12 @@ export class Subprocess {
 
 export function describeExit(code: number | null, signal: string | null): string {
   return signal === null ? `exited with code ${code}` : `was killed by ${signal}`
+}
+
+function describeEarlyExit(args: string[]): string {
+  return args.some((arg) => /\.[mc]?[jt]s$/.test(arg))
+    ? '. A node must keep reading messages from stdin. A program that exports a function needs the simulator: use `grade --file`, or `test` without --real'
+    : '. A node must keep running, read messages from stdin and reply on stdout'
 }
 
 const newlineHint = ". Its output on stdout doesn't end with a newline"

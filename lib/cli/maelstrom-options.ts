@@ -1,0 +1,35 @@
+const forTransactions = 'it applies only to the kafka and txn workloads'
+const forSsh = 'nodes run on this machine, without SSH'
+
+/**
+ * The less common options of `maelstrom test`, including those it inherits from Jepsen. They exist so that pasted
+ * commands work. Options without `help` are left out of --help and tab completion.
+ */
+export const maelstromOptionSpecs = {
+  nodeId: { flags: '-n, --node <id>', repeatable: true },
+  nodeList: { flags: '--nodes <ids>', help: 'comma-separated node IDs, such as n1,n2' },
+  nodesFile: { flags: '--nodes-file <file>' },
+  testCount: {
+    flags: '--test-count <n>',
+    help: 'repeat with successive seeds, until a run fails',
+    integer: { min: 1, max: 10_000 },
+  },
+  logNetSend: { flags: '--log-net-send', help: 'print every message when it is sent' },
+  logNetRecv: { flags: '--log-net-recv', help: 'print every message when it is received' },
+  consistencyModels: { flags: '--consistency-models <models>', ignoredBecause: forTransactions },
+  keyCount: { flags: '--key-count <n>', ignoredBecause: forTransactions },
+  maxTxnLength: { flags: '--max-txn-length <n>', ignoredBecause: forTransactions },
+  maxWritesPerKey: { flags: '--max-writes-per-key <n>', ignoredBecause: forTransactions },
+  username: { flags: '--username <user>', ignoredBecause: forSsh },
+  password: { flags: '--password <password>', ignoredBecause: forSsh },
+  noSsh: { flags: '--no-ssh', ignoredBecause: forSsh },
+  sshPrivateKey: { flags: '--ssh-private-key <file>', ignoredBecause: forSsh },
+  strictHostKeyChecking: { flags: '--strict-host-key-checking', ignoredBecause: forSsh },
+  leaveDbRunning: { flags: '--leave-db-running', ignoredBecause: 'nodes always stop when the test ends' },
+  loggingJson: {
+    flags: '--logging-json',
+    ignoredBecause: 'there is no Jepsen log. For JSON results, use --json',
+  },
+} as const
+
+export const maelstromOptionNames = Object.keys(maelstromOptionSpecs) as (keyof typeof maelstromOptionSpecs)[]

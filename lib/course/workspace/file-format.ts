@@ -1,0 +1,55 @@
+import { readFileSync, statSync } from 'node:fs'
+import { basename } from 'node:path'
+
+export type FileFormat =
+  | { kind: 'binary'; system: 'Linux' | 'macOS' | 'Windows'; isGo: boolean }
+  /** `interpreter` is the shebang's command, without a leading `env` if that only searches the PATH. */
+  | { kind: 'script'; interpreter: [string, ...string[]]; hasCrlf: boolean }
+  | { kind: 'other' }
+
+/** The magic numbers of ELF, Mach-O (64-bit and universal) and PE files, in hex. */
+const magicNumbers = [
+  ['7f454c46', 'Linux'],
+  ['cffaedfe', 'macOS'],
+  ['cafebabe000000', 'macOS'],
+  ['4d5a', 'Windows'],
+] as const
+
+/** Go's linker writes this into every executable, even a stripped one. */
+const goBuildInfoMarker = Buffer.from('\xff Go buildinf:', 'latin1')
+
+/** Identifies a program by its content. A missing or unreadable file is `other`. */
+export function readFileFormat(file: string): FileFormat {
+  const content = readRegularFile(file)
+  const head = content.toString('hex', 0, 8)
+  // A Java class file starts like a universal Mach-O file.
+  const [, system] = magicNumbers.find(([magic]) => head.startsWith(magic) && !file.endsWith('.class')) ?? []
+  if (system !== undefined && content.includes(0))
+    return { kind: 'binary', system, isGo: content.includes(goBuildInfoMarker) }
+  // Rust's inner attributes also start with "#!".
+  const [, line = '', carriageReturn] =
+    /^\uFEFF?#!(?!\[)(.*)(\r)?/.exec(content.toString('utf8', 0, 1024)) ?? []
+  const [program, ...args] = parseShebang(line)
+  if (program === undefined) return { kind: 'other' }
+  return { kind: 'script', interpreter: [program, ...args], hasCrlf: carriageReturn !== undefined }
+}
+
+function parseShebang(line: string): string[] {
+  const [program = '', ...args] = (line.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
+    word.replace(/(["'])(.*?)\1/g, '$2'),
+  )
+  if (basename(program) !== 'env') return program === '' ? [] : [program, ...args]
+  const [first = '', ...rest] = args
+  const command = [first.replace(/^(-S|--split-string=?)/, ''), ...rest].filter((word) => word !== '')
+  const needsEnv = /^-|=/.test(command[0] ?? '')
+  return needsEnv ? [program, ...command] : command
+}
+
+function readRegularFile(file: string): Buffer {
+  try {
+    // Reading a pipe could block forever.
+    return statSync(file).isFile() ? readFileSync(file) : Buffer.alloc(0)
+  } catch {
+    return Buffer.alloc(0)
+  }
+}
