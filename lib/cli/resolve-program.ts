@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, extname, join, resolve } from 'node:path'
-import { type FileFormat, readFileFormat } from '../course/workspace/file-format.ts'
+import { type FileFormat, isDenoOrBunScript, readFileFormat } from '../course/workspace/file-format.ts'
 import { describeFolder } from '../course/workspace/folder-advice.ts'
 import { checkProgramFile, resolveGoMainFile } from '../course/workspace/program-file.ts'
 import type { TestProgram } from '../grading/workloads/run-test.ts'
@@ -33,7 +33,7 @@ export function resolveProgram(argv: string[], shell: Shell): TestProgram & { wa
   // In `--bin go run .`, "go" is a command even if a folder has that name.
   const isShadowed =
     args.length > 0 && findOnPath(name, shell) !== undefined && !isFile(resolve(shell.cwd, name))
-  if (!isSource || isShadowed || needsOtherRuntime(readFileFormat(file)))
+  if (!isSource || isShadowed || isDenoOrBunScript(readFileFormat(file)))
     return resolveExecutable(argv, shell)
   checkProgramFile(file)
   return { kind: 'source', file, args }
@@ -143,10 +143,6 @@ function rejectForeignBinary(file: string, format: FileFormat): void {
 function checkBinary(command: SpawnCommand, format: FileFormat): ResolvedCommand {
   const isGoNode = format.kind === 'binary' && format.isGo && basename(command.program, '.exe') !== 'go'
   return { kind: 'command', command, ...(isGoNode && { warning: 'go-binary' }) }
-}
-
-function needsOtherRuntime(format: FileFormat): boolean {
-  return format.kind === 'script' && format.interpreter.some((word) => /^(deno|bun)$/.test(basename(word)))
 }
 
 function findOnPath(name: string, shell: Shell): SpawnCommand | undefined {

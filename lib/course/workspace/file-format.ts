@@ -34,6 +34,10 @@ export function readFileFormat(file: string): FileFormat {
   return { kind: 'script', interpreter: [program, ...args], hasCrlf: carriageReturn !== undefined }
 }
 
+export function isDenoOrBunScript(format: FileFormat): boolean {
+  return format.kind === 'script' && format.interpreter.some((word) => /^(deno|bun)$/.test(basename(word)))
+}
+
 function parseShebang(line: string): string[] {
   const [program = '', ...args] = (line.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
     word.replace(/(["'])(.*?)\1/g, '$2'),

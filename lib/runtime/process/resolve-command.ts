@@ -14,8 +14,7 @@ export function resolveCommand(
   const program = findExecutable(isPath ? file : name, env)
   if (program !== undefined) return { program, args, cwd }
   if (!isPath) {
-    const quotingTip = name.includes(' ') ? ' Put its arguments outside the quotes.' : ''
-    const tip = existsSync(file) ? ` For the file in this folder, use ./${name}.` : quotingTip
+    const tip = name.includes(' ') ? ' Put its arguments outside the quotes.' : ''
     throw new UserError('no-program', `"${name}" isn't on your PATH.${tip}`)
   }
   if (!existsSync(file)) throw new UserError('no-file', `${file} doesn't exist.`)

@@ -14,7 +14,7 @@ const boilerplate = [
   /^(goroutine \d+ .*|runtime stack):$|^created by |^exit status \d+$/,
   /^([\w./-]+\.[\w.()*[\]-]+|panic)\([\s\da-fx{},.?_]*\)$/,
   // Rust
-  /^stack backtrace:$|^\s+\d+: \S|^note: .*RUST_BACKTRACE/i,
+  /^stack backtrace:$|^\s+\d+: \S|^note: .*RUST_BACKTRACE|^\s+at \/rustc\//i,
   // Python
   /^Traceback \(most recent call last\):$|^\s+\[Previous line repeated/,
   // Node.js and Bun
