@@ -93,7 +93,7 @@ describe("Maelstrom's options", () => {
 
   it('stops at the first invalid run', async () => {
     const { code, stdout } = await runWorkbench(
-      'test -w echo --bin flaky.js --nodes n1 --test-count 50 --json',
+      'test -w echo --bin flaky.js --nodes n1 --seed 2 --test-count 50 --json',
       { cwd },
     )
     const { valid, runs } = JSON.parse(stdout)
