@@ -14,13 +14,12 @@ concurrency:
 
 jobs:
   test:
-    name: Node ${{ matrix.node }} on ${{ matrix.os }}
-    runs-on: ${{ matrix.os }}
+    name: Node ${{ matrix.node }} on Linux
+    runs-on: ubuntu-latest
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
         node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v5
@@ -29,5 +28,26 @@ jobs:
           node-version: ${{ matrix.node }}
           cache: npm
       - run: npm ci
-      # Tests that a platform cannot run skip themselves and say why.
       - run: npm test
+
+  # The test suite has never run on these platforms, and these commands have only run under Wine.
+  # Remove continue-on-error once the job has passed. See "Platforms" in docs/commands.md.
+  smoke:
+    name: Smoke test on ${{ matrix.os }} (unverified)
+    runs-on: ${{ matrix.os }}
+    continue-on-error: true
+    timeout-minutes: 10
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          cache: npm
+      - run: npm ci
+      - run: node dist/workbench.js grade 1.1 --file solutions/1-naive-broadcast/1-basic-broadcast/solution.ts
+      - run: node dist/workbench.js fanout --nodes 25 --target 0.99 --rounds 5
+      - run: node dist/workbench.js hint 1.1

@@ -1,11 +1,13 @@
 import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { isWindows } from '../support/platform.ts'
 import { echoFile, gradeEcho, passing, readTree, reexport } from './class-fixtures.ts'
 import { createTempDir } from './workbench.ts'
 
 const marker = 'TOPSECRET'
-const throwText = (path: string) => `import text from '${path}' with { type: 'text' }; throw new Error(text)`
+const throwText = (path: string) =>
+  `import text from ${JSON.stringify(path)} with { type: 'text' }; throw new Error(text)`
 
 it('leaks no file from outside a submission', async () => {
   const cwd = createTempDir({
@@ -22,7 +24,7 @@ it('leaks no file from outside a submission', async () => {
     'in/glob/0.1.ts': "require('../../private/' + globalThis.name)",
     'in/flat.ts': throwText('../secret.txt'),
   })
-  symlinkSync(join(cwd, 'secret.txt'), join(cwd, 'in/symlink/link.txt'))
+  if (!isWindows) symlinkSync(join(cwd, 'secret.txt'), join(cwd, 'in/symlink/link.txt'))
   writeFileSync(join(cwd, 'in/absolute.ts'), throwText(join(cwd, 'secret.txt')))
   writeFileSync(
     join(cwd, 'in/far-glob.ts'),

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { buildCompletionScript, type Shell } from '../../lib/cli/completion/scripts.ts'
 import { findExecutable } from '../support/find-executable.ts'
+import { isWindows } from '../support/platform.ts'
 import { killAllTerminals, startInTerminal } from '../ui/terminal/harness/terminal.ts'
 import { createCleanEnv, createTempDir, executable, spawnWorkbench } from './workbench.ts'
 
@@ -29,7 +30,7 @@ async function startShell(shell: string, flags: string, home: string) {
 it.for(['bash', 'zsh', 'fish'])(
   '%s completes commands, tasks, options, option values and run IDs after npx',
   async (shell, { skip }) => {
-    skip(findExecutable(shell) === undefined)
+    skip(isWindows || findExecutable(shell) === undefined)
     const home = createHome()
     const env = createHomeEnv(home)
     const { code, stdout } = await spawnWorkbench(['completion', shell, '--install'], { env })
@@ -72,7 +73,7 @@ it.each(['', 'alias l=ls\n', 'alias l=ls'])('--uninstall restores the rc file %j
 })
 
 it.for(['bash', 'zsh', 'fish'])('%s never executes typed text or candidates', async (shell, { skip }) => {
-  skip(findExecutable(shell) === undefined)
+  skip(isWindows || findExecutable(shell) === undefined)
   const home = createTempDir({ 'stub.sh': `printf '%s\\n' '$(touch candidate)' finished :4` })
   writeFileSync(join(home, 'script'), buildCompletionScript(shell as Shell, ['sh', join(home, 'stub.sh')]))
   const terminal = await startShell(shell, shell === 'zsh' ? '-fi' : '-i', home)
@@ -91,7 +92,7 @@ it.for(['bash', 'zsh', 'fish'])('%s never executes typed text or candidates', as
   expect(readdirSync(home).filter((name) => /typed|candidate/.test(name))).toEqual([])
 })
 
-it.each(['', '# caf\xe9\r\n\xff'])(
+it.skipIf(isWindows).each(['', '# caf\xe9\r\n\xff'])(
   'preserves the bytes, mode and symlink of the rc file %j',
   async (text) => {
     const home = createTempDir({ 'é/.keep': '' })
@@ -110,16 +111,19 @@ it.each(['', '# caf\xe9\r\n\xff'])(
   },
 )
 
-it.each(['--install', '--uninstall'])('%s leaves the rc file intact when a write fails', async (flag) => {
-  const home = createTempDir({ '.bashrc': '# comment\n'.repeat(5000) })
-  const env = { ...createCleanEnv(), ...createHomeEnv(home) }
-  if (flag === '--uninstall') await spawnWorkbench(['completion', 'bash', '--install'], { env })
-  const { size } = statSync(join(home, '.bashrc'))
-  const command = [process.execPath, executable, 'completion', 'bash', flag]
-  expect(spawnSync('sh', ['-c', 'ulimit -f 32; exec "$@"', 'sh', ...command], { env }).status).toBe(3)
-  expect(statSync(join(home, '.bashrc')).size).toBe(size)
-  expect(readdirSync(home).sort()).toEqual(['.bashrc', '.local'])
-})
+it.skipIf(isWindows).each(['--install', '--uninstall'])(
+  '%s leaves the rc file intact when a write fails',
+  async (flag) => {
+    const home = createTempDir({ '.bashrc': '# comment\n'.repeat(5000) })
+    const env = { ...createCleanEnv(), ...createHomeEnv(home) }
+    if (flag === '--uninstall') await spawnWorkbench(['completion', 'bash', '--install'], { env })
+    const { size } = statSync(join(home, '.bashrc'))
+    const command = [process.execPath, executable, 'completion', 'bash', flag]
+    expect(spawnSync('sh', ['-c', 'ulimit -f 32; exec "$@"', 'sh', ...command], { env }).status).toBe(3)
+    expect(statSync(join(home, '.bashrc')).size).toBe(size)
+    expect(readdirSync(home).sort()).toEqual(['.bashrc', '.local'])
+  },
+)
 
 it.each(['--install', '--uninstall'])('%s keeps an unrelated file at the script path', async (flag) => {
   const script = '.config/fish/conf.d/gossip-workbench.fish'

@@ -1,9 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { isWindows } from '../support/platform.ts'
 import { createTempDir, spawnWorkbench } from './workbench.ts'
 
-it("doesn't wait for a detached child that holds a node's pipes", async () => {
+it.skipIf(isWindows)("doesn't wait for a detached child that holds a node's pipes", async () => {
   const cwd = createTempDir({
     'node.cjs': `const options = { detached: true, stdio: 'inherit' }
       const { pid } = require('child_process').spawn('sh', ['-c', 'sleep 15; touch done'], options)

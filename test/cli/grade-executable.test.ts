@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
+import { isWindows } from '../support/platform.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir, startWorkbench, waitForExit } from './workbench.ts'
 
@@ -30,7 +31,7 @@ function listProcesses(folder: string): string[] {
   return output.split('\n').filter((line) => line.includes(folder))
 }
 
-describe.concurrent('grade --bin', () => {
+describe.skipIf(isWindows).concurrent('grade --bin', () => {
   it.each([
     ['SIGINT', 130],
     ['SIGKILL', null],

@@ -3,6 +3,7 @@ import { realpathSync } from 'node:fs'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { join } from 'node:path'
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { isWindows } from '../support/platform.ts'
 import { attachDebugger } from './devtools-client.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir, solutionPath, startWorkbench, waitForExit } from './workbench.ts'
@@ -114,7 +115,7 @@ readline.createInterface({ input: process.stdin }).on('line', (line: string) => 
     expect(await client.resume('dest')).toEqual({ file, line: 4, value: 'n2' })
   })
 
-  it.skipIf(process.platform === 'win32').each(['waiting', 'paused'])(
+  it.skipIf(isWindows).each(['waiting', 'paused'])(
     'exits with 130 and frees the port on Ctrl-C while %s',
     async (state) => {
       const { child, url, exit } = await startInspecting([])

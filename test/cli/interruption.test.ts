@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { readAttempts } from '../../lib/course/workspace/record.ts'
+import { isWindows } from '../support/platform.ts'
 import {
   createDirWithWorkspace,
   learnerProgramPath,
@@ -13,7 +14,7 @@ import {
 
 const infiniteLoop = 'export default function () {\n  while (true) {}\n}\n'
 
-describe.concurrent('grade --watch', () => {
+describe.skipIf(isWindows).concurrent('grade --watch', () => {
   it('exits with 130 on Ctrl-C during grading, and records nothing', async () => {
     const cwd = await createDirWithWorkspace()
     writeFileSync(join(cwd, learnerProgramPath), infiniteLoop)

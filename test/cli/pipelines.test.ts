@@ -6,6 +6,7 @@ import { expect, it } from 'vitest'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { isInShard } from '../../lib/grading/class/shard.ts'
 import { findExecutable } from '../support/find-executable.ts'
+import { isWindows } from '../support/platform.ts'
 import { createCleanEnv, createTempDir, executable } from './workbench.ts'
 
 const shards = [1, 2, 3, 4, 5, 6, 7, 8]
@@ -35,7 +36,7 @@ it.for([
   await expect(check(text.replace(`${key}:`, `${key}x:`))).rejects.toMatchObject({ code: 1 })
 })
 
-it.each(Object.entries(pipelines))(
+it.skipIf(isWindows).each(Object.entries(pipelines))(
   'the commands in %s grade a class in shards and merge them',
   async (file, getJobEnv) => {
     const text = readFileSync(join(findPackageRoot(), 'docs', 'pipelines', file), 'utf8')

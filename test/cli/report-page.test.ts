@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { findAxeViolations, hasBrowser, measurePhoneOverflow, setUpBrowser } from '../support/browser.ts'
+import { isWindows } from '../support/platform.ts'
 import { expectSuccess, runWorkbench } from './in-process.ts'
 import { createTempDir, programPath } from './workbench.ts'
 
@@ -24,7 +25,7 @@ export default (node) => {
   node.on('read', () => ({ type: 'read_ok', messages: seen }))
 }
 `
-const hostileName = process.platform === 'win32' ? "a&b'.js" : '<img src=x onerror=alert(3)>.js'
+const hostileName = isWindows ? "a&b'.js" : '<img src=x onerror=alert(3)>.js'
 const noRetries = readFileSync(programPath('1.5', 'mistakes/fire-and-forget.ts'), 'utf8')
 
 describe.skipIf(!hasBrowser)('in a browser', () => {

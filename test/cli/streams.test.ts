@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { closeSync, existsSync, openSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
+import { isWindows } from '../support/platform.ts'
 import { runWorkbench } from './in-process.ts'
 import {
   createTempDir,
@@ -67,7 +68,7 @@ describe.concurrent('stdout', () => {
 })
 
 describe.concurrent('a deleted working directory', () => {
-  it.skipIf(process.platform === 'win32')('is a usage error', async () => {
+  it.skipIf(isWindows)('is a usage error', async () => {
     const folder = createTempDir()
     const script = 'mkdir gone && cd gone && rmdir ../gone && exec "$0" "$1" list'
     const { status, stderr } = spawnSync('sh', ['-c', script, process.execPath, executable], { cwd: folder })

@@ -7,6 +7,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { exampleTestFiles } from '../../lib/course/workspace/example-test.ts'
 import { createTempDir, executable, programPath, version } from '../cli/workbench.ts'
 import { addFiles } from '../course/track/exercises.ts'
+import { isWindows } from '../support/platform.ts'
 import { readCodeBlock } from './docs.ts'
 import { createCleanEnv, npm, repository } from './npm.ts'
 
@@ -150,7 +151,7 @@ console.log((await createCluster({ file: 'retries/1-naive-broadcast/5-partition-
   })
 })
 
-describe.skipIf(process.platform === 'win32')('a suggested command runs when pasted', () => {
+describe.skipIf(isWindows)('a suggested command runs when pasted', () => {
   /** Starts the workbench with `launcher`, then runs the command that it suggests in a new shell. */
   async function pasteSuggestion(launcher: string, cwd: string, PATH = process.env.PATH): Promise<string> {
     // If detection is wrong, npx must fail instead of installing an unrelated package.

@@ -12,6 +12,7 @@ import { readRun, saveRun } from '../../../lib/course/workspace/runs.ts'
 import { getWorkspaceSubmission } from '../../../lib/course/workspace/submission.ts'
 import { statePath, taskFilePath } from '../../../lib/course/workspace/workspace.ts'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
+import { isWindows } from '../../support/platform.ts'
 import { addFiles } from '../track/exercises.ts'
 import { it } from './fixture.ts'
 
@@ -36,14 +37,11 @@ describe('file system errors become UserErrors', () => {
     expect(catchUserError(() => resetTask(workspace, firstTask)).code).toBe('not-a-file')
   })
 
-  it.skipIf(process.platform === 'win32')(
-    "when the learner's file is a pipe with no writer",
-    ({ workspace, firstTask }) => {
-      rmSync(taskFilePath(workspace, firstTask))
-      execFileSync('mkfifo', [taskFilePath(workspace, firstTask)])
-      expect(catchUserError(() => resetTask(workspace, firstTask)).code).toBe('not-a-file')
-    },
-  )
+  it.skipIf(isWindows)("when the learner's file is a pipe with no writer", ({ workspace, firstTask }) => {
+    rmSync(taskFilePath(workspace, firstTask))
+    execFileSync('mkfifo', [taskFilePath(workspace, firstTask)])
+    expect(catchUserError(() => resetTask(workspace, firstTask)).code).toBe('not-a-file')
+  })
 
   it('when the workspace was moved, without recreating it', ({ workspace, firstTask }) => {
     renameSync(workspace.folder, `${workspace.folder}-moved`)
@@ -58,7 +56,7 @@ describe('file system errors become UserErrors', () => {
     expect(catchUserError(() => readRun(workspace, 'a')).code).toBe('not-a-file')
   })
 
-  it('when a folder is read-only', ({ root, track, types, workspace }) => {
+  it.skipIf(isWindows)('when a folder is read-only', ({ root, track, types, workspace }) => {
     const locked = join(root, 'locked')
     mkdirSync(locked)
     for (const folder of [locked, statePath(workspace), statePath(workspace, 'tmp')]) chmodSync(folder, 0o555)
@@ -114,7 +112,7 @@ describe('a recorded attempt', () => {
   })
 })
 
-describe('a corrupt progress.json in a read-only folder', () => {
+describe.skipIf(isWindows)('a corrupt progress.json in a read-only folder', () => {
   it('stays in place while progress is rebuilt, with a notice', ({ root, workspace }) => {
     recordAttempt(workspace, attempt)
     writeFileSync(statePath(workspace, 'progress.json'), 'broken')

@@ -3,6 +3,7 @@ import { delimiter, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { buildEditorArgs, findEditor, openInEditor } from '../../../lib/course/workspace/editor.ts'
 import { createTempDir } from '../../cli/workbench.ts'
+import { isWindows } from '../../support/platform.ts'
 
 describe('findEditor', () => {
   it('prefers VISUAL over EDITOR', () => {
@@ -10,7 +11,7 @@ describe('findEditor', () => {
     expect(findEditor({ VISUAL: '', EDITOR: 'vi' }, 'linux')).toBe('vi')
   })
 
-  it.skipIf(process.platform === 'win32')('falls back to an editor on the PATH', () => {
+  it.skipIf(isWindows)('falls back to an editor on the PATH', () => {
     const folder = createTempDir({ nano: 'not executable', vim: '', vi: '' })
     for (const name of ['vim', 'vi']) chmodSync(join(folder, name), 0o755)
     expect(findEditor({ PATH: `/nowhere${delimiter}${folder}` }, 'linux')).toBe('vim')
@@ -54,7 +55,7 @@ describe('openInEditor on Windows', () => {
   })
 })
 
-describe.skipIf(process.platform === 'win32')('openInEditor', () => {
+describe.skipIf(isWindows)('openInEditor', () => {
   it('passes the path as one argument, without shell expansion', async () => {
     const folder = createTempDir({ 'my editor': '#!/bin/sh\nprintf "%s|" "$@" > "$(dirname "$0")/seen"\n' })
     chmodSync(join(folder, 'my editor'), 0o755)

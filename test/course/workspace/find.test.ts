@@ -22,14 +22,14 @@ describe('findWorkspace', () => {
 
   it('follows a link into a workspace', () => {
     const root = createTempFolder({ 'ws/.workbench/x': '', 'ws/a/x': '' })
-    symlinkSync(join(root, 'ws/a'), join(root, 'link'))
+    symlinkSync(join(root, 'ws/a'), join(root, 'link'), 'junction')
     expect(findWorkspace(join(root, 'link'))).toEqual({ folder: join(root, 'ws') })
   })
 
   it("uses the shell's path to return through a link out of a workspace", () => {
     const root = createTempFolder({ 'ws/.workbench/x': '', 'elsewhere/a/x': '', 'unrelated/x': '' })
     const link = join(root, 'ws/link')
-    symlinkSync(join(root, 'elsewhere'), link)
+    symlinkSync(join(root, 'elsewhere'), link, 'junction')
     expect(findWorkspace(join(root, 'elsewhere'), link)).toEqual({ folder: join(root, 'ws') })
     expect(findWorkspace(join(root, 'elsewhere/a'), link)).toEqual({ folder: join(root, 'ws') })
     expect(findWorkspace(join(root, 'unrelated'), link)).toBeUndefined()

@@ -2,6 +2,7 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { startWatching } from '../../../lib/course/workspace/watch.ts'
+import { isWindows } from '../../support/platform.ts'
 import { createTempFolder } from '../track/exercises.ts'
 
 /** Watches the first of `files`. `poll` and `save` return the number of changes reported since the last call. */
@@ -66,7 +67,7 @@ it('survives a deleted and recreated folder', () => {
   expect([poll(), save('part/node.ts', "import './a'"), save('part/a.ts')]).toEqual([1, 1, 1])
 })
 
-it('resolves the imports of a linked file from its real folder', () => {
+it.skipIf(isWindows)('resolves the imports of a linked file from its real folder', () => {
   const { root, poll, save } = watch({ 'node.ts': "import './a'", 'real/a.ts': "import './b'" })
   symlinkSync(join(root, 'real/a.ts'), join(root, 'a.ts'))
   expect([poll(), save('real/b.ts'), save('b.ts')]).toEqual([1, 1, 0])

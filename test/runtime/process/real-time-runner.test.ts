@@ -9,17 +9,27 @@ import { createClockReader } from '../../../lib/simulator/trace/clock.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
+import { isWindows } from '../../support/platform.ts'
 import { realTime } from '../../support/real-time.ts'
 import { broadcast, createPlan, read, request } from '../../support/run.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-process-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-/** Excludes zombies (state Z). */
+/** Excludes zombies (state Z). On Windows, only finds the group leaders. */
 function listLiveProcesses(groups: number[]): string[] {
+  if (isWindows) return groups.filter(isRunning).map(String)
   return execFileSync('ps', ['-eo', 'pgid=,stat=,args='], { encoding: 'utf8' })
     .split('\n')
     .filter((line) => groups.includes(-Number.parseInt(line, 10)) && !/^ *\d+ +Z/.test(line))
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0)
+  } catch {
+    return false
+  }
 }
 
 /** A minimal broadcast node. Tests override `handle`, which receives every message. */
@@ -101,7 +111,10 @@ describe('a program that runs as a process', () => {
       onBroadcast("process.stderr.write('x\\n'.repeat(200000), () => baseHandle(m))"),
     ],
     ['ignores SIGTERM', "process.on('SIGTERM', () => {})"],
-    ['spawns a long-lived child', "require('child_process').spawn('sleep', ['100'], { stdio: 'inherit' })"],
+    [
+      'spawns a long-lived child',
+      "require('child_process').spawn(process.execPath, ['-e', 'setTimeout(() => {}, 1e5)'], { stdio: 'inherit' })",
+    ],
   ])('finishes when it %s', async (_name, patch) => {
     const trace = await runNode(patch)
     expect(trace.end.kind).toBe('finished')
@@ -139,7 +152,11 @@ describe('a program that runs as a process', () => {
 
   it.each([
     ['exits at startup', "console.error('no config'); process.exit(3)", /code 3.*no config/],
-    ['crashes during the run', onBroadcast("process.kill(process.pid, 'SIGSEGV')"), /n1 .*SIGSEGV/],
+    [
+      'crashes during the run',
+      onBroadcast("process.kill(process.pid, 'SIGKILL')"),
+      isWindows ? /n1 .*code 1/ : /n1 .*SIGKILL/,
+    ],
     ['logs to stdout', afterBroadcast("console.log('got it')"), /n1 .*got it/],
     ['writes truncated UTF-8', afterBroadcast('write(Buffer.from([0xc3, 10]))'), /n1 .*UTF-8/],
     ['writes a line of 10 MB', afterBroadcast("process.stdout.write('x'.repeat(1e7))"), /n1 .*1,000,000/],

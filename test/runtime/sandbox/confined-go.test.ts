@@ -7,6 +7,7 @@ import { hashBundle } from '../../../lib/runtime/sandbox/bundle.ts'
 import { buildConfinedGo } from '../../../lib/runtime/sandbox/confined/go.ts'
 import { buildGo, hasGoToolchain } from '../../../lib/runtime/sandbox/go/build.ts'
 import { findBlockedGoroutine } from '../../../lib/runtime/sandbox/node-js/go-stacks.ts'
+import { isWindows } from '../../support/platform.ts'
 import { createPlan } from '../../support/run.ts'
 import { openSandbox } from './harness.ts'
 
@@ -41,7 +42,8 @@ function submit(files: Files): [file: string, root: string] {
 }
 const build = (files: Files) => buildConfinedGo(...submit(files))
 
-describe.skipIf(!(await hasGoToolchain()))('a confined Go build', { timeout: 600_000 }, () => {
+// Some of the submissions contain symlinks and FIFOs.
+describe.skipIf(isWindows || !(await hasGoToolchain()))('a confined Go build', { timeout: 600_000 }, () => {
   it.each<[string, Files]>([
     ['//line', { 'main.go': main('//line ../lib/lib.go:1:1', 'x') }],
     ['replace', { 'main.go': usesLib, 'go.mod': replaceLib('../lib') }],

@@ -8,6 +8,7 @@ import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import type { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
+import { isWindows } from '../../support/platform.ts'
 import { createPlan } from '../../support/run.ts'
 import { bundleOrThrow, openSandbox } from './harness.ts'
 
@@ -92,7 +93,7 @@ describe('a faulty runner', () => {
   const ready = `process.stdout.write('{"kind":"ready"}\\n')`
 
   it.each([
-    ['is killed', 'process.kill(process.pid, "SIGKILL")', /twice.*SIGKILL/],
+    ['is killed', 'process.kill(process.pid, "SIGKILL")', isWindows ? /twice.*code 1/ : /twice.*SIGKILL/],
     ['sends invalid JSON', 'console.log("[what?")', /twice.*\[what\?/],
     ['sends an unknown message', 'console.log("{}")', /twice.*\{\}/],
     ['omits the result', 'console.log(`{"kind":"done"}`)', /twice.*result/],
@@ -129,23 +130,20 @@ function createSandbox(runnerSource: string): Sandbox {
   return openSandbox(1, distFolder)
 }
 
-it.runIf(process.platform !== 'win32')(
-  'kills only the watched processes when the workbench is killed',
-  async () => {
-    const sleepers = [0, 1].map(() => spawn('sleep', ['1000'], { stdio: 'ignore' }))
-    const pids = sleepers.map(({ pid }) => `${pid}`)
-    const workbench = spawn(process.execPath, [await buildReaperScript(), ...pids], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    })
-    await once(workbench.stdout, 'data')
-    const exits = sleepers.map((sleeper) => once(sleeper, 'exit'))
-    workbench.kill('SIGKILL')
-    await exits[0]
-    expect(sleepers.map(({ signalCode }) => signalCode)).toEqual(['SIGKILL', null])
-    sleepers[1]?.kill()
-    await exits[1]
-  },
-)
+it.skipIf(isWindows)('kills only the watched processes when the workbench is killed', async () => {
+  const sleepers = [0, 1].map(() => spawn('sleep', ['1000'], { stdio: 'ignore' }))
+  const pids = sleepers.map(({ pid }) => `${pid}`)
+  const workbench = spawn(process.execPath, [await buildReaperScript(), ...pids], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+  await once(workbench.stdout, 'data')
+  const exits = sleepers.map((sleeper) => once(sleeper, 'exit'))
+  workbench.kill('SIGKILL')
+  await exits[0]
+  expect(sleepers.map(({ signalCode }) => signalCode)).toEqual(['SIGKILL', null])
+  sleepers[1]?.kill()
+  await exits[1]
+})
 
 /** Builds a stand-in workbench that watches two PIDs and then unwatches the second. */
 async function buildReaperScript(): Promise<string> {

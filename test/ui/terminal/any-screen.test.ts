@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { afterAll, describe, expect, inject, it } from 'vitest'
+import { isWindows } from '../../support/platform.ts'
 import { expectAtEverySize } from './harness/sizes.ts'
 import { killAllTerminals, startInTerminal, type Terminal } from './harness/terminal.ts'
 
@@ -37,7 +38,7 @@ describe.concurrent('in a real terminal', () => {
     expect(await terminal.exited).toMatchObject({ exitCode: 130 })
   })
 
-  it.each(screens)('the $screen screen exits when the terminal closes', async (screen) => {
+  it.skipIf(isWindows).each(screens)('the $screen screen exits when the terminal closes', async (screen) => {
     const terminal = await open(screen)
     terminal.close()
     // Node.js may die from a signal after a hangup. Only SIGKILL means that the test had to kill it.

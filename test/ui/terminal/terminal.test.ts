@@ -2,6 +2,7 @@ import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, inject, it } from 'vitest'
 import { createTempDir } from '../../cli/workbench.ts'
+import { isWindows } from '../../support/platform.ts'
 import { keys } from './harness/keys.ts'
 import { fitsWindow, sizes } from './harness/sizes.ts'
 import { type Frame, killAllTerminals, startInTerminal, type Terminal } from './harness/terminal.ts'
@@ -114,7 +115,7 @@ describe('on exit', () => {
     await expectCleanExit(terminal, 0)
   })
 
-  it.each([
+  it.skipIf(isWindows).each([
     ['SIGTERM', 143],
     ['SIGHUP', 129],
     ['SIGINT', 130],
@@ -158,7 +159,7 @@ describe('on exit', () => {
     expect(text).toContain('workbench replay 1.1-ring-of-6-3')
   })
 
-  it.skipIf(process.platform === 'win32')('line editing and echo are restored', async () => {
+  it.skipIf(isWindows)('line editing and echo are restored', async () => {
     const script = '"$0" "$1"; echo "exit $?"; stty -a'
     const terminal = startInTerminal('/bin/sh', ['-c', script, process.execPath, harness], medium, {})
     await terminal.waitForText('Gossip Workbench')
@@ -218,7 +219,7 @@ it('a grading error is shown, and the UI keeps working', async () => {
   await terminal.waitForText(/n1 ── n2.*g grade/s)
 })
 
-describe.skipIf(process.platform === 'win32')('the editor', () => {
+describe.skipIf(isWindows)('the editor', () => {
   it('gets all input, then returns to the same screen and scroll position', async () => {
     const [editor, saved] = [path.join(folder, 'editor.sh'), path.join(folder, 'saved')]
     writeFileSync(

@@ -2,6 +2,7 @@ import { readSync } from 'node:fs'
 import { StringDecoder } from 'node:string_decoder'
 import pty from '@lydell/node-pty'
 import xterm from '@xterm/headless'
+import { isWindows } from '../../../support/platform.ts'
 
 export type Size = { columns: number; rows: number }
 
@@ -154,7 +155,7 @@ export function startInTerminal(
 
 /** Kills any processes that a failed test left running. */
 export function killAllTerminals(): void {
-  for (const child of running) child.kill('SIGKILL')
+  for (const child of running) child.kill(isWindows ? undefined : 'SIGKILL')
 }
 
 /**

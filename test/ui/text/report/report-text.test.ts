@@ -20,6 +20,12 @@ describe('a passing report', () => {
     ])
   })
 
+  it("names the faults that weren't injected", () => {
+    const text = render({ ...passedReport, realTime: { scenarios: 1, of: 2, uninjectedFaults: ['pause'] } })
+    expect(text).toContain("Pauses weren't injected")
+    expect(text).not.toContain('Clock skew')
+  })
+
   it('puts a check and its message on one line if they fit', () => {
     const check = '✓ passed  Every value reaches every node and stays'
     const measured = '20 values on 25 nodes, each within 80 ms.'
