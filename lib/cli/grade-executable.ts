@@ -33,6 +33,7 @@ export async function gradeExecutable(invocation: Invocation, commandLine: strin
     task,
     grader: await loadGrader(findPackageRoot(), task),
     seed,
+    commandLine: [...commandLine, ...programArgs],
     now: context.now,
     date: Date.now,
     ...identifyProgram(command),

@@ -108,7 +108,7 @@ export const scenarios: Scenario[] = [
       },
     ],
   },
-  singleNodeScenario(script, contract),
+  singleNodeScenario(script, contract, { topology: fullMeshTopology(1) }),
   {
     name: 'pair',
     title: 'Two nodes with the default fanout: the receiver has no peer to forward to.',

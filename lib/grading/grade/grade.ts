@@ -6,8 +6,11 @@ import type { Bundle, BundleResult } from '../../runtime/sandbox/source-location
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { findDifference } from '../challenges/challenge.ts'
+import { challenges } from '../challenges/challenges.ts'
 import { toIntegerPlan } from '../scenarios/integer-values.ts'
 import { citeSources } from './cite-sources.ts'
+import type { RunFailure } from './diagnose.ts'
 import { buildFailedResult, type FailingRun } from './evaluate.ts'
 import { explainBuildError, explainExit } from './fatal-error.ts'
 import type { GradeEvent } from './grade-event.ts'
@@ -28,6 +31,8 @@ export type GradeOptions = {
   file: string
   /** A prebuilt bundle to use instead of building `file`. */
   bundled?: BundleResult
+  /** The program and its arguments as the user typed them, if it runs as real processes. */
+  commandLine?: string[]
   /** The same seed gives the same report, apart from its duration. */
   seed: number
   sandbox: ProgramRunner
@@ -143,6 +148,8 @@ async function gradeBundle(
   if (shouldCite && bundled.kind === 'built' && trace !== undefined)
     checks = await citeSources(checks, { task: task.number, sandbox, bundle: bundled.bundle, trace })
   const diagnosis = collector.diagnose()
+  const difference =
+    isRealTime || isStdioBundle(bundled) ? explainDifference(options, collector.leadingFailure) : undefined
   const report: Report = {
     task: task.number,
     slug: task.slug,
@@ -156,6 +163,7 @@ async function gradeBundle(
     durationMs: Math.round(now() - startedAt),
     checks,
     mistakes: diagnosis ? [diagnosis] : [],
+    ...(difference && { difference }),
     metrics: collector.metrics,
     ...(collector.measuredRun && { measured: collector.measuredRun }),
   }
@@ -175,6 +183,12 @@ async function gradeBundle(
         : []),
     ],
   }
+}
+
+function explainDifference({ task, commandLine }: GradeOptions, failure: RunFailure | undefined) {
+  const challenge = challenges[task.number]
+  const difference = challenge && failure && findDifference(challenge, failure.run, failure.finding)
+  return difference && { ...difference, ...(commandLine && { commandLine }) }
 }
 
 async function shrink(options: GradeOptions, program: Bundle, failure: FeaturedFailure): Promise<FailingRun> {

@@ -149,7 +149,7 @@ export type Check = {
   needsExactTiming?: boolean
   /** Why the check needs string values, which stdin/stdout nodes don't receive: to test value types, or to count bytes. */
   needsStrings?: 'for-types' | 'for-size'
-  /** Set by `toIntegerGrader`. Unless the check fails, it's reported as skipped, which doesn't prevent a pass. */
+  /** Set by `toIntegerGrader`. The check is reported as skipped, unless it's the only required check that fails. */
   skipReason?: string
   /** How much scheduling lag the check tolerates in real time. Defaults to 50 ms. */
   slackMs?: number

@@ -1,6 +1,7 @@
 import type { UnsupportedFault } from '../../runtime/process/unsupported-faults.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
+import type { ChallengeDifference } from '../challenges/challenge.ts'
 import type { Step } from '../checks/steps.ts'
 
 /** The result of grading one program. The terminal, `--json`, JUnit, TAP and HTML output all derive from it. */
@@ -32,6 +33,8 @@ export type Report = {
   checks: CheckResult[]
   /** At most one: the likely cause of the fatal error or, without one, of the first failed check. */
   mistakes: Diagnosis[]
+  /** Set for a stdin/stdout node whose first failure breaks a rule that the original Maelstrom challenge doesn't have. */
+  difference?: ChallengeDifference
   metrics: { [name: string]: number }
   /** The run that `metrics` describes. */
   measured?: { scenario: string; seed: number }

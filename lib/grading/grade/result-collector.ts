@@ -1,7 +1,7 @@
 import { computeMetrics } from '../../simulator/trace/metrics.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { type Run, toRun } from '../checks/run.ts'
-import { buildDiagnosis, findMistake } from './diagnose.ts'
+import { buildDiagnosis, findMistake, type RunFailure } from './diagnose.ts'
 import {
   buildResult,
   type CheckTally,
@@ -118,7 +118,7 @@ export class ResultCollector {
       const result = results[index] as CheckResult
       if (check.gold && !hasPassed)
         return buildResult(check, 'skipped', 'Checked once all required checks pass.')
-      return check.skipReason !== undefined && result.status !== 'failed'
+      return check.skipReason !== undefined && check !== this.#featuredFailure?.check
         ? { ...buildResult(check, 'skipped', check.skipReason), notApplicable: true }
         : result
     })
@@ -130,7 +130,8 @@ export class ResultCollector {
    */
   selectFailure(): FeaturedFailure | undefined {
     const { checks, mistakes } = this.#grader
-    const check = checks.find((other) => !other.gold && this.#getTally(other).failingRuns.length > 0)
+    const failed = checks.filter((other) => !other.gold && this.#getTally(other).failingRuns.length > 0)
+    const check = failed.find(({ skipReason }) => skipReason === undefined) ?? failed[0]
     if (check === undefined) return undefined
     const isGenerated = ({ run }: FailingRun) => isGeneratedPlan(this.#grader, run.trace.plan)
     const failingRuns = sortBySize(this.#getTally(check).failingRuns).sort(
@@ -148,9 +149,14 @@ export class ResultCollector {
     return failure
   }
 
-  /** Explains the failure that the report leads with. A fatal error takes the place of the first failed check. */
+  /** The failure that the report leads with. A fatal error takes the place of the first failed check. */
+  get leadingFailure(): RunFailure | undefined {
+    return this.#fatalRun ? { run: this.#fatalRun } : this.#featuredFailure?.failingRun
+  }
+
+  /** Looks for a known mistake that explains the leading failure. */
   diagnose(): Diagnosis | undefined {
-    const fatalRun = this.#failedRuns.find(({ trace }) => trace === this.fatalTrace)
+    const fatalRun = this.#fatalRun
     if (fatalRun !== undefined) {
       const found = findMistake(this.#grader.mistakes, [{ run: fatalRun }], this.#failedRuns)
       return found && buildDiagnosis(found.mistake, found.failure)
@@ -176,6 +182,10 @@ export class ResultCollector {
       byId.set(runIdForPlan(task, trace.plan), trace)
     }
     return [...byId].map(([id, trace]) => ({ id, trace }))
+  }
+
+  get #fatalRun(): Run | undefined {
+    return this.#failedRuns.find(({ trace }) => trace === this.fatalTrace)
   }
 
   #getTally({ id }: Check): CheckTally {

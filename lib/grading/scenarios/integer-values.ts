@@ -17,12 +17,16 @@ export function hasValueFields(contract: Contract): boolean {
 }
 
 /**
- * Replaces a string, fraction or negative number, or each one in an array, with a positive integer. The substitute
+ * Replaces each value that isn't a non-negative 32-bit integer with one that is, also inside an array. The substitute
  * depends only on the value, so repeated values stay repeated, and 1 and "1" stay distinct.
  */
 export function toIntegerValue(value: Json): Json {
   if (Array.isArray(value)) return value.map(toIntegerValue)
-  if (value === null || (typeof value === 'number' && Number.isInteger(value) && value >= 0)) return value
+  if (
+    value === null ||
+    (typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 2 ** 31)
+  )
+    return value
   return randInt(createRng(0, JSON.stringify(value)), substitutes.min, substitutes.max)
 }
 

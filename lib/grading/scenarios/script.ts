@@ -13,7 +13,7 @@ export function buildScriptPlan(
 ): PlanDraft {
   return {
     nodes: ['n1'],
-    topology: { n1: [] },
+    ...('topology' in protocol.contract && { topology: { n1: [] } }),
     latency: { kind: 'constant', ms: 10 },
     faults: [],
     operations: script.map(({ request: body }) => ({ at: 0, client: 'c1', node: 'n1', body })),

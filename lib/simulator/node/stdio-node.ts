@@ -118,9 +118,10 @@ export class StdioNode {
     if (line.trim() === '') return
     const parsed = parseMessageLine(line, this.#port.id)
     const problem = typeof parsed === 'string' ? parsed : this.#validate(parsed)
+    // A message to an unknown node is recorded before the run ends, so that the grader can see its destination.
+    if (typeof parsed !== 'string' && (problem === undefined || !isClient(parsed.dest))) this.#send(parsed)
     if (problem !== undefined)
       this.#fail(`${this.#port.id} wrote ${truncateLine(line)} to standard output, ${problem}`)
-    else this.#send(parsed as OutgoingMessage)
   }
 
   #watchForStall(request: string): void {

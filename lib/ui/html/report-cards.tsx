@@ -2,6 +2,7 @@ import { localizeCommands } from '../../course/launcher.ts'
 import { formatStep } from '../../grading/grade/failure-details.ts'
 import type { CheckResult, Diagnosis, Report } from '../../grading/grade/report.ts'
 import { describeRun, failedChecks, formatReplayCommand, getCheckBadge } from '../text/report/check-text.ts'
+import { formatChallengeCommand } from '../text/report/difference-text.ts'
 import { describeVerdict, listMetrics } from '../text/report/report-text.ts'
 import { formatMistakeCommand } from '../text/study/mistake-text.ts'
 import { unicodeSymbols } from '../text/symbols.ts'
@@ -13,7 +14,7 @@ type CardProps = { report: Report; fileArg?: string | undefined }
 const findFeaturedCheck = (report: Report) => (report.problem === '' ? failedChecks(report)[0] : undefined)
 
 export function VerdictCard({ report, fileArg }: CardProps) {
-  const { problem, frame, endedIn, stars, takeaways = [], mistakes } = report
+  const { problem, frame, endedIn, stars, takeaways = [], mistakes, difference } = report
   const hasPassed = report.verdict === 'passed'
   const check = findFeaturedCheck(report)
   const replay = check?.replay ?? endedIn?.replay
@@ -34,6 +35,18 @@ export function VerdictCard({ report, fileArg }: CardProps) {
           {frame && <pre className="frame">{frame}</pre>}
           {check && <CheckContext check={check} />}
           {replay && <Command label="Replay it" command={formatReplayCommand(replay, fileArg)} />}
+          {difference && (
+            <>
+              <p>
+                <strong>{`Differs from ${difference.challenge}: `}</strong>
+                <Text>{difference.message}</Text>
+              </p>
+              <Command
+                label="Test the original"
+                command={formatChallengeCommand(difference, fileArg ?? report.file)}
+              />
+            </>
+          )}
           {takeaways.map((text) => (
             <p key={text} className="takeaway">
               <Text>{text}</Text>

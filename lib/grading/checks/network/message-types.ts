@@ -10,6 +10,6 @@ export function describeMessageTypes(forwards: SentMessage[]): Step[] {
   const totals = [...counts]
     .sort(([, a], [, b]) => b - a)
     .map(([type, count]) => `${formatNumber(count)} × "${type}"`)
-  const text = `The forwards were ${formatList(totals)}. Every message that isn't a reply counts as a forward.`
+  const text = `The forwards were ${formatList(totals)}. Every message without in_reply_to counts as a forward.`
   return [step.note(forwards.at(-1)?.event.at ?? 0, text)]
 }

@@ -170,7 +170,7 @@ function explainNoReply(run: Run, operation: Operation, schema: ReplySchema): (S
   const fields = Object.keys(schema.fields)
     .filter(isRequired)
     .map((field) => `, ${field}: …`)
-  const advice = `${node}'s "${request.type}" handler returned nothing or was still waiting. It should promptly return { type: '${schema.type}'${fields.join('')} }.`
+  const advice = `${node}'s "${request.type}" handler produced no reply or was still waiting. It should promptly reply with { type: '${schema.type}'${fields.join('')} }.`
   return [
     originalReply &&
       step.event(originalReply, `${node} replied to an identical request. It must reply to repeats too.`),

@@ -9,6 +9,7 @@ import {
   type ReportRenderOptions,
   renderSteps,
 } from './check-text.ts'
+import { renderDifference } from './difference-text.ts'
 import { renderHeader, renderMetrics, renderProblem, renderTakeaways } from './report-text.ts'
 
 /** The default output of `grade`. It explains only the first failure, so that it usually fits in 24 lines. */
@@ -44,12 +45,13 @@ function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
   if (first === undefined)
     return [
       renderProblem(report, style),
-      [...renderCause(mistake, style), ...renderNextStep(report, style)],
+      [...renderCause(mistake, style), ...renderDifference(report, style), ...renderNextStep(report, style)],
       summary,
     ]
   const inner = { ...style, width: style.width - 2 }
   const advice = [
     ...renderCause(mistake, inner),
+    ...renderDifference(report, inner),
     ...renderReplay(first, inner),
     ...renderNextStep(report, inner),
   ]

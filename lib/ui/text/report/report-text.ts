@@ -22,6 +22,7 @@ import {
   type ReportRenderOptions,
   renderCheck,
 } from './check-text.ts'
+import { renderDifference } from './difference-text.ts'
 import { renderUninjectedFaults } from './uninjected-faults.ts'
 
 /** The full report, with every check and diagnosis. */
@@ -66,6 +67,7 @@ export function renderReportDetails(report: Report, style: ReportRenderOptions):
     renderProblem(report, style),
     ...failed.map((check) => renderCheck(check, style)),
     ...report.mistakes.map((mistake) => renderDiagnosis(mistake, report, style)),
+    renderDifference(report, style),
     dedupeSkipMessages(report.checks.filter((check) => !failed.includes(check))).flatMap((check) =>
       renderCheck(check, style),
     ),

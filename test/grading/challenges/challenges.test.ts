@@ -1,0 +1,241 @@
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
+import { findPackageRoot } from '../../../lib/course/track/root.ts'
+import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
+import { isExplorable } from '../../../lib/grading/grade/explore.ts'
+import { exploreProgram } from '../../../lib/grading/grade/explore-program.ts'
+import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
+import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
+import { loadGrader } from '../../../lib/grading/grade/load-grader.ts'
+import { planRuns } from '../../../lib/grading/grade/planned-runs.ts'
+import { formatChallengeCommand } from '../../../lib/ui/text/report/difference-text.ts'
+import { setUpHarness } from '../../runtime/sandbox/harness.ts'
+
+const harness = await setUpHarness()
+
+/** A flooding node that, like most Go nodes, exits on a string or an unknown message type. Tests replace its parts. */
+const baseNode = `
+let id, ids = [], neighbors = []
+const seen = []
+const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }))
+const store = (value) => {
+  if (!Number.isInteger(value) || value < 0) process.exit(1)
+  return !seen.includes(value) && seen.push(value) > 0
+}
+const gossipEvery = (ms, getPeers) =>
+  setInterval(() => getPeers().forEach((peer) => send(peer, { type: 'state', values: seen })), ms)
+let getTargets = () => neighbors
+const on = {
+  init(body, reply) { id = body.node_id; ids = body.node_ids.filter((other) => other !== id); reply() },
+  topology(body, reply) { neighbors = body.topology[id]; reply() },
+  read: (body, reply) => reply({ messages: seen.length > 0 ? seen : null }),
+  state: ({ values }) => values.forEach(store),
+  broadcast({ message, msg_id }, reply) {
+    if (store(message)) for (const peer of getTargets()) send(peer, { type: 'broadcast', message })
+    if (msg_id !== undefined) reply()
+  },
+}
+require('readline').createInterface({ input: process.stdin }).on('line', (line) => {
+  const { src, body } = JSON.parse(line)
+  if (!on[body.type]) process.exit(1)
+  on[body.type](body, (fields) => send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, ...fields }))
+})
+`
+const gossips = 'gossipEvery(1000, () => ids)'
+
+async function createOptions(number: string, changes: string) {
+  const task = resolveTask(number, { cwd: process.cwd() })
+  const bundle = await harness.bundle(`${baseNode};${changes}`, 'node.cjs')
+  const grader = await loadGrader(findPackageRoot(), task)
+  return { task, grader, file: bundle.file, seed: 1, sandbox: harness.sandbox, now: () => 0 }
+}
+
+/** Grades one run of each scenario. */
+async function gradeOn(number: string, scenarios: string[], changes: string) {
+  const options = await createOptions(number, changes)
+  const runs = planRuns(options.grader, 1).filter(
+    ({ plan }) => plan.seed === 1001 && scenarios.includes(plan.scenario),
+  )
+  expect(runs).toHaveLength(scenarios.length)
+  return (await gradeRuns(options, runs, { shouldShrink: false, shouldCite: false })).report
+}
+
+describe('a node that accepts only integers', () => {
+  it('passes 1.1, with only the value-type check skipped', async () => {
+    const { report } = await harness.grade(baseNode, 'node.cjs')
+    expect(report.verdict).toBe('passed')
+    expect(report.checks.filter(({ status }) => status === 'skipped')).toMatchObject([
+      { id: 'one-node', notApplicable: true },
+    ])
+  })
+
+  it('passes 1.5, and earns no star for the check that needs long strings', async () => {
+    const report = await gradeOn('1.5', ['one-node', 'line-in-two', 'long-values'], gossips)
+    expect(report).toMatchObject({ verdict: 'passed', mistakes: [] })
+    expect(report.checks.filter((check) => check.notApplicable)).toMatchObject([
+      { id: 'one-node', status: 'skipped' },
+      { id: 'settled', status: 'skipped' },
+    ])
+  })
+
+  it('has the value-type check skipped if another check reports the same bug', async () => {
+    const { checks } = await gradeOn(
+      '1.1',
+      ['one-node'],
+      'on.broadcast = ({ message }, reply) => { seen.push(message); reply() }',
+    )
+    expect(checks.filter(({ status }) => status === 'failed').map(({ id }) => id)).toEqual(['no-phantoms'])
+  })
+
+  it('passes 4.1 without a handler for topology', async () => {
+    const set = `delete on.topology; ${gossips}
+      on.add = ({ element }, reply) => { store(element); reply() }
+      on.merge = ({ elements }, reply) => reply({ new_count: elements.filter(store).length })
+      on.read = (body, reply) => reply({ elements: seen })`
+    expect(await gradeOn('4.1', ['talk', 'calm'], set)).toMatchObject({ verdict: 'passed' })
+  })
+
+  it('gets integers from the fuzzer', async () => {
+    const { failure } = await fuzz(
+      await createOptions(
+        '2.5',
+        `
+      on.configure = (body, reply) => reply()
+      on.gossip_stats = (body, reply) => reply()`,
+      ),
+      { runs: 1 },
+    )
+    expect(failure?.report.verdict).toBe('violated')
+  })
+
+  it('gets integers from the model checker', async () => {
+    const { grader, ...options } = await createOptions('1.1', '')
+    if (!isExplorable(grader)) throw new Error('Task 1.1 must be explorable')
+    const result = await exploreProgram({ ...options, grader }, { nodes: 2, values: 2 }, () => {})
+    expect(result.exploration?.finished).not.toHaveLength(0)
+    expect(result.gradeResult).toBeUndefined()
+  })
+})
+
+it('still checks value types for a program that uses the node API', async () => {
+  const { report } = await harness.grade(harness.solution)
+  expect(report.checks.find(({ id }) => id === 'one-node')?.status).toBe('passed')
+})
+
+it("doesn't blame the retries of a node that converges but rejects a request", async () => {
+  const retries = `const pending = new Set(); let nextId = 0, requests = 0
+    function forward(peer, message, msg_id = ++nextId, attempt = 1) {
+      pending.add(msg_id); send(peer, { type: 'broadcast', message, msg_id })
+      setTimeout(() => pending.has(msg_id) && forward(peer, message, msg_id, attempt + 1), Math.min(attempt, 4) * 1000)
+    }
+    on.broadcast_ok = ({ in_reply_to }) => pending.delete(in_reply_to)
+    on.broadcast = ({ message }, reply) => {
+      if (message >= 1e8) return reply({ type: 'error', code: 13 })
+      if (store(message)) for (const peer of neighbors) forward(peer, message)
+      reply()
+    }`
+  expect(await gradeOn('1.5', ['line-in-two'], retries)).toMatchObject({ verdict: 'violated', mistakes: [] })
+})
+
+describe('the difference from the original challenge', () => {
+  const onlyGossips = 'getTargets = () => [];'
+  it.each([
+    ['node-ids', '1.5', 'one-node', "getTargets = () => ['n0']"],
+    ['neighbors-only', '1.1', 'line-of-5', 'getTargets = () => ids'],
+    ['periodic-gossip', '1.1', 'line-of-5', 'gossipEvery(500, () => neighbors)'],
+    ['periodic-gossip', '1.1', 'complete-25', `${onlyGossips} gossipEvery(100, () => neighbors)`],
+    ['message-budget', '1.1', 'line-of-5', 'getTargets = () => [...neighbors, ...neighbors]'],
+    [
+      'one-way-acks',
+      '1.1',
+      'line-of-5',
+      `const { broadcast } = on; on.broadcast_ok = () => {}
+      on.broadcast = (body, reply) => broadcast({ ...body, msg_id: 1 }, reply)`,
+    ],
+    [
+      'repeated-values',
+      '1.1',
+      'one-node',
+      'const { broadcast } = on; on.broadcast = (body, reply) => seen.includes(body.message) || broadcast(body, reply)',
+    ],
+    [
+      'repeated-values',
+      '1.1',
+      'one-node',
+      'on.broadcast = ({ message }, reply) => { seen.push(message); reply() }',
+    ],
+    [
+      'local-reads',
+      '1.1',
+      'line-of-5',
+      'const { read } = on; on.read = (body, reply) => setTimeout(() => read(body, reply), 20)',
+    ],
+    ['retry-budget', '1.5', 'cut-from-the-start', 'gossipEvery(200, () => neighbors)'],
+    ['convergence-deadline', '1.5', 'line-in-two', `${onlyGossips} gossipEvery(3000, () => neighbors)`],
+    [
+      'reply-deadline',
+      '1.5',
+      'cut-from-the-start',
+      `${gossips}; on.broadcast = ({ message }, reply) => { store(message); setTimeout(reply, 1500) }`,
+    ],
+    ['extra-requests', '2.5', 'talk', ''],
+    ['extra-requests', '2.5', 'talk', 'on.configure = on.gossip_stats = () => {}'],
+    [
+      'read-field',
+      '4.1',
+      'talk',
+      'on.add = on.merge = (body, reply) => reply(); on.read = (body, reply) => reply({ value: seen })',
+    ],
+  ])('is %s in %s, scenario %s', async (id, task, scenario, changes) => {
+    expect((await gradeOn(task, [scenario], changes)).difference?.id).toBe(id)
+  })
+
+  it.each([
+    ['never forwards', '1.1', 'line-of-5', onlyGossips],
+    ['never retries', '1.5', 'line-in-two', ''],
+    [
+      'crashes on a broadcast',
+      '2.5',
+      'few',
+      'on.broadcast = () => process.exit(1); on.configure = on.gossip_stats = (body, reply) => reply()',
+    ],
+    [
+      'has no deduplication',
+      '1.1',
+      'line-of-5',
+      `on.broadcast = ({ message, msg_id }, reply) => {
+        store(message)
+        for (const peer of neighbors) send(peer, { type: 'broadcast', message })
+        if (msg_id !== undefined) reply()
+      }`,
+    ],
+  ])('is absent for a node that %s', async (_, task, scenario, changes) => {
+    const { verdict, difference } = await gradeOn(task, [scenario], changes)
+    expect(verdict).not.toBe('passed')
+    expect(difference).toBeUndefined()
+  })
+
+  it('is absent for a program that uses the node API', async () => {
+    const options = await createOptions('1.1', '')
+    const file = join(solutionsFolder(options.task), 'mistakes', 'forwards-to-all-nodes.ts')
+    const runs = planRuns(options.grader, 1).slice(0, 2)
+    const { report } = await gradeRuns({ ...options, file }, runs, { shouldShrink: false, shouldCite: false })
+    expect(report.checks.map(({ reason }) => reason)).toContain('not-a-neighbor')
+    expect(report.difference).toBeUndefined()
+  })
+
+  it.each([
+    [undefined, '--bin main.go'],
+    [['python3', '-u', 'node.py'], '--bin python3 -- -u node.py'],
+  ])('suggests a test command for the command line %j', (commandLine, expected) => {
+    const difference = {
+      id: '',
+      challenge: '',
+      message: '',
+      testOptions: '-w broadcast',
+      ...(commandLine && { commandLine }),
+    }
+    expect(formatChallengeCommand(difference, 'main.go')).toBe(`npx workbench test -w broadcast ${expected}`)
+  })
+})
