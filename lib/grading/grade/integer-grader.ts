@@ -1,7 +1,7 @@
 import { isStdioProgram } from '../../runtime/sandbox/script.ts'
 import type { BundleResult } from '../../runtime/sandbox/source-location.ts'
+import { hasValueFields, toIntegerPlan, toIntegerRequest } from '../../simulator/trace/integer-values.ts'
 import { holds } from '../checks/finding.ts'
-import { hasValueFields, toIntegerPlan, toIntegerRequest } from '../scenarios/integer-values.ts'
 import type { Check, Grader } from './grader.ts'
 
 export function isStdioBundle(bundled: BundleResult): boolean {

@@ -1,10 +1,11 @@
+import type { Contract } from '../../../simulator/protocol/contract.ts'
 import { type Body, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
+import { listValueFields, toIntegerRequest, toIntegerValue } from '../../../simulator/trace/integer-values.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatList, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
-import { toIntegerScript } from './integer-script.ts'
 
 /** `expect` is the exact reply, or a function that returns a description of what is wrong with the reply. */
 export type ScriptStep = { request: Body; expect: Body | ((reply: Body) => string | undefined) }
@@ -112,4 +113,29 @@ function toSortedJson(value: Json): string {
     .sort()
     .map((key) => `${JSON.stringify(key)}:${toSortedJson(value[key] as Json)}`)
   return `{${entries.join(',')}}`
+}
+
+/** Applies the substitutions of `toIntegerPlan` to a script's requests and to the replies that it expects. */
+function toIntegerScript(script: ScriptStep[], contract: Contract): ScriptStep[] {
+  const values = script.flatMap(({ request }) =>
+    listValueFields(contract, request).flatMap((field) => request[field] as Json),
+  )
+  const substitutes = new Map(values.map((value) => [value, toIntegerValue(value)]))
+  const originals = new Map(values.map((value) => [toIntegerValue(value), value]))
+  return script.map(({ request, expect }) => ({
+    request: toIntegerRequest(contract, request),
+    expect:
+      typeof expect === 'function'
+        ? (reply) => expect(replaceValues(reply, originals))
+        : replaceValues(expect, substitutes),
+  }))
+}
+
+function replaceValues({ type, ...fields }: Body, replacements: Map<Json, Json>): Body {
+  const replace = (json: Json): Json =>
+    Array.isArray(json) ? json.map(replace) : (replacements.get(json) ?? json)
+  return {
+    type,
+    ...Object.fromEntries(Object.entries(fields).map(([field, json]) => [field, replace(json as Json)])),
+  }
 }

@@ -1,8 +1,7 @@
-import type { Contract } from '../../simulator/protocol/contract.ts'
-import type { Body, Json } from '../../simulator/protocol/message.ts'
-import { createRng } from '../../simulator/random.ts'
-import type { PlanDraft } from '../../simulator/trace/plan.ts'
-import { randInt } from './sampling.ts'
+import { createHash } from 'node:crypto'
+import type { Contract } from '../protocol/contract.ts'
+import type { Body, Json } from '../protocol/message.ts'
+import type { PlanDraft } from './plan.ts'
 
 const valueKinds = ['value', 'values', 'values|null']
 
@@ -27,7 +26,9 @@ export function toIntegerValue(value: Json): Json {
     (typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 2 ** 31)
   )
     return value
-  return randInt(createRng(0, JSON.stringify(value)), substitutes.min, substitutes.max)
+  const { min, max } = substitutes
+  const hash = createHash('sha256').update(JSON.stringify(value)).digest().readUInt32BE()
+  return min + (hash % (max - min + 1))
 }
 
 /** The fields of a request that hold a value or an array of values. */
