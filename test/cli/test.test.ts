@@ -21,11 +21,11 @@ it('injects a partition even in a short test, and explains the lost value', asyn
 
 it('enforces --availability', async () => {
   const cwd = createTempDir({
-    'node.js': `export default (node) => node.on('echo', ({ echo }) =>
-      node.id === 'n0' ? { type: 'error', code: 11, text: 'unavailable' } : { type: 'echo_ok', echo })`,
+    'node.js': `export default (node) => node.on('generate', () =>
+      node.id === 'n0' ? { type: 'error', code: 11, text: 'unavailable' } : { type: 'generate_ok', id: Math.random() })`,
   })
   const testWithAvailability = (availability: string) =>
-    runWorkbench(['test', '-w', 'echo', '--bin', 'node.js', '--availability', availability], { cwd })
+    runWorkbench(['test', '-w', 'unique-ids', '--bin', 'node.js', '--availability', availability], { cwd })
   expect((await testWithAvailability('0.7')).code).toBe(0)
   expect((await testWithAvailability('total')).code).toBe(1)
 })
@@ -69,7 +69,7 @@ const buildCounter = (beforeRead: string) => `let id, sum = 0
         if (type === 'cas_ok') break
       }
       if (body.type === 'read') { ${beforeRead}; sum = await read() }
-      send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, value: sum })
+      send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, value: body.type === 'read' ? sum : undefined })
     })`
 
 it('seq-kv gives stale reads, unless a node writes first', async () => {

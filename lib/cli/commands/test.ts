@@ -68,10 +68,10 @@ async function runOnce(
   { options, context }: Invocation,
 ) {
   const startedAt = context.now()
-  const { trace, lateMs, file } = await runTest(buildTestPlan(settings))
+  const { trace, lateMs, file, ...timing } = await runTest(buildTestPlan(settings))
   context.signal.throwIfAborted()
   for (const line of renderTestLog(trace, options)) context.writeStderr(`${line}\n`)
-  const results = computeTestResults(trace, availability)
+  const results = computeTestResults(trace, availability, lateMs && { ...timing, lateMs })
   const elapsedMs = context.now() - startedAt
   const exitReason = getExitReason(trace.end, file, { isRealTime: lateMs !== undefined })
   const isFinal = isLast || results.valid !== true
@@ -94,7 +94,9 @@ async function runOnce(
       ...renderTestResults(results, { ...details, settings, elapsedMs }, context.style),
       ...(isFinal ? [] : ['']),
     )
-  return { report: { ...results, ...details }, exitCode: uiExitCode || (results.valid === true ? 0 : 1) }
+  // Like `grade`, blame the machine rather than the program if it was too busy for a verdict.
+  const exitCode = results.valid === true ? 0 : results.overload ? 3 : 1
+  return { report: { ...results, ...details }, exitCode: uiExitCode || exitCode }
 }
 
 function notifyIgnoredOptions({ options, context }: Invocation): void {

@@ -135,6 +135,7 @@ function createPlanSchema(nodes: string[]) {
     operations: z.array(operation).max(100_000),
     polls: z.array(poll).max(100).optional(),
     integersOnly: z.boolean().optional(),
+    awaitsReplies: z.boolean().optional(),
     services: z.boolean().optional(),
     until: z.number().min(0).max(maxDurationMs),
     observe: observer.optional(),

@@ -3,15 +3,17 @@ import type { Operation } from '../../simulator/trace/trace-index.ts'
 import { classifyOperation } from './outcome.ts'
 import type { WorkloadResult } from './workload-result.ts'
 
-/** Each final read must equal the sum of all acknowledged adds plus any subset of the indeterminate ones. */
+/**
+ * Each final read must equal the sum of all acknowledged adds plus any subset of the others. Maelstrom's counter
+ * clients treat even a definite error as indeterminate.
+ */
 export function checkCounterWorkload(operations: Operation[], finalReadsAt: number): WorkloadResult {
   let sums = new Set([0])
   for (const operation of operations) {
     const { delta } = operation.request
     if (operation.request.type !== 'add' || typeof delta !== 'number' || delta === 0) continue
-    const outcome = classifyOperation(operation)
-    if (outcome === 'ok') sums = new Set([...sums].map((sum) => sum + delta))
-    else if (outcome === 'indeterminate') sums = new Set([...sums, ...[...sums].map((sum) => sum + delta)])
+    const applied = [...sums].map((sum) => sum + delta)
+    sums = new Set(classifyOperation(operation) === 'ok' ? applied : [...sums, ...applied])
   }
   const finalReads: Json[] = operations
     .filter(
@@ -28,6 +30,14 @@ export function checkCounterWorkload(operations: Operation[], finalReadsAt: numb
     finalReads,
     acceptable: toRanges([...sums].sort((a, b) => a - b)),
   }
+}
+
+/** Whether a rejected final read is outside the range that missing some of the adds could produce. */
+export function hasImpossibleRead(operations: Operation[], { errors }: WorkloadResult): boolean {
+  const deltas = operations.map(({ request }) => Number(request.delta ?? 0))
+  const min = deltas.reduce((sum, delta) => sum + Math.min(delta, 0), 0)
+  const max = deltas.reduce((sum, delta) => sum + Math.max(delta, 0), 0)
+  return (errors as number[]).some((value) => value < min || value > max)
 }
 
 /** Collapses consecutive numbers into [first, last] pairs. */

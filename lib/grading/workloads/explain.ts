@@ -8,7 +8,9 @@ import type { Run } from '../checks/run.ts'
 import { step } from '../checks/steps.ts'
 import { explainMissingValue } from '../checks/values/missing-values.ts'
 import { toFailureDetails } from '../grade/failure-details.ts'
+import { explainFailedSetup, explainImpossibleRead, explainMalformedReply } from './explain-replies.ts'
 import { explainFailedRequests } from './failed-requests.ts'
+import { buildHistory } from './history.ts'
 import { inferPropagation } from './infer-propagation.ts'
 import { explainMessageStorm } from './message-storm.ts'
 import { finalReadsAt } from './plan.ts'
@@ -24,25 +26,31 @@ export function explainTestRun(
   results: TestResults,
   isRealTime: boolean,
 ): { trace: Trace; reason?: TestFailureReason } {
-  if (isTruncated(rawTrace) || (isRealTime && results.valid !== true && isOverloaded(rawTrace)))
+  if (isTruncated(rawTrace) || (isRealTime && results.valid !== true && isStorming(rawTrace)))
     return { trace: rawTrace, reason: toFailureDetails(explainMessageStorm(rawTrace)) }
   const { scenario } = rawTrace.plan
   const requests = scenario === 'broadcast' || scenario === 'g-set' ? setRequests[scenario] : undefined
   const trace = requests === undefined ? rawTrace : inferPropagation(rawTrace, requests)
-  if (results.valid === true || trace.end.kind !== 'finished') return { trace }
+  if (results.valid === true || results.overload || trace.end.kind !== 'finished') return { trace }
   const index = indexTrace(trace)
   const lost = (results.workload.lost ?? []) as Value[]
+  const history = buildHistory(trace.plan, index)
+  const [malformed] = history.malformed
+  const workloadViolation = () =>
+    (requests && explainImpossibleRead(history.operations, results.workload, requests)) ??
+    explainStaleRead(index, finalReadsAt(trace.plan)) ??
+    explainSlowPropagation(index, lost, finalReadsAt(trace.plan)) ??
+    (requests && explainLostValue({ trace, index }, lost[0], requests.field))
+  const requestViolation = () =>
+    malformed ? explainMalformedReply(malformed) : explainFailedRequests(trace, index)
   const violation =
-    results.workload.valid !== false
-      ? explainFailedRequests(trace, index)
-      : (explainStaleRead(index, finalReadsAt(trace.plan)) ??
-        explainSlowPropagation(index, lost, finalReadsAt(trace.plan)) ??
-        (requests && explainLostValue({ trace, index }, lost[0], requests.field)))
+    explainFailedSetup(history) ??
+    (results.workload.valid === false && scenario !== 'echo' ? workloadViolation() : requestViolation())
   return { trace, ...(violation && { reason: toFailureDetails(violation) }) }
 }
 
 /** In real time, a storm appears as about 1,000 messages per request, with client timeouts although every node is up. */
-function isOverloaded(trace: Trace): boolean {
+function isStorming(trace: Trace): boolean {
   const isHeavy = trace.events.length > 2000 * trace.plan.operations.length
   const allAreUp = trace.plan.faults.every(({ kind }) => kind === 'partition')
   return allAreUp && isHeavy && trace.events.some(({ kind }) => kind === 'give-up')

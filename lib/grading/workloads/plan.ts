@@ -13,7 +13,7 @@ import type { NemesisName, TestSettings, TopologyName, WorkloadName } from './se
 
 /** The time between the end of all faults and the final reads. */
 const recoveryMs = 10_000
-/** The time allowed for replies to the final reads. */
+/** The run lasts at least this long after the final reads, and longer if a client is still waiting. */
 const finalReplyMs = 1000
 
 /** Builds the plan for a Maelstrom-style test. The result depends only on the settings and their seed. */
@@ -37,6 +37,7 @@ export function buildTestPlan(settings: TestSettings): Plan {
     faults: planFaults(settings, nodes, rng),
     operations: [...planRequests(settings, nodes, rng), ...planFinalReads(settings, nodes)],
     until: timeLimitMs + recoveryMs + finalReplyMs,
+    awaitsReplies: true,
     // The trace takes about 1 KB per message and must fit in memory.
     caps: { messages: 1_500_000, events: 20_000_000, bytes: 1_000_000_000, logFlood: 10_000_000 },
   }

@@ -1,29 +1,42 @@
-import { harnessClientId, isClient, valueKey } from '../../simulator/protocol/message.ts'
+import { isClient, valueKey } from '../../simulator/protocol/message.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
-import { checkCounterWorkload } from './counter-checker.ts'
+import { checkCounterWorkload, hasImpossibleRead } from './counter-checker.ts'
+import { buildHistory, type ClientHistory } from './history.ts'
 import { classifyOperation, type OperationOutcome } from './outcome.ts'
+import { endedInInitTimeout, isOverloaded, type RunTiming } from './overload.ts'
 import { finalReadsAt } from './plan.ts'
 import { checkSetWorkload, setRequests } from './set-checker.ts'
 import type { WorkloadName } from './settings.ts'
+import { findWarnings, type TestWarning } from './warnings.ts'
 import type { Validity, WorkloadResult } from './workload-result.ts'
 
 type Traffic = { sendCount: number; recvCount: number; msgCount: number; msgsPerOp: number }
 
+const stricterChecks = ['phantoms', 'duplicates'] as const
+export type StricterCheck = (typeof stricterChecks)[number]
+
 export type TestResults = {
   valid: Validity
   workload: WorkloadResult
-  availability?: { valid: boolean; okFraction: number }
+  availability?: { valid: Validity; okFraction: number }
   net: { all: Traffic; clients: Traffic; servers: Traffic }
   /** An operation is indeterminate if it timed out or got an indefinite error. */
   ops: { invoked: number; ok: number; failed: number; indeterminate: number }
+  warnings: TestWarning[]
+  /** The failed checks that Maelstrom doesn't have. */
+  stricterThanMaelstrom: StricterCheck[]
+  /** Set if the verdict is 'unknown' because the machine was too busy. See `TimedTrace` for the measurements. */
+  overload?: { stallMs: number; starvation: number }
 }
 
-/** `availability` is the fraction of requests that must succeed. */
-export function computeTestResults(trace: Trace, availability?: number): TestResults {
+/** `availability` is the fraction of requests that must succeed. Only real-time runs have a `timing`. */
+export function computeTestResults(trace: Trace, availability?: number, timing?: RunTiming): TestResults {
   const index = indexTrace(trace)
-  const operations = index.operations.filter(({ client }) => client !== harnessClientId)
-  const workload = checkWorkload(trace.plan.scenario as WorkloadName, operations, finalReadsAt(trace.plan))
+  const history = buildHistory(trace.plan, index)
+  const { operations } = history
+  const workload = checkWorkload(trace.plan, operations)
   const count = (outcome: OperationOutcome) =>
     operations.filter((operation) => classifyOperation(operation) === outcome).length
   const measureTraffic = (sent: SentMessage[]): Traffic => {
@@ -45,11 +58,28 @@ export function computeTestResults(trace: Trace, availability?: number): TestRes
       .map(({ request }) => request.type),
   )
   const isConclusive = operations.every(({ request }) => succeeded.has(request.type))
-  const isInvalid = trace.end.kind !== 'finished' || !isAvailable || workload.valid === false
+  const isAlwaysMalformed = history.malformed.some(({ operation }) => !succeeded.has(operation.request.type))
+  const hasEndedEarly = trace.end.kind !== 'finished'
+  const isInvalid =
+    hasEndedEarly ||
+    !isAvailable ||
+    workload.valid === false ||
+    isAlwaysMalformed ||
+    history.failedSetup !== undefined
+  const valid = isTruncated(trace) ? 'unknown' : isInvalid ? false : isConclusive ? workload.valid : 'unknown'
+  const isExcused =
+    valid !== true &&
+    timing !== undefined &&
+    isOverloaded(timing) &&
+    (hasEndedEarly
+      ? endedInInitTimeout(trace, timing)
+      : !isAlwaysMalformed && !violatesSafety(trace.plan, workload, history))
   return {
-    valid: isTruncated(trace) ? 'unknown' : isInvalid ? false : isConclusive ? workload.valid : 'unknown',
-    workload,
-    ...(availability !== undefined && { availability: { valid: isAvailable, okFraction } }),
+    valid: isExcused ? 'unknown' : valid,
+    workload: isExcused && workload.valid === false ? { ...workload, valid: 'unknown' } : workload,
+    ...(availability !== undefined && {
+      availability: { valid: isAvailable || (isExcused && 'unknown'), okFraction },
+    }),
     net: {
       all: measureTraffic(index.sent),
       clients: measureTraffic(index.sent.filter(({ event }) => isClient(event.src) || isClient(event.dest))),
@@ -61,6 +91,28 @@ export function computeTestResults(trace: Trace, availability?: number): TestRes
       failed: count('failed'),
       indeterminate: count('indeterminate'),
     },
+    warnings: findWarnings(trace.plan, index, history),
+    stricterThanMaelstrom: stricterChecks.filter((check) => hasEntries(workload[check])),
+    ...(isExcused && { overload: { stallMs: timing.lateMs.max, starvation: timing.starvation ?? 0 } }),
+  }
+}
+
+const hasEntries = (list: unknown) => Array.isArray(list) && list.length > 0
+
+/** Whether the history has a failure that no delay could cause. */
+function violatesSafety(plan: Plan, workload: WorkloadResult, history: ClientHistory): boolean {
+  if (history.failedSetup?.operation.reply !== undefined) return true
+  switch (plan.scenario as WorkloadName) {
+    case 'broadcast':
+    case 'g-set':
+      return hasEntries(workload.phantoms) || hasEntries(workload.duplicates)
+    case 'g-counter':
+    case 'pn-counter':
+      return hasImpossibleRead(history.operations, workload)
+    case 'echo':
+      return history.malformed.length > 0 || history.operations.some(isWrongEcho)
+    case 'unique-ids':
+      return workload.valid === false
   }
 }
 
@@ -69,11 +121,9 @@ export function isTruncated({ end }: Trace): boolean {
   return end.kind === 'capped' && ['messages', 'repeats', 'events', 'bytes'].includes(end.cap)
 }
 
-function checkWorkload(
-  workload: WorkloadName,
-  operations: Operation[],
-  finalReadTime: number,
-): WorkloadResult {
+function checkWorkload(plan: Plan, operations: Operation[]): WorkloadResult {
+  const workload = plan.scenario as WorkloadName
+  const finalReadTime = finalReadsAt(plan)
   switch (workload) {
     case 'broadcast':
     case 'g-set':
@@ -82,17 +132,22 @@ function checkWorkload(
     case 'pn-counter':
       return checkCounterWorkload(operations, finalReadTime)
     case 'echo':
-      return checkEchoWorkload(operations)
+      return checkEchoWorkload(operations, plan)
     case 'unique-ids':
       return checkUniqueIdsWorkload(operations)
   }
 }
 
-function checkEchoWorkload(operations: Operation[]): WorkloadResult {
-  const succeeded = operations.filter((operation) => classifyOperation(operation) === 'ok')
-  const errors = succeeded.filter(({ request, reply }) => reply?.body.echo !== request.echo)
+const isWrongEcho = (operation: Operation) =>
+  classifyOperation(operation) === 'ok' && operation.reply?.body.echo !== operation.request.echo
+
+/** Maelstrom requires every echo to succeed, but it never kills or pauses a node. */
+function checkEchoWorkload(operations: Operation[], { faults }: Plan): WorkloadResult {
+  const mustSucceed = faults.every(({ kind }) => kind === 'partition')
+  const isOk = (operation: Operation) => classifyOperation(operation) === 'ok'
+  const errors = operations.filter((operation) => isWrongEcho(operation) || (mustSucceed && !isOk(operation)))
   return {
-    valid: errors.length > 0 ? false : succeeded.length > 0 || 'unknown',
+    valid: errors.length > 0 ? false : operations.some(isOk) || 'unknown',
     errors: errors.map(({ request, reply }) => ({
       sent: request.echo ?? null,
       got: reply?.body.echo ?? null,
@@ -109,7 +164,7 @@ function checkUniqueIdsWorkload(operations: Operation[]): WorkloadResult {
   const duplicated = Object.fromEntries([...counts].filter(([, count]) => count > 1))
   const duplicatedCount = Object.keys(duplicated).length
   return {
-    valid: duplicatedCount > 0 || ids.includes(null) ? false : ids.length > 0 || 'unknown',
+    valid: duplicatedCount > 0 ? false : ids.length > 0 || 'unknown',
     attemptedCount: operations.length,
     acknowledgedCount: ids.length,
     duplicatedCount,

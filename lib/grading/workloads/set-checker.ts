@@ -27,8 +27,8 @@ export function checkSetWorkload(
   const writes = operations.filter(({ request }) => request.type === write)
   const writeIndexes = new Map(writes.map(({ request }, index) => [request[field], index]))
   for (const { request, invokedAt, reply } of operations) {
-    const values = reply?.body[list]
-    if (request.type !== 'read' || reply === undefined || !Array.isArray(values)) continue
+    const values = reply?.body[list] ?? []
+    if (request.type !== 'read' || reply?.body.type !== 'read_ok' || !Array.isArray(values)) continue
     const seen = new Uint8Array(writes.length)
     for (const value of values) {
       const index = writeIndexes.get(value)

@@ -5,7 +5,7 @@ import { fail, type Violation } from '../checks/finding.ts'
 import { formatValue } from '../checks/format.ts'
 import { step } from '../checks/steps.ts'
 
-/** Explains the first stale read from `seq-kv` at or after `since` (ms), if any. */
+/** Explains the first stale read or no-op `cas` from `seq-kv` at or after `since` (ms), if any. */
 export function explainStaleRead({ sent }: TraceIndex, since: number): Violation | undefined {
   const latest = new Map<string, Json | undefined>()
   const exchanges = sent
@@ -17,20 +17,22 @@ export function explainStaleRead({ sent }: TraceIndex, since: number): Violation
     const { src, at, body } = request
     const key = canonicalJson(body.key ?? null)
     if (reply.body.type === 'write_ok') latest.set(key, body.value)
-    if (reply.body.type === 'cas_ok') latest.set(key, body.to)
-    const [actual, expected] = [reply.body.value, latest.get(key)]
+    const isCas = reply.body.type === 'cas_ok'
+    const isNoOp = isCas && canonicalJson(body.from ?? null) === canonicalJson(body.to ?? null)
+    if (isCas && !(isNoOp && latest.has(key))) latest.set(key, body.to)
+    const [actual, expected] = [isNoOp ? body.to : reply.body.value, latest.get(key)]
     if (
-      body.type === 'read' &&
+      (isNoOp || body.type === 'read') &&
       at >= since &&
       canonicalJson(actual ?? null) !== canonicalJson(expected ?? null)
     )
       return fail({
         reason: 'stale-read',
-        message: `${src} got a stale read. seq-kv is sequentially consistent: a read may be as old as the node's own last operation. Write something first to catch up.`,
+        message: `${src} got a stale read. seq-kv is sequentially consistent: a request that changes nothing, such as a read or a cas from a value to itself, may see a state as old as the node's own last operation. Write a new value first to catch up.`,
         steps: [
           step.event(
             request,
-            `${src} read ${key} from seq-kv and got ${formatValue(actual)}, though it was ${formatValue(expected)} by then.`,
+            `${src} ${isNoOp ? `confirmed ${key} with a no-op cas on` : `read ${key} from`} seq-kv and got ${formatValue(actual)}, though it was ${formatValue(expected)} by then.`,
           ),
         ],
       })

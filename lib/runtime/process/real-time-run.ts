@@ -10,6 +10,7 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace } from '../../simulator/trace/trace.ts'
 import { normalizeRealTimeEvents } from './normalize-events.ts'
 import { ProcessNode } from './process-node.ts'
+import { monitorStarvation } from './starvation-monitor.ts'
 import type { SpawnCommand } from './subprocess.ts'
 
 /** A single-node run ends this long after the last reply, since there is no gossip to wait for. */
@@ -65,6 +66,8 @@ export class RealTimeRun {
   #startedAt = Number.NaN
   #skew = 0
   #maxCpuWaitMs = 0
+  #starvation = 0
+  #startupTimedOut = false
   #tick = () => {}
 
   constructor(plan: Plan, command: SpawnCommand, host: RealTimeHost, options: RealTimeOptions) {
@@ -95,7 +98,11 @@ export class RealTimeRun {
     const nodes = this.#plan.nodes.map((id) => this.#spawn(id))
     for (const fault of isGraded ? this.#plan.faults : [])
       if (fault.kind === 'crash' && fault.restartAt !== undefined) this.#spawn(fault.node)
-    const error = await initNodes(nodes, startupTimeoutMs)
+    const stopMonitor = this.#monitorStarvation()
+    const error = await initNodes(nodes, startupTimeoutMs, () => {
+      this.#startupTimedOut = true
+    })
+    this.#starvation = stopMonitor()
     if (error !== undefined)
       this.#end = { kind: 'threw', at: 0, node: '', while: protocolViolation, error, stack: '' }
   }
@@ -109,6 +116,7 @@ export class RealTimeRun {
     const sampling = setInterval(() => {
       this.#maxCpuWaitMs = Math.max(this.#maxCpuWaitMs, sampleCpuWaitMs())
     }, sampleMs)
+    const stopMonitor = this.#monitorStarvation()
     this.#startedAt = this.#host.now()
     this.#skew = this.#host.date() - epochMs
     this.#simulation.start()
@@ -123,6 +131,7 @@ export class RealTimeRun {
         if (now >= due) this.#lateness.push(this.#elapsed() - due)
         const isWorkloadDone = this.#completedRequests >= operations.length
         if (nodes.length === 1 && isWorkloadDone) until = Math.min(until, now + lingerMs)
+        if (now >= until && this.#simulation.isAwaitingReplies()) until = now + maxTickMs
         const deadline = isWorkloadDone || !this.#options.isGraded ? until : until + gracePeriodMs
         if (now >= deadline) this.#end ??= { kind: 'finished', at: Math.ceil(this.#elapsed()) }
         due = Math.min(next, deadline, now + maxTickMs)
@@ -133,6 +142,7 @@ export class RealTimeRun {
       this.#tick()
     })
     clearInterval(sampling)
+    this.#starvation = stopMonitor()
     // Free the CPU for concurrent runs.
     for (const node of this.#processes) node.applyFault('crash')
   }
@@ -152,7 +162,16 @@ export class RealTimeRun {
         p99: late[Math.floor(late.length * 0.99)] ?? 0,
         max: Math.max(late.at(-1) ?? 0, this.#maxCpuWaitMs),
       },
+      starvation: this.#starvation,
+      startupTimedOut: this.#startupTimedOut,
     }
+  }
+
+  /** Grading retries a failed run instead, and its tighter deadlines can't afford the sampling. */
+  #monitorStarvation(): () => number {
+    if (this.#options.isGraded) return () => 0
+    const getGroups = () => this.#processes.map((node) => node.processGroup)
+    return monitorStarvation(getGroups, () => this.#host.now())
   }
 
   /** Processes due events and deliverable messages. Returns the time of the next tick. */
@@ -224,12 +243,19 @@ export class RealTimeRun {
 }
 
 /** Returns the first startup error, if any. Larger clusters get more time because their nodes share the CPU. */
-async function initNodes(nodes: ProcessNode[], baseTimeoutMs: number): Promise<string | undefined> {
+async function initNodes(
+  nodes: ProcessNode[],
+  baseTimeoutMs: number,
+  onTimeout: () => void,
+): Promise<string | undefined> {
   const timeoutMs = baseTimeoutMs * Math.ceil(nodes.length / 5)
   const waiting = new Set(nodes)
   let timer: NodeJS.Timeout | undefined
   const problem = await new Promise<string | undefined>((resolve) => {
-    timer = setTimeout(() => resolve([...waiting][0]?.describeInitTimeout(timeoutMs)), timeoutMs)
+    timer = setTimeout(() => {
+      onTimeout()
+      resolve([...waiting][0]?.describeInitTimeout(timeoutMs))
+    }, timeoutMs)
     for (const node of nodes) {
       node.init().then((problem) => {
         waiting.delete(node)

@@ -31,6 +31,10 @@ export class SimClient {
     this.#idleRank = idleRank
   }
 
+  get isWaiting(): boolean {
+    return this.#outstanding !== undefined
+  }
+
   add(operation: PlannedOperation): void {
     this.#operations.push(operation)
     if (this.#idleRank === undefined) return

@@ -81,6 +81,10 @@ export class PlanScheduler {
     return this.#clients.size - clientCount
   }
 
+  hasWaitingClient(): boolean {
+    return [...this.#clients.values()].some((client) => client.isWaiting)
+  }
+
   deliverToClient(message: Message): void {
     this.#clients.get(message.dest)?.receive(message)
   }

@@ -9,8 +9,8 @@ const storeIds = ['lin-kv', 'seq-kv', 'lww-kv']
 const maxLag = 31
 
 /**
- * Maelstrom's three key-value stores and its timestamp oracle. Reads from `seq-kv` may be stale, but are
- * monotonic for each node. Everything else is linearizable, which is stronger than `lww-kv` requires.
+ * Maelstrom's three key-value stores and its timestamp oracle. `seq-kv` may answer any request that changes nothing
+ * from a stale state, but each node's view is monotonic. Everything else is linearizable, which is stronger than `lww-kv` requires.
  */
 export class MaelstromServices {
   readonly #stores = new Map<string, Map<string, Json>>(storeIds.map((name) => [name, new Map()]))
@@ -37,48 +37,54 @@ export class MaelstromServices {
   }
 
   #handleSequential(node: string, body: Body): Body {
-    const { key = null } = body
-    const name = canonicalJson(key)
-    const before = this.#stores.get('seq-kv')?.get(name)
-    const reply = this.#handleLinearizable('seq-kv', body)
-    if (reply.type === 'write_ok' || reply.type === 'cas_ok') this.#updates.push({ name, before })
+    const name = canonicalJson(body.key ?? null)
+    const current = this.#stores.get('seq-kv')?.get(name)
     const latest = this.#updates.length
-    const oldest = body.type === 'read' ? Math.max(this.#seen.get(node) ?? 0, latest - maxLag) : latest
+    const oldest = Math.max(this.#seen.get(node) ?? 0, latest - maxLag)
     const seen = oldest + Math.floor(this.#random() * (latest - oldest + 1))
-    this.#seen.set(node, seen)
     const unseen = this.#updates.slice(seen).find((update) => update.name === name)
-    if (unseen === undefined) return reply
-    return unseen.before === undefined
-      ? createMissingKeyError(key)
-      : { type: 'read_ok', value: unseen.before }
+    const stale = unseen === undefined ? current : unseen.before
+    const { reply, written } = execute('seq-kv', stale, body)
+    if (written === undefined || (stale !== undefined && canonicalJson(written) === canonicalJson(stale))) {
+      this.#seen.set(node, seen)
+      return reply
+    }
+    // Changing a past state would break the total order, so run the request on the latest one.
+    this.#seen.set(node, this.#updates.push({ name, before: current }))
+    return this.#handleLinearizable('seq-kv', body)
   }
 
   #handleLinearizable(service: string, body: Body): Body {
     const store = this.#stores.get(service)
     if (store === undefined)
       return body.type === 'ts' ? { type: 'ts_ok', ts: this.#time++ } : createUnsupportedError(service, body)
-    const { key = null, value = null, from = null, to = null } = body
-    const name = canonicalJson(key)
-    const current = store.get(name)
-    switch (body.type) {
-      case 'read':
-        return current === undefined ? createMissingKeyError(key) : { type: 'read_ok', value: current }
-      case 'write':
-        store.set(name, value)
-        return { type: 'write_ok' }
-      case 'cas':
-        if (current === undefined && body.create_if_not_exists !== true) return createMissingKeyError(key)
-        if (current !== undefined && canonicalJson(current) !== canonicalJson(from))
-          return {
-            type: 'error',
-            code: 22,
-            text: `expected ${canonicalJson(from)}, but had ${canonicalJson(current)}`,
-          }
-        store.set(name, to)
-        return { type: 'cas_ok' }
-      default:
-        return createUnsupportedError(service, body)
-    }
+    const name = canonicalJson(body.key ?? null)
+    const { reply, written } = execute(service, store.get(name), body)
+    if (written !== undefined) store.set(name, written)
+    return reply
+  }
+}
+
+/** Runs a key-value request against the key's value, which is undefined if the key doesn't exist. */
+function execute(service: string, current: Json | undefined, body: Body): { reply: Body; written?: Json } {
+  const { key = null, value = null, from = null, to = null } = body
+  switch (body.type) {
+    case 'read':
+      return {
+        reply: current === undefined ? createMissingKeyError(key) : { type: 'read_ok', value: current },
+      }
+    case 'write':
+      return { reply: { type: 'write_ok' }, written: value }
+    case 'cas':
+      if (current === undefined && body.create_if_not_exists !== true)
+        return { reply: createMissingKeyError(key) }
+      if (current !== undefined && canonicalJson(current) !== canonicalJson(from)) {
+        const text = `expected ${canonicalJson(from)}, but had ${canonicalJson(current)}`
+        return { reply: { type: 'error', code: 22, text } }
+      }
+      return { reply: { type: 'cas_ok' }, written: to }
+    default:
+      return { reply: createUnsupportedError(service, body) }
   }
 }
 

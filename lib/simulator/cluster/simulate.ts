@@ -77,10 +77,15 @@ export class Simulation implements SimContext {
     while (this.#end === undefined) {
       const due = this.#queue.nextDueAt
       if (due === undefined) return this.#finish({ kind: 'finished', at: this.#nowMs })
-      if (due >= until) return this.#finish({ kind: 'finished', at: toMs(until) })
+      if (due >= until && !this.isAwaitingReplies())
+        return this.#finish({ kind: 'finished', at: toMs(Math.max(until, this.#queue.now)) })
       this.#execute(this.#queue.next() as SimAction)
     }
     return this.#end
+  }
+
+  isAwaitingReplies(): boolean {
+    return this.plan.awaitsReplies === true && this.#scheduler.hasWaitingClient()
   }
 
   /** Drives a real-time run: executes due actions, passes deliveries to `gate`, and returns the next due time. */

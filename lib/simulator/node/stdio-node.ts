@@ -16,7 +16,7 @@ const { stringify } = JSON
 const baseMsgId = 1_000_000_000
 
 /** Measured from the first message that has to wait for `init_ok`. */
-const initTimeoutMs = 5000
+export const initTimeoutMs = 5000
 
 /** Just under the client timeout. */
 const stallTimeoutMs = 4900
@@ -140,26 +140,23 @@ export class StdioNode {
     // Go encodes a nil slice as null, which Maelstrom treats as an empty array.
     if (body.type === 'read_ok' && isClient(dest))
       for (const field of ['messages', 'elements']) if (body[field] === null) body[field] = []
+    const request = `${dest} ${in_reply_to}`
+    const isDuplicate = this.#repliedRequests.has(request)
+    if (isClient(dest)) this.#repliedRequests.add(request)
     if (dest === harnessClientId && (in_reply_to ?? 0) >= baseMsgId) {
-      this.#handleHarnessReply(body)
-      return
+      if (!isDuplicate) this.#handleHarnessReply(body)
+      // Clients ignore a second reply, as in Maelstrom. Record it anyway, so that `test` can warn about it.
+      if (!isDuplicate || body.type !== 'init_ok') return
     }
     const sent = typeof body.type === 'string' ? body : { type: untyped, body }
-    this.#port.send(dest, sent, msg_id ?? undefined, in_reply_to ?? undefined)
+    // Maelstrom's clients reject a null `msg_id`, so it has to reach them.
+    this.#port.send(dest, sent, isClient(dest) ? msg_id : (msg_id ?? undefined), in_reply_to ?? undefined)
   }
 
-  /** Returns an error for an unknown destination or a duplicate reply to a client. */
-  #validate({ dest, body }: OutgoingMessage): string | undefined {
-    if (!isClient(dest))
-      return this.#port.nodeIds.includes(dest) || isService(dest)
-        ? undefined
-        : `but there is no node "${dest}"`
-    const { in_reply_to } = body
-    const request = `${dest} ${in_reply_to}`
-    if (this.#repliedRequests.has(request))
-      return `but it had already replied to request ${in_reply_to} from ${dest}`
-    if ((in_reply_to ?? undefined) !== undefined) this.#repliedRequests.add(request)
-    return undefined
+  /** Returns an error for an unknown destination. */
+  #validate({ dest }: OutgoingMessage): string | undefined {
+    const exists = isClient(dest) || this.#port.nodeIds.includes(dest) || isService(dest)
+    return exists ? undefined : `but there is no node "${dest}"`
   }
 
   #sendHarnessRequest(body: Body): void {

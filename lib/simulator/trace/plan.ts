@@ -42,6 +42,8 @@ export type Plan = {
   services?: boolean
   /** The time limit. A run ends earlier if it runs out of events. */
   until: number
+  /** Continues past `until` while a client is waiting for a reply. */
+  awaitsReplies?: boolean
   observe?: ObserverConfig
   chart?: ChartConfig
   contract: Contract

@@ -1,52 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { buildTestPlan } from '../../../lib/grading/workloads/plan.ts'
-import { computeTestResults, type TestResults } from '../../../lib/grading/workloads/results.ts'
-import type { TestSettings, WorkloadName } from '../../../lib/grading/workloads/settings.ts'
 import { MaelstromServices } from '../../../lib/simulator/cluster/services.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
-import { installBroadcastHandlers } from '../../support/programs.ts'
-import { runPlan } from '../../support/run.ts'
-
-function runWorkload(
-  workload: WorkloadName,
-  main: (node: Node) => void,
-  overrides: Partial<TestSettings> = {},
-  transformPlan = (plan: Plan) => plan,
-): TestResults {
-  const settings: TestSettings = {
-    workload,
-    nodes: 5,
-    clients: 5,
-    timeLimitMs: 5000,
-    rate: 20,
-    topology: 'tree3',
-    seed: 3,
-    loss: 0,
-    duplicate: 0,
-    latency: { kind: 'exponential', mean: 20 },
-    nemesis: [],
-    nemesisIntervalMs: 1000,
-    ...overrides,
-  }
-  return computeTestResults(runPlan(main, transformPlan(buildTestPlan(settings))).trace)
-}
-
-/** Periodically sends its full set to every neighbor. */
-function gossip(node: Node): void {
-  const seen = installBroadcastHandlers(node)
-  let neighbors: string[] = []
-  node.on('topology', ({ topology }) => {
-    neighbors = (topology as { [id: string]: string[] })[node.id] ?? []
-    return { type: 'topology_ok' }
-  })
-  node.on('gossip', ({ messages }) => {
-    for (const message of messages as number[]) seen.add(message)
-  })
-  node.every(200, () => {
-    for (const peer of neighbors) node.send(peer, { type: 'gossip', messages: [...seen] as number[] })
-  })
-}
+import { gossip, runWorkload } from './run-workload.ts'
 
 describe('the broadcast workload', () => {
   it('is valid if the nodes converge despite partitions and pauses', () => {

@@ -160,7 +160,6 @@ describe('a program that runs as a process', () => {
     ['logs to stdout', afterBroadcast("console.log('got it')"), /n1 .*got it/],
     ['writes truncated UTF-8', afterBroadcast('write(Buffer.from([0xc3, 10]))'), /n1 .*UTF-8/],
     ['writes a line of 10 MB', afterBroadcast("process.stdout.write('x'.repeat(1e7))"), /n1 .*1,000,000/],
-    ['replies twice', afterBroadcast('baseHandle(m)'), /request 1\b/],
     ['sends to an unknown node', afterBroadcast("send('n9', { type: 'x' })"), /node "n9"/],
   ])('fails when it %s', async (_name, patch, pattern) => {
     const { end } = await runNode(patch)

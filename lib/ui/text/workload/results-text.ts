@@ -9,6 +9,7 @@ import { renderSteps } from '../report/check-text.ts'
 import { renderUninjectedFaults } from '../report/uninjected-faults.ts'
 import { renderTable } from '../simple-table.ts'
 import { formatDuration, formatMetric, pluralize, sanitize, truncate, wrap, wrapIndented } from '../text.ts'
+import { renderTestNotes } from './notes-text.ts'
 
 type TestRunDetails = {
   settings: TestSettings
@@ -28,7 +29,7 @@ export function renderTestResults(
   const { width, paint, symbols } = style
   const { valid, workload, net, ops } = results
   const isValid = valid === true
-  const isTruncated = valid === 'unknown' && problem !== undefined
+  const isTruncated = valid === 'unknown' && problem !== undefined && !results.overload
   const heading = paint(
     isValid ? 'good' : 'bad',
     `${isValid ? symbols.passed : symbols.failed} ${settings.workload}`,
@@ -50,12 +51,13 @@ export function renderTestResults(
   ])
   const counts = ['', ops.invoked, ops.ok, ops.failed, ops.indeterminate].map(String)
   const summary = [
-    `${heading} ${paint('strong', isTruncated ? truncatedVerdict : verdicts[`${valid}`])}`,
+    `${heading} ${paint('strong', results.overload ? overloadVerdict : isTruncated ? truncatedVerdict : verdicts[`${valid}`])}`,
     ...wrap(paint('quiet', configuration), width),
     ...renderUninjectedFaults(uninjectedFaults, style),
     ...(problem === undefined ? [] : ['', ...wrap(sanitize(problem), width)]),
     ...(reason === undefined ? [] : ['', ...wrap(sanitize(reason.message), width)]),
     ...renderSteps(reason?.steps ?? [], width),
+    ...renderTestNotes(results, reason, style),
   ]
   // Omit the statistics: without final reads, values still in flight would be listed as lost.
   if (problem !== undefined)
@@ -87,6 +89,7 @@ export function renderTestResults(
   ]
 }
 
+const overloadVerdict = 'No verdict: this machine was overloaded.'
 const truncatedVerdict = 'No verdict: the run was stopped early.'
 const slowDownHint =
   'If your nodes are meant to send this much, slow them down with a higher --latency, or with --real.'

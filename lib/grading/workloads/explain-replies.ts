@@ -1,0 +1,53 @@
+import type { Value } from '../../simulator/protocol/message.ts'
+import type { Operation } from '../../simulator/trace/trace-index.ts'
+import { fail, type Violation } from '../checks/finding.ts'
+import { formatValue } from '../checks/format.ts'
+import { step } from '../checks/steps.ts'
+import type { ClientHistory, MalformedReply } from './history.ts'
+import { describeSchemaViolation } from './reply-schema.ts'
+import type { SetRequests } from './set-checker.ts'
+import type { WorkloadResult } from './workload-result.ts'
+
+export function explainMalformedReply({ operation, violation }: MalformedReply): Violation {
+  return fail({
+    reason: 'malformed-reply',
+    message: `${operation.node}'s reply to "${operation.request.type}" is malformed: ${describeSchemaViolation(violation)}. Maelstrom rejects such replies too.`,
+    steps: [step.requested(operation), step.replied(operation)],
+  })
+}
+
+export function explainFailedSetup({ failedSetup }: ClientHistory): Violation | undefined {
+  if (failedSetup === undefined) return undefined
+  const { operation, violation } = failedSetup
+  if (violation !== undefined) return explainMalformedReply({ operation, violation })
+  return fail({
+    reason: 'no-topology-ok',
+    message: `${operation.node} must reply to "topology" with "topology_ok", even if it ignores the topology.`,
+    steps: [step.requested(operation), step.replied(operation)],
+  })
+}
+
+/** Explains the first read that returned a value that no client wrote, or returned a value twice. */
+export function explainImpossibleRead(
+  operations: Operation[],
+  workload: WorkloadResult,
+  { list }: SetRequests,
+): Violation | undefined {
+  const [phantom] = workload.phantoms as Value[]
+  const [duplicate] = workload.duplicates as Value[]
+  const isPhantom = phantom !== undefined
+  const value = isPhantom ? phantom : duplicate
+  if (value === undefined) return undefined
+  const read = operations.find(({ reply }) => {
+    const values = reply?.body[list]
+    return Array.isArray(values) && values.filter((other) => other === value).length > (isPhantom ? 0 : 1)
+  })
+  if (read === undefined) return undefined
+  return fail({
+    reason: isPhantom ? 'phantom-value' : 'duplicate-value',
+    message: isPhantom
+      ? `${read.node} returned ${formatValue(value)}, but no client wrote that value. Check how the collection is initialized, and which messages add to it.`
+      : `${read.node} returned ${formatValue(value)} more than once in one read. Store the values in a set.`,
+    steps: [step.requested(read), step.replied(read)],
+  })
+}

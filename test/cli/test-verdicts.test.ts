@@ -1,0 +1,88 @@
+import { expect, it } from 'vitest'
+import { runWorkbench } from './in-process.ts'
+import { collapseWhitespace, createTempDir } from './workbench.ts'
+
+const baseNode = `let id
+  const send = (dest, body) => console.log(JSON.stringify({ src: id, dest, body }))
+  require('readline').createInterface(process.stdin).on('line', (line) => {
+    const { src, dest, body } = JSON.parse(line)
+    id = dest
+    const reply = (fields) => send(src, { type: body.type + '_ok', in_reply_to: body.msg_id, ...fields })
+    if (body.type === 'init' || body.type === 'topology') reply()
+    handlers[body.type]?.(body, reply)
+  })`
+
+function runTest(flags: string, program: string) {
+  const cwd = createTempDir({ 'node.cjs': `${program}\n${baseNode}` })
+  return runWorkbench(`test --bin node.cjs ${flags}`, { cwd })
+}
+
+async function getResults(flags: string, program: string) {
+  const { stdout, code } = await runTest(`${flags} --json`, program)
+  return { ...JSON.parse(stdout), code }
+}
+
+it.each([
+  ['init', 'init: (_, reply) => reply(), echo: ({ echo }, reply) => reply({ echo })'],
+  ['echo', 'echo: ({ echo }, reply) => { reply({ echo }); reply({ echo: 0 }) }'],
+])('accepts a second reply to %s, with a warning', async (type, handlers) => {
+  expect(await getResults('-w echo', `const handlers = { ${handlers} }`)).toMatchObject({
+    valid: true,
+    code: 0,
+    warnings: [{ kind: 'duplicate-reply', type: `${type}_ok` }],
+  })
+})
+
+it.each([
+  ['type: "banana"', { kind: 'wrong-type', expected: 'echo_ok' }],
+  ['extra: 1', { kind: 'extra-field', field: 'extra' }],
+  ['msg_id: null', { kind: 'wrong-value', field: 'msg_id' }],
+])('rejects a reply with %s', async (field, violation) => {
+  const program = `const handlers = { echo: ({ echo }, reply) => reply({ echo, ${field} }) }`
+  expect(await getResults('-w echo --node-count 1', program)).toMatchObject({
+    valid: false,
+    code: 1,
+    reason: { reason: 'malformed-reply' },
+    warnings: [{ kind: 'malformed-reply', violation }],
+  })
+})
+
+it("explains a value that no client wrote, and says that Maelstrom doesn't check for it", async () => {
+  const flags = '-w broadcast --node-count 1'
+  const program = `const seen = [-1], handlers = {
+    broadcast: ({ message }, reply) => { seen.push(message); reply() },
+    read: (_, reply) => reply({ messages: seen }),
+  }`
+  expect(await getResults(flags, program)).toMatchObject({
+    valid: false,
+    reason: { reason: 'phantom-value' },
+    stricterThanMaelstrom: ['phantoms'],
+  })
+  expect(collapseWhitespace((await runTest(flags, program)).stdout)).toMatch(/-1.*Maelstrom doesn't check/)
+})
+
+it('catches a counter that takes a no-op cas on seq-kv as proof of a fresh read', async () => {
+  const program = `const waiting = []
+    const kv = (body) => new Promise((resolve) => send('seq-kv', { ...body, key: 'sum', msg_id: waiting.push(resolve) }))
+    const resume = (body) => waiting[body.in_reply_to - 1](body)
+    async function add(delta) {
+      const from = (await kv({ type: 'read' })).value ?? 0
+      const { type } = await kv({ type: 'cas', from, to: from + delta, create_if_not_exists: true })
+      return type === 'cas_ok' ? from : add(delta)
+    }
+    const handlers = {
+      read_ok: resume, cas_ok: resume, error: resume,
+      add: ({ delta }, reply) => add(delta).then(() => reply()),
+      read: (_, reply) => add(0).then((value) => reply({ value })),
+    }`
+  const results = await getResults('-w g-counter --node-count 10 --rate 20 --time-limit 2', program)
+  expect(results).toMatchObject({ valid: false, reason: { reason: 'stale-read' } })
+})
+
+it.each([
+  [4900, [0]],
+  [5100, []],
+])('allows 5 s for a final read that takes %d ms', async (ms, finalReads) => {
+  const program = `const handlers = { read: (_, reply) => setTimeout(() => reply({ value: 0 }), ${ms}) }`
+  expect((await getResults('-w g-counter --node-count 1', program)).workload.finalReads).toEqual(finalReads)
+})
