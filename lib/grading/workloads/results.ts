@@ -91,7 +91,10 @@ export function computeTestResults(trace: Trace, availability?: number, timing?:
       failed: count('failed'),
       indeterminate: count('indeterminate'),
     },
-    warnings: findWarnings(trace.plan, index, history),
+    // A starved cluster may just be working through its backlog.
+    warnings: findWarnings(trace.plan, index, history).filter(
+      ({ kind }) => !isExcused || kind !== 'endless-traffic',
+    ),
     stricterThanMaelstrom: stricterChecks.filter((check) => hasEntries(workload[check])),
     ...(isExcused && { overload: { stallMs: timing.lateMs.max, starvation: timing.starvation ?? 0 } }),
   }
