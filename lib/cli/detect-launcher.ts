@@ -31,7 +31,7 @@ export function detectLauncher(entry: string, cwd: string, env: NodeJS.ProcessEn
   if (bin && (isOurs(join(bin, 'gossip-workbench')) || hasPackage(bin))) return 'gossip-workbench'
 
   if (isWindows) return `node "${script}"`
-  return [findOnPath('node') ? 'node' : process.execPath, script].map(quoteForShell).join(' ')
+  return [findOnPath('node') ? 'node' : process.execPath, script].map((word) => quoteForShell(word)).join(' ')
 }
 
 function listAncestors(folder: string): string[] {
