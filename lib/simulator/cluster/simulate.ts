@@ -84,9 +84,7 @@ export class Simulation implements SimContext {
     return this.#end
   }
 
-  isAwaitingReplies(): boolean {
-    return this.plan.awaitsReplies === true && this.#scheduler.hasWaitingClient()
-  }
+  readonly isAwaitingReplies = () => this.plan.awaitsReplies === true && this.#scheduler.hasWaitingClient()
 
   /** Drives a real-time run: executes due actions, passes deliveries to `gate`, and returns the next due time. */
   advance(now: Micros, gate: (message: Message, deliver: () => void) => void): Micros | undefined {
