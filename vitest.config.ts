@@ -2,15 +2,8 @@ import { availableParallelism } from 'node:os'
 import { defineConfig } from 'vitest/config'
 import { virtualSources } from './bin/build/modules.mjs'
 
-/** These tests spawn processes, measure resource use or take over the terminal, so each file runs in isolation. */
-const processTests = [
-  'e2e',
-  'package',
-  'runtime/process',
-  'runtime/sandbox',
-  'course/workspace',
-  'testing',
-].map((area) => `test/${area}/**/*.test.{ts,tsx}`)
+/** These tests measure their own process's peak memory and count its children, so they can't share it. */
+const isolatedTests = ['test/runtime/sandbox/attacks.test.ts']
 
 /** These tests share a process to reuse the warm runners in test/cli/in-process.ts. */
 const harnessTests = ['test/{cli,ui/terminal}/**/*.test.{ts,tsx}']
@@ -32,10 +25,18 @@ export default defineConfig({
     // Some tests install and run the whole package, possibly on slow machines.
     testTimeout: 120_000,
     hookTimeout: 120_000,
-    // Keeps output independent of where a test runs. test/package/tarball.test.ts covers the detection.
-    env: { WORKBENCH_COMMAND: 'npx workbench' },
+    env: {
+      // Keeps output independent of where a test runs. test/package/tarball.test.ts covers the detection.
+      WORKBENCH_COMMAND: 'npx workbench',
+      // With extra certificates, each Node.js process takes 80 ms longer to start. Only `npm install` needs them.
+      NODE_EXTRA_CA_CERTS: '',
+      REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '',
+    },
+    setupFiles: ['test/support/use-fast-segmenter.ts'],
     globalSetup: ['test/support/folders.ts'],
+    // Projects run in alphabetical order. The library's many short files come last, so no core idles at the end.
     projects: [
+      { extends: true, test: { name: 'attacks', include: isolatedTests } },
       {
         extends: true,
         test: {
@@ -45,14 +46,13 @@ export default defineConfig({
           isolate: false,
         },
       },
-      { extends: true, test: { name: 'with processes', include: processTests } },
       {
         extends: true,
         test: {
-          name: 'pure',
+          name: 'library',
           include: ['test/**/*.test.{ts,tsx}'],
-          exclude: [...processTests, ...harnessTests],
-          // These tests have no side effects, so isolation would only add load time.
+          exclude: [...isolatedTests, ...harnessTests],
+          // Isolation would load the engine again for each file. Tests must undo their mocks and fake timers.
           isolate: false,
         },
       },

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // @ts-check
-// `npm test`: runs every check in the repository and prints the totals.
+// `npm test`: runs every check in the repository and prints the totals. `--no-build` uses the existing dist/.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
@@ -25,9 +25,11 @@ const groups = [
     { title: 'types', run: () => runCommand(resolvePackageBin('typescript', 'tsc'), '-p', '.') },
     { title: 'dead code', run: () => runCommand(resolvePackageBin('knip'), '--no-progress') },
   ],
-  [{ title: 'build', run: () => runCommand('bin/build.mjs') }],
-  [{ title: 'package', run: () => runCommand(resolvePackageBin('publint'), '--strict') }],
+  ...(process.argv.includes('--no-build')
+    ? []
+    : [[{ title: 'build', run: () => runCommand('bin/build.mjs') }]]),
   [
+    { title: 'package', run: () => runCommand(resolvePackageBin('publint'), '--strict') },
     { title: 'tests', run: runTests },
     { title: 'exercises', run: checkExercises },
   ],

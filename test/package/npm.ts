@@ -8,7 +8,9 @@ type Output = { stdout: string; stderr: string }
 
 /** Runs npm in `folder`. Rejects on a nonzero exit code. */
 export async function npm(folder: string, ...args: string[]): Promise<Output> {
-  const options = { cwd: folder, env: createCleanEnv() }
+  // vitest.config.ts hides the certificates from all other processes.
+  const certificates = args[0] === 'install' && { NODE_EXTRA_CA_CERTS: process.env.REGISTRY_CA_CERTS }
+  const options = { cwd: folder, env: { ...createCleanEnv(), ...certificates } }
   // On Windows npm is a batch file, which only a shell can run.
   return process.platform === 'win32'
     ? promisify(execFile)('npm', args, { ...options, shell: true })

@@ -155,7 +155,9 @@ describe.skipIf(isWindows)('a suggested command runs when pasted', () => {
   /** Starts the workbench with `launcher`, then runs the command that it suggests in a new shell. */
   async function pasteSuggestion(launcher: string, cwd: string, PATH = process.env.PATH): Promise<string> {
     // If detection is wrong, npx must fail instead of installing an unrelated package.
-    const env = { ...createCleanEnv(), PATH, WORKBENCH_COMMAND: '', npm_config_yes: 'false' }
+    // In a clone, npx would also run the prepare script, and rebuild dist/ while other tests use it.
+    const npmConfig = { npm_config_yes: 'false', npm_config_ignore_scripts: 'true' }
+    const env = { ...createCleanEnv(), ...npmConfig, PATH, WORKBENCH_COMMAND: '' }
     const { stderr } = await run('sh', ['-c', `${launcher} hint 1.1`], { cwd, env })
     const [, command = ''] = /Next hint: (.*)/.exec(stderr) ?? []
     expect((await run('sh', ['-c', command], { cwd, env })).stdout).toMatch(/^Hint \d/)
