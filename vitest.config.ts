@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { defineConfig } from 'vitest/config'
 import { virtualSources } from './bin/build/modules.mjs'
+import { v8Flags } from './test/support/v8-flags.ts'
 
 /** These tests measure their own process's peak memory and count its children, so they can't share it. */
 const isolatedTests = ['test/runtime/sandbox/attacks.test.ts']
@@ -22,6 +23,7 @@ export default defineConfig({
   test: {
     // The default leaves one core idle, but many of these tests mostly wait for child processes.
     maxWorkers: Math.max(2, availableParallelism()),
+    execArgv: v8Flags,
     // Some tests install and run the whole package, possibly on slow machines.
     testTimeout: 120_000,
     hookTimeout: 120_000,

@@ -3,6 +3,7 @@ import { StringDecoder } from 'node:string_decoder'
 import pty from '@lydell/node-pty'
 import xterm from '@xterm/headless'
 import { isWindows } from '../../../support/platform.ts'
+import { v8Flags } from '../../../support/v8-flags.ts'
 
 export type Size = { columns: number; rows: number }
 
@@ -48,7 +49,7 @@ export function startInTerminal(
   cwd = process.cwd(),
 ): Terminal {
   const { CI: _, NO_COLOR: __, FORCE_COLOR: ___, ...inherited } = process.env
-  const child = pty.spawn(command, args, {
+  const child = pty.spawn(command, command === process.execPath ? [...v8Flags, ...args] : args, {
     cwd,
     cols: size.columns,
     rows: size.rows,

@@ -1,0 +1,5 @@
+/**
+ * Tests keep every core busy, so V8's background threads take their CPU time from other tests. These flags cut the work
+ * of the optimizing compiler and the garbage collector, and don't change what a program computes.
+ */
+export const v8Flags = ['--no-turbo-inlining', '--single-threaded-gc', '--min-semi-space-size=16']
