@@ -23,7 +23,6 @@ export default defineConfig({
   test: {
     // The default leaves one core idle, but many of these tests mostly wait for child processes.
     maxWorkers: Math.max(2, availableParallelism()),
-    execArgv: v8Flags,
     // Some tests install and run the whole package, possibly on slow machines.
     testTimeout: 120_000,
     hookTimeout: 120_000,
@@ -46,6 +45,7 @@ export default defineConfig({
           include: harnessTests,
           globalSetup: ['test/support/harnesses.ts'],
           isolate: false,
+          execArgv: v8Flags,
         },
       },
       {
@@ -56,6 +56,7 @@ export default defineConfig({
           exclude: [...isolatedTests, ...harnessTests],
           // Isolation would load the engine again for each file. Tests must undo their mocks and fake timers.
           isolate: false,
+          execArgv: v8Flags,
         },
       },
     ],
