@@ -61,6 +61,16 @@ it("explains a value that no client wrote, and says that Maelstrom doesn't check
   expect(collapseWhitespace((await runTest(flags, program)).stdout)).toMatch(/-1.*Maelstrom doesn't check/)
 })
 
+it('explains a counter that applies each add twice', async () => {
+  const program = `let value = 0
+    const handlers = {
+      add: ({ delta }, reply) => { value += 2 * delta; reply() },
+      read: (_, reply) => reply({ value }),
+    }`
+  const results = await getResults('-w g-counter --node-count 1', program)
+  expect(results).toMatchObject({ valid: false, reason: { reason: 'overcount' } })
+})
+
 it('catches a counter that takes a no-op cas on seq-kv as proof of a fresh read', async () => {
   const program = `const waiting = []
     const kv = (body) => new Promise((resolve) => send('seq-kv', { ...body, key: 'sum', msg_id: waiting.push(resolve) }))

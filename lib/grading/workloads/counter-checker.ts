@@ -34,10 +34,17 @@ export function checkCounterWorkload(operations: Operation[], finalReadsAt: numb
 
 /** Whether a rejected final read is outside the range that missing some of the adds could produce. */
 export function hasImpossibleRead(operations: Operation[], { errors }: WorkloadResult): boolean {
-  const deltas = operations.map(({ request }) => Number(request.delta ?? 0))
-  const min = deltas.reduce((sum, delta) => sum + Math.min(delta, 0), 0)
-  const max = deltas.reduce((sum, delta) => sum + Math.max(delta, 0), 0)
+  const { min, max } = getSumRange(operations)
   return (errors as number[]).some((value) => value < min || value > max)
+}
+
+/** The smallest and largest sums of any subset of the adds. */
+export function getSumRange(operations: Operation[]): { min: number; max: number } {
+  const deltas = operations.map(({ request }) => Number(request.delta ?? 0))
+  return {
+    min: deltas.reduce((sum, delta) => sum + Math.min(delta, 0), 0),
+    max: deltas.reduce((sum, delta) => sum + Math.max(delta, 0), 0),
+  }
 }
 
 /** Collapses consecutive numbers into [first, last] pairs. */

@@ -3,6 +3,7 @@ import type { Operation } from '../../simulator/trace/trace-index.ts'
 import { fail, type Violation } from '../checks/finding.ts'
 import { formatValue } from '../checks/format.ts'
 import { step } from '../checks/steps.ts'
+import { getSumRange } from './counter-checker.ts'
 import type { ClientHistory, MalformedReply } from './history.ts'
 import { describeSchemaViolation } from './reply-schema.ts'
 import type { SetRequests } from './set-checker.ts'
@@ -48,6 +49,19 @@ export function explainImpossibleRead(
     message: isPhantom
       ? `${read.node} returned ${formatValue(value)}, but no client wrote that value. Check how the collection is initialized, and which messages add to it.`
       : `${read.node} returned ${formatValue(value)} more than once in one read. Store the values in a set.`,
+    steps: [step.requested(read), step.replied(read)],
+  })
+}
+
+/** Explains a final counter read that neither a stale read nor a lost add could produce. */
+export function explainOvercount(operations: Operation[], { errors }: WorkloadResult): Violation | undefined {
+  const { min, max } = getSumRange(operations)
+  const value = (errors as number[]).find((sum) => sum < min || sum > max)
+  const read = operations.findLast(({ reply }) => reply?.body.value === value)
+  if (value === undefined || read === undefined) return undefined
+  return fail({
+    reason: 'overcount',
+    message: `${read.node} returned ${value}, but the adds can only sum to between ${min} and ${max}. Check whether a retry or a second node applies the same add again.`,
     steps: [step.requested(read), step.replied(read)],
   })
 }

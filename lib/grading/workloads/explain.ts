@@ -8,7 +8,12 @@ import type { Run } from '../checks/run.ts'
 import { step } from '../checks/steps.ts'
 import { explainMissingValue } from '../checks/values/missing-values.ts'
 import { toFailureDetails } from '../grade/failure-details.ts'
-import { explainFailedSetup, explainImpossibleRead, explainMalformedReply } from './explain-replies.ts'
+import {
+  explainFailedSetup,
+  explainImpossibleRead,
+  explainMalformedReply,
+  explainOvercount,
+} from './explain-replies.ts'
 import { explainFailedRequests } from './failed-requests.ts'
 import { buildHistory } from './history.ts'
 import { inferPropagation } from './infer-propagation.ts'
@@ -38,6 +43,7 @@ export function explainTestRun(
   const [malformed] = history.malformed
   const workloadViolation = () =>
     (requests && explainImpossibleRead(history.operations, results.workload, requests)) ??
+    (scenario.endsWith('-counter') ? explainOvercount(history.operations, results.workload) : undefined) ??
     explainStaleRead(index, finalReadsAt(trace.plan)) ??
     explainSlowPropagation(index, lost, finalReadsAt(trace.plan)) ??
     (requests && explainLostValue({ trace, index }, lost[0], requests.field))
