@@ -118,6 +118,8 @@ export class ResultCollector {
       const result = results[index] as CheckResult
       if (check.gold && !hasPassed)
         return buildResult(check, 'skipped', 'Checked once all required checks pass.')
+      // A replay of another scenario must still read as a partial result.
+      if (this.#getTally(check).planned === 0) return result
       return check.skipReason !== undefined && check !== this.#featuredFailure?.check
         ? { ...buildResult(check, 'skipped', check.skipReason), notApplicable: true }
         : result
