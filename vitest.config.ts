@@ -33,7 +33,6 @@ export default defineConfig({
       NODE_EXTRA_CA_CERTS: '',
       REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '',
     },
-    setupFiles: ['test/support/use-fast-segmenter.ts'],
     globalSetup: ['test/support/folders.ts'],
     // Projects run in alphabetical order. The library's many short files come last, so no core idles at the end.
     projects: [

@@ -31,7 +31,6 @@ export const commandLineOptions = {
   chunkNames: 'chunks/[name]-[hash]',
   // esbuild has a native binary, which npm installs per platform.
   external: ['esbuild'],
-  inject: ['bin/build/substitutes.mjs'],
   plugins: [disableInkDevtoolsPlugin, playerPlugin],
 }
 

@@ -3,7 +3,6 @@ import { stripVTControlCharacters } from 'node:util'
 import stringWidth from 'string-width'
 import wrapAnsi from 'wrap-ansi'
 import { localizeCommands } from '../../course/launcher.ts'
-import { FastSegmenter } from './fast-segmenter.ts'
 
 export { formatDuration, formatMetric, pluralize } from '../../grading/checks/format.ts'
 
@@ -85,6 +84,7 @@ export function truncate(line: string, width: number, ellipsis: string): string 
   for (const part of line.split(ansiStyle)) {
     if (part.startsWith('\u001b')) clipped += part
     else if (!isFull) {
+      graphemes ??= new Intl.Segmenter()
       for (const { segment } of graphemes.segment(part)) {
         available -= measureWidth(segment)
         isFull = available < 0
@@ -98,7 +98,8 @@ export function truncate(line: string, width: number, ellipsis: string): string 
 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: ANSI sequences start with ESC
 const ansiStyle = /(\u001b\[[\d;]*m)/
-const graphemes = new FastSegmenter()
+/** Created lazily, because construction takes 10 ms. */
+let graphemes: Intl.Segmenter | undefined
 
 /** Relative to `base` if the file is inside it. */
 export function formatPath(file: string, base: string): string {
