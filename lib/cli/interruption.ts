@@ -1,4 +1,5 @@
 import { constants } from 'node:os'
+import { setTimeout } from 'node:timers/promises'
 
 /** The process received SIGINT, SIGTERM or SIGHUP. */
 export class InterruptedError extends Error {
@@ -49,5 +50,22 @@ export function listenForInterrupts(source: NodeJS.Process): InterruptListener {
       for (const signal of signals) source.off(signal, interrupt)
       source.off('uncaughtException', abort).off('unhandledRejection', abort)
     },
+  }
+}
+
+/**
+ * Runs long synchronous work, during which signal listeners couldn't run. Without any listeners, the operating system
+ * ends the process at once. `onExit` cleanups are then skipped, but the reaper still kills child processes.
+ */
+export async function runKillable<Result>(signal: AbortSignal, work: () => Result): Promise<Result> {
+  // Removing the listeners would discard a signal that is already queued.
+  await setTimeout(1)
+  signal.throwIfAborted()
+  const removed = signals.flatMap((name) => process.listeners(name).map((listener) => ({ name, listener })))
+  for (const { name, listener } of removed) process.off(name, listener)
+  try {
+    return work()
+  } finally {
+    for (const { name, listener } of removed) process.on(name, listener)
   }
 }

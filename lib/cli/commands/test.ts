@@ -8,6 +8,8 @@ import { listUnsupportedFaults } from '../../runtime/process/unsupported-faults.
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderTestResults } from '../../ui/text/workload/results-text.ts'
 import type { Invocation } from '../command.ts'
+import { runKillable } from '../interruption.ts'
+import { limitTestMemory } from '../limit-test-memory.ts'
 import { maelstromOptionNames } from '../maelstrom-options.ts'
 import { openProcesses } from '../open-processes.ts'
 import { openSandbox } from '../open-sandbox.ts'
@@ -26,13 +28,14 @@ export async function run(invocation: Invocation): Promise<number> {
     throw new UserError('no-terminal', '--open needs a terminal. Omit it to print the results.')
   const settings = parseSettings(options, context.cwd)
   const availability = parseAvailability(options.availability)
+  limitTestMemory(settings)
   const program = resolveProgram([...bin, ...args], context)
   if (program.warning) context.notify(describeProgramWarning(program.warning, '--bin'))
   notifyIgnoredOptions(invocation)
   const runTest = await prepareTest(program, {
     ...context,
     forceRealTime: real,
-    openSandbox: () => openSandbox(context),
+    openSandbox: () => openSandbox(context, 1),
     openProcesses: (command) => openProcesses(command, context),
     showStatus: createStatusLine(context),
   })
@@ -71,13 +74,15 @@ async function runOnce(
   const { trace, lateMs, file, ...timing } = await runTest(buildTestPlan(settings))
   context.signal.throwIfAborted()
   for (const line of renderTestLog(trace, options)) context.writeStderr(`${line}\n`)
-  const results = computeTestResults(trace, availability, lateMs && { ...timing, lateMs })
+  const results = await runKillable(context.signal, () => computeTestResults(trace, availability, lateMs && { ...timing, lateMs }))
   const elapsedMs = context.now() - startedAt
   const exitReason = getExitReason(trace.end, file, { isRealTime: lateMs !== undefined })
   const isFinal = isLast || results.valid !== true
   const open = options.open && isFinal
   const explanation =
-    open || results.valid !== true ? explainTestRun(trace, results, lateMs !== undefined) : { trace }
+    open || results.valid !== true
+      ? await runKillable(context.signal, () => explainTestRun(trace, results, lateMs !== undefined))
+      : { trace }
   const uiExitCode = open
     ? await (await import('../open-test-run.ts')).openTestRun(
         { ...explanation, results, exitReason, file: lateMs === undefined ? file : undefined },

@@ -41,7 +41,7 @@ export function getExitReason(end: RunEnd, file: string, { isRealTime = false } 
     case 'capped':
       return {
         verdict: 'budget-exceeded',
-        problem: `${location}: ${describeCap(end.cap, end.limit)}, ${end.node === '' ? `at ${end.at} ms` : activity}.`,
+        problem: `${location}: ${describeCap(end.cap, end.limit)}, ${end.node === '' || end.while === '' ? `at ${end.at} ms` : activity}.`,
       }
   }
 }
@@ -83,6 +83,10 @@ function describeCap(cap: CapName, limit: number): string {
       return `the nodes exceeded their budget of ${max} messages`
     case 'repeats':
       return 'a message storm stalled the simulated clock'
+    case 'send-loop':
+      return 'a node kept sending messages in a loop'
+    case 'trace-size':
+      return `the trace exceeded its memory limit of ${max} MB`
     case 'events':
       return `a storm of timers and messages: more than ${max} events in one run`
     case 'timers':

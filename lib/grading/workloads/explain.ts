@@ -17,9 +17,11 @@ import {
 import { explainFailedRequests } from './failed-requests.ts'
 import { buildHistory } from './history.ts'
 import { inferPropagation } from './infer-propagation.ts'
+import { hasRoomForReplicaState } from './memory-budget.ts'
 import { explainMessageStorm } from './message-storm.ts'
 import { finalReadsAt } from './plan.ts'
 import { isTruncated, type TestResults } from './results.ts'
+import { explainSendLoop } from './send-loop.ts'
 import { setRequests } from './set-checker.ts'
 import { explainSlowPropagation } from './slow-propagation.ts'
 import { explainStaleRead } from './stale-read.ts'
@@ -31,10 +33,13 @@ export function explainTestRun(
   results: TestResults,
   isRealTime: boolean,
 ): { trace: Trace; reason?: TestFailureReason } {
+  if (rawTrace.end.kind === 'capped' && rawTrace.end.cap === 'send-loop')
+    return { trace: rawTrace, reason: toFailureDetails(explainSendLoop(rawTrace)) }
   if (isTruncated(rawTrace) || (isRealTime && results.valid !== true && isStorming(rawTrace)))
     return { trace: rawTrace, reason: toFailureDetails(explainMessageStorm(rawTrace)) }
   const { scenario } = rawTrace.plan
-  const requests = scenario === 'broadcast' || scenario === 'g-set' ? setRequests[scenario] : undefined
+  const isSet = scenario === 'broadcast' || scenario === 'g-set'
+  const requests = isSet && hasRoomForReplicaState(rawTrace) ? setRequests[scenario] : undefined
   const trace = requests === undefined ? rawTrace : inferPropagation(rawTrace, requests)
   if (results.valid === true || results.overload || trace.end.kind !== 'finished') return { trace }
   const index = indexTrace(trace)

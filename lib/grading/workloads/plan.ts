@@ -38,7 +38,7 @@ export function buildTestPlan(settings: TestSettings): Plan {
     operations: [...planRequests(settings, nodes, rng), ...planFinalReads(settings, nodes)],
     until: timeLimitMs + recoveryMs + finalReplyMs,
     awaitsReplies: true,
-    // The trace takes about 1 KB per message and must fit in memory.
+    // The limit on the trace's size (see memory-budget.ts) usually applies first.
     caps: { messages: 1_500_000, events: 20_000_000, bytes: 1_000_000_000, logFlood: 10_000_000 },
   }
 }

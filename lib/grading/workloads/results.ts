@@ -121,7 +121,10 @@ function violatesSafety(plan: Plan, workload: WorkloadResult, history: ClientHis
 
 /** Whether the run hit one of the workbench's size limits. That doesn't prove the program incorrect. */
 export function isTruncated({ end }: Trace): boolean {
-  return end.kind === 'capped' && ['messages', 'repeats', 'events', 'bytes'].includes(end.cap)
+  return (
+    end.kind === 'capped' &&
+    ['messages', 'repeats', 'send-loop', 'trace-size', 'events', 'bytes'].includes(end.cap)
+  )
 }
 
 function checkWorkload(plan: Plan, operations: Operation[]): WorkloadResult {

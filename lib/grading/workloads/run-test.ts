@@ -11,7 +11,8 @@ import type { BuildError } from '../../runtime/sandbox/source-location.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
-import { findStormCutoff } from './message-storm.ts'
+import { createCutoffFinder } from './cutoff.ts'
+import { maxSimulatedGoNodes, maxTotalBytes } from './memory-budget.ts'
 
 type TestContext = {
   cwd: string
@@ -62,10 +63,16 @@ async function prepareSimulation(file: string, context: TestContext): Promise<Pl
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') throw toUserError(bundled.problem)
   return async (plan, onProgress) => {
+    if (file.endsWith('.go') && plan.nodes.length > maxSimulatedGoNodes)
+      throw new UserError(
+        'test-too-large',
+        `${plan.nodes.length} simulated Go nodes wouldn't fit in the 1 GB of memory that a test may use. Run the same command with --node-count ${maxSimulatedGoNodes}, or with --real.`,
+      )
     const traces: Trace[] = []
     await sandbox.run(bundled.bundle, [plan], (trace) => traces.push(trace), {
       onProgress,
-      findCutoff: (events, from) => findStormCutoff(events, from, plan),
+      findCutoff: createCutoffFinder(plan, { isRealTime: false }),
+      maxTotalBytes,
     })
     return { trace: traces[0] as Trace, file }
   }
@@ -79,7 +86,7 @@ async function prepareProcesses(program: TestProgram, context: TestContext): Pro
   const file = program.kind === 'source' ? program.file : [command.program, ...command.args].join(' ')
   const processes = context.openProcesses(command)
   return async (plan, onProgress) => {
-    const [result] = await processes.run([plan], { onProgress })
+    const [result] = await processes.run([plan], { onProgress, findCutoff: createCutoffFinder(plan, { isRealTime: true }) })
     return { ...(result as TimedTrace), file }
   }
 }

@@ -5,7 +5,7 @@ import { Simulation } from '../../simulator/cluster/simulate.ts'
 import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { epochMs } from '../../simulator/trace/clock.ts'
-import type { RunEnd } from '../../simulator/trace/event.ts'
+import type { RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace } from '../../simulator/trace/trace.ts'
 import { normalizeRealTimeEvents } from './normalize-events.ts'
@@ -41,6 +41,8 @@ export type RealTimeOptions = {
   isGraded?: boolean
   /** Called with the elapsed time. */
   onProgress?: (ms: number) => void
+  /** Called for each batch of events, which starts at `from`. A result ends the run after `length` events. */
+  findCutoff?: (events: TraceEvent[], from: number) => { length: number; end: RunEnd } | undefined
 }
 
 /** Runs a plan with one process per node. Call `start`, `execute` and `stop` in that order. */
@@ -63,6 +65,7 @@ export class RealTimeRun {
   readonly #lateness: number[] = []
   #end: RunEnd | undefined
   #completedRequests = 0
+  #scannedEvents = 0
   #startedAt = Number.NaN
   #skew = 0
   #maxCpuWaitMs = 0
@@ -128,6 +131,7 @@ export class RealTimeRun {
         clearTimeout(timer)
         const now = this.#elapsed()
         const next = this.#catchUp()
+        this.#applyCutoff()
         if (now >= due) this.#lateness.push(this.#elapsed() - due)
         const isWorkloadDone = this.#completedRequests >= operations.length
         if (nodes.length === 1 && isWorkloadDone) until = Math.min(until, now + lingerMs)
@@ -172,6 +176,15 @@ export class RealTimeRun {
     if (this.#options.isGraded) return () => 0
     const getGroups = () => this.#processes.map((node) => node.processGroup)
     return monitorStarvation(getGroups, () => this.#host.now())
+  }
+
+  #applyCutoff(): void {
+    const { events } = this.#recorder
+    const cutoff = this.#options.findCutoff?.(events, this.#scannedEvents)
+    this.#scannedEvents = events.length
+    if (cutoff === undefined) return
+    events.length = cutoff.length
+    this.#end = cutoff.end
   }
 
   /** Processes due events and deliverable messages. Returns the time of the next tick. */

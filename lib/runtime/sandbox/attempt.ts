@@ -48,6 +48,8 @@ export type AttemptOptions = {
   /** Measured in CPU time. */
   heartbeatTimeoutMs: number
   maxBytes?: number | undefined
+  /** Limits the memory of the runner and this process together. */
+  maxTotalBytes?: number
   /** Called periodically with the simulated time. */
   onProgress?: ((ms: number) => void) | undefined
   /** Called for each batch of events, which starts at `from`. A result ends the run after `length` events. */
@@ -67,6 +69,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
     live,
     heartbeatTimeoutMs,
     maxBytes = maxResidentBytes,
+    maxTotalBytes,
   } = options
   return new Promise((resolve) => {
     let unpacker = new EventUnpacker(plan, live?.resume?.events)
@@ -161,7 +164,8 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       const usage = await runner.readUsage()
       // Read pending output first, in case it was this process that stalled.
       await setImmediate()
-      if (usage !== undefined && usage.residentBytes > maxBytes) {
+      const availableBytes = maxTotalBytes === undefined ? maxBytes : maxTotalBytes - process.memoryUsage.rss()
+      if (usage !== undefined && usage.residentBytes > Math.min(maxBytes, availableBytes)) {
         settle({ kind: 'out-of-memory' })
         return
       }

@@ -4,11 +4,12 @@ import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { PackedEvents } from './event-packing.ts'
+import type { Environment } from './realm/bridge.ts'
 import type { ProbedStep } from './recording/probe-api.ts'
 
 /** Parent to runner, one JSON line each. `program` must come first. */
 export type RunnerCommand =
-  | { kind: 'program'; code: string }
+  | { kind: 'program'; code: string; env: Environment }
   /** With `isLive`, a run that finishes stays open until the next trial or search, so that `extend` can continue it. */
   | {
       kind: 'trial'

@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import type { RunnerCommand, RunnerMessage, WatchMode } from './ipc.ts'
 import { memoryLimitMb } from './limits.ts'
+import type { Environment } from './realm/bridge.ts'
 
 const stderrLimit = 16_384
 /** Built-in functions may take a while before they can be interrupted. */
@@ -14,6 +15,7 @@ export type ResourceUsage = { cpuMs: number; residentBytes: number }
 /** A child process that runs programs with a capped heap and no access to files or subprocesses. */
 export class RunnerProcess {
   readonly #child: ChildProcess
+  readonly #programEnv: Environment
   #lineChunks: string[] = []
   #stderr = ''
   #code: string | undefined
@@ -28,7 +30,8 @@ export class RunnerProcess {
   onEnd: () => void = () => {}
 
   /** Watch mode enables `interrupt`. For `memory` it also doubles the heap, to get a stack trace before V8 aborts. */
-  constructor(runnerFile: string, watch: WatchMode | undefined) {
+  constructor(runnerFile: string, watch: WatchMode | undefined, programEnv: Environment) {
+    this.#programEnv = programEnv
     const heapMb = watch === 'memory' ? 2 * memoryLimitMb : memoryLimitMb
     const flags = [...getRunnerFlags(runnerFile), `--max-old-space-size=${heapMb}`]
     if (watch !== undefined) flags.push('--trace-sigint')
@@ -61,7 +64,7 @@ export class RunnerProcess {
   load(code: string): void {
     if (code === this.#code) return
     this.#code = code
-    this.send({ kind: 'program', code })
+    this.send({ kind: 'program', code, env: this.#programEnv })
   }
 
   send(command: RunnerCommand): void {

@@ -6,6 +6,7 @@ import { type AttemptResult, runAttempt } from './attempt.ts'
 import type { WatchMode } from './ipc.ts'
 import { createLiveRun, type LiveRun } from './live-run.ts'
 import { PrioritySemaphore } from './priority-semaphore.ts'
+import type { Environment } from './realm/bridge.ts'
 import { Reaper } from './reaper.ts'
 import { RunnerProcess } from './runner-process.ts'
 import { type RunnerSearchOptions, type RunnerSearchResult, searchInRunner } from './search-in-runner.ts'
@@ -23,6 +24,7 @@ export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search
  */
 export class Sandbox {
   readonly #runnerFile: string
+  readonly #programEnv: Environment
   readonly #idle: RunnerProcess[] = []
   readonly #runners = new Set<RunnerProcess>()
   readonly #semaphore: PrioritySemaphore
@@ -30,8 +32,9 @@ export class Sandbox {
   readonly #reaper = new Reaper(process.platform)
   #closed = false
 
-  /** `distFolder` contains runner.cjs. */
-  constructor(distFolder: string, size: number) {
+  /** `distFolder` contains runner.cjs. Stdin/stdout programs can read `programEnv`, so omit it for untrusted code. */
+  constructor(distFolder: string, size: number, programEnv: Environment = {}) {
+    this.#programEnv = { ...programEnv }
     this.#runnerFile = path.join(distFolder, 'runner.cjs')
     this.#semaphore = new PrioritySemaphore(size)
     for (let index = 0; index < size; index++) this.#idle.push(this.#createRunner())
@@ -180,7 +183,7 @@ export class Sandbox {
 
   #createRunner(watch?: WatchMode): RunnerProcess {
     if (this.#closed) throw new Error(closedMessage)
-    const runner = new RunnerProcess(this.#runnerFile, watch)
+    const runner = new RunnerProcess(this.#runnerFile, watch, this.#programEnv)
     this.#runners.add(runner)
     this.#reaper.watch(runner.pid)
     runner.onEnd = () => {

@@ -14,10 +14,13 @@ const suspectAfterMs = 500
 /** CPU time in a single step after which the program counts as stuck. */
 export const stuckAfterMs = 2000
 
+/** Locating an allocation takes another copy of the trace, which a long run has no room for. */
+const maxEventsToLocate = 200_000
+
 /** `runner` is undefined if the process can't be reused. */
 export type TrialResult = { trace: Trace; runner: RunnerProcess | undefined }
 
-export type RunListeners = Pick<AttemptOptions, 'onProgress' | 'findCutoff'>
+export type RunListeners = Pick<AttemptOptions, 'onProgress' | 'findCutoff' | 'maxTotalBytes'>
 
 type TrialOptions = {
   runner: RunnerProcess
@@ -37,6 +40,8 @@ export async function runTrial(options: TrialOptions): Promise<TrialResult> {
   const first = await runAttempt({ ...options, heartbeatTimeoutMs: suspectAfterMs })
   if (first.kind === 'ended') return resolveAttempt(first, options.runner, options)
   options.runner.kill()
+  // Free the events before the rerun produces them again.
+  first.events.length = 0
   const [second, runner] = await rerunWatched(options, 'steps')
   return resolveAttempt(second, runner, options)
 }
@@ -84,10 +89,11 @@ async function resolveAttempt(
       runner.kill()
       if (attempt.step === undefined)
         throw createFailure(runner, 'it ran out of memory before your program started')
+      const gradualEnd = createOutOfMemoryEnd({ node: '', during: '', at: attempt.step.at }, { stack: '' })
+      if (attempt.events.length > maxEventsToLocate) return finish(gradualEnd)
       const { rerun, stack } = await locateAllocation(options, 1.5 * memoryLimitBytes)
       // If the rerun fails in a different step, memory grew gradually and no single step is to blame.
-      if (!isSameStep(rerun.step, attempt.step))
-        return finish(createOutOfMemoryEnd({ node: '', during: '', at: attempt.step.at }, { stack: '' }))
+      if (!isSameStep(rerun.step, attempt.step)) return finish(gradualEnd)
       return finish(
         createOutOfMemoryEnd(attempt.step, await locateInfiniteLoop(stack, attempt.step, options)),
       )

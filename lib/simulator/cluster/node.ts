@@ -146,6 +146,7 @@ export class SimNode {
     return {
       id: this.id,
       nodeIds: context.plan.nodes,
+      incarnation,
       maxMessageBytes: context.maxMessageBytes,
       send: (dest, body, size, msgId, inReplyTo) => {
         if (this.#observing) this.#sideEffect ??= 'sent a message'

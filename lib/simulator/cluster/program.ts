@@ -4,6 +4,8 @@ import type { Body, Message } from '../protocol/message.ts'
 export type NodeHost = {
   id: string
   nodeIds: string[]
+  /** Starts at 1, and increases with each restart. */
+  incarnation: number
   /** Compared with the size estimate from `copyBody`. */
   maxMessageBytes: number
   /**

@@ -111,6 +111,8 @@ export type CapName =
   | 'messages'
   | 'message-budget'
   | 'repeats'
+  | 'send-loop'
+  | 'trace-size'
   | 'events'
   | 'timers'
   | 'bytes'

@@ -92,7 +92,7 @@ function indexEvent(event: TraceEvent, index: TraceIndex, pending: PendingReques
       index.sent[event.message]?.drops.push(event)
       break
     case 'give-up': {
-      const operation = index.operations.find(({ sent }) => sent.event.message === event.message)
+      const operation = index.operations.findLast(({ sent }) => sent.event.message === event.message)
       if (operation !== undefined) operation.timedOutAt = event.at
       break
     }

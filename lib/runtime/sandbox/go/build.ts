@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import spawn from 'cross-spawn'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { findExecutable } from '../../process/find-executable.ts'
 import {
   type BuildError,
@@ -17,6 +18,11 @@ import {
 } from '../source-location.ts'
 import { encodeGoProgram } from './code.ts'
 import { writeStdlibOverlay } from './stdlib-overlay.ts'
+
+const minGoMinorVersion = 21
+
+/** A patched package doesn't compile, or Go rejects the overlay, as it does for a toolchain in the module cache. */
+const overlayFailure = /^# (os|runtime|syscall|syscall\/js)$|^go: .*overlay/m
 
 /** Compiles the file's package to WebAssembly with the local Go toolchain, which caches its builds. */
 export async function buildGo(file: string): Promise<BundleResult> {
@@ -55,9 +61,18 @@ export async function compileWasm(
   settings: GoSettings,
   env: object,
 ): Promise<string> {
+  // Older versions have a different interface to JavaScript.
+  if (Number(/^go1\.(\d+)/.exec(settings.GOVERSION)?.[1]) < minGoMinorVersion)
+    throw new UserError(
+      'old-go',
+      `The simulator needs Go 1.${minGoMinorVersion} or later, but found ${settings.GOVERSION}. Install a newer version from https://go.dev/dl, or build the program and pass the executable with --bin.`,
+    )
   await mkdir(getCacheFolder(settings), { recursive: true })
   const overlay = await writeStdlibOverlay(settings.GOROOT, getCacheFolder(settings))
-  await go(['build', '-overlay', overlay, '-o', output, target], cwd, env)
+  await go(['build', '-overlay', overlay, '-o', output, target], cwd, env).catch((error) => {
+    if (!overlayFailure.test(error.stderr ?? '')) throw error
+    return go(['build', '-o', output, target], cwd, env)
+  })
   const script = await readFile(
     ['lib', 'misc'].map((top) => path.join(settings.GOROOT, top, 'wasm/wasm_exec.js')).find(existsSync) ?? '',
     'utf8',
@@ -83,6 +98,7 @@ export async function buildNative(file: string, program: string): Promise<BuildE
 }
 
 async function toBuildError(error: unknown, file: string): Promise<BuildError> {
+  if (error instanceof UserError) return { message: error.message }
   const { code, stderr } = error as { code?: unknown; stderr?: string }
   if (code === 'ENOENT')
     return {

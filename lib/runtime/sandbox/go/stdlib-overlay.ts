@@ -5,7 +5,7 @@ import path from 'node:path'
 /** Inserts code after `anchor` in a standard library file. `file` is relative to GOROOT/src. */
 type Patch = { file: string; anchor: string; insertion: string }
 
-/** Each group is applied completely or not at all. */
+/** Each group is applied completely or not at all. Patches improve only speed and diagnostics, so any can be skipped. */
 const patchGroups: Patch[][] = [
   // On js/wasm each write and read takes a dozen calls into JavaScript. These take one or two.
   [

@@ -1,9 +1,12 @@
-import type { ProgramFactory, WasmContext } from '../realm/bridge.ts'
+import type { ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { Utf8Decoder, Utf8Encoder } from '../realm/text-encoding.ts'
+import { type Callback, failWithEnoent, fsStubs } from './go-files.ts'
+import type { PreciseTime } from './nanosecond-clock.ts'
 
 /** The parts of wasm_exec.js's `Go` class that we use. */
 type Go = {
-  importObject: object
+  importObject: { gojs: object }
+  env: ProcessInfo['env']
   exit: (code: number) => void
   exited?: boolean
   _pendingEvent: object | null
@@ -12,10 +15,10 @@ type Go = {
   _resume(): void
 }
 type Instance = { exports: { mem: { buffer: ArrayBuffer } } }
-type Callback = (error: object | null, result?: unknown) => void
 
 /** The node incarnation that a machine is running. */
-export type GoHost = {
+export type GoHost = ProcessInfo & {
+  readClock(): PreciseTime
   /** Called for stdout (1) and stderr (2). */
   onWrite(fd: number, bytes: Uint8Array): void
   setTimer(ms: number, task: () => void): number
@@ -44,7 +47,8 @@ export class GoMachine {
     const globals = this.#createGlobals(WebAssembly)
     this.#go = new (program({ ...globals, ...clock, globalThis: globals }) as new () => Go)()
     this.#go.exit = (code) => this.#host?.onExit(code)
-    const imports = { ...this.#go.importObject, workbench: this.#inputImports() }
+    const gojs = { ...this.#go.importObject.gojs, 'runtime.walltime': this.#writeWallTime }
+    const imports = { gojs, workbench: this.#inputImports() }
     this.#instance = new WebAssembly.Instance(module, imports) as Instance
     const bytes = new Uint8Array(this.#instance.exports.mem.buffer)
     const words = new Int32Array(bytes.buffer)
@@ -64,6 +68,7 @@ export class GoMachine {
     this.#pendingRead = undefined
     this.#go._pendingEvent = null
     this.#go._scheduledTimeouts.clear()
+    this.#go.env = host.env
     this.#host = host
     this.#step(() => {
       this.#go.run(this.#instance).catch((error) => host.onError(error))
@@ -83,6 +88,14 @@ export class GoMachine {
     this.#step(this.#wake)
     this.#stacks ??= ''
     return this.#stacks
+  }
+
+  /** Replaces the import from wasm_exec.js, which has only millisecond resolution. */
+  readonly #writeWallTime = (stackPointer: number) => {
+    const { ms, nanos } = (this.#host as GoHost).readClock()
+    const results = new DataView(this.#instance.exports.mem.buffer, (stackPointer >>> 0) + 8)
+    results.setBigInt64(0, BigInt(Math.floor(ms / 1000)), true)
+    results.setInt32(8, (ms % 1000) * 1e6 + nanos, true)
   }
 
   readonly #wake = () => {
@@ -174,6 +187,7 @@ export class GoMachine {
         }
       },
     }
+    const getPid = () => this.#host?.pid
     return {
       WebAssembly,
       TextEncoder: Utf8Encoder,
@@ -192,8 +206,10 @@ export class GoMachine {
       JSON,
       fs: new Proxy(fs, { get: (target, name) => target[name as keyof typeof target] ?? failWithEnoent }),
       process: {
-        pid: 1,
-        ppid: 0,
+        get pid() {
+          return getPid()
+        },
+        ppid: 1,
         cwd: () => '/',
         umask: () => 0,
         getgroups: () => [],
@@ -222,55 +238,7 @@ const encoder = new Utf8Encoder()
  */
 const clock = {
   performance: { now: () => performance.now() },
-  Date: class {
-    static now(): number {
-      return 1000 + performance.now()
-    }
-
-    getTime(): number {
-      return Date.now()
-    }
-  },
-}
-
-const constants = {
-  O_WRONLY: 1,
-  O_RDWR: 2,
-  O_CREAT: 64,
-  O_EXCL: 128,
-  O_TRUNC: 512,
-  O_APPEND: 1024,
-  O_DIRECTORY: 65_536,
-}
-const dummyFd = 3
-const emptyFileStats = {
-  dev: 0,
-  ino: 0,
-  mode: 0o100644,
-  nlink: 1,
-  uid: 0,
-  gid: 0,
-  rdev: 0,
-  size: 0,
-  blksize: 4096,
-  blocks: 0,
-  atimeMs: 0,
-  mtimeMs: 0,
-  ctimeMs: 0,
-  isDirectory: () => false,
-}
-const createEnoent = () => Object.assign(new Error('a simulated node has no files'), { code: 'ENOENT' })
-const failWithEnoent = (...args: unknown[]) => (args.at(-1) as Callback)(createEnoent())
-
-/** Files can't be read, and writes are discarded. */
-const fsStubs = {
-  constants,
-  open: (_name: string, flags: number, _mode: number, callback: Callback) =>
-    flags & (constants.O_WRONLY | constants.O_RDWR) ? callback(null, dummyFd) : callback(createEnoent()),
-  fstat: (_fd: number, callback: Callback) => callback(null, emptyFileStats),
-  mkdir: (_name: string, _mode: number, callback: Callback) => callback(null),
-  close: (_fd: number, callback: Callback) => callback(null),
-  fsync: (_fd: number, callback: Callback) => callback(null),
+  Date: { now: () => 1000 + performance.now() },
 }
 
 function concatBytes(first: Uint8Array, second: Uint8Array): Uint8Array {

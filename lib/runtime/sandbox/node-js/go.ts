@@ -3,10 +3,11 @@ import type { NodeRuntime } from '../../../simulator/node/runtime.ts'
 import { StdioNode } from '../../../simulator/node/stdio-node.ts'
 import { protocolViolation } from '../../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel, timerLabel } from '../../../simulator/trace/event.ts'
-import type { MessageReceiver, ProgramFactory, WasmContext } from '../realm/bridge.ts'
+import type { MessageReceiver, ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { Utf8Decoder } from '../realm/text-encoding.ts'
 import { GoMachine } from './go-machine.ts'
 import { findBlockedGoroutine } from './go-stacks.ts'
+import { createNanosecondClock } from './nanosecond-clock.ts'
 import { WritableShim } from './streams.ts'
 
 /** Large enough for a stack trace with many goroutines. */
@@ -17,7 +18,7 @@ export function runGo(
   program: ProgramFactory,
   port: NodePort,
   runtime: NodeRuntime,
-  { wasm, maxLogLines }: { wasm: WasmContext; maxLogLines: number },
+  { wasm, maxLogLines, processInfo }: { wasm: WasmContext; maxLogLines: number; processInfo: ProcessInfo },
 ): MessageReceiver {
   let activity = startupLabel
   // Nodes log every message, so decode this only if the program exits.
@@ -40,6 +41,9 @@ export function runGo(
     },
   })
   machine.start({
+    ...processInfo,
+    // The offset makes an RNG that is seeded from the clock depend on the run's seed.
+    readClock: createNanosecondClock(processInfo.pid, Date.now, 1000 * Math.floor(Math.random() * 500)),
     onWrite(fd, bytes) {
       if (fd === 1) {
         stdout.write(decoder.decode(bytes))

@@ -4,7 +4,7 @@ import { StdioNode } from '../../../simulator/node/stdio-node.ts'
 import { protocolViolation, truncateLine } from '../../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel } from '../../../simulator/trace/event.ts'
 import type { Inspector } from '../console/inspector.ts'
-import type { LoadedProgram, ProgramFactory, WasmContext } from '../realm/bridge.ts'
+import type { LoadedProgram, ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { resolveDefaultExport } from '../realm/default-export.ts'
 import { runGo } from './go.ts'
 import { createNodeJsShim } from './modules.ts'
@@ -23,10 +23,11 @@ export function run(
   runtime: NodeRuntime,
   wasm: WasmContext | undefined,
   getInspector: () => Inspector,
+  processInfo: ProcessInfo,
 ): LoadedProgram {
   const maxLogLines = maxClusterLogLines / port.nodeIds.length
   if (wasm !== undefined)
-    return { kind: 'stdio', receiver: runGo(program, port, runtime, { wasm, maxLogLines }) }
+    return { kind: 'stdio', receiver: runGo(program, port, runtime, { wasm, maxLogLines, processInfo }) }
   let exported: unknown
   let logLineCount = 0
   let activity = startupLabel
@@ -39,6 +40,7 @@ export function run(
   }
   const nodeJs = createNodeJsShim({
     id: port.id,
+    processInfo,
     onStdoutLine: (line) => node.handleLine(line),
     log: port.log,
     getInspector,

@@ -1,17 +1,20 @@
 import { createConsole } from '../console/console.ts'
 import { formatParts, type Inspector } from '../console/inspector.ts'
+import type { ProcessInfo } from '../realm/bridge.ts'
 import { createAssert } from './assert.ts'
 import { Buffer, toBuffer } from './buffer.ts'
 import { crypto } from './crypto.ts'
 import { EventEmitter } from './events.ts'
 import { createFsShim } from './fs.ts'
 import { virtualEntryPath } from './names.ts'
+import { createNanosecondClock } from './nanosecond-clock.ts'
 import { createInterface, Interface } from './readline.ts'
 import { StdinShim, WritableShim } from './streams.ts'
 import { timers, timersPromises } from './timers.ts'
 
 export type NodeJsHost = {
   id: string
+  processInfo: ProcessInfo
   onStdoutLine(line: string): void
   log(text: string): void
   /** Counts a log line, and returns false once the limit is reached. */
@@ -82,31 +85,27 @@ export function createNodeJsShim(host: NodeJsHost): NodeJsShim {
 }
 
 function createProcess(
-  { exit, defer }: NodeJsHost,
+  { exit, defer, processInfo: { pid, env } }: NodeJsHost,
   stdin: StdinShim,
   stdout: WritableShim,
   stderr: WritableShim,
 ): EventEmitter {
-  const hrtime = Object.assign(
-    () => [Math.floor(performance.now() / 1000), Math.round((performance.now() % 1000) * 1e6)],
-    { bigint: () => BigInt(Math.round(performance.now() * 1e6)) },
-  )
   return Object.assign(new EventEmitter(), {
     stdin,
     stdout,
     stderr,
-    hrtime,
+    hrtime: createHrtime(pid),
     platform: 'linux',
     arch: 'x64',
     version: 'v20.0.0',
     argv: ['node', virtualEntryPath],
     argv0: 'node',
     execArgv: [],
-    env: {},
+    env,
     exitCode: undefined,
     title: 'node',
     versions: { node: '20.0.0' },
-    pid: 2 + Math.floor(Math.random() * 30_000),
+    pid,
     cwd: () => '/',
     uptime: () => performance.now() / 1000,
     memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
@@ -114,6 +113,21 @@ function createProcess(
     exit: (code = 0) => exit(`process.exit(${code})`),
     abort: () => exit('process.abort()'),
   })
+}
+
+/** Counts from an arbitrary point before the node's start, such as the machine's boot. */
+function createHrtime(pid: number) {
+  const originMs = performance.timeOrigin % 1e9
+  const readClock = createNanosecondClock(pid, () => originMs + Math.floor(performance.now()))
+  const readNanos = () => {
+    const { ms, nanos } = readClock()
+    return ms * 1e6 + nanos
+  }
+  const hrtime = ([seconds, nanos]: [number, number] = [0, 0]) => {
+    const elapsed = readNanos() - seconds * 1e9 - nanos
+    return [Math.floor(elapsed / 1e9), elapsed % 1e9]
+  }
+  return Object.assign(hrtime, { bigint: () => BigInt(readNanos()) })
 }
 
 const createOs = (hostname: string) => ({

@@ -4,6 +4,11 @@ import type { JsonFactory } from '../../../simulator/protocol/json-copy.ts'
 import type { Body, Message } from '../../../simulator/protocol/message.ts'
 import type { Inspector } from '../console/inspector.ts'
 
+export type Environment = { readonly [name: string]: string | undefined }
+
+/** What the operating system would tell a stdin/stdout program about itself. */
+export type ProcessInfo = { pid: number; env: Environment }
+
 /**
  * The host functions that a realm calls. Pass only primitives and host objects: reading a program's object could run
  * its getters or proxy traps and leak host objects to it. Never expose these functions or their errors to the program,
@@ -12,6 +17,8 @@ import type { Inspector } from '../console/inspector.ts'
 export type HostBridge = {
   id: string
   nodeIds: string[]
+  incarnation: number
+  env: Environment
   maxMessageBytes: number
   /** See `NodePort`. */
   skipStackTraces: boolean
@@ -69,6 +76,7 @@ export type NodeJsModule = {
     runtime: NodeRuntime,
     wasm: WasmContext | undefined,
     getInspector: () => Inspector,
+    processInfo: ProcessInfo,
   ): LoadedProgram
   crypto: object
 }

@@ -10,6 +10,8 @@ export type IncarnationContext = {
   port: NodePort
   runtime: NodeRuntime
   nodeConsole: NodeConsole
+  /** The wall clock. */
+  now(): number
   uptime(): number
   startedAt: number
 }
@@ -43,7 +45,7 @@ export function installGlobals(current: () => IncarnationContext): void {
   labelOpaqueObjects()
   Math.random = random
   const globals = {
-    Date: createDate(() => current().port.now()),
+    Date: createDate(() => current().now()),
     performance: {
       now: () => current().uptime(),
       get timeOrigin() {

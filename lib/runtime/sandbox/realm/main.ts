@@ -7,11 +7,13 @@ import { startupLabel } from '../../../simulator/trace/event.ts'
 import { type ConsoleStream, createConsole } from '../console/console.ts'
 import { type Inspector, loadInspector } from '../console/inspector.ts'
 import type {
+  Environment,
   HostBridge,
   LibraryLoader,
   LoadedProgram,
   MessageReceiver,
   NodeJsModule,
+  ProgramFactory,
   RealmInstance,
   WasmContext,
 } from './bridge.ts'
@@ -19,6 +21,7 @@ import { countBuffers } from './buffers.ts'
 import { resolveDefaultExport } from './default-export.ts'
 import { captureShortStack, describeError, getStack } from './errors.ts'
 import { type IncarnationContext, installGlobals } from './globals.ts'
+import { assignPid, chooseHeadStartMs } from './process-start.ts'
 import { createReplyCache } from './reply-cache.ts'
 
 export { getHiddenIntrinsics } from './hidden-intrinsics.ts'
@@ -67,7 +70,23 @@ export function boot(bridge: HostBridge): RealmInstance {
   const copyReply = createReplyCache((body, previous) =>
     copyBody(body, bridge.maxMessageBytes, bridge.jsonFactory, previous),
   )
-  const incarnation = { port, runtime, nodeConsole, uptime, startedAt: port.now() }
+  /** Sets the wall clock back while a stdin/stdout program starts and handles `init`. */
+  let headStartMs = 0
+  const now = () => port.now() - headStartMs
+  const incarnation = { port, runtime, nodeConsole, now, uptime, startedAt: port.now() }
+
+  function resume(): void {
+    current = incarnation
+    headStartMs = 0
+  }
+
+  function startProcess(program: ProgramFactory, nodeJs: NodeJsModule, module?: object): LoadedProgram {
+    const identity = { id: port.id, nodeIds: [...port.nodeIds], incarnation: bridge.incarnation }
+    headStartMs = chooseHeadStartMs(identity, port.random())
+    incarnation.startedAt = now()
+    const processInfo = { pid: assignPid(identity), env: copyIn(bridge.env as Json) as Environment }
+    return nodeJs.run(program, port, runtime, module && createWasmContext(module), getInspector, processInfo)
+  }
 
   async function reportStartupRejection(startup: PromiseLike<unknown>): Promise<void> {
     try {
@@ -95,11 +114,13 @@ export function boot(bridge: HostBridge): RealmInstance {
         const loaded: LoadedProgram =
           nodeJs === undefined
             ? { kind: 'exports', exported: program(() => (loadLibrary('node-js')() as NodeJsModule).crypto) }
-            : nodeJs().run(program, port, runtime, module && createWasmContext(module), getInspector)
+            : startProcess(program, nodeJs(), module)
         if (loaded.kind === 'stdio') {
           receiver = loaded.receiver
           return undefined
         }
+        headStartMs = 0
+        incarnation.startedAt = now()
         const main = resolveDefaultExport(loaded.exported)
         if (typeof main === 'string') return main
         const result: unknown = main(runtime.node)
@@ -110,16 +131,16 @@ export function boot(bridge: HostBridge): RealmInstance {
       return undefined
     },
     receive(message, contractViolation) {
-      current = incarnation
+      resume()
       const copy = tryCopyIn(message)
       if (copy !== undefined) receiver.receive(copy, contractViolation)
     },
     fireTimer(timer) {
-      current = incarnation
+      resume()
       runtime.fireTimer(timer)
     },
     query(requests, onReply) {
-      current = incarnation
+      resume()
       const copies = tryCopyIn(requests)
       if (copies === undefined) return
       receiver.query(copies, (index, body) =>

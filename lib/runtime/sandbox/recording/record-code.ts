@@ -23,7 +23,7 @@ export async function recordCode(
   if (trace.end.kind === 'stuck' || trace.end.kind === 'out-of-memory')
     return { kind: 'unavailable', reason: 'did-not-finish' }
   // The parent cuts off a message storm, so the runner wouldn't stop at the same event.
-  if (trace.end.kind === 'capped' && trace.end.cap === 'repeats')
+  if (trace.end.kind === 'capped' && ['repeats', 'send-loop', 'trace-size'].includes(trace.end.cap))
     return { kind: 'unavailable', reason: 'too-large' }
   const instrumented = tryInstrument(bundle, variables)
   if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }

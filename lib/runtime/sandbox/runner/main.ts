@@ -2,6 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { PlanExtension } from '../../../simulator/cluster/plan-scheduler.ts'
 import { type RunEnd, unhandledRejectionLabel } from '../../../simulator/trace/event.ts'
 import type { RunnerCommand, UnhandledRejection } from '../ipc.ts'
+import type { Environment } from '../realm/bridge.ts'
 import { isOverBufferLimit, watchBuffers } from './buffers.ts'
 import { freezeBuiltIns } from './built-ins.ts'
 import { watchPromiseLoops } from './promise-loops.ts'
@@ -20,6 +21,7 @@ const realms = new RealmPool()
 const programs = new Map<string, RealmProgram>()
 const maxCachedPrograms = 4
 let code = ''
+let env: Environment = {}
 let program: RealmProgram | undefined
 let rejection: UnhandledRejection | undefined
 /** The live trial that `extend` continues, with its whole plan so far. */
@@ -29,6 +31,7 @@ async function handleCommand(command: RunnerCommand): Promise<void> {
   switch (command.kind) {
     case 'program':
       code = command.code
+      env = command.env
       break
     case 'trial':
       closeOpenTrial({ reusable: true })
@@ -50,7 +53,10 @@ async function runTrial(command: TrialCommand): Promise<void> {
   const key = isInstrumented ? `instrumented ${code}` : code
   program =
     programs.get(key) ??
-    new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms, { isInstrumented })
+    new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms, {
+      isInstrumented,
+      env,
+    })
   if (watch !== undefined) program.isolateRealms()
   programs.set(key, program)
   for (const oldest of programs.keys()) if (programs.size > maxCachedPrograms) programs.delete(oldest)
@@ -119,7 +125,7 @@ async function runOnce(program: RealmProgram, { trial, plan, watch }: TrialComma
 }
 
 async function runSearch({ config, maxCost }: RunnerCommand & { kind: 'search' }): Promise<void> {
-  const search = new ScheduleSearch(code, realms, config, () => performance.now())
+  const search = new ScheduleSearch(code, env, realms, config, () => performance.now())
   program = search.program
   rejection = undefined
   const stats = search.run(maxCost)

@@ -14,8 +14,9 @@ import { defaultJsonFactory } from '../../../simulator/protocol/json-copy.ts'
 import type { RunEnd } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import { decodeGoProgram, isGoProgram } from '../go/code.ts'
+import { selectGoEnvironment } from '../go/environment.ts'
 import type { UnhandledRejection } from '../ipc.ts'
-import type { HostBridge, NodeJsModule, ProgramFactory as Script } from '../realm/bridge.ts'
+import type { Environment, HostBridge, NodeJsModule, ProgramFactory as Script } from '../realm/bridge.ts'
 import { compileScript, isStdioProgram, type ScriptOptions } from '../script.ts'
 import { programScriptName, realmScriptName } from '../script-names.ts'
 import { CodeRecorder } from './code-recorder.ts'
@@ -44,6 +45,7 @@ export class RealmProgram implements NodeProgram {
   readonly #scripts: vm.Script[]
   /** Go programs only. */
   readonly #wasmModule: object | undefined
+  readonly #env: Environment
   readonly #pool: RealmPool
   readonly #inUse: { node: string; realm: PooledRealm }[] = []
   #isShared = true
@@ -58,11 +60,17 @@ export class RealmProgram implements NodeProgram {
   #codeRecorder: CodeRecorder | undefined
   #simulation: Simulation | undefined
 
-  constructor(code: string, pool: RealmPool, scriptOptions: ScriptOptions = {}) {
+  constructor(
+    code: string,
+    pool: RealmPool,
+    { env = {}, ...scriptOptions }: ScriptOptions & { env?: Environment } = {},
+  ) {
     this.#isInstrumented = scriptOptions.isInstrumented === true
     const readsInput = isStdioProgram(code)
     this.#scripts = [compileScript(code, scriptOptions), ...(readsInput ? [nodeJs] : [])]
-    if (isGoProgram(code)) this.#wasmModule = compileWasmModule(decodeGoProgram(code).wasm)
+    const wasm = isGoProgram(code) ? decodeGoProgram(code).wasm : undefined
+    this.#wasmModule = wasm && compileWasmModule(wasm)
+    this.#env = wasm ? selectGoEnvironment(wasm, env) : env
     this.#pool = pool
   }
 
@@ -145,7 +153,7 @@ export class RealmProgram implements NodeProgram {
 
   create(host: NodeHost): ProgramInstance {
     const realm = this.#acquireRealm(host.id)
-    const instance = realm.boot(createBridge(host, realm, this.skipStackTraces))
+    const instance = realm.boot(createBridge(host, realm, this.#env, this.skipStackTraces))
     return {
       start: () => {
         const [program, shim] = this.#getFactories(realm)
@@ -188,11 +196,18 @@ function compileWasmModule(wasm: Buffer): object {
   return Object.setPrototypeOf(new Module(wasm), null)
 }
 
-function createBridge(host: NodeHost, realm: PooledRealm, skipStackTraces: boolean): HostBridge {
+function createBridge(
+  host: NodeHost,
+  realm: PooledRealm,
+  env: Environment,
+  skipStackTraces: boolean,
+): HostBridge {
   return {
     skipStackTraces,
     id: host.id,
     nodeIds: host.nodeIds,
+    incarnation: host.incarnation,
+    env,
     maxMessageBytes: host.maxMessageBytes,
     jsonFactory: defaultJsonFactory,
     send: (dest, body, size, msgId, inReplyTo) =>

@@ -6,6 +6,7 @@ import {
 } from '../../../simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../../simulator/model-checker/state-space.ts'
 import { isGoProgram } from '../go/code.ts'
+import type { Environment } from '../realm/bridge.ts'
 import { nodeJsHeader } from '../script.ts'
 import type { RealmPool } from './realm-pool.ts'
 import { RealmProgram } from './realm-program.ts'
@@ -24,8 +25,8 @@ export class ScheduleSearch {
   readonly #startCost: number
   readonly #now: () => number
 
-  constructor(code: string, realms: RealmPool, config: SearchConfig, now: () => number) {
-    this.program = new RealmProgram(code, realms)
+  constructor(code: string, env: Environment, realms: RealmPool, config: SearchConfig, now: () => number) {
+    this.program = new RealmProgram(code, realms, { env })
     this.#startCost = isGoProgram(code)
       ? startCosts.go
       : code.startsWith(nodeJsHeader)

@@ -92,7 +92,7 @@ export function renderTestResults(
 const overloadVerdict = 'No verdict: this machine was overloaded.'
 const truncatedVerdict = 'No verdict: the run was stopped early.'
 const slowDownHint =
-  'If your nodes are meant to send this much, slow them down with a higher --latency, or with --real.'
+  'If your nodes are meant to send this much, slow them down with a higher --latency or with --real, or lower --time-limit, --rate or --node-count.'
 
 const verdicts = {
   true: 'Everything looks good.',

@@ -1,0 +1,41 @@
+export type Callback = (error: object | null, result?: unknown) => void
+
+const constants = {
+  O_WRONLY: 1,
+  O_RDWR: 2,
+  O_CREAT: 64,
+  O_EXCL: 128,
+  O_TRUNC: 512,
+  O_APPEND: 1024,
+  O_DIRECTORY: 65_536,
+}
+const dummyFd = 3
+const emptyFileStats = {
+  dev: 0,
+  ino: 0,
+  mode: 0o100644,
+  nlink: 1,
+  uid: 0,
+  gid: 0,
+  rdev: 0,
+  size: 0,
+  blksize: 4096,
+  blocks: 0,
+  atimeMs: 0,
+  mtimeMs: 0,
+  ctimeMs: 0,
+  isDirectory: () => false,
+}
+const createEnoent = () => Object.assign(new Error('a simulated node has no files'), { code: 'ENOENT' })
+export const failWithEnoent = (...args: unknown[]) => (args.at(-1) as Callback)(createEnoent())
+
+/** Files can't be read, and writes are discarded. */
+export const fsStubs = {
+  constants,
+  open: (_name: string, flags: number, _mode: number, callback: Callback) =>
+    flags & (constants.O_WRONLY | constants.O_RDWR) ? callback(null, dummyFd) : callback(createEnoent()),
+  fstat: (_fd: number, callback: Callback) => callback(null, emptyFileStats),
+  mkdir: (_name: string, _mode: number, callback: Callback) => callback(null),
+  close: (_fd: number, callback: Callback) => callback(null),
+  fsync: (_fd: number, callback: Callback) => callback(null),
+}
