@@ -14,9 +14,11 @@ import { broadcast, createPlan, read, request } from '../../support/run.ts'
 import { bundleOrThrow } from './harness.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-go-'))
+/** Either of the first two would crash the Go runtime. */
+const env = { GOMAXPROCS: '4', HUGE: 'x'.repeat(20_000), MODE: 'ids' }
 let sandbox: Sandbox
 beforeAll(() => {
-  sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
+  sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1, env)
 })
 afterAll(() => {
   sandbox.close()
@@ -42,6 +44,7 @@ type message struct {
 }
 
 func main() {
+	startedAt := time.Now().UnixNano()
 	var id string
 	known := []any{}
 	input := bufio.NewScanner(os.Stdin)
@@ -69,6 +72,9 @@ func main() {
 				time.Sleep(time.Duration(rand.Intn(1000)) * time.Millisecond)
 				reply(map[string]any{"type": "sleep_ok", "at": time.Now().UnixMilli()})
 			}()
+		case "process":
+			nanos := []string{fmt.Sprint(startedAt), fmt.Sprint(time.Now().UnixNano()), fmt.Sprint(time.Now().UnixNano())}
+			reply(map[string]any{"type": "process_ok", "pid": os.Getpid(), "nanos": nanos, "mode": os.Getenv("MODE")})
 		case "stall":
 			var mutex sync.RWMutex
 			mutex.Lock()
@@ -126,6 +132,15 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     ])
     // The second run reuses the first run's WebAssembly instances.
     expect(await run(...operations)).toEqual(first)
+  })
+
+  it('has its own pid, the environment, and a clock that never repeats', async () => {
+    const trace = await run(request(20, 'n1', 'process'), request(20, 'n2', 'process', 'c3'))
+    const replies = indexTrace(trace).operations.flatMap(({ reply }) => reply?.body ?? [])
+    expect(replies.map(({ mode }) => mode)).toEqual(['ids', 'ids'])
+    expect(new Set(replies.map(({ pid }) => pid)).size).toBe(2)
+    expect(new Set(replies.flatMap(({ nanos }) => nanos)).size).toBe(6)
+    expect(JSON.stringify(trace.plan)).not.toContain('MODE')
   })
 
   it('continues in a live run while a goroutine sleeps', async () => {
