@@ -74,7 +74,9 @@ async function runOnce(
   const { trace, lateMs, file, ...timing } = await runTest(buildTestPlan(settings))
   context.signal.throwIfAborted()
   for (const line of renderTestLog(trace, options)) context.writeStderr(`${line}\n`)
-  const results = await runKillable(context.signal, () => computeTestResults(trace, availability, lateMs && { ...timing, lateMs }))
+  const results = await runKillable(context.signal, () =>
+    computeTestResults(trace, availability, lateMs && { ...timing, lateMs }),
+  )
   const elapsedMs = context.now() - startedAt
   const exitReason = getExitReason(trace.end, file, { isRealTime: lateMs !== undefined })
   const isFinal = isLast || results.valid !== true

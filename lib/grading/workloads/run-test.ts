@@ -86,7 +86,10 @@ async function prepareProcesses(program: TestProgram, context: TestContext): Pro
   const file = program.kind === 'source' ? program.file : [command.program, ...command.args].join(' ')
   const processes = context.openProcesses(command)
   return async (plan, onProgress) => {
-    const [result] = await processes.run([plan], { onProgress, findCutoff: createCutoffFinder(plan, { isRealTime: true }) })
+    const [result] = await processes.run([plan], {
+      onProgress,
+      findCutoff: createCutoffFinder(plan, { isRealTime: true }),
+    })
     return { ...(result as TimedTrace), file }
   }
 }

@@ -164,7 +164,8 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       const usage = await runner.readUsage()
       // Read pending output first, in case it was this process that stalled.
       await setImmediate()
-      const availableBytes = maxTotalBytes === undefined ? maxBytes : maxTotalBytes - process.memoryUsage.rss()
+      const availableBytes =
+        maxTotalBytes === undefined ? maxBytes : maxTotalBytes - process.memoryUsage.rss()
       if (usage !== undefined && usage.residentBytes > Math.min(maxBytes, availableBytes)) {
         settle({ kind: 'out-of-memory' })
         return

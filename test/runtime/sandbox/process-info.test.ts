@@ -34,3 +34,7 @@ it("starts a workbench program's clock on time", async () => {
 it("withholds the environment from a Go program that can't read it", () => {
   expect(selectGoEnvironment(Buffer.from('syscall.Write'), { MODE: 'ids' })).toEqual({})
 })
+
+it('gives a Go program a home folder even without an environment', () => {
+  expect(selectGoEnvironment(Buffer.from('syscall.Getenv'), {})).toEqual({ HOME: '/' })
+})
