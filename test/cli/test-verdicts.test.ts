@@ -61,6 +61,13 @@ it("explains a value that no client wrote, and says that Maelstrom doesn't check
   expect(collapseWhitespace((await runTest(flags, program)).stdout)).toMatch(/-1.*Maelstrom doesn't check/)
 })
 
+it('warns about nodes that reply to each other forever with in_reply_to 0', async () => {
+  const program = `const ping = () => send(id === 'n0' ? 'n1' : 'n0', { type: 'ping', in_reply_to: 0 })
+    const handlers = { ping, topology: ping, broadcast: (_, reply) => reply(), read: (_, reply) => reply({ messages: [] }) }`
+  const results = await getResults('-w broadcast --node-count 2 --time-limit 1 --latency 20', program)
+  expect(results.warnings).toMatchObject([{ kind: 'endless-traffic', type: 'ping' }])
+})
+
 it('explains a counter that applies each add twice', async () => {
   const program = `let value = 0
     const handlers = {

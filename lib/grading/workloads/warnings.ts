@@ -58,7 +58,9 @@ function findEndlessTraffic(plan: Plan, { serverMessages }: TraceIndex): TestWar
   const flows = new Map<string, { src: string; dest: string; type: string; times: number[] }>()
   for (const { event } of serverMessages) {
     const { at, src, dest, body } = event
-    if (at < from || at >= to || body.in_reply_to !== undefined || isService(dest)) continue
+    // The Go library sets `in_reply_to` to 0 if a message had no `msg_id`, and the peer handles that as a request.
+    const isReply = body.in_reply_to !== undefined && body.in_reply_to !== 0
+    if (at < from || at >= to || isReply || isService(dest)) continue
     const key = `${src} ${dest} ${body.type}`
     const flow = flows.get(key) ?? { src, dest, type: body.type, times: [] }
     flow.times.push(at)
