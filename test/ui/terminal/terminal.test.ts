@@ -1,41 +1,20 @@
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { afterEach, describe, expect, inject, it } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
 import { createTempDir } from '../../cli/workbench.ts'
 import { isWindows } from '../../support/platform.ts'
+import { gradeTask, harness, medium, openTask, start } from './harness/app.ts'
 import { keys } from './harness/keys.ts'
 import { fitsWindow, sizes } from './harness/sizes.ts'
 import { type Frame, killAllTerminals, startInTerminal, type Terminal } from './harness/terminal.ts'
 
 // Behavior that needs a real terminal. Each screen's content is tested with ink-testing-library.
 
-const harness = path.join(inject('harnesses'), 'tui.mjs')
 const folder = createTempDir()
 
 afterEach(killAllTerminals)
 
-const medium = { columns: 80, rows: 24 }
 const { enter, esc, tab, ctrlC, up, down, left, right, end } = keys
-
-async function start(
-  mode: string,
-  { size = medium, args = [] as string[], env = {} } = {},
-): Promise<Terminal> {
-  const terminal = startInTerminal(process.execPath, [harness, ...args], size, { HARNESS: mode, ...env })
-  await terminal.waitForText('Gossip Workbench')
-  return terminal
-}
-
-async function openTask(terminal: Terminal): Promise<void> {
-  terminal.press(enter)
-  await terminal.waitForText(/n1 ── n2.*g grade/s)
-}
-
-async function gradeTask(terminal: Terminal): Promise<void> {
-  await openTask(terminal)
-  terminal.press('g')
-  await terminal.waitForText(/1 of 3 (required )?checks failed/)
-}
 
 const isIntact = (frame: Frame) => fitsWindow(frame, /^(Gossip Workbench|The lost write|1\.1 |Keys)/)
 
@@ -264,47 +243,4 @@ it('watch mode grades when the file changes', async () => {
   await terminal.waitForText('Watch mode is on')
   writeFileSync(file, 'changed')
   await terminal.waitForText(/✓ passed ★/)
-})
-
-it('screen-reader mode prints static text without borders on the normal screen', async () => {
-  const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
-  await terminal.waitForText('started; in Naive broadcast')
-  expect(terminal.isAlternateScreen()).toBe(false)
-  await gradeTask(terminal)
-  await terminal.waitForText('Why tab, 1 of 7.')
-  await terminal.waitForText('at 40 ms, ring-of-6, seed 3')
-  terminal.press(' ')
-  await terminal.waitForText('Playback is off for screen readers.')
-  expect(terminal.output()).not.toMatch(/playing|[▶╭]/)
-})
-
-it('screen-reader mode reads the lost write as sentences, and steps only on request', async () => {
-  const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
-  terminal.press('l')
-  await terminal.waitForText('Step 1/13')
-  terminal.press('p')
-  await terminal.waitForText(/Step 1\/13.*Playback is off for screen readers/s)
-  terminal.press(right.repeat(7))
-  await terminal.waitForText(/Last writer wins.*n1 has b2.*a2 lost.*Version vectors.*n1 has a2 \{c1:2\}/s)
-  terminal.press(end)
-  await terminal.waitForText(/a2, [^\n]*c1 at n1[^\n]*LOST/)
-  expect(terminal.output()).not.toMatch(/Timeline|[─│╭◆]/)
-})
-
-it('draws the lost write in ASCII outside a UTF-8 locale', async () => {
-  const terminal = await start('violated', { env: { LC_ALL: 'C' } })
-  terminal.press('l')
-  await terminal.waitForText('Step 1/13')
-  terminal.press(right.repeat(7))
-  await terminal.waitForText(/Timeline.*x a2 lost/s)
-  terminal.press(end)
-  await terminal.waitForText('LOST')
-  expect(terminal.frames.flatMap(({ lines }) => lines).filter((line) => /[^ -~]/.test(line))).toEqual([])
-})
-
-it('screen-reader mode reads the whole help without scrolling', async () => {
-  const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
-  terminal.press('?')
-  await terminal.waitForText('ctrl-c: Quit immediately')
-  expect(terminal.output()).toContain(': Open the task')
 })

@@ -1,0 +1,51 @@
+import { afterEach, expect, it } from 'vitest'
+import { gradeTask, start } from './harness/app.ts'
+import { keys } from './harness/keys.ts'
+import { killAllTerminals } from './harness/terminal.ts'
+
+afterEach(killAllTerminals)
+
+const { right, end } = keys
+
+it('screen-reader mode prints static text without borders on the normal screen', async () => {
+  const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
+  await terminal.waitForText('started; in Naive broadcast')
+  expect(terminal.isAlternateScreen()).toBe(false)
+  await gradeTask(terminal)
+  await terminal.waitForText('Why tab, 1 of 7.')
+  await terminal.waitForText('at 40 ms, ring-of-6, seed 3')
+  terminal.press(' ')
+  await terminal.waitForText('Playback is off for screen readers.')
+  expect(terminal.output()).not.toMatch(/playing|[▶╭]/)
+})
+
+it('screen-reader mode reads the lost write as sentences, and steps only on request', async () => {
+  const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
+  terminal.press('l')
+  await terminal.waitForText('Step 1/13')
+  terminal.press('p')
+  await terminal.waitForText(/Step 1\/13.*Playback is off for screen readers/s)
+  terminal.press(right.repeat(7))
+  await terminal.waitForText(/Last writer wins.*n1 has b2.*a2 lost.*Version vectors.*n1 has a2 \{c1:2\}/s)
+  terminal.press(end)
+  await terminal.waitForText(/a2, [^\n]*c1 at n1[^\n]*LOST/)
+  expect(terminal.output()).not.toMatch(/Timeline|[─│╭◆]/)
+})
+
+it('draws the lost write in ASCII outside a UTF-8 locale', async () => {
+  const terminal = await start('violated', { env: { LC_ALL: 'C' } })
+  terminal.press('l')
+  await terminal.waitForText('Step 1/13')
+  terminal.press(right.repeat(7))
+  await terminal.waitForText(/Timeline.*x a2 lost/s)
+  terminal.press(end)
+  await terminal.waitForText('LOST')
+  expect(terminal.frames.flatMap(({ lines }) => lines).filter((line) => /[^ -~]/.test(line))).toEqual([])
+})
+
+it('screen-reader mode reads the whole help without scrolling', async () => {
+  const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
+  terminal.press('?')
+  await terminal.waitForText('ctrl-c: Quit immediately')
+  expect(terminal.output()).toContain(': Open the task')
+})
