@@ -37,7 +37,6 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
   const outcome = await inspectRun(trace, {
     distFolder: join(findPackageRoot(), 'dist'),
     bundle: bundled.bundle,
-    env: context.env,
     node,
     fromMs,
     port,

@@ -9,11 +9,16 @@ const maxRunners = 4
 
 const prewarmed = new WeakMap<CliContext, Sandbox>()
 
-/** Opens a sandbox that closes when the command exits. Its programs can read `context.env`. */
-export function openSandbox(context: CliContext, size = maxRunners): Sandbox {
+/** Opens a sandbox that closes when the command exits. */
+export function openSandbox(context: CliContext): Sandbox {
   const ready = prewarmed.get(context)
   prewarmed.delete(context)
-  return ready ?? createSandbox(context, size)
+  return ready ?? createSandbox(context, maxRunners)
+}
+
+/** Like Maelstrom, `test` passes the environment to its nodes. Graded code never gets it, because it may hold secrets. */
+export function openTestSandbox(context: CliContext): Sandbox {
+  return createSandbox(context, 1, context.env)
 }
 
 /** Starts the runner processes early, for the next call to `openSandbox`. */
@@ -21,7 +26,7 @@ export function prewarmSandbox(context: CliContext): void {
   prewarmed.set(context, createSandbox(context, maxRunners))
 }
 
-function createSandbox({ env, onExit }: CliContext, size: number): Sandbox {
+function createSandbox({ onExit }: CliContext, size: number, env: NodeJS.ProcessEnv = {}): Sandbox {
   const sandbox = new Sandbox(join(findPackageRoot(), 'dist'), Math.min(availableParallelism(), size), env)
   onExit(() => sandbox.close())
   return sandbox

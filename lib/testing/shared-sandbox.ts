@@ -15,11 +15,7 @@ let idleTimer: NodeJS.Timeout | undefined
 /** Lends out a sandbox that closes when it's idle, so that tests need no cleanup call. */
 export async function withSandbox<T>(use: (sandbox: Sandbox) => Promise<T>): Promise<T> {
   clearTimeout(idleTimer)
-  sandbox ??= new Sandbox(
-    join(findPackageRoot(), 'dist'),
-    Math.min(availableParallelism(), maxRunners),
-    process.env,
-  )
+  sandbox ??= new Sandbox(join(findPackageRoot(), 'dist'), Math.min(availableParallelism(), maxRunners))
   users++
   try {
     return await use(sandbox)

@@ -18,15 +18,17 @@ require('readline').createInterface(process.stdin).on('line', (line) => {
 
 const testEcho = 'test -w echo --bin node.cjs --node-count 2 --json'.split(' ')
 
-it('passes the environment to a node in `test`, but not in `class`', async () => {
+it('passes the environment to a node in `test`, but not in `grade` or `class`', async () => {
   const program = createEchoNode("throw new Error('saw ' + process.env.SECRET)")
   const cwd = createTempDir({ 'node.cjs': program, 'in/ada/0.1.js': program })
   const options = { cwd, env: { SECRET: 'hunter2' } }
-  const [tested] = await Promise.all([
+  const [tested, graded] = await Promise.all([
     spawnWorkbench(testEcho, options),
+    spawnWorkbench(['grade', '0.1', '--file', 'node.cjs', '--json'], options),
     spawnWorkbench(['class', 'in', '--task', '0.1', '--report', 'out'], options),
   ])
   expect(JSON.parse(tested.stdout).problem).toContain('saw hunter2')
+  expect(JSON.parse(graded.stdout).problem).toContain('saw undefined')
   const reports = readTree(join(cwd, 'out')).join()
   expect(reports).toContain('saw undefined')
   expect(reports).not.toContain('hunter2')

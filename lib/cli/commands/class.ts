@@ -63,8 +63,7 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
   report.begin(manifest)
   const builder = new ConfinedBuilder(join(findPackageRoot(), 'dist'), tempFolder)
   context.onExit(() => builder.close())
-  // A submission could copy the instructor's secrets into its report.
-  const sandbox = openSandbox({ ...context, env: {} })
+  const sandbox = openSandbox(context)
   const onProgress = showProgress(submissions.length, context)
   await gradeClass(submissions, { manifest, report, builder, sandbox, signal, render, onProgress })
   const exitCode = publish(report, manifest, context)

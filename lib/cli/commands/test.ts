@@ -12,7 +12,7 @@ import { runKillable } from '../interruption.ts'
 import { limitTestMemory } from '../limit-test-memory.ts'
 import { maelstromOptionNames } from '../maelstrom-options.ts'
 import { openProcesses } from '../open-processes.ts'
-import { openSandbox } from '../open-sandbox.ts'
+import { openTestSandbox } from '../open-sandbox.ts'
 import { optionSpecs } from '../options.ts'
 import { describeProgramWarning, resolveProgram } from '../resolve-program.ts'
 import { createStatusLine } from '../status-line.ts'
@@ -35,7 +35,7 @@ export async function run(invocation: Invocation): Promise<number> {
   const runTest = await prepareTest(program, {
     ...context,
     forceRealTime: real,
-    openSandbox: () => openSandbox(context, 1),
+    openSandbox: () => openTestSandbox(context),
     openProcesses: (command) => openProcesses(command, context),
     showStatus: createStatusLine(context),
   })

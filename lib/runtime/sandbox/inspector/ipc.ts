@@ -1,13 +1,11 @@
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { RunnerStep } from '../ipc.ts'
-import type { Environment } from '../realm/bridge.ts'
 import type { Bundle } from '../source-location.ts'
 
 /** The input of the inspector process. */
 export type InspectorJob = {
   bundle: Bundle
   plan: Plan
-  env: Environment
   /** How many times a node starts or restarts during the run. */
   incarnations: number
   /** 0 picks a free port. */

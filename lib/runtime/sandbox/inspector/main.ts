@@ -15,7 +15,7 @@ import type { InspectorJob, InspectorMessage, InspectorOutcome } from './ipc.ts'
 
 const job = JSON.parse(readFileSync(0, 'utf8')) as InspectorJob
 const bundle = toDebuggableBundle(job.bundle)
-const program = new RealmProgram(bundle.code, new RealmPool(), { lineOffset: 0, env: job.env })
+const program = new RealmProgram(bundle.code, new RealmPool(), { lineOffset: 0 })
 const breakpoints = new BreakpointControl()
 let hasAttached = false
 /** Whether the debugger may stop in the code that is running. */
