@@ -11,4 +11,8 @@ export function openSandbox(): Sandbox {
   return shared
 }
 
+export function openTestSandbox(): Sandbox {
+  return openSandbox()
+}
+
 export function prewarmSandbox(): void {}
