@@ -23,7 +23,7 @@ const minStackedRows = 30
 
 const getTabWidth = (columns: number, isSplit: boolean) => (isSplit ? Math.round(columns * 0.6) : columns)
 
-export function RunScreen({ state: { run, task, isScreenReader } }: { state: AppState }) {
+export function RunScreen({ state: { run, task, isScreenReader, baseFolder } }: { state: AppState }) {
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
   if (!run) return null
@@ -50,7 +50,9 @@ export function RunScreen({ state: { run, task, isScreenReader } }: { state: App
       )}
       <RerunLine run={run} />
       <Box flexGrow={1} flexBasis={0}>
-        {(isWhyActive || isSplit) && <WhyPane run={run} isFocused={isWhyActive} isSidebar={isSplit} />}
+        {(isWhyActive || isSplit) && (
+          <WhyPane run={run} isFocused={isWhyActive} isSidebar={isSplit} baseFolder={baseFolder} />
+        )}
         {viewer && (!isWhyActive || isSplit) && (
           <Box flexDirection="column" width={getTabWidth(columns, isSplit)}>
             {overlay ? (

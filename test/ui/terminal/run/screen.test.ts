@@ -19,6 +19,25 @@ describe('a failure', () => {
     )
   })
 
+  it.each([violatedReport, brokenReport])(
+    'says how the task differs from its Fly.io challenge ($verdict)',
+    async (failed) => {
+      const difference = {
+        id: 'n0',
+        challenge: 'challenge 3b',
+        message: 'No n0.',
+        testOptions: '-w broadcast',
+      }
+      const { text } = await renderGraded([gradeEvents({ ...failed, difference })], {
+        columns: 100,
+        rows: 40,
+      })
+      expect(text()).toMatch(
+        /Differs from challenge 3b: No n0\..*workbench test -w broadcast --bin\W+gossip-workspace/s,
+      )
+    },
+  )
+
   it('appears before grading ends', async () => {
     const { text } = await renderGraded([failing.slice(0, 10)])
     expect(text()).toMatch(/grading.*\[Why].*✗···.*✗ Traffic stops/s)

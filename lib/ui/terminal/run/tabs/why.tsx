@@ -3,10 +3,11 @@ import { type Ref, useLayoutEffect, useRef, useState } from 'react'
 import { localizeCommands } from '../../../../course/launcher.ts'
 import type { CheckResult, Diagnosis } from '../../../../grading/grade/report.ts'
 import { paintCodeSpans } from '../../../text/paint.ts'
-import { formatShrinkage, formatStepTimes } from '../../../text/report/check-text.ts'
+import { failedChecks, formatShrinkage, formatStepTimes } from '../../../text/report/check-text.ts'
+import { formatChallengeCommand } from '../../../text/report/difference-text.ts'
 import { describeVerdict, renderMetrics } from '../../../text/report/report-text.ts'
 import { formatExactTime } from '../../../text/space-time/row.ts'
-import { sanitize } from '../../../text/text.ts'
+import { formatPath, sanitize } from '../../../text/text.ts'
 import { crashCheckId } from '../../../viewer/crash-check.ts'
 import { getStepIndex, type RunViewerState } from '../../../viewer/state.ts'
 import { Field } from '../../components/field.tsx'
@@ -20,10 +21,10 @@ import { getActiveTab, getReport, type RunState } from '../state.ts'
 import { CheckResults } from './checks.tsx'
 import { hasPlot, RunPlot } from './network.tsx'
 
-type WhyPaneProps = { run: RunState; isFocused: boolean; isSidebar: boolean }
+type WhyPaneProps = { run: RunState; isFocused: boolean; isSidebar: boolean; baseFolder: string }
 
 /** Explains the failure on display, or summarizes the result if there is none. */
-export function WhyPane({ run, isFocused, isSidebar }: WhyPaneProps) {
+export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps) {
   const { paint } = useTheme()
   const { viewer } = run
   const check = viewer?.explanation?.check
@@ -45,6 +46,7 @@ export function WhyPane({ run, isFocused, isSidebar }: WhyPaneProps) {
           <>
             <Problem title={check.name} message={check.message} isGold={!check.required} />
             <LikelyCause run={run} check={check} />
+            <Difference run={run} check={check} baseFolder={baseFolder} />
             <Steps viewer={viewer} selectedRef={stepRef} />
             {diagnosis && (
               <Box marginTop={1}>
@@ -65,7 +67,7 @@ export function WhyPane({ run, isFocused, isSidebar }: WhyPaneProps) {
             {!isSidebar && hasPlot(viewer) && <RunPlot viewer={viewer} isOptional />}
           </>
         ) : (
-          <Summary run={run} />
+          <Summary run={run} baseFolder={baseFolder} />
         )}
       </ScrollView>
     </Pane>
@@ -108,6 +110,26 @@ function LikelyCause({ run, check }: { run: RunState; check: CheckResult | undef
   )
 }
 
+type DifferenceProps = { run: RunState; check: CheckResult | undefined; baseFolder: string }
+
+/** The difference explains only the report's first failure: its fatal error, or else its first failed check. */
+function Difference({ run, check, baseFolder }: DifferenceProps) {
+  const { paint } = useTheme()
+  const report = getReport(run)
+  if (!report?.difference) return null
+  const { difference, problem, file } = report
+  if (check?.id !== (problem ? undefined : failedChecks(report)[0]?.id)) return null
+  const command = localizeCommands(formatChallengeCommand(difference, formatPath(file, baseFolder)))
+  return (
+    <Box flexDirection="column" marginTop={1} paddingLeft={2}>
+      <Paragraph>
+        {paint('warn', `Differs from ${difference.challenge}: `) + sanitize(difference.message)}
+      </Paragraph>
+      <Paragraph>{`Test the original: ${paint('accent', command)}`}</Paragraph>
+    </Box>
+  )
+}
+
 function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: Ref<DOMElement> }) {
   const { paint, symbols } = useTheme()
   const steps = viewer.explanation?.steps ?? []
@@ -134,7 +156,7 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
   })
 }
 
-function Summary({ run }: { run: RunState }) {
+function Summary({ run, baseFolder }: { run: RunState; baseFolder: string }) {
   const { paint, symbols } = useTheme()
   const { outcome, plannedRuns } = run
   if (outcome.kind === 'error') {
@@ -152,6 +174,7 @@ function Summary({ run }: { run: RunState }) {
       <>
         <Problem title={describeVerdict(report)} message={message} />
         <LikelyCause run={run} check={undefined} />
+        <Difference run={run} check={undefined} baseFolder={baseFolder} />
         {codeFrame && <Lines lines={['', ...codeFrame.map(highlight)]} />}
       </>
     )
