@@ -83,3 +83,13 @@ describe.each(tasks.filter(({ grader }) => hasValueFields(grader.contract)))(
     }, 120_000)
   },
 )
+
+// Existing Maelstrom nodes, in any language, are graded on these tasks.
+it.each(tasks.filter(({ number }) => ['1.1', '1.5', '2.5', '4.1'].includes(number)))(
+  "explains the mistakes of task $number without the workbench's node API",
+  ({ grader }) => {
+    const texts = grader.mistakes.flatMap(({ title, cause, fix }) => [title, cause, fix])
+    const nodeApi = /\bnode\.\w|timeoutMs|\bawait\b|\ba Set\b|returns nothing|returning from/
+    expect(texts.filter((text) => nodeApi.test(text))).toEqual([])
+  },
+)

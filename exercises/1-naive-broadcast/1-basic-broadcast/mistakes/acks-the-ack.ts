@@ -6,7 +6,7 @@ export const acksTheAck: Mistake = {
   slug: 'acks-the-ack',
   title: 'Acks are acknowledged',
   cause: 'The node replies to each ack with another ack, so two nodes exchange acks forever.',
-  fix: 'Never send a message in response to an ack. Reply by returning from the handler, and remove any "broadcast_ok" handler.',
+  fix: 'Never send a message in response to an ack. Send each ack as a reply to the request, and ignore any "broadcast_ok" that you receive.',
   /** Looks for a ping-pong of same-type messages that carry no value. */
   *evidence(run) {
     const values = [...getWrittenValues(run, workload)]

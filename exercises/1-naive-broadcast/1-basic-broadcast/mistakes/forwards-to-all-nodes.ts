@@ -5,8 +5,8 @@ import { containsValue } from '#trace'
 export const forwardsToAllNodes: Mistake = {
   slug: 'forwards-to-all-nodes',
   title: 'The topology is ignored',
-  cause: 'The node sends to the whole cluster (node.peers or node.nodeIds) instead of its neighbors.',
-  fix: 'Save topology[node.id] in the "topology" handler, and send only to those nodes.',
+  cause: 'The node sends to every node in the cluster instead of only its neighbors.',
+  fix: 'Save this node\'s own entry from the "topology" request, and send only to the nodes that it lists.',
   *evidence({ trace, index }) {
     const { topology = {}, nodes } = trace.plan
     if (nodes.length < minNodes) return

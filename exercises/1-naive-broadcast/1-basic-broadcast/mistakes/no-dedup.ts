@@ -7,6 +7,6 @@ export const noDedup: Mistake = {
   title: 'Missing deduplication',
   cause:
     'The node forwards a value every time it arrives, so the value loops forever around any cycle in the network.',
-  fix: "Track seen values in a Set. Add each new value before the handler's first await. Don't forward duplicates.",
+  fix: "Track seen values in a set. Add each new value before you send it or wait for anything. Don't forward duplicates.",
   evidence: (run) => detectMissingDeduplication(run, workload),
 }

@@ -5,7 +5,8 @@ import { broadcastReplySchemas } from '#scenarios'
 export const replyMissing: Mistake = {
   slug: 'reply-missing',
   title: 'Missing reply',
-  cause: 'A handler returns nothing or never finishes, so the client times out.',
-  fix: "Reply to every request. If you use node.on, return { type: 'broadcast_ok' }, { type: 'topology_ok' } or { type: 'read_ok', messages }.",
+  cause:
+    'The node handles a request without replying, or never finishes handling it, so the client times out.',
+  fix: 'Reply to every request: "broadcast_ok" to "broadcast", "topology_ok" to "topology", and "read_ok" with "messages" to "read".',
   evidence: (run) => detectMissingReply(run, Object.keys(broadcastReplySchemas)),
 }

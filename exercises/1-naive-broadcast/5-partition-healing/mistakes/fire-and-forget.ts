@@ -7,8 +7,8 @@ export const fireAndForget: Mistake = {
   slug: 'fire-and-forget',
   title: 'No retries',
   cause:
-    'A dropped value is never resent. Look for missing acks, ignored node.rpc errors, a timeoutMs that is too long or retry code that never runs.',
-  fix: 'Track unacked values per neighbor and resend them every 500 ms to 1 s until they are acked. Either define an ack message or use node.rpc, which throws after timeoutMs.',
+    'A dropped value is never resent. Look for missing acks, ignored RPC errors, an RPC timeout that is too long or retry code that never runs.',
+  fix: 'Track unacked values per neighbor and resend them every 500 ms to 1 s until they are acked. Either define an ack message or use an RPC with a timeout.',
   /** Every forward must carry a value. Other traffic, such as digests, suggests a repair mechanism with a different bug. */
   *evidence(run) {
     const groups = groupValueSends(run, workload)

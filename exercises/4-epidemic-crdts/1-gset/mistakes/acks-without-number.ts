@@ -6,7 +6,7 @@ export const acksWithoutSequenceNumber: Mistake = {
   title: 'Acks have no sequence number',
   cause:
     "A delayed or duplicated ack looks like the ack for the next batch. If that batch was lost, it's never resent.",
-  fix: "Number each batch and echo the number in its ack. Ignore acks that don't match the pending batch. `node.rpc` does this for you.",
+  fix: "Number each batch and echo the number in its ack. Ignore acks that don't match the pending batch. An RPC does this for you, because its reply names the request.",
   evidence: detectStaleAck,
   // Losing an element without a stale ack points to a more general retry bug.
   isRefutedBy: (run) => [...detectStaleAck(run)].length === 0,

@@ -16,7 +16,7 @@ export const listNotSet: Mistake = {
   title: 'Elements are not deduplicated',
   cause:
     'The replica appends every element to an array. Gossip delivers elements repeatedly, so they appear more than once.',
-  fix: 'In both add and merge, use a Set or check for duplicates before appending. Even a single merge request can repeat an element.',
+  fix: 'In both add and merge, use a set or check for duplicates before appending. Even a single merge request can repeat an element.',
   *evidence(run, finding) {
     const { trace, index } = run
     const writes = getWritesByValue(run, workload)

@@ -5,8 +5,8 @@ export const losesFalsyElements: Mistake = {
   slug: 'loses-falsy-elements',
   title: 'Falsy elements are dropped',
   cause:
-    'A truthiness test such as if (element), element || … or filter(Boolean) treats 0 and "" as missing.',
-  fix: 'Remove the truthiness test. The workbench rejects requests without an element before your handler runs.',
+    'The node treats 0 or "" as a missing element. Look for a truthiness test such as if (element), or a JSON encoder that omits zero values.',
+  fix: 'Treat 0 and "" like any other element. The workbench rejects requests without an element before your node sees them.',
   *evidence(run) {
     const writes = findAckedWrites(run, workload)
     const lost = writes.filter(({ isVisible }) => !isVisible)

@@ -6,7 +6,7 @@ export const noTimer: Mistake = {
   title: 'No periodic gossip',
   cause:
     "The replica gossips only when it receives an update, so a lost message isn't resent until the next write.",
-  fix: 'Resend your whole state periodically with node.every(200, …).',
+  fix: 'Resend your whole state on a timer, such as every 200 ms.',
   evidence: (run) => detectMissingTimer(run, { fanout: 1, intervalMs: 1000 }),
   isRefutedBy: hasTimerSends,
 }

@@ -6,6 +6,6 @@ export const conflatesNumbersAndStrings: Mistake = {
   slug: 'stringly-elements',
   title: 'Numbers and strings are conflated',
   cause: 'Elements are used as object keys or converted to strings, so 1 and "1" collide.',
-  fix: 'Store elements in a Set, which distinguishes 1 from "1". Don\'t convert them before sending.',
+  fix: 'Store elements in a set that distinguishes 1 from "1". Don\'t convert them before sending.',
   evidence: (run) => detectTypeCoercion(run, workload),
 }

@@ -11,8 +11,8 @@ export const biasedShuffleMistake = {
   slug: 'biased-shuffle',
   title: 'Biased shuffle',
   cause:
-    "Peer selection isn't uniform: every node picks the same array positions more often than others. Common causes are list.sort(() => node.random() - 0.5), a shuffle that swaps each element with any index (or never with itself), and Math.round, which halves the probability of the first and last index.",
-  fix: 'Copy the array and take each peer out at index Math.floor(node.random() * copy.length), or use a Fisher–Yates shuffle: swap each element with itself or with one not yet visited.',
+    "Peer selection isn't uniform: every node picks the same array positions more often than others. Common causes are sorting with a random comparator, a shuffle that swaps each element with any index (or never with itself), and rounding a random number to the nearest index, which halves the probability of the first and last index.",
+  fix: 'Copy the array and take each peer out at a uniformly random index (round down), or use a Fisher–Yates shuffle: swap each element with itself or with one not yet visited.',
 }
 
 /**

@@ -30,7 +30,7 @@ export const sequentialRpcsMistake = {
   slug: 'awaits-each-peer',
   title: 'Sequential RPCs',
   cause:
-    'The round awaits each peer before it contacts the next. One lost message blocks the rest of the round for a second, until the request times out.',
-  fix: "Send to all of a round's peers without awaiting: call node.rpc(…).then(…, () => {}) for each, or node.send if you don't need a reply.",
+    "The round waits for each peer's reply before it contacts the next. One lost message blocks the rest of the round until the request times out.",
+  fix: "Send to all of a round's peers without waiting for replies. Handle each reply or timeout in the background, or send one-way messages if you don't need a reply.",
   evidence: detectSequentialRpcs,
 }

@@ -81,7 +81,7 @@ function suggestReply(run: Run, { incoming, outgoing }: Echo): Step | undefined 
   if (type === incoming.body.type || spreadsValues(run, type)) return undefined
   return step.note(
     outgoing.at,
-    `If "${type}" is an ack, make it a reply, which doesn't count as a forward: send the value with node.rpc and return "${type}" from the handler.`,
+    `If "${type}" is an ack, make it a reply, which doesn't count as a forward: send the value as an RPC, and reply to it with "${type}". A reply's "in_reply_to" is the request's "msg_id".`,
   )
 }
 
