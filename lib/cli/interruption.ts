@@ -1,5 +1,6 @@
 import { constants } from 'node:os'
-import { setTimeout } from 'node:timers/promises'
+import { setImmediate } from 'node:timers/promises'
+import { runInNewContext } from 'node:vm'
 
 /** The process received SIGINT, SIGTERM or SIGHUP. */
 export class InterruptedError extends Error {
@@ -54,18 +55,25 @@ export function listenForInterrupts(source: NodeJS.Process): InterruptListener {
 }
 
 /**
- * Runs long synchronous work, during which signal listeners couldn't run. Without any listeners, the operating system
- * ends the process at once. `onExit` cleanups are then skipped, but the reaper still kills child processes.
+ * Runs long synchronous work, during which signal listeners can't run. Ctrl-C stops it with an `InterruptedError`, and
+ * skips its `finally` blocks, so it must have no side effects. Other signals take effect when it returns.
  */
-export async function runKillable<Result>(signal: AbortSignal, work: () => Result): Promise<Result> {
-  // Removing the listeners would discard a signal that is already queued.
-  await setTimeout(1)
-  signal.throwIfAborted()
-  const removed = signals.flatMap((name) => process.listeners(name).map((listener) => ({ name, listener })))
-  for (const { name, listener } of removed) process.off(name, listener)
+export async function runInterruptible<Result>(signal: AbortSignal, work: () => Result): Promise<Result> {
+  // `breakOnSigint` removes the listeners, which would discard a signal that is already queued.
+  await handleQueuedSignals(signal)
   try {
-    return work()
+    return runInNewContext('work()', { work }, { breakOnSigint: true, displayErrors: false })
+  } catch (error) {
+    const isSigint = (error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_INTERRUPTED'
+    throw isSigint ? new InterruptedError('SIGINT') : error
   } finally {
-    for (const { name, listener } of removed) process.on(name, listener)
+    await handleQueuedSignals(signal)
   }
+}
+
+async function handleQueuedSignals(signal: AbortSignal): Promise<void> {
+  // The first turn of the event loop may end before it polls for signals.
+  await setImmediate()
+  await setImmediate()
+  signal.throwIfAborted()
 }

@@ -55,13 +55,36 @@ it('rejects a test that is too large before it starts', async () => {
   )
 })
 
-it.skipIf(process.platform === 'win32')('lets Ctrl-C end synchronous work', async () => {
-  const contents = `import { listenForInterrupts, runKillable } from '../../lib/cli/interruption.ts'
-    runKillable(listenForInterrupts(process).signal, () => {
+it.skipIf(process.platform === 'win32')(
+  'turns Ctrl-C during synchronous work into exit code 130',
+  async () => {
+    const contents = `import { listenForInterrupts, runInterruptible } from '../../lib/cli/interruption.ts'
+    runInterruptible(listenForInterrupts(process).signal, () => {
       process.kill(process.pid, 'SIGINT')
+      for (const end = Date.now() + 10_000; Date.now() < end; );
       process.exit(0)
-    })`
-  const stdin = { contents, resolveDir: import.meta.dirname }
-  const [script] = buildSync({ stdin, bundle: true, platform: 'node', write: false }).outputFiles
-  expect(await once(spawn(process.execPath, ['-e', script?.text ?? '']), 'exit')).toEqual([null, 'SIGINT'])
-})
+    }).catch((error) => process.exit(error.exitCode))`
+    const stdin = { contents, resolveDir: import.meta.dirname }
+    const [script] = buildSync({ stdin, bundle: true, platform: 'node', write: false }).outputFiles
+    expect(await once(spawn(process.execPath, ['-e', script?.text ?? '']), 'exit')).toEqual([130, null])
+  },
+)
+
+it.each([
+  ["{ trace: 'x' }", [], false, []],
+  ['{ id: null }', [], false, []],
+  ['{ id: 7 }', [], true, []],
+  ["{ src: 'n9' }", [], false, []],
+  ["{ src: 'n0' }", [], false, ['src']],
+  ["{ src: 'n0' }", ['--real'], false, ['src']],
+  ["to !== 'c0' && { src: 'n0' }", ['--real'], false, ['src']],
+])(
+  'checks a message with the top-level fields %s %j',
+  async (fields, flags, valid, stricterThanMaelstrom) => {
+    const program = createEchoNode('').replace('dest: to, body', `$&, ...(${fields})`)
+    const { stdout } = await runWorkbench([...testEcho, ...flags], {
+      cwd: createTempDir({ 'node.cjs': program }),
+    })
+    expect(JSON.parse(stdout)).toMatchObject({ valid, stricterThanMaelstrom })
+  },
+)

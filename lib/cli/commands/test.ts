@@ -8,7 +8,7 @@ import { listUnsupportedFaults } from '../../runtime/process/unsupported-faults.
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderTestResults } from '../../ui/text/workload/results-text.ts'
 import type { Invocation } from '../command.ts'
-import { runKillable } from '../interruption.ts'
+import { runInterruptible } from '../interruption.ts'
 import { limitTestMemory } from '../limit-test-memory.ts'
 import { maelstromOptionNames } from '../maelstrom-options.ts'
 import { openProcesses } from '../open-processes.ts'
@@ -74,7 +74,7 @@ async function runOnce(
   const { trace, lateMs, file, ...timing } = await runTest(buildTestPlan(settings))
   context.signal.throwIfAborted()
   for (const line of renderTestLog(trace, options)) context.writeStderr(`${line}\n`)
-  const results = await runKillable(context.signal, () =>
+  const results = await runInterruptible(context.signal, () =>
     computeTestResults(trace, availability, lateMs && { ...timing, lateMs }),
   )
   const elapsedMs = context.now() - startedAt
@@ -83,7 +83,7 @@ async function runOnce(
   const open = options.open && isFinal
   const explanation =
     open || results.valid !== true
-      ? await runKillable(context.signal, () => explainTestRun(trace, results, lateMs !== undefined))
+      ? await runInterruptible(context.signal, () => explainTestRun(trace, results, lateMs !== undefined))
       : { trace }
   const uiExitCode = open
     ? await (await import('../open-test-run.ts')).openTestRun(

@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { formatLocation } from '../../runtime/sandbox/source-location.ts'
-import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
+import { isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
 import {
   type AbnormalExit,
   type CapName,
@@ -54,7 +54,7 @@ const busyGoroutineHint =
 
 function describeThrow(end: AbnormalExit, isRealTime: boolean): string {
   // A real process that fails to start has no meaningful timestamp.
-  if (end.while === protocolViolation)
+  if (isProtocolViolation(end.while))
     return isRealTime && end.at === 0 ? '' : `That was ${describeTime(end.at, isRealTime)}.`
   if (end.while === unhandledRejectionLabel)
     return `It was thrown on ${end.node} in ${end.while}: await it, or catch its errors.`

@@ -1,4 +1,5 @@
 import { isClient, valueKey } from '../../simulator/protocol/message.ts'
+import { spoofedSource } from '../../simulator/protocol/parse-line.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace, type Operation, type SentMessage } from '../../simulator/trace/trace-index.ts'
@@ -14,7 +15,7 @@ import type { Validity, WorkloadResult } from './workload-result.ts'
 
 type Traffic = { sendCount: number; recvCount: number; msgCount: number; msgsPerOp: number }
 
-const stricterChecks = ['phantoms', 'duplicates'] as const
+const stricterChecks = ['phantoms', 'duplicates', 'src'] as const
 export type StricterCheck = (typeof stricterChecks)[number]
 
 export type TestResults = {
@@ -95,7 +96,11 @@ export function computeTestResults(trace: Trace, availability?: number, timing?:
     warnings: findWarnings(trace.plan, index, history).filter(
       ({ kind }) => !isExcused || kind !== 'endless-traffic',
     ),
-    stricterThanMaelstrom: stricterChecks.filter((check) => hasEntries(workload[check])),
+    stricterThanMaelstrom: stricterChecks.filter((check) =>
+      check === 'src'
+        ? trace.end.kind === 'threw' && trace.end.while === spoofedSource
+        : hasEntries(workload[check]),
+    ),
     ...(isExcused && { overload: { stallMs: timing.lateMs.max, starvation: timing.starvation ?? 0 } }),
   }
 }

@@ -14,7 +14,7 @@ const pollWaitMs = 250
 const idlePollMs = 250
 
 /** Undefined if the node started successfully. */
-export type InitError = string | undefined
+export type InitError = { error: string; while: string } | undefined
 
 /**
  * One incarnation of a node that runs as an OS process. Its output arrives asynchronously, so it's queued in `#tasks`
@@ -56,7 +56,7 @@ export class ProcessNode implements ProgramInstance {
         id,
         nodeIds,
         send: (...message) => this.#send(...message),
-        fail: (error) => this.#fail((error as Error).message),
+        fail: (error, during) => this.#fail((error as Error).message, during),
       },
       {
         writeLine: (line) => this.#child.write(line),
@@ -197,9 +197,9 @@ export class ProcessNode implements ProgramInstance {
     else this.#fail(copied.problem)
   }
 
-  #fail(problem: string): void {
-    this.#resolveReady(problem)
-    this.#host?.fail({ during: protocolViolation, error: problem, stack: '' })
+  #fail(problem: string, during = protocolViolation): void {
+    this.#resolveReady({ error: problem, while: during })
+    this.#host?.fail({ during, error: problem, stack: '' })
   }
 
   /** Queues a task to run inside the simulation. During the first `init` handshake, runs it immediately. */

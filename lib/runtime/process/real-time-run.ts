@@ -9,7 +9,7 @@ import type { RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace } from '../../simulator/trace/trace.ts'
 import { normalizeRealTimeEvents } from './normalize-events.ts'
-import { ProcessNode } from './process-node.ts'
+import { type InitError, ProcessNode } from './process-node.ts'
 import { monitorStarvation } from './starvation-monitor.ts'
 import type { SpawnCommand } from './subprocess.ts'
 
@@ -102,12 +102,11 @@ export class RealTimeRun {
     for (const fault of isGraded ? this.#plan.faults : [])
       if (fault.kind === 'crash' && fault.restartAt !== undefined) this.#spawn(fault.node)
     const stopMonitor = this.#monitorStarvation()
-    const error = await initNodes(nodes, startupTimeoutMs, () => {
+    const failure = await initNodes(nodes, startupTimeoutMs, () => {
       this.#startupTimedOut = true
     })
     this.#starvation = stopMonitor()
-    if (error !== undefined)
-      this.#end = { kind: 'threw', at: 0, node: '', while: protocolViolation, error, stack: '' }
+    if (failure !== undefined) this.#end = { kind: 'threw', at: 0, node: '', ...failure, stack: '' }
   }
 
   async execute(): Promise<void> {
@@ -260,14 +259,15 @@ async function initNodes(
   nodes: ProcessNode[],
   baseTimeoutMs: number,
   onTimeout: () => void,
-): Promise<string | undefined> {
+): Promise<InitError> {
   const timeoutMs = baseTimeoutMs * Math.ceil(nodes.length / 5)
   const waiting = new Set(nodes)
   let timer: NodeJS.Timeout | undefined
-  const problem = await new Promise<string | undefined>((resolve) => {
+  const problem = await new Promise<InitError>((resolve) => {
     timer = setTimeout(() => {
       onTimeout()
-      resolve([...waiting][0]?.describeInitTimeout(timeoutMs))
+      const [node] = waiting
+      resolve(node && { error: node.describeInitTimeout(timeoutMs), while: protocolViolation })
     }, timeoutMs)
     for (const node of nodes) {
       node.init().then((problem) => {

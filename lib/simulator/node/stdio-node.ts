@@ -4,6 +4,7 @@ import {
   type OutgoingMessage,
   parseMessageLine,
   protocolViolation,
+  spoofedSource,
   truncateLine,
 } from '../protocol/parse-line.ts'
 import { ChangeTracker } from './change-tracker.ts'
@@ -116,12 +117,23 @@ export class StdioNode {
   /** Handles a line from the program's standard output. */
   handleLine(line: string): void {
     if (line.trim() === '') return
-    const parsed = parseMessageLine(line, this.#port.id)
-    const problem = typeof parsed === 'string' ? parsed : this.#validate(parsed)
-    // A message to an unknown node is recorded before the run ends, so that the grader can see its destination.
-    if (typeof parsed !== 'string' && (problem === undefined || !isClient(parsed.dest))) this.#send(parsed)
-    if (problem !== undefined)
-      this.#fail(`${this.#port.id} wrote ${truncateLine(line)} to standard output, ${problem}`)
+    const { id } = this.#port
+    const reject = (problem: string, label?: string) =>
+      this.#fail(`${id} wrote ${truncateLine(line)} to standard output, ${problem}`, label)
+    const parsed = parseMessageLine(line)
+    if (typeof parsed === 'string') reject(parsed)
+    else if (parsed.src !== id) {
+      const { src } = parsed
+      const isSpoofed = typeof src === 'string' && this.#exists(src)
+      reject(
+        `but "src" must be "${id}", not ${stringify(src)}`,
+        isSpoofed ? spoofedSource : protocolViolation,
+      )
+    } else {
+      // A message to an unknown node is recorded before the run ends, so that the grader can see its destination.
+      this.#send(parsed)
+      if (!this.#exists(parsed.dest)) reject(`but there is no node "${parsed.dest}"`)
+    }
   }
 
   #watchForStall(request: string): void {
@@ -153,10 +165,8 @@ export class StdioNode {
     this.#port.send(dest, sent, isClient(dest) ? msg_id : (msg_id ?? undefined), in_reply_to ?? undefined)
   }
 
-  /** Returns an error for an unknown destination. */
-  #validate({ dest }: OutgoingMessage): string | undefined {
-    const exists = isClient(dest) || this.#port.nodeIds.includes(dest) || isService(dest)
-    return exists ? undefined : `but there is no node "${dest}"`
+  #exists(id: string): boolean {
+    return isClient(id) || this.#port.nodeIds.includes(id) || isService(id)
   }
 
   #sendHarnessRequest(body: Body): void {
@@ -197,7 +207,7 @@ export class StdioNode {
     )
   }
 
-  #fail(message: string): void {
-    this.#port.fail({ message, stack: new Error().stack }, protocolViolation)
+  #fail(message: string, label = protocolViolation): void {
+    this.#port.fail({ message, stack: new Error().stack }, label)
   }
 }

@@ -1,16 +1,21 @@
 import { quoteBigIntegers } from './big-integers.ts'
-import { type Body, isRecord } from './message.ts'
+import { type Body, isRecord, type Json } from './message.ts'
 
 /** The `AbnormalExit.while` label for a program that wrote invalid output or exited. */
 export const protocolViolation = 'a protocol violation'
 
+/** The label for a message whose `src` names another participant. Maelstrom accepts such a message. */
+export const spoofedSource = 'a message with a spoofed "src"'
+
+export const isProtocolViolation = (label: string) => label === protocolViolation || label === spoofedSource
+
 // Captured before the learner's code can replace them.
 const { parse, stringify } = JSON
 
-export type OutgoingMessage = { dest: string; body: Body }
+export type OutgoingMessage = { src: Json; dest: string; body: Body }
 
 /** Parses a line of a node's standard output. On failure, returns a clause to follow "n1 wrote …,". */
-export function parseMessageLine(line: string, nodeId: string): OutgoingMessage | string {
+export function parseMessageLine(line: string): OutgoingMessage | string {
   let value: unknown
   try {
     value = parse(quoteBigIntegers(line))
@@ -18,12 +23,20 @@ export function parseMessageLine(line: string, nodeId: string): OutgoingMessage 
     return line.trim().startsWith('{') ? 'which is not valid JSON' : notAMessage
   }
   if (!isRecord(value)) return notAMessage
-  const { src, dest, body } = value
+  const { src, dest, body, id = 0, ...extra } = value
   if (src === undefined) return describeMissingField('src')
-  if (src !== nodeId) return `but "src" must be "${nodeId}", not ${stringify(src)}`
   if (typeof dest !== 'string') return describeMissingField('dest')
-  return isRecord(body) ? { dest, body: body as Body } : describeMissingField('body')
+  if (!isRecord(body)) return describeMissingField('body')
+  // Maelstrom's schema for messages is closed, apart from an optional integer `id`, which it ignores.
+  const [field] = Object.keys(extra)
+  if (field !== undefined)
+    return `but a message can't have the top-level field ${truncateLine(stringify(field))}. Remove it, or move it into "body"`
+  if (!isInteger(id)) return 'but a top-level "id" must be an integer. Remove it, or move it into "body"'
+  return { src, dest, body: body as Body }
 }
+
+/** Includes the big integers that `quoteBigIntegers` turned into strings. */
+const isInteger = (value: Json) => Number.isInteger(value) || /^"-?\d{16,}n"$/.test(stringify(value))
 
 const maxLineLength = 120
 export const truncateLine = (text: string) =>

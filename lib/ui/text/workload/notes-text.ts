@@ -26,6 +26,7 @@ export function renderTestNotes(
 const stricterChecks: Record<StricterCheck, string> = {
   phantoms: 'values that no client wrote (phantoms)',
   duplicates: 'values that appear twice in a read (duplicates)',
+  src: 'messages whose "src" names another node or a client',
 }
 
 function describeOverload({ stallMs, starvation }: NonNullable<TestResults['overload']>): string {
