@@ -71,7 +71,7 @@ export function createPlaygroundServices(
       return loadPlayground(task, { ownFile: getWorkspaceSubmission(task, workspace).file, run })
     },
     async build(file) {
-      const built = await bundleProgram(file)
+      const built = await bundleIfExists(file)
       if (built.kind === 'built') return { run: getSandbox().openLiveRun(built.bundle) }
       const { message, location } = built.problem
       return { problem: { message, line: location?.file === file ? location.line : undefined } }
@@ -119,8 +119,14 @@ function findUnusedStem(folder: string, name: string): string {
 /** If the file has appeared in the meantime, only an identical one is replaced. */
 const writeNewFile = (path: string, text: string) => writeGeneratedFile(path, text, text)
 
+/** The learner may delete or rename the file while the playground is open. */
+async function bundleIfExists(file: string): ReturnType<typeof bundleProgram> {
+  if (existsSync(file)) return bundleProgram(file)
+  return { kind: 'build-error', problem: { message: `${basename(file)} no longer exists.` } }
+}
+
 async function requireBundle(file: string): Promise<Bundle> {
-  const built = await bundleProgram(file)
+  const built = await bundleIfExists(file)
   if (built.kind === 'built') return built.bundle
   throw new UserError('build-error', `Can't export the run: ${built.problem.message}`)
 }

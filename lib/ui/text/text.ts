@@ -10,7 +10,7 @@ export { formatDuration, formatMetric, pluralize } from '../../grading/checks/fo
 const narrowText = /^[ -~·«»×‖…←-↓─-◯✓✖✗]*$/
 
 /** `stringWidth` segments any text that isn't ASCII, which took a quarter of a large table's render time. */
-function measureWidth(text: string): number {
+export function measureWidth(text: string): number {
   const plain = text.includes('\u001b') ? stripVTControlCharacters(text) : text
   return narrowText.test(plain) ? plain.length : stringWidth(text)
 }

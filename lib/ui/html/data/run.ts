@@ -128,6 +128,10 @@ function buildStatus({
   if (chart) return sampleSeries(thin(sortTimes(chart.keyframes), 1000), (at) => chart.summary(at, node))
   if (value === undefined) return undefined
   const times = [...value.presence.values()].flat().flatMap(({ from, to }) => [from, to])
-  const suffix = `of ${network.propagation.nodes.length} have ${nameValue(value)}`
-  return sampleSeries(times, (at) => `${listHolders(value, at).length} ${suffix}`)
+  const total = network.propagation.nodes.length
+  const name = nameValue(value)
+  return sampleSeries(times, (at) => {
+    const count = listHolders(value, at).length
+    return `${count} of ${total} ${count === 1 ? 'has' : 'have'} ${name}`
+  })
 }

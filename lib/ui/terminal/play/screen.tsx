@@ -1,5 +1,6 @@
 import { Box, Text } from 'ink'
 import { formatExactTime } from '../../text/space-time/row.ts'
+import { measureWidth } from '../../text/text.ts'
 import { buildTimeline } from '../../text/timeline/timeline.ts'
 import { Footer } from '../components/footer.tsx'
 import { Screen, StatusLine } from '../components/screen.tsx'
@@ -14,7 +15,7 @@ import { ErrorPane, Feedback } from './messages.tsx'
 import { RecentActions, TabPanes } from './panes.tsx'
 import { PickerPane } from './picker-pane.tsx'
 import { getClock, hasError, isClockRunning, type PlayState, playTabs } from './state.ts'
-import { formatClusterStatus, listFaultLabels } from './status.ts'
+import { formatClusterStatus, formatFaultList, listFaultLabels } from './status.ts'
 
 const minRowsForHistory = 22
 
@@ -27,6 +28,9 @@ export function PlayScreen({ state }: { state: AppState }) {
   const { task, viewer, picker, isReference } = play
   const title = `Playground${symbols.separator}${task.number} ${task.title}`
   const faults = listFaultLabels(play)
+  const clusterStatus = viewer ? formatClusterStatus(viewer, theme, columns < 70) : ''
+  // The status line's padding and gap take 4 columns.
+  const faultList = formatFaultList(faults, columns - 4 - measureWidth(clusterStatus), symbols.separator)
   const isRoomy = rows >= minRowsForHistory
   const clusterKeys = listClusterBindings(play).map(({ enabled: _, ...binding }) => binding)
   return (
@@ -44,8 +48,8 @@ export function PlayScreen({ state }: { state: AppState }) {
       {!picker && isRoomy && play.tab === 'Cluster' && !hasError(play) && <RecentActions play={play} />}
       {viewer && (
         <StatusLine
-          left={faults.length === 0 ? 'No faults' : paint('warn', faults.join(symbols.separator))}
-          right={formatClusterStatus(viewer, theme, columns < 70)}
+          left={faults.length === 0 ? 'No faults' : paint('warn', faultList)}
+          right={clusterStatus}
         />
       )}
       {viewer && isRoomy && <TimeAxis viewer={{ ...viewer, timeline: buildTimeline([0, play.reached]) }} />}

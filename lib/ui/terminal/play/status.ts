@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatList, formatMetric } from '../../../grading/checks/format.ts'
 import { formatLatency, formatOffset, formatPercent } from '../../text/actions.ts'
+import { measureWidth, pluralize } from '../../text/text.ts'
 import { getConvergence, getMessagesPerOperation } from '../../viewer/live.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import type { Theme } from '../hooks/use-theme.ts'
@@ -27,6 +28,16 @@ export function listFaultLabels(play: PlayState): string[] {
       ms === 0 ? [] : `${node} clock ${formatOffset(ms)}`,
     ),
   ].flat()
+}
+
+/** Lists the faults that fit in `width` columns, and counts the rest. */
+export function formatFaultList(labels: string[], width: number, separator: string): string {
+  for (let shown = labels.length; shown > 0; shown--) {
+    const rest = shown < labels.length ? [`+${labels.length - shown} more`] : []
+    const text = [...labels.slice(0, shown), ...rest].join(separator)
+    if (measureWidth(text) <= width) return text
+  }
+  return pluralize(labels.length, 'fault')
 }
 
 export function formatClusterStatus(

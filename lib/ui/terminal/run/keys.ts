@@ -137,7 +137,7 @@ export function getRunKeymap(state: AppState): Keymap {
   const bindings = run?.overlay
     ? [
         closeOverlay,
-        ...(run.overlay.kind === 'details' ? [stepClock] : []),
+        ...(run.overlay.kind === 'details' ? [stepClock, ...ifTask(playFromHere)] : []),
         ...ifTask(nextTask, edit, restart),
       ]
     : [

@@ -294,3 +294,11 @@ it('releases its resources on esc, and opens a graded run at the time on screen'
   await press('esc')
   expect(session.state.screen).toBe('run')
 })
+
+it("opens from a run's detail pane", async () => {
+  const { session, press } = await startPlayground()
+  await press('esc', 'g', 'end', 'm', 'enter')
+  expect(session.state.run?.overlay).toEqual({ kind: 'details' })
+  await press('p')
+  expect(session.state.screen).toBe('play')
+})
