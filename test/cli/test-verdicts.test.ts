@@ -78,22 +78,41 @@ it('explains a counter that applies each add twice', async () => {
   expect(results).toMatchObject({ valid: false, reason: { reason: 'overcount' } })
 })
 
-it('catches a counter that takes a no-op cas on seq-kv as proof of a fresh read', async () => {
-  const program = `const waiting = []
-    const kv = (body) => new Promise((resolve) => send('seq-kv', { ...body, key: 'sum', msg_id: waiting.push(resolve) }))
-    const resume = (body) => waiting[body.in_reply_to - 1](body)
-    async function add(delta) {
-      const from = (await kv({ type: 'read' })).value ?? 0
-      const { type } = await kv({ type: 'cas', from, to: from + delta, create_if_not_exists: true })
-      return type === 'cas_ok' ? from : add(delta)
-    }
-    const handlers = {
-      read_ok: resume, cas_ok: resume, error: resume,
-      add: ({ delta }, reply) => add(delta).then(() => reply()),
-      read: (_, reply) => add(0).then((value) => reply({ value })),
-    }`
-  const results = await getResults('-w g-counter --node-count 10 --rate 20 --time-limit 2', program)
-  expect(results).toMatchObject({ valid: false, reason: { reason: 'stale-read' } })
+const createKvCounter = (update: string) => `const waiting = []
+  const kv = (body) => new Promise((resolve) => send('seq-kv', { ...body, key: 'sum', msg_id: waiting.push(resolve) }))
+  const resume = (body) => waiting[body.in_reply_to - 1](body)
+  async function add(delta) {
+    const from = (await kv({ type: 'read' })).value ?? 0
+    const { type } = await kv({ ${update} })
+    return type !== 'error' ? from : add(delta)
+  }
+  const handlers = {
+    read_ok: resume, cas_ok: resume, write_ok: resume, error: resume,
+    add: ({ delta }, reply) => add(delta).then(() => reply()),
+    read: (_, reply) => add(0).then((value) => reply({ value })),
+  }`
+
+it.each([
+  [
+    'takes a no-op cas as proof of a fresh read',
+    "type: 'cas', from, to: from + delta, create_if_not_exists: true",
+    'stale-read',
+  ],
+  ['reads and then writes', "type: 'write', value: from + delta", 'lost-update'],
+])('catches a seq-kv counter that %s', async (_, update, reason) => {
+  const results = await getResults(
+    '-w g-counter --node-count 10 --rate 20 --time-limit 2',
+    createKvCounter(update),
+  )
+  expect(results).toMatchObject({ valid: false, reason: { reason } })
+})
+
+it('shows the two replies that have the same ID', async () => {
+  const results = await getResults(
+    '-w unique-ids --time-limit 2',
+    'const handlers = { generate: (_, reply) => reply({ id: 1 }) }',
+  )
+  expect(results).toMatchObject({ valid: false, reason: { reason: 'duplicate-id', steps: { length: 2 } } })
 })
 
 it.each([

@@ -1,10 +1,11 @@
-import type { Value } from '../../simulator/protocol/message.ts'
+import { type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import { fail, type Violation } from '../checks/finding.ts'
 import { formatValue } from '../checks/format.ts'
 import { step } from '../checks/steps.ts'
 import { getSumRange } from './counter-checker.ts'
 import type { ClientHistory, MalformedReply } from './history.ts'
+import { classifyOperation } from './outcome.ts'
 import { describeSchemaViolation } from './reply-schema.ts'
 import type { SetRequests } from './set-checker.ts'
 import type { WorkloadResult } from './workload-result.ts'
@@ -64,4 +65,25 @@ export function explainOvercount(operations: Operation[], { errors }: WorkloadRe
     message: `${read.node} returned ${value}, but the adds can only sum to between ${min} and ${max}. Check whether a retry or a second node applies the same add again.`,
     steps: [step.requested(read), step.replied(read)],
   })
+}
+
+/** Explains the first ID that was returned twice. */
+export function explainDuplicateId(operations: Operation[]): Violation | undefined {
+  const firstUses = new Map<string, Operation>()
+  for (const operation of operations) {
+    if (classifyOperation(operation) !== 'ok') continue
+    const id = operation.reply?.body.id ?? null
+    const first = firstUses.get(valueKey(id))
+    if (first !== undefined)
+      return fail({
+        reason: 'duplicate-id',
+        message:
+          first.node === operation.node
+            ? `${first.node} returned the ID ${formatValue(id)} twice. Each ID needs a part that the node never repeats, even within one clock tick or after a restart.`
+            : `${first.node} and ${operation.node} both returned the ID ${formatValue(id)}. Include the node's ID in each ID.`,
+        steps: [step.replied(first), step.replied(operation)],
+      })
+    firstUses.set(valueKey(id), operation)
+  }
+  return undefined
 }

@@ -9,6 +9,7 @@ import { step } from '../checks/steps.ts'
 import { explainMissingValue } from '../checks/values/missing-values.ts'
 import { toFailureDetails } from '../grade/failure-details.ts'
 import {
+  explainDuplicateId,
   explainFailedSetup,
   explainImpossibleRead,
   explainMalformedReply,
@@ -17,6 +18,7 @@ import {
 import { explainFailedRequests } from './failed-requests.ts'
 import { buildHistory } from './history.ts'
 import { inferPropagation } from './infer-propagation.ts'
+import { explainLostUpdate } from './lost-update.ts'
 import { hasRoomForReplicaState } from './memory-budget.ts'
 import { explainMessageStorm } from './message-storm.ts'
 import { finalReadsAt } from './plan.ts'
@@ -48,7 +50,10 @@ export function explainTestRun(
   const [malformed] = history.malformed
   const workloadViolation = () =>
     (requests && explainImpossibleRead(history.operations, results.workload, requests)) ??
-    (scenario.endsWith('-counter') ? explainOvercount(history.operations, results.workload) : undefined) ??
+    (scenario === 'unique-ids' ? explainDuplicateId(history.operations) : undefined) ??
+    (scenario.endsWith('-counter')
+      ? (explainOvercount(history.operations, results.workload) ?? explainLostUpdate(index, results.workload))
+      : undefined) ??
     explainStaleRead(index, finalReadsAt(trace.plan)) ??
     explainSlowPropagation(index, lost, finalReadsAt(trace.plan)) ??
     (requests && explainLostValue({ trace, index }, lost[0], requests.field))
