@@ -16,6 +16,7 @@ const cases: [args: string, error: string | RegExp, detail?: string][] = [
   ['show basic-brodcast', 'unknown-task', '1.1 (basic-broadcast)'],
   ['grade 9.9', 'unknown-task', 'npx workbench list'],
   ['grade empty.ts', 'unknown-task', '--file empty.ts'],
+  ['grade 3c', 'unknown-task', '1.5 (3c)'],
   ['grade', 'no-task'],
   ['grade 1.1', 'no-workspace', '--file'],
   ['grade 1.1 --all', 'tasks-and-all'],

@@ -15,9 +15,14 @@ export function resolveTask(name: string, { cwd }: { cwd: string }): Task {
 export function requireTask(track: Track, name: string, cwd: string): Task {
   const lookup = findTask(track, name, { cwd })
   if (lookup.kind !== 'unknown') return lookup.task
+  if (/^3[a-e]$/i.test(name))
+    throw new UserError(
+      'unknown-task',
+      `Unknown task "${name}". For Fly.io's challenges, use task 1.1 (3a and 3b), 1.5 (3c) or 2.5 (3d and 3e).`,
+    )
   const suggestions = lookup.suggestions.map(({ number, slug }) => `${number} (${slug})`)
   const advice = existsSync(resolve(cwd, lookup.name))
-    ? `To grade a file, specify its task: npx workbench grade 1.1 --file ${lookup.name}`
+    ? `To grade a file, put --file before it: npx workbench grade 1.1 --file ${lookup.name}`
     : '`npx workbench list` shows all tasks.'
   throw new UserError('unknown-task', `Unknown task "${lookup.name}". ${didYouMean(suggestions, advice)}`)
 }

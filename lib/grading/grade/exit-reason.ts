@@ -26,7 +26,7 @@ export function getExitReason(end: RunEnd, file: string, { isRealTime = false } 
       return {
         verdict: 'threw',
         problem:
-          `${location}: ${end.error.replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}${end.error.startsWith('EvalError: Code generation') ? evalHint : ''}`.trimEnd(),
+          `${location}: ${end.error.replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}${getErrorHint(end.error)}`.trimEnd(),
       }
     case 'stuck':
       return {
@@ -45,6 +45,15 @@ export function getExitReason(end: RunEnd, file: string, { isRealTime = false } 
       }
   }
 }
+
+function getErrorHint(error: string): string {
+  if (error.startsWith('EvalError: Code generation')) return evalHint
+  return /No handler for .*"in_reply_to":0\b/.test(error) ? unexpectedReplyHint : ''
+}
+
+/** Maelstrom's Go library replies even to a message from `Send`, and exits when such a reply arrives. */
+const unexpectedReplyHint =
+  ' A peer replied to a message that has no `msg_id`. Use `RPC` instead of `Send`, or reply only to messages that have a `msg_id`.'
 
 const evalHint =
   " The sandbox blocks `eval` and `new Function`, even inside packages (lodash's `template` uses them). Use a plain function instead."

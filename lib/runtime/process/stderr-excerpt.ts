@@ -3,6 +3,9 @@ const maxLineLength = 300
 
 /** A Python frame is followed by its source line. The innermost frame comes last, unlike in other languages. */
 const pythonFrame = /^\s+File ".*", line \d+/
+const pythonLibraryFrame = /^\s+File ".*[\\/](lib[\\/]python[\d.]+|Lib|site-packages|dist-packages)[\\/]/
+/** Maelstrom's Go library logs every message. */
+const trafficLog = /^[\d/]+ [\d:.]+ (Sent|Received) \{/
 /** Frames that name a source line: Java, JavaScript and Rust; Ruby; Go. */
 const sourceFrame = /^\s+at \S|^\s+from .*:\d+|^\t.*\.(go|s):\d+/
 
@@ -37,13 +40,17 @@ export class StderrExcerpt {
     const line = rawLine.slice(0, maxLineLength).trimEnd()
     if (boilerplate.some((pattern) => pattern.test(line))) return
     if (pythonFrame.test(line)) {
-      if (this.#lastFrameKind === 'python') this.#lines.pop()
+      if (this.#lastFrameKind === 'python') {
+        if (pythonLibraryFrame.test(line) && !pythonLibraryFrame.test(` ${this.#lines.at(-1)}`)) return
+        this.#lines.pop()
+      }
       this.#lastFrameKind = 'python'
     } else if (this.#lastFrameKind === 'python' && line.startsWith('    ')) return
     else if (sourceFrame.test(line)) {
       if (this.#lastFrameKind === 'other') return
       this.#lastFrameKind = 'other'
     } else this.#lastFrameKind = undefined
+    if (trafficLog.test(line) && trafficLog.test(this.#lines.at(-1) ?? '')) this.#lines.pop()
     this.#lines.push(line.trim())
     if (this.#lines.length > maxLines) this.#lines.shift()
   }

@@ -27,6 +27,7 @@ describe('getExitReason', () => {
 
   it.each<[RunEnd, string, string[]]>([
     [{ kind: 'no-program', at: 0, detail: 'has no export' }, 'build-error', ['broadcast.ts has no export']],
+    [{ kind: 'threw', ...exit, error: 'No handler for {"body":{"in_reply_to":0}}' }, 'threw', ['`RPC`']],
     [{ kind: 'threw', ...exit, error: 'TypeError: oops' }, 'threw', [...exitDetails, 'TypeError: oops']],
     [{ kind: 'stuck', ...exit }, 'stuck', exitDetails],
     [{ kind: 'out-of-memory', ...exit, limitMb: 256 }, 'out-of-memory', [...exitDetails, '256 MB']],

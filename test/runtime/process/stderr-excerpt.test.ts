@@ -69,6 +69,25 @@ it.each([
     excerpt: ['File "a.py", line 2, in g', 'ValueError: reason'],
   },
   {
+    language: 'Python, if a library raises',
+    stderr: [
+      '  File "/usr/lib/python3.11/threading.py", line 982, in run',
+      '  File "a.py", line 2, in send',
+      '    print(json.dumps(body))',
+      ...repeat('  File "/usr/lib/python3.11/json/encoder.py", line 180, in default', '    raise TypeError'),
+      'TypeError: reason',
+    ],
+    excerpt: ['File "a.py", line 2, in send', 'TypeError: reason'],
+  },
+  {
+    language: "Maelstrom's Go library",
+    stderr: [
+      ...repeat('2026/01/01 00:00:00 Sent {"src":"n0"}', '2026/01/01 00:00:00 Received {n1 n0 {}}'),
+      '2026/01/01 00:00:00 reason',
+    ],
+    excerpt: ['2026/01/01 00:00:00 Received {n1 n0 {}}', '2026/01/01 00:00:00 reason'],
+  },
+  {
     language: 'plain logs',
     stderr: [...'abcdefgh'],
     excerpt: [...'cdefgh'],

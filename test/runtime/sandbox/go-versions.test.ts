@@ -1,7 +1,7 @@
 import { chmodSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { buildGo } from '../../../lib/runtime/sandbox/go/build.ts'
+import { buildGo, parseGoErrors } from '../../../lib/runtime/sandbox/go/build.ts'
 import { createTempDir } from '../../cli/workbench.ts'
 
 afterEach(() => vi.unstubAllEnvs())
@@ -40,4 +40,12 @@ describe.skipIf(process.platform === 'win32')('a Go build', () => {
   it("isn't attempted with a version that the simulator doesn't support", async () => {
     expect(await buildWith('go1.20.14', '')).toEqual(['build-error', ''])
   })
+})
+
+it.each([
+  ['missing go.sum entry; to add:\n\tgo get echo', 'missing go.sum entry; to add: go get echo'],
+  ['not enough arguments\n\thave ()\n\twant (int)', 'not enough arguments; have (); want (int)'],
+])('keeps the indented lines of the build error %j', async (error, expected) => {
+  const { message } = await parseGoErrors(`./main.go:2:3: ${error}\n`, 'main.go', () => false)
+  expect(message).toBe(`main.go:2:3: ${expected}.`)
 })

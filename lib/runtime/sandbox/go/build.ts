@@ -156,7 +156,9 @@ export async function parseGoErrors(
   mayRead = (_source: string) => true,
 ): Promise<BuildError> {
   const lines = stderr.trim().split('\n')
-  const [first = [], ...others] = stderr.matchAll(/^(?:vet: )?(.+\.go):(\d+):(\d+): (.*)/gm)
+  // Indented lines continue an error, such as with the `go get` command that fixes it.
+  const unwrapped = stderr.replace(/:\n\t/g, ': ').replace(/\n\t+(?=(have|want) )/g, '; ')
+  const [first = [], ...others] = unwrapped.matchAll(/^(?:vet: )?(.+\.go):(\d+):(\d+): (.*)/gm)
   const [, name, line, column, reason] = first
   if (name === undefined || reason === undefined)
     return { message: `${path.basename(file)} does not build: ${lines.join(' ')}` }

@@ -27,7 +27,7 @@ export type DiagramAnchor = { at: number; link?: { from: string; to: string } | 
 export function renderSpaceTime(trace: Trace, options: SpaceTimeOptions): string[] {
   const { paint, width, anchors = [] } = options
   const all = buildDiagramEvents(trace)
-  const events = dropNoisyLogs(all, options.maxEvents)
+  const events = dropNoisyLogs(all, options)
   const parts = fold(events, options)
   const visibleEvents = parts.filter((part) => typeof part !== 'number')
   const failure = anchors.at(-1)
@@ -49,10 +49,13 @@ export function renderSpaceTime(trace: Trace, options: SpaceTimeOptions): string
   return lines
 }
 
-/** Drops log lines if the diagram overflows and they outnumber all other events. */
-function dropNoisyLogs(events: DiagramEvent[], maxEvents: number): DiagramEvent[] {
-  const others = events.filter(({ kind }) => kind !== 'note')
-  return events.length > maxEvents && events.length > 2 * others.length ? others : events
+/** Drops log lines if the diagram overflows and they outnumber the other events, overall or in the visible rows. */
+function dropNoisyLogs(events: DiagramEvent[], options: SpaceTimeOptions): DiagramEvent[] {
+  if (events.length <= options.maxEvents) return events
+  const isLog = ({ kind }: DiagramEvent) => kind === 'note'
+  const isNoisy = (rows: DiagramEvent[]) => 2 * rows.filter(isLog).length > rows.length
+  const visible = fold(events, options).filter((part) => typeof part !== 'number')
+  return isNoisy(events) || isNoisy(visible) ? events.filter((event) => !isLog(event)) : events
 }
 
 /** An event, or a number of consecutive events that are folded away. */

@@ -105,6 +105,19 @@ describe('a space-time diagram', () => {
     )
   })
 
+  it('omits startup logs that would fill the visible rows of a long run', () => {
+    const trace = floodTrace(ring(25), [broadcast(50, 'n1', 1), broadcast(60, 'n1', 2)])
+    const logs = Array.from({ length: 20 }, (_, index) => ({
+      id: trace.events.length + index,
+      at: 0,
+      kind: 'log' as const,
+      node: 'n1',
+      text: 'starting',
+    }))
+    const lines = renderSpaceTime({ ...trace, events: [...logs, ...trace.events] }, style)
+    expect(lines.at(-1)).toBe('20 log lines not shown.')
+  })
+
   it('shows a message that never arrived at the end of the run, and says when it was sent', () => {
     const trace = twoNodeTrace('arrives')
     expect(renderSpaceTime({ ...trace, events: trace.events.slice(0, -1) }, style).at(-1)).toBe(
