@@ -68,6 +68,13 @@ export function createPlaygroundServices(
 
   return {
     async load(task, run) {
+      const file = taskFilePath(workspace, task)
+      // `getWorkspaceSubmission` would report the absolute path.
+      if (existsSync(workspace.folder) && !existsSync(file))
+        throw new UserError(
+          'no-file',
+          `${formatPath(file, cwd)} doesn't exist. Restore the stub with \`npx workbench reset ${task.number}\`.`,
+        )
       return loadPlayground(task, { ownFile: getWorkspaceSubmission(task, workspace).file, run })
     },
     async build(file) {
