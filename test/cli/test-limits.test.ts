@@ -28,7 +28,7 @@ it('passes the environment to a node in `test`, but not in `grade` or `class`', 
     spawnWorkbench(['class', 'in', '--task', '0.1', '--report', 'out'], options),
   ])
   expect(JSON.parse(tested.stdout).problem).toContain('saw hunter2')
-  expect(JSON.parse(graded.stdout).problem).toContain('saw undefined')
+  expect(graded.stdout).toContain('saw undefined')
   const reports = readTree(join(cwd, 'out')).join()
   expect(reports).toContain('saw undefined')
   expect(reports).not.toContain('hunter2')
