@@ -1,8 +1,12 @@
 // `#demos`, an entry point for exercises: design comparisons and the lost-write demo.
 
-export { broadcastMetrics, bytesPerNodeSecond, bytesToConvergeMetric } from './compare/broadcast-metrics.ts'
+export {
+  broadcastMetrics,
+  createBytesToConvergeMetric,
+  measureBytesPerNodeSecond,
+} from './compare/broadcast-metrics.ts'
 export type { Comparison, ComparisonMetric, ComparisonTrial, Contender } from './compare/comparison.ts'
-export { halvesFault } from './compare/halves.ts'
+export { createHalvesFault } from './compare/halves.ts'
 export {
   findRequestedElements,
   lingeringElementsMetric,

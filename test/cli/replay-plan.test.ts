@@ -58,7 +58,7 @@ describe.concurrent('a plan file', () => {
     expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('Network: n1-n2') })
   })
 
-  it('becomes a page with report', async () => {
+  it('is rendered as HTML by report', async () => {
     expect(await runWorkbench(['report', 'cut.plan.json', '--file', floods], { cwd })).toMatchObject({
       code: 0,
     })

@@ -99,7 +99,7 @@ describe('an exported test', () => {
     expect(() => exportTest(start, testPath)).toThrow('already exists')
   })
 
-  it('fails under vitest after a cut link, unless the program retries', async () => {
+  it('fails under vitest after a partition, unless the program retries', async () => {
     const { grader } = await setUp('1.1')
     const start = createPlaygroundPlan(grader, { nodes: 2, seed: 1 })
     const cut = applyAction(start, { kind: 'partition', from: ['n1'], to: ['n2'] })

@@ -1,4 +1,4 @@
-import { type Comparison, halvesFault, broadcastMetrics as metrics } from '#demos'
+import { type Comparison, createHalvesFault, broadcastMetrics as metrics } from '#demos'
 import {
   buildPeriodicPlan,
   broadcastContract as contract,
@@ -94,7 +94,7 @@ const comparison: Comparison = {
     {
       name: 'partition',
       title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and both sides accept writes.`,
-      plan: (seed) => buildPlan(seed, repairMs, [halvesFault(nodes, partition)], partition.to),
+      plan: (seed) => buildPlan(seed, repairMs, [createHalvesFault(nodes, partition)], partition.to),
       metrics: [metrics.lostValues, metrics.convergenceTime],
     },
   ],

@@ -1,8 +1,8 @@
 import {
-  bytesPerNodeSecond,
-  bytesToConvergeMetric,
   type Comparison,
-  halvesFault,
+  createBytesToConvergeMetric,
+  createHalvesFault,
+  measureBytesPerNodeSecond,
   broadcastMetrics as metrics,
 } from '#demos'
 import {
@@ -82,9 +82,9 @@ const comparison: Comparison = {
           heading: 'in sync, bytes/node/s',
           unit: 'bytes',
           winnerLabel: 'fewest bytes in sync',
-          measure: (run) => bytesPerNodeSecond(run, settledAt, divergeAt),
+          measure: (run) => measureBytesPerNodeSecond(run, settledAt, divergeAt),
         },
-        bytesToConvergeMetric(divergeAt),
+        createBytesToConvergeMetric(divergeAt),
         metrics.convergenceTime,
       ],
     },
@@ -99,9 +99,9 @@ const comparison: Comparison = {
             added.map((message, index) =>
               broadcastRequest(partition.from + 50 + 100 * index, pickRandom(rng, nodes), message),
             ),
-          [halvesFault(nodes, partition)],
+          [createHalvesFault(nodes, partition)],
         ),
-      metrics: [bytesToConvergeMetric(partition.to), metrics.convergenceTime],
+      metrics: [createBytesToConvergeMetric(partition.to), metrics.convergenceTime],
     },
   ],
 }

@@ -1,4 +1,4 @@
-import { type Comparison, halvesFault, broadcastMetrics as metrics } from '#demos'
+import { type Comparison, createHalvesFault, broadcastMetrics as metrics } from '#demos'
 import { buildPeriodicPlan, createRng, nodeIds, randomBroadcasts } from '#scenarios'
 import type { Fault, Plan, PlanDraft } from '#trace'
 
@@ -54,7 +54,8 @@ const comparison: Comparison = {
     {
       name: 'partition',
       title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and both sides accept writes.`,
-      plan: (seed) => buildPlan(seed, [halvesFault(nodes, partition)], { until: partition.to + repairMs }),
+      plan: (seed) =>
+        buildPlan(seed, [createHalvesFault(nodes, partition)], { until: partition.to + repairMs }),
       metrics: [metrics.lostValues, metrics.medianLatency, metrics.convergenceTime],
     },
   ],

@@ -1,7 +1,7 @@
 import {
   type Comparison,
+  createHalvesFault,
   findRequestedElements,
-  halvesFault,
   lingeringElementsMetric,
   messageSizeMetric,
   missingElementsMetric,
@@ -31,7 +31,7 @@ const maxSkewMs = 1000
 const phases = { add: 100, remove: 2100, addAgain: 4100 }
 const phaseMs = 1000
 const endsAt = 7100
-const partition = halvesFault(nodes, { from: 2000, to: 4000 })
+const partition = createHalvesFault(nodes, { from: 2000, to: 4000 })
 
 const contract: Contract = { add: { element: 'value' }, remove: { element: 'value' }, read: {} }
 

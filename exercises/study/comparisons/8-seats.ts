@@ -1,4 +1,4 @@
-import { type Comparison, type ComparisonMetric, halvesFault } from '#demos'
+import { type Comparison, type ComparisonMetric, createHalvesFault } from '#demos'
 import { buildPeriodicPlan, createRng, evenlySpacedTimes, nodeIds, pickRandom } from '#scenarios'
 import type { Fault, PlanDraft } from '#trace'
 import { contract, observe } from '../../5-beyond-the-track/4-last-seat/bounds.ts'
@@ -93,7 +93,7 @@ const comparison: Comparison = {
     {
       name: 'cut',
       title: `Two nodes are partitioned from the other three from ${partition.from / 1000} to ${partition.to / 1000} s.`,
-      plan: (seed) => buildPlan(seed, [halvesFault(nodes, partition)]),
+      plan: (seed) => buildPlan(seed, [createHalvesFault(nodes, partition)]),
       metrics,
       chart: {
         caption: 'seats sold',

@@ -19,28 +19,28 @@ export const broadcastMetrics = {
     heading: 'bytes/value',
     unit: 'bytes',
     winnerLabel: 'fewest bytes',
-    measure: (run) => bytesBetween(run, 0, Number.POSITIVE_INFINITY) / findAckedWrites(run).length,
+    measure: (run) => sumBytesBetween(run, 0, Number.POSITIVE_INFINITY) / findAckedWrites(run).length,
   },
   halfCoverageTime: {
     id: 'halfMs',
     heading: 'to half',
     unit: 'ms',
     winnerLabel: 'fastest to half the nodes',
-    measure: (run) => timeToCoverage(run, 0.5, 'median'),
+    measure: (run) => measureTimeToCoverage(run, 0.5, 'median'),
   },
   medianLatency: {
     id: 'medianMs',
     heading: 'latency',
     unit: 'ms',
     winnerLabel: 'lowest median latency',
-    measure: (run) => timeToCoverage(run, 1, 'median'),
+    measure: (run) => measureTimeToCoverage(run, 1, 'median'),
   },
   maxLatency: {
     id: 'maxMs',
     heading: 'maximum',
     unit: 'ms',
     winnerLabel: 'lowest maximum latency',
-    measure: (run) => timeToCoverage(run, 1, 'worst'),
+    measure: (run) => measureTimeToCoverage(run, 1, 'worst'),
   },
   lostValues: {
     id: 'valuesLost',
@@ -61,12 +61,12 @@ export const broadcastMetrics = {
     heading: 'convergence',
     unit: 'ms',
     winnerLabel: 'fastest convergence',
-    measure: timeToConverge,
+    measure: measureTimeToConverge,
   },
 } satisfies { [name: string]: ComparisonMetric }
 
 /** Bytes sent between `from` and convergence, or undefined if the nodes never converge. */
-export function bytesToConvergeMetric(from: number): ComparisonMetric {
+export function createBytesToConvergeMetric(from: number): ComparisonMetric {
   return {
     id: 'bytesUntilEqual',
     heading: 'bytes to converge',
@@ -74,20 +74,20 @@ export function bytesToConvergeMetric(from: number): ComparisonMetric {
     winnerLabel: 'fewest bytes to converge',
     measure(run) {
       const convergedAt = findConvergenceTime(run)
-      return convergedAt === undefined ? undefined : bytesBetween(run, from, convergedAt)
+      return convergedAt === undefined ? undefined : sumBytesBetween(run, from, convergedAt)
     },
   }
 }
 
-export function bytesPerNodeSecond(run: Run, from: number, to: number): number {
-  return bytesBetween(run, from, to) / run.trace.plan.nodes.length / ((to - from) / 1000)
+export function measureBytesPerNodeSecond(run: Run, from: number, to: number): number {
+  return sumBytesBetween(run, from, to) / run.trace.plan.nodes.length / ((to - from) / 1000)
 }
 
 /**
  * Milliseconds for a value to spread from its first node to `fraction` of the live nodes, as the median or maximum
  * over all acknowledged values. Undefined if that value never spread that far.
  */
-export function timeToCoverage(
+export function measureTimeToCoverage(
   run: Run,
   fraction: number,
   statistic: 'median' | 'worst',
@@ -115,7 +115,7 @@ function findMissingCopies(run: Run): string[][] {
 }
 
 /** Milliseconds from the last write, heal or restart to convergence. Undefined if the nodes never converge. */
-function timeToConverge(run: Run): number | undefined {
+function measureTimeToConverge(run: Run): number | undefined {
   const convergedAt = findConvergenceTime(run)
   if (convergedAt === undefined) return undefined
   const lastWrite = Math.max(...findAckedWrites(run).map(({ at }) => at))
@@ -145,7 +145,7 @@ function findAckedWrites(run: Run): { key: string; at: number }[] {
   })
 }
 
-function bytesBetween({ index }: Run, from: number, to: number): number {
+function sumBytesBetween({ index }: Run, from: number, to: number): number {
   let bytes = 0
   for (const { event } of index.serverMessages)
     if (from <= event.at && event.at <= to) bytes += envelopeBytes(event.src, event.dest, event.body)

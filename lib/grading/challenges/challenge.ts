@@ -3,7 +3,7 @@ import type { Run } from '../checks/run.ts'
 
 /** The Maelstrom exercise that a task is based on. A node that solves it may still fail the task. */
 export type Challenge = {
-  /** Fits in a sentence, such as "Fly.io's challenge 3b". */
+  /** A noun phrase, such as "Fly.io's challenge 3b". */
   name: string
   /** The options for `maelstrom test`, without `--bin`. */
   testOptions: string

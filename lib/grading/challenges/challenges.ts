@@ -1,7 +1,7 @@
 import type { Challenge } from './challenge.ts'
 import {
   convergenceDeadline,
-  differenceForReasons,
+  createDifference,
   extraRequests,
   localReads,
   nodeNumbering,
@@ -22,13 +22,13 @@ export const challenges: { [task: string]: Challenge } = {
     differences: [
       ...common,
       periodicGossip,
-      differenceForReasons(
+      createDifference(
         'neighbors-only',
         ['not-a-neighbor'],
         'The challenge lets a node ignore the topology. This task allows messages only between neighbors.',
       ),
       oneWayAcks,
-      differenceForReasons(
+      createDifference(
         'message-budget',
         ['too-many-forwards'],
         'The challenge has no message budget. This task limits the forwards per value.',
@@ -41,12 +41,12 @@ export const challenges: { [task: string]: Challenge } = {
     requests,
     differences: [
       ...common,
-      differenceForReasons(
+      createDifference(
         'retry-budget',
         ['retry-rate-exceeded', 'probe-rate-exceeded'],
         'The challenge allows any retry rate. This task limits it, so retry or gossip every 500 ms to 1 s.',
       ),
-      differenceForReasons(
+      createDifference(
         'reply-deadline',
         ['late-reply'],
         'Maelstrom tolerates slow replies and timeouts. This task requires a prompt reply, even during a partition.',

@@ -10,7 +10,7 @@ const hasReason = (finding: Violation | undefined, ...reasons: string[]) =>
   reasons.includes(finding?.reason ?? '')
 
 /** A difference that explains every failure with one of these reason codes. */
-export const differenceForReasons = (id: string, reasons: string[], message: string): Difference => ({
+export const createDifference = (id: string, reasons: string[], message: string): Difference => ({
   id,
   explain: (_, finding) => (hasReason(finding, ...reasons) ? message : undefined),
 })

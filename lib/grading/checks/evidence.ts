@@ -7,7 +7,7 @@ export type Evidence = { text: string; events: TraceEvent[] }
 /** A message stands for its send event, and a client operation for its request and reply. */
 export type Citation = TraceEvent | SentMessage | Operation | undefined
 
-export function observed(citations: readonly Citation[], text: string): Evidence {
+export function cite(citations: readonly Citation[], text: string): Evidence {
   return { text, events: citations.flatMap(toEvents) }
 }
 

@@ -47,7 +47,7 @@ export function formatJson(value: Json | Body, indent?: number): string {
   )
 }
 
-/** Only padding is cut, because two digests or IDs may differ only in their last characters. */
+/** Only padding is removed, because two digests or IDs may differ only in their last characters. */
 function abbreviatePadding(text: string): string {
   return text.replace(/ ?\.{8,}/g, '...')
 }

@@ -10,8 +10,8 @@ export type {
   Scenario,
   ScheduleSpace,
 } from '../grade/grader.ts'
-export { describeDeparture } from './departure.ts'
-export { type Evidence, observed } from './evidence.ts'
+export { describeDeviation } from './deviation.ts'
+export { cite, type Evidence } from './evidence.ts'
 export { type Finding, fail, holds, type Violation } from './finding.ts'
 export {
   formatAllOf,
@@ -67,7 +67,7 @@ export {
 } from './rounds/triggers.ts'
 export { type Run, runEndTime } from './run.ts'
 export { hadElement, type SetUpdate } from './sets/element-histories.ts'
-export { getReachTest } from './sets/happens-before.ts'
+export { getHappensBefore } from './sets/happens-before.ts'
 export { checkSetConvergence, checkSetModel, checkSetReads } from './sets/set-checks.ts'
 export { type ElementVerdict, judgeElements, type SetSpec } from './sets/set-model.ts'
 export { describeReorderedRemoval, explainStall } from './spread-patterns/describe.ts'

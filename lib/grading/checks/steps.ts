@@ -20,7 +20,7 @@ export type Step = {
   /** Marks the step that shows the bug; see `findCauseStep`. */
   isCause?: true
   /**
-   * The line that sent or handled the step's message, which needn't be where the bug is. `file` is relative to the
+   * The line that sent or handled the step's message, but not necessarily the bug's location. `file` is relative to the
    * graded file's folder. The grader adds this for the displayed failure; see `citeSources`.
    */
   source?: { file: string; line: number }

@@ -80,7 +80,7 @@ function findCausalHistory({ trace: { events }, index }: Run, { steps }: Violati
   return new Set([...past, ...[...effects, ...replies].map(({ id }) => id)])
 }
 
-/** Stands in as the participant of partitions and heals. */
+/** Partitions and heals belong to no node, so they get this placeholder participant. */
 const network = 'network'
 
 function getParticipant(event: TraceEvent): string {

@@ -22,7 +22,7 @@ const batchSize = 64
 /** Fuzzing seed n uses the run seeds from 1,000,000n + 1, which `grade` with a small seed never reaches. */
 const seedStride = 1_000_000
 
-/** Runs a program on generated runs until one fails or the limit is reached. The task must have a generated scenario. */
+/** Tests a program on generated plans until a run fails or the limit is reached. The task must have a generated scenario. */
 export async function fuzz(
   options: GradeOptions,
   limit: FuzzLimit,

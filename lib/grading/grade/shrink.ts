@@ -59,7 +59,7 @@ export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun>
 class Shrinker {
   best: FailingRun
   readonly #options: ShrinkOptions
-  /** Generated runs are longer than hand-written ones, and their timing carries no meaning. */
+  /** Generated runs are longer than hand-written ones, and their timing is arbitrary. */
   readonly isGenerated: boolean
   readonly #eventBudget: number
   readonly #shrunkFrom: RunSize

@@ -1,7 +1,7 @@
 import { type Fault, faultTimeFields, type Plan } from '../../simulator/trace/plan.ts'
 import type { PlanReduction } from './reduction.ts'
 
-/** What remains of a shortened interval: enough for a few round trips. */
+/** A shortened interval must still fit a few round trips. */
 const minIntervalMs = 300
 
 /**
@@ -35,7 +35,7 @@ function findLongIntervals({ operations, faults, calmAt }: Plan): { from: number
   )
   // If the plan ends with requests rather than with a fault, they may be the final reads.
   const edges = times.at(-1) === Math.max(...requestTimes) ? times.slice(0, -1) : times
-  // Tasks promise a quiet start, so the interval that begins at time 0 stays too.
+  // Tasks guarantee a fault-free start, so the interval that begins at time 0 isn't shortened either.
   return edges
     .slice(1)
     .map((to, index) => ({ from: edges[index] as number, to }))

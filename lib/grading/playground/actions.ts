@@ -55,7 +55,7 @@ function listPartitionActions({ name, links }: Fault & { kind: 'partition' }): L
   return links.map((link) => ({ kind: 'partition', ...link, isOneWay: true, name }))
 }
 
-/** A heal names its partition only if another one stays. */
+/** A heal names its partition only if another one remains active. */
 function listHeals({ faults }: Plan): TimedAction[] {
   const partitions = faults.filter((fault) => fault.kind === 'partition')
   return [...new Set(partitions.map(({ to }) => to))].flatMap((at): TimedAction[] => {

@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Grader } from '../grade/grader.ts'
-import { applyAction, type LiveAction, tickMs } from '../scenarios/live-plan.ts'
+import { applyAction, type LiveAction, roundToMicrosecond, tickMs } from '../scenarios/live-plan.ts'
 import { listActions, type TimedAction } from './actions.ts'
 import { advanceWithTraffic, sendRequest } from './requests.ts'
 import { createPlaygroundPlan } from './setup.ts'
@@ -104,8 +104,4 @@ function copiesReply(action: LiveAction | undefined): boolean {
 function normalize(value: object): unknown {
   const round = (_: string, item: unknown) => (typeof item === 'number' ? roundToMicrosecond(item) : item)
   return JSON.parse(JSON.stringify(value, round))
-}
-
-function roundToMicrosecond(ms: number): number {
-  return Math.round(ms * 1000) / 1000
 }

@@ -16,7 +16,7 @@ export type VitestExport = {
   plan: Plan
   /** The absolute path of the program to test. */
   programPath: string
-  /** The absolute path of the test, such as `tests/cut.test.ts` in the workspace. */
+  /** The absolute path of the test, such as `tests/partition.test.ts` in the workspace. */
   testPath: string
 }
 
@@ -70,7 +70,7 @@ ${body.map((line) => line && `  ${line}`).join('\n')}
 function renderAssertions(plan: Plan): string[] {
   if (!observesReplicas(plan))
     return [
-      '// Each call rejects if the program throws. Add your own assertions, on `cluster.request(...)` replies.',
+      '// Each call rejects if the program throws. Add your own assertions on the replies from `cluster.request(...)`.',
     ]
   const { partitions, loss, nodeStates } = getActiveFaults(plan, plan.until)
   const repairs: ClusterCall[] = []

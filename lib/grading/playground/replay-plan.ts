@@ -12,7 +12,7 @@ import { runBundle } from '../grade/run-plans.ts'
 /** How long replicas have to converge after the last request or fault. */
 export const settleMs = 5000
 
-/** `nodes` are the live nodes that lack something that another live node has. */
+/** `nodes` are the live nodes that lack a value that another live node has. */
 export type PlanOutcome =
   | { kind: 'error'; error: FatalError }
   | { kind: 'agree' }

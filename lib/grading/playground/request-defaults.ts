@@ -50,7 +50,7 @@ export function createDefaultRequest(
 
 /**
  * Finds the latest written values that no request has removed. `local` was written at `node` since it last crashed,
- * so the node has it whatever the network did.
+ * so the node has it regardless of network faults.
  */
 export function findExistingValues(
   grader: Grader,

@@ -19,7 +19,7 @@ import {
   removeType,
 } from './request-defaults.ts'
 
-/** Leaves each request a few milliseconds, since a request takes up to two ticks. */
+/** A request takes up to two ticks, so requests must be a few milliseconds apart. */
 const maxRequestsPerSecond = 200
 
 const removeProbability = 0.25

@@ -31,7 +31,7 @@ export function createPlaygroundPlan(
   if (!Number.isInteger(count) || count < 1 || count > maxPlaygroundNodes)
     throw new UserError(
       'out-of-range',
-      `A playground has from 1 to ${maxPlaygroundNodes} nodes, but got ${count}.`,
+      `A playground must have 1 to ${maxPlaygroundNodes} nodes, but got ${count}.`,
     )
   // A fixed seed, so that `seed` changes the run but not the setup.
   const featured = buildSeededPlan(scenarios.find(({ name }) => name === featuredScenario) as Scenario, 1)

@@ -4,7 +4,7 @@ import type { Latency } from '../../simulator/trace/plan.ts'
 export type Range = { min: number; max: number }
 
 /**
- * The faults that a task's text promises. Omit a field to rule that fault out. Durations are in simulated ms, and are
+ * The faults that a task's description says a program must tolerate. Omit a field to rule that fault out. Durations are in simulated ms, and are
  * drawn on a log scale, so `min` must be positive.
  */
 export type FaultModel = {
@@ -12,7 +12,7 @@ export type FaultModel = {
   latency: Latency
   /** When the first phase may start. Leave time for any setup requests. */
   startMs: Range
-  /** The most phases in a run. Each phase has at most one partition, pause or crash. Defaults to 4. */
+  /** The maximum number of phases. Each phase has at most one partition, pause or crash. Defaults to 4. */
   maxPhases?: number
   /** The fault-free time between phases. Without it, half of the phases follow each other immediately. */
   gapMs?: Range

@@ -58,8 +58,8 @@ export function drawFaultSchedule(model: FaultModel, rng: Rng, seed: number): Fa
 function drawPhases(model: FaultModel, rng: Rng, seed: number, nodes: string[]): FaultPhase[] {
   const kinds = drawPhaseKinds(model, rng)
   const count = randInt(rng, 1, model.maxPhases ?? 4)
-  // Most faults hit the same node, because many bugs show only the second time that it fails.
-  const favorite = pickRandom(rng, nodes)
+  // Most faults hit the same node, because many bugs appear only when a node fails a second time.
+  const preferredNode = pickRandom(rng, nodes)
   const evenlySpreadPhase = randInt(rng, 0, count - 1)
   const phases: FaultPhase[] = []
   let upNodes = nodes
@@ -71,7 +71,7 @@ function drawPhases(model: FaultModel, rng: Rng, seed: number, nodes: string[]):
     const kind = available.length === 0 ? undefined : pickRandom(rng, available)
     const quantile = index === evenlySpreadPhase ? spreadEvenly(seed, goldenRatio) : rng()
     const to = from + scaleLogarithmically(getDurationRange(model, kind), quantile)
-    const node = upNodes.includes(favorite) && rng() < 0.75 ? favorite : pickRandom(rng, upNodes)
+    const node = upNodes.includes(preferredNode) && rng() < 0.75 ? preferredNode : pickRandom(rng, upNodes)
     const others = upNodes.filter((other) => other !== node)
     switch (kind) {
       case undefined:

@@ -54,7 +54,7 @@ export function advancePlan(plan: Plan, ms: number): Plan {
  */
 export function truncatePlan(plan: Plan, atMs: number): Plan {
   const { loss = 0, calmAt: _, ...rest } = plan
-  const until = Math.max(tickMs, roundToMicros(Math.min(atMs, plan.until)))
+  const until = Math.max(tickMs, roundToMicrosecond(Math.min(atMs, plan.until)))
   // As the first fault, the base loss draws the same random numbers, and an action can end it.
   const baseLoss: Fault[] = loss > 0 ? [{ kind: 'loss', from: 0, to: until, probability: loss }] : []
   const faults = [...baseLoss, ...plan.faults.flatMap((fault) => truncateFault(fault, until))]
@@ -127,7 +127,7 @@ export function applyAction(plan: Plan, action: LiveAction): Plan {
   }
 }
 
-/** Client IDs in a graded plan needn't be consecutive, so counting the operations could reuse one. */
+/** Client IDs in a graded plan may have gaps, so counting the operations could reuse one. */
 export function getUnusedClient(operations: readonly PlannedOperation[]): string {
   let highest = 0
   for (const { client } of operations) highest = Math.max(highest, Number(client.slice(1)) || 0)
@@ -158,7 +158,7 @@ export function requireNodes(known: readonly string[], nodes: readonly string[])
 
 /** Extends the active faults to the new time, except for those that end now. */
 function moveUntil(plan: Plan, ms: number, endsNow: (fault: Fault) => boolean): Plan {
-  const until = roundToMicros(plan.until + ms)
+  const until = roundToMicrosecond(plan.until + ms)
   const faults = plan.faults.map((fault) =>
     'to' in fault && fault.to === plan.until && !endsNow(fault) ? { ...fault, to: until } : fault,
   )
@@ -166,7 +166,7 @@ function moveUntil(plan: Plan, ms: number, endsNow: (fault: Fault) => boolean): 
 }
 
 /** Matches the simulator's clock, so that comparing times gives the same answer in both places. */
-function roundToMicros(ms: number): number {
+export function roundToMicrosecond(ms: number): number {
   return Math.round(ms * 1000) / 1000
 }
 

@@ -94,7 +94,7 @@ function drawHistory(rng: Rng, bursts: RequestBurst[], nodes: string[], canRemov
   const drawWriters = (candidates: string[]) =>
     toShuffled(rng, candidates).slice(0, pickRandom(rng, [1, 2, 2, 3]))
   const startsEarly = rng() < 0.4
-  // Most gossip intervals divide a second, so updates on both sides of a whole second race with messages in flight.
+  // Most programs gossip on each whole second, so updates on both sides of a whole second race with messages in flight.
   const racesGossip = !startsEarly && rng() < 0.5
   const drawNextTime = (previous: number) => {
     if (racesGossip) return toNextSecond(previous) + randInt(rng, 1, 4)

@@ -32,7 +32,7 @@ export function checkCounterWorkload(operations: Operation[], finalReadsAt: numb
   }
 }
 
-/** Whether a rejected final read is outside the range that missing some of the adds could produce. */
+/** Whether a rejected final read is out of range for every subset of the adds. */
 export function hasImpossibleRead(operations: Operation[], { errors }: WorkloadResult): boolean {
   const { min, max } = getSumRange(operations)
   return (errors as number[]).some((value) => value < min || value > max)

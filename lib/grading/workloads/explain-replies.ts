@@ -62,7 +62,7 @@ export function explainOvercount(operations: Operation[], { errors }: WorkloadRe
   if (value === undefined || read === undefined) return undefined
   return fail({
     reason: 'overcount',
-    message: `${read.node} returned ${value}, but the adds can only sum to between ${min} and ${max}. Check whether a retry or a second node applies the same add again.`,
+    message: `${read.node} returned ${value}, but the sum of the adds must be between ${min} and ${max}. Check whether a retry or a second node applies the same add again.`,
     steps: [step.requested(read), step.replied(read)],
   })
 }

@@ -37,7 +37,7 @@ export function explainTestRun(
 ): { trace: Trace; reason?: TestFailureReason } {
   if (rawTrace.end.kind === 'capped' && rawTrace.end.cap === 'send-loop')
     return { trace: rawTrace, reason: toFailureDetails(explainSendLoop(rawTrace)) }
-  if (isTruncated(rawTrace) || (isRealTime && results.valid !== true && isStorming(rawTrace)))
+  if (isTruncated(rawTrace) || (isRealTime && results.valid !== true && hasMessageStorm(rawTrace)))
     return { trace: rawTrace, reason: toFailureDetails(explainMessageStorm(rawTrace)) }
   const { scenario } = rawTrace.plan
   const isSet = scenario === 'broadcast' || scenario === 'g-set'
@@ -48,7 +48,7 @@ export function explainTestRun(
   const lost = (results.workload.lost ?? []) as Value[]
   const history = buildHistory(trace.plan, index)
   const [malformed] = history.malformed
-  const workloadViolation = () =>
+  const explainWorkload = () =>
     (requests && explainImpossibleRead(history.operations, results.workload, requests)) ??
     (scenario === 'unique-ids' ? explainDuplicateId(history.operations) : undefined) ??
     (scenario.endsWith('-counter')
@@ -57,16 +57,16 @@ export function explainTestRun(
     explainStaleRead(index, finalReadsAt(trace.plan)) ??
     explainSlowPropagation(index, lost, finalReadsAt(trace.plan)) ??
     (requests && explainLostValue({ trace, index }, lost[0], requests.field))
-  const requestViolation = () =>
+  const explainRequests = () =>
     malformed ? explainMalformedReply(malformed) : explainFailedRequests(trace, index)
   const violation =
     explainFailedSetup(history) ??
-    (results.workload.valid === false && scenario !== 'echo' ? workloadViolation() : requestViolation())
+    (results.workload.valid === false && scenario !== 'echo' ? explainWorkload() : explainRequests())
   return { trace, ...(violation && { reason: toFailureDetails(violation) }) }
 }
 
 /** In real time, a storm appears as about 1,000 messages per request, with client timeouts although every node is up. */
-function isStorming(trace: Trace): boolean {
+function hasMessageStorm(trace: Trace): boolean {
   const isHeavy = trace.events.length > 2000 * trace.plan.operations.length
   const allAreUp = trace.plan.faults.every(({ kind }) => kind === 'partition')
   return allAreUp && isHeavy && trace.events.some(({ kind }) => kind === 'give-up')

@@ -3,13 +3,13 @@ import type { TraceEvent } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TestSettings } from './settings.ts'
 
-// A test must stay under 1 GB. These estimates of V8's heap use were measured on Node.js 20. Unlike the real figures,
+// A test must stay under 1 GB. These estimates of V8's heap use were measured on Node.js 20. Unlike actual heap usage,
 // they are deterministic, so a seed always stops at the same event.
 
 /** For the trace and its index. The rest of the gigabyte is for garbage and the sandbox. */
 export const traceLimitMb = 350
 export const traceLimitBytes = traceLimitMb * 2 ** 20
-/** For the workbench and the sandbox together during the run. Checking the history takes some more. */
+/** For the workbench and the sandbox together during the run. Checking the history needs additional memory. */
 export const maxTotalBytes = 850 * 2 ** 20
 /** Each has its own Go runtime and heap. */
 export const maxSimulatedGoNodes = 50

@@ -68,7 +68,7 @@ export function computeTestResults(trace: Trace, availability?: number, timing?:
     isAlwaysMalformed ||
     history.failedSetup !== undefined
   const valid = isTruncated(trace) ? 'unknown' : isInvalid ? false : isConclusive ? workload.valid : 'unknown'
-  const isExcused =
+  const isDueToOverload =
     valid !== true &&
     timing !== undefined &&
     isOverloaded(timing) &&
@@ -76,10 +76,10 @@ export function computeTestResults(trace: Trace, availability?: number, timing?:
       ? endedInInitTimeout(trace, timing)
       : !isAlwaysMalformed && !violatesSafety(trace.plan, workload, history))
   return {
-    valid: isExcused ? 'unknown' : valid,
-    workload: isExcused && workload.valid === false ? { ...workload, valid: 'unknown' } : workload,
+    valid: isDueToOverload ? 'unknown' : valid,
+    workload: isDueToOverload && workload.valid === false ? { ...workload, valid: 'unknown' } : workload,
     ...(availability !== undefined && {
-      availability: { valid: isAvailable || (isExcused && 'unknown'), okFraction },
+      availability: { valid: isAvailable || (isDueToOverload && 'unknown'), okFraction },
     }),
     net: {
       all: measureTraffic(index.sent),
@@ -94,14 +94,14 @@ export function computeTestResults(trace: Trace, availability?: number, timing?:
     },
     // A starved cluster may just be working through its backlog.
     warnings: findWarnings(trace.plan, index, history).filter(
-      ({ kind }) => !isExcused || kind !== 'endless-traffic',
+      ({ kind }) => !isDueToOverload || kind !== 'endless-traffic',
     ),
     stricterThanMaelstrom: stricterChecks.filter((check) =>
       check === 'src'
         ? trace.end.kind === 'threw' && trace.end.while === spoofedSource
         : hasEntries(workload[check]),
     ),
-    ...(isExcused && { overload: { stallMs: timing.lateMs.max, starvation: timing.starvation ?? 0 } }),
+    ...(isDueToOverload && { overload: { stallMs: timing.lateMs.max, starvation: timing.starvation ?? 0 } }),
   }
 }
 

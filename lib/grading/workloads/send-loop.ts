@@ -42,7 +42,7 @@ export function explainSendLoop({ events }: Trace): Violation {
   })
 }
 
-/** The loop's messages among the window that ends at `length`, or an empty array if there is no loop. */
+/** The loop's messages in the window that ends at `length`, or an empty array if there is no loop. */
 function findLoopedSends(events: TraceEvent[], length: number): Send[] {
   const sends = events.slice(length - windowSize, length).filter((event) => event.kind === 'send')
   // In real time, each chunk of a process's output is a step, so one loop spans many steps.

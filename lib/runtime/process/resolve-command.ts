@@ -17,7 +17,7 @@ export function resolveCommand(
     const tip = name.includes(' ') ? ' Put its arguments outside the quotes.' : ''
     throw new UserError('no-program', `"${name}" isn't on your PATH.${tip}`)
   }
-  if (!existsSync(file)) throw new UserError('no-file', `${file} doesn't exist.`)
+  if (!existsSync(file)) throw new UserError('no-file', `${file} doesn't exist. Check the path.`)
   const fix = process.platform === 'win32' ? 'Specify' : `Run \`chmod +x ${name}\`, or specify`
   throw new UserError(
     'not-executable',

@@ -15,7 +15,7 @@ export type CpuSample = {
   totalMs: number
 }
 
-/** The fraction of the interval that the worst-off process group spent waiting for a CPU. */
+/** The fraction of the interval that the most starved process group spent waiting for a CPU. */
 export function computeStarvation(before: CpuSample, after: CpuSample): number {
   if (after.threads === undefined)
     return after.idleMs - before.idleMs < minIdleFraction * (after.totalMs - before.totalMs) ? 1 : 0
@@ -27,7 +27,7 @@ export function computeStarvation(before: CpuSample, after: CpuSample): number {
 
 /**
  * Measures whether the nodes get enough CPU time. They can starve while the workbench's own event loop is on time,
- * because schedulers favor processes that mostly sleep. Returns a function that stops and yields the worst window.
+ * because schedulers favor processes that mostly sleep. Returns a function that stops sampling and returns the peak.
  */
 export function monitorStarvation(getGroups: () => (number | undefined)[], now: () => number): () => number {
   const sample = (): CpuSample => {

@@ -37,7 +37,7 @@ export class RunnerProcess {
     if (watch !== undefined) flags.push('--trace-sigint')
     this.#child = spawn(process.execPath, [...flags, runnerFile], {
       stdio: ['pipe', 'pipe', 'pipe'],
-      env: runnerEnvironment(),
+      env: getRunnerEnvironment(),
       windowsHide: true,
     })
     this.#child.stdout?.setEncoding('utf8').on('data', (chunk: string) => this.#read(chunk))
@@ -137,7 +137,7 @@ export class RunnerProcess {
 }
 
 /** Inherits only SystemRoot, which Windows needs to start a process. */
-export function runnerEnvironment(): NodeJS.ProcessEnv {
+export function getRunnerEnvironment(): NodeJS.ProcessEnv {
   const { SystemRoot } = process.env
   return { TZ: 'UTC', NODE_NO_WARNINGS: '1', ...(SystemRoot === undefined ? {} : { SystemRoot }) }
 }

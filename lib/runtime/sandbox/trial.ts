@@ -65,7 +65,7 @@ async function resolveAttempt(
   const { bundle, plan } = options
   const finish = (end: RunEnd, { events }: AttemptResult = attempt, keepRunner = false): TrialResult => {
     if (!keepRunner) runner.kill()
-    // The events that a live run has kept are already located.
+    // The events that a live run has kept already have source locations.
     const earlier = options.live?.resume?.events ?? []
     locateLogs(earlier.length > 0 && events[0] === earlier[0] ? events.slice(earlier.length) : events, bundle)
     return { trace: { version: 1, plan, events, end }, runner: keepRunner ? runner : undefined }

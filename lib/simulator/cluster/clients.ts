@@ -22,7 +22,7 @@ export class SimClient {
   #msgId = 0
   #outstanding: { msgId: number; message: number; node: string } | undefined
   #lastReply: Body | undefined
-  /** Set while the client has run out of operations: where it would have scheduled another one. */
+  /** Set while the client has run out of operations: the queue rank that another one would have had. */
   #idleRank: Rank | undefined
 
   constructor(id: string, host: ClientHost, idleRank: Rank | undefined) {

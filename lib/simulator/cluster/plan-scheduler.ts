@@ -24,7 +24,7 @@ export class PlanScheduler {
   readonly #clientHost: ClientHost
   readonly #clients = new Map<string, SimClient>()
   #polls: (PollSchedule & { rank: Rank; nextRound: number })[] = []
-  /** Where one more client would have scheduled its first request. */
+  /** The rank that an additional client's first request would have had. */
   #newClientRank: Rank = 0
   #until: number
 

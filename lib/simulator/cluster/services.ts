@@ -9,8 +9,9 @@ const storeIds = ['lin-kv', 'seq-kv', 'lww-kv']
 const maxLag = 31
 
 /**
- * Maelstrom's three key-value stores and its timestamp oracle. `seq-kv` may answer any request that changes nothing
- * from a stale state, but each node's view is monotonic. Everything else is linearizable, which is stronger than `lww-kv` requires.
+ * Maelstrom's three key-value stores and its timestamp oracle. `seq-kv` may serve reads and no-op updates from a
+ * stale state, but each node's view is monotonic. Everything else is linearizable, which is stronger than `lww-kv`
+ * requires.
  */
 export class MaelstromServices {
   readonly #stores = new Map<string, Map<string, Json>>(storeIds.map((name) => [name, new Map()]))

@@ -64,7 +64,7 @@ export class Simulation implements SimContext {
     return this.#runToEnd()
   }
 
-  /** Continues a finished run. Only if it finishes again is the result sure to match a run of the whole plan. */
+  /** Continues a finished run. The result is guaranteed to match a run of the whole plan only if it finishes again. */
   extend(extension: PlanExtension): RunEnd {
     this.#end = undefined
     // Starting a client counts toward the event cap.

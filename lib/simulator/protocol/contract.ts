@@ -19,27 +19,27 @@ const isValueArray = (value: unknown) => Array.isArray(value) && value.every(isV
 const fieldKinds = {
   any: { description: 'any JSON value', matches: () => true },
   boolean: { description: 'true or false', matches: (value) => typeof value === 'boolean' },
-  integer: { description: 'a whole number', matches: Number.isInteger },
+  integer: { description: 'an integer', matches: Number.isInteger },
   number: { description: 'a number', matches: (value) => typeof value === 'number' },
   'number|null': {
     description: 'null or a number',
     matches: (value) => value === null || typeof value === 'number',
   },
   string: { description: 'a string', matches: isString },
-  strings: { description: 'a list of strings', matches: isStringArray },
+  strings: { description: 'an array of strings', matches: isStringArray },
   value: { description: 'a number or a string', matches: isValue },
-  values: { description: 'a list of numbers and strings', matches: isValueArray },
+  values: { description: 'an array of numbers and strings', matches: isValueArray },
   'values|null': {
-    description: 'null or a list of numbers and strings',
+    description: 'null or an array of numbers and strings',
     matches: (value) => value === null || isValueArray(value),
   },
   object: { description: 'an object', matches: isRecord },
   objects: {
-    description: 'a list of objects',
+    description: 'an array of objects',
     matches: (value) => Array.isArray(value) && value.every(isRecord),
   },
   topology: {
-    description: 'an object of lists of node ids',
+    description: 'an object that maps node IDs to arrays of node IDs',
     matches: (value) => isRecord(value) && Object.values(value).every(isStringArray),
   },
 } satisfies Record<string, { description: string; matches(value: Json): boolean }>

@@ -106,7 +106,7 @@ export type PlannedOperation = {
   notAfter?: number
   /** Maps request fields to the fields of the client's last reply that supply their values. */
   copies?: { [field: string]: string }
-  /** Every node is promised this request, so shrinking removes it only together with its node. */
+  /** The task guarantees that every node gets this request, so shrinking removes it only together with its node. */
   isSetup?: boolean
   /** The playground's steady traffic sent this request, not the learner. It doesn't affect the run. */
   isTraffic?: boolean

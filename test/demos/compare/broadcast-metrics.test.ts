@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import {
-  bytesPerNodeSecond,
-  bytesToConvergeMetric,
+  createBytesToConvergeMetric,
+  measureBytesPerNodeSecond,
+  measureTimeToCoverage,
   broadcastMetrics as metrics,
-  timeToCoverage,
 } from '../../../lib/demos/compare/broadcast-metrics.ts'
 import { isolateNode } from '../../../lib/grading/scenarios/partitions.ts'
 import { envelopeBytes } from '../../../lib/simulator/trace/metrics.ts'
@@ -54,26 +54,26 @@ describe('traffic', () => {
     if (first === undefined) throw new Error('nothing was sent')
     // The interval contains one round, in which each node sends three empty arrays.
     const messageBytes = envelopeBytes(first.event.src, first.event.dest, first.event.body)
-    expect(bytesPerNodeSecond(run, 1, 999)).toBeCloseTo((3 * messageBytes) / 0.998)
+    expect(measureBytesPerNodeSecond(run, 1, 999)).toBeCloseTo((3 * messageBytes) / 0.998)
   })
 })
 
-describe('timeToCoverage', () => {
+describe('measureTimeToCoverage', () => {
   it('measures the time to reach a fraction of the live nodes', () => {
-    expect(timeToCoverage(simulate(sendOnceProgram), 1, 'worst')).toBe(10)
-    expect(timeToCoverage(simulate(sendOnceProgram), 0.25, 'worst')).toBe(0)
+    expect(measureTimeToCoverage(simulate(sendOnceProgram), 1, 'worst')).toBe(10)
+    expect(measureTimeToCoverage(simulate(sendOnceProgram), 0.25, 'worst')).toBe(0)
   })
 
   it('reports the median or the slowest value', () => {
     const operations = [...writes, broadcast(4100, 'n1', 1003, 'c3')]
     const run = simulate(gossiper, { operations })
     // Rounds run every 500 ms. Two values just miss a round, and the third waits 400 ms.
-    expect(timeToCoverage(run, 1, 'worst')).toBe(510)
-    expect(timeToCoverage(run, 1, 'median')).toBe(510)
+    expect(measureTimeToCoverage(run, 1, 'worst')).toBe(510)
+    expect(measureTimeToCoverage(run, 1, 'median')).toBe(510)
   })
 
   it('is undefined if the values never spread', () => {
-    expect(timeToCoverage(simulate(storeOnlyProgram), 1, 'median')).toBeUndefined()
+    expect(measureTimeToCoverage(simulate(storeOnlyProgram), 1, 'median')).toBeUndefined()
   })
 })
 
@@ -106,7 +106,7 @@ describe('under faults', () => {
     const healed = simulate(gossiper, { faults: [partition] })
     const sent = healed.index.serverMessages.filter(({ event }) => event.at >= 4000 && event.at <= 4010)
     const bytes = sent.reduce((sum, { event }) => sum + envelopeBytes(event.src, event.dest, event.body), 0)
-    expect(bytesToConvergeMetric(4000).measure(healed)).toBe(bytes)
-    expect(bytesToConvergeMetric(0).measure(simulate(storeOnlyProgram))).toBeUndefined()
+    expect(createBytesToConvergeMetric(4000).measure(healed)).toBe(bytes)
+    expect(createBytesToConvergeMetric(0).measure(simulate(storeOnlyProgram))).toBeUndefined()
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Citation, observed } from '../../../lib/grading/checks/evidence.ts'
+import { type Citation, cite } from '../../../lib/grading/checks/evidence.ts'
 import { fail } from '../../../lib/grading/checks/finding.ts'
 import { detectMissingDeduplication } from '../../../lib/grading/checks/mistakes/missing-deduplication.ts'
 import { detectNoForwarding } from '../../../lib/grading/checks/mistakes/no-forwarding.ts'
@@ -53,15 +53,13 @@ describe('findEvidence', () => {
     ['the failing value and a concurrent event', false, 42, [concurrent, failing]],
   ])('evidence that cites %s is accepted: %s', (_, isAccepted, value, citations) => {
     const finding = fail({ reason: 'test', message: '', value, steps })
-    const mistake = createMistake('any', () => [observed(citations, '')])
+    const mistake = createMistake('any', () => [cite(citations, '')])
     expect(findEvidence(mistake, { run, finding }) !== undefined).toBe(isAccepted)
   })
 
   it('skips observations about other values', () => {
     const finding = fail({ reason: 'test', message: '', value: 42, steps })
-    const mistake = createMistake('any', ({ index }) =>
-      index.operations.map((one) => observed([one.sent], '')),
-    )
+    const mistake = createMistake('any', ({ index }) => index.operations.map((one) => cite([one.sent], '')))
     expect(findEvidence(mistake, { run, finding })?.events).toEqual([failing?.sent.event])
   })
 
@@ -74,7 +72,7 @@ describe('findEvidence', () => {
     const threw = runSmallScenario(() => {
       throw new Error('oops')
     })
-    const mistake = createMistake('any', ({ trace }) => [observed(trace.events, '')])
+    const mistake = createMistake('any', ({ trace }) => [cite(trace.events, '')])
     expect(findEvidence(mistake, { run: threw })).toBeUndefined()
     expect(findEvidence({ ...mistake, explainsCrashes: true }, { run: threw })).toBeDefined()
   })

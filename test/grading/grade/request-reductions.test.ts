@@ -65,7 +65,7 @@ describe('request reductions', () => {
   })
 })
 
-it('keeps setup requests, and offers no candidate that only tries to remove them', () => {
+it('keeps setup requests, and offers no candidate that removes only them', () => {
   const setup = { at: 0, client: 'c1', node: 'n1', body: { type: 'open' }, isSetup: true }
   const [first, second] = [broadcast(100, 'n1', 1), broadcast(200, 'n1', 2)]
   const plan = createPlan({ operations: [setup, first, second] })

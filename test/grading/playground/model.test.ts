@@ -119,7 +119,7 @@ function play(number: string) {
 }
 
 describe('lessons', () => {
-  it('loses a value in 1.1 when one link is cut', async () => {
+  it('loses a value in 1.1 when one link is partitioned', async () => {
     const { start, write, run } = play('1.1')
     const cut = applyAction(start, { kind: 'partition', from: ['n2'], to: ['n3'] })
     const result = await run(applyAction(advancePlan(write(cut, 'n1'), 1000), { kind: 'heal' }))
@@ -129,7 +129,7 @@ describe('lessons', () => {
   it.each([
     [0, 'x = 2'],
     [-5000, 'x = 1'],
-  ])('settles 4.3 with the later writer skewed by %i ms on %s', async (stepMs, winner) => {
+  ])('with the later writer in 4.3 skewed by %i ms, converges on %s', async (stepMs, winner) => {
     const { start, write, run } = play('4.3')
     const skewed = applyAction(start, { kind: 'clock-step', node: 'n2', stepMs })
     expect(getState(await run(write(advancePlan(write(skewed, 'n1'), 50), 'n2')), 'n2')).toEqual([winner])
@@ -147,7 +147,7 @@ describe('steady traffic', () => {
   it.each([
     ['4.2', 'remove'],
     ['4.4', 'vv_read'],
-  ])('is the same in %s however time is sliced', (number, secondType) => {
+  ])('is the same in %s regardless of the step size', (number, secondType) => {
     const { grader, start } = play(number)
     let sliced = start
     while (sliced.until < 5000) sliced = advanceWithTraffic(grader, sliced, 33.3, 7)

@@ -68,7 +68,7 @@ describe('an overloaded machine', () => {
     ['starved nodes, although the workbench was on time', starved],
     ['one long stall', { ...idle, lateMs: { p99: 3, max: 2000 } }],
     ['constant lag', { ...idle, lateMs: { p99: 200, max: 300 } }],
-  ])('leaves lost values undecided after %s', (_, timing) => {
+  ])('makes the verdict on lost values unknown after %s', (_, timing) => {
     expect(computeTestResults(losesValues, undefined, timing)).toMatchObject({
       valid: 'unknown',
       workload: { valid: 'unknown' },
@@ -98,7 +98,7 @@ describe('an overloaded machine', () => {
     expect(computeTestResults(simulateWorkload(workload, main), 1, starved).valid).toBe(valid)
   })
 
-  it('excuses a slow start or restart, but not a crash', () => {
+  it('is blamed for a slow start or restart, but not for a crash', () => {
     const endAt = (at: number): Trace => ({
       ...losesValues,
       events: [{ id: 0, at: 0, kind: 'start', node: 'n0', again: true }],

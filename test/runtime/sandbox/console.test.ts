@@ -144,7 +144,7 @@ setTimeout(merge, 1)`
     expect(getLogs(await run(code))).toEqual(['sync: 250ms'])
   })
 
-  it("doesn't pass off iterators as empty or promises as pending", async () => {
+  it("doesn't misreport iterators as empty or promises as pending", async () => {
     expect(getLogs(await run('console.log(new Map([[1, 2]]).keys(), Promise.resolve(1))'))).toEqual([
       '[Map Iterator] { <items unknown> } Promise { <state unknown> }',
     ])

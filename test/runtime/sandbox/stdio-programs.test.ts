@@ -241,6 +241,13 @@ setInterval(() => console.error(os.hostname(), process.pid, randomUUID(), random
   expect(logs[2]).not.toEqual(logs[0])
 })
 
+it('fills every byte of a typed array with random values', async () => {
+  const program = `console.error(Math.max(...require('crypto').getRandomValues(new Uint32Array(8))))
+process.stdin.on('data', () => {})`
+  const [trace] = await harness.run(program, createPlan({ nodes: ['n1'], until: 10 }))
+  expect(Number(getLogs(trace)[0])).toBeGreaterThan(2 ** 24)
+})
+
 async function collectLogs(program: string): Promise<string[]> {
   const [trace] = await harness.run(program, createPlan({ nodes: ['n1'], operations: [], until: 100 }))
   return getLogs(trace)

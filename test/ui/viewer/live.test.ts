@@ -177,7 +177,7 @@ test('in steady traffic the network stays on one value while the table moves on'
   expect([viewer.flow.value?.value, getTableValue(viewer)?.value]).toEqual([1, 4])
 })
 
-test('a message in flight moves at the expected speed, and nothing is called lost', () => {
+test('a message in flight moves at the expected speed, and nothing is marked as lost', () => {
   const viewer = openFlood(broadcast('n1', 1), 49)
   const { plan } = viewer.network.trace
   const progress = viewer.flow.transmissions.map((sent) =>
@@ -191,7 +191,7 @@ test('a message in flight moves at the expected speed, and nothing is called los
   })
 })
 
-test('steady traffic counts as propagating, and only a value that stays behind as a difference', () => {
+test('steady traffic counts as propagating, and only a stalled value as a difference', () => {
   const traffic = Array.from({ length: 30 }, (_, value) => [broadcast('n1', value), 100]).flat()
   const cut: LiveAction = { kind: 'partition', from: ['n3'] }
   const crashes = ['n2', 'n3'].map((node): LiveAction => ({ kind: 'crash', node }))

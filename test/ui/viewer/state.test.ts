@@ -33,7 +33,7 @@ describe('a store whose keys are overwritten', () => {
     expect(listForgotten(false)).toEqual([milk.value])
   })
 
-  it('dates an overwrite from the removal, not from the write', () => {
+  it('shows an overwrite at the time of the removal, not of the write', () => {
     const events = buildPropagationModel(network, { at: 900, since: 900 }).listEvents(0)
     expect(listEventsUntil(events, 900).map(({ at, label }) => [at, label])).toEqual([
       [milk.presence.get('n1')?.[0]?.from, 'written'],

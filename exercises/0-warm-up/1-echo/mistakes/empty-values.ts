@@ -1,4 +1,4 @@
-import { formatList, type Mistake, observed } from '#checks'
+import { cite, formatList, type Mistake } from '#checks'
 import { describeEcho, findCompletedEchoes, findEchoes } from '../checks/echo-replies.ts'
 
 export const falsyValuesLost: Mistake = {
@@ -13,7 +13,7 @@ export const falsyValuesLost: Mistake = {
     const lostValues = new Set(failed.map(({ value }) => JSON.stringify(value)))
     if (lostValues.size < 2) return
     for (const echo of failed)
-      yield observed(
+      yield cite(
         [echo.operation],
         `${describeEcho(echo)}. Only the falsy values were lost: ${formatList([...lostValues])}.`,
       )

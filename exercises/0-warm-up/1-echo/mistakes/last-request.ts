@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 import { describeEcho, type Echo, findEchoes, isJsonEqual } from '../checks/echo-replies.ts'
 
 export const sharedRequestVariable: Mistake = {
@@ -24,7 +24,7 @@ export const sharedRequestVariable: Mistake = {
         )
       })
       if (laterEcho !== undefined)
-        yield observed(
+        yield cite(
           [operation, laterEcho.operation.sent],
           `${describeEcho(echo)}. That value arrived from ${laterEcho.operation.client} at ${formatTime(getArrival(laterEcho).at)}, before ${operation.node} replied.`,
         )

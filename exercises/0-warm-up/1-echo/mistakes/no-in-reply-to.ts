@@ -1,4 +1,4 @@
-import { formatTime, formatType, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatType, type Mistake } from '#checks'
 import { findEchoes } from '../checks/echo-replies.ts'
 
 export const noInReplyTo: Mistake = {
@@ -16,7 +16,7 @@ export const noInReplyTo: Mistake = {
           src === node && dest === client && at >= invokedAt && body.in_reply_to === undefined,
       )
       if (sent === undefined) continue
-      yield observed(
+      yield cite(
         [operation, sent],
         `${node} sent ${client} ${formatType(sent.event.body.type)} without "in_reply_to" at ${formatTime(sent.event.at)}, so request ${request.msg_id}, sent at ${formatTime(invokedAt)}, got no reply.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 import { findEchoes } from '../checks/echo-replies.ts'
 
 export const reusesRequestType: Mistake = {
@@ -9,7 +9,7 @@ export const reusesRequestType: Mistake = {
   *evidence(run) {
     for (const { operation } of findEchoes(run))
       if (operation.reply?.body.type === 'echo')
-        yield observed(
+        yield cite(
           [operation],
           `${operation.client} sent ${operation.node} an "echo" at ${formatTime(operation.invokedAt)}, and the reply also had the type "echo".`,
         )

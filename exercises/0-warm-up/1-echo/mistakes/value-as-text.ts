@@ -1,4 +1,4 @@
-import { formatAllOf, type Mistake, observed } from '#checks'
+import { cite, formatAllOf, type Mistake } from '#checks'
 import type { Json } from '#trace'
 import { describeEcho, type Echo, findCompletedEchoes } from '../checks/echo-replies.ts'
 
@@ -14,7 +14,7 @@ export const stringifiedValue: Mistake = {
     if (!changed.every(isStringified)) return
     if (echoes.some(({ value, isCorrect }) => isCorrect && typeof value !== 'string')) return
     for (const echo of changed)
-      yield observed(
+      yield cite(
         [echo.operation],
         `${describeEcho(echo)}. The replies had strings for ${formatAllOf(changed.length, 'non-string value')}.`,
       )

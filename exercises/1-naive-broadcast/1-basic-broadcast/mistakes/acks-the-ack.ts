@@ -1,4 +1,4 @@
-import { formatOccurrences, formatTime, getWrittenValues, type Mistake, observed } from '#checks'
+import { cite, formatOccurrences, formatTime, getWrittenValues, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { containsValue } from '#trace'
 
@@ -21,7 +21,7 @@ export const acksTheAck: Mistake = {
       const count = (counts.get(key) ?? 0) + 1
       counts.set(key, count)
       if (count >= 3)
-        yield observed(
+        yield cite(
           [event],
           `By ${formatTime(event.at)}, ${event.src} and ${event.dest} had exchanged "${event.body.type}" ${formatOccurrences(count)}, each in response to the previous one and without a value.`,
         )

@@ -1,10 +1,10 @@
 import {
+  cite,
   findValuesInBody,
   formatTime,
   formatValue,
   getWrittenValues,
   type Mistake,
-  observed,
   type Run,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
@@ -26,7 +26,7 @@ export const forgetsValues: Mistake = {
       const repeat = deliveries.find(({ isForwarded }, index) => index > ignored && isForwarded)
       if (first < 0 || ignored < 0 || repeat === undefined) continue
       const [firstAt, ignoredAt] = [first, ignored].map((index) => formatTime(deliveries[index]?.at ?? 0))
-      yield observed(
+      yield cite(
         [deliveries[first]?.event, deliveries[ignored]?.event, repeat.event],
         `${node} forwarded ${formatValue(value)} at ${firstAt} and ignored a duplicate at ${ignoredAt}, but forwarded another duplicate at ${formatTime(repeat.at)}.`,
       )

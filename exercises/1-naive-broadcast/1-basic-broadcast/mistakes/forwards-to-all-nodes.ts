@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatList, formatTime, formatValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { containsValue } from '#trace'
 
@@ -21,7 +21,7 @@ export const forwardsToAllNodes: Mistake = {
       const recipients = new Set(sends.map(({ event }) => event.dest))
       const others = nodes.filter((other) => other !== node)
       if (neighbors.length * 2 > others.length || !others.every((other) => recipients.has(other))) continue
-      yield observed(
+      yield cite(
         [sends.find(({ event }) => !neighbors.includes(event.dest))],
         `${client} broadcast ${formatValue(value)} at ${formatTime(invokedAt)}, and ${node} sent it to all ${others.length} other nodes instead of just ${formatList(neighbors)}.`,
       )

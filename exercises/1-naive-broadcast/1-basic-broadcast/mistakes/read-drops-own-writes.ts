@@ -1,10 +1,10 @@
 import {
+  cite,
   findTriggeringSender,
   formatValue,
   getWritesByValue,
   isAcknowledged,
   type Mistake,
-  observed,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isClient } from '#trace'
@@ -20,7 +20,7 @@ export const readDropsOwnWrites: Mistake = {
     for (const [key, operations] of getWritesByValue(run, workload))
       for (const { node, sent, request } of operations.filter(isAcknowledged))
         if (!run.index.replicaState.get(key)?.learned.has(node))
-          yield observed(
+          yield cite(
             [sent],
             `${node} acknowledged ${formatValue(request[workload.valueField])}, but its reads never included it.`,
           )

@@ -1,10 +1,10 @@
 import {
+  cite,
   countEdges,
   findValueForwards,
   formatTime,
   formatValue,
   type Mistake,
-  observed,
   type ValueForward,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
@@ -51,7 +51,7 @@ export const inconsistentTrees: Mistake = {
       if (links.has(`${b} ${a}`) || !relays.has(b)) continue
       for (const { from, value, delivery } of arrivalsByNode.get(b) ?? [])
         if (from !== a)
-          yield observed(
+          yield cite(
             [forward, delivery],
             `${a} sent ${formatValue(values[0])} to ${b} at ${formatTime(at)}. ${b} never sent a value to ${a}, even after receiving ${formatValue(value)} from ${from} at ${formatTime(delivery.at)}.`,
           )

@@ -1,4 +1,4 @@
-import { Forest, findValueForwards, formatTime, type Mistake, observed } from '#checks'
+import { cite, Forest, findValueForwards, formatTime, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 
 export const edgesOutsideTopology: Mistake = {
@@ -15,7 +15,7 @@ export const edgesOutsideTopology: Mistake = {
     for (const event of sends) {
       const { src, dest, at } = event
       if (src !== dest && !topology[src]?.includes(dest) && !topology[dest]?.includes(src))
-        yield observed(
+        yield cite(
           [event],
           `The values followed a tree that includes ${src}–${dest}, used at ${formatTime(at)}. The topology has no such edge.`,
         )

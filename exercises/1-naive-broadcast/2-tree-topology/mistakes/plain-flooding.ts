@@ -1,11 +1,11 @@
 import {
+  cite,
   countEdges,
   findValueForwards,
   formatNumber,
   formatValue,
   getWrittenValues,
   type Mistake,
-  observed,
   pluralize,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
@@ -44,7 +44,7 @@ export const plainFlooding: Mistake = {
         ),
       )
       if (!isFlooded) continue
-      yield observed(
+      yield cite(
         [...forwards],
         `${formatValue(value)} crossed every edge of the topology: ${pluralize(forwards.length, 'forward')} over ${pluralize(edges, 'edge')}. A tree needs ${formatNumber(nodes.length - 1)}.`,
       )

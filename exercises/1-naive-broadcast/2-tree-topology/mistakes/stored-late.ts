@@ -1,11 +1,11 @@
 import {
+  cite,
   type Evidence,
   findValueForwards,
   formatTime,
   formatValue,
   getWritesByValue,
   type Mistake,
-  observed,
   type ValueForward,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
@@ -55,7 +55,7 @@ function* describeResend(
     ({ forward: { event }, values }) => event.src === src && event.dest === dest && values.includes(value),
   )
   if (original === undefined || original === resend) return
-  yield observed(
+  yield cite(
     [original.forward, resend.forward],
     `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(original.forward.event.at)}, and again at ${formatTime(at)} when a client repeated the broadcast. It stored the value only at ${formatTime(storedAt)}, and never resent a stored value.`,
   )

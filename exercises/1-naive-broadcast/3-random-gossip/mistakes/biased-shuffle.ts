@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import {
   biasedShuffleMistake,
   chiSquareTail,
@@ -25,7 +25,7 @@ export const biasedShuffle: Mistake = {
     if (p < significanceLevel) return
     // Any forward in the window is part of the biased sample.
     for (const sent of run.index.serverMessages)
-      if (isForward(sent) && sent.event.at >= window.from) yield observed([sent], bias)
+      if (isForward(sent) && sent.event.at >= window.from) yield cite([sent], bias)
   },
 }
 

@@ -1,4 +1,4 @@
-import { findGossipRounds, formatList, getSelectedPeers, type Mistake, observed } from '#checks'
+import { cite, findGossipRounds, formatList, getSelectedPeers, type Mistake } from '#checks'
 import { binomialCoefficient, significanceLevel } from '#statistics'
 
 export const fixedNeighbors: Mistake = {
@@ -28,7 +28,7 @@ export const fixedNeighbors: Mistake = {
       const skipped = neighbors.filter((peer) => !first.includes(peer) && liveNodes.has(peer))
       if (skipped.length === 0) continue
       for (const { sends } of nodeRounds)
-        yield observed(
+        yield cite(
           [...sends],
           `${node} sent all ${selections.length} rounds to ${formatList(first)}, and never selected ${formatList(skipped)}.`,
         )

@@ -1,11 +1,11 @@
 import {
+  cite,
   findNodesMissingValue,
   formatOccurrences,
   formatTime,
   formatValue,
   getReplicaHistory,
   type Mistake,
-  observed,
 } from '#checks'
 import { isForward, type SentMessage, valueKey } from '#trace'
 
@@ -49,7 +49,7 @@ export const newestOnly: Mistake = {
       const first = sends[0]?.event
       if (first === undefined || new Set(sends.map(({ event }) => event.at)).size < minRepeats) continue
       for (const olderKey of older)
-        yield observed(
+        yield cite(
           [index.replicaState.get(olderKey)?.learned.get(first.src), first],
           `From ${formatTime(first.at)}, ${first.src} sent its newest value, ${formatKey(key)}, ${formatOccurrences(sends.length)}. It left out ${formatKey(olderKey)}, which another node never got.`,
         )

@@ -1,4 +1,4 @@
-import { findGossipRounds, formatNumber, formatTime, type Mistake, observed } from '#checks'
+import { cite, findGossipRounds, formatNumber, formatTime, type Mistake } from '#checks'
 import { findDuplicateSend } from '../checks/round-peers.ts'
 
 export const samplesWithReplacement: Mistake = {
@@ -14,7 +14,7 @@ export const samplesWithReplacement: Mistake = {
     // More than three messages suggest two simultaneous rounds instead.
     if (withDuplicates.some(({ sends }) => sends.length > 3)) return
     for (const { at, node, sends } of withDuplicates)
-      yield observed(
+      yield cite(
         [...sends],
         `${formatNumber(withDuplicates.length)} of ${formatNumber(rounds.length)} rounds had a duplicate peer. At ${formatTime(at)}, ${node} selected ${sends.map(({ event }) => event.dest).join(', ')}.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { type SentMessage, valueKey } from '#trace'
 import { findBatches } from '../checks/batches.ts'
 import { findBufferEntries } from '../checks/time-in-buffer.ts'
@@ -34,7 +34,7 @@ export const clearedBeforeAllSent: Mistake = {
       )
       if (empty === undefined) continue
       const { dest } = empty.sent.event
-      yield observed(
+      yield cite(
         [flush, empty.sent],
         `At ${formatTime(flush.event.at)}, ${node} sent ${formatValue(value)} to ${flush.event.dest} and then an empty batch to ${dest}, which never got the value.`,
       )

@@ -1,4 +1,4 @@
-import { formatNumber, formatTime, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatNumber, formatTime, type Mistake, pluralize } from '#checks'
 import { findBatches } from '../checks/batches.ts'
 
 export const emptyFlushes: Mistake = {
@@ -20,7 +20,7 @@ export const emptyFlushes: Mistake = {
       const { src, dest, at } = sent.event
       // An empty batch sent along with a nonempty one suggests `cleared-before-all-sent` instead.
       if (!nonemptyFlushes.has(`${src} ${at}`))
-        yield observed(
+        yield cite(
           [sent],
           `${src} sent ${dest} an empty batch at ${formatTime(at)}. ${formatNumber(empty.length)} of the run's ${pluralize(batches.length, 'batch', 'batches')} were empty.`,
         )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, pluralize, type Run } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, pluralize, type Run } from '#checks'
 import { findBatches } from '../checks/batches.ts'
 import { type BufferEntry, findBufferEntries } from '../checks/time-in-buffer.ts'
 
@@ -30,7 +30,7 @@ export const lostDuringAwait: Mistake = {
       entry: { node, value, learnEvent },
       wait,
     } of lost)
-      yield observed(
+      yield cite(
         [learnEvent],
         `${node} never sent ${formatValue(value)}, which arrived at ${formatTime(learnEvent.at)} while a batch was unacknowledged (${formatTime(wait.from)} to ${formatTime(wait.to)}). ${pluralize(lost.length, 'value')} were lost this way; values that arrived at other times were sent.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { findBatches } from '../checks/batches.ts'
 import { findBufferEntries } from '../checks/time-in-buffer.ts'
 
@@ -18,7 +18,7 @@ export const noBatching: Mistake = {
       const next = flushed.slice(index + 1).find(({ node }) => node === entry.node)
       if (next === undefined || next.learnEvent.at > entry.learnEvent.at + entry.limits.maxDelayMs) continue
       if (entry.limits.maxBatch > 1)
-        yield observed(
+        yield cite(
           [entry.flush, next.flush],
           `${entry.node} sent ${formatValue(entry.value)} on arrival at ${formatTime(entry.learnEvent.at)}, and ${formatValue(next.value)} on arrival at ${formatTime(next.learnEvent.at)}. All ${pluralize(batches.length, 'batch', 'batches')} carried a single value.`,
         )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, getWritesByValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, getWritesByValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isClient, type Value } from '#trace'
 import { indexFirstBatches } from '../checks/batches.ts'
@@ -19,7 +19,7 @@ export const readMissesBuffer: Mistake = {
         const flush = findFirstBatch(node, value)
         if (arrival === undefined || learned === undefined || flush === undefined) continue
         if (!isClient(arrival.src) || learned.at <= arrival.at || learned.at !== flush.event.at) continue
-        yield observed(
+        yield cite(
           [arrival, learned],
           `${node} received ${formatValue(value)} at ${formatTime(arrival.at)}, but "${workload.readType}" omitted it until the flush to ${flush.event.dest} at ${formatTime(learned.at)}.`,
         )

@@ -1,4 +1,4 @@
-import { type Evidence, formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
+import { cite, type Evidence, formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { type Value, valueKey } from '#trace'
 import { type Batch, findBatches } from '../checks/batches.ts'
 
@@ -36,7 +36,7 @@ export const senderMissesBatch: Mistake = {
       if (missed.length > 0) skipCount++
       for (const value of missed)
         examples.push(
-          observed(
+          cite(
             [sent],
             `At ${formatTime(at)}, ${src} flushed ${formatValue(value)} and ${formatValue(last)} but skipped ${from}, the sender of ${formatValue(last)}. ${from} never got ${formatValue(value)}.`,
           ),

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { containsValue } from '#trace'
 import { indexLimits } from '../checks/batch-limits.ts'
 import { type Batch, findBatches } from '../checks/batches.ts'
@@ -31,7 +31,7 @@ export const sizeOnlyFlush: Mistake = {
     // If the first batches were on time, the program may have a timer that stopped later.
     if (!batches.some((batch) => isFirstAndLate(batches, entries, batch))) return
     for (const { node, value, learnEvent } of stuck)
-      yield observed(
+      yield cite(
         [learnEvent],
         `${node} stored ${formatValue(value)} at ${formatTime(learnEvent.at)} and hadn't sent it by ${formatTime(endAt)}. Every batch was full and none came from a timer, which left ${pluralize(stuck.length, 'value')} unsent.`,
       )

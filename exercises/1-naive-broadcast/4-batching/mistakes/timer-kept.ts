@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { type Batch, findBatches } from '../checks/batches.ts'
 import { findBufferEntries } from '../checks/time-in-buffer.ts'
 
@@ -33,7 +33,7 @@ export const flushTimerNotRestarted: Mistake = {
     if (stuck.length < minStuckValues) return
     for (const { node, value, learnEvent, flush } of stuck) {
       const outcome = flush === undefined ? 'was never sent' : `waited until ${formatTime(flush.event.at)}`
-      yield observed(
+      yield cite(
         [learnEvent, flush],
         `${node}'s timer flushed at ${formatTime(timerFlushTimes.get(node) ?? 0)} and never again. ${formatValue(value)} arrived at ${formatTime(learnEvent.at)} and ${outcome}.`,
       )

@@ -1,4 +1,4 @@
-import { formatOccurrences, formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatOccurrences, formatTime, formatValue, type Mistake } from '#checks'
 import { slackMs } from '../checks/batch-limits.ts'
 import { type BufferEntry, findBufferEntries } from '../checks/time-in-buffer.ts'
 
@@ -26,7 +26,7 @@ export const timerResetStarvation: Mistake = {
       if (restart === undefined || restart.arrivals < 2) continue
       const { entry, flushedAt, restartAt, arrivals } = restart
       const { node, value, learnEvent, flush, limits } = entry
-      yield observed(
+      yield cite(
         [learnEvent, flush],
         `${node} buffered ${formatValue(value)} from ${formatTime(learnEvent.at)} to ${formatTime(flushedAt)}. New values arrived ${formatOccurrences(arrivals)} meanwhile, and it flushed ${limits.maxDelayMs} ms after the last one, which arrived at ${formatTime(restartAt)}.`,
       )

@@ -1,12 +1,12 @@
 import {
   activePartitionAt,
+  cite,
   findEventualReply,
   findPartitions,
   formatList,
   formatTime,
   formatValue,
   type Mistake,
-  observed,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { containsValue, type Operation } from '#trace'
@@ -37,7 +37,7 @@ export const blocksUntilAcked: Mistake = {
       if (reply === undefined && !writes.some(hasPromptReply)) continue
       const outcome = reply === undefined ? 'never replied' : `didn't reply until ${formatTime(reply.at)}`
       const unreachable = formatList([...new Set(dropped.map(({ event }) => event.dest))])
-      yield observed(
+      yield cite(
         [write.sent, dropped[0]],
         `${client} broadcast ${formatValue(value)} at ${formatTime(invokedAt)}. ${node} forwarded it across the partition to ${unreachable} and ${outcome}.`,
       )

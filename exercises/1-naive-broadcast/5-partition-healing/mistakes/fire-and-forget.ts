@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isForward } from '#trace'
 import { groupValueSends } from '../checks/value-sends.ts'
@@ -21,7 +21,7 @@ export const fireAndForget: Mistake = {
       if (attempt === undefined || drop === undefined || !isForward(attempt)) continue
       if (run.index.replicaState.get(JSON.stringify(value))?.learned.has(dest) === true) continue
       const outcome = drop.reason === 'cut' ? `the partition "${drop.by}" dropped it` : 'the network lost it'
-      yield observed(
+      yield cite(
         [attempt],
         `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(attempt.event.at)}, and ${outcome}. No node ever resent a value.`,
       )

@@ -1,4 +1,5 @@
 import {
+  cite,
   findPartitionOnLink,
   findPartitions,
   formatOccurrences,
@@ -6,7 +7,6 @@ import {
   formatValue,
   getSendTrigger,
   type Mistake,
-  observed,
   type Run,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
@@ -38,9 +38,9 @@ export const givesUpRetrying: Mistake = {
       if (nextAt === undefined) {
         const hasStopped = dueAt < healedAt && !receivesInput(run, src, last.event.at, dueAt)
         if (hasStopped || isGrowing(delays))
-          yield observed([first, last], `${summary} but ${src} never sent it again.`)
+          yield cite([first, last], `${summary} but ${src} never sent it again.`)
       } else if (nextAt - healedAt > maxRetryDelayMs && isGrowing(delays))
-        yield observed(
+        yield cite(
           [first, last],
           `${summary} but the delays kept growing, and the next retry was at ${formatTime(nextAt)}.`,
         )

@@ -1,4 +1,4 @@
-import { formatOccurrences, formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatOccurrences, formatTime, formatValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { retryLimits } from '../bounds.ts'
 import { findRetryBursts } from '../checks/retry-rate.ts'
@@ -20,7 +20,7 @@ export const retryStorm: Mistake = {
       const [first, next] = messages
       if (first === undefined || next === undefined) continue
       const { src, dest } = first.event
-      yield observed(
+      yield cite(
         [first, next],
         `${src}'s timers sent ${formatValue(value)} across the partition to ${dest} ${formatOccurrences(messages.length)} in one second: at ${formatTime(first.event.at)}, ${formatTime(next.event.at)} and so on.`,
       )

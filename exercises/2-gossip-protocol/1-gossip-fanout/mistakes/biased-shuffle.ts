@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { biasedShuffleMistake, detectPositionBias } from '#statistics'
 import { countPeerSelections } from '../checks/uniform-peers.ts'
 import { findWaves, getCandidates } from '../checks/waves.ts'
@@ -20,6 +20,6 @@ export const biasedShuffle: Mistake = {
       }
     }
     const text = detectPositionBias(counts)
-    if (text !== undefined) for (const { sends } of relayed) yield observed(sends, text)
+    if (text !== undefined) for (const { sends } of relayed) yield cite(sends, text)
   },
 }

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { findWaves, getCandidates, type Wave } from '../checks/waves.ts'
 
 export const crashesWhenKExceedsPeers: Mistake = {
@@ -20,7 +20,7 @@ export const crashesWhenKExceedsPeers: Mistake = {
     if (run.trace.events.findLast((event) => event.kind === 'deliver' && event.dest === node) !== receipt)
       return
     const candidates = getCandidates(run, last).length
-    yield observed(
+    yield cite(
       [receipt],
       `The program failed after ${node} received ${formatValue(value)} at ${formatTime(receipt.at)} with fanout ${fanout} and ${pluralize(candidates, 'eligible peer')}.`,
     )

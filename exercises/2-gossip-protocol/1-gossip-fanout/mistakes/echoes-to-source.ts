@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { findWaves, getExpectedSize } from '../checks/waves.ts'
 
 export const echoesToSource: Mistake = {
@@ -20,7 +20,7 @@ export const echoesToSource: Mistake = {
     const expected = relayed.reduce((sum, wave) => sum + getExpectedSize(run, wave) / peers, 0)
     if (echoes.length < expected / 2) return
     for (const { node, value, from, receipt, echo } of echoes)
-      yield observed(
+      yield cite(
         [receipt, echo],
         `${node} received ${formatValue(value)} from ${from} at ${formatTime(receipt.at)} and sent it back at ${formatTime(echo.event.at)}. This happened in ${echoes.length} of ${pluralize(relayed.length, 'wave')} triggered by gossip.`,
       )

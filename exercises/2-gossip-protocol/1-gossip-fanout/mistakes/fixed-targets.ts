@@ -1,4 +1,4 @@
-import { type Evidence, formatList, type Mistake, observed, pluralize } from '#checks'
+import { cite, type Evidence, formatList, type Mistake, pluralize } from '#checks'
 import { binomialCoefficient, significanceLevel } from '#statistics'
 import { findWaves, getExpectedSize, type Wave } from '../checks/waves.ts'
 
@@ -26,7 +26,7 @@ export const fixedTargets: Mistake = {
       // Bonferroni correction: any of the nodes could have produced an unlikely result.
       if (nodes.length * probability > significanceLevel) continue
       const text = `${node} received ${pluralize(later.length + 1, 'value')} from clients and sent them all to ${formatList([...targets])}.`
-      selections.push(observed(first.sends, text))
+      selections.push(cite(first.sends, text))
     }
     yield* selections
   },

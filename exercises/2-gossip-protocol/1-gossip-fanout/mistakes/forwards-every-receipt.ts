@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { type EventOf, isClient } from '#trace'
 import { findWaves, getGossipValue, type Wave } from '../checks/waves.ts'
 
@@ -17,7 +17,7 @@ export const missingDeduplication: Mistake = {
     })
     if (duplicates.length - forwarded.length > maxUnforwarded) return
     for (const { wave, delivery, sent } of forwarded)
-      yield observed(
+      yield cite(
         [wave.receipt, delivery, sent],
         `${wave.node} first received ${formatValue(wave.value)} at ${formatTime(wave.receipt.at)}, and forwarded it when a duplicate arrived at ${formatTime(delivery.at)}.`,
       )

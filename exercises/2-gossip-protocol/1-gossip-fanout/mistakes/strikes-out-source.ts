@@ -1,4 +1,4 @@
-import { formatNumber, formatValue, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatNumber, formatValue, type Mistake, pluralize } from '#checks'
 import { findWaves, getExpectedSize, type Wave } from '../checks/waves.ts'
 
 export const sourceRemovedAfterSampling: Mistake = {
@@ -23,7 +23,7 @@ export const sourceRemovedAfterSampling: Mistake = {
     if (!waves.every((wave) => shortWaves.has(wave) || isComplete(wave))) return
     if (Math.abs(shortWaves.size - expected) > expected / 3) return
     for (const { node, value, from, receipt, sends, fanout } of shortWaves)
-      yield observed(
+      yield cite(
         [receipt, ...sends],
         `${node} forwarded ${formatValue(value)} from ${from} to ${pluralize(sends.length, 'peer')}, despite fanout ${fanout}. ${formatNumber(shortWaves.size)} of ${pluralize(relayed.length, 'wave')} triggered by gossip were one peer short, and none triggered by a client.`,
       )

@@ -1,4 +1,4 @@
-import { formatList, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatList, formatValue, type Mistake } from '#checks'
 import { findWaves } from '../checks/waves.ts'
 
 export const samplesWithReplacement: Mistake = {
@@ -14,10 +14,7 @@ export const samplesWithReplacement: Mistake = {
       const dests = first.map(({ event }) => event.dest)
       // More sends than the fanout suggest that the node forwarded the value twice instead.
       if (new Set(dests).size === dests.length || dests.length > fanout) continue
-      yield observed(
-        first,
-        `In a single step, ${node} sent ${formatValue(value)} to ${formatList(dests, 8)}.`,
-      )
+      yield cite(first, `In a single step, ${node} sent ${formatValue(value)} to ${formatList(dests, 8)}.`)
     }
   },
 }

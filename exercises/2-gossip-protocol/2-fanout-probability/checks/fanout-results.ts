@@ -1,4 +1,4 @@
-import { type Evidence, observed, type Run } from '#checks'
+import { cite, type Evidence, type Run } from '#checks'
 import { isClose, solveIndependent } from './calculations.ts'
 import { type Calculation, describeBody, findCalculations, type Query } from './fanout-requests.ts'
 
@@ -37,12 +37,12 @@ export function* detectWrongFormula(run: Run, description: string, miss: MissFor
   for (const match of matches) {
     const { operation, params, actual, reply } = match
     const reported = Number(reply?.miss_prob)
-    if (isWrong(match)) yield observed([operation], `${describeResult(match)} ${summary}`)
+    if (isWrong(match)) yield cite([operation], `${describeResult(match)} ${summary}`)
     else if (
       isClose(reported, miss(params, actual)) &&
       !isClose(reported, solveIndependent(params).missProbability)
     )
-      yield observed([operation], `${summary} So does the miss_prob of ${reported}.`)
+      yield cite([operation], `${summary} So does the miss_prob of ${reported}.`)
   }
 }
 

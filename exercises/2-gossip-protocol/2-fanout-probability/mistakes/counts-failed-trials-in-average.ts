@@ -1,4 +1,4 @@
-import { formatNumber, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatNumber, type Mistake, pluralize } from '#checks'
 import { countSuccesses, isPlausibleMean, type PooledSimulations } from '../checks/simulations.ts'
 import { describePool, findTestablePools, significanceLevel } from '../checks/testable-pools.ts'
 
@@ -33,7 +33,7 @@ export const countsFailedTrialsInAverage: Mistake = {
       }
       if (!mixedPools.every(explains)) continue
       for (const pool of implausible)
-        yield observed(
+        yield cite(
           [pool.queries[0]?.operation],
           `For ${describePool(pool)}, ${formatNumber(pool.trials - pool.successes)} of ${pluralize(pool.trials, 'trial')} failed. The average of ${pool.averageRounds.toFixed(3)} matches counting each of them as ${description}.`,
         )

@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { meetsTargetExactly } from '#theory'
 import { describeResult, findFanoutResults, isWrong, minReplies } from '../checks/fanout-results.ts'
 
@@ -18,7 +18,7 @@ export const floatDrift: Mistake = {
     )
     if (results.length < minReplies || !isOnlyAtBoundary) return
     for (const error of errors)
-      yield observed(
+      yield cite(
         [error.operation],
         `${describeResult(error)} In ${results.length} replies, the fanout was wrong only where the target is met exactly.`,
       )

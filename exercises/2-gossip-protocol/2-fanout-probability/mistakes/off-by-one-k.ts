@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import type { Calculation } from '../checks/fanout-requests.ts'
 import { describeResult, findFanoutResults, minMatchRate, minReplies } from '../checks/fanout-results.ts'
 
@@ -19,7 +19,7 @@ export const offByOneK: Mistake = {
       const matches = results.filter(({ actual, expected }) => actual === expected + offset)
       if (matches.length + clamped.length < minMatchRate * results.length) continue
       for (const match of matches)
-        yield observed(
+        yield cite(
           [match.operation],
           `${describeResult(match)} ${matches.length} of ${results.length} fanouts were too ${offset === 1 ? 'large' : 'small'} by one.`,
         )

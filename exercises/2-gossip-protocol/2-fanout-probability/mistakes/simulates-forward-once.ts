@@ -1,4 +1,4 @@
-import { formatNumber, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatNumber, type Mistake, pluralize } from '#checks'
 import { binomialBounds } from '#statistics'
 import { computeReachDistribution, solveInfectAndDie, solveInfectForever } from '#theory'
 import type { PooledSimulations } from '../checks/simulations.ts'
@@ -29,7 +29,7 @@ export const simulatesForwardOnce: Mistake = {
     // A simulation that never succeeds could have any bug.
     if (pools.every(({ successes }) => successes === 0)) return
     for (const pool of tooLow)
-      yield observed(
+      yield cite(
         [pool.queries[0]?.operation],
         `For ${describePool(pool)}, ${formatNumber(pool.successes)} of ${pluralize(pool.trials, 'trial')} reached every node. All ${pluralize(pools.length, 'parameter set')} matched a model where each node forwards only once.`,
       )

@@ -1,9 +1,9 @@
 import {
+  cite,
   findSettingsPeriods,
   findTimerRounds,
   formatTime,
   type Mistake,
-  observed,
   pluralize,
   type SettingsPeriod,
 } from '#checks'
@@ -48,7 +48,7 @@ export const configureIgnoredByRunningTimer: Mistake = {
       return
     for (const { period, rounds: roundCount, oldIntervalMs } of ignoredChanges.toReversed())
       if (concernsNode(finding, period.node))
-        yield observed(
+        yield cite(
           [run.trace.events[period.start.id]],
           `At ${formatTime(period.start.at)}, ${period.node} was configured with an interval of ${period.settings.intervalMs} ms. Its next ${pluralize(roundCount, 'round')} came ${oldIntervalMs} ms apart, as before.`,
         )

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, type Mistake, pluralize } from '#checks'
 import { findSyncExchanges } from '../checks/sync-counts.ts'
 
 export const newCountCountsAll: Mistake = {
@@ -15,7 +15,7 @@ export const newCountCountsAll: Mistake = {
     for (const { src, node, at, values, newValues, reported, request, reply } of syncs) {
       const known = new Set(values).size - newValues.length
       if (known > 0)
-        yield observed(
+        yield cite(
           [request, reply],
           `At ${formatTime(at)}, ${src} sent ${node} a "gossip_sync" with ${pluralize(values.length, 'value')}. ${node} already had ${known} of them but reported new_count: ${reported}.`,
         )

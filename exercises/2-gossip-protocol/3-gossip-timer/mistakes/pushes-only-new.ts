@@ -1,4 +1,5 @@
 import {
+  cite,
   type Evidence,
   findNodesMissingValue,
   findTimerRounds,
@@ -7,7 +8,6 @@ import {
   formatValue,
   getReplicaHistory,
   type Mistake,
-  observed,
   pluralize,
 } from '#checks'
 
@@ -36,7 +36,7 @@ export const pushesOnlyNew: Mistake = {
         if (laterRounds < minLaterRounds || missingNodes.length === 0) continue
         const { at = 0, sends = [] } = rounds[index] ?? {}
         abandoned.push(
-          observed(
+          cite(
             sends,
             `${node} pushed ${formatValue(history.values.get(key))} at ${formatTime(at)} but not in the next ${pluralize(laterRounds, 'round')}, and ${formatList(missingNodes)} ended up without it. No node pushed any value in two rounds.`,
           ),

@@ -1,4 +1,4 @@
-import { findSettingsPeriods, findTimerRounds, formatTime, type Mistake, observed, pluralize } from '#checks'
+import { cite, findSettingsPeriods, findTimerRounds, formatTime, type Mistake, pluralize } from '#checks'
 import { defaults } from '../bounds.ts'
 import { concernsNode, findSteadyIntervals, isWithin } from '../checks/round-interval.ts'
 
@@ -42,7 +42,7 @@ export const leakedTimers: Mistake = {
         .find(({ from, count }) => count >= minRounds && isSteady(from))
       if (burst === undefined) continue
       const firstRound = rounds.get(node)?.find(({ at }) => at === burst.from)
-      yield observed(
+      yield cite(
         firstRound?.sends ?? [],
         `${node}'s interval was never below ${shortest} ms. It ran ${pluralize(startupRounds.length, 'round')} by ${formatTime(startupEnd)}, but ${pluralize(burst.count, 'round')} in the ${windowIntervals} intervals from ${formatTime(burst.from)} to ${formatTime(burst.from + windowMs)}.`,
       )

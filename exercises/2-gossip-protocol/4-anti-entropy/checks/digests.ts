@@ -1,4 +1,5 @@
 import {
+  cite,
   type Evidence,
   type Finding,
   fail,
@@ -6,7 +7,6 @@ import {
   getReplicaHistory,
   holds,
   memoizePerRun,
-  observed,
   pluralize,
   type Run,
   type Step,
@@ -97,7 +97,7 @@ export function checkDigests(run: Run): Finding {
 }
 
 export function citeConflict({ earlier, later }: DigestConflict): Evidence {
-  return observed([earlier.operation, later.operation], `${describeSample(earlier)} ${describeSample(later)}`)
+  return cite([earlier.operation, later.operation], `${describeSample(earlier)} ${describeSample(later)}`)
 }
 
 function describeSample({ node, values, digest }: DigestSample): string {

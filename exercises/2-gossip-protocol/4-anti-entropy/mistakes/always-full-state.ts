@@ -1,4 +1,4 @@
-import { formatNumber, formatOccurrences, formatTime, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatNumber, formatOccurrences, formatTime, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { findDigestConflicts, findDigestSamples } from '../checks/digests.ts'
 import { findRedundantTransfers } from '../checks/idle-traffic.ts'
@@ -22,7 +22,7 @@ export const alwaysFullState: Mistake = {
       unsolicited,
       stateSize,
     } of transfers)
-      yield observed(
+      yield cite(
         [event],
         `At ${formatTime(event.at)}, after convergence, ${event.src} sent ${formatNumber(unsolicited.size)} of ${pluralize(stateSize, 'value')} unprompted. Nodes did that ${formatOccurrences(transfers.length)}.`,
       )

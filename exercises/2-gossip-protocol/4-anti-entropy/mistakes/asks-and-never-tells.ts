@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, type Mistake, pluralize } from '#checks'
 import { detectOneWayFlow, isPullOnly } from '../checks/push-pull.ts'
 
 export const pullWithoutPush: Mistake = {
@@ -12,7 +12,7 @@ export const pullWithoutPush: Mistake = {
     const flow = detectOneWayFlow(run)
     if (flow === undefined || !isPullOnly(run, flow)) return
     const { exchanges, first } = flow
-    yield observed(
+    yield cite(
       [first.learn],
       `The initiator learned values in ${pluralize(exchanges, 'exchange')}. For example, ${first.learn.node} did at ${formatTime(first.learn.at)}. Nodes sent values only in responses.`,
     )

@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { citeConflict, findDigestConflicts, findDigestSamples } from '../checks/digests.ts'
 
 /** Fewer collisions could be a coincidence. */
@@ -23,6 +23,6 @@ export const countAsDigest: Mistake = {
     }
     if (new Set(bySize.values()).size < bySize.size) return
     for (const { text, events } of conflicts.map(citeConflict))
-      yield observed(events, `${text} Digests matched exactly when the sets had the same size.`)
+      yield cite(events, `${text} Digests matched exactly when the sets had the same size.`)
   },
 }

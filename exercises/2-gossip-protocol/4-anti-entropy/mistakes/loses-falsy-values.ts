@@ -1,4 +1,4 @@
-import { formatTime, formatType, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatType, type Mistake } from '#checks'
 import { findClientWrites } from '../checks/client-writes.ts'
 
 export const losesFalsyValues: Mistake = {
@@ -15,7 +15,7 @@ export const losesFalsyValues: Mistake = {
     if (zero === undefined || empty === undefined || zero.requestType !== empty.requestType) return
     if (lost.some(({ value }) => value !== 0 && value !== '')) return
     if (!writes.some(({ isStored, requestType }) => isStored && requestType === zero.requestType)) return
-    yield observed(
+    yield cite(
       [zero.operation, empty.operation],
       `${zero.node} never stored 0 (received at ${formatTime(zero.at)}), and ${empty.node} never stored "" (received at ${formatTime(empty.at)}). Every other value sent in ${formatType(zero.requestType)} was stored.`,
     )

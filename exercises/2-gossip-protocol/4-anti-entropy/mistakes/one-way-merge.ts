@@ -1,4 +1,4 @@
-import { type Evidence, formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
+import { cite, type Evidence, formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { findClientWrites } from '../checks/client-writes.ts'
 import { detectOneWayFlow, isPullOnly } from '../checks/push-pull.ts'
 
@@ -14,7 +14,7 @@ export const oneWayMerge: Mistake = {
     const flow = detectOneWayFlow(run)
     if (flow === undefined || isPullOnly(run, flow)) return
     const { learner, exchanges, first } = flow
-    yield observed(
+    yield cite(
       [first.learn],
       `In all ${exchanges} exchanges that transferred values, only the ${learner} learned any.`,
     )
@@ -30,7 +30,7 @@ function* detectIgnoredRequestValues(run: Run): Iterable<Evidence> {
   // Storing no values at all is a different mistake.
   if (run.index.replicaState.size === 0) return
   for (const { operation, at, node, value } of writes)
-    yield observed(
+    yield cite(
       [operation],
       `At ${formatTime(at)}, ${node} received ${formatValue(value)} in remote_messages and reported a mismatch. It never stored that value, or any other sent that way.`,
     )

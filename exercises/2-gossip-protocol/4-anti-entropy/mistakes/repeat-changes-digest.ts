@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatList, formatTime, formatValue, type Mistake } from '#checks'
 import {
   type DigestPair,
   findDigestPairs,
@@ -22,7 +22,7 @@ export const duplicatesChangeDigest: Mistake = {
     for (const pair of sameSetPairs.filter((other) => !hasSameDigest(other) && hasOnlyBroadcasts(other))) {
       const { before, after } = pair
       const duplicates = getWrites(pair).map(({ request }) => formatValue(request.message))
-      yield observed(
+      yield cite(
         [before.operation, ...getWrites(pair), after.operation],
         `By ${formatTime(after.at)}, ${after.node} had received ${formatList(duplicates)} again, and its digest changed from ${formatValue(before.digest)} to ${formatValue(after.digest)}.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { type DigestPair, findDigestPairs, getWrites, hasSameDigest } from '../checks/digest-pairs.ts'
 
 export const staleDigest: Mistake = {
@@ -19,7 +19,7 @@ export const staleDigest: Mistake = {
     if (!grownBySync.every(hasSameDigest)) return
     if (grownByBroadcast.length === 0 || grownByBroadcast.some(hasSameDigest)) return
     for (const { before, after } of stale)
-      yield observed(
+      yield cite(
         [before.operation, after.operation],
         `Between ${formatTime(before.at)} and ${formatTime(after.at)}, "digest_sync" took ${after.node} from ${before.values.length} to ${pluralize(after.values.length, 'value')}, but its digest stayed ${formatValue(after.digest)}.`,
       )

@@ -1,4 +1,4 @@
-import { type Evidence, formatTime, getReplicaHistory, type Mistake, observed, pluralize } from '#checks'
+import { cite, type Evidence, formatTime, getReplicaHistory, type Mistake, pluralize } from '#checks'
 import { type Value, valueKey } from '#trace'
 
 export const transferredCountsAll: Mistake = {
@@ -23,7 +23,7 @@ export const transferredCountsAll: Mistake = {
       const known = keys.filter((key) => history.hadValue(node, key, arrival)).length
       if (known === 0) continue
       overcounts.push(
-        observed(
+        cite(
           [operation],
           `At ${formatTime(arrival.at)}, ${node} received a "digest_sync" with ${pluralize(list.length, 'value')}. It already had ${known} of them but reported transferred: ${String(transferred)}.`,
         ),

@@ -1,4 +1,4 @@
-import { findValuesInBody, formatNumber, getWrittenValues, type Mistake, observed, pluralize } from '#checks'
+import { cite, findValuesInBody, formatNumber, getWrittenValues, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, type SentMessage, valueKey } from '#trace'
 
@@ -28,7 +28,7 @@ export const unbatchedFlooding: Mistake = {
     )
       return
     const text = `${pluralize(valueCount, 'value')} took ${pluralize(unbatched, 'single-value message')}. That's ${formatNumber(unbatched / valueCount)} per value, while a tree of ${treeEdges + 1} nodes needs ${treeEdges}.`
-    for (const sent of byLink.values()) yield observed([sent], text)
+    for (const sent of byLink.values()) yield cite([sent], text)
   },
 }
 

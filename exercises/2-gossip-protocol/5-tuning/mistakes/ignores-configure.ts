@@ -1,4 +1,4 @@
-import { formatNumber, type Mistake, observed } from '#checks'
+import { cite, formatNumber, type Mistake } from '#checks'
 import { measureTrafficChange } from '../checks/configured-traffic.ts'
 
 export const ignoresConfigure: Mistake = {
@@ -14,7 +14,7 @@ export const ignoresConfigure: Mistake = {
     const ratio = traffic.fast / traffic.slow
     if (ratio > noiseFactor || ratio < 1 / noiseFactor) return
     const [before, after] = traffic.settings
-    yield observed(
+    yield cite(
       [traffic.reconfigure],
       `The cluster sent ${formatNumber(traffic.slow)} messages/s with ${before}, and ${formatNumber(traffic.fast)} with ${after}.`,
     )

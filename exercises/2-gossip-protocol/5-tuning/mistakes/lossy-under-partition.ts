@@ -1,4 +1,5 @@
 import {
+  cite,
   findPartitions,
   findValuesInBody,
   formatTime,
@@ -6,7 +7,6 @@ import {
   getWrittenValues,
   lastHealTime,
   type Mistake,
-  observed,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isForward, type SentMessage, type Value } from '#trace'
@@ -39,7 +39,7 @@ export const lossyUnderPartition: Mistake = {
     }
     for (const [value, event] of dropped)
       if (!resent.has(value))
-        yield observed(
+        yield cite(
           [event],
           `${event.src} sent ${formatValue(value)} to ${event.dest} at ${formatTime(event.at)}, and a partition dropped it. No node resent it after the last heal at ${formatTime(healedAt)}.`,
         )

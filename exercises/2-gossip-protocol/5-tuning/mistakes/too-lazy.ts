@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { containsValue, valueKey } from '#trace'
 
 export const excessiveHopDelay: Mistake = {
@@ -18,7 +18,7 @@ export const excessiveHopDelay: Mistake = {
       )
       const waitMs = learn && sent ? sent.event.at - learn.at : 0
       if (waitMs >= minWaitMs)
-        yield observed(
+        yield cite(
           [learn, sent],
           `${link.from} held ${formatValue(value)} for ${formatTime(waitMs)} before forwarding it.`,
         )

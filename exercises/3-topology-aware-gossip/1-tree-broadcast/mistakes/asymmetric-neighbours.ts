@@ -1,4 +1,4 @@
-import { getReportedNeighbors, type Mistake, observed, pluralize } from '#checks'
+import { cite, getReportedNeighbors, type Mistake, pluralize } from '#checks'
 import { findDisplayedReports } from '../checks/reports.ts'
 
 export const asymmetricNeighbors: Mistake = {
@@ -13,7 +13,7 @@ export const asymmetricNeighbors: Mistake = {
     const oneSided = [...overlay].flatMap(([node, neighbors]) =>
       neighbors.filter((other) => overlay.get(other)?.includes(node) === false),
     )
-    yield observed(
+    yield cite(
       findDisplayedReports(run, finding),
       `The "tree_info" replies list ${pluralize(oneSided.length, 'edge')} at only one end.`,
     )

@@ -1,4 +1,4 @@
-import { findTreeInfos, formatValue, type Mistake, observed } from '#checks'
+import { cite, findTreeInfos, formatValue, type Mistake } from '#checks'
 
 export const childIndexOutOfBounds: Mistake = {
   slug: 'beyond-the-list',
@@ -14,11 +14,11 @@ export const childIndexOutOfBounds: Mistake = {
       id === null || Number(/^n(\d+)$/.exec(String(id))?.[1]) > nodes.length
     for (const { node, neighbors, replyEventId } of findTreeInfos(run))
       for (const id of Array.isArray(neighbors) ? neighbors.filter(isOutOfBounds) : [])
-        yield observed(
+        yield cite(
           [run.trace.events[replyEventId]],
           `${node} listed ${formatValue(id)} as a neighbor, but that node doesn't exist.`,
         )
     for (const { event } of run.index.serverMessages.filter(({ event }) => isOutOfBounds(event.dest)))
-      yield observed([event], `${event.src} sent a message to ${event.dest}, but that node doesn't exist.`)
+      yield cite([event], `${event.src} sent a message to ${event.dest}, but that node doesn't exist.`)
   },
 }

@@ -1,4 +1,4 @@
-import { getReportedNeighbors, type Mistake, observed } from '#checks'
+import { cite, getReportedNeighbors, type Mistake } from '#checks'
 import { binaryTreeAdvice } from '../advice.ts'
 import { findDisplayedReports } from '../checks/reports.ts'
 
@@ -12,7 +12,7 @@ export const chainShapedTree: Mistake = {
     if (finding?.reason !== 'diameter-too-large') return
     const overlay = getReportedNeighbors(run)
     if ([...overlay.values()].some((neighbors) => neighbors.length > 2)) return
-    yield observed(
+    yield cite(
       findDisplayedReports(run, finding),
       `None of the ${overlay.size} nodes listed more than two neighbors.`,
     )

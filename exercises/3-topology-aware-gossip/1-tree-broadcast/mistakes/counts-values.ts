@@ -1,4 +1,4 @@
-import { findTreeInfos, getReplicaHistory, type Mistake, observed } from '#checks'
+import { cite, findTreeInfos, getReplicaHistory, type Mistake } from '#checks'
 import { findCopies } from '../checks/copies.ts'
 
 export const countsValues: Mistake = {
@@ -28,7 +28,7 @@ export const countsValues: Mistake = {
     }
     const interpretation = (['forwarded', 'stored', 'received'] as const).find((name) => matches[name])
     if (interpretation === undefined) return
-    yield observed(
+    yield cite(
       [run.trace.events[finding.steps.at(-1)?.eventId ?? -1]],
       `Every message_count in this run equals the number of values that the node had ${interpretation}.`,
     )

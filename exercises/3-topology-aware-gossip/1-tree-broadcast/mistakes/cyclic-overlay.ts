@@ -1,4 +1,4 @@
-import { getReportedNeighbors, type Mistake, observed } from '#checks'
+import { cite, getReportedNeighbors, type Mistake } from '#checks'
 import { findDisplayedReports } from '../checks/reports.ts'
 
 export const cyclicOverlay: Mistake = {
@@ -12,7 +12,7 @@ export const cyclicOverlay: Mistake = {
     const overlay = getReportedNeighbors(run)
     const edges = [...overlay.values()].flat().length / 2
     if (edges < overlay.size) return
-    yield observed(
+    yield cite(
       findDisplayedReports(run, finding),
       `The ${overlay.size} nodes reported ${edges} edges. A tree has ${overlay.size - 1}.`,
     )

@@ -1,4 +1,4 @@
-import { formatValue, getWritesByValue, type Mistake, observed } from '#checks'
+import { cite, formatValue, getWritesByValue, type Mistake } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { findCopies } from '../checks/copies.ts'
 
@@ -18,7 +18,7 @@ export const directToAll: Mistake = {
     // A single origin could be the hub of a star.
     const origins = new Set(copies.map(({ sent }) => sent.event.src))
     if (origins.size < 2 || new Set(sends.map(({ dest }) => dest)).size < nodeCount - 1) return
-    yield observed(
+    yield cite(
       sends,
       `${sends[0]?.src} sent ${formatValue(finding.value)} directly to all ${nodeCount - 1} other nodes. No node in this run forwarded a copy.`,
     )

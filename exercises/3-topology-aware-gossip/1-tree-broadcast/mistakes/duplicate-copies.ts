@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { isClient } from '#trace'
 import { findCopies } from '../checks/copies.ts'
 
@@ -20,7 +20,7 @@ export const duplicateCopies: Mistake = {
       const isRebroadcast =
         isClient(trigger.src) && run.index.sent[trigger.message]?.event.body.message === finding.value
       if (!isRebroadcast && !sends.some(({ message }) => message === trigger.message)) continue
-      yield observed(
+      yield cite(
         [first, trigger, send],
         `${src} sent ${formatValue(finding.value)} to ${dest} at ${formatTime(first.at)}, and again at ${formatTime(at)}, when it received the same value from ${trigger.src}.`,
       )

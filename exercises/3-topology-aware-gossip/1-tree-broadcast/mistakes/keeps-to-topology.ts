@@ -1,4 +1,4 @@
-import { distancesFrom, getReportedNeighbors, type Mistake, observed, type Run } from '#checks'
+import { cite, distancesFrom, getReportedNeighbors, type Mistake, type Run } from '#checks'
 import { binaryTreeAdvice } from '../advice.ts'
 import { findDisplayedReports } from '../checks/reports.ts'
 
@@ -15,7 +15,7 @@ export const usesOnlyTopologyEdges: Mistake = {
     const edges = Object.values(topology).flat().length / 2
     if (nodes.length < minNodes || edges > (nodes.length * (nodes.length - 1)) / 4) return
     if (nodes.some((node) => !overlay.has(node)) || departsFromTopology(run)) return
-    yield observed(
+    yield cite(
       findDisplayedReports(run, finding),
       `None of the ${nodes.length} nodes listed a neighbor outside the topology.`,
     )

@@ -1,4 +1,4 @@
-import { formatValue, getWritesByValue, type Mistake, observed, type Run } from '#checks'
+import { cite, formatValue, getWritesByValue, type Mistake, type Run } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { valueKey } from '#trace'
 import { findCopies } from '../checks/copies.ts'
@@ -16,7 +16,7 @@ export const forwardsOnlyDownward: Mistake = {
     for (const { value, sent } of findCopies(run)) {
       const { src, dest } = sent.event
       if (write?.node !== dest || run.index.replicaState.get(key)?.learned.has(src) !== false) continue
-      yield observed(
+      yield cite(
         [sent, write.sent],
         `${src} sent ${formatValue(value)} to ${dest}, but ${dest} never sent ${formatValue(finding.value)} to ${src}. No edge carried values in both directions.`,
       )

@@ -1,4 +1,4 @@
-import { findTreeInfos, type Mistake, observed } from '#checks'
+import { cite, findTreeInfos, type Mistake } from '#checks'
 
 export const sendsToItself: Mistake = {
   slug: 'sends-to-itself',
@@ -9,6 +9,6 @@ export const sendsToItself: Mistake = {
   *evidence(run) {
     for (const { node, neighbors, replyEventId } of findTreeInfos(run))
       if (Array.isArray(neighbors) && neighbors.includes(node))
-        yield observed([run.trace.events[replyEventId]], `${node} listed itself as a neighbor.`)
+        yield cite([run.trace.events[replyEventId]], `${node} listed itself as a neighbor.`)
   },
 }

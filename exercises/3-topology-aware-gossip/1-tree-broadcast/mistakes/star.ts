@@ -1,4 +1,4 @@
-import { getReportedNeighbors, type Mistake, observed } from '#checks'
+import { cite, getReportedNeighbors, type Mistake } from '#checks'
 import { binaryTreeAdvice } from '../advice.ts'
 import { findDisplayedReports } from '../checks/reports.ts'
 
@@ -13,7 +13,7 @@ export const starShapedTree: Mistake = {
     const hub = finding.steps[0]?.node
     const others = [...getReportedNeighbors(run)].filter(([node]) => node !== hub)
     if (others.length === 0 || others.some(([, neighbors]) => neighbors.join() !== hub)) return
-    yield observed(
+    yield cite(
       findDisplayedReports(run, finding),
       `${hub} is the only neighbor of all ${others.length} other nodes.`,
     )

@@ -1,4 +1,4 @@
-import { formatList, formatValue, observed, type Run, runEndTime, type Violation } from '#checks'
+import { cite, formatList, formatValue, type Run, runEndTime, type Violation } from '#checks'
 import type { EventOf, Value } from '#trace'
 import { type AckWait, getTreeTraffic, isTimedOut } from './ack-waits.ts'
 import { findSubtree } from './subtree.ts'
@@ -38,7 +38,7 @@ export function findFallbackGaps(run: Run, finding?: Violation): FallbackGap[] {
 export function describeGap({ wait: { node, neighbor, value, send }, sends, targets, skipped }: FallbackGap) {
   const fallback =
     targets.length === 0 ? 'never sent it directly' : `sent it directly only to ${formatList(targets)}`
-  return observed(
+  return cite(
     [send, ...sends],
     `${neighbor} didn't ack ${formatValue(value)} in time, and ${node} ${fallback}. No node sent it to ${formatList(skipped)}, behind ${neighbor}.`,
   )

@@ -1,4 +1,4 @@
-import { formatValue, type Mistake, observed, type Run } from '#checks'
+import { cite, formatValue, type Mistake, type Run } from '#checks'
 import { getTreeTraffic } from '../checks/ack-waits.ts'
 
 export const acksMissing: Mistake = {
@@ -10,7 +10,7 @@ export const acksMissing: Mistake = {
   *evidence(run, finding) {
     if (finding?.reason !== 'missing-ack' || hasAcks(run)) return
     for (const { node, neighbor, value, arrival } of getTreeTraffic(run).waits)
-      yield observed(
+      yield cite(
         [arrival],
         `${neighbor} received ${formatValue(value)} from ${node}. No node sent a "broadcast_ack" in this run.`,
       )

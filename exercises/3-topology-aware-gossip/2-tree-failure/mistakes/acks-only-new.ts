@@ -1,4 +1,4 @@
-import { formatValue, getReplicaHistory, type Mistake, observed } from '#checks'
+import { cite, formatValue, getReplicaHistory, type Mistake } from '#checks'
 import { type AckWait, getTreeTraffic } from '../checks/ack-waits.ts'
 
 export const acksOnlyNew: Mistake = {
@@ -20,7 +20,7 @@ export const acksOnlyNew: Mistake = {
     const received = waits.filter(({ neighbor }) => neighbor === wait.neighbor)
     // If the node never acks anything, the duplicate isn't the problem.
     if (!received.some((other) => !isDuplicate(other) && other.ack !== undefined)) return
-    yield observed(
+    yield cite(
       [wait.arrival],
       `${wait.neighbor} already had ${formatValue(wait.value)} when it arrived from ${wait.node}, and didn't ack it. It did ack a new value.`,
     )

@@ -1,4 +1,4 @@
-import { formatList, type Mistake, observed } from '#checks'
+import { cite, formatList, type Mistake } from '#checks'
 import { pollIntervalMs } from '../bounds.ts'
 import { findWrongReply } from '../checks/ack-counts.ts'
 import { getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
@@ -27,7 +27,7 @@ export const countsNeighbors: Mistake = {
     // A node that counts once per call would also report 1 for timeouts that one call found together.
     const times = findTimeouts(last.at).map(({ timeoutAt }) => timeoutAt)
     if (Math.max(...times) - Math.min(...times) < pollIntervalMs) return
-    yield observed(
+    yield cite(
       [operation],
       `${node} had ${findTimeouts(at).length} timeouts, all from ${formatList(findSilent(at))}. It reported total_failures: ${body.total_failures}, the number of silent neighbors.`,
     )

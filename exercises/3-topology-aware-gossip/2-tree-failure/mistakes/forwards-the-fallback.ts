@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatValue, type Mistake, observed, pluralize, runEndTime } from '#checks'
+import { cite, formatList, formatTime, formatValue, type Mistake, pluralize, runEndTime } from '#checks'
 import { findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { findOutages } from '../checks/outages.ts'
 
@@ -26,7 +26,7 @@ export const forwardsDirectMessages: Mistake = {
         ({ at }) => at >= wait.timeoutAt,
       )
       if (secondFallback.length === 0) continue
-      yield observed(
+      yield cite(
         [firstFallback.sent, wait.send, ...secondFallback],
         `${firstFallback.sent.event.src} sent ${formatValue(wait.value)} directly to ${wait.node}. At ${formatTime(wait.send.at)}, ${wait.node} forwarded it to ${wait.neighbor}, which was down. It then timed out and sent ${pluralize(secondFallback.length, 'more message')}, to ${formatList(secondFallback.map(({ dest }) => dest))}.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { findUnacked, getTreeTraffic } from '../checks/ack-waits.ts'
 import { findCounterReplies } from '../checks/tallies.ts'
 
@@ -32,7 +32,7 @@ export const pendingKeyCollision: Mistake = {
       for (const wait of unacked) {
         const twin = byString.get(`${wait.neighbor} ${wait.value}`)
         if (twin === undefined || twin === wait) continue
-        yield observed(
+        yield cite(
           [wait.send, twin.send, operation],
           `At ${formatTime(at)}, ${node} was waiting for ${unacked.length} acks, including both ${formatValue(wait.value)} and ${formatValue(twin.value)} from ${wait.neighbor}. It reported pending: ${body.pending}.`,
         )

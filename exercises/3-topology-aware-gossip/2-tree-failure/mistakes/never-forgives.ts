@@ -1,4 +1,4 @@
-import { formatTime, formatValue, getLearnEvents, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, getLearnEvents, type Mistake } from '#checks'
 import { ackTimeoutMs, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 import { findSubtree } from '../checks/subtree.ts'
 
@@ -30,7 +30,7 @@ export const evictsNeighborPermanently: Mistake = {
         (other) => other.node === node && other.neighbor === neighbor && other.send.id > send.id,
       )
       if (!isLast || (node !== origin && !cameByTree)) continue
-      yield observed(
+      yield cite(
         [send, learned],
         `${neighbor}'s ack of ${formatValue(value)} timed out at ${formatTime(timeoutAt)}. ${node} never used that tree edge again, although it received ${formatValue(finding.value)} at ${formatTime(learned.at)}.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, getReportedNeighbors, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, getReportedNeighbors, type Mistake } from '#checks'
 import { findDirectSends, getTreeTraffic } from '../checks/ack-waits.ts'
 import { findFallbackGaps } from '../checks/fallback-gaps.ts'
 import { findCounterReplies } from '../checks/tallies.ts'
@@ -21,7 +21,7 @@ export const onePendingValuePerNeighbor: Mistake = {
         if (!isNext || later.send.at >= timeoutAt || String(later.value) === String(value)) continue
         const [fallback] = findDirectSends(direct, node, later.key)
         if (fallback === undefined) continue
-        yield observed(
+        yield cite(
           [send, later.send, fallback],
           `${node} sent ${neighbor} ${formatValue(value)} at ${formatTime(send.at)} and ${formatValue(later.value)} at ${formatTime(later.send.at)}. It fell back only for the second value.`,
         )

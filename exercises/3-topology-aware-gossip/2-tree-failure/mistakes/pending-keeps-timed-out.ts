@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { findWrongReply } from '../checks/ack-counts.ts'
 import { findDirectSends, findUnacked, getTreeTraffic } from '../checks/ack-waits.ts'
 import { findCounterReplies } from '../checks/tallies.ts'
@@ -32,7 +32,7 @@ export const pendingKeepsTimedOut: Mistake = {
         others.some((other) => other.at > fallback.at)
       )
         continue
-      yield observed(
+      yield cite(
         [send, fallback, operation],
         `${node} fell back at ${formatTime(fallback.at)}, after ${neighbor} didn't ack ${formatValue(value)}. At ${formatTime(at)}, it still reported pending: ${body.pending}, the number of sends that were never acked.`,
       )

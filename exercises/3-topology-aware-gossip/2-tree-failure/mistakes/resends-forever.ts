@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatList, formatTime, formatValue, type Mistake } from '#checks'
 import { isClient, valueKey } from '#trace'
 import { findDirectSends, getTreeTraffic, isTimedOut } from '../checks/ack-waits.ts'
 
@@ -31,7 +31,7 @@ export const resendsForever: Mistake = {
           triggers.some((event) => event?.kind === 'deliver' && !isClient(event.src))
         )
           continue
-        yield observed(
+        yield cite(
           repeats,
           `${node} sent ${formatValue(finding.value)} directly to ${dest} at ${formatList(times.map(formatTime), 6)}.`,
         )

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 import { findWrongReply } from '../checks/ack-counts.ts'
 import { findCounterReplies } from '../checks/tallies.ts'
 
@@ -24,7 +24,7 @@ export const cumulativeTimedOut: Mistake = {
       lastCall.body.timed_out !== stats?.body.total_failures
     )
       return
-    yield observed(
+    yield cite(
       [previous.operation, operation],
       `${node} reported timed_out: ${previous.body.timed_out} at ${formatTime(previous.at)} and ${body.timed_out} at ${formatTime(at)}, which is more than the new timeouts.`,
     )

@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatList, formatTime, formatValue, type Mistake } from '#checks'
 import { findGaps } from '../checks/fallback-gaps.ts'
 
 export const prematureAck: Mistake = {
@@ -16,7 +16,7 @@ export const prematureAck: Mistake = {
         !run.trace.events.some(({ kind, cause }) => kind === 'crash' && cause === ackSend.id)
       )
         continue
-      yield observed(
+      yield cite(
         [ackSend],
         `${neighbor} acked ${formatValue(value)} at ${formatTime(ackSend.at)} and crashed before forwarding it. No node sent the value to ${formatList(skipped)}, behind ${neighbor}.`,
       )

@@ -1,4 +1,4 @@
-import { formatAllOf, formatType, formatValue, type Mistake, observed, treeMessageType } from '#checks'
+import { cite, formatAllOf, formatType, formatValue, type Mistake, treeMessageType } from '#checks'
 import { findRouteReports, findWrongReport } from '../checks/route-reports.ts'
 
 export const alwaysReportsTree: Mistake = {
@@ -13,7 +13,7 @@ export const alwaysReportsTree: Mistake = {
     // If no value arrived in a tree message, the bug may be the message type instead.
     if (!reports.some(({ arrival }) => arrival.type === treeMessageType)) return
     const { node, value, type, delivery } = wrong.arrival
-    yield observed(
+    yield cite(
       [delivery, wrong.operation],
       `${node} first received ${formatValue(value)} in ${formatType(type)}, but the route was "tree" in ${formatAllOf(reports.length, 'reply', 'replies')} to "delivery_info".`,
     )

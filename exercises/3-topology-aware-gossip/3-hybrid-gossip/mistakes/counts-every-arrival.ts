@@ -1,4 +1,4 @@
-import { findValuesInBody, getWrittenValues, type Mistake, observed, pluralize } from '#checks'
+import { cite, findValuesInBody, getWrittenValues, type Mistake, pluralize } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
 import { isClient } from '#trace'
 
@@ -21,7 +21,7 @@ export const countsEveryArrival: Mistake = {
       .flatMap(({ event }) => [...findValuesInBody(event.body, values)])
     const { size } = new Set(arrivals)
     if (reply.body.total !== arrivals.length || size === arrivals.length) return
-    yield observed(
+    yield cite(
       [reply],
       `${reply.src} had received ${pluralize(size, 'value')} but reported total: ${arrivals.length}, which is the number of arrivals including duplicates.`,
     )

@@ -1,4 +1,4 @@
-import { findFirstArrivals, formatAllOf, getPropagationPath, type Mistake, observed } from '#checks'
+import { cite, findFirstArrivals, formatAllOf, getPropagationPath, type Mistake } from '#checks'
 import {
   describeHopPattern,
   describeHopReport,
@@ -28,7 +28,7 @@ export const gossipLosesHopCount: Mistake = {
     const gossip = direct.filter(({ arrival }) => arrival.via === 'gossip')
     const pattern = describeHopPattern(gossip)
     if (pattern === undefined) return
-    yield observed(
+    yield cite(
       [wrong.arrival.delivery, wrong.operation],
       `${describeHopReport(wrong)} The count was correct on the tree, but ${pattern} in ${formatAllOf(gossip.length, 'reply', 'replies')} about a value's first gossip hop.`,
     )

@@ -1,4 +1,4 @@
-import { findFirstArrivals, formatType, formatValue, getSendTrigger, type Mistake, observed } from '#checks'
+import { cite, findFirstArrivals, formatType, formatValue, getSendTrigger, type Mistake } from '#checks'
 import { findGossip, hasTreeMessages } from '../checks/message-kinds.ts'
 
 export const gossipOnly: Mistake = {
@@ -12,7 +12,7 @@ export const gossipOnly: Mistake = {
       return
     for (const { value, from, node, delivery, type } of findFirstArrivals(run).values())
       if (from !== undefined)
-        yield observed(
+        yield cite(
           [delivery],
           `${node} received ${formatValue(value)} from ${from} in ${formatType(type)}. No node sent a "tree_broadcast", or forwarded a value while handling a client's broadcast.`,
         )

@@ -1,4 +1,4 @@
-import { Forest, formatList, getLearnEvents, type Mistake, observed, type Run, runEndTime } from '#checks'
+import { cite, Forest, formatList, getLearnEvents, type Mistake, type Run, runEndTime } from '#checks'
 import { isForward } from '#trace'
 import { findGossip, hasTreeMessages } from '../checks/message-kinds.ts'
 
@@ -18,7 +18,7 @@ export const gossipsAlongTree: Mistake = {
       if (gossip.length < 20 || (gossip.at(-1)?.event.at ?? 0) < runEndTime(run) - 2000) continue
       const targets = [...new Set(gossip.map(({ event }) => event.dest))]
       if (targets.length === nodes.length - 1) continue
-      yield observed(
+      yield cite(
         [learn],
         `${node} had the value, but its ${gossip.length} gossip messages went only to ${formatList(targets)}. All traffic stayed on one tree, even after ${formatList(down)} crashed.`,
       )

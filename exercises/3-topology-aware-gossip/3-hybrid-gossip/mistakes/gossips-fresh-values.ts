@@ -1,11 +1,11 @@
 import {
+  cite,
   findFirstArrivals,
   findSendsTo,
   formatTime,
   formatValue,
   getLearnEvents,
   type Mistake,
-  observed,
   treeMessageType,
 } from '#checks'
 
@@ -26,7 +26,7 @@ export const gossipRacesTree: Mistake = {
       const age = (sent?.event.at ?? 0) - (getLearnEvents(run, value).get(delivery.src)?.at ?? 0)
       const treeCopy = findSendsTo(run, value, node).find(({ event }) => event.body.type === treeMessageType)
       if (age >= freshMs || treeCopy === undefined) continue
-      yield observed(
+      yield cite(
         [sent],
         `${delivery.src} gossiped ${formatValue(value)} only ${formatTime(age)} after storing it. It reached ${node} at ${formatTime(delivery.at)}, ahead of ${treeCopy.event.src}'s tree message.`,
       )

@@ -1,4 +1,4 @@
-import { formatAllOf, type Mistake, observed } from '#checks'
+import { cite, formatAllOf, type Mistake } from '#checks'
 import {
   describeHopPattern,
   describeHopReport,
@@ -18,7 +18,7 @@ export const hopsNotIncremented: Mistake = {
     const wrong = findWrongReport(reports, finding)
     const pattern = describeHopPattern(reports)
     if (wrong === undefined || !isHopCountTooLow(wrong) || pattern === undefined) return
-    yield observed(
+    yield cite(
       [wrong.arrival.delivery, wrong.operation],
       `${describeHopReport(wrong)} The count was ${pattern} in ${formatAllOf(reports.length, 'reply', 'replies')} about values from tree neighbors.`,
     )

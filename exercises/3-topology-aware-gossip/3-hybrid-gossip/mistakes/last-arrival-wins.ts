@@ -1,4 +1,4 @@
-import { findSendsTo, formatTime, formatValue, type Mistake, observed, treeMessageType } from '#checks'
+import { cite, findSendsTo, formatTime, formatValue, type Mistake, treeMessageType } from '#checks'
 import { findRouteReports, findWrongReport } from '../checks/route-reports.ts'
 
 export const lastArrivalWins: Mistake = {
@@ -21,7 +21,7 @@ export const lastArrivalWins: Mistake = {
     if (reports.some((report) => report.via !== report.arrival.via && !findDuplicate(report))) return
     const duplicate = findDuplicate(wrong)
     if (duplicate === undefined) return
-    yield observed(
+    yield cite(
       [delivery, duplicate, wrong.operation],
       `${node} first received ${formatValue(value)} via "${via}" at ${formatTime(delivery.at)}. It reported "${wrong.via}", the route of a duplicate that arrived at ${formatTime(duplicate.at)}.`,
     )

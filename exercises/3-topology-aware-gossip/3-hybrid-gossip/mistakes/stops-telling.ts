@@ -1,4 +1,5 @@
 import {
+  cite,
   findNodesMissingValue,
   findValuesInBody,
   formatTime,
@@ -6,7 +7,6 @@ import {
   getSendTrigger,
   getWrittenValues,
   type Mistake,
-  observed,
   runEndTime,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
@@ -39,7 +39,7 @@ export const oldValuesNotGossiped: Mistake = {
         copies.some((copy) => copy.event.src === event.src),
     )?.event
     if (later === undefined) return
-    yield observed(
+    yield cite(
       [last],
       `No node gossiped ${formatValue(value)} after ${formatTime(last.at)}. ${later.src} had it, but gossiped only other values to ${later.dest} at ${formatTime(later.at)}.`,
     )

@@ -1,4 +1,4 @@
-import { findFirstArrivals, formatType, getLearnEvents, type Mistake, observed } from '#checks'
+import { cite, findFirstArrivals, formatType, getLearnEvents, type Mistake } from '#checks'
 import { hasTreeMessages } from '../checks/message-kinds.ts'
 
 export const wrongTreeMessageType: Mistake = {
@@ -17,7 +17,7 @@ export const wrongTreeMessageType: Mistake = {
         run.index.sent[delivery.message]?.event.at === getLearnEvents(run, value).get(delivery.src)?.at,
     )
     if (first === undefined || !isForwardedImmediately) return
-    yield observed(
+    yield cite(
       [first.delivery],
       `Nodes forwarded every new value immediately, in ${formatType(first.type)}. No message had the type "tree_broadcast".`,
     )

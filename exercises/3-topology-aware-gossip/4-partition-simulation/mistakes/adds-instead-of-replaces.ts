@@ -1,4 +1,4 @@
-import { formatList, type Mistake, observed } from '#checks'
+import { cite, formatList, type Mistake } from '#checks'
 import { findWrongLists } from '../checks/block-status.ts'
 
 export const blocklistsAccumulate: Mistake = {
@@ -21,7 +21,7 @@ export const blocklistsAccumulate: Mistake = {
       sinceHeal.every(({ blocklist }) => blocklist.length < reported.length),
     )
     for (const { node, operation, sinceHeal, reported } of hasMerged ? unions : [])
-      yield observed(
+      yield cite(
         [...sinceHeal.map((command) => command.operation), operation],
         `${node} reported ${formatList(reported)}, which is the union of its last ${sinceHeal.length} blocklists.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { findLeakedValues } from '../checks/blocked-messages.ts'
 
 export const repliesBypassBlocklist: Mistake = {
@@ -11,7 +11,7 @@ export const repliesBypassBlocklist: Mistake = {
     const leaks = findLeakedValues(run)
     if (finding?.reason !== 'accepted-blocked-message' || leaks.some(({ sent }) => !sent.isReply)) return
     for (const { sent, delivery, learn } of leaks)
-      yield observed(
+      yield cite(
         [delivery, learn],
         `${delivery.dest} learned ${formatValue(learn.value)} from blocked peer ${delivery.src}'s "${sent.event.body.type}" reply at ${formatTime(delivery.at)}. Only replies leaked values in this run.`,
       )

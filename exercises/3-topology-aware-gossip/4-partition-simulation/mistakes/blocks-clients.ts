@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
+import { cite, formatList, formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { getBlocklists } from '../checks/blocklist-history.ts'
 
 export const blocksClients: Mistake = {
@@ -17,10 +17,10 @@ export const blocksClients: Mistake = {
       if (list.length === 0) continue
       const prefix = `While blocking ${formatList(list)}, ${node} received "${request.type}" from ${client} at ${formatTime(arrival.at)}`
       if (sent.drops.some(({ reason }) => reason === 'filter'))
-        yield observed([operation], `${prefix}. Its node.filter rejected the request.`)
+        yield cite([operation], `${prefix}. Its node.filter rejected the request.`)
       // Error 13 means that the handler threw, which is a different bug.
       if (reply?.body.type === 'error' && reply.body.code !== 13 && succeedsWhenUnblocked(run, request.type))
-        yield observed(
+        yield cite(
           [operation],
           `${prefix} and returned error ${formatValue(reply.body.code)}. The same request type succeeded when no peer was blocked.`,
         )

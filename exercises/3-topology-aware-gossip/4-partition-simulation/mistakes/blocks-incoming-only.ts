@@ -1,4 +1,4 @@
-import { formatTime, formatType, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatType, type Mistake } from '#checks'
 import { findBlockedSends } from '../checks/blocked-messages.ts'
 
 export const blocksIncomingOnly: Mistake = {
@@ -12,7 +12,7 @@ export const blocksIncomingOnly: Mistake = {
     if (finding?.reason !== 'sent-to-blocked-peer' || leak === undefined) return
     const { src, dest, at, body } = leak.sent.event
     const { operation } = leak.command
-    yield observed(
+    yield cite(
       [operation, leak.sent],
       `${src} was told to block ${dest} at ${formatTime(operation.invokedAt)}, but sent it ${formatType(body.type)} at ${formatTime(at)}.`,
     )

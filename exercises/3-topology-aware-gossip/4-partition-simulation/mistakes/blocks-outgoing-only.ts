@@ -1,4 +1,4 @@
-import { formatTime, formatType, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatType, formatValue, type Mistake } from '#checks'
 import { findBlockedArrivals, findLeakedValues } from '../checks/blocked-messages.ts'
 
 export const blocksOutgoingOnly: Mistake = {
@@ -16,7 +16,7 @@ export const blocksOutgoingOnly: Mistake = {
       // A node that refuses a request with an error did check the blocklist.
       const reply = sent.reply?.event.body.type === 'error' ? undefined : sent.reply
       if (sent.isReply || (learn ?? reply) === undefined) continue
-      yield observed(
+      yield cite(
         [delivery, learn ?? reply],
         `${delivery.dest} received ${formatType(sent.event.body.type)} from blocked peer ${delivery.src} at ${formatTime(delivery.at)}, and ${learn ? `stored ${formatValue(learn.value)}` : 'replied to it'}.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, pluralize } from '#checks'
 import { findStatusIntervals } from '../checks/drop-count.ts'
 
 export const countsSendsOnly: Mistake = {
@@ -12,7 +12,7 @@ export const countsSendsOnly: Mistake = {
     for (const { node, before, after, growth, blockedArrivals, commands } of findStatusIntervals(run)) {
       if (after.at !== finding.at || growth !== 0 || commands.length > 0) continue
       if (blockedArrivals.every(({ sent }) => sent.isReply)) continue
-      yield observed(
+      yield cite(
         [...blockedArrivals.map(({ delivery }) => delivery), after.operation],
         `From ${formatTime(before?.at ?? 0)} to ${formatTime(after.at)}, ${node} received ${pluralize(blockedArrivals.length, 'message')} from blocked peers, and messages_dropped stayed at ${formatValue(after.dropped)}.`,
       )

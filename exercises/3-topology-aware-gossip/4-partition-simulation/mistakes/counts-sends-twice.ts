@@ -1,4 +1,4 @@
-import { formatList, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatList, type Mistake, pluralize } from '#checks'
 import { findStatusIntervals, inferSuppressedSends } from '../checks/drop-count.ts'
 
 export const countsSendsTwice: Mistake = {
@@ -13,7 +13,7 @@ export const countsSendsTwice: Mistake = {
       const { node, after, growth } = interval
       const suppressed = inferSuppressedSends(run, interval)
       if (suppressed === undefined || growth !== 2 * suppressed.maxCount) continue
-      yield observed(
+      yield cite(
         [suppressed.request, after.operation],
         `For one broadcast, ${node} sent ${pluralize(suppressed.sendsPerPeer, 'message')} to each unblocked peer, but counted twice as many drops for ${formatList(suppressed.blocked)}.`,
       )

@@ -1,4 +1,4 @@
-import { formatType, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatType, formatValue, type Mistake } from '#checks'
 import { findStatusIntervals } from '../checks/drop-count.ts'
 
 export const dropCountResetByHeal: Mistake = {
@@ -11,7 +11,7 @@ export const dropCountResetByHeal: Mistake = {
     for (const { node, before, after, growth, commands } of findStatusIntervals(run)) {
       const command = commands.at(-1)
       if (growth >= 0 || command === undefined) continue
-      yield observed(
+      yield cite(
         [before?.operation, command.operation, after.operation],
         `${node} reported messages_dropped: ${formatValue(before?.dropped)}, received ${formatType(command.kind)}, and then reported ${formatValue(after.dropped)}.`,
       )

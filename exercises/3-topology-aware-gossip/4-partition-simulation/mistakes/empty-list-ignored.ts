@@ -1,4 +1,4 @@
-import { formatList, formatTime, type Mistake, observed } from '#checks'
+import { cite, formatList, formatTime, type Mistake } from '#checks'
 import { findWrongLists } from '../checks/block-status.ts'
 import type { BlockCommand } from '../checks/blocklist-history.ts'
 
@@ -12,7 +12,7 @@ export const emptyListIgnored: Mistake = {
       const [previous, command] = commands.slice(-2)
       if (command === undefined || !isEmptyList(command) || String(previous?.blocklist) !== String(reported))
         continue
-      yield observed(
+      yield cite(
         [previous?.operation, command.operation, operation],
         `${node} acknowledged an empty list at ${formatTime(command.operation.invokedAt)}, and then still reported its previous list, ${formatList(reported)}.`,
       )

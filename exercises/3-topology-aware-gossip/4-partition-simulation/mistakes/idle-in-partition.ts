@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatValue, getLearnEvents, type Mistake, observed } from '#checks'
+import { cite, formatList, formatTime, formatValue, getLearnEvents, type Mistake } from '#checks'
 import { findGroups } from '../checks/reachable-groups.ts'
 
 export const gossipStopsDuringPartition: Mistake = {
@@ -18,7 +18,7 @@ export const gossipStopsDuringPartition: Mistake = {
       )
       // The members must be silent throughout, and resume afterward.
       if ((sends[0]?.event.at ?? 0) < to) continue
-      yield observed(
+      yield cite(
         [learn],
         `${learn.node} stored ${formatValue(learn.value)}, but ${formatList(nodes)} sent no messages from ${formatTime(from)} to ${formatTime(to)}, although they could reach each other.`,
       )

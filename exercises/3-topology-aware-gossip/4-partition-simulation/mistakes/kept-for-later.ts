@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { findLeakedValues } from '../checks/blocked-messages.ts'
 import { getBlocklists } from '../checks/blocklist-history.ts'
 
@@ -14,7 +14,7 @@ export const buffersBlockedMessages: Mistake = {
         .commands(learn.node)
         .find(({ arrivalId }) => arrivalId === learn.cause)
       if (command === undefined) continue
-      yield observed(
+      yield cite(
         [delivery, learn],
         `${learn.node} received ${formatValue(learn.value)} from blocked peer ${delivery.src} at ${formatTime(delivery.at)}. It stored the value while handling "${command.kind}" at ${formatTime(learn.at)}, before any unblocked node had sent it.`,
       )

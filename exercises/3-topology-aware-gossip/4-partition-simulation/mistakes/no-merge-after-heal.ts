@@ -1,11 +1,11 @@
 import {
+  cite,
   findValuesInBody,
   formatTime,
   formatValue,
   getLearnEvents,
   getWrittenValues,
   type Mistake,
-  observed,
   type Run,
 } from '#checks'
 import { broadcastWorkload as workload } from '#scenarios'
@@ -24,7 +24,7 @@ export const noMergeAfterHeal: Mistake = {
     const group = findGroups(run).find(({ from, to }) => from < finding.at && finding.at < to)
     // A value that was written while the nodes were connected was lost for some other reason.
     if (learn === undefined || group === undefined || learn.at >= group.from) return
-    yield observed(
+    yield cite(
       [learn],
       `${learn.node} stored ${formatValue(learn.value)} at ${formatTime(learn.at)}, before the blocklists changed at ${formatTime(group.from)}. Nodes only forwarded new values, and never resent an old one or requested state.`,
     )

@@ -1,4 +1,4 @@
-import { formatType, type Mistake, observed } from '#checks'
+import { cite, formatType, type Mistake } from '#checks'
 import { findWrongLists } from '../checks/block-status.ts'
 import { getBlocklists } from '../checks/blocklist-history.ts'
 
@@ -20,7 +20,7 @@ export const propagatesBlockToPeer: Mistake = {
           ({ event }) => event.dest === peer && event.cause === command.arrivalId,
         )
         if (message === undefined) continue
-        yield observed(
+        yield cite(
           [message, operation],
           `${node} sent ${formatType(message.event.body.type)} to ${peer} when it was told to block it. ${peer} then reported ${node} as blocked, although no client had asked for that.`,
         )

@@ -1,4 +1,4 @@
-import { type Evidence, formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
+import { cite, type Evidence, formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { containsValue, type SentMessage } from '#trace'
 
 export const acksWithoutSequenceNumber: Mistake = {
@@ -31,7 +31,7 @@ function* detectStaleAck(run: Run): Iterable<Evidence> {
         !isBareAck(run, ack)
       )
         continue
-      yield observed(
+      yield cite(
         [lost, ack],
         `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(at)}, and it was lost. At ${formatTime(arrival.at)}, ${src} received ${formatValue(ack.event.body)}, which ${dest} had sent at ${formatTime(ack.event.at)} for an earlier message. ${src} never retried.`,
       )

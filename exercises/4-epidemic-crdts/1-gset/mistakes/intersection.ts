@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, parseValueKeys } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, parseValueKeys } from '#checks'
 import { areSetsEqual, findLossyMerges } from '../checks/lossy-merges.ts'
 
 export const mergeTakesIntersection: Mistake = {
@@ -14,7 +14,7 @@ export const mergeTakesIntersection: Mistake = {
     // An empty result alone could also mean that the merge clears the set.
     if (!merges.every(isIntersection) || !merges.some(({ keysAfter }) => keysAfter.size > 0)) return
     for (const { operation, loss, client, node, at, values, keysBefore, keysAfter } of merges) {
-      yield observed(
+      yield cite(
         [operation, loss],
         `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(keysBefore))} and merged ${formatValue(values)} from ${client}. The result was their intersection, ${formatValue(parseValueKeys(keysAfter))}.`,
       )

@@ -1,11 +1,11 @@
 import {
+  cite,
   formatOccurrences,
   formatTime,
   formatValue,
   getReplicaHistory,
   getWritesByValue,
   type Mistake,
-  observed,
   type Run,
 } from '#checks'
 import { containsValue, type TraceEvent, valueKey } from '#trace'
@@ -39,7 +39,7 @@ export const listNotSet: Mistake = {
       if (!isRepeatedInRequest && hasDeduplicated(run, event)) return
       const times = requests.length + gossiped.length
       const occurrences = isRepeatedInRequest ? 'twice in one list' : formatOccurrences(times)
-      yield observed(
+      yield cite(
         [event],
         `${node} received ${formatValue(value)} ${occurrences}, and at ${formatTime(at)} its "${workload.readType}" returned it more than once.`,
       )

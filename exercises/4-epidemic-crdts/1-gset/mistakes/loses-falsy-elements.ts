@@ -1,4 +1,4 @@
-import { findAckedWrites, formatTime, formatType, type Mistake, observed } from '#checks'
+import { cite, findAckedWrites, formatTime, formatType, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
 
 export const losesFalsyElements: Mistake = {
@@ -18,7 +18,7 @@ export const losesFalsyElements: Mistake = {
     const others = writes.filter(isOtherFalsy)
     if (others.length > 0 && others.every(({ isVisible }) => isVisible)) return
     for (const { operation, value } of lost)
-      yield observed(
+      yield cite(
         [operation],
         `At ${formatTime(operation.invokedAt)}, ${operation.client} sent ${formatType(operation.request.type)} with ${JSON.stringify(value)} to ${operation.node}, which acknowledged it but didn't store it. Only falsy elements were lost.`,
       )

@@ -1,4 +1,5 @@
 import {
+  cite,
   findValuesInBody,
   formatList,
   formatTime,
@@ -7,7 +8,6 @@ import {
   getWrittenValues,
   isAcknowledged,
   type Mistake,
-  observed,
   parseValueKey,
   usesCustomEncoding,
 } from '#checks'
@@ -44,7 +44,7 @@ export const mergeNotGossiped: Mistake = {
     }
     if (added.length === 0) return
     for (const { value, write, missingFrom } of merged)
-      yield observed(
+      yield cite(
         [write],
         `${write.node} merged ${formatValue(value)} at ${formatTime(write.invokedAt)}, but ${formatList(missingFrom)} never received it. Nodes gossiped added elements, such as ${formatValue(added[0])}, but no merged ones.`,
       )

@@ -1,10 +1,10 @@
 import {
+  cite,
   findMerges,
   formatTime,
   formatValue,
   type MergeRequest,
   type Mistake,
-  observed,
   parseValueKeys,
 } from '#checks'
 import { valueKey } from '#trace'
@@ -28,7 +28,7 @@ export const incorrectNewCount: Mistake = {
     )
     if (!isUnion || miscount === undefined) return
     for (const { operation, node, at, values, keysBefore, reportedNewCount, newCount } of wrong)
-      yield observed(
+      yield cite(
         [operation],
         `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(keysBefore))} and merged ${formatValue(values)}. It reported new_count ${formatValue(reportedNewCount)} instead of ${newCount}. Every reply counted ${miscount.description}.`,
       )

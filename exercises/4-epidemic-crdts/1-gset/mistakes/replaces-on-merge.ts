@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, parseValueKeys } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, parseValueKeys } from '#checks'
 import { areSetsEqual, findLossyMerges } from '../checks/lossy-merges.ts'
 
 export const replacesOnMerge: Mistake = {
@@ -20,7 +20,7 @@ export const replacesOnMerge: Mistake = {
     } of findLossyMerges(run)) {
       // If nothing in the request was new, an intersection would give the same result.
       if ([...incoming].every((key) => keysBefore.has(key)) || !areSetsEqual(keysAfter, incoming)) continue
-      yield observed(
+      yield cite(
         [operation, loss],
         `At ${formatTime(at)}, ${node} had ${formatValue(parseValueKeys(keysBefore))} and merged ${formatValue(values)} from ${client}. Only ${formatValue(parseValueKeys(keysAfter))} remained.`,
       )

@@ -1,11 +1,4 @@
-import {
-  formatTime,
-  formatValue,
-  getRemovalsByValue,
-  getReplicaHistory,
-  type Mistake,
-  observed,
-} from '#checks'
+import { cite, formatTime, formatValue, getRemovalsByValue, getReplicaHistory, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
 import { hasMergeRemovedElement } from '../checks/gossiped-tombstones.ts'
 import { findResurrections } from '../checks/removals.ts'
@@ -24,7 +17,7 @@ export const dropsEarlyTombstones: Mistake = {
     // Ignoring all merged tombstones is a different mistake.
     if (!hasMergeRemovedElement(run, workload)) return
     for (const { node, value, removalEvent, reappearance } of resurrections)
-      yield observed(
+      yield cite(
         [removalEvent, reappearance],
         `${node} merged a tombstone for ${formatValue(value)} at ${formatTime(removalEvent.at)}, before it had the element. The element still appeared at ${formatTime(reappearance.at)}. Tombstones for known elements worked.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed, usesCustomEncoding } from '#checks'
+import { cite, formatTime, formatValue, type Mistake, usesCustomEncoding } from '#checks'
 import { isClient } from '#trace'
 import { workload } from '../bounds.ts'
 import { findGossipedTombstones, isDistinctive } from '../checks/gossiped-tombstones.ts'
@@ -16,7 +16,7 @@ export const noTombstones: Mistake = {
       const { node, value, removalEvent, reappearance } = resurrection
       const sender = findResurrectingMessage(run, resurrection)?.event.src
       if (sender === undefined || isClient(sender) || !isDistinctive(value)) continue
-      yield observed(
+      yield cite(
         [removalEvent, reappearance],
         `${node} removed ${formatValue(value)} at ${formatTime(removalEvent.at)}, and gossip from ${sender} restored it at ${formatTime(reappearance.at)}. No node ever gossiped a removal.`,
       )

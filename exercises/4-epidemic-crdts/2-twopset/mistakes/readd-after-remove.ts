@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
 import { findRestoredOnlyBy } from '../checks/reinsertions.ts'
 
@@ -10,7 +10,7 @@ export const readdAfterRemove: Mistake = {
   fix: 'In the "add" handler, change only the add set. Tombstones are permanent; re-adding needs a different CRDT.',
   *evidence(run) {
     for (const restored of findRestoredOnlyBy(run, 'add', workload))
-      yield observed(
+      yield cite(
         [restored.operation],
         `${restored.node} removed ${formatValue(restored.value)} at ${formatTime(restored.removedAt)}, and an "add" restored it at ${formatTime(restored.at)}. A "merge" never restored an element.`,
       )

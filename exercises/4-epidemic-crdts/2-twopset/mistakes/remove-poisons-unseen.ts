@@ -1,11 +1,11 @@
 import {
   type AckedWrite,
+  cite,
   coerceToOtherType,
   findAckedWrites,
   formatTime,
   formatValue,
   type Mistake,
-  observed,
   type Run,
 } from '#checks'
 import { containsValue, type Operation } from '#trace'
@@ -45,7 +45,7 @@ export const tombstonesAbsentElement: Mistake = {
       const { reply } = earlyRemove.operation
       const replyLabel =
         reply?.body.type === 'error' ? `error ${formatValue(reply.body.code)}` : formatValue(reply?.body.type)
-      yield observed(
+      yield cite(
         [earlyRemove.operation, operation],
         `At ${formatTime(earlyRemove.arrival.at)}, ${node} received a remove for ${formatValue(value)}, which it didn't have, and replied ${replyLabel}. It acknowledged an add at ${formatTime(invokedAt)}, but the element didn't appear.`,
       )

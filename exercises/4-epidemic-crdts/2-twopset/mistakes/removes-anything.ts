@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
 import { findInvalidRemoves, wasKnown, wasWritten } from '../checks/invalid-removes.ts'
 
@@ -12,7 +12,7 @@ export const removesAbsentElement: Mistake = {
     for (const remove of findInvalidRemoves(run, workload)) {
       if (wasKnown(run, workload, remove) || wasWritten(run, workload, remove)) continue
       const { operation, value, arrival } = remove
-      yield observed(
+      yield cite(
         [operation],
         `${operation.node} never had ${formatValue(value)}, but acknowledged removing it at ${formatTime(arrival.at)}.`,
       )

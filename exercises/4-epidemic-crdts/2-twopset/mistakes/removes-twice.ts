@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { workload } from '../bounds.ts'
 import { findInvalidRemoves, wasKnown } from '../checks/invalid-removes.ts'
 
@@ -9,7 +9,7 @@ export const removesTwice: Mistake = {
   fix: "An element is present if it's in the add set and not in the remove set. Use that test in both read and remove.",
   *evidence(run) {
     for (const { operation, value, arrival } of findInvalidRemoves(run, workload))
-      yield observed(
+      yield cite(
         [operation],
         `${operation.node} no longer had ${formatValue(value)}, but acknowledged removing it at ${formatTime(arrival.at)}. It never did that for an unknown element.`,
       )

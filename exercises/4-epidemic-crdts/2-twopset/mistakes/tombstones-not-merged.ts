@@ -1,4 +1,4 @@
-import { formatList, formatTime, formatValue, type Mistake, observed, type Run } from '#checks'
+import { cite, formatList, formatTime, formatValue, type Mistake, type Run } from '#checks'
 import { isClient, type TraceEvent } from '#trace'
 import { workload } from '../bounds.ts'
 import { hasMergeRemovedElement } from '../checks/gossiped-tombstones.ts'
@@ -14,7 +14,7 @@ export const tombstonesNotMerged: Mistake = {
     const { trace, index } = run
     for (const { node, value, removalEvent, reappearance } of findResurrections(run, workload))
       if (removalEvent.kind === 'deliver')
-        yield observed(
+        yield cite(
           [removalEvent, reappearance],
           `${node} merged a tombstone for ${formatValue(value)}, but the element still appeared. No merge or gossip ever removed an element.`,
         )
@@ -25,7 +25,7 @@ export const tombstonesNotMerged: Mistake = {
       const holders = index.replicaState.get(JSON.stringify(value))?.holders
       if (!wasVisible || reply?.body.type === 'error' || holders === undefined || holders.has(node)) continue
       if (holders.size === 0) continue
-      yield observed(
+      yield cite(
         [operation],
         `${node} removed ${formatValue(value)} at ${formatTime(arrival.at)}, but ${formatList(trace.plan.nodes.filter((other) => holders.has(other)))} still had it at the end. Adds spread, but no merge or gossip ever removed an element.`,
       )

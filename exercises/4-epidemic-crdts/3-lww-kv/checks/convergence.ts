@@ -21,7 +21,7 @@ import { type ValueReplicas, valueKey } from '#trace'
 import { extraLossMs } from '../bounds.ts'
 import { formatEntry } from './entry-order.ts'
 import {
-  describeEntryDeparture,
+  describeEntryDeviation,
   describeUpdate,
   findNextInputId,
   findWinners,
@@ -78,7 +78,7 @@ function explainRejection(run: Run, winner: Update, node: string): Step[] | unde
   if (delivery === undefined || message?.drops.length !== 0) return undefined
   const before = storedUpdateAt(run, node, winner.key, delivery.id)?.entry
   const after = storedUpdateAt(run, node, winner.key, findNextInputId(run, node, delivery))?.entry
-  return describeEntryDeparture(run, delivery, winner.key, { before, after, expected: winner.entry })
+  return describeEntryDeviation(run, delivery, winner.key, { before, after, expected: winner.entry })
 }
 
 /** If the winner was never sent to `node`, looks for a pattern in the messages that were sent instead. */

@@ -13,7 +13,7 @@ import {
 import { canonicalJson, formatStoreEntry, type Json, type Operation } from '#trace'
 import { compareEntries, type Entry, explainOrder, formatEntry } from './entry-order.ts'
 import {
-  describeEntryDeparture,
+  describeEntryDeviation,
   describeUpdate,
   findNextInputId,
   getAckedEntries,
@@ -92,19 +92,19 @@ export function checkIsolatedReplies(run: Run): Finding {
         node === operation.node && keys.includes(key) && received.id < operation.sent.event.id,
     )
     const history = results.slice(0, index + 1).filter((other) => other.operation.node === operation.node)
-    const departure = mismatch.reason === 'write-loses' ? [] : explainDeparture(run, history, keys)
+    const deviation = mismatch.reason === 'write-loses' ? [] : explainDeviation(run, history, keys)
     const steps = [...earlier.slice(-maxUpdatesShown).map(describeUpdate), step.requested(operation)]
     return fail({
       ...mismatch,
       at: operation.invokedAt,
-      steps: [...steps, ...departure, step.replied(operation)],
+      steps: [...steps, ...deviation, step.replied(operation)],
     })
   }
   return holds
 }
 
 /** The first update of one of `keys` after which the observer saw a different value than the model has. */
-function explainDeparture(run: Run, results: ModelResult[], keys: (Json | undefined)[]): Step[] {
+function explainDeviation(run: Run, results: ModelResult[], keys: (Json | undefined)[]): Step[] {
   for (const { operation, merges } of results)
     for (const { key, incoming, current, isApplied } of merges) {
       const expected = isApplied ? incoming : (current as Entry)
@@ -112,7 +112,7 @@ function explainDeparture(run: Run, results: ModelResult[], keys: (Json | undefi
       const index = candidates.findIndex((entry) => isStoredAfter(run, operation, key, entry))
       if (!keys.includes(key) || index <= 0) continue
       const entries = { before: current, after: candidates[index], expected }
-      return describeEntryDeparture(run, operation.sent.deliveries[0], key, entries)
+      return describeEntryDeviation(run, operation.sent.deliveries[0], key, entries)
     }
   return []
 }

@@ -1,4 +1,4 @@
-import { type Evidence, formatTime, formatValue, observed, type Run } from '#checks'
+import { cite, type Evidence, formatTime, formatValue, type Run } from '#checks'
 import { compareEntries, formatEntry } from './entry-order.ts'
 import { findMismatch, isStoredAfter, type MergeRule, runReferenceModel } from './isolated-replies.ts'
 
@@ -25,7 +25,7 @@ export function* detectMergeRule(run: Run, rule: MergeRule): Iterable<Evidence> 
       const choice = isApplied
         ? `replaced ${formatEntry(current)} with ${formatEntry(incoming)}`
         : `kept ${formatEntry(current)} and rejected ${formatEntry(incoming)}`
-      yield observed(
+      yield cite(
         [operation],
         `At ${formatTime(operation.invokedAt)}, ${operation.node} ${choice} for the key ${formatValue(key)}.`,
       )

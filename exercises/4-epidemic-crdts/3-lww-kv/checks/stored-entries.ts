@@ -11,7 +11,7 @@ import {
 import { type EventOf, formatStoreEntry } from '#trace'
 import { compareEntries, explainOrder } from './entry-order.ts'
 import {
-  describeEntryDeparture,
+  describeEntryDeviation,
   describeUpdate,
   findStoredUpdates,
   getMergeEntries,
@@ -41,7 +41,7 @@ export function checkNoRegressions(run: Run): Finding {
   if (first === undefined) return holds
   const { winner, loser, event } = first
   const entries = { before: winner.entry, after: loser.entry, expected: winner.entry }
-  const departure = describeEntryDeparture(run, run.trace.events[event.cause ?? -1], winner.key, entries)
+  const deviation = describeEntryDeviation(run, run.trace.events[event.cause ?? -1], winner.key, entries)
   return fail({
     reason: 'winner-overwritten',
     message: `${event.node} replaced ${formatKeyValue(winner)} with ${formatValue(loser.value)}. It should have kept its entry, because ${explainOrder(winner.entry, loser.entry)}.`,
@@ -49,7 +49,7 @@ export function checkNoRegressions(run: Run): Finding {
     value: winner.entryId,
     expected: winner.entry,
     actual: loser.entry,
-    steps: [describeUpdate(winner), describeUpdate(loser), ...departure],
+    steps: [describeUpdate(winner), describeUpdate(loser), ...deviation],
   })
 }
 

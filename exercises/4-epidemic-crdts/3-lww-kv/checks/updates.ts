@@ -1,5 +1,5 @@
 import {
-  describeDeparture,
+  describeDeviation,
   describeWrite,
   formatValue,
   getStoreHistory,
@@ -117,7 +117,7 @@ export function describeUpdate(update: Update): Step {
 }
 
 /** The steps for a replica that handled `trigger` and ended up with a different entry than the model. */
-export function describeEntryDeparture(
+export function describeEntryDeviation(
   run: Run,
   trigger: TraceEvent | undefined,
   key: string,
@@ -129,7 +129,7 @@ export function describeEntryDeparture(
     after: formatEntry(entries.after),
     expected: formatEntry(entries.expected),
   }
-  return describeDeparture(run, trigger, states, formatStoreEntry(key, entries.expected.value))
+  return describeDeviation(run, trigger, states, formatStoreEntry(key, entries.expected.value))
 }
 
 /** The observer records changes after a reply is sent, so their effect shows just before the node's next input. */

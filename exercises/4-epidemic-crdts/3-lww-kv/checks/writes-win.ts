@@ -1,4 +1,5 @@
 import {
+  cite,
   describeStoreChange,
   type Evidence,
   type Finding,
@@ -9,7 +10,6 @@ import {
   getStoreHistory,
   holds,
   memoizePerRun,
-  observed,
   type Run,
   step,
   type Violation,
@@ -17,7 +17,7 @@ import {
 import { createClockReader } from '#trace'
 import { compareEntries, explainOrder, formatEntry } from './entry-order.ts'
 import {
-  describeEntryDeparture,
+  describeEntryDeviation,
   describeUpdate,
   findNextInputId,
   findStoredUpdates,
@@ -70,7 +70,7 @@ export function checkWritesWin(run: Run): Finding {
     if (stored !== undefined && compareEntries(stored.entry, entry) >= 0) continue
     const before = storedUpdateAt(run, node, key, update.received.id)?.entry
     const entries = { before, after: stored?.entry, expected: entry }
-    const departure = describeEntryDeparture(run, run.trace.events[update.received.id], key, entries)
+    const deviation = describeEntryDeviation(run, run.trace.events[update.received.id], key, entries)
     return fail({
       reason: 'write-not-visible',
       message: `After acknowledging ${formatKeyValue(update)}, ${node} should have that entry or one that beats it. It had ${formatEntry(stored?.entry)}.`,
@@ -78,7 +78,7 @@ export function checkWritesWin(run: Run): Finding {
       value: update.entryId,
       expected: entry,
       actual: stored?.entry,
-      steps: [stored && describeUpdate(stored), describeUpdate(update), ...departure],
+      steps: [stored && describeUpdate(stored), describeUpdate(update), ...deviation],
     })
   }
   return holds
@@ -117,7 +117,7 @@ export function* detectLosingWrite(
   const clock = createClockReader(run.trace)(write.node, write.received) / 1000
   // The timestamps come from replies, so they prove nothing if the replies contradict each other.
   if (!matches(losing, clock) || findTimestampMismatches(run).length > 0) return
-  yield observed(
+  yield cite(
     [write.operation],
     `At ${formatTime(write.acknowledged.at)}, ${write.node}'s clock read ${clock.toFixed(3)} s and it assigned ts ${write.entry.ts} to ${formatKeyValue(write)}. That doesn't beat its stored entry, ${formatEntry(winner.entry)}.`,
   )

@@ -1,4 +1,4 @@
-import { findSearchToken, formatKeyValue, getStoreHistory, type Mistake, observed, type Run } from '#checks'
+import { cite, findSearchToken, formatKeyValue, getStoreHistory, type Mistake, type Run } from '#checks'
 import { containsValue } from '#trace'
 import { findWinners, getUpdates, storedUpdateAt, type Update } from '../checks/updates.ts'
 
@@ -17,7 +17,7 @@ export const mergedNotGossiped: Mistake = {
       if (run.index.serverMessages.some(({ event }) => containsValue(event.body, token))) continue
       // Clearing the send queue on an ack also loses entries, but that is a different bug.
       if (arrivedDuringRpc(run, winner) || storedUpdateAt(run, winner.node, winner.key) !== winner) continue
-      yield observed(
+      yield cite(
         [winner.operation, getStoreHistory(run).entryAt(winner.node, winner.key)?.startEvent],
         `${winner.node} stored ${formatKeyValue(winner)} from a kv_merge, but never sent it to a peer. An ordinary write did replicate.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, isKeyNotFound, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, isKeyNotFound, type Mistake } from '#checks'
 import { findMismatch, runReferenceModel } from '../checks/isolated-replies.ts'
 
 export const nullIsMissing: Mistake = {
@@ -14,7 +14,7 @@ export const nullIsMissing: Mistake = {
     if (wrongReads.length === reads.length) return
     if (!wrongReads.every(({ operation, expected }) => isKeyNotFound(operation) && !expected?.value)) return
     for (const { operation, expected } of wrongReads)
-      yield observed(
+      yield cite(
         [operation],
         `At ${formatTime(operation.invokedAt)}, ${operation.node} returned error 20 for ${formatValue(operation.request.key)}, whose value was ${formatValue(expected?.value)}. It returned other values correctly.`,
       )

@@ -1,4 +1,4 @@
-import { formatKeyValue, formatTime, type Mistake, observed } from '#checks'
+import { cite, formatKeyValue, formatTime, type Mistake } from '#checks'
 import { findTimestampMismatches } from '../checks/updates.ts'
 
 export const roundedTs: Mistake = {
@@ -11,7 +11,7 @@ export const roundedTs: Mistake = {
     const mismatches = findTimestampMismatches(run)
     if (!mismatches.every(({ ts, update }) => isRounded(ts, update.entry.ts))) return
     for (const { read, update, ts } of mismatches)
-      yield observed(
+      yield cite(
         [read],
         `${formatKeyValue(update)} has ts ${update.entry.ts}, but a read at ${formatTime(read.invokedAt)} returned ts ${ts}.`,
       )

@@ -1,11 +1,11 @@
 import {
+  cite,
   findMessagesContaining,
   findSearchToken,
   formatKeyValue,
   formatTime,
   getStoreHistory,
   type Mistake,
-  observed,
   type Run,
 } from '#checks'
 import { findPeersMissing, findWinners, getUpdates, storedUpdateAt } from '../checks/updates.ts'
@@ -28,7 +28,7 @@ export const noRetransmission: Mistake = {
         // A sender that no longer has the entry can't resend it.
         if (storedUpdateAt(run, src, winner.key) !== winner || run.trace.plan.until - at < retryWindowMs)
           continue
-        yield observed(
+        yield cite(
           [getStoreHistory(run).entryAt(src, winner.key)?.startEvent, last],
           `At ${formatTime(at)}, ${src} sent ${formatKeyValue(winner)} to ${node}, and the message was dropped. No node sent it to ${node} again.`,
         )

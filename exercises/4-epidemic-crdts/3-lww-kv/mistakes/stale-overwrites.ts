@@ -1,4 +1,4 @@
-import { findTriggeringSender, type Mistake, observed } from '#checks'
+import { cite, findTriggeringSender, type Mistake } from '#checks'
 import type { TraceEvent } from '#trace'
 import { formatEntry } from '../checks/entry-order.ts'
 import { findRegressions } from '../checks/stored-entries.ts'
@@ -23,7 +23,7 @@ export const staleOverwrites: Mistake = {
         ),
       )
       if (loser.entry.ts < winner.entry.ts && isFromPeer(event) && hasReverse)
-        yield observed(
+        yield cite(
           [event],
           `After a message from ${findTriggeringSender(run, event)}, ${event.node} replaced ${formatEntry(winner.entry)} with the older ${formatEntry(loser.entry)}.`,
         )

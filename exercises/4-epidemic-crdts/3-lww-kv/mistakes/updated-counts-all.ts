@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { findMismatch, isOlder, isStoredAfter, runReferenceModel } from '../checks/isolated-replies.ts'
 import { findFirstMismatch } from '../checks/merge-rules.ts'
 
@@ -20,7 +20,7 @@ export const updatedCountsAll: Mistake = {
     if (!fits || failure === undefined || older === undefined) return
     const { operation, merges } = failure
     if (!isStoredAfter(run, operation, older.key, older.current)) return
-    yield observed(
+    yield cite(
       [operation],
       `At ${formatTime(operation.invokedAt)}, ${operation.node} replied updated: ${merges.length}, the number of entries in the request. It had rejected the older entry for ${formatValue(older.key)}.`,
     )

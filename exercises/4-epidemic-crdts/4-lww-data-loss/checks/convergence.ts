@@ -10,7 +10,7 @@ import {
   type Run,
 } from '#checks'
 import { convergeWithinMs } from '../bounds.ts'
-import { explainDeparture, findSurvivors } from './model.ts'
+import { explainDeviation, findSurvivors } from './model.ts'
 import { describeRead, getReads, returnsWrite, type VersionedRead } from './reads.ts'
 import { describeWrites, formatVersions, isLwwMode, isSameVersion, type VersionedWrite } from './writes.ts'
 
@@ -50,7 +50,7 @@ export function checkConvergence(run: Run, withinMs: number, survivors?: 'one' |
     if (missing === undefined && !hasExtra && read.conflict === isConflict) continue
     const culprit =
       missing ?? read.earlierWrites.find((write) => returnsWrite(read, write) && !expected.includes(write))
-    const departure = culprit && explainDeparture(run, culprit, node, received.at)
+    const deviation = culprit && explainDeviation(run, culprit, node, received.at)
     return fail({
       reason: missing ? 'missing-version' : hasExtra ? 'extra-version' : 'wrong-conflict-flag',
       message: `After ${formatTime(received.at - quietSince)} without writes to ${formatValue(key)} or faults, ${node} should return ${formatVersions(expected)}, with conflict: ${isConflict}. ${explainSurvivors(run, expected, read)}`,
@@ -60,7 +60,7 @@ export function checkConvergence(run: Run, withinMs: number, survivors?: 'one' |
       actual: versions,
       steps: [
         ...describeWrites(run, key, received, missing),
-        ...(departure ?? (missing ? explainMissingWrite(run, missing, node, received.at) : [])),
+        ...(deviation ?? (missing ? explainMissingWrite(run, missing, node, received.at) : [])),
         describeRead(read),
       ],
     })

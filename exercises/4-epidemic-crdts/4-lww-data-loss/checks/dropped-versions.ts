@@ -1,5 +1,5 @@
 import { describeStoreChange, type Finding, fail, holds, type Run } from '#checks'
-import { explainDeparture } from './model.ts'
+import { explainDeviation } from './model.ts'
 import { getVvModeWrites } from './vectors.ts'
 import {
   describeWrites,
@@ -20,13 +20,13 @@ export function checkNoDroppedVersions(run: Run): Finding {
     // A handler's `learn` events precede its `forget` events, so this includes any replacement.
     const remaining = findStoredWrites(run, event.node, write.key, event)
     if (findNewerVersion(write, remaining)) continue
-    const departure = explainDeparture(run, write, event.node, event.at) ?? [describeStoreChange(run, event)]
+    const deviation = explainDeviation(run, write, event.node, event.at) ?? [describeStoreChange(run, event)]
     return fail({
       reason: 'version-dropped',
       message: `${event.node} discarded ${formatVersion(write)} and kept ${formatVersions(remaining)}. A version must stay until another one dominates it.`,
       at: event.at,
       value: write.entryId,
-      steps: [...describeWrites(run, write.key, event, write), ...departure],
+      steps: [...describeWrites(run, write.key, event, write), ...deviation],
     })
   }
   return holds

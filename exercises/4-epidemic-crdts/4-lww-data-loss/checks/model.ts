@@ -1,5 +1,5 @@
 import {
-  describeDeparture,
+  describeDeviation,
   findMaximalVersions,
   findMessagesContaining,
   findSearchToken,
@@ -77,12 +77,12 @@ function findArrivals(run: Run, write: VersionedWrite, node: string): number[] {
   return ids.length === 0 ? [] : [Math.min(...ids)]
 }
 
-export function isDeparture({ after, expected }: Transition): boolean {
+export function isDeviation({ after, expected }: Transition): boolean {
   return after.length !== expected.length || expected.some((write) => !after.includes(write))
 }
 
 /** The first transition, up to time `until`, that left the node wrong about this write. */
-export function findDeparture(
+export function findDeviation(
   run: Run,
   write: VersionedWrite,
   node: string,
@@ -96,19 +96,19 @@ export function findDeparture(
   )
 }
 
-export function explainDeparture(
+export function explainDeviation(
   run: Run,
   write: VersionedWrite,
   node: string,
   until: number,
 ): Step[] | undefined {
-  const departure = findDeparture(run, write, node, until)
-  if (departure === undefined) return undefined
-  const { trigger, before, after, expected } = departure
+  const deviation = findDeviation(run, write, node, until)
+  if (deviation === undefined) return undefined
+  const { trigger, before, after, expected } = deviation
   const states = {
     before: `${formatVersions(before)} for ${formatValue(write.key)}`,
     after: `${formatVersions(after)} for ${formatValue(write.key)}`,
     expected: formatVersions(expected),
   }
-  return describeDeparture(run, trigger, states, write.entryId)
+  return describeDeviation(run, trigger, states, write.entryId)
 }

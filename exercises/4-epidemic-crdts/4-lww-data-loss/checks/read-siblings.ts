@@ -13,7 +13,7 @@ import {
   type VersionedValue,
 } from '#checks'
 import { canonicalJson } from '#trace'
-import { explainDeparture } from './model.ts'
+import { explainDeviation } from './model.ts'
 import {
   describeRead,
   getLocalWrites,
@@ -43,10 +43,10 @@ export function checkReadSiblings(run: Run): Finding {
     const problem = findProblem(run, read)
     if (problem === undefined) continue
     const { reason, message, write } = problem
-    const departure = write && explainDeparture(run, write, read.node, read.received.at)
+    const deviation = write && explainDeviation(run, write, read.node, read.received.at)
     const steps = [
       ...describeWrites(run, read.key, read.received, write),
-      ...(departure ?? []),
+      ...(deviation ?? []),
       describeRead(read),
     ]
     return fail({ reason, message, at: read.received.at, value: write?.entryId, steps })

@@ -10,7 +10,7 @@ import {
   type VersionedValue,
 } from '#checks'
 import { canonicalJson } from '#trace'
-import { explainDeparture } from './model.ts'
+import { explainDeviation } from './model.ts'
 import { describeRead, getReads } from './reads.ts'
 import { describeWrites, findStoredWrites, formatVersions, getWrites } from './writes.ts'
 
@@ -33,7 +33,7 @@ export function checkWritesVisible(run: Run): Finding {
       value: write.entryId,
       steps: [
         ...describeWrites(run, key, received),
-        ...(explainDeparture(run, write, node, received.at) ?? []),
+        ...(explainDeviation(run, write, node, received.at) ?? []),
       ],
     })
   }

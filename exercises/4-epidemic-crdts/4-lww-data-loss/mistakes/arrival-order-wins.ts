@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 import { findTransitions } from '../checks/model.ts'
 import { formatVersion, isLwwMode } from '../checks/writes.ts'
 import { findFailingWrite } from './failure.ts'
@@ -23,7 +23,7 @@ export const arrivalOrderWins: Mistake = {
       if (before[0] !== latest || older === undefined || older.clock >= latest.clock) continue
       const reverse = merges.find((other) => other.before[0] === older && other.after[0] === latest)
       if (reverse !== undefined)
-        yield observed(
+        yield cite(
           [trigger, reverse.trigger],
           `At ${formatTime(trigger.at)}, ${node} replaced ${formatVersion(latest)} with the older ${formatVersion(older)}. At ${formatTime(reverse.trigger.at)}, ${reverse.node} did the reverse.`,
         )

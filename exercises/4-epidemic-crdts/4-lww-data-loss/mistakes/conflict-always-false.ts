@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { formatRead, getReads } from '../checks/reads.ts'
 import { findFailingRead } from './failure.ts'
 
@@ -11,6 +11,6 @@ export const conflictAlwaysFalse: Mistake = {
     const read = findFailingRead(run, finding, 'wrong-conflict-flag')
     const reads = getReads(run).filter(({ versions = [] }) => versions.length > 1)
     if (read !== undefined && reads.includes(read) && reads.every(({ conflict }) => conflict === false))
-      yield observed([read.operation], `${formatRead(read)} No reply with siblings reported a conflict.`)
+      yield cite([read.operation], `${formatRead(read)} No reply with siblings reported a conflict.`)
   },
 }

@@ -1,4 +1,4 @@
-import { getVectorEntry, type Mistake, observed } from '#checks'
+import { cite, getVectorEntry, type Mistake } from '#checks'
 import { getVvModeWrites } from '../checks/vectors.ts'
 import { formatWrite } from '../checks/writes.ts'
 import { findWrongVector } from './failure.ts'
@@ -17,7 +17,7 @@ export const contextDropped: Mistake = {
         Object.keys(reportedVc).length === 1 && reportedVc[client] === getVectorEntry(vc, client),
     )
     if (hasOnlyOwnEntries)
-      yield observed(
+      yield cite(
         [write.operation],
         `${formatWrite(write)} No vector in this run had an entry for another client.`,
       )

@@ -1,4 +1,4 @@
-import { getVectorEntry, type Mistake, observed, pluralize } from '#checks'
+import { cite, getVectorEntry, type Mistake, pluralize } from '#checks'
 import { getVvModeWrites } from '../checks/vectors.ts'
 import { formatWrite } from '../checks/writes.ts'
 import { findWrongVector } from './failure.ts'
@@ -22,7 +22,7 @@ export const counterAcrossKeys: Mistake = {
     const { client } = write.operation
     const [total, count] = [getVectorEntry(write.reportedVc, client), getVectorEntry(write.vc, client)]
     if (total > count)
-      yield observed(
+      yield cite(
         [write.operation],
         `${formatWrite(write)} ${client} had made ${pluralize(total, 'write')} in total, but only ${count} to this key.`,
       )

@@ -1,4 +1,4 @@
-import { dominates, formatList, getVectorEntry, type Mistake, mergeVectors, observed } from '#checks'
+import { cite, dominates, formatList, getVectorEntry, type Mistake, mergeVectors } from '#checks'
 import { getVvModeWrites } from '../checks/vectors.ts'
 import { formatWrite } from '../checks/writes.ts'
 import { findWrongVector } from './failure.ts'
@@ -22,7 +22,7 @@ export const dominatesUnreadVersions: Mistake = {
       (client) => getVectorEntry(reportedVc, client) > getVectorEntry(vc, client),
     )
     if (unread.length > 0)
-      yield observed(
+      yield cite(
         [operation],
         `${formatWrite(write)} The vector includes writes by ${formatList(unread)} that aren't in the context.`,
       )

@@ -1,6 +1,6 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { losesWholeKeys } from '../checks/convergence.ts'
-import { isDeparture } from '../checks/model.ts'
+import { isDeviation } from '../checks/model.ts'
 import { formatVersions } from '../checks/writes.ts'
 import { findConflicts, findFailingTransition } from './failure.ts'
 
@@ -22,7 +22,7 @@ export const dropsConcurrentOnExchange: Mistake = {
     const { trigger, node, after, expected } = failing
     const lost = expected.filter((write) => !after.includes(write))
     if (lost.length > 0)
-      yield observed(
+      yield cite(
         [trigger],
         `After a message from ${trigger.src}, ${node} had ${formatVersions(after)} but not the concurrent ${formatVersions(lost)}.`,
       )
@@ -32,7 +32,7 @@ export const dropsConcurrentOnExchange: Mistake = {
     losesWholeKeys(run) ||
     findConflicts(run).some((conflict) =>
       conflict.isClientWrite
-        ? isDeparture(conflict)
+        ? isDeviation(conflict)
         : conflict.before.some((write) => conflict.after.includes(write)) &&
           conflict.incoming.some((write) => conflict.after.includes(write)),
     ),

@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { formatRead } from '../checks/reads.ts'
 import { findFailingRead } from './failure.ts'
 
@@ -10,6 +10,6 @@ export const emptyInsteadOfError: Mistake = {
   *evidence(run, finding) {
     const read = findFailingRead(run, finding, 'unwritten-key-found')
     if (read?.earlierWrites.length === 0 && read.versions?.length === 0)
-      yield observed([read.operation], `${formatRead(read)} That key was never written.`)
+      yield cite([read.operation], `${formatRead(read)} That key was never written.`)
   },
 }

@@ -1,5 +1,5 @@
 import { areVectorsEqual, type Run, type VersionVector, type Violation } from '#checks'
-import { findDeparture, findTransitions, isDeparture, type Transition } from '../checks/model.ts'
+import { findDeviation, findTransitions, isDeviation, type Transition } from '../checks/model.ts'
 import { getReads, type VersionedRead } from '../checks/reads.ts'
 import { getVvModeWrites } from '../checks/vectors.ts'
 import { getWrites, isLwwMode, type VersionedWrite } from '../checks/writes.ts'
@@ -31,7 +31,7 @@ export function findWrongVector(
   const write = getVvModeWrites(run).find((other) => other.key === key && hasWrongVector(other))
   if (write?.reportedVc === undefined || write.received.at > (finding?.at ?? 0)) return undefined
   const isConsequence = findTransitions(run, write.key).some(
-    (transition) => transition.trigger.id < write.received.id && isDeparture(transition),
+    (transition) => transition.trigger.id < write.received.id && isDeviation(transition),
   )
   return isConsequence ? undefined : { ...write, reportedVc: write.reportedVc }
 }
@@ -41,7 +41,7 @@ export function findFailingTransition(run: Run, finding?: Violation): Transition
   const write = findFailingWrite(run, finding)
   const node = finding?.steps.find(({ isCause }) => isCause)?.node
   if (finding === undefined || write === undefined || node === undefined) return undefined
-  return findWrongVector(run, finding) ? undefined : findDeparture(run, write, node, finding.at)
+  return findWrongVector(run, finding) ? undefined : findDeviation(run, write, node, finding.at)
 }
 
 /** All transitions in vv mode that should have left siblings. */

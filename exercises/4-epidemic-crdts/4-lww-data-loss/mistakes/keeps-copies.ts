@@ -1,4 +1,4 @@
-import { findTriggeringSender, formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, findTriggeringSender, formatTime, formatValue, type Mistake } from '#checks'
 import { isClient } from '#trace'
 import { formatVersion, getWrites } from '../checks/writes.ts'
 
@@ -18,7 +18,7 @@ export const duplicateVersions: Mistake = {
       const [write, duplicate] = writes.filter(({ entryId }) => entryId === event.value)
       const sender = findTriggeringSender(run, event)
       if (write === undefined || duplicate !== undefined || sender === undefined || isClient(sender)) continue
-      yield observed(
+      yield cite(
         [event],
         `At ${formatTime(event.at)}, after a message from ${sender}, ${event.node} had several copies of ${formatVersion(write)} for ${formatValue(write.key)}. It was written only once.`,
       )

@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { formatRead } from '../checks/reads.ts'
 import { findNewerVersion, formatVersion } from '../checks/writes.ts'
 import { findFailingRead } from './failure.ts'
@@ -15,7 +15,7 @@ export const keepsDominatedVersions: Mistake = {
     for (const version of read.versions) {
       const newer = findNewerVersion(version, read.versions)
       if (newer !== undefined)
-        yield observed(
+        yield cite(
           [read.operation],
           `${formatRead(read)} But ${formatVersion(newer)} dominates ${formatVersion(version)}.`,
         )

@@ -1,4 +1,4 @@
-import { getVectorEntry, type Mistake, observed } from '#checks'
+import { cite, getVectorEntry, type Mistake } from '#checks'
 import { formatWrite } from '../checks/writes.ts'
 import { findWrongVector } from './failure.ts'
 
@@ -16,7 +16,7 @@ export const keyedByNode: Mistake = {
       getVectorEntry(reportedVc, node) > 0 &&
       getVectorEntry(reportedVc, operation.client) === getVectorEntry(context, operation.client)
     )
-      yield observed(
+      yield cite(
         [operation],
         `${formatWrite(write)} The vector counts ${node} instead of ${operation.client}.`,
       )

@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { formatRead, getLocalWrites, getReads, returnsWrite } from '../checks/reads.ts'
 import { formatVersion, isLost } from '../checks/writes.ts'
 import { findFailingRead } from './failure.ts'
@@ -26,7 +26,7 @@ export const mergesEqualValues: Mistake = {
       return
     for (const { read, write } of losses)
       if (read === failing)
-        yield observed(
+        yield cite(
           [write.operation, read.operation],
           `${formatRead(read)} The node had also acknowledged ${formatVersion(write)}, a separate write of the same value.`,
         )

@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { formatRead } from '../checks/reads.ts'
 import { findFailingRead } from './failure.ts'
 
@@ -9,7 +9,6 @@ export const modeIgnored: Mistake = {
   fix: 'Store the mode. In lww mode, stamp each write with node.now() and node.id, and overwrite the stored version. When merging, keep the later version, or the one with the higher node ID on a tie.',
   *evidence(run, finding) {
     const read = findFailingRead(run, finding, 'siblings-in-lww-mode')
-    if (read !== undefined)
-      yield observed([read.operation], `${read.node} was in lww mode. ${formatRead(read)}`)
+    if (read !== undefined) yield cite([read.operation], `${read.node} was in lww mode. ${formatRead(read)}`)
   },
 }

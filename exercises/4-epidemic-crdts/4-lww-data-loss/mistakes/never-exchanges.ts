@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { formatWrite } from '../checks/writes.ts'
 import { findFailingWrite } from './failure.ts'
 
@@ -10,7 +10,7 @@ export const noReplication: Mistake = {
   *evidence(run, finding) {
     const write = findFailingWrite(run, finding)
     if (write !== undefined && finding?.reason === 'missing-version' && run.index.serverMessages.length === 0)
-      yield observed([write.operation], `${formatWrite(write)} The nodes exchanged no messages in this run.`)
+      yield cite([write.operation], `${formatWrite(write)} The nodes exchanged no messages in this run.`)
   },
   isRefutedBy: (run) => run.index.serverMessages.length > 0,
 }

@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { getReads } from '../checks/reads.ts'
 import { formatVersions } from '../checks/writes.ts'
 import { findConflicts, findFailingTransition } from './failure.ts'
@@ -20,7 +20,7 @@ export const overwritesSiblings: Mistake = {
     )
       return
     const { trigger, node, before, after } = failing
-    yield observed(
+    yield cite(
       [trigger],
       `${node} replaced ${formatVersions(before)} with ${formatVersions(after)}. Every concurrent write in the run left only the new version.`,
     )

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 import { formatVersion, isLwwMode } from '../checks/writes.ts'
 import { findFailingTransition } from './failure.ts'
 
@@ -13,7 +13,7 @@ export const ownWriteLoses: Mistake = {
     if (!isLwwMode(run) || !failing?.isClientWrite) return
     const [[write], [kept]] = [failing.incoming, failing.after]
     if (write !== undefined && kept !== undefined && kept.clock > write.clock)
-      yield observed(
+      yield cite(
         [write.operation],
         `${write.node} acknowledged ${formatVersion(write)} at ${formatTime(write.clock)} on its own clock, but kept ${formatVersion(kept)}, written at ${formatTime(kept.clock)} on ${kept.node}'s clock.`,
       )

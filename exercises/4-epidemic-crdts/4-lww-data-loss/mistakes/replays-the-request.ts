@@ -1,4 +1,4 @@
-import { getVectorEntry, type Mistake, observed } from '#checks'
+import { cite, getVectorEntry, type Mistake } from '#checks'
 import { formatRead } from '../checks/reads.ts'
 import { findFailingRead } from './failure.ts'
 
@@ -15,7 +15,7 @@ export const forwardsRequestInsteadOfVersion: Mistake = {
       const { src, body } = event
       if (body.type !== 'vv_write' || body.key !== read.key || deliveries.length === 0) continue
       if (read.versions?.some(({ vc }) => getVectorEntry(vc, src) > 0))
-        yield observed(
+        yield cite(
           [event, read.operation],
           `${src} sent a "vv_write" to ${event.dest}. ${formatRead(read)} A vector counts ${src} as a client.`,
         )

@@ -1,4 +1,4 @@
-import { formatOccurrences, getVectorEntry, type Mistake, observed } from '#checks'
+import { cite, formatOccurrences, getVectorEntry, type Mistake } from '#checks'
 import { formatWrite } from '../checks/writes.ts'
 import { findWrongVector } from './failure.ts'
 
@@ -15,7 +15,7 @@ export const reusedCounter: Mistake = {
     const counter = getVectorEntry(write.reportedVc, client)
     const previousCount = getVectorEntry(write.vc, client) - 1
     if (counter > 0 && counter <= previousCount)
-      yield observed(
+      yield cite(
         [write.operation],
         `${formatWrite(write)} But ${client} had already written this key ${formatOccurrences(previousCount)}.`,
       )

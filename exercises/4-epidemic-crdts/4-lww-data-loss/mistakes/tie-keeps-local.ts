@@ -1,4 +1,4 @@
-import { formatTime, getStoreHistory, type Mistake, observed } from '#checks'
+import { cite, formatTime, getStoreHistory, type Mistake } from '#checks'
 import { convergeWithinMs } from '../bounds.ts'
 import { checkConvergence, findFinalReads, losesWholeKeys } from '../checks/convergence.ts'
 import { returnsWrite } from '../checks/reads.ts'
@@ -22,7 +22,7 @@ export const tieKeepsLocal: Mistake = {
       ({ deliveries }) => deliveries.length > 0,
     )
     if (isOffered && !getStoreHistory(run).everStored(winner.node, loser))
-      yield observed(
+      yield cite(
         [loser.operation, winner.operation],
         `${loser.node} accepted ${formatVersion(loser)} and ${winner.node} accepted ${formatVersion(winner)}, both at ${formatTime(loser.clock)} on their clocks. Each received the other's version but didn't store it.`,
       )

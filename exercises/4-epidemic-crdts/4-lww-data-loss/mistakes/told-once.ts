@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed, type Run, step } from '#checks'
+import { cite, formatTime, type Mistake, type Run, step } from '#checks'
 import { findMessagesWithWrite, findStoredWrites, getWrites } from '../checks/writes.ts'
 import { findFailingRead, findFailingWrite } from './failure.ts'
 
@@ -22,7 +22,7 @@ export const noRetransmission: Mistake = {
       findStoredWrites(run, last.event.src, write.key, read.received).includes(write) &&
       !hasRetransmissions(run)
     )
-      yield observed(
+      yield cite(
         [last],
         `At ${formatTime(last.event.at)}, ${step.sent(last, String(write.value)).text} No node ever sent a version to the same peer twice.`,
       )

@@ -1,4 +1,4 @@
-import { dominates, type Evidence, formatTime, type Mistake, observed, type Run } from '#checks'
+import { cite, dominates, type Evidence, formatTime, type Mistake, type Run } from '#checks'
 import { findFinalReads } from '../checks/convergence.ts'
 import { formatRead, returnsWrite } from '../checks/reads.ts'
 import { formatVersion, isLwwMode, type VersionedWrite } from '../checks/writes.ts'
@@ -24,7 +24,7 @@ export const vectorsOverrideTimestamps: Mistake = {
       }
       if (!dominates(kept.vc, latest.vc) || kept.clock === latest.clock || wasDiscarded(run, kept)) return
       observations.push(
-        observed(
+        cite(
           [read.operation],
           `${formatRead(read)} That version dominates ${formatVersion(latest)}, but its timestamp is earlier: ${formatTime(kept.clock)} on ${kept.node} versus ${formatTime(latest.clock)} on ${latest.node}.`,
         ),

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed, type Run, type Violation } from '#checks'
+import { cite, formatTime, type Mistake, type Run, type Violation } from '#checks'
 import { type EventOf, isForward } from '#trace'
 import {
   type Counter,
@@ -36,7 +36,7 @@ export function detectMiscount(
       const description = report && findFit(run)
       if (report === undefined || description === undefined) return
       const { operation, node, received, reported, min } = report
-      yield observed(
+      yield cite(
         [operation],
         `At ${formatTime(received.at)}, ${node} reported ${field}: ${reported[field]} instead of ${min[field]}. The reported value is the number of ${description}.`,
       )

@@ -1,5 +1,5 @@
 import {
-  describeDeparture,
+  describeDeviation,
   describeStoreChange,
   describeWrite,
   explainMissingWrite,
@@ -46,8 +46,8 @@ function findRevert(run: Run): Violation | undefined {
     const before = formatKeyValue(replacement)
     const states = { before, after: formatKeyValue(span), expected: `${before} or a newer value` }
     const isInput = trigger?.kind === 'deliver' || trigger?.kind === 'timer'
-    const departure = isInput
-      ? describeDeparture(run, trigger, states)
+    const deviation = isInput
+      ? describeDeviation(run, trigger, states)
       : [describeStoreChange(run, span.startEvent)]
     return fail({
       reason: 'value-reverted',
@@ -55,7 +55,7 @@ function findRevert(run: Run): Violation | undefined {
       value: span.entryId,
       expected: replacement?.value,
       actual: span.value,
-      steps: [describeStoreChange(run, original.startEvent), ...departure],
+      steps: [describeStoreChange(run, original.startEvent), ...deviation],
     })
   }
   return undefined

@@ -1,11 +1,11 @@
 import {
+  cite,
   findTriggeringSender,
   formatKeyValue,
   formatTime,
   formatValue,
   getStoreHistory,
   type Mistake,
-  observed,
 } from '#checks'
 import type { EventOf } from '#trace'
 
@@ -26,7 +26,7 @@ export const arrivalOrderWins: Mistake = {
       if (previous === undefined || previous.entryId === span.entryId || !isGossip) continue
       const reverse = replacements.get(`${span.entryId} > ${previous.entryId}`)
       if (reverse !== undefined)
-        yield observed(
+        yield cite(
           [reverse, span.startEvent],
           `At ${formatTime(reverse.at)}, ${reverse.node} replaced ${formatKeyValue(span)} with ${formatValue(previous.value)}. At ${formatTime(at)}, ${node} did the reverse.`,
         )

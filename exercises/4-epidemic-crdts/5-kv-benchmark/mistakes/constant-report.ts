@@ -1,4 +1,4 @@
-import { formatValue, type Mistake, observed } from '#checks'
+import { cite, formatValue, type Mistake } from '#checks'
 import { getReports } from '../checks/cost-reports.ts'
 import { findWrongReport } from '../checks/miscounts.ts'
 
@@ -18,7 +18,7 @@ export const constantReport: Mistake = {
       const times = reports.map(({ received }) => received.at)
       if (trueCounts.size < 3 || Math.max(...times) - Math.min(...times) < minPeriodMs) continue
       if (reports.some(({ reported }) => reported[field] !== wrong.reported[field])) continue
-      yield observed(
+      yield cite(
         [wrong.operation],
         `${wrong.node} reported ${field}: ${formatValue(wrong.reported[field])}. So did ${reports.length - 1} other reports, although the true message counts varied.`,
       )

@@ -1,4 +1,4 @@
-import { formatValue, getStoreHistory, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatValue, getStoreHistory, type Mistake, pluralize } from '#checks'
 import type { TracePoint } from '#trace'
 import { getReports, toReason } from '../checks/cost-reports.ts'
 import { findWrite, getWrites } from '../checks/writes.ts'
@@ -26,7 +26,7 @@ export const countsGossipedWrites: Mistake = {
       const { operation, node } = request
       const count = countReplicated(request)
       if (count === 0 || (finding && finding.at !== operation.invokedAt)) continue
-      yield observed(
+      yield cite(
         [operation],
         `${node} had stored ${pluralize(count, 'write')} from other nodes when it replied ${field}: ${formatValue(operation.reply?.body[field])}. Reports in this run counted too many writes.`,
       )

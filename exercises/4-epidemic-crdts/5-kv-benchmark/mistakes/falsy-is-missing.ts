@@ -1,4 +1,4 @@
-import { formatKeyValue, formatTime, isKeyNotFound, type Mistake, observed } from '#checks'
+import { cite, formatKeyValue, formatTime, isKeyNotFound, type Mistake } from '#checks'
 import { requestTypes } from '../bounds.ts'
 import { getWrites } from '../checks/writes.ts'
 
@@ -20,7 +20,7 @@ export const falsyIsMissing: Mistake = {
     })
     if (misses.some(({ write }) => Boolean(write.value))) return
     for (const { read, write } of misses)
-      yield observed(
+      yield cite(
         [write.operation, read],
         `${write.node} acknowledged ${formatKeyValue(write)}, but returned error 20 for that key at ${formatTime(read.invokedAt)}.`,
       )

@@ -1,10 +1,10 @@
 import {
+  cite,
   findMessagesContaining,
   findSearchToken,
   formatKeyValue,
   formatTime,
   type Mistake,
-  observed,
   runEndTime,
 } from '#checks'
 import { findDivergence } from '../checks/convergence.ts'
@@ -25,7 +25,7 @@ export const neverConverges: Mistake = {
     const messages = findMessagesContaining(run, token, divergence.staleNode)
     // If the node received the write and rejected it, the bug is in conflict resolution.
     if (messages.length === 0 || messages.some(({ deliveries }) => deliveries.length > 0)) return
-    yield observed(
+    yield cite(
       messages,
       `Every message that carried ${formatKeyValue(divergence.newest)} to ${divergence.staleNode} was dropped. No node sent anything after ${formatTime(lastSentAt)}.`,
     )

@@ -1,4 +1,4 @@
-import { formatKeyValue, formatTime, getStoreHistory, hasDiverged, type Mistake, observed } from '#checks'
+import { cite, formatKeyValue, formatTime, getStoreHistory, hasDiverged, type Mistake } from '#checks'
 import type { StoreWrite } from '#trace'
 import { getWrites, wasDelivered } from '../checks/writes.ts'
 
@@ -19,7 +19,7 @@ export const noTieBreaker: Mistake = {
       history.entryAt(local.node, local.key)?.entryId === local.entryId &&
       wasDelivered(run, remote, local.node)
     for (const [a, b] of ties.filter(([a, b]) => a.node !== b.node && keepsLocal(a, b) && keepsLocal(b, a)))
-      yield observed(
+      yield cite(
         [a.operation, b.operation],
         `At ${formatTime(a.received.at)}, clients wrote ${formatKeyValue(a)} to ${a.node} and ${formatKeyValue(b)} to ${b.node}. Each node received the other's value but kept its own.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 import { findFailingEntry, getAllChanges, getDeliveries, mentionsPair } from '../checks/history.ts'
 
 export const refutesWithOldIncarnation: Mistake = {
@@ -13,7 +13,7 @@ export const refutesWithOldIncarnation: Mistake = {
     const { member, observer, at } = drop
     for (const { src, dest, body, delivery } of getDeliveries(run))
       if (dest === member && delivery.at < at && mentionsPair(body, member, 'suspect'))
-        yield observed(
+        yield cite(
           [delivery, drop.event],
           `${src} told ${member} at ${formatTime(delivery.at)} that it was suspected, but ${member} stayed at incarnation 0. ${observer} dropped it at ${formatTime(at)}.`,
         )

@@ -1,4 +1,4 @@
-import { formatTime, getMemberHistory, type Mistake, observed } from '#checks'
+import { cite, formatTime, getMemberHistory, type Mistake } from '#checks'
 import { findFailingEntry, findRefutation, getDeliveries, mentionsPair } from '../checks/history.ts'
 
 export const droppedNodeCannotRejoin: Mistake = {
@@ -20,7 +20,7 @@ export const droppedNodeCannotRejoin: Mistake = {
     const since = Math.max(refutation.at, drop.at)
     for (const { src, dest, at, body, delivery } of getDeliveries(run))
       if (src === member && dest === observer && at >= since && mentionsPair(body, member, incarnation))
-        yield observed(
+        yield cite(
           [drop.event, delivery],
           `${observer} dropped ${member} at incarnation ${drop.incarnation}. It received incarnation ${incarnation} from ${member} at ${formatTime(delivery.at)}, but never listed it again.`,
         )

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 import { findFailingEntry, getAllChanges } from '../checks/history.ts'
 
 export const noSuspicionPeriod: Mistake = {
@@ -14,7 +14,7 @@ export const noSuspicionPeriod: Mistake = {
     const { observer, member, at } = drop
     for (const fault of run.trace.plan.faults)
       if (fault.kind === 'pause' && fault.node === member && fault.from < at && at <= fault.to)
-        yield observed(
+        yield cite(
           [drop.event],
           `${observer} dropped ${member} at ${formatTime(at)}, while ${member} was only paused. No node ever listed a suspect.`,
         )

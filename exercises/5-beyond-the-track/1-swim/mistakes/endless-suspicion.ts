@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 import { suspicionMs } from '../bounds.ts'
 import { findFailingEntry } from '../checks/history.ts'
 
@@ -11,7 +11,7 @@ export const endlessSuspicion: Mistake = {
   *evidence(run, finding) {
     const entry = findFailingEntry(run, finding, 'crashed-member-listed')
     if (finding && entry?.state === 'suspect' && finding.at - entry.at >= 2 * suspicionMs)
-      yield observed(
+      yield cite(
         [entry.event],
         `${entry.observer} suspected ${entry.member} at ${formatTime(entry.at)}, and still listed it as a suspect ${formatTime(finding.at - entry.at)} later.`,
       )

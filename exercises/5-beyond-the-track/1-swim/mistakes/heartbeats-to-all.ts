@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 import { findFirstSuspicion } from '../checks/accuracy.ts'
 import { getTimerSends } from '../checks/history.ts'
 
@@ -19,7 +19,7 @@ export const heartbeatsToAll: Mistake = {
     const first = sends.find(({ at }) => isToAll(at))
     const second = first && sends.find(({ at }) => at > first.at && isToAll(at))
     if (first && second)
-      yield observed(
+      yield cite(
         sends.filter(({ at }) => at === first.at || at === second.at),
         `${node} sent a message to every peer at ${formatTime(first.at)}, and again at ${formatTime(second.at)}.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 import { findFirstSuspicion } from '../checks/accuracy.ts'
 import { getTimerSends } from '../checks/history.ts'
 
@@ -18,7 +18,7 @@ export const noIndirectPing: Mistake = {
       (send, index) => send.body.type === ping.body.type && send.at - (sends[index - 1]?.at ?? -1000) > 900,
     )
     if (sends[0] === ping && areAllPeriodicPings && at + 1000 <= run.trace.end.at)
-      yield observed(
+      yield cite(
         [ping, suspicion.event],
         `The broken link dropped ${observer}'s "${ping.body.type}" to ${member} at ${formatTime(ping.at)}. At ${formatTime(at)}, ${observer} stopped listing it as alive without asking any other node.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, getMemberHistory, type Mistake, membershipEntryAt, observed } from '#checks'
+import { cite, formatTime, getMemberHistory, type Mistake, membershipEntryAt } from '#checks'
 import { findFailingEntry } from '../checks/history.ts'
 
 export const rejoinsWithOldIncarnation: Mistake = {
@@ -13,7 +13,7 @@ export const rejoinsWithOldIncarnation: Mistake = {
     const { observer, member, incarnation } = drop
     const own = membershipEntryAt(getMemberHistory(run, member), member, finding.at)
     if (own !== undefined && own.incarnation <= incarnation)
-      yield observed(
+      yield cite(
         [drop.event, own.event],
         `${observer} dropped ${member} at incarnation ${incarnation}. At ${formatTime(finding.at)}, the restarted ${member} was still at incarnation ${own.incarnation}.`,
       )

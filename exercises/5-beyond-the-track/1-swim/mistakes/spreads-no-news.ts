@@ -1,4 +1,4 @@
-import { formatTime, getMemberHistory, type Mistake, membershipEntryAt, observed } from '#checks'
+import { cite, formatTime, getMemberHistory, type Mistake, membershipEntryAt } from '#checks'
 import { findTriggerMessage, getAllChanges, getDeliveries } from '../checks/history.ts'
 
 const reasons = ['live-member-dropped', 'crashed-member-listed', 'drop-not-propagated']
@@ -21,7 +21,7 @@ export const updatesNotGossiped: Mistake = {
       const receiver = membershipEntryAt(history, dest, at + 2000)
       if (sender?.state !== 'suspect' || at - sender.at < 2000 || receiver?.state !== 'alive') continue
       if (dest !== member && receiver.incarnation <= sender.incarnation)
-        yield observed(
+        yield cite(
           [sender.event, delivery],
           `${src} suspected ${member} from ${formatTime(sender.at)} on, but its message at ${formatTime(at)} didn't change ${dest}'s entry. No message ever made a node suspect or drop another.`,
         )

@@ -1,4 +1,5 @@
 import {
+  cite,
   type Finding,
   fail,
   formatNumber,
@@ -6,7 +7,6 @@ import {
   formatValue,
   holds,
   type Mistake,
-  observed,
   pluralize,
   type Run,
   step,
@@ -42,7 +42,7 @@ export function detectRuleChange(
     *evidence(run, finding) {
       const wrong = replayReference(run).readings.find((reading) => !isWithinTolerance(reading))
       if (wrong !== undefined && finding?.reason === 'wrong-phi' && isExplained(run))
-        yield observed(
+        yield cite(
           [wrong.peerState?.delivery, wrong.reply],
           `Every φ in the run matches a detector where ${description}.`,
         )

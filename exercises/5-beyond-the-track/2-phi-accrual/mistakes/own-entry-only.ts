@@ -1,4 +1,4 @@
-import { formatAllOf, type Mistake, observed } from '#checks'
+import { cite, formatAllOf, type Mistake } from '#checks'
 import { findHeartbeats, parseTable } from '../checks/heartbeats.ts'
 
 export const ownEntryOnly: Mistake = {
@@ -11,9 +11,6 @@ export const ownEntryOnly: Mistake = {
     const sent = findHeartbeats(run)
     const isRelayed = sent.some(({ src, body }) => Object.keys(parseTable(body) ?? {}).join() !== src)
     if (finding?.reason === 'updates-too-rare' && sent.length > 0 && !isRelayed)
-      yield observed(
-        sent.slice(-1),
-        `In ${formatAllOf(sent.length, 'table')}, the only entry was the sender's.`,
-      )
+      yield cite(sent.slice(-1), `In ${formatAllOf(sent.length, 'table')}, the only entry was the sender's.`)
   },
 }

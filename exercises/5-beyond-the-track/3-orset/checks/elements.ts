@@ -12,11 +12,11 @@ import { setSpec } from '../bounds.ts'
 
 export const getElements = memoizePerRun((run: Run) => judgeElements(run, setSpec))
 
-/** The failing element's first departure from the model. A detector may explain only this moment. */
-export function findDeparture(run: Run, finding: Violation | undefined) {
+/** The failing element's first deviation from the model. A detector may explain only this moment. */
+export function findDeviation(run: Run, finding: Violation | undefined) {
   const element = getElements(run).find(({ value }) => value === finding?.value)
-  const departure = element?.departures[0]
-  return element && departure && { element, ...departure, sender: findGossipSender(run, departure.event) }
+  const deviation = element?.deviations[0]
+  return element && deviation && { element, ...deviation, sender: findGossipSender(run, deviation.event) }
 }
 
 /** The peer whose message caused a state change. */
@@ -44,8 +44,8 @@ export function findEarlierAdds({ updates }: ElementVerdict, update: SetUpdate):
   return updates.filter(({ kind, arrival }) => kind === 'add' && arrival.id < update.arrival.id)
 }
 
-/** The re-add that had no effect, if that is the failing element's first departure. */
+/** The re-add that had no effect, if that is the failing element's first deviation. */
 export function findFailedReAdd(run: Run, finding: Violation | undefined) {
-  const departure = findDeparture(run, finding)
-  return departure && findReAdds(departure.element).find(({ add }) => add === departure.update)
+  const deviation = findDeviation(run, finding)
+  return deviation && findReAdds(deviation.element).find(({ add }) => add === deviation.update)
 }

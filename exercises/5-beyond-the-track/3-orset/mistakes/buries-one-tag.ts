@@ -1,5 +1,5 @@
-import { formatTime, formatValue, type Mistake, observed, pluralize } from '#checks'
-import { findDeparture, findEarlierAdds, getElements } from '../checks/elements.ts'
+import { cite, formatTime, formatValue, type Mistake, pluralize } from '#checks'
+import { findDeviation, findEarlierAdds, getElements } from '../checks/elements.ts'
 
 export const removesOnlyOneTag: Mistake = {
   slug: 'buries-one-tag',
@@ -8,9 +8,9 @@ export const removesOnlyOneTag: Mistake = {
     'An element that was added several times has several tags. If a remove deletes only some of them, the element stays in the set.',
   fix: "Remove all of the element's tags that the node has observed.",
   *evidence(run, finding) {
-    const { element, update } = findDeparture(run, finding) ?? {}
+    const { element, update } = findDeviation(run, finding) ?? {}
     if (element === undefined || update?.kind !== 'remove') return
-    yield observed(
+    yield cite(
       [update.operation],
       `${formatValue(element.value)} was added ${pluralize(findEarlierAdds(element, update).length, 'time')}. ${update.node} acknowledged its removal at ${formatTime(update.arrival.at)}, but still had it.`,
     )
@@ -18,7 +18,7 @@ export const removesOnlyOneTag: Mistake = {
   // Failing to remove an element that has a single tag is a different bug.
   isRefutedBy: (run) =>
     getElements(run).some((element) =>
-      element.departures.some(
+      element.deviations.some(
         ({ update }) => update?.kind === 'remove' && findEarlierAdds(element, update).length < 2,
       ),
     ),

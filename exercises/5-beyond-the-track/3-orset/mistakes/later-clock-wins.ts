@@ -1,9 +1,9 @@
 import {
+  cite,
   type ElementVerdict,
   formatTime,
   formatValue,
   type Mistake,
-  observed,
   type Run,
   type SetUpdate,
 } from '#checks'
@@ -22,7 +22,7 @@ export const laterClockWins: Mistake = {
     if (element?.outcome === undefined || winner === undefined) return
     const loser = element.updates.findLast(({ kind }) => kind !== winner.kind)
     if (loser === undefined || (winner.kind === 'add') === (element.outcome === 'present')) return
-    yield observed(
+    yield cite(
       [loser.operation, winner.operation],
       `For ${formatValue(element.value)}, ${loser.node}'s "${loser.kind}" at ${formatTime(loser.arrival.at)} lost to ${winner.node}'s "${winner.kind}" at ${formatTime(winner.arrival.at)}. For every element, the update with the latest local clock time won.`,
     )

@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { findFailedReAdd, findReAdds, getElements } from '../checks/elements.ts'
 
 export const cannotReAdd: Mistake = {
@@ -10,7 +10,7 @@ export const cannotReAdd: Mistake = {
   *evidence(run, finding) {
     const { add, loss } = findFailedReAdd(run, finding) ?? {}
     if (add === undefined || loss === undefined) return
-    yield observed(
+    yield cite(
       [loss, add.operation],
       `${add.node} removed ${formatValue(loss.value)} at ${formatTime(loss.at)}. It acknowledged a new add at ${formatTime(add.arrival.at)}, but the element didn't appear. No re-add ever took effect.`,
     )

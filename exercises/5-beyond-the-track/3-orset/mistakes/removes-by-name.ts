@@ -1,13 +1,13 @@
 import {
+  cite,
   type ElementVerdict,
   formatTime,
   formatValue,
-  getReachTest,
+  getHappensBefore,
   type Mistake,
-  observed,
   type Run,
 } from '#checks'
-import { findDeparture, getElements } from '../checks/elements.ts'
+import { findDeviation, getElements } from '../checks/elements.ts'
 
 export const removesConcurrentAdds: Mistake = {
   slug: 'removes-by-name',
@@ -16,12 +16,12 @@ export const removesConcurrentAdds: Mistake = {
     'A removal applies to the whole element instead of to specific tags. Receivers then delete even the tags that the removing node never saw.',
   fix: "When removing an element, record which of its tags the node has seen. The element stays in the set if it has a tag that wasn't removed.",
   *evidence(run, finding) {
-    const departure = findDeparture(run, finding)
-    if (departure?.expected !== 'present' || departure.sender === undefined) return
-    const { element, node, event, sender } = departure
+    const deviation = findDeviation(run, finding)
+    if (deviation?.expected !== 'present' || deviation.sender === undefined) return
+    const { element, node, event, sender } = deviation
     for (const { add, remove } of findConflicts(run, element)) {
-      if (![add, remove].every(({ arrival }) => getReachTest(run)(arrival, node, event.id))) continue
-      yield observed(
+      if (![add, remove].every(({ arrival }) => getHappensBefore(run)(arrival, node, event.id))) continue
+      yield cite(
         [add.operation, remove.operation, event],
         `${add.node} added ${formatValue(element.value)} at ${formatTime(add.arrival.at)}, and ${node} dropped it at ${formatTime(event.at)}, after gossip from ${sender}. ${remove.node}'s remove couldn't have observed that add.`,
       )
@@ -41,7 +41,7 @@ export const removesConcurrentAdds: Mistake = {
 
 /** Pairs of an add and a remove in which neither could have observed the other. */
 function findConflicts(run: Run, { updates }: ElementVerdict) {
-  const canReach = getReachTest(run)
+  const canReach = getHappensBefore(run)
   return updates
     .flatMap((add) => updates.map((remove) => ({ add, remove })))
     .filter(({ add, remove }) => add.kind === 'add' && remove.kind === 'remove')

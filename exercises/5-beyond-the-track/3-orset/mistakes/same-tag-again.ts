@@ -1,4 +1,4 @@
-import { formatTime, formatValue, type Mistake, observed } from '#checks'
+import { cite, formatTime, formatValue, type Mistake } from '#checks'
 import { findFailedReAdd, findReAdds, getElements } from '../checks/elements.ts'
 
 export const reusedTags: Mistake = {
@@ -11,7 +11,7 @@ export const reusedTags: Mistake = {
     const reAdd = findFailedReAdd(run, finding)
     if (reAdd?.isRepeat !== true) return
     const { add, loss } = reAdd
-    yield observed(
+    yield cite(
       [loss, add.operation],
       `${add.node} re-added ${formatValue(loss.value)} at ${formatTime(add.arrival.at)} with no effect. Re-adds failed only on nodes that had added the element before.`,
     )

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, type Mistake, pluralize } from '#checks'
 import { findTransfers } from '../checks/seats.ts'
 
 export const nonIdempotentTransfers: Mistake = {
@@ -19,7 +19,7 @@ export const nonIdempotentTransfers: Mistake = {
         (other) => other.node === node && other.amount < 0 && first.at <= other.at && other.at <= at,
       )
       if (first.seatsLeft !== seatsLeft && !wasLowered)
-        yield observed(
+        yield cite(
           [first.cause, cause],
           `${cause.src} gave up ${pluralize(amount, 'seat')}. Its "${message?.event.body.type}" added them to ${node} at ${formatTime(first.at)}, and a duplicate added them again at ${formatTime(at)}.`,
         )

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, type Mistake, pluralize } from '#checks'
 import { findTransfers, seatsLeftAt } from '../checks/seats.ts'
 
 export const transfersNotDeducted: Mistake = {
@@ -15,7 +15,7 @@ export const transfersNotDeducted: Mistake = {
       const request = run.trace.events[run.index.sent[cause.message]?.event.cause ?? -1]
       const balance = seatsLeftAt(run, cause).get(cause.src) ?? 0
       if (request?.kind === 'deliver' && request.src === node && amount <= balance)
-        yield observed(
+        yield cite(
           [cause],
           `At ${formatTime(at)}, ${node} gained ${pluralize(amount, 'seat')} from ${cause.src}, which still had ${balance}. No transfer ever reduced its sender's balance.`,
         )

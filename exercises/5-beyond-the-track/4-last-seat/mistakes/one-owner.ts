@@ -1,4 +1,4 @@
-import { type Mistake, observed, pluralize } from '#checks'
+import { cite, type Mistake, pluralize } from '#checks'
 import { countSeats, findInitialShares } from '../checks/seats.ts'
 
 export const oneOwner: Mistake = {
@@ -11,7 +11,7 @@ export const oneOwner: Mistake = {
     if (finding?.reason !== 'share-unsold-in-partition' || other !== undefined) return
     const rejection = run.trace.events[finding.steps.at(-1)?.eventId ?? -1]
     if (owner?.amount === countSeats(run) && owner.amount > 1)
-      yield observed(
+      yield cite(
         [rejection],
         `${owner.node} started with all ${pluralize(owner.amount, 'seat')}, so the other side of the partition had none to sell.`,
       )

@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed, pluralize } from '#checks'
+import { cite, formatTime, type Mistake, pluralize } from '#checks'
 import type { TraceEvent } from '#trace'
 import { findBuyRequests, findTransfers } from '../checks/seats.ts'
 
@@ -19,7 +19,7 @@ export const rejectsBeforePeersReply: Mistake = {
       let origin: TraceEvent | undefined = cause
       while (origin !== undefined && origin.id > arrival.id) origin = run.trace.events[origin.cause ?? -1]
       if (node === buy.node && amount > 0 && at > arrival.at && origin?.id === arrival.id)
-        yield observed(
+        yield cite(
           [buy, cause],
           `${node} rejected ${buy.client} immediately, while asking its peers for seats. It received ${pluralize(amount, 'seat')} at ${formatTime(at)}.`,
         )

@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { countSeats, findInitialShares, findSales } from '../checks/seats.ts'
 
 export const sellsFromFullInventory: Mistake = {
@@ -12,7 +12,7 @@ export const sellsFromFullInventory: Mistake = {
     const fullShares = findInitialShares(run).filter(({ amount }) => amount === seats)
     // With one seat, rounding the shares up looks the same.
     if (finding?.reason === 'oversold-from-start' && seats > 1 && fullShares.length === nodes.length)
-      yield observed(
+      yield cite(
         [findSales(run)[seats]],
         `Each of the ${nodes.length} nodes started with all ${seats} seats, and together they sold more than that.`,
       )

@@ -1,4 +1,4 @@
-import { type Mistake, observed } from '#checks'
+import { cite, type Mistake } from '#checks'
 import { findBuyRequests, formatSeatCounts, seatsLeftAt } from '../checks/seats.ts'
 
 export const noRebalancing: Mistake = {
@@ -13,7 +13,7 @@ export const noRebalancing: Mistake = {
     )
     const balances = buy && seatsLeftAt(run, buy.sent.event)
     if (buy !== undefined && balances?.get(buy.node) === 0 && run.index.serverMessages.length === 0)
-      yield observed(
+      yield cite(
         [buy],
         `${buy.node} rejected ${buy.client} while its peers had seats: ${formatSeatCounts(balances)}. The nodes exchanged no messages in this run.`,
       )

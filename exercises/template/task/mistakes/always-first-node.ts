@@ -1,4 +1,4 @@
-import { formatTime, type Mistake, observed } from '#checks'
+import { cite, formatTime, type Mistake } from '#checks'
 
 export const alwaysFirstNode: Mistake = {
   slug: 'always-first-node',
@@ -8,7 +8,7 @@ export const alwaysFirstNode: Mistake = {
     for (const operation of index.operations) {
       const { node, reply, invokedAt } = operation
       if (node !== first && reply?.body.node === first)
-        yield observed([operation], `At ${formatTime(invokedAt)}, ${node} identified itself as ${first}.`)
+        yield cite([operation], `At ${formatTime(invokedAt)}, ${node} identified itself as ${first}.`)
     }
   },
   cause: 'The program uses node.nodeIds[0], which is the same on every node.',

@@ -1,5 +1,5 @@
 import { getHandlerLabel } from '../../../simulator/trace/event.ts'
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, formatType, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 
@@ -27,10 +27,10 @@ export function* detectDivisionByZero(
     const handlerThrew =
       end.kind === 'threw' && end.node === node && end.while === getHandlerLabel(requestType)
     if (handlerThrew && /NaN|Infinity|finite|not a number/i.test(end.error)) {
-      yield observed([operation], `${context} Its handler threw: ${end.error}.`)
+      yield cite([operation], `${context} Its handler threw: ${end.error}.`)
     }
     const ratio = reply?.body[field]
     if (reply !== undefined && (ratio === null || /^(nan|-?infinity)$/i.test(String(ratio))))
-      yield observed([operation], `${context} Its ${field} was ${formatValue(ratio)}.`)
+      yield cite([operation], `${context} Its ${field} was ${formatValue(ratio)}.`)
   }
 }

@@ -1,4 +1,4 @@
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, formatValue, pluralize } from '../format.ts'
 import { findEchoes } from '../network/echoes.ts'
 import { Forest } from '../network/graph.ts'
@@ -16,7 +16,7 @@ export function* detectEchoToSender(run: Run, workload: SetWorkload): Iterable<E
     ({ incoming, outgoing }) => incoming.body.type === outgoing.body.type,
   )
   for (const { value, arrival, outgoing } of echoes)
-    yield observed(
+    yield cite(
       [arrival, outgoing],
       `${outgoing.src} received ${formatValue(value)} from ${outgoing.dest} at ${formatTime(arrival.at)} and sent it back at ${formatTime(outgoing.at)}. Echoes made up ${echoes.length} of ${pluralize(forwards.length, 'forward')}.`,
     )

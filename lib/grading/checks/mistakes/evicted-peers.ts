@@ -1,5 +1,5 @@
 import { isForward } from '../../../simulator/trace/trace-index.ts'
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, pluralize } from '../format.ts'
 import { findPartitions, lastHealTime } from '../network/partitions.ts'
 import { type Run, runEndTime } from '../run.ts'
@@ -29,7 +29,7 @@ export function* detectEvictedPeers(run: Run): Iterable<Evidence> {
   if (last === undefined) return
   // Cite each value's origin, because gossip may carry only digests.
   for (const { learned } of run.index.replicaState.values())
-    yield observed(
+    yield cite(
       [learned.values().next().value],
       `The partition dropped ${pluralize(lost.length, 'gossip message')}, the last at ${formatTime(last.event.at)}. No gossip crossed after it healed at ${formatTime(healedAt)}, although nodes sent ${pluralize(sameSide.length, 'message')} within their own side after ${formatTime(healedAt + gracePeriodMs)}.`,
     )

@@ -1,6 +1,6 @@
 import { isClient } from '../../../simulator/protocol/message.ts'
 import { containsValue, isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatOccurrences, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { getWritesByValue, parseValueKey, type SetWorkload } from '../values/set-workload.ts'
@@ -32,7 +32,7 @@ export function* detectMissingDeduplication(run: Run, workload: SetWorkload): It
     if (busiest === undefined || busiest[1].length < 3) continue
     const [description, sends] = busiest
     const times = sends.map(({ event }) => event.at)
-    yield observed(
+    yield cite(
       [sends[0], sends[1], sends[2]],
       `${description} ${formatOccurrences(times.length)} between ${formatTime(times[0] ?? 0)} and ${formatTime(times.at(-1) ?? 0)}, each time in response to receiving it.`,
     )

@@ -1,4 +1,4 @@
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, formatType } from '../format.ts'
 import { couldReply, findLateReply } from '../requests/replies.ts'
 import type { Run } from '../run.ts'
@@ -11,7 +11,7 @@ export function* detectMissingReply(run: Run, types: string[]): Iterable<Evidenc
     if (!types.includes(request.type) || reply !== undefined || sent.drops.length > 0) continue
     if (!couldReply(run, operation) || findLateReply(operation) !== undefined) continue
     if (end.kind === 'capped' && end.at < invokedAt + 1000) continue
-    yield observed(
+    yield cite(
       [operation],
       `${client} sent ${node} ${formatType(request.type)} at ${formatTime(invokedAt)}, and ${node} never replied.`,
     )

@@ -1,5 +1,5 @@
 import { isForward } from '../../../simulator/trace/trace-index.ts'
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, pluralize } from '../format.ts'
 import type { GossipSettings } from '../rounds/gossip-settings.ts'
 import { getSendTrigger } from '../rounds/triggers.ts'
@@ -18,7 +18,7 @@ export function* detectMissingTimer(run: Run, { intervalMs }: GossipSettings): I
   const firstLearns = [...run.index.replicaState.values()].map(({ learned }) => learned.values().next().value)
   // Any timer should have been started by then, and should have spread these values.
   for (const event of [...firstLearns, ...run.trace.events.filter(({ kind }) => kind === 'start')])
-    yield observed([event], `No timer sent a message in ${formatTime(until)}. ${sent}.`)
+    yield cite([event], `No timer sent a message in ${formatTime(until)}. ${sent}.`)
 }
 
 export function hasTimerSends(run: Run): boolean {

@@ -1,4 +1,4 @@
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatValue } from '../format.ts'
 import { findPartitions } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
@@ -16,7 +16,7 @@ export function* detectNoForwarding(run: Run, workload: SetWorkload): Iterable<E
     return
   for (const [key, operations] of getWritesByValue(run, workload))
     for (const write of operations.filter(isAcknowledged))
-      yield observed(
+      yield cite(
         [write.sent],
         `${write.node} acknowledged ${formatValue(parseValueKey(key))}, but no node ever sent a message to a peer.`,
       )

@@ -1,5 +1,5 @@
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatList, formatTime, formatValue } from '../format.ts'
 import { type Run, runEndTime } from '../run.ts'
 import { getReplicaHistory } from '../values/replica-history.ts'
@@ -48,7 +48,7 @@ export function* detectNoRetransmission(run: Run, { requireDrop = false } = {}):
     // A node that no longer has the value can't resend it.
     if (!replicas.holders.has(node)) continue
     if (requireDrop && !missing.some((other) => lost.includes(other))) continue
-    yield observed(
+    yield cite(
       [sent],
       `${node} sent ${formatValue(replicas.value)} to ${formatList(to)} at ${formatTime(at)}, and no node ever resent a value. ${formatList(missing)} still didn't have it at the end.`,
     )

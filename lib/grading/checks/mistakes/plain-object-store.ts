@@ -2,7 +2,7 @@ import { modifiedPrototypeMessage } from '../../../simulator/protocol/json-copy.
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { StoreWrite } from '../../../simulator/trace/writes.ts'
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, formatType, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
@@ -43,7 +43,7 @@ function* detectCrash(
   if (end.kind !== 'threw') return
   const prototypeWrite = writes.find(({ key }) => key === '__proto__')
   if (prototypeWrite !== undefined && end.error.includes(modifiedPrototypeMessage))
-    yield observed(
+    yield cite(
       [prototypeWrite.operation],
       `After a client wrote the key "__proto__", ${end.node} failed to send a message at ${formatTime(end.at)}: ${end.error}`,
     )
@@ -53,7 +53,7 @@ function* detectCrash(
   // Rule out a handler that throws on null values, or on every request.
   if (value === null || writes.some((write) => write.key === key && write.value === null)) return
   if (!operations.some(({ request, reply }) => request.type === type && reply !== undefined)) return
-  yield observed(
+  yield cite(
     [last],
     `At ${formatTime(end.at)}, ${end.node} received ${formatType(type)} for the key ${formatValue(key)} and threw: ${end.error}`,
   )
@@ -75,7 +75,7 @@ function* detectWrongRead({ index }: Run, writes: StoreWrite[], readType: string
   if (wrongReads.some(hasOrdinaryKey) || !reads.some(hasOrdinaryKey)) return
   for (const read of wrongReads) {
     const status = isKeyNotFound(read) ? 'had been written to that node' : 'was never written'
-    yield observed(
+    yield cite(
       [read],
       `At ${formatTime(read.invokedAt)}, ${read.client} read the key ${formatValue(read.request.key)}, which ${status}. ${step.replied(read).text} Ordinary keys were not affected.`,
     )
@@ -92,7 +92,7 @@ function* detectUnreplicatedKey(run: Run, writes: StoreWrite[]): Iterable<Eviden
   if (!writes.some(isReplicated)) return
   if (diverged.some((write) => !isInherited(write.key) || isReplicated(write))) return
   for (const write of diverged.filter(({ value }) => Boolean(value)))
-    yield observed(
+    yield cite(
       [write.operation],
       `${describeWrite(write).text} No other node ever stored it, although all ordinary keys converged.`,
     )

@@ -1,5 +1,5 @@
 import { isForward } from '../../../simulator/trace/trace-index.ts'
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatOccurrences, formatTime, formatType } from '../format.ts'
 import type { Run } from '../run.ts'
 
@@ -19,7 +19,7 @@ export function* detectSequentialRpcs({ trace, index }: Run): Iterable<Evidence>
     })
     if (chained.length < minOccurrences) continue
     for (const { event, previousPeer } of chained)
-      yield observed(
+      yield cite(
         [event],
         `${node} never sent to two nodes at once. It sent ${event.dest} ${formatType(event.body.type)} only when ${previousPeer}'s reply arrived at ${formatTime(event.at)}. This happened ${formatOccurrences(chained.length)}.`,
       )

@@ -1,6 +1,6 @@
 import { valueKey } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatNumber, formatValue } from '../format.ts'
 import { Forest } from '../network/graph.ts'
 import type { Run } from '../run.ts'
@@ -31,7 +31,7 @@ export function* detectTreePerOrigin(run: Run, workload: SetWorkload): Iterable<
   if (!isRelayed) return
   for (const tree of trees)
     for (const other of trees.filter(({ edges }) => edges !== tree.edges))
-      yield observed(
+      yield cite(
         [tree.write.sent, other.write.sent],
         `${tree.label} and ${other.label} followed different spanning trees. In total, values crossed ${formatNumber(usedEdges.size)} edges, but a single tree has ${formatNumber(nodes.length - 1)}.`,
       )

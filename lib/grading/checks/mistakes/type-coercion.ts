@@ -1,5 +1,5 @@
 import { valueKey } from '../../../simulator/protocol/message.ts'
-import { type Evidence, observed } from '../evidence.ts'
+import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import {
@@ -18,7 +18,7 @@ export function* detectTypeCoercion(run: Run, workload: SetWorkload): Iterable<E
     const coerced = coerceToOtherType(value)
     if (coerced === undefined || writes.has(valueKey(value)) || !writes.has(valueKey(coerced))) continue
     for (const [node, event] of learned)
-      yield observed(
+      yield cite(
         [event],
         `A client sent ${formatValue(coerced)}, but at ${formatTime(event.at)} ${node} stored ${formatValue(value)} instead.`,
       )
@@ -31,7 +31,7 @@ export function* detectTypeCoercion(run: Run, workload: SetWorkload): Iterable<E
     if (!isAcknowledged(operation) || run.index.replicaState.get(key)?.learned.has(operation.node)) continue
     const hasCoerced = run.index.replicaState.get(valueKey(coerced))?.holders.has(operation.node)
     if (hasCoerced)
-      yield observed(
+      yield cite(
         [operation],
         `${operation.node} received both ${formatValue(value)} and ${formatValue(coerced)}, but kept only ${formatValue(coerced)}.`,
       )

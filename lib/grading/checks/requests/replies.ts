@@ -13,7 +13,7 @@ import { describeLoggedError } from './logged-error.ts'
 export type ReplySchemas = { [request: string]: ReplySchema }
 type ReplySchema = {
   type: string
-  /** `checkReplies` checks only the names, because other checks judge the values. The kinds are for the editor. */
+  /** `checkReplies` checks only the names; other checks verify the values. The kinds generate the message types. */
   fields: FieldKinds
   /** For each field that holds an array of objects, the fields of those objects. */
   items?: { [field: string]: string[] }

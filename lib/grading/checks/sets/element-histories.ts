@@ -10,7 +10,7 @@ import {
   type SetWorkload,
 } from '../values/set-workload.ts'
 
-/** One element's part in a client request that wasn't rejected. */
+/** An add or remove of one element, from a client request that wasn't rejected. */
 export type SetUpdate = {
   kind: 'add' | 'remove'
   node: string

@@ -3,11 +3,11 @@ import type { EventOf } from '../../../simulator/trace/event.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 import type { Run } from '../run.ts'
 
-/** Whether a chain of messages leads from a request's arrival to `node` by the event `eventId`. */
-type ReachTest = (arrival: EventOf<'deliver'>, node: string, eventId: number) => boolean
+/** Whether a chain of messages leads from a request's arrival to `node`, no later than event `eventId`. */
+type HappensBefore = (arrival: EventOf<'deliver'>, node: string, eventId: number) => boolean
 
 /** The happens-before relation (Lamport, 1978). It bounds what a node can know, whatever its messages contain. */
-export const getReachTest = memoizePerRun(({ trace }: Run): ReachTest => {
+export const getHappensBefore = memoizePerRun(({ trace }: Run): HappensBefore => {
   const { nodes } = trace.plan
   const positions = new Map(nodes.map((node, position) => [node, position]))
   /** Vector clocks that count each node's client requests. They're copied on write, so messages can share them. */

@@ -1,4 +1,4 @@
-import { describeDeparture } from '../departure.ts'
+import { describeDeviation } from '../deviation.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatList, formatTime, formatValue } from '../format.ts'
 import { findPartitions } from '../network/partitions.ts'
@@ -7,16 +7,16 @@ import { type Step, step } from '../steps.ts'
 import { explainMissingValue } from '../values/missing-values.ts'
 import { checkReads } from '../values/reads.ts'
 import { type ElementHistory, hadElement } from './element-histories.ts'
-import { type ElementVerdict, judgeElements, type SetDeparture, type SetSpec } from './set-model.ts'
+import { type ElementVerdict, judgeElements, type SetDeviation, type SetSpec } from './set-model.ts'
 
 /** Fails at the first moment that any node's state contradicts the reference model. */
 export function checkSetModel(run: Run, spec: SetSpec): Finding {
   const [first] = judgeElements(run, spec)
-    .flatMap((element) => element.departures.map((departure) => ({ element, departure })))
-    .sort((a, b) => a.departure.event.id - b.departure.event.id)
+    .flatMap((element) => element.deviations.map((deviation) => ({ element, deviation })))
+    .sort((a, b) => a.deviation.event.id - b.deviation.event.id)
   if (first === undefined) return holds
-  const { element, departure } = first
-  const { node, expected, event } = departure
+  const { element, deviation } = first
+  const { node, expected, event } = deviation
   const label = formatValue(element.value)
   return fail({
     reason: 'differs-from-model',
@@ -27,7 +27,7 @@ export function checkSetModel(run: Run, spec: SetSpec): Finding {
     at: event.at,
     value: element.value,
     expected,
-    steps: [...describeUpdates(element, event.id), ...describeSetDeparture(run, element, departure)],
+    steps: [...describeUpdates(element, event.id), ...describeSetDeviation(run, element, deviation)],
   })
 }
 
@@ -47,12 +47,12 @@ export function checkSetReads(run: Run, spec: SetSpec): Finding {
     message: `${formatValue(value)} disappeared from ${node}'s set${why}`,
     steps: [
       ...describeUpdates(element, event.id),
-      ...describeSetDeparture(run, element, { node, event, expected: 'present', update: undefined }),
+      ...describeSetDeviation(run, element, { node, event, expected: 'present', update: undefined }),
     ],
   })
 }
 
-/** From the deadline on, all nodes must agree on each element, and match the model wherever it decides the outcome. */
+/** From the deadline on, all nodes must agree on each element, and match the model if it predicts an outcome. */
 export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
   const { plan } = run.trace
   const elements = judgeElements(run, spec)
@@ -64,7 +64,7 @@ export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
   if (plan.until < deadline)
     return { kind: 'skipped', skipReason: 'Not checked: the run ended before the deadline.' }
   const failures = elements.flatMap((element) => {
-    const { outcome, changes, departures } = element
+    const { outcome, changes, deviations } = element
     const hasBeen = (node: string, kind: 'learn' | 'forget') => {
       const own = changes.filter((change) => change.node === node)
       const atDeadline = own.findLast(({ at }) => at <= deadline)?.kind ?? 'forget'
@@ -72,16 +72,18 @@ export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
     }
     const holders = plan.nodes.filter((node) => hasBeen(node, 'learn'))
     const others = plan.nodes.filter((node) => hasBeen(node, 'forget'))
-    const isWrongToHold = holders.length > 0 && outcome !== 'present'
-    const isWrongToLack = others.length > 0 && outcome !== 'absent'
-    if (outcome === undefined ? !(isWrongToHold && isWrongToLack) : !isWrongToHold && !isWrongToLack)
+    const hasWrongHolders = holders.length > 0 && outcome !== 'present'
+    const hasMissingCopies = others.length > 0 && outcome !== 'absent'
+    if (
+      outcome === undefined ? !(hasWrongHolders && hasMissingCopies) : !hasWrongHolders && !hasMissingCopies
+    )
       return []
-    const departure = departures.find(({ expected }) => expected === (outcome ?? expected))
-    return [{ element, holders, others, departure }]
+    const deviation = deviations.find(({ expected }) => expected === (outcome ?? expected))
+    return [{ element, holders, others, deviation }]
   })
-  // The earliest departure is the closest to the bug. Later ones may be its consequences.
-  const getRank = ({ element, departure }: (typeof failures)[number]) =>
-    departure?.event.id ?? run.trace.events.length + (element.outcome === undefined ? 1 : 0)
+  // The earliest deviation is the closest to the bug. Later ones may be its consequences.
+  const getRank = ({ element, deviation }: (typeof failures)[number]) =>
+    deviation?.event.id ?? run.trace.events.length + (element.outcome === undefined ? 1 : 0)
   const [first] = failures.sort((a, b) => getRank(a) - getRank(b))
   return first === undefined ? holds : failConvergence(run, first, deadline)
 }
@@ -90,16 +92,16 @@ type Divergence = {
   element: ElementVerdict
   holders: string[]
   others: string[]
-  departure: SetDeparture | undefined
+  deviation: SetDeviation | undefined
 }
 
 function failConvergence(run: Run, divergence: Divergence, deadline: number): Finding {
-  const { element, holders, others, departure } = divergence
+  const { element, holders, others, deviation } = divergence
   const { value, outcome, updates, changes } = element
   const label = formatValue(value)
   const { reason, problem } = describeOutcome(divergence)
   const wrongNodes = outcome === 'absent' ? holders : others
-  const node = wrongNodes.find((id) => id === departure?.node) ?? wrongNodes[0] ?? ''
+  const node = wrongNodes.find((id) => id === deviation?.node) ?? wrongNodes[0] ?? ''
   const lastChange = changes.findLast((change) => change.node === node)
   const [firstUpdate] = updates
   const failure = {
@@ -108,7 +110,7 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
     at: deadline,
     value,
   }
-  const isUndelivered = !departure && !lastChange && updates.every(({ kind }) => kind === 'add')
+  const isUndelivered = !deviation && !lastChange && updates.every(({ kind }) => kind === 'add')
   if (isUndelivered && firstUpdate !== undefined)
     return fail({ ...failure, steps: explainMissingValue(run, value, [node], firstUpdate.operation) })
   const faults = run.trace.events.filter((event) => event.kind === 'cut' || event.kind === 'heal')
@@ -118,7 +120,7 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
     steps: [
       ...faults.map(step.fault),
       ...describeUpdates(element),
-      ...(departure ? describeSetDeparture(run, element, departure) : describeChange(run, lastChange)),
+      ...(deviation ? describeSetDeviation(run, element, deviation) : describeChange(run, lastChange)),
       step.missing(deadline, `${node} ${state} ${label}.`, { node, value }),
     ],
   })
@@ -130,12 +132,12 @@ function describeOutcome({ element: { value, outcome }, holders, others }: Diver
     case 'present':
       return {
         reason: 'add-lost',
-        problem: `${label} was missing from ${formatList(others)}. It should be present, because no remove observed one of its adds.`,
+        problem: `${label} was missing from ${formatList(others)}. It should be present, because at least one of its adds was never observed by a remove.`,
       }
     case 'absent':
       return {
         reason: 'remove-lost',
-        problem: `${label} was still on ${formatList(holders)}. It should be gone, because a remove observed each of its adds.`,
+        problem: `${label} was still on ${formatList(holders)}. It should be gone, because each of its adds was observed by a remove.`,
       }
     case undefined:
       return {
@@ -156,8 +158,8 @@ function describeUpdates({ value, updates }: ElementHistory, beforeId = Number.P
     )
 }
 
-function describeSetDeparture(run: Run, element: ElementHistory, departure: SetDeparture): Step[] {
-  const { node, expected, event, update } = departure
+function describeSetDeviation(run: Run, element: ElementHistory, deviation: SetDeviation): Step[] {
+  const { node, expected, event, update } = deviation
   const trigger = update?.arrival ?? run.trace.events[event.cause ?? -1]
   const describe = (isPresent: boolean) => `${isPresent ? '' : 'no '}${formatValue(element.value)}`
   const states = {
@@ -166,7 +168,7 @@ function describeSetDeparture(run: Run, element: ElementHistory, departure: SetD
     expected: describe(expected === 'present'),
   }
   if (trigger?.kind === 'deliver' || trigger?.kind === 'timer')
-    return describeDeparture(run, trigger, states, element.value)
+    return describeDeviation(run, trigger, states, element.value)
   return [step.event(event, `${node} had ${states.after}, but it should have had ${states.expected}.`)]
 }
 

@@ -4,7 +4,7 @@ import { findPartitions } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
 import type { SetWorkload } from '../values/set-workload.ts'
 import { type ElementHistory, findElementHistories, hadElement, type SetUpdate } from './element-histories.ts'
-import { getReachTest } from './happens-before.ts'
+import { getHappensBefore } from './happens-before.ts'
 
 // The reference model for replicated sets. Programs design their own messages, so it can't tell exactly which updates
 // a node has observed. Happens-before gives an upper bound, and the node's own requests and visible state give a lower
@@ -22,7 +22,7 @@ export type SetSpec = {
 export type Presence = 'present' | 'absent'
 
 /** A moment at which a node's state contradicts the model. */
-export type SetDeparture = {
+export type SetDeviation = {
   node: string
   expected: Presence
   /** The wrong state change, or the ack of an update that didn't take effect. */
@@ -33,7 +33,7 @@ export type SetDeparture = {
 
 export type ElementVerdict = ElementHistory & {
   /** In trace order. */
-  departures: SetDeparture[]
+  deviations: SetDeviation[]
   /** The state that all nodes must converge to. Undefined if it depends on the timing of gossip. */
   outcome: Presence | undefined
 }
@@ -67,20 +67,20 @@ class ElementModel {
 
   judge(): ElementVerdict {
     const { updates, changes } = this.#history
-    const moments: Omit<SetDeparture, 'expected'>[] = [
+    const moments: Omit<SetDeviation, 'expected'>[] = [
       ...changes.map((event) => ({ node: event.node, event, update: undefined })),
       ...updates.flatMap((update) => (update.ack ? [{ node: update.node, event: update.ack, update }] : [])),
     ].sort((a, b) => a.event.id - b.event.id)
-    const departures: SetDeparture[] = []
+    const deviations: SetDeviation[] = []
     for (const moment of moments) {
       const { node, event, update } = moment
       if (update !== undefined) this.#applyUpdate(update)
       const expected = this.#getExpectedState(node, event.id)
       const actual = hadElement(this.#history, node, event) ? 'present' : 'absent'
-      if (expected !== undefined && expected !== actual) departures.push({ ...moment, expected })
+      if (expected !== undefined && expected !== actual) deviations.push({ ...moment, expected })
       else if (update === undefined) this.#applyChange(node, event.id, actual)
     }
-    return { ...this.#history, departures, outcome: this.#getOutcome() }
+    return { ...this.#history, deviations, outcome: this.#getOutcome() }
   }
 
   #applyUpdate(update: SetUpdate): void {
@@ -153,7 +153,7 @@ class ElementModel {
   }
 
   #canReach({ arrival }: SetUpdate, node: string, eventId: number): boolean {
-    return getReachTest(this.#run)(arrival, node, eventId)
+    return getHappensBefore(this.#run)(arrival, node, eventId)
   }
 
   #getKnowledge(node: string): Knowledge {

@@ -64,7 +64,7 @@ export class ConfinedBuilder {
   async #start(): Promise<ChildProcess> {
     const limit = isWindows ? [] : ['/bin/sh', '-c', `ulimit -c 0; ulimit -d ${maxMemoryKb}; exec "$@"`, 'sh']
     const [command = '', ...args] = [...limit, process.execPath, this.#script]
-    // A group of its own lets us kill the compilers along with it.
+    // A separate process group lets us kill the compilers along with it.
     const child = spawnGroup(command, args, {
       stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
       env: { ...process.env, TMPDIR: this.#tempFolder, TEMP: this.#tempFolder, TMP: this.#tempFolder },

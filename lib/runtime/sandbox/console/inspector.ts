@@ -8,7 +8,7 @@ export type Inspector = {
   getStringWidth(text: string): number
 }
 
-const { defineProperty, getOwnPropertyDescriptors, getPrototypeOf, create } = Object
+const { defineProperty, getOwnPropertyDescriptors, getPrototypeOf, create, is: isSameValue } = Object
 const realGlobal = globalThis
 
 /** Evaluates the library in this realm, so that no host code ever touches the program's objects. */
@@ -45,7 +45,7 @@ export function formatParts(parts: unknown[], getInspector: () => Inspector): st
       typeof part === 'string'
         ? index > 0 || parts.length === 1 || !part.includes('%')
         : typeof part === 'number'
-          ? 1 / part !== -1 / 0
+          ? !isSameValue(part, -0)
           : typeof part === 'boolean' || part === undefined || part === null
     if (!isPlain) return getInspector().format(...parts)
     text += index === 0 ? `${part}` : ` ${part}`

@@ -7,7 +7,7 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import { describeExit } from '../../process/subprocess.ts'
 import { memoryLimitMb } from '../limits.ts'
 import { Reaper } from '../reaper.ts'
-import { runnerEnvironment } from '../runner-process.ts'
+import { getRunnerEnvironment } from '../runner-process.ts'
 import type { InspectorJob, InspectorMessage, InspectorOutcome } from './ipc.ts'
 
 export type InspectRunOptions = Omit<InspectorJob, 'plan' | 'incarnations' | 'endlessStep'> & {
@@ -31,7 +31,7 @@ export async function inspectRun(
   const endlessStep = isEndless ? { node: end.node, during: end.while, at: end.at } : undefined
   const incarnations = Math.max(plan.nodes.length, events.filter(({ kind }) => kind === 'start').length)
   const args = [`--max-old-space-size=${4 * memoryLimitMb}`, path.join(distFolder, 'inspector.cjs')]
-  const child = spawn(process.execPath, args, { env: runnerEnvironment(), windowsHide: true })
+  const child = spawn(process.execPath, args, { env: getRunnerEnvironment(), windowsHide: true })
   const reaper = new Reaper(process.platform)
   reaper.watch(child.pid)
   const stop = () => {

@@ -23,23 +23,23 @@ class Bytes extends Uint8Array {
   }
 
   readUInt16BE(offset = 0): number {
-    return viewOf(this).getUint16(offset)
+    return toDataView(this).getUint16(offset)
   }
 
   readUInt32BE(offset = 0): number {
-    return viewOf(this).getUint32(offset)
+    return toDataView(this).getUint32(offset)
   }
 
   readUInt32LE(offset = 0): number {
-    return viewOf(this).getUint32(offset, true)
+    return toDataView(this).getUint32(offset, true)
   }
 
   readInt32BE(offset = 0): number {
-    return viewOf(this).getInt32(offset)
+    return toDataView(this).getInt32(offset)
   }
 
   readBigUInt64BE(offset = 0): bigint {
-    return viewOf(this).getBigUint64(offset)
+    return toDataView(this).getBigUint64(offset)
   }
 
   toJSON(): object {
@@ -47,7 +47,7 @@ class Bytes extends Uint8Array {
   }
 }
 
-const viewOf = ({ buffer, byteOffset, length }: Uint8Array) => new DataView(buffer, byteOffset, length)
+const toDataView = ({ buffer, byteOffset, length }: Uint8Array) => new DataView(buffer, byteOffset, length)
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 

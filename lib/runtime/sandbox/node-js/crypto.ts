@@ -5,8 +5,8 @@ const randomBytes = (size: number) => {
   const bytes = Buffer.alloc(size)
   return bytes.map(() => Math.floor(Math.random() * 256))
 }
-const getRandomValues = <View extends Uint8Array>(view: View): View => {
-  view.set(randomBytes(view.length))
+const getRandomValues = <View extends ArrayBufferView>(view: View): View => {
+  new Uint8Array(view.buffer, view.byteOffset, view.byteLength).set(randomBytes(view.byteLength))
   return view
 }
 

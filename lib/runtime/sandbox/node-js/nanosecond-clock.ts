@@ -5,7 +5,7 @@ export type PreciseTime = { ms: number; nanos: number }
 const nanosPerReading = 1000
 
 /**
- * A wall clock that, like a real one, never gives the same nanosecond twice, whether to one process or to two.
+ * A wall clock that, like a real one, never returns the same timestamp twice, even to different processes.
  * Programs rely on that for IDs and seeds.
  */
 export function createNanosecondClock(

@@ -29,7 +29,7 @@ const getTime = uncurry<(date: object) => number>(Date.prototype.getTime)
 
 const maxVariables = 200
 const maxDepth = 8
-/** Per collection. Its size shows that there are more. */
+/** Per collection. The displayed size still counts every entry. */
 const maxChildren = 2000
 /** Per step. Shared references can make a small object graph exponentially large as a tree. */
 const maxInspected = 200_000
@@ -39,7 +39,7 @@ type Children = Map<unknown, Entry>
 /** The last reported state of a variable or of a part of one. */
 type Entry = {
   parent: Entry | undefined
-  /** The inside of a JSON array. */
+  /** The keys from the root to this entry, as a JSON array without its brackets. */
   path: string
   depth: number
   value: unknown
@@ -48,7 +48,7 @@ type Entry = {
   name: string
   text: string | undefined
   children: Children | undefined
-  /** Numbers the keys that are objects. */
+  /** Counts the keys that are objects, which are labeled #1, #2 and so on. */
   objectKeys: number
   /** The last scan that found this entry, and how many children it found. */
   scan: number

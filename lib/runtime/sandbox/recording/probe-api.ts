@@ -18,7 +18,7 @@ export type Probe = {
   privateField(name: string, has: (object: object) => boolean, read: (object: object) => unknown): void
 }
 
-/** Host functions, which the program must never get hold of. The probe passes only primitives to the callbacks. */
+/** Host functions, which the program must never be able to access. The probe passes only primitives to the callbacks. */
 export type ProbeHost = {
   isProxy(value: unknown): boolean
   onLine(site: number, count: number): void
@@ -30,7 +30,7 @@ export type ProbeHost = {
 /** The host's handle to one incarnation's probe. */
 export type ProbeControl = {
   probe: Probe
-  /** Discards what ran since the last step, which ran for the observer. */
+  /** Discards the lines that ran since the last step, because they handled the observer's reads. */
   beginStep(): void
   /** Reports the step to the host. Returns how many values it inspected. */
   endStep(): number

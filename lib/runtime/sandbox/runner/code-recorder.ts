@@ -24,7 +24,7 @@ export class CodeRecorder implements Recorder {
   readonly #usesStdio: boolean
   readonly #controls = new Map<string, ProbeControl>()
   #batch: ProbedStep[] = []
-  /** The latest step. It outlasts its code, because the observer may be the first to record its timer event. */
+  /** The latest step. It's kept after its code returns, because the observer may be the first to record its timer event. */
   #step: ProbedStep | undefined
   #isRunning = false
   #triggerId: number | undefined

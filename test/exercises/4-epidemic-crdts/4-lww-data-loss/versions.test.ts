@@ -3,7 +3,7 @@ import { checkConvergence } from '../../../../exercises/4-epidemic-crdts/4-lww-d
 import { checkNoDroppedVersions } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/dropped-versions.ts'
 import {
   findTransitions,
-  isDeparture,
+  isDeviation,
 } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/model.ts'
 import { checkReadSiblings } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/read-siblings.ts'
 import {
@@ -193,14 +193,14 @@ describe('checkConvergence', () => {
 })
 
 describe('the reference model', () => {
-  const findDepartures = (main: ProgramMain) => findTransitions(runScript(main), 'x').filter(isDeparture)
+  const findDeviations = (main: ProgramMain) => findTransitions(runScript(main), 'x').filter(isDeviation)
 
-  it('finds no departure in a correct store', () => {
-    expect(findDepartures(correctStore)).toEqual([])
+  it('finds no deviation in a correct store', () => {
+    expect(findDeviations(correctStore)).toEqual([])
   })
 
   it('finds the write that overwrote a sibling', () => {
-    expect(findDepartures(overwrites)[0]).toMatchObject({
+    expect(findDeviations(overwrites)[0]).toMatchObject({
       trigger: { at: 300, src: 'c2' },
       before: [{ value: 'b' }],
       after: [{ value: 'c' }],

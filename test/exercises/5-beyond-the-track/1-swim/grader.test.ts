@@ -70,7 +70,7 @@ it("rejects a list that raises a peer's incarnation", () => {
   ])
 })
 
-it('holds a node to the deadline again when it crashes a second time', () => {
+it('applies the deadline again when a node crashes a second time', () => {
   const program = createProgram((members, at) => members.slice(at >= 14_000 && at < 25_000 ? 1 : 0))
   const findFailures = (until: number) =>
     findFailedChecks(

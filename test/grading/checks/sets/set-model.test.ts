@@ -74,12 +74,12 @@ describe('the OR-Set model', () => {
       undefined,
     ],
   ])('%s', (_, updates, outcome) => {
-    expect(judgeElements(simulate(orSet, updates), setSpec)).toMatchObject([{ outcome, departures: [] }])
+    expect(judgeElements(simulate(orSet, updates), setSpec)).toMatchObject([{ outcome, deviations: [] }])
   })
 })
 
 describe('checkSetConvergence', () => {
-  it('points at the message that made a replica depart from the model', () => {
+  it('points at the message that made a replica deviate from the model', () => {
     expect(checkSetConvergence(simulate(removesByName, concurrentAdd), setSpec)).toMatchObject({
       reason: 'add-lost',
       steps: expect.arrayContaining([

@@ -84,7 +84,7 @@ describe('navigation', () => {
     expect(await (await start()).press('l')).toMatchObject({ node: 'n3', at: 600 })
   })
 
-  it('tells apart messages that arrive at the same time', async () => {
+  it('distinguishes messages that arrive at the same time', async () => {
     const senders = []
     for (const ups of [[], ['up']]) {
       const { press } = await start()

@@ -18,7 +18,7 @@ const clearsOnRemove = (node: Node) => {
   node.on('read', () => ({ type: 'read_ok', elements: [...elements] }))
 }
 
-it('tells an element that a client removed from one that the node lost', () => {
+it('distinguishes an element that a client removed from one that the node lost', () => {
   const { trace } = simulateProgram(clearsOnRemove, {
     contract,
     observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },

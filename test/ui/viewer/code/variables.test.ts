@@ -85,7 +85,7 @@ it('lists a removed variable in the step that removed it', () => {
   })
 })
 
-it('describes each change once, with the whole of an added value', () => {
+it('describes each change once, and shows an added value in full', () => {
   const setup: VariableChange[] = [
     { path: ['links'], to: 'Map(1)' },
     { path: ['links', 'n2'], to: 'Set(1)' },

@@ -4,16 +4,16 @@ import type { Run } from './run.ts'
 import { type Step, step } from './steps.ts'
 
 /** Noun phrases that follow "had", such as `7`, `no 7` or `"x" = 3`. */
-export type DepartureStates = { before: string; after: string; expected: string }
+export type DeviationStates = { before: string; after: string; expected: string }
 
 /**
- * The steps for the first moment that a replica departs from its reference model: its state before, the message or
+ * The steps for the first moment that a replica deviates from its reference model: its state before, the message or
  * timer that it handled, its state after, and the state that the model expects.
  */
-export function describeDeparture(
+export function describeDeviation(
   { index }: Run,
   trigger: EventOf<'deliver' | 'timer'>,
-  { before, after, expected }: DepartureStates,
+  { before, after, expected }: DeviationStates,
   value?: Value,
 ): Step[] {
   const node = trigger.kind === 'timer' ? trigger.node : trigger.dest
