@@ -21,7 +21,7 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
   if (run.file.endsWith('.go'))
     throw new UserError(
       'not-inspectable',
-      '--inspect supports only TypeScript and JavaScript. To debug a Go program, log to stderr and replay the run without --inspect.',
+      '--inspect supports only TypeScript and JavaScript. To debug a Go program, log to stderr and replay the run with --logs instead.',
     )
   const result = await run.rerun()
   const trace = result.featuredRun

@@ -1,5 +1,5 @@
-const forTransactions = 'it applies only to the kafka and txn workloads'
-const forSsh = 'nodes run on this machine, without SSH'
+const transactionReason = 'it applies only to the kafka and txn workloads'
+const sshReason = 'nodes run on this machine, without SSH'
 
 /**
  * The less common options of `maelstrom test`, including those it inherits from Jepsen. They exist so that pasted
@@ -16,15 +16,15 @@ export const maelstromOptionSpecs = {
   },
   logNetSend: { flags: '--log-net-send', help: 'print every message when it is sent' },
   logNetRecv: { flags: '--log-net-recv', help: 'print every message when it is received' },
-  consistencyModels: { flags: '--consistency-models <models>', ignoredBecause: forTransactions },
-  keyCount: { flags: '--key-count <n>', ignoredBecause: forTransactions },
-  maxTxnLength: { flags: '--max-txn-length <n>', ignoredBecause: forTransactions },
-  maxWritesPerKey: { flags: '--max-writes-per-key <n>', ignoredBecause: forTransactions },
-  username: { flags: '--username <user>', ignoredBecause: forSsh },
-  password: { flags: '--password <password>', ignoredBecause: forSsh },
-  noSsh: { flags: '--no-ssh', ignoredBecause: forSsh },
-  sshPrivateKey: { flags: '--ssh-private-key <file>', ignoredBecause: forSsh },
-  strictHostKeyChecking: { flags: '--strict-host-key-checking', ignoredBecause: forSsh },
+  consistencyModels: { flags: '--consistency-models <models>', ignoredBecause: transactionReason },
+  keyCount: { flags: '--key-count <n>', ignoredBecause: transactionReason },
+  maxTxnLength: { flags: '--max-txn-length <n>', ignoredBecause: transactionReason },
+  maxWritesPerKey: { flags: '--max-writes-per-key <n>', ignoredBecause: transactionReason },
+  username: { flags: '--username <user>', ignoredBecause: sshReason },
+  password: { flags: '--password <password>', ignoredBecause: sshReason },
+  noSsh: { flags: '--no-ssh', ignoredBecause: sshReason },
+  sshPrivateKey: { flags: '--ssh-private-key <file>', ignoredBecause: sshReason },
+  strictHostKeyChecking: { flags: '--strict-host-key-checking', ignoredBecause: sshReason },
   leaveDbRunning: { flags: '--leave-db-running', ignoredBecause: 'nodes always stop when the test ends' },
   loggingJson: {
     flags: '--logging-json',

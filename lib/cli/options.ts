@@ -30,7 +30,7 @@ export type OptionSpec = {
   /** Accepts any number in this range. */
   decimal?: { min: number; max: number }
   choices?: readonly string[]
-  /** Values that users have reason to try, and that deserve a better error than a typo gets. */
+  /** Known but unsupported values, which get a specific error instead of the generic one for a typo. */
   unsupported?: { values: readonly string[]; describe(value: string): string }
   /** Collects the value of every occurrence. */
   repeatable?: true

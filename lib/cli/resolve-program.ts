@@ -116,7 +116,10 @@ function resolveMissingFile(name: string, args: string[], shell: Shell): Resolve
         `${name} doesn't exist. Run \`go install\`, or pass the source, such as main.go.`,
       )
     if (!isBareName(name) || name.includes(' ')) throw error
-    throw new UserError('no-program', `"${name}" isn't in this folder or on your PATH.`)
+    throw new UserError(
+      'no-program',
+      `"${name}" isn't in this folder or on your PATH. Check the name after --bin.`,
+    )
   }
 }
 

@@ -14,7 +14,7 @@ import { type CliOptions, maxTestNodes } from './options.ts'
 export function parseAvailability(text: string | undefined): number | undefined {
   if (text === undefined) return undefined
   const fraction = text === 'total' ? 1 : Number(text)
-  if (fraction >= 0 && fraction <= 1) return fraction
+  if (text.trim() !== '' && fraction >= 0 && fraction <= 1) return fraction
   throw new UserError('bad-availability', `--availability must be "total" or from 0 to 1, but got "${text}".`)
 }
 

@@ -12,7 +12,7 @@ let sandbox: Sandbox | undefined
 let users = 0
 let idleTimer: NodeJS.Timeout | undefined
 
-/** Lends out a sandbox that closes when it's idle, so that tests need no cleanup call. */
+/** Calls `use` with a shared sandbox that closes when it's idle, so that tests need no cleanup call. */
 export async function withSandbox<T>(use: (sandbox: Sandbox) => Promise<T>): Promise<T> {
   clearTimeout(idleTimer)
   sandbox ??= new Sandbox(join(findPackageRoot(), 'dist'), Math.min(availableParallelism(), maxRunners))

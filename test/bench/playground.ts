@@ -54,7 +54,7 @@ export async function benchPlayground(root: string): Promise<void> {
     }
     report('action, median of 10', quantile(actions, 0.5), 150)
     await timeKey(' ', /paused at/)
-    report('rewind', await timeKey('[[', /This is the past/), 1000)
+    report('rewind', await timeKey('[[', /Rewound/), 1000)
     await timeKey('[[[[[[[[', /paused at 5\d\./)
     report('branch', await timeKey('p\r', /partitioned since.*Branched/s), 1000)
     report('reload', await time(() => appendFileSync(file, '\n'), /Replayed/), 1000)

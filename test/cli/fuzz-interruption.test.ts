@@ -41,7 +41,7 @@ async function interruptFuzz(program: string, json = false): Promise<string> {
 }
 
 it('summarizes the runs so far', async () => {
-  expect(await interruptFuzz('solution.ts')).toContain('No failure in 1 generated run\n')
+  expect(await interruptFuzz('solution.ts')).toContain('No failures in 1 generated run\n')
 })
 
 it('marks the JSON summary as interrupted', async () => {

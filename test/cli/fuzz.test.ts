@@ -21,7 +21,7 @@ it('summarizes what the runs covered, across batches', async () => {
 
 it('prints the summary and suggests another seed', async () => {
   const stdout = await expectSuccess(fuzzArgs('solution.ts', '--runs', '3', '--seed', '4'))
-  expect(stdout).toContain('No failure in 3 generated runs')
+  expect(stdout).toContain('No failures in 3 generated runs')
   expect(stdout).toContain('fuzz 1.5 --seed 5 --file')
 })
 

@@ -14,9 +14,9 @@ import { resolveRun } from '../resolve-run.ts'
 
 export async function run(invocation: Invocation): Promise<number> {
   const { args, options, context } = invocation
-  const stray = (['node', 'at', 'port'] as const).find((name) => options[name] !== undefined)
-  if (stray !== undefined && !options.inspect)
-    throw new UserError('needs-inspect', `--${stray} applies only to the debugger. Add --inspect.`)
+  const inspectOption = (['node', 'at', 'port'] as const).find((name) => options[name] !== undefined)
+  if (inspectOption !== undefined && !options.inspect)
+    throw new UserError('needs-inspect', `--${inspectOption} applies only to the debugger. Add --inspect.`)
   if (isPlanFilePath(args[0] ?? '')) return replayPlanFile(invocation)
   const resolved = await resolveRun(invocation)
   const { report, featuredRun } = await (options.inspect

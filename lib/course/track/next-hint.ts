@@ -15,7 +15,7 @@ export function pickNextHint(
   return filterRelevant(unseen)[0] ?? unseen[0] ?? filterRelevant(hints).at(-1) ?? hints.at(-1)
 }
 
-/** The hints in the order that they were seen, then the rest in the order that they will be. "Hint N" is the Nth. */
+/** Seen hints in the order they were shown, then the rest in the order they would be shown. This order numbers them. */
 export function orderHints(
   hints: readonly Hint[],
   seen: readonly number[],

@@ -5,7 +5,7 @@ import { stateFolderName, type Workspace } from './workspace.ts'
 
 /**
  * Finds the nearest folder at or above `from` that contains `.workbench/`. `from` may be a symbolic link into a
- * workspace, or the target of a link out of one. In the second case, only the shell's $PWD remembers the way back.
+ * workspace, or the target of a link out of one. In the second case, only the shell's $PWD has the link's path.
  */
 export function findWorkspace(from: string, shellFolder = process.env.PWD): Workspace | undefined {
   const real = resolveLinks(resolve(from))

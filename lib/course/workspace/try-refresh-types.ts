@@ -4,7 +4,7 @@ import { findPackageRoot } from '../track/root.ts'
 import { refreshTypes } from './create.ts'
 import type { Workspace } from './workspace.ts'
 
-/** Brings the type declarations up to this release. Only the editor reads them, so a failed write is ignored. */
+/** Updates the type declarations to this release. Only the editor reads them, so a failed write is ignored. */
 export function tryRefreshTypes(workspace: Workspace): void {
   try {
     refreshTypes(workspace, join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts'))

@@ -46,13 +46,13 @@ export function renderPlaygroundPage({ title, trace, bundle }: PlaygroundPageInp
   const featured = { ...createViewer(trace, undefined), at: end.at }
   const network = toPlaygroundView(featured.network)
   const { sent, serverMessages } = network.index
-  // In a busy run, all of one value's messages say more than a small share of everything.
+  // In a busy run, every message about one value is more useful than a small sample of all messages.
   // A store is the exception, because its values replace each other.
   const isStore = featured.flow.value?.record !== undefined
   const showsAllMessages = featured.showsAllMessages || isStore || sent.length <= maxPageMessages
   const viewer = rebuildDiagram({ ...featured, network, showsAllMessages })
   const { agreement, messagesPerOperation } = getClusterStatus(viewer)
-  const facts = [
+  const stats = [
     pluralize(plan.nodes.length, 'node'),
     `seed ${plan.seed}`,
     pluralize(actions.length, 'action'),
@@ -66,7 +66,7 @@ export function renderPlaygroundPage({ title, trace, bundle }: PlaygroundPageInp
     ),
   )
   const run = buildRunData({ viewer, steps, bundle, omissions, followsCluster: showsAllMessages })
-  return renderReportPage(title, [renderPlaygroundSection({ run, agreement, problem, lostWrites, facts })])
+  return renderReportPage(title, [renderPlaygroundSection({ run, agreement, problem, lostWrites, stats })])
 }
 
 function toStep({ at, action }: TimedAction, nodes: string[]): PageStep {

@@ -13,9 +13,9 @@ type PlaygroundOutcome = {
 
 export function renderPlaygroundSection({
   run,
-  facts,
+  stats,
   ...outcome
-}: PlaygroundOutcome & { run: RunData; facts: string[] }): string {
+}: PlaygroundOutcome & { run: RunData; stats: string[] }): string {
   const { tone, heading } = describeOutcome(outcome)
   return renderToString(
     <section className="stack report">
@@ -31,7 +31,7 @@ export function renderPlaygroundSection({
             {text}
           </p>
         ))}
-        <p className="aside">{['Playground run', ...facts].join(' · ')}</p>
+        <p className="aside">{['Playground run', ...stats].join(' · ')}</p>
       </div>
       <EmbeddedPlayer run={run} />
     </section>,

@@ -64,7 +64,7 @@ function buildReportRun(
   const steps = (viewer.explanation?.steps ?? []).map((step, index) => ({
     ...step,
     source: check?.steps?.[index]?.source,
-    // The page quotes the line below the step, so the text needn't.
+    // The page quotes the line below the step, so the text omits it.
     ...(crashSite && { text: check?.name ?? '', source: crashSite }),
   }))
   return buildRunData({ viewer, steps, bundle })

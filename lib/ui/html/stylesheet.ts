@@ -39,7 +39,6 @@ thead th { color: var(--muted); font-size: .8125rem; font-weight: 600; }
 .warn { color: var(--warn); } .accent { color: var(--accent); }
 .badge { display: inline-block; padding: .0625rem .5rem; border-radius: 1rem; background: var(--background); font-size: .8125rem; font-weight: 600; white-space: nowrap; }
 .badge.good { background: var(--good-soft); } .badge.bad { background: var(--bad-soft); } .badge.warn { background: var(--warn-soft); }
-.visually-hidden { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
 @media print {
   :root { --background: #fff; font-size: 10pt; print-color-adjust: exact; }
   main { max-width: none; padding: 0; }

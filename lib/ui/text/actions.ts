@@ -43,7 +43,7 @@ export function describeAction(action: LiveAction, nodes: string[]): string {
     case 'clock-step':
       return `Skew the clock of ${action.node} by ${formatOffset(action.stepMs)}`
     case 'loss':
-      return `Set the loss to ${formatPercent(action.probability)}`
+      return `Set the loss rate to ${formatPercent(action.probability)}`
     case 'latency':
       return `Set the latency to ${formatLatency(action.latency)}`
     case 'drop-message':

@@ -59,7 +59,7 @@ export function renderFuzzSummary(result: FuzzResult, nextCommand: string, style
   return [
     ...wrapIndented(
       `${paint('good', symbols.passed)} `,
-      paint('strong', `No failure in ${pluralize(runs, 'generated run')}`),
+      paint('strong', `No failures in ${pluralize(runs, 'generated run')}`),
       width,
     ),
     '',

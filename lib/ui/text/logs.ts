@@ -1,3 +1,4 @@
+import { formatNumber } from '../../grading/checks/format.ts'
 import { memoizeFold } from '../../grading/checks/memoize-per-run.ts'
 import { runIdForPlan } from '../../grading/grade/run-id.ts'
 import type { EventOf } from '../../simulator/trace/event.ts'
@@ -34,6 +35,6 @@ export function renderLogs(task: string, trace: Trace, style: RenderOptions): st
       .map((line, index) => (index === 0 ? prefix : indent) + line)
   })
   const limit = trace.plan.caps?.logLines ?? defaultCaps.logLines
-  if (logs.length >= limit) lines.push(`A run keeps only its first ${limit.toLocaleString('en-US')} logs.`)
+  if (logs.length >= limit) lines.push(`A run keeps only its first ${formatNumber(limit)} logs.`)
   return [style.paint('title', `Logs of the run ${id}`), ...lines]
 }

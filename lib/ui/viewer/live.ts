@@ -115,7 +115,7 @@ export function getMessagesPerOperation({ index }: NetworkView, at: number): num
 const getMaxPropagationMs = ({ propagation }: NetworkView) =>
   1000 * Math.ceil(Math.log2(propagation.nodes.length))
 
-/** Tells ordinary propagation delay from a lasting difference. Undefined if there's nothing to compare. */
+/** Distinguishes normal propagation delay from lasting divergence. Undefined if there's nothing to compare. */
 export function getConvergence({
   network,
   at,

@@ -23,7 +23,7 @@ const getLocationWidth = (width: number) => (width < 100 ? 5 : 26)
 const getPrefixWidth = (width: number) =>
   timeWidth + nodeWidth + getLocationWidth(width) + getTriggerWidth(width)
 
-/** A live run asks on every frame, so only its new logs are wrapped. */
+/** A live run lays out its logs on every frame, so earlier rows are cached and only new logs are wrapped. */
 const layouts = new WeakMap<TraceIndex, { width: number; logCount: number; rows: LogRow[] }>()
 
 export function layoutLogRows({ trace, index }: NetworkView, width: number): LogRow[] {

@@ -66,7 +66,7 @@ export function cycle<Item>(items: readonly Item[], current: Item | undefined, b
   return items.at(index === -1 ? 0 : (index + by) % items.length)
 }
 
-/** Moves the clock to the adjacent message. Unlike the clock, this tells apart messages that share a time. */
+/** Moves the clock to the adjacent message. It selects by row, because several messages can share a time. */
 function stepMessage(viewer: RunViewerState, by: 1 | -1): RunViewerState {
   const { rows } = viewer.diagram
   const current = getSelectedRow(viewer)

@@ -47,7 +47,7 @@ export type RunViewerState = {
   /** The selected row of the diagram. If undefined, the selection follows the clock. */
   row?: number | undefined
   /**
-   * The Code tab's position: one of the node's steps, by index or by event, and a line. It too defaults to the clock.
+   * The Code tab's position: one of the node's steps, by index or by event, and a line. Defaults to the clock.
    * Without a line, the cursor is where the step changed the variable `changed`.
    */
   code?:

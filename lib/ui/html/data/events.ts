@@ -25,7 +25,7 @@ export function pickPageEvents(
     (event) => event.kind === 'note' || (drawn.has(event) && !(hidesReplies && isClient(event.to ?? ''))),
   )
   if (candidates.some(({ at }) => at > until))
-    omit(`The run is cut off at ${formatTime(until)}, after the failure.`)
+    omit(`The run is truncated at ${formatTime(until)}, after the failure.`)
   let hasGaps = false
   const kept = new Set(
     Object.entries(limits).flatMap(([group, limit]) => {

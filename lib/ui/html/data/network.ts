@@ -6,7 +6,7 @@ import { listLaggingNodes } from '../../text/propagation/agreement.ts'
 import { healthAt } from '../../text/propagation/propagation.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import { type PageNetwork, type PageNodeState, sampleAt, type TimeSeries } from '../player/run-data.ts'
-import { nameValue, sampleSeries } from './sampling.ts'
+import { formatValueName, sampleSeries } from './sampling.ts'
 
 type Point = { id: string; x: number; y: number }
 
@@ -23,7 +23,7 @@ export function buildPageNetwork(viewer: RunViewerState, followsCluster: boolean
   const pairs = points.flatMap((a, index) => points.slice(index + 1).map((b) => [a, b] as const))
   const gap = pairs.reduce((min, [a, b]) => Math.min(min, Math.hypot(a.x - b.x, a.y - b.y)), Infinity)
   const isSmallMesh = shape.edges.length === 0 && order.length <= maxMeshNodes
-  const { caption, getStates } = followsCluster ? describeAgreement(viewer) : describeNodes(viewer)
+  const { caption, getStates } = followsCluster ? buildAgreementMarkers(viewer) : buildNodeMarkers(viewer)
   return {
     caption,
     width,
@@ -36,7 +36,7 @@ export function buildPageNetwork(viewer: RunViewerState, followsCluster: boolean
 
 type NodeMarkers = { caption: string; getStates(node: string): TimeSeries<PageNodeState> }
 
-function describeAgreement({ network }: RunViewerState): NodeMarkers {
+function buildAgreementMarkers({ network }: RunViewerState): NodeMarkers {
   const { propagation } = network
   const lagging = sampleSeries(propagation.changeTimes, (at) => listLaggingNodes(network, at))
   return {
@@ -51,7 +51,7 @@ function describeAgreement({ network }: RunViewerState): NodeMarkers {
 }
 
 /** A node's marker shows its view of the followed member, or else whether it has the followed value. */
-function describeNodes({ network, flow, chart }: RunViewerState): NodeMarkers {
+function buildNodeMarkers({ network, flow, chart }: RunViewerState): NodeMarkers {
   const { propagation, trace } = network
   const { value, removedAt } = flow
   const member = trace.plan.chart?.kind === 'members' ? chart?.subject : undefined
@@ -73,7 +73,7 @@ function describeNodes({ network, flow, chart }: RunViewerState): NodeMarkers {
     ...(propagation.health.get(node) ?? []).map(({ at }) => at),
     ...history.filter(({ observer }) => observer === node).map(({ at }) => at),
   ]
-  const valueCaption = value ? `Which nodes have ${nameValue(value)}` : ''
+  const valueCaption = value ? `Which nodes have ${formatValueName(value)}` : ''
   return {
     caption: member === undefined ? valueCaption : `Each node's view of ${member}`,
     getStates: (node) => sampleSeries(listTimes(node), (at) => getState(node, at)),

@@ -10,7 +10,7 @@ import type { RunViewerState } from '../../viewer/state.ts'
 import type { PageStep, RunData, TimeSeries } from '../player/run-data.ts'
 import { pickPageEvents } from './events.ts'
 import { buildPageNetwork } from './network.ts'
-import { nameValue, sampleSeries, sortTimes, thin } from './sampling.ts'
+import { downsample, formatValueName, sampleSeries, sortTimes } from './sampling.ts'
 import { listPageSources } from './sources.ts'
 import { buildPageTable, maxColumns } from './table.ts'
 
@@ -24,7 +24,7 @@ type RunDataInput = {
 }
 
 const maxKeyframes = 120
-const aftermathMs = 2000
+const afterFailureMs = 2000
 
 /** Turns the viewer's models, which need the whole trace, into plain data of a bounded size. */
 export function buildRunData({
@@ -38,21 +38,23 @@ export function buildRunData({
   const omissions = new Set(earlier)
   const omit = (note: string) => omissions.add(note)
   const anchors = sortTimes([viewer.at, ...steps.map(({ at }) => at)])
-  // A long aftermath would squeeze the failure into a corner.
-  const until = explanation ? (anchors.at(-1) ?? 0) * 1.25 + aftermathMs : Infinity
+  // If the run continues long after the failure, the failure would get too little of the time axis.
+  const until = explanation ? (anchors.at(-1) ?? 0) * 1.25 + afterFailureMs : Infinity
   // The viewer's keyframes also cover the other values, but the table has room for few of them.
   const hasManyValues = flow.value !== undefined && network.propagation.values.length > maxColumns.value
   const allKeyframes = hasManyValues
     ? findKeyframes(network, flow, explanation)
     : viewer.timeline.map(({ at }) => at)
-  const keyframes = thin(sortTimes(allKeyframes.map((at) => Math.min(at, until))), maxKeyframes)
-  const keyMoments = explanation ? anchors : [...thin(keyframes, 6), ...thin(steps, 12).map(({ at }) => at)]
+  const keyframes = downsample(sortTimes(allKeyframes.map((at) => Math.min(at, until))), maxKeyframes)
+  const keyMoments = explanation
+    ? anchors
+    : [...downsample(keyframes, 6), ...downsample(steps, 12).map(({ at }) => at)]
   const { events, hasGaps } = pickPageEvents(viewer, keyMoments, until, omit)
   const plot = chart?.plot(viewer.node)
-  // Messages get room on the axis so that they slant. That would distort a curve.
+  // The axis is stretched around messages so that their arrows slant, unless that would distort a line chart.
   const eventTimes =
     plot?.kind === 'lines' ? [] : sortTimes(events.flatMap(({ at, sentAt = at }) => [sentAt, at]))
-  const timeline = buildTimeline([...anchors, ...keyframes, ...thin(eventTimes, maxKeyframes)])
+  const timeline = buildTimeline([...anchors, ...keyframes, ...downsample(eventTimes, maxKeyframes)])
   // JSON has no Infinity.
   const never = Math.max(network.trace.end.at, timeline.at(-1)?.at ?? 0) + 1
   const table = buildPageTable(
@@ -61,7 +63,7 @@ export function buildRunData({
     omit,
   )
   const subject =
-    flow.value && !viewer.showsAllMessages ? `Messages about ${nameValue(flow.value)}` : 'Messages'
+    flow.value && !viewer.showsAllMessages ? `Messages about ${formatValueName(flow.value)}` : 'Messages'
   return {
     timeline,
     initial: { at: viewer.at, step: viewer.step },
@@ -112,7 +114,7 @@ function trimPlot(plot: ChartPlot, until: number, omit: (note: string) => void):
   function trim<T>(series: TimeSeries<T>): TimeSeries<T> {
     const visible = series.filter(([at]) => at <= until)
     if (visible.length > limit) omit('The chart skips some changes.')
-    return thin(visible, limit)
+    return downsample(visible, limit)
   }
   return plot.kind === 'lines'
     ? { ...plot, lines: plot.lines.map(({ label, points }) => ({ label, points: trim(points) })) }
@@ -125,11 +127,12 @@ function buildStatus({
   flow: { value },
   node,
 }: RunViewerState): TimeSeries<string> | undefined {
-  if (chart) return sampleSeries(thin(sortTimes(chart.keyframes), 1000), (at) => chart.summary(at, node))
+  if (chart)
+    return sampleSeries(downsample(sortTimes(chart.keyframes), 1000), (at) => chart.summary(at, node))
   if (value === undefined) return undefined
   const times = [...value.presence.values()].flat().flatMap(({ from, to }) => [from, to])
   const total = network.propagation.nodes.length
-  const name = nameValue(value)
+  const name = formatValueName(value)
   return sampleSeries(times, (at) => {
     const count = listHolders(value, at).length
     return `${count} of ${total} ${count === 1 ? 'has' : 'have'} ${name}`

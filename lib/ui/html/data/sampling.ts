@@ -7,7 +7,7 @@ export function sortTimes(times: number[]): number[] {
 }
 
 /** At most `max` evenly spaced items, including the first and the last. */
-export function thin<T>(items: T[], max: number): T[] {
+export function downsample<T>(items: T[], max: number): T[] {
   if (items.length <= max) return items
   return Array.from(
     { length: max },
@@ -32,6 +32,6 @@ export function clip(text: string, maxLength: number): string {
   return text.length <= maxLength ? text : truncate(text.slice(0, maxLength * 2), maxLength, '…')
 }
 
-export function nameValue(value: PropagatedValue): string {
+export function formatValueName(value: PropagatedValue): string {
   return `${value.record ? '' : 'value '}${clip(formatValueLabel(value), 40)}`
 }

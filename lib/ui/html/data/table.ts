@@ -2,7 +2,7 @@ import type { PropagationModel } from '../../text/propagation/model.ts'
 import { buildPropagationModel, hasPropagation } from '../../text/propagation/view.ts'
 import { getTableFailure, type RunViewerState } from '../../viewer/state.ts'
 import type { PageCell, PageTable, TimeSeries } from '../player/run-data.ts'
-import { appendChange, clip, sortTimes, thin } from './sampling.ts'
+import { appendChange, clip, downsample, sortTimes } from './sampling.ts'
 
 export const maxColumns = { value: 10, key: 10, member: 25 }
 const maxRows = 50
@@ -33,7 +33,7 @@ export function buildPageTable(
   const columns = pickColumns(
     initial,
     nodes,
-    Math.min(maxColumns[initial.noun], countAffordable(viewer, initial)),
+    Math.min(maxColumns[initial.noun], getColumnBudget(viewer, initial)),
   )
   if (columns.length < initial.columns.length)
     omit(`The table shows ${columns.length} of ${initial.columns.length} ${initial.noun}s.`)
@@ -48,7 +48,7 @@ export function buildPageTable(
     ),
   ])
   const budget = Math.min(maxSamples, Math.ceil(maxEvaluations / (nodes.length * columns.length)))
-  const times = sortTimes([0, ...anchors, ...thin(changes, budget)])
+  const times = sortTimes([0, ...anchors, ...downsample(changes, budget)])
   if (changes.length > budget)
     omit(`The table was sampled at ${times.length} times, and can lag between them.`)
 
@@ -60,7 +60,7 @@ export function buildPageTable(
     for (const { node, cells } of rows)
       for (const [index, column] of columns.entries()) {
         const { state, text = state === 'absent' ? '' : state, changedAt = at } = model.getCell(node, column)
-        // A cell knows when it changed, so arrivals are exact even between samples.
+        // Each cell records when it changed, so arrivals are exact even between samples.
         const from = changedAt > (times[sample - 1] ?? at) ? changedAt : at
         appendChange(cells[index] ?? [], from, [state, clip(text.trim(), 32), model.isUpToDate(node, column)])
       }
@@ -76,7 +76,7 @@ export function buildPageTable(
 }
 
 /** Members and keys can change without limit, and the page stores every change. */
-function countAffordable(
+function getColumnBudget(
   { network: { propagation } }: RunViewerState,
   { columns }: PropagationModel,
 ): number {
@@ -84,7 +84,7 @@ function countAffordable(
   return Math.max(1, Math.floor((maxCellChanges * columns.length) / Math.max(1, changes)))
 }
 
-/** The followed column, some that the nodes disagree on, and then its neighbors. */
+/** Picks the followed column, then columns that the nodes disagree on, then the columns nearest the followed one. */
 function pickColumns(
   { columns, focusColumn, isUpToDate }: PropagationModel,
   nodes: string[],

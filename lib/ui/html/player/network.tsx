@@ -9,8 +9,8 @@ type NetworkProps = { run: RunData; network: PageNetwork; at: number; step: Page
 
 /** More cut links than this would hide the nodes, so only those of the topology are drawn. */
 const maxExtraCuts = 24
-/** As a fraction of the timeline. */
-const lossAfterglow = 0.04
+/** How long a dropped message stays marked, as a fraction of the timeline. */
+const dropMarkerDuration = 0.04
 
 export function Network({ run, network, at, step }: NetworkProps) {
   const { width, height, radius, nodes } = network
@@ -37,7 +37,7 @@ export function Network({ run, network, at, step }: NetworkProps) {
   const messages = run.events.map(({ from = '', to = '', sentAt = Infinity, at: endsAt, kind }, index) => {
     const isLost = kind === 'loss' && at >= endsAt
     // A partition drops a message at once, so the mark stays for a moment.
-    if (at < sentAt || (isLost ? toPosition(at) > toPosition(endsAt) + lossAfterglow : at > endsAt))
+    if (at < sentAt || (isLost ? toPosition(at) > toPosition(endsAt) + dropMarkerDuration : at > endsAt))
       return null
     const length = toPosition(endsAt) - toPosition(sentAt)
     const progress = length === 0 || isLost ? 1 : (toPosition(at) - toPosition(sentAt)) / length

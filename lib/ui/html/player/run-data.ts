@@ -22,7 +22,7 @@ export type RunData = {
   status: TimeSeries<string>
   steps: PageStep[]
   events: PageEvent[]
-  /** Says which messages `events` has. */
+  /** Describes which messages `events` includes. */
   eventsCaption: string
   lanes: string[]
   partitions: { name: string; from: number; to: number; links: string[] }[]

@@ -40,7 +40,7 @@ type TimePlotProps = {
 export function TimePlot({ run, at, label, height, children, overlay }: TimePlotProps) {
   const { timeline, partitions, failedAt } = run
   const bottom = plotTop + height
-  const vertical = (time: number) => ({ x1: toX(timeline, time), x2: toX(timeline, time), y2: bottom })
+  const getVerticalLine = (time: number) => ({ x1: toX(timeline, time), x2: toX(timeline, time), y2: bottom })
   const ticks = pickTicks(timeline)
   let labeledUntil = 0
   return (
@@ -63,7 +63,7 @@ export function TimePlot({ run, at, label, height, children, overlay }: TimePlot
         })}
         {ticks.map((time, index) => (
           <g key={time} className={index % 2 === 1 ? 'tick minor' : 'tick'}>
-            <line {...vertical(time)} y1={plotTop} y2={bottom + 4} />
+            <line {...getVerticalLine(time)} y1={plotTop} y2={bottom + 4} />
             <text
               x={toX(timeline, time)}
               y={bottom + 17}
@@ -79,8 +79,8 @@ export function TimePlot({ run, at, label, height, children, overlay }: TimePlot
         </text>
         {children}
         <Band timeline={timeline} from={at} to={Infinity} y={plotTop} height={height} className="future" />
-        {failedAt !== undefined && <line className="failure" {...vertical(failedAt)} />}
-        <line className="cursor" {...vertical(at)} />
+        {failedAt !== undefined && <line className="failure" {...getVerticalLine(failedAt)} />}
+        <line className="cursor" {...getVerticalLine(at)} />
         {failedAt !== undefined && (
           <text className="bad" x={toX(timeline, failedAt)} y={6} textAnchor="middle">
             ▼

@@ -11,7 +11,7 @@ import { getProgramFile, isClockRunning, isTraceCurrent, type PlayState } from '
 const tickMs = 100
 
 /**
- * Keeps the playground's trace in step with its plan and its program. At most one simulation is in progress, and the
+ * Keeps the playground's trace in sync with its plan and its program. At most one simulation is in progress, and the
  * next one takes the newest plan, so work never queues up. `redraw` skips the wait for the next background frame.
  */
 export function createPlayDriver(services: TuiServices, store: AppStore, redraw: () => void) {

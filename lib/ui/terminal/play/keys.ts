@@ -12,7 +12,7 @@ const openPicker = (picker: Picker | undefined): Intent => ({ kind: 'play-picker
 const cancel = bind('esc', openPicker(undefined), 'Close this list', { label: 'cancel' })
 // Esc also closes the pickers, so one press too many must not discard the plan.
 const confirmBack = { ...back, intent: openPicker({ kind: 'leave', index: 0 }) }
-const when = (isEnabled: boolean, reason: string) => ({ enabled: () => isEnabled || reason })
+const enableIf = (isEnabled: boolean, reason: string) => ({ enabled: () => isEnabled || reason })
 
 export function getPlayKeymap(state: AppState): Keymap {
   const { play } = state
@@ -45,7 +45,7 @@ export function listClusterBindings(play: PlayState): KeyBinding[] {
   const faults = getFaults(play)
   const nodeState = faults.nodeStates[node]
   const index = play.plan.nodes.indexOf(node)
-  const hasPeers = when(play.plan.nodes.length > 1, 'This cluster has only one node.')
+  const hasPeers = enableIf(play.plan.nodes.length > 1, 'This cluster has only one node.')
   const isCrashed = nodeState === 'crashed'
   const isPaused = nodeState === 'paused'
   return [
@@ -68,7 +68,7 @@ export function listClusterBindings(play: PlayState): KeyBinding[] {
     ),
     bind('h', toIntent({ kind: 'heal' }), 'Heal all partitions and cut links', {
       label: 'heal',
-      ...when(faults.partitions.length > 0, 'There is no partition to heal. Press p to create one.'),
+      ...enableIf(faults.partitions.length > 0, 'There is no partition to heal. Press p to create one.'),
     }),
     bind(
       'c',
@@ -97,22 +97,27 @@ export function listClusterBindings(play: PlayState): KeyBinding[] {
       label: 'drop message',
       ...hasPeers,
     }),
-    bind('o', openPicker({ kind: 'loss', index: 0 }), 'Set the message loss'),
+    bind('o', openPicker({ kind: 'loss', index: 0 }), 'Set the message loss rate'),
     bind('d', openPicker({ kind: 'latency', index: 0 }), 'Set the latency (delay)'),
   ]
 }
 
 function listClockBindings({ isScreenReader }: AppState, play: PlayState): KeyBinding[] {
-  const isPlaying = !play.isPlaying
+  const shouldPlay = !play.isPlaying
   return [
-    bind('space', { kind: 'play-clock', isPlaying }, isPlaying ? 'Run the clock' : 'Pause the clock', {
-      label: isPlaying ? 'run' : 'pause',
-      enabled: () => {
-        if (isScreenReader) return "The clock doesn't run for screen readers. Press ] to advance 1 s."
-        if (play.problem) return 'Fix the error and save the file first.'
-        return !isAtAbnormalEnd(play) || 'The run stopped here. Press [ to rewind.'
+    bind(
+      'space',
+      { kind: 'play-clock', isPlaying: shouldPlay },
+      shouldPlay ? 'Run the clock' : 'Pause the clock',
+      {
+        label: shouldPlay ? 'run' : 'pause',
+        enabled: () => {
+          if (isScreenReader) return "The clock doesn't run for screen readers. Press ] to advance 1 s."
+          if (play.problem) return 'Fix the error and save the file first.'
+          return !isAtAbnormalEnd(play) || 'The run stopped here. Press [ to rewind.'
+        },
       },
-    }),
+    ),
     bindPair('left right', 'play-step', 'Step to the previous or next event', { label: 'step' }),
     bindPair('[ ]', 'play-skip', 'Rewind or advance 1 s', { label: 'rewind', footerKeys: ['['] }),
     bindPair('< >', 'play-speed', 'Halve or double the speed'),
@@ -124,7 +129,12 @@ function listClockBindings({ isScreenReader }: AppState, play: PlayState): KeyBi
 function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBinding[] {
   const { isReference, ownFile, history } = play
   return [
-    bind('u', 'play-undo', 'Undo the last action or branch', when(history.length > 0, 'Nothing to undo.')),
+    bind(
+      'u',
+      'play-undo',
+      'Undo the last action or branch',
+      enableIf(history.length > 0, 'Nothing to undo.'),
+    ),
     bind('w', { kind: 'playground-save', format: 'plan' }, 'Save the plan to a file'),
     bind('x', { kind: 'playground-save', format: 'test' }, 'Export a vitest test'),
     bind('H', { kind: 'playground-save', format: 'html' }, 'Export an HTML page'),
@@ -135,7 +145,7 @@ function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBindin
       'R',
       { kind: 'play-program', isReference: !isReference },
       `Replay the plan with ${isReference ? 'your program' : 'the reference solution'}`,
-      when(ownFile !== undefined, 'To run your own program, use a workspace or --file.'),
+      enableIf(ownFile !== undefined, 'To run your own program, use a workspace or --file.'),
     ),
   ]
 }

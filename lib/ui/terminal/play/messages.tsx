@@ -122,7 +122,7 @@ function suggestNextStep(play: PlayState, isScreenReader: boolean): string {
   const isQuiet = !hasTraffic && plan.chart?.kind !== 'members'
   if (isScreenReader) return 'Press ] to advance 1 s, or enter to list every action.'
   if (getClock(play) < reached - 1)
-    return 'This is the past. Space replays it, End returns, and any action branches.'
+    return 'Rewound. Space replays, End returns to the present, and an action branches.'
   if (!isClockRunning(play)) return 'The clock is paused. Press space to run it.'
   const { nodeStates, partitions } = getFaults(play)
   if (nodeStates[node] === 'crashed') return `Press c to restart ${node}. It will have lost its state.`

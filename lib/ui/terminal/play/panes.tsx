@@ -15,7 +15,7 @@ import { hasPlot, NetworkPane, NodePane, RunPlot, TablePane } from '../run/tabs/
 import { listActionLines } from './action-log.ts'
 import type { PlayState } from './state.ts'
 
-const minSideBySideColumns = 72
+export const minSideBySideColumns = 72
 
 export function TabPanes({ play }: { play: PlayState }) {
   const { columns } = useWindowSize()

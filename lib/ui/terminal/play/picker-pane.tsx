@@ -9,7 +9,7 @@ import { formatKeys, getDisabledReason } from '../keys/keymap.ts'
 import type { AppState } from '../state.ts'
 import { getPickerContent } from './choices.ts'
 import { listMenuBindings } from './keys.ts'
-import { SideNetwork } from './panes.tsx'
+import { minSideBySideColumns, SideNetwork } from './panes.tsx'
 import type { Picker, RequestEditor } from './picker.ts'
 import { getSelectedNode, type PlayState } from './state.ts'
 
@@ -29,7 +29,8 @@ export function PickerPane({ state, play, picker }: PickerPaneProps) {
             : `${paint('title', key)} ${binding.help}`
         })
       : choices.map(({ label }) => label)
-  const showsNetwork = 'direction' in picker && state.size.columns >= 72 && !state.isScreenReader
+  const showsNetwork =
+    'direction' in picker && state.size.columns >= minSideBySideColumns && !state.isScreenReader
   return (
     <>
       <Pane title={title} isFocused>

@@ -29,7 +29,7 @@ export type PlaygroundSetup = {
 export type PlayState = PlaygroundSetup & {
   /** The screen that esc returns to. Undefined if the playground was opened from the command line. */
   from: 'task' | 'run' | undefined
-  /** The furthest that the clock has been. Stepping extends the plan beyond this, to look for the next event. */
+  /** The latest time that the clock has reached. Stepping extends the plan beyond this, to look for the next event. */
   reached: number
   /** Changes whenever the program must be rebuilt. */
   revision: number
@@ -95,7 +95,7 @@ export function getAbnormalEnd({ viewer }: PlayState) {
   return end?.kind === 'finished' ? undefined : end
 }
 
-/** The clock can't pass an error. `at` may, so that fixing the error returns to where the learner was. */
+/** The clock stops at an error. `at` can be later, so that fixing the error restores the learner's position. */
 export function getClock(play: PlayState): number {
   return Math.min(play.at, getAbnormalEnd(play)?.at ?? Infinity)
 }

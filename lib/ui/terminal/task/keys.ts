@@ -51,7 +51,8 @@ const result = bind('enter', 'show-run', 'Show the last result', {
 const startFrom = bind('s', 'start-from', 'Start from your code for an earlier task', {
   label: ({ task }) => `start from ${task?.startingPoint?.number}`,
   enabled: ({ task }) =>
-    task?.startingPoint !== undefined || "This needs an untouched task that builds on one you've started.",
+    task?.startingPoint !== undefined ||
+    "You can copy code only into an unedited task that builds on one you've started.",
 })
 
 const commands = [edit, startFrom, grade, result, details, hint, back, playground, watch, restart, orderQuiz]

@@ -1,3 +1,4 @@
+import { capitalize } from '../../../grading/checks/format.ts'
 import type { ChartConfig } from '../../../simulator/trace/plan.ts'
 import type { NetworkView } from '../network/network.ts'
 import { renderAreaChart } from './area.ts'
@@ -24,7 +25,7 @@ export function createCountChart(
     summary: (at) => `${valueAt(at)} of ${limit} ${caption}`,
     plot: () => ({
       kind: 'lines',
-      title: `${caption.charAt(0).toUpperCase()}${caption.slice(1)} (limit: ${limit})`,
+      title: `${capitalize(caption)} (limit: ${limit})`,
       maxValue: 1.1 * Math.max(limit, replyTimes.length),
       thresholds: [limit],
       lines: [

@@ -8,7 +8,7 @@ import { markerStyles } from './legend.ts'
 import { getNodeMarker, type NetworkCursor, type NetworkView, type ValueFlow } from './network.ts'
 import { Plotter } from './plotter.ts'
 
-/** A shorter link has no space for a label between those of its nodes. */
+/** On a shorter link, the link's label would overlap the node labels. */
 const minLabeledLinkWidth = 36
 
 /** Labels a single row of nodes: two lines about its links to go above it, and two about its nodes to go below. */

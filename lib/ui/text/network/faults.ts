@@ -39,7 +39,7 @@ export function describeCuts(network: NetworkView, at: number): string | undefin
   return `cut ${names.join(', ')}`
 }
 
-/** For example, "+5 s". Empty if the clock is right, and in graded runs, whose explanations cover skew. */
+/** For example, "+5 s". Empty if the clock has no skew, and in graded runs, whose explanations cover skew. */
 export function formatClockSkew({ trace: { plan }, isLive }: NetworkView, node: string, at: number): string {
   if (!isLive) return ''
   let offset = plan.skew?.[node] ?? 0

@@ -156,12 +156,12 @@ export function getNodeMarker(
   const intervals = value.presence.get(node) ?? []
   if (hasDroppedValue(value, node, at)) {
     const droppedAt = intervals.findLast(({ from }) => from <= at)?.to ?? at
-    // Overwriting a key is routine, and in a live run no check says otherwise.
+    // Overwriting a key is normal, and a live run has no check that could flag it as a bug.
     const isIntended = removedAt <= droppedAt || (isLive && value.record !== undefined)
     return isIntended && healthAt(propagation, node, droppedAt) !== 'down' ? 'removed' : 'forgot'
   }
   if (intervals.some(({ from }) => from > at)) return 'pending'
-  // A node that gets the tombstone first is right never to list the element.
+  // If the tombstone arrives first, a correct node never lists the element.
   if (removedAt <= at) return 'removed'
   return !isLive && (value.written?.at ?? 0) <= at ? 'never' : 'pending'
 }

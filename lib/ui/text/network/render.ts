@@ -161,7 +161,7 @@ function drawEdges(
       )
       if (network.isLive && isPartitioned && isOnCutLink) continue
       const kind = isPartitioned ? 'partition' : 'lost'
-      // Once the fault is over, the link works again, so only the marker recalls the drop.
+      // Once the fault is over, the link works again, so only the marker shows the drop.
       const hasRecovered =
         (transmission.outcome === 'cut' && !isPartitioned) ||
         (transmission.outcome === 'crashed' && healthAt(network.propagation, transmission.to, at) === 'up')

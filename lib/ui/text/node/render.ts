@@ -44,7 +44,7 @@ export function renderNodeDetails(
       ? formatValueLabel(value)
       : `${formatValueLabel(value)} (never learns it)`
   const title = `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` ${healthLabels[state]}`)}`
-  const logs = renderField('logs', lastLog(network, node, at))
+  const logs = renderField('logs', formatLastLog(network, node, at))
   if (stateSummary !== undefined) return [title, ...renderField('holds', sanitize(stateSummary)), ...logs]
   const reason =
     selected && missing.includes(selected)
@@ -102,7 +102,7 @@ function describeDropped(value: PropagatedValue, node: string, at: number): stri
   return `${formatValueLabel(value)}, until ${formatExactTime(last?.to ?? at)}`
 }
 
-function lastLog(network: NetworkView, node: string, at: number): string {
+function formatLastLog(network: NetworkView, node: string, at: number): string {
   const logged = listLogs(network).findLast((event) => event.node === node && event.at <= at)
   return logged === undefined ? '' : sanitize(logged.text).replaceAll('\n', ' ')
 }

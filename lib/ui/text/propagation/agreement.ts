@@ -8,7 +8,7 @@ export function listLaggingNodes(network: NetworkView, at: number): string[] {
   return network.propagation.nodes.filter((node) => lagging.has(node))
 }
 
-/** Whether a node is behind on the same value as `durationMs` ago. In steady traffic, it's always behind on some value. */
+/** Whether a node has lagged on the same value for `durationMs`. In steady traffic, nodes always lag on some value. */
 export function hasLaggedFor(network: NetworkView, at: number, durationMs: number): boolean {
   const earlier = findLaggingNodesByValue(network, at - durationMs)
   return [...findLaggingNodesByValue(network, at)].some(([value, nodes]) =>

@@ -41,11 +41,12 @@ export function buildStoreModel(
   })
   const lost = failure?.missing
   // Writes of equal values share one entry, so the failing node can appear to hold the write that it lost.
-  const holdsTwin = (node: string) => lost && node === failure.node && presenceAt(lost, node, failure.at)
-  const lacksLost = (node: string) => lost && (holdsTwin(node) || !presenceAt(lost, node, at))
-  const formatLack = (node: string) =>
+  const holdsEqualWrite = (node: string) =>
+    lost && node === failure.node && presenceAt(lost, node, failure.at)
+  const lacksLostWrite = (node: string) => lost && (holdsEqualWrite(node) || !presenceAt(lost, node, at))
+  const formatMissingWrite = (node: string) =>
     lost
-      ? `lacks ${holdsTwin(node) ? 'another ' : ''}${truncateStart(formatStored(lost), maxValueWidth, '...')}`
+      ? `lacks ${holdsEqualWrite(node) ? 'another ' : ''}${truncateStart(formatStored(lost), maxValueWidth, '...')}`
       : ''
   const listHeld = (node: string, column: number) =>
     keys[column]?.current.filter((write) => presenceAt(write, node, at)) ?? []
@@ -53,7 +54,7 @@ export function buildStoreModel(
   function findMissing(node: string, column: number): PropagatedValue | undefined {
     const { latest, siblings = [], writes = [] } = keys[column] ?? {}
     // Replica state alone can't tell a lost write from an overwritten one, but the failed check can.
-    if (lost && writes.includes(lost) && lacksLost(node)) return lost
+    if (lost && writes.includes(lost) && lacksLostWrite(node)) return lost
     return siblings.findLast(
       (write) => !presenceAt(write, node, at) && (write === latest || !hasDroppedValue(write, node, at)),
     )
@@ -66,7 +67,8 @@ export function buildStoreModel(
     const held = listHeld(node, column)
     const isMissing = lost !== undefined && findMissing(node, column) === lost
     // Next to the "missing" glyph, the value that the node holds would read as the missing one.
-    if (isMissing) return { state: 'missing', text: formatLack(node), shortText: formatLack(node) }
+    if (isMissing)
+      return { state: 'missing', text: formatMissingWrite(node), shortText: formatMissingWrite(node) }
     const discarded = keys[column]?.discarded
     if (discarded?.written?.node === node)
       return { state: 'missing', text: formatLoss(discarded), shortText: formatLoss(discarded) }
@@ -87,7 +89,7 @@ export function buildStoreModel(
     if (latest === undefined) return 'no node has a value.'
     const unstored = keys[column]?.writes.find((write) => write === selected && write.presence.size === 0)
     const missing = unstored ?? findMissing(node, column)
-    if (lost && missing === lost && holdsTwin(node))
+    if (lost && missing === lost && holdsEqualWrite(node))
       return `${held.map(formatStored).join(', ')}. It lost another write of the same value, ${formatStored(lost)}.`
     const delivery = describeDelivery(network, missing ?? latest, { node, at, arrow })
     if (held.length === 1 && !missing) return `${formatStored(latest)}, ${delivery}`
@@ -106,7 +108,7 @@ export function buildStoreModel(
       return `Lost ${losses.length === 1 ? 'write' : 'writes'}: ${losses.map(formatValueLabel).join(', ')}`
     if (selected?.presence.size === 0 && getOriginTime(selected) <= at)
       return `No node stored the write of ${formatStored(selected)}`
-    const lacking = nodes.filter(lacksLost).length
+    const lacking = nodes.filter(lacksLostWrite).length
     if (lost && lacking > 0)
       return `The write of ${formatStored(lost)} is missing from ${lacking} of ${pluralize(nodes.length, 'node')}`
     if (written.length === 0) return 'No keys written yet'
@@ -124,8 +126,8 @@ export function buildStoreModel(
         Math.max(...writes.map((write) => stringWidth(formatStored(write)))),
       )
       const heldWidth = hasSiblings ? Math.min(maxSiblingsWidth, writes.length * (widest + 3) - 3) : widest
-      const lackWidth = lost && writes.includes(lost) ? stringWidth(formatLack(failure.node)) : 0
-      const width = Math.max(heldWidth, lackWidth, discarded ? stringWidth(formatLoss(discarded)) : 0)
+      const missingWidth = lost && writes.includes(lost) ? stringWidth(formatMissingWrite(failure.node)) : 0
+      const width = Math.max(heldWidth, missingWidth, discarded ? stringWidth(formatLoss(discarded)) : 0)
       return { label: sanitize(JSON.stringify(key)), textWidth: width, shortTextWidth: width }
     }),
     focusColumn: Math.max(

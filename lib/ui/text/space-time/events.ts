@@ -127,30 +127,36 @@ class MessageOutcome implements DiagramEvent {
 
 function toDiagramEvent(event: TraceEvent, formatLabel: (value: Value) => string): DiagramEvent | undefined {
   const { at } = event
-  const local = (to: string, text: string): DiagramEvent => ({ at, to, kind: 'event', text })
+  const createNodeEvent = (to: string, text: string): DiagramEvent => ({ at, to, kind: 'event', text })
   switch (event.kind) {
     case 'start':
-      return event.again ? local(event.node, `${event.node} restarts with no state`) : undefined
+      return event.again ? createNodeEvent(event.node, `${event.node} restarts with no state`) : undefined
     case 'crash':
-      return local(event.node, `${event.node} crashes`)
+      return createNodeEvent(event.node, `${event.node} crashes`)
     case 'pause':
-      return local(event.node, `${event.node} is paused`)
+      return createNodeEvent(event.node, `${event.node} is paused`)
     case 'resume':
-      return local(event.node, `${event.node} resumes`)
+      return createNodeEvent(event.node, `${event.node} resumes`)
     case 'clock':
-      return local(event.node, `${event.node}'s clock steps by ${formatOffset(event.stepMs)}`)
+      return createNodeEvent(event.node, `${event.node}'s clock steps by ${formatOffset(event.stepMs)}`)
     case 'cut':
       return { at, kind: 'network', text: `partition "${event.name}" begins` }
     case 'heal':
       return { at, kind: 'network', text: `partition "${event.name}" heals` }
     case 'forget':
-      return { ...local(event.node, `${event.node} no longer has ${formatLabel(event.value)}`), about: event }
+      return {
+        ...createNodeEvent(event.node, `${event.node} no longer has ${formatLabel(event.value)}`),
+        about: event,
+      }
     case 'give-up':
-      return { ...local(event.src, `${event.src} times out waiting for ${event.dest}`), about: event }
+      return {
+        ...createNodeEvent(event.src, `${event.src} times out waiting for ${event.dest}`),
+        about: event,
+      }
     case 'log':
       return { at, to: event.node, kind: 'note', text: `${event.node} logs: ${event.text}` }
     case 'unreadable':
-      return local(event.node, event.problem)
+      return createNodeEvent(event.node, event.problem)
     case 'send':
     case 'deliver':
     case 'drop':
