@@ -103,7 +103,9 @@ describe('an exported test', () => {
     const { grader } = await setUp('1.1')
     const start = createPlaygroundPlan(grader, { nodes: 2, seed: 1 })
     const cut = applyAction(start, { kind: 'partition', from: ['n1'], to: ['n2'] })
-    const plan = advancePlan(sendRequest(grader, cut, 'n1', { type: 'broadcast', message: 7 }), 1000)
+    // The test must also undo this, or no retry would arrive in time.
+    const slow = applyAction(cut, { kind: 'latency', latency: { kind: 'constant', ms: 10_000 } })
+    const plan = advancePlan(sendRequest(grader, slow, 'n1', { type: 'broadcast', message: 7 }), 1000)
     const project = createTempDir({ 'vitest.config.mjs': exampleTestFiles['vitest.config.mjs'] })
     mkdirSync(join(project, 'node_modules'))
     symlinkSync(root, join(project, 'node_modules/gossip-workbench'), 'junction')

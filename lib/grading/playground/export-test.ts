@@ -1,5 +1,6 @@
 import { dirname, isAbsolute, relative, sep } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { isDeepStrictEqual } from 'node:util'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
 import { type Latency, observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
@@ -72,10 +73,12 @@ function renderAssertions(plan: Plan): string[] {
     return [
       '// Each call rejects if the program throws. Add your own assertions on the replies from `cluster.request(...)`.',
     ]
-  const { partitions, loss, nodeStates } = getActiveFaults(plan, plan.until)
+  const { partitions, loss, latency, nodeStates } = getActiveFaults(plan, plan.until)
   const repairs: ClusterCall[] = []
   if (partitions.length > 0) repairs.push({ kind: 'heal' })
   if (loss > 0) repairs.push({ kind: 'loss', probability: 0 })
+  // Slow links can keep a correct program from converging within `settleMs`.
+  if (!isDeepStrictEqual(latency, plan.latency)) repairs.push({ kind: 'latency', latency: plan.latency })
   for (const node of plan.nodes) if (nodeStates[node] === 'paused') repairs.push({ kind: 'resume', node })
   return [
     '// The playground run ends here. Give the cluster time to converge, then compare the live nodes.',
