@@ -28,6 +28,11 @@ const cwd = createTempDir({
   node.on('read', () => ({ type: 'read_ok', messages: [] }))
   node.on('broadcast', () => { console.log('last words'); throw new Error('boom') })
 }`,
+  'rejects.ts': `export default function (node) {
+  node.on('topology', () => ({ type: 'topology_ok' }))
+  node.on('read', () => ({ type: 'read_ok', messages: [] }))
+  node.on('broadcast', () => { throw node.error(10, 'Not written yet.') })
+}`,
   'unreadable.ts': 'export default function () {}',
   'broken.ts': 'export default function ( {',
 })
@@ -45,6 +50,7 @@ describe.concurrent('a plan file', () => {
     ['cut', retries, 0, /2 of 2 nodes.*replicas agree/],
     ['plans/short', floods, 0, /differ so far/],
     ['cut', 'throws.ts', 1, /last words.*threw an error.*throws\.ts:3:\d+: Error: boom/],
+    ['cut', 'rejects.ts', 0, /replicas agree.*replied to 1 request with an error.*Not written yet/],
     ['cut', 'unreadable.ts', 1, /Can't read the state of n1/],
     ['cut', 'broken.ts', 1, /does not build/],
   ])('%s is replayed with %s', async (name, file, code, output) => {

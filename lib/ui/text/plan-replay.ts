@@ -8,6 +8,7 @@ import {
   settleMs,
 } from '../../grading/playground/replay-plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { indexTrace } from '../../simulator/trace/trace-index.ts'
 import { describeAction } from './actions.ts'
 import { buildNetworkView, toPlaygroundView } from './network/network.ts'
 import { renderFinalState } from './propagation/render.ts'
@@ -39,6 +40,7 @@ export function renderPlanReplay(
       ),
       ...wrap(paint('quiet', formatPath(sanitize(file), base)), width),
     ],
+    trace ? renderErrorReplies(trace, style) : [],
     renderDetails(outcome, style),
   ]
   return sections
@@ -93,6 +95,18 @@ function describeOutcome(outcome: PlanOutcome): string {
     case 'unsettled':
       return `The replicas differ so far: values are missing on ${formatList(outcome.nodes)}.`
   }
+}
+
+/** Replicas that reject every write, as a stub does, stay empty and therefore agree. */
+function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
+  const rejected = indexTrace(trace).operations.filter(({ reply }) => reply?.body.type === 'error')
+  const text = rejected[0]?.reply?.body.text
+  if (rejected.length === 0) return []
+  const example = typeof text === 'string' ? ` The first error was: ${sanitize(text)}` : ''
+  return wrap(
+    `Your program replied to ${pluralize(rejected.length, 'request')} with an error.${example}`,
+    width,
+  )
 }
 
 function renderDetails(outcome: PlanOutcome, style: RenderOptions): string[] {
