@@ -145,7 +145,7 @@ function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBindin
       'R',
       { kind: 'play-program', isReference: !isReference },
       `Replay the plan with ${isReference ? 'your program' : 'the reference solution'}`,
-      enableIf(ownFile !== undefined, 'To run your own program, use a workspace or --file.'),
+      enableIf(ownFile !== undefined, 'To run your own program, use `play <task>` in a workspace.'),
     ),
   ]
 }
