@@ -1,6 +1,7 @@
 # An image for grading untrusted code. Run `npm pack` in a clone of the workbench, then:
 #
 #   docker build --tag workbench --file docs/pipelines/Dockerfile .
+#   mkdir -p out   # otherwise Docker creates it as root, and the container can't write to it
 #   docker run --rm --network none --read-only --tmpfs /tmp --cap-drop ALL --security-opt no-new-privileges \
 #     --memory 4g --cpus 2 --pids-limit 200 --user "$(id -u)" \
 #     --volume "$PWD/submissions:/class/submissions:ro" --volume "$PWD/out:/class/out" \

@@ -24,8 +24,11 @@ export function renderExploration(
     }
     case 'complete':
       return [...verified, ...assumptions]
-    case 'timeout':
-      return [...verified, ...wrap(describeTimeout(task, end.size), width), ...assumptions]
+    case 'timeout': {
+      // Doesn't spell out the command, which would lose options such as --file.
+      const advice = 'To search longer, run the same command with a higher --seconds.'
+      return [...verified, ...wrap(`${describeTimeout(end.size)} ${advice}`, width), ...assumptions]
+    }
     case 'error':
       return [
         ...verified,
@@ -60,8 +63,7 @@ function describeVerifiedSize({ schedules, nodes, values, faults }: CompletedSea
   return `All ${pluralize(schedules, 'schedule')} of ${pluralize(nodes, 'node')} and ${pluralize(values, 'value')} ${faultText}: no counterexample.`
 }
 
-const describeTimeout = (task: string, size: SearchSize) =>
-  `Time ran out during ${formatSearchSize(size)}. For more, run \`npx workbench explore ${task}\` with --seconds.`
+const describeTimeout = (size: SearchSize) => `Time ran out during ${formatSearchSize(size)}.`
 
 /** States the assumptions behind "all schedules". */
 function describeModel({ network, maxMessagesPerLink }: Exploration['model']): string {
@@ -102,7 +104,7 @@ export function renderSearchDetails(
     Error: end?.kind === 'error' && paragraph(`In one schedule, ${end.problem}.`),
     'Not proved':
       end?.kind === 'timeout' &&
-      paragraph(describeTimeout(task, end.size)).map((line) => line.replaceAll('`', '')),
+      paragraph(`${describeTimeout(end.size)} For more, run npx workbench explore ${task} with --seconds.`),
     Assumptions: model && paragraph(describeModel(model)),
     'How it works': paragraph(methodExplanation),
   }
