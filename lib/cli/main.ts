@@ -15,7 +15,9 @@ export async function main(argv: string[], entry: string): Promise<number> {
   const stderr = new OutputStream(() => process.stderr)
   const cleanUps: (() => void)[] = []
   const runCommand = async () => {
-    const onExit = (cleanUp: () => void) => cleanUps.unshift(cleanUp)
+    let isFinished = false
+    // Work that outlives the command, such as a build, may open a sandbox that would keep the process alive.
+    const onExit = (cleanUp: () => void) => (isFinished ? cleanUp() : cleanUps.unshift(cleanUp))
     const context = createContext(process, { out: stdout, err: stderr, interruption, onExit })
     setLauncher(detectLauncher(entry, context.cwd, context.env))
     const hasArgs = argv.some((arg) => arg !== '--no-color')
@@ -23,6 +25,7 @@ export async function main(argv: string[], entry: string): Promise<number> {
     try {
       return await Promise.race([runCommandLine(args, version, context), interruption.interrupted])
     } finally {
+      isFinished = true
       // Clear any status line or full-screen UI before an error is printed.
       for (const cleanUp of cleanUps) cleanUp()
     }

@@ -85,6 +85,14 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
     expect(terminal.isAlternateScreen()).toBe(false)
   })
 
+  it('exits if q is pressed before the program is built', async () => {
+    const size = { columns: 80, rows: 24 }
+    const args = [executable, 'play']
+    const terminal = startInTerminal(process.execPath, args, size, createCleanEnv(), createTempDir())
+    terminal.press('q')
+    expect((await terminal.exited).exitCode).toBe(0)
+  })
+
   it('needs a terminal', async () => {
     const { code, stderr } = await spawnWorkbench(['play'])
     expect([code, stderr]).toEqual([2, expect.stringContaining('needs an interactive terminal')])
