@@ -180,7 +180,7 @@ export const scenarios: Scenario[] = [
   }),
 ]
 
-/** A node gets no write in the 5 s before it crashes. With message loss, it could be the value's only holder. */
+/** Skips writes to a node in the 5 s before it crashes, because message loss could leave it with the only copy. */
 function buildCrashPlan(
   rng: Rng,
   schedule: FaultSchedule,

@@ -35,7 +35,7 @@ const checks: Check[] = [
     acceptsPartialRuns: true,
     evaluate: checkPartitionStatus,
   },
-  // After `status`, because the script can't tell lists that accumulate from an ignored empty list.
+  // Runs after `status`, because the script can't tell whether a node merges blocklists or ignores an empty one.
   scriptCheck(script),
   {
     id: 'not-sent',

@@ -24,7 +24,7 @@ const raceMs = 4
 /** The first writer's clock is always the furthest ahead. */
 const skewRangeMs = { first: { min: 400, max: 1000 }, others: { min: 0, max: 300 } }
 
-/** Addresses a write to a node from its one client: c1 for n1, and so on. */
+/** Pairs each node with its own client: c1 for n1, and so on. */
 const via = (node: string) => ({ node, client: node.replace('n', 'c') })
 
 /**

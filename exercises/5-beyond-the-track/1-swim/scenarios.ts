@@ -95,7 +95,7 @@ export const scenarios: Scenario[] = [
       gapMs: { min: recoveryMs, max: recoveryMs + 2000 },
       loss: 0.05,
     },
-    // The last node to fail later crashes for good, because state left over from a recovery can prevent its detection.
+    // The last node to fail later crashes permanently, because leftover state from its recovery can hide that crash.
     extraFaults(rng, { nodes, phases, endsAt }) {
       const node = nodes.find((other) => !phases.at(-1)?.liveNodes.includes(other)) ?? pickRandom(rng, nodes)
       return [{ kind: 'crash', node, at: endsAt + recoveryMs }]

@@ -53,7 +53,7 @@ function buildPartitionPlan(rng: Rng): PlanDraft {
     const element = values[index] as number
     const [sideA, sideB] = index < conflicts.length ? sides : [sides[1], sides[0]]
     const nodeOn = { A: pickRandom(rng, sideA), B: pickRandom(rng, sideB) }
-    // Adding the element on both sides at once gives it two tags. The second time, bystanders add it.
+    // Adding the element on both sides at once gives it two tags. On the second pass, uninvolved nodes add it.
     const addedAt = randInt(rng, 50, 900)
     const bystanders = sides.flatMap(
       (side) => side.find((node) => node !== nodeOn.A && node !== nodeOn.B) ?? [],

@@ -19,7 +19,7 @@ export const givesUpRetrying: Mistake = {
   cause:
     'During a long partition, the node stops retrying unacknowledged values or retries them too rarely. Look for a retry limit, a deadline, a neighbor marked as dead, or uncapped exponential backoff.',
   fix: 'Keep each value pending until the neighbor acks it, and retry at least once a second. To reduce traffic, back off to one retry per second, but never give up.',
-  /** A partition dropped every attempt. Then the retries stopped unprompted, or a growing backoff delayed the next one. */
+  /** A partition dropped every attempt. The node then stopped retrying, or its backoff delayed the next retry. */
   *evidence(run) {
     if (run.trace.end.kind !== 'finished') return
     const partitions = findPartitions(run)

@@ -14,7 +14,7 @@ export const isClose = (a: number, b: number) => Math.abs(a - b) <= 1e-6
 /** The smallest sufficient fanout and its miss probability. */
 export type FanoutSolution = { fanout: number; missProbability: number }
 
-/** With `only`, judges just the requests that have the same parameters as one of those. */
+/** If `only` is given, checks only the requests whose parameters match one of its entries. */
 export function checkIndependentFanouts(run: Run, only?: Body[]): Finding {
   const queries = findCalculations(run, 'independent').filter(
     ({ params: { nodes, target, rounds } }) =>

@@ -42,7 +42,7 @@ export function* detectWrongFormula(run: Run, description: string, miss: MissFor
       isClose(reported, miss(params, actual)) &&
       !isClose(reported, solveIndependent(params).missProbability)
     )
-      yield cite([operation], `${summary} So does the miss_prob of ${reported}.`)
+      yield cite([operation], `${summary} The miss_prob of ${reported} matches it too.`)
   }
 }
 

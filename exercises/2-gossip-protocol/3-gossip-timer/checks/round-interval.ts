@@ -61,7 +61,7 @@ export function isWithin(eventId: number, { start, end }: SettingsPeriod): boole
   return eventId > start.id && eventId < end.id
 }
 
-/** An abnormal end has no finding, and may concern any node. */
+/** A run that ends abnormally has no finding, so any node could be at fault. */
 export function concernsNode(finding: Violation | undefined, node: string): boolean {
   return finding?.steps.some((other) => other.node === node) ?? true
 }

@@ -24,7 +24,7 @@ export const alwaysFullState: Mistake = {
     } of transfers)
       yield cite(
         [event],
-        `At ${formatTime(event.at)}, after convergence, ${event.src} sent ${formatNumber(unsolicited.size)} of ${pluralize(stateSize, 'value')} unprompted. Nodes did that ${formatOccurrences(transfers.length)}.`,
+        `At ${formatTime(event.at)}, after convergence, ${event.src} sent ${formatNumber(unsolicited.size)} of ${pluralize(stateSize, 'value')} that no peer had requested. Nodes did that ${formatOccurrences(transfers.length)}.`,
       )
   },
 }

@@ -14,7 +14,7 @@ export const pullWithoutPush: Mistake = {
     const { exchanges, first } = flow
     yield cite(
       [first.learn],
-      `The initiator learned values in ${pluralize(exchanges, 'exchange')}. For example, ${first.learn.node} did at ${formatTime(first.learn.at)}. Nodes sent values only in responses.`,
+      `The initiator learned values in ${pluralize(exchanges, 'exchange')}. For example, ${first.learn.node} learned one at ${formatTime(first.learn.at)}. Nodes sent values only in responses.`,
     )
   },
 }

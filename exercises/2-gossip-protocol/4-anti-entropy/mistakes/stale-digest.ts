@@ -21,7 +21,7 @@ export const staleDigest: Mistake = {
     for (const { before, after } of stale)
       yield cite(
         [before.operation, after.operation],
-        `Between ${formatTime(before.at)} and ${formatTime(after.at)}, "digest_sync" took ${after.node} from ${before.values.length} to ${pluralize(after.values.length, 'value')}, but its digest stayed ${formatValue(after.digest)}.`,
+        `Between ${formatTime(before.at)} and ${formatTime(after.at)}, "digest_sync" grew ${after.node}'s set from ${before.values.length} to ${pluralize(after.values.length, 'value')}, but its digest stayed ${formatValue(after.digest)}.`,
       )
   },
 }

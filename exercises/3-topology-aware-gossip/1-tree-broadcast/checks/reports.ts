@@ -1,6 +1,6 @@
 import { findTreeInfos, type Run, type Violation } from '#checks'
 
-/** The `tree_info` replies that a failure of the tree's shape displays. */
+/** The `tree_info` replies shown in the report when the tree has the wrong shape. */
 export function findDisplayedReports(run: Run, { steps }: Violation) {
   const infos = findTreeInfos(run)
   return steps.map(

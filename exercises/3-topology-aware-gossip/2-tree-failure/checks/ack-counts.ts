@@ -78,7 +78,7 @@ export function checkAckCounts(run: Run): Finding {
   return checkTotalsGrowth(run)
 }
 
-/** The reply that a failure of the `field` counter is about. */
+/** The reply in which `finding` found a wrong `field` counter. */
 export function findWrongReply(
   run: Run,
   finding: Violation | undefined,

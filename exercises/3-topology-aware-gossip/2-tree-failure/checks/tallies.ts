@@ -25,7 +25,7 @@ export type Tally = {
 
 type DirectMessage = ValueMessage & { isOptional: boolean }
 
-/** A node that looks for timeouts on a periodic timer finds them this much later. */
+/** A node that polls for timeouts may detect them this much later. */
 const sweepDelayMs = 100
 const maxEndedWaits = 2
 
@@ -81,7 +81,10 @@ export function tallyPending(waits: AckWait[], reply: CounterReply): Tally {
   return { ...tallyWaits(pending, ({ timeoutAt }) => reply.at < timeoutAt, reply.at), excluded }
 }
 
-/** A node may count a timeout as soon as it expires, and must by the next `check_acks` unless the ack arrives first. */
+/**
+ * A node may count a timeout as soon as it expires. It must count it by the next `check_acks`, unless the ack
+ * arrives first.
+ */
 export function tallyFailures(
   timeouts: AckWait[],
   { node, arrival, at }: CounterReply,

@@ -17,7 +17,7 @@ export const countsNeighbors: Mistake = {
     const findTimeouts = (until: number) =>
       getTreeTraffic(run).waits.filter((wait) => wait.node === node && isTimedOut(wait, until))
     const findSilent = (until: number) => [...new Set(findTimeouts(until).map(({ neighbor }) => neighbor))]
-    // A total that is only late, or that is reset, doesn't stay at the number of neighbors.
+    // A counter that merely lags or gets reset wouldn't keep matching the number of silent neighbors.
     const last = findCounterReplies(run, 'failure_stats').findLast((stats) => stats.node === node) ?? reply
     if (
       last.at - at < 1000 ||

@@ -30,11 +30,11 @@ export const pendingKeyCollision: Mistake = {
       )
         continue
       for (const wait of unacked) {
-        const twin = byString.get(`${wait.neighbor} ${wait.value}`)
-        if (twin === undefined || twin === wait) continue
+        const collision = byString.get(`${wait.neighbor} ${wait.value}`)
+        if (collision === undefined || collision === wait) continue
         yield cite(
-          [wait.send, twin.send, operation],
-          `At ${formatTime(at)}, ${node} was waiting for ${unacked.length} acks, including both ${formatValue(wait.value)} and ${formatValue(twin.value)} from ${wait.neighbor}. It reported pending: ${body.pending}.`,
+          [wait.send, collision.send, operation],
+          `At ${formatTime(at)}, ${node} was waiting for ${unacked.length} acks, including both ${formatValue(wait.value)} and ${formatValue(collision.value)} from ${wait.neighbor}. It reported pending: ${body.pending}.`,
         )
       }
     }

@@ -24,7 +24,7 @@ const faultModel: FaultModel = {
 
 function workload(rng: Rng, schedule: FaultSchedule) {
   const { nodes, phases } = schedule
-  // A value's origin stays up, so a node can be one only after it recovers from its last fault.
+  // A value's origin must stay up, so a node gets broadcasts only after it recovers from its last fault.
   const isHealthyFrom = (at: number, node: string) =>
     phases.every(({ to, fault }) => {
       if (fault === undefined || !('node' in fault) || fault.node !== node) return true

@@ -59,7 +59,7 @@ const maxListed = 6
 function describeCounted(arrivals: FirstArrival[], field: string): Step[] {
   const steps = arrivals.map(({ node, value, delivery, type }, index) => {
     const text = `${node} first received ${formatValue(value)} from ${delivery.src}, in ${formatType(type)}.`
-    return step.event(delivery, `${text} That makes ${field} ${index + 1}.`, value)
+    return step.event(delivery, `${text} That brings ${field} to ${index + 1}.`, value)
   })
   return steps.slice(-maxListed)
 }

@@ -13,7 +13,7 @@ export const blocksOutgoingOnly: Mistake = {
     const leaks = findLeakedValues(run)
     for (const { sent, delivery } of findBlockedArrivals(run)) {
       const learn = leaks.find((leak) => leak.learn.cause === delivery.id)?.learn
-      // A node that refuses a request with an error did check the blocklist.
+      // A node that rejects a request with an error did check the blocklist.
       const reply = sent.reply?.event.body.type === 'error' ? undefined : sent.reply
       if (sent.isReply || (learn ?? reply) === undefined) continue
       yield cite(

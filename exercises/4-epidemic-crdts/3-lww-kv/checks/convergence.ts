@@ -69,7 +69,7 @@ export function checkConvergence(run: Run, withinMs: number): Finding {
   return holds
 }
 
-/** If `node` was handed the winner but never stored it, shows the first time that happened. */
+/** If `node` received the winning entry but never stored it, shows the first delivery. */
 function explainRejection(run: Run, winner: Update, node: string): Step[] | undefined {
   const token = findSearchToken(winner.value)
   if (token === undefined || getStoreHistory(run).everStored(node, winner)) return undefined

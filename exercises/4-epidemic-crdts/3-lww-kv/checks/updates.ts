@@ -132,7 +132,7 @@ export function describeEntryDeviation(
   return describeDeviation(run, trigger, states, formatStoreEntry(key, entries.expected.value))
 }
 
-/** The observer records changes after a reply is sent, so their effect shows just before the node's next input. */
+/** The observer records changes after a reply is sent, so a request's effect is visible by the node's next input. */
 export function findNextInputId({ trace }: Run, node: string, after: TracePoint): number | undefined {
   const isInput = (event: TraceEvent) =>
     event.kind === 'deliver' ? event.dest === node : event.kind === 'timer' && event.node === node

@@ -30,7 +30,7 @@ export function findSurvivors(run: Run, writes: VersionedWrite[]): VersionedWrit
 
 /**
  * The events that changed a node's versions of the key, or should have, in order. The protocol is the learner's own, so
- * a message counts as carrying a write if it contains the value. That is enough to explain a failure, not to cause one.
+ * a message counts as carrying a write if it contains the value. This heuristic only explains failures; it never causes one.
  */
 export function findTransitions(run: Run, key: string): Transition[] {
   const history = getStoreHistory(run)
@@ -81,7 +81,7 @@ export function isDeviation({ after, expected }: Transition): boolean {
   return after.length !== expected.length || expected.some((write) => !after.includes(write))
 }
 
-/** The first transition, up to time `until`, that left the node wrong about this write. */
+/** The first transition, up to time `until`, after which the node and the model disagree about this write. */
 export function findDeviation(
   run: Run,
   write: VersionedWrite,

@@ -22,7 +22,7 @@ export function findFailingWrite(run: Run, finding?: Violation): VersionedWrite 
   )
 }
 
-/** The first write to the failing key that got a wrong vector, unless a replica had gone wrong before it. */
+/** The first write to the failing key that got a wrong vector, unless a replica already differed from the model. */
 export function findWrongVector(
   run: Run,
   finding?: Violation,

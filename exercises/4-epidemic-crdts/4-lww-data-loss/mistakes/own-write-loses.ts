@@ -18,6 +18,6 @@ export const ownWriteLoses: Mistake = {
         `${write.node} acknowledged ${formatVersion(write)} at ${formatTime(write.clock)} on its own clock, but kept ${formatVersion(kept)}, written at ${formatTime(kept.clock)} on ${kept.node}'s clock.`,
       )
   },
-  /** A single node has no faster clock to lose to. */
+  /** With a single node, a write can't lose to a peer with a faster clock. */
   isRefutedBy: (run) => run.trace.plan.nodes.length === 1 && isLwwMode(run),
 }

@@ -18,16 +18,16 @@ export const tieKeepsLocal: Mistake = {
     if (loser?.node !== failing.node || loser.clock !== winner?.clock || !failing.before.includes(loser))
       return
     // With an inverted tie-breaker, the winner's node would have taken the loser.
-    const isOffered = findMessagesWithWrite(run, loser, winner.node).some(
+    const wasDelivered = findMessagesWithWrite(run, loser, winner.node).some(
       ({ deliveries }) => deliveries.length > 0,
     )
-    if (isOffered && !getStoreHistory(run).everStored(winner.node, loser))
+    if (wasDelivered && !getStoreHistory(run).everStored(winner.node, loser))
       yield cite(
         [loser.operation, winner.operation],
         `${loser.node} accepted ${formatVersion(loser)} and ${winner.node} accepted ${formatVersion(winner)}, both at ${formatTime(loser.clock)} on their clocks. Each received the other's version but didn't store it.`,
       )
   },
-  /** Only ties may go wrong. */
+  /** A failure that doesn't involve a tie rules out this mistake. */
   isRefutedBy: (run) =>
     losesWholeKeys(run) ||
     (isLwwMode(run)

@@ -16,12 +16,12 @@ export function findWrongReport(run: Run, field: Counter, finding: Violation | u
   return finding && finding.reason !== toReason(field) ? undefined : report
 }
 
-/** Detects a counter that follows one of `listCounts`, each keyed by a description, in every report of every run. */
+/** Detects a counter that always matches one of the wrong counts from `listCounts`, which are keyed by description. */
 export function detectMiscount(
   field: Counter,
   listCounts: (run: Run) => { [description: string]: RunningCount },
 ): Pick<Mistake, 'evidence' | 'isRefutedBy'> {
-  const findFit = (run: Run) =>
+  const findMatchingCount = (run: Run) =>
     Object.entries(listCounts(run)).find(([, count]) =>
       getReports(run).every(
         ({ node, received, replied, reported: { [field]: actual } }) =>
@@ -33,7 +33,7 @@ export function detectMiscount(
   return {
     *evidence(run, finding) {
       const report = findWrongReport(run, field, finding)
-      const description = report && findFit(run)
+      const description = report && findMatchingCount(run)
       if (report === undefined || description === undefined) return
       const { operation, node, received, reported, min } = report
       yield cite(
@@ -41,7 +41,8 @@ export function detectMiscount(
         `At ${formatTime(received.at)}, ${node} reported ${field}: ${reported[field]} instead of ${min[field]}. The reported value is the number of ${description}.`,
       )
     },
-    isRefutedBy: (run) => findWrongReport(run, field, undefined) !== undefined && findFit(run) === undefined,
+    isRefutedBy: (run) =>
+      findWrongReport(run, field, undefined) !== undefined && findMatchingCount(run) === undefined,
   }
 }
 

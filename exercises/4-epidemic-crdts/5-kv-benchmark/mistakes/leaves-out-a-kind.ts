@@ -16,7 +16,7 @@ export const uncountedMessageType: Mistake = {
     const countOthers = (type: string) =>
       createSendCounter(run, (message) => isForward(message) && message.event.body.type !== type)
     return Object.fromEntries(
-      [...types].map((type) => [`messages it sent, without "${type}"`, countOthers(type)]),
+      [...types].map((type) => [`messages it sent, excluding "${type}"`, countOthers(type)]),
     )
   }),
 }

@@ -8,7 +8,7 @@ export const missesRetries: Mistake = {
     'The node leaves retries out of its message count, so it underreports its traffic on a lossy network.',
   fix: 'Increment the counter inside the retry loop, each time you call node.send or node.rpc.',
   ...detectMiscount('total_gossip_msgs', (run) => ({
-    'messages it sent, without retransmissions': createDistinctSendCounter(run, ({ dest, body }) =>
+    'messages it sent, excluding retransmissions': createDistinctSendCounter(run, ({ dest, body }) =>
       JSON.stringify([dest, { ...body, msg_id: undefined }]),
     ),
   })),

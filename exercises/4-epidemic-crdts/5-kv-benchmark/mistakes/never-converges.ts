@@ -19,7 +19,7 @@ export const neverConverges: Mistake = {
     const endAt = runEndTime(run)
     const divergence = findDivergence(run, endAt)
     const token = divergence && findSearchToken(divergence.newest.value)
-    // If the nodes are still talking, anti-entropy exists and has a different bug.
+    // If the nodes are still sending messages, anti-entropy exists and has a different bug.
     const lastSentAt = run.index.serverMessages.at(-1)?.event.at ?? 0
     if (divergence === undefined || token === undefined || lastSentAt > endAt - minIdleMs) return
     const messages = findMessagesContaining(run, token, divergence.staleNode)

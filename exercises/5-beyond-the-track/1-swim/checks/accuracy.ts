@@ -50,7 +50,7 @@ function describeStateBefore(drop: MembershipEntry, suspicion: MembershipEntry |
   if (suspicion === undefined || event.record?.state !== 'suspect')
     return `It ${suspicion && suspicion.incarnation < incarnation ? 'already had the refutation, and ' : ''}listed ${held}.`
   const isEarly = at - suspicion.at < suspicionMs
-  return `It had listed ${held} for ${formatTime(at - suspicion.at)}${isEarly ? ', but a suspect has 10 s to refute' : ''}.`
+  return `It had listed ${held} for ${formatTime(at - suspicion.at)}${isEarly ? ', but a suspect has 10 s to refute the suspicion' : ''}.`
 }
 
 /** The first entry that isn't "alive", and the observer's last message to that member that a partition dropped. */

@@ -5,7 +5,7 @@ export const noSuspicionPeriod: Mistake = {
   slug: 'drops-at-once',
   title: 'No suspicion period',
   cause:
-    'The node drops a slow peer without giving it time to refute, or omits suspects from its membership list.',
+    'The node drops a slow peer without giving it time to refute the suspicion, or omits suspects from its membership list.',
   fix: 'Mark an unresponsive node as "suspect" and keep listing it. Drop it only if it does not refute the suspicion within 10 s.',
   isRefutedBy: (run) => getAllChanges(run).some(({ state }) => state === 'suspect'),
   *evidence(run, finding) {

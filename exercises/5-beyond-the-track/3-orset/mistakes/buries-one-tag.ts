@@ -3,7 +3,7 @@ import { findDeviation, findEarlierAdds, getElements } from '../checks/elements.
 
 export const removesOnlyOneTag: Mistake = {
   slug: 'buries-one-tag',
-  title: 'Remove leaves some of the tags',
+  title: 'Remove misses some tags',
   cause:
     'An element that was added several times has several tags. If a remove deletes only some of them, the element stays in the set.',
   fix: "Remove all of the element's tags that the node has observed.",

@@ -15,7 +15,7 @@ export const forgetsRemovals: Mistake = {
     if (loss === undefined) return
     yield cite(
       [loss, event],
-      `${node} removed ${formatValue(element.value)} at ${formatTime(loss.at)}, and gossip from ${sender} restored it at ${formatTime(event.at)}. No remove ever took effect on another node.`,
+      `${node} removed ${formatValue(element.value)} at ${formatTime(loss.at)}, and gossip from ${sender} restored it at ${formatTime(event.at)}. No removal ever took effect on another node.`,
     )
   },
   isRefutedBy: (run) => hasGossipCaused(run, 'forget'),

@@ -34,7 +34,7 @@ export function checkNoOverselling(run: Run): Finding {
     run.trace.plan.nodes.map((node) => [node, validSales.filter((sale) => sale.node === node).length]),
   )
   return fail({
-    // A separate reason keeps shrinking from reaching a cluster in which the split is the only problem.
+    // A separate reason stops the shrinker from reducing another bug to a wrong initial split.
     reason: describeWrongSplit(run) ? 'oversold-from-start' : 'oversold',
     message: `The nodes sold ${pluralize(sales.length, 'seat')}, but there were only ${seats}.`,
     expected: seats,

@@ -14,7 +14,7 @@ export const nonIdempotentTransfers: Mistake = {
       const grant = transfers.find((other) => other.cause.id === message?.event.cause)
       const first = transfers.find((other) => other.cause.id === message?.deliveries[0]?.id)
       if (grant?.amount !== -amount || first?.amount !== amount || first.cause === cause) continue
-      // An assignment, unlike an increment, leaves the same balance both times or follows one that lowered it.
+      // Rules out a node that overwrites its balance: it would get the same balance twice, or lower it in between.
       const wasLowered = transfers.some(
         (other) => other.node === node && other.amount < 0 && first.at <= other.at && other.at <= at,
       )

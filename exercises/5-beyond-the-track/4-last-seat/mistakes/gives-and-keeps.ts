@@ -11,7 +11,7 @@ export const transfersNotDeducted: Mistake = {
     if (finding?.reason !== 'oversold' || transfers.some(({ amount }) => amount < 0)) return
     for (const { node, at, amount, cause } of transfers) {
       if (cause.kind !== 'deliver') continue
-      // Gossip can restore sold seats too, so the gain must come from a reply that the sender could afford.
+      // Gossip can restore sold seats too, so the gain must come from a reply whose sender had enough seats.
       const request = run.trace.events[run.index.sent[cause.message]?.event.cause ?? -1]
       const balance = seatsLeftAt(run, cause).get(cause.src) ?? 0
       if (request?.kind === 'deliver' && request.src === node && amount <= balance)
