@@ -96,10 +96,11 @@ export function measureTimeToCoverage(
   const targetCount = Math.ceil(fraction * liveNodes.size)
   const times = findAckedWrites(run)
     .map(({ key }) => {
-      const arrivalTimes = [...(replicaState.get(key)?.learned ?? [])]
-        .map(([, { at }]) => at)
-        .sort((a, b) => a - b)
-      return (arrivalTimes[targetCount - 1] ?? Number.POSITIVE_INFINITY) - (arrivalTimes[0] ?? 0)
+      const arrivals = [...(replicaState.get(key)?.learned ?? [])]
+        .map(([node, { at }]) => ({ node, at }))
+        .sort((a, b) => a.at - b.at)
+      const last = arrivals.filter(({ node }) => liveNodes.has(node))[targetCount - 1]
+      return (last?.at ?? Number.POSITIVE_INFINITY) - (arrivals[0]?.at ?? 0)
     })
     .sort((a, b) => a - b)
   const time = statistic === 'median' ? times[Math.floor(times.length / 2)] : times.at(-1)

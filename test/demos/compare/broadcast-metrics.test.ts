@@ -72,6 +72,12 @@ describe('measureTimeToCoverage', () => {
     expect(measureTimeToCoverage(run, 1, 'median')).toBe(510)
   })
 
+  it("doesn't count a crashed node in place of a live one", () => {
+    const faults: Fault[] = [partition, { kind: 'crash', node: 'n3', at: 3000 }]
+    const run = simulate(sendOnceProgram, { faults })
+    expect(measureTimeToCoverage(run, 1, 'worst')).toBeUndefined()
+  })
+
   it('is undefined if the values never spread', () => {
     expect(measureTimeToCoverage(simulate(storeOnlyProgram), 1, 'median')).toBeUndefined()
   })
