@@ -60,7 +60,7 @@ export function resolveSeed(seed = defaultSeed): number {
 export async function loadInitialPlan(options: ClusterOptions): Promise<{ plan: Plan; grader?: Grader }> {
   const { file: _, plan: planPath, ...others } = options
   if (planPath !== undefined) {
-    const [conflict] = Object.keys(others)
+    const [conflict] = Object.entries(others).find(([, value]) => value !== undefined) ?? []
     if (conflict !== undefined)
       throw new UserError(
         'conflicting-options',

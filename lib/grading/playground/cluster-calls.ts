@@ -1,9 +1,10 @@
 // Recovers the calls to `gossip-workbench/testing` that build a playground's plan.
 
 import { isDeepStrictEqual } from 'node:util'
+import { roundToMicrosecond } from '../../simulator/trace/clock.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Grader } from '../grade/grader.ts'
-import { applyAction, type LiveAction, roundToMicrosecond, tickMs } from '../scenarios/live-plan.ts'
+import { applyAction, type LiveAction, tickMs } from '../scenarios/live-plan.ts'
 import { listActions, type TimedAction } from './actions.ts'
 import { advanceWithTraffic, sendRequest } from './requests.ts'
 import { createPlaygroundPlan } from './setup.ts'

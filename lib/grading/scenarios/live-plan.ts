@@ -4,6 +4,7 @@
 
 import type { Body } from '../../simulator/protocol/message.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
+import { roundToMicrosecond } from '../../simulator/trace/clock.ts'
 import type { Fault, Latency, Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
 import { getNodeState, type LiveNodeState } from './active-faults.ts'
 import { partitionBetween, partitionOneWay } from './partitions.ts'
@@ -163,11 +164,6 @@ function moveUntil(plan: Plan, ms: number, endsNow: (fault: Fault) => boolean): 
     'to' in fault && fault.to === plan.until && !endsNow(fault) ? { ...fault, to: until } : fault,
   )
   return { ...plan, faults, until }
-}
-
-/** Matches the simulator's clock, so that comparing times gives the same answer in both places. */
-export function roundToMicrosecond(ms: number): number {
-  return Math.round(ms * 1000) / 1000
 }
 
 function addFault(plan: Plan, fault: Fault): Plan {

@@ -14,3 +14,8 @@ export function createClockReader({
     return earlierSteps.reduce((ms, { stepMs }) => ms + stepMs, epochMs + at + (plan.skew?.[node] ?? 0))
   }
 }
+
+/** Removes floating-point error from arithmetic on simulated times, which have microsecond precision. */
+export function roundToMicrosecond(ms: number): number {
+  return Math.round(ms * 1000) / 1000
+}

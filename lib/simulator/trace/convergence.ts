@@ -1,4 +1,5 @@
 import { valueKey } from '../protocol/message.ts'
+import { roundToMicrosecond } from './clock.ts'
 import type { TraceIndex, ValueReplicas } from './trace-index.ts'
 import type { StoreWrite } from './writes.ts'
 
@@ -35,11 +36,6 @@ function measureKey(
     converged.push({ write, ms: Number.isFinite(ms) ? Math.max(0, ms) : undefined })
   }
   return converged.reverse()
-}
-
-/** Removes the floating-point error from subtracting two simulated times. */
-function roundToMicrosecond(ms: number): number {
-  return Math.round(ms * 1000) / 1000
 }
 
 const never = Number.POSITIVE_INFINITY
