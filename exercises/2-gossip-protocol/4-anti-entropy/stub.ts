@@ -13,8 +13,8 @@ export default function (node: Node<'2.4'>) {
     throw node.error(10, 'Not written yet: store the value and periodically compare digests with a peer.')
   })
 
-  // Reply with a hash of this node's values in `digest`, and the number of values in `count`. The sandbox has
-  // no crypto module, so write your own hash function, such as FNV-1a. The hash needs at least 50 bits.
+  // Reply with a hash of this node's values in `digest`, and the number of values in `count`. Use `createHash`
+  // from node:crypto, or write your own hash function, such as FNV-1a. The hash needs at least 50 bits.
   node.on('digest', () => {
     return { type: 'digest_ok', digest: '', count: seen.size }
   })
