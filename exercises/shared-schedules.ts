@@ -94,7 +94,7 @@ export const staleAckScenario = ({ plan }: ScheduleSpace, write: (value: string)
     return {
       ...plan(['n1', 'n2'], requests, Math.max(...times)),
       latency: { kind: 'constant', ms: 10 },
-      fates: Object.fromEntries([...lost, ...duplicated]),
+      deliveryDelays: Object.fromEntries([...lost, ...duplicated]),
     }
   },
 })
@@ -102,7 +102,7 @@ export const staleAckScenario = ({ plan }: ScheduleSpace, write: (value: string)
 export const scheduleSearchCheck: Check = {
   id: 'schedules',
   name: 'Passes in every order of events with 2 nodes, 2 requests and 1 fault',
-  gold: true,
+  isStar: true,
   usesScheduleSearch: true,
   scenarios: [],
   evaluate: () => holds,

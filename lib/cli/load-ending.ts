@@ -13,7 +13,12 @@ export async function loadEnding(workspace: Workspace, sandbox: ProgramRunner): 
   const { progress } = readProgress(workspace)
   const entries = allTasks(loadTrack()).map((task) => {
     const { status, stars } = getTaskProgress(progress, task)
-    return { task, status, stars, maxStars: readTaskSections(task).checks.filter(({ gold }) => gold).length }
+    return {
+      task,
+      status,
+      stars,
+      maxStars: readTaskSections(task).checks.filter(({ isStar }) => isStar).length,
+    }
   })
   return { entries, comparison: await compareOwnPrograms(listPassedPrograms(workspace), sandbox) }
 }

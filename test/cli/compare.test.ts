@@ -110,7 +110,7 @@ describe('workbench compare', () => {
 
   it('shows that a CRDT set oversells during a partition, unlike quorums and escrow', () => {
     const [set, majority, escrow] = ['set', 'majority', 'escrow'].map((name) =>
-      findResult('seats', 'cut', name),
+      findResult('seats', 'partition', name),
     )
     expect(set?.soldTooMany).toBeGreaterThan(0)
     expect([majority?.soldTooMany, escrow?.soldTooMany]).toEqual([0, 0])

@@ -55,18 +55,18 @@ const retries = programPath('1.5', 'solution.ts')
 describe.concurrent('a plan file', () => {
   it.each([
     [
-      'cut',
+      'partition',
       floods,
       1,
       /Block messages from n1 to n2.*n1: broadcast.*Heal.*1 of 2 nodes.*didn't converge.* n2/,
     ],
-    ['cut', retries, 0, /2 of 2 nodes.*replicas agree/],
+    ['partition', retries, 0, /2 of 2 nodes.*replicas agree/],
     ['copies', retries, 0, /2 of 2 nodes.*replicas agree/],
     ['plans/short', floods, 0, /differ so far/],
-    ['cut', 'throws.ts', 1, /last words.*threw an error.*throws\.ts:3:\d+: Error: boom/],
-    ['cut', 'rejects.ts', 0, /replicas agree.*replied to 1 request with an error.*Not written yet/],
-    ['cut', 'unreadable.ts', 1, /Can't read the state of n1/],
-    ['cut', 'broken.ts', 1, /does not build/],
+    ['partition', 'throws.ts', 1, /last words.*threw an error.*throws\.ts:3:\d+: Error: boom/],
+    ['partition', 'rejects.ts', 0, /replicas agree.*replied to 1 request with an error.*Not written yet/],
+    ['partition', 'unreadable.ts', 1, /Can't read the state of n1/],
+    ['partition', 'broken.ts', 1, /does not build/],
   ])('%s is replayed with %s', async (name, file, code, output) => {
     const result = await runWorkbench(['replay', `${name}.plan.json`, '--file', file, '--logs'], { cwd })
     expect(result).toMatchObject({ code, stderr: '' })

@@ -50,7 +50,7 @@ const checks: Check[] = [
   {
     id: 'no-echo',
     name: 'Never echoes a value to its sender',
-    gold: true,
+    isStar: true,
     scenarios: clusterScenarios,
     evaluate: (run) => checkNoEchoBudget(run, workload),
   },

@@ -43,7 +43,7 @@ const checks: Check[] = [
   {
     id: 'hops',
     name: 'Every value arrives within 2 × radius hops',
-    gold: true,
+    isStar: true,
     scenarios: allScenarios,
     evaluate: (run) => checkHopCount(run, workload),
   },

@@ -64,7 +64,7 @@ const checks: Check[] = [
   {
     id: 'quiet',
     name: 'Sends under 1 message/s per node after 10 s with no writes or restarts',
-    gold: true,
+    isStar: true,
     scenarios: idleScenarios,
     evaluate: (run) => checkIdleTraffic(run, ...getIdleWindow(run), 1),
   },

@@ -212,8 +212,8 @@ export const problem: Problem = {
   plan() {
     const topology = gridTopology(3)
     // Any tree has to reach the center through one of its neighbors.
-    const fates = Object.fromEntries((topology.n5 ?? []).map((neighbor) => [`${neighbor}>n5#1`, []]))
-    return buildBroadcastPlan(topology, [{ at: 100, node: 'n1', message: 42 }], { fates })
+    const deliveryDelays = Object.fromEntries((topology.n5 ?? []).map((neighbor) => [`${neighbor}>n5#1`, []]))
+    return buildBroadcastPlan(topology, [{ at: 100, node: 'n1', message: 42 }], { deliveryDelays })
   },
   evaluate(run) {
     const finding = checkNoLostValues(run, broadcastWorkload)

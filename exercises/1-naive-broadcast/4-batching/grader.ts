@@ -78,14 +78,14 @@ const checks: Check[] = [
   {
     id: 'few-forwards',
     name: `At 200 values/s, sends at most 1/${goldSavingsFactor} as many messages as a flood`,
-    gold: true,
+    isStar: true,
     scenarios: ['complete-5'],
     evaluate: (run) => checkMessageSavings(run, workload, goldSavingsFactor),
   },
   {
     id: 'survives-crash',
     name: 'Acknowledged values survive a crash',
-    gold: true,
+    isStar: true,
     scenarios: crashScenarios,
     evaluate: (run) => checkDurability(run, workload),
   },

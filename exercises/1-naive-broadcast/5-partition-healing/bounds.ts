@@ -9,5 +9,5 @@ export const healWithinMs = 5000
 /** Per second, value and blocked link. Above the 18 messages/s that task 1.3 allows, so that its gossip passes. */
 export const retryLimit = 20
 
-/** Gold check: messages per node per second during a partition, starting `settleMs` after the last write. */
+/** Star: messages per node per second during a partition, starting `settleMs` after the last write. */
 export const partitionTrafficLimit = { limit: 10, settleMs: 2000 }

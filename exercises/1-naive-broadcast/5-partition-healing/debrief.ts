@@ -35,7 +35,9 @@ export const debrief: DebriefSpec = {
 }
 
 function summarize(run: Run) {
-  const dropped = run.index.serverMessages.filter(({ drops }) => drops.some(({ reason }) => reason === 'cut'))
+  const dropped = run.index.serverMessages.filter(({ drops }) =>
+    drops.some(({ reason }) => reason === 'partition'),
+  )
   return {
     values: run.index.replicaState.size,
     convergenceMs: measureBroadcast(run).convergenceMs,

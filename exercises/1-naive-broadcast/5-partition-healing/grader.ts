@@ -49,7 +49,7 @@ const checks: Check[] = [
   {
     id: 'calm',
     name: 'Once writes stop, a partitioned node sends at most 10 messages/s',
-    gold: true,
+    isStar: true,
     // Between back-to-back partitions, a node may send a burst to catch up.
     scenarios: allScenarios.filter((name) => name !== 'generated'),
     evaluate: (run) => checkPartitionTraffic(run, workload, partitionTrafficLimit),

@@ -37,7 +37,7 @@ const checks: Check[] = [
   {
     id: 'epidemic',
     name: 'Given model: "epidemic", calc_fanout solves gossip exactly instead',
-    gold: true,
+    isStar: true,
     scenarios: ['epidemic'],
     evaluate(run) {
       const finding = checkReplies(run, replySchemas)

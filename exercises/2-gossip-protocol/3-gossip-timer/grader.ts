@@ -56,7 +56,7 @@ const checks: Check[] = [
   {
     id: 'pull',
     name: 'Pulls too: converges within 16 s if only one node runs rounds',
-    gold: true,
+    isStar: true,
     scenarios: ['one-active'],
     evaluate: (run) => checkAckedValuesAfterHeal(run, workload, pullDeadlineMs),
   },

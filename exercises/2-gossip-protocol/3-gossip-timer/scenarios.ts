@@ -158,7 +158,7 @@ export const scenarios: Scenario[] = [
       return buildPlan(nodes, {
         requests: drawBroadcasts(rng, schedule),
         lastAt: endsAt,
-        calmAt: endsAt,
+        faultFreeAt: endsAt,
         settleMs: deadlineMs,
         lingerMs: 100,
       })

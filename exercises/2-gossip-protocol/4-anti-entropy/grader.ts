@@ -73,7 +73,7 @@ const checks: Check[] = [
   {
     id: 'difference',
     name: "Repairs a 3-value difference in 2,000 with 20% of the set's bytes",
-    gold: true,
+    isStar: true,
     scenarios: ['three-differ'],
     needsStrings: 'for-size',
     evaluate: (run) => checkRepairCost(run, repairBudgetFraction),

@@ -48,7 +48,7 @@ const checks: Check[] = [
   {
     id: 'gold',
     name: 'Costs under 5 messages per request, within the same latency limits',
-    gold: true,
+    isStar: true,
     scenarios: ['load'],
     evaluate(run) {
       const finding = checkMessagesPerOp(run, workload, starPerOp)

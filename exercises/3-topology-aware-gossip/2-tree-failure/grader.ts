@@ -49,7 +49,7 @@ const checks: Check[] = [
   {
     id: 'no-resends',
     name: 'A crash causes no resends to nodes that already have the value',
-    gold: true,
+    isStar: true,
     needsExactTiming: true,
     scenarios: ['one-dies'],
     evaluate: checkNoNeedlessSends,
@@ -57,7 +57,7 @@ const checks: Check[] = [
   {
     id: 'caught-up',
     name: 'Restarted nodes catch up within 2 s',
-    gold: true,
+    isStar: true,
     scenarios: ['comes-back'],
     evaluate: (run) => checkCatchUp(run, deliveryDeadlineMs),
   },

@@ -23,5 +23,5 @@ export const treeFactor = 1.5
 /** Covers both tree and gossip messages, excluding replies. */
 export const messageBudget: MessageBudget = { treeFactor: 1.5, perNode: 2, everyMs: 200 }
 
-/** The payload limit for the gold star, as a multiple of the bytes that the tree alone needs. */
+/** The payload limit for the star, as a multiple of the bytes that the tree alone needs. */
 export const payloadFactor = 1.2

@@ -83,7 +83,7 @@ const checks: Check[] = [
   {
     id: 'lazy',
     name: 'Sends at most 1.2 times the value bytes that the tree alone needs',
-    gold: true,
+    isStar: true,
     scenarios: ['long-values'],
     needsStrings: 'for-size',
     evaluate: (run) => checkPayloadBytes(run, payloadFactor, warmUpEndsAt),

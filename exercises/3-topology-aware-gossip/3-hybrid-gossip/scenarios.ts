@@ -115,8 +115,8 @@ function buildFaultWorkload(rng: Rng, schedule: FaultSchedule): PlanDraft {
     ...backlog.map((message, index) => broadcastRequest(backlogAt + 5 * index, survivor, message)),
   ]
   const topology = shuffleNodeOrder(rng, lineTopology(schedule.nodes.length))
-  const calmAt = schedule.endsAt
-  return { ...buildPlan({ topology, values, down, finalAt: calmAt + repairMs + 200 }), calmAt }
+  const faultFreeAt = schedule.endsAt
+  return { ...buildPlan({ topology, values, down, finalAt: faultFreeAt + repairMs + 200 }), faultFreeAt }
 }
 
 export const scenarios: Scenario[] = [

@@ -62,7 +62,7 @@ const checks: Check[] = [
   {
     id: 'context',
     name: 'Reads include a context: the element-wise maximum of their vectors',
-    gold: true,
+    isStar: true,
     scenarios: allScenarios,
     evaluate: checkReadContext,
   },

@@ -51,7 +51,7 @@ const checks: Check[] = [
   {
     id: 'gold',
     name: "Reports convergence_ms: {p50, p95, max}, the lag of peers' writes",
-    gold: true,
+    isStar: true,
     scenarios: allScenarios,
     evaluate: (run) => checkLagReports(run, lagToleranceMs),
   },

@@ -56,7 +56,7 @@ const clusterChecks: Check[] = [
   {
     id: 'small',
     name: 'A message mentions at most 8 nodes',
-    gold: true,
+    isStar: true,
     scenarios: ['calm', 'crash'],
     evaluate: checkMessageSize,
   },

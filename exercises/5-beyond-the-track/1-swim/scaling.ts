@@ -4,7 +4,7 @@ import type { Fault, PlanDraft } from '#trace'
 import { observe } from './bounds.ts'
 import { buildClusterPlan } from './scenarios.ts'
 
-/** Several crashes per run save simulation time. The gold check's message size limit allows at most four updates. */
+/** Several crashes per run save simulation time. The star's message size limit allows at most four updates. */
 const crashesPerRun = (size: number) => Math.min(4, Math.ceil(size / 10))
 
 /** Spaces the crashes evenly over the first second. */

@@ -53,7 +53,7 @@ const checks: Check[] = [
   {
     id: 'normal',
     name: 'Supports model: "normal", for normally distributed gaps',
-    gold: true,
+    isStar: true,
     needsExactTiming: true,
     scenarios: ['normal'],
     evaluate: checkNormalPhi,

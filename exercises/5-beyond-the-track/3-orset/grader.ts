@@ -52,7 +52,7 @@ const checks: Check[] = [
   {
     id: 'short',
     name: 'Messages grow by at most 50% as removals accumulate',
-    gold: true,
+    isStar: true,
     scenarios: ['churn'],
     shrinkable: false,
     evaluate: checkMessageGrowth,

@@ -63,7 +63,7 @@ const checks: Check[] = [
   {
     id: 'whole-side',
     name: 'During a partition, one node can sell all the seats on its side',
-    gold: true,
+    isStar: true,
     scenarios: ['cut-doors'],
     evaluate: (run) => checkPartitionSales(run, 'pooled'),
   },

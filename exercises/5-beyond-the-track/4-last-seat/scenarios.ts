@@ -222,7 +222,7 @@ export const problem: Problem = {
       reason: 'oversold',
       message: `During a partition, the nodes sold ${sales.length} tickets for ${seats} seats. Merging their counts afterward can't undo a sale.`,
       steps: [
-        ...run.trace.events.filter((event) => event.kind === 'cut').map(step.fault),
+        ...run.trace.events.filter((event) => event.kind === 'partition').map(step.fault),
         ...sales.map(({ node, sent }, i) =>
           step.event((sent.reply ?? sent).event, `${node} sold a ticket, which made ${i + 1} in total.`),
         ),

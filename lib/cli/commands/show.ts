@@ -23,7 +23,7 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
     // The task must stay readable on a machine that can't run programs. `replay` reports the error.
     loadProblem(task, workspace, openSandbox(context)).catch(() => undefined),
   ])
-  const legend = sections.checks.some(({ gold }) => gold)
+  const legend = sections.checks.some(({ isStar }) => isStar)
     ? ` (${style.symbols.noStar} is an optional star)`
     : ''
   print(

@@ -26,7 +26,7 @@ export function lintTask(
     checks,
     problem,
     debrief,
-  }: { checks: { name: string; gold?: boolean }[]; problem?: object; debrief?: object },
+  }: { checks: { name: string; isStar?: boolean }[]; problem?: object; debrief?: object },
 ): string[] {
   const coversTask = (entries: { tasks: string[] }[]) =>
     entries.some(({ tasks }) => tasks.includes(task.number))
@@ -43,7 +43,7 @@ export function lintTask(
     (sections.problem === '' || sections.goal === '') &&
       'task.md needs a "## Problem" and a "## Goal" section.',
     words > maxWords && `task.md has ${words} words. Shorten it to at most ${maxWords}.`,
-    sections.checks.filter(({ gold }) => !gold).length > maxRequiredChecks + 1 &&
+    sections.checks.filter(({ isStar }) => !isStar).length > maxRequiredChecks + 1 &&
       `The task has more than ${maxRequiredChecks} required checks. Remove some, or make them stars.`,
     problem === undefined && 'Set `problem` in grader.ts: a run in which an earlier design falls short.',
     debrief === undefined && 'Set `debrief` in grader.ts: what a passing program shows.',

@@ -11,7 +11,7 @@ import { readTaskText } from './task-text.ts'
 export type TaskSections = { problem: string; goal: string; checks: CheckDescription[]; details: string }
 
 /** `rule` is the first paragraph under the check's heading. */
-export type CheckDescription = { name: string; gold: boolean; rule: string }
+export type CheckDescription = { name: string; isStar: boolean; rule: string }
 
 export function readTaskSections(task: Task): TaskSections {
   const sections = readTaskText(task).split(/^(?=## )/m)
@@ -23,7 +23,7 @@ export function readTaskSections(task: Task): TaskSections {
   return {
     problem: read('Problem'),
     goal: read('Goal'),
-    checks: checks.sort((a, b) => Number(a.gold) - Number(b.gold)),
+    checks: checks.sort((a, b) => Number(a.isStar) - Number(b.isStar)),
     details: ['## Details\n', rules, ...sections.slice(indexOf('Details') + 1)].join('\n'),
   }
 }
@@ -34,7 +34,7 @@ const checkSection = /((?:^### .+\n+)+)((?:.+\n?)+)/gm
 function parseCheckSection([, headings = '', rule = '']: RegExpMatchArray): CheckDescription[] {
   return [...headings.matchAll(/^### (★ )?(.+)$/gm)].map(([, star, name = '']) => ({
     name: name.trim(),
-    gold: star !== undefined,
+    isStar: star !== undefined,
     rule: rule.trim().split(/\s+/).join(' '),
   }))
 }
@@ -42,7 +42,7 @@ function parseCheckSection([, headings = '', rule = '']: RegExpMatchArray): Chec
 /** Compares the headings in task.md with the grader's checks and returns a message for each mismatch. */
 export function findHeadingMismatches(
   { checks }: Pick<TaskSections, 'checks'>,
-  graderChecks: { name: string; gold?: boolean }[],
+  graderChecks: { name: string; isStar?: boolean }[],
 ): string[] {
   const headings = checks.map(formatHeading)
   const expected = [...new Set(graderChecks.map(formatHeading))]
@@ -56,5 +56,5 @@ export function findHeadingMismatches(
   ]
 }
 
-const formatHeading = ({ name, gold }: { name: string; gold?: boolean }) =>
-  `### ${gold === true ? '★ ' : ''}${name}`
+const formatHeading = ({ name, isStar }: { name: string; isStar?: boolean }) =>
+  `### ${isStar === true ? '★ ' : ''}${name}`

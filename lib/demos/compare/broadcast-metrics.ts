@@ -121,7 +121,7 @@ function measureTimeToConverge(run: Run): number | undefined {
   if (convergedAt === undefined) return undefined
   const lastWrite = Math.max(...findAckedWrites(run).map(({ at }) => at))
   const recoveryTimes = run.trace.events.flatMap((event) =>
-    event.kind === 'heal' || (event.kind === 'start' && event.again) ? [event.at] : [],
+    event.kind === 'heal' || (event.kind === 'start' && event.isRestart) ? [event.at] : [],
   )
   return Math.max(0, convergedAt - Math.max(lastWrite, ...recoveryTimes))
 }

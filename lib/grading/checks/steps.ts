@@ -126,7 +126,7 @@ export const step = {
   },
 }
 
-type FaultEvent = EventOf<'crash' | 'start' | 'pause' | 'resume' | 'clock' | 'cut' | 'heal'>
+type FaultEvent = EventOf<'crash' | 'start' | 'pause' | 'resume' | 'clock' | 'partition' | 'heal'>
 
 function getSubject(event: TraceEvent): Subject {
   if ('node' in event) return { node: event.node, value: 'value' in event ? event.value : undefined }
@@ -151,7 +151,7 @@ function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): s
   switch (reason) {
     case 'loss':
       return 'The network lost the message.'
-    case 'cut':
+    case 'partition':
       return 'The partition dropped the message.'
     case 'manual':
       return 'You dropped the message.'
@@ -173,14 +173,14 @@ function describeFault(event: FaultEvent): string {
     case 'crash':
       return `${event.node} crashed and lost its state.`
     case 'start':
-      return `${event.node} ${event.again ? 'restarted' : 'started'}.`
+      return `${event.node} ${event.isRestart ? 'restarted' : 'started'}.`
     case 'pause':
       return `${event.node} paused.`
     case 'resume':
       return `${event.node} resumed.`
     case 'clock':
       return `${event.node}'s clock jumped ${event.stepMs < 0 ? 'back' : 'forward'} ${formatTime(Math.abs(event.stepMs))}.`
-    case 'cut': {
+    case 'partition': {
       const [{ from, to } = { from: [], to: [] }, reverse] = event.links
       return reverse === undefined
         ? `A one-way partition blocked messages from ${formatList(from)} to ${formatList(to)}.`

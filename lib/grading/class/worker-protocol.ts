@@ -52,7 +52,7 @@ function isReportOf(report: Report, job: WorkerJob, { checks, mistakes }: Grader
   return (
     report.task === job.task &&
     report.file === job.displayPath &&
-    report.stars <= checks.filter(({ gold }) => gold).length &&
+    report.stars <= checks.filter(({ isStar }) => isStar).length &&
     listChecks(report.checks) === listChecks(uniqueById(checks)) &&
     report.mistakes.length <= 1 &&
     report.mistakes.every(({ slug, title, fix }) =>

@@ -7,11 +7,13 @@ import { type Step, step } from '../checks/steps.ts'
 /** The model checker's choices in time order: requests, partitions, and lost, duplicated or delayed messages. */
 export function describeSchedule(run: Run): Step[] {
   const { plan, events } = run.trace
-  const scheduleEnd = toMicros(plan.calmAt ?? plan.until)
+  const scheduleEnd = toMicros(plan.faultFreeAt ?? plan.until)
   const requests = run.index.operations
     .filter(({ client, invokedAt }) => client !== harnessClientId && toMicros(invokedAt) <= scheduleEnd)
     .map((operation) => step.requested(operation))
-  const partitions = events.filter((event) => event.kind === 'cut' || event.kind === 'heal').map(step.fault)
+  const partitions = events
+    .filter((event) => event.kind === 'partition' || event.kind === 'heal')
+    .map(step.fault)
   return [...requests, ...partitions, ...describeMessageFaults(run)].sort((a, b) => a.at - b.at)
 }
 
@@ -22,7 +24,7 @@ function describeMessageFaults({ trace: { plan }, index }: Run): Step[] {
     const { at, src, dest, body } = message.event
     const link = `${src}>${dest}`
     counts.set(link, (counts.get(link) ?? 0) + 1)
-    const [delay, duplicateDelay] = plan.fates?.[`${link}#${counts.get(link)}`] ?? [latency]
+    const [delay, duplicateDelay] = plan.deliveryDelays?.[`${link}#${counts.get(link)}`] ?? [latency]
     if (delay === undefined) return step.sent(message)
     // A delay under 1 ms isn't a fault: it only orders simultaneous deliveries.
     if (duplicateDelay === undefined && delay < latency + 1) return []

@@ -67,7 +67,7 @@ export function tryOr<Result>(fallback: Result, interpret: () => Result): Result
 export function findMissedGoal({ scenarios, checks }: Grader, run: Run): FailedCheck | undefined {
   const scenario = scenarios.find(({ name }) => name === run.trace.plan.scenario)
   const goal = scenario?.coverageGoals?.find(({ isMet }) => !tryOr(false, () => isMet(run)))
-  const check = checks.findLast((other) => !other.gold && !other.skipReason && canEvaluate(other, run))
+  const check = checks.findLast((other) => !other.isStar && !other.skipReason && canEvaluate(other, run))
   if (goal === undefined || check === undefined) return undefined
   const message = `This run can't count as a pass, because it never reached the situation that it tests: ${goal.name}. Make sure that your nodes communicate as the task describes.`
   return { check, failingRun: { run, finding: failWholeRun(run, 'coverage-goal-missed', message) } }
@@ -115,11 +115,11 @@ export function uniqueById<Entry extends { id: string }>(parts: Entry[]): Entry[
 }
 
 export function buildResult(
-  { id, name, gold }: Check,
+  { id, name, isStar }: Check,
   status: CheckResult['status'],
   message: string,
 ): CheckResult {
-  return { id, name, required: gold !== true, status, message, chain: [] }
+  return { id, name, required: isStar !== true, status, message, chain: [] }
 }
 
 export function buildFailedResult(check: Check, task: string, { run, finding }: FailingRun): CheckResult {
@@ -137,7 +137,7 @@ export function buildFailedResult(check: Check, task: string, { run, finding }: 
 }
 
 export function isRequiredFailure({ check, finding }: RunEvaluation['findings'][number]): boolean {
-  return check.gold !== true && finding.kind === 'fails'
+  return check.isStar !== true && finding.kind === 'fails'
 }
 
 /** Whether the run ended abnormally or failed a required check. */

@@ -25,7 +25,7 @@ export function describeExitContext({ plan, events, end }: Trace): string[] {
     )
   if (plan.nodes.length === 1) notes.push(`${node} is alone in this run: it has no peers.`)
   else if (plan.topology?.[node]?.length === 0) notes.push(`${node} has no neighbors in this topology.`)
-  if (start?.kind === 'start' && start.again)
+  if (start?.kind === 'start' && start.isRestart)
     notes.push(`${node} restarted at ${formatTime(start.at)} with empty state.`)
   return notes
 }

@@ -6,7 +6,7 @@ export type GradeEvent =
   | { kind: 'planned'; checks: { id: string; name: string; required: boolean }[]; runs: number }
   /** The result of `GradeOptions.rerunPlan`. `id` is its replay ID. */
   | { kind: 'rerun'; id: string; trace: Trace; failed: CheckResult[] }
-  /** One per run, in plan order. `failed` covers only this run and includes gold checks. */
+  /** One per run, in plan order. `failed` covers only this run and includes stars. */
   | { kind: 'run'; done: number; runs: number; trace: Trace; failed: CheckResult[] }
   /** Emitted when shrinking starts, and then for each smaller counterexample. */
   | { kind: 'shrinking'; trace: Trace; failed: CheckResult }

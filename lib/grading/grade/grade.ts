@@ -86,7 +86,11 @@ export async function gradeRuns(
   const startedAt = options.now()
   options.onEvent?.({
     kind: 'planned',
-    checks: uniqueById(grader.checks).map(({ id, name, gold }) => ({ id, name, required: gold !== true })),
+    checks: uniqueById(grader.checks).map(({ id, name, isStar }) => ({
+      id,
+      name,
+      required: isStar !== true,
+    })),
     runs: runs.length,
   })
   const bundled = options.bundled ?? (await bundleProgram(file))

@@ -121,8 +121,8 @@ export type Check = {
   name: string
   /** Unless it's set here, `loadGrader` takes it from the task description. */
   rule?: string
-  /** A gold check earns a star. All other checks are required. */
-  gold?: boolean
+  /** A star is optional. All other checks are required. */
+  isStar?: boolean
   /** The names of the scenarios that it applies to. */
   scenarios: string[]
   /** Also evaluates runs that a resource cap stopped early. */

@@ -31,10 +31,10 @@ export function planRealTimeRuns(grader: Grader, seed: number, platform = proces
     .filter(({ plan }) => fits(plan, large) && !needsSimulation(plan, platform))
     .map((run) => ({ ...run, plan: removeUnsupportedFaults(run.plan, platform) }))
   const chosen = new Set(candidates.filter(({ plan }) => fits(plan, small)))
-  for (const { scenarios, gold } of toRealTimeGrader(grader).checks) {
+  for (const { scenarios, isStar } of toRealTimeGrader(grader).checks) {
     const applicable = candidates.filter(({ plan }) => scenarios.includes(plan.scenario))
     const best = applicable.find(({ plan }) => plan.scenario === grader.featuredScenario) ?? applicable[0]
-    if (!gold && best !== undefined && !applicable.some((run) => chosen.has(run))) chosen.add(best)
+    if (!isStar && best !== undefined && !applicable.some((run) => chosen.has(run))) chosen.add(best)
   }
   return candidates.filter((run) => chosen.has(run))
 }

@@ -61,7 +61,7 @@ export type CheckResult = {
   id: string
   name: string
   status: 'passed' | 'failed' | 'skipped'
-  /** False for a gold check: it earns a star and never fails the task. */
+  /** False for a star, which never fails the task. */
   required: boolean
   /** Set on a skipped check that never applies to this kind of program, and so doesn't prevent a pass. */
   notApplicable?: true

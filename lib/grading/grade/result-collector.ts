@@ -134,7 +134,7 @@ export class ResultCollector {
     )
     return this.#grader.checks.map((check, index) => {
       const result = results[index] as CheckResult
-      if (check.gold && !hasPassed)
+      if (check.isStar && !hasPassed)
         return buildResult(check, 'skipped', 'Checked once all required checks pass.')
       // A replay of another scenario must still read as a partial result.
       if (this.#getTally(check).planned === 0) return result
@@ -152,7 +152,7 @@ export class ResultCollector {
     const { checks, mistakes } = this.#grader
     const failed = uniqueById(checks)
       .flatMap(({ id }) => checks.filter((part) => part.id === id))
-      .filter((other) => !other.gold && this.#getTally(other).failingRuns.length > 0)
+      .filter((other) => !other.isStar && this.#getTally(other).failingRuns.length > 0)
     const check = failed.find(({ skipReason }) => skipReason === undefined) ?? failed[0]
     if (check === undefined) {
       // Not returned, because the shrinker can only reproduce a check's own failures.

@@ -30,7 +30,7 @@ export function buildSearchConfig(schedules: ScheduleSpace, size: SearchSize): S
   }
 }
 
-/** Converts a model checker schedule to a plan that reproduces it. `fates` and `calmAt` are saved-run keys; see `Plan`. */
+/** Converts a model checker schedule to a plan that reproduces it. `deliveryDelays` and `faultFreeAt` are saved-run keys; see `Plan`. */
 export function scheduleToPlan(
   schedules: ScheduleSpace,
   size: SearchSize,
@@ -44,8 +44,8 @@ export function scheduleToPlan(
   }))
   return {
     ...completePlan(schedules, size, schedules.plan(nodeIds(size.nodes), requests, faultFreeAt)),
-    fates: deliveryDelays,
-    calmAt: faultFreeAt,
+    deliveryDelays: deliveryDelays,
+    faultFreeAt: faultFreeAt,
     faults: partitions.map((partition, index) => ({
       kind: 'partition',
       name: `cut ${index + 1}`,

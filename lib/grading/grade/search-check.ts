@@ -21,7 +21,7 @@ const attempts = [
 /** A second message per link would slow grading by a second or two. */
 const messagesPerLink = 1
 
-/** Runs the task's schedule-search gold check, if it has one. `trace` is the counterexample. */
+/** Runs the task's schedule-search star, if it has one. `trace` is the counterexample. */
 export async function runSearchCheck(
   { task, grader: taskGrader, sandbox }: GradingContext,
   program: Bundle,

@@ -23,14 +23,14 @@ export const timeReduction: PlanReduction = {
       ...(operation.notAfter !== undefined && { notAfter: shift(operation.notAfter) }),
     }))
     const faults = plan.faults.map((fault) => shiftFault(fault, shift))
-    const calmAt = plan.calmAt === undefined ? {} : { calmAt: shift(plan.calmAt) }
-    return [{ ...plan, operations, faults, until: shift(plan.until), ...calmAt }]
+    const faultFreeAt = plan.faultFreeAt === undefined ? {} : { faultFreeAt: shift(plan.faultFreeAt) }
+    return [{ ...plan, operations, faults, until: shift(plan.until), ...faultFreeAt }]
   },
 }
 
-function findLongIntervals({ operations, faults, calmAt }: Plan): { from: number; to: number }[] {
+function findLongIntervals({ operations, faults, faultFreeAt }: Plan): { from: number; to: number }[] {
   const requestTimes = operations.map(({ at }) => at)
-  const times = [...new Set([...requestTimes, ...faults.flatMap(getFaultTimes), calmAt ?? 0])].sort(
+  const times = [...new Set([...requestTimes, ...faults.flatMap(getFaultTimes), faultFreeAt ?? 0])].sort(
     (a, b) => a - b,
   )
   // If the plan ends with requests rather than with a fault, they may be the final reads.

@@ -17,14 +17,17 @@ export function listInFlight(trace: Trace, atMs: number): MessageInFlight[] {
 }
 
 /**
- * Like `truncatePlan`, but also discards the delivery overrides (`fates`) of later messages. They would otherwise keep
+ * Like `truncatePlan`, but also discards the delivery overrides (`deliveryDelays`) of later messages. They would otherwise keep
  * dropping and delaying messages on the new branch, with no visible fault to explain it.
  */
 export function branchFromTrace(trace: Trace, atMs: number): Plan {
-  const { fates, ...plan } = truncatePlan(trace.plan, atMs)
-  if (fates === undefined) return plan
+  const { deliveryDelays, ...plan } = truncatePlan(trace.plan, atMs)
+  if (deliveryDelays === undefined) return plan
   const sent = new Set(Array.from(labelMessages(trace, plan.until).values(), ({ message }) => message))
-  return { ...plan, fates: Object.fromEntries(Object.entries(fates).filter(([label]) => sent.has(label))) }
+  return {
+    ...plan,
+    deliveryDelays: Object.fromEntries(Object.entries(deliveryDelays).filter(([label]) => sent.has(label))),
+  }
 }
 
 /** Returns the node-to-node messages sent before `atMs`, by their ID in the trace. */

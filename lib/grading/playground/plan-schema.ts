@@ -129,8 +129,8 @@ function createPlanSchema(nodes: string[]) {
     duplicate: probability.optional(),
     reorder: probability.optional(),
     reorderMs: time.optional(),
-    fates: z.record(messageId, z.array(time).max(10)).optional(),
-    calmAt: time.optional(),
+    deliveryDelays: z.record(messageId, z.array(time).max(10)).optional(),
+    faultFreeAt: time.optional(),
     // A shrunk plan keeps the skew of the nodes that it dropped.
     skew: z.record(nodeId, offset).optional(),
     faults: z.array(createFaultSchema(node)).max(5000),

@@ -10,12 +10,12 @@ const change = { node, value: z.union([string, number]), record: z.object({}).op
 const abnormalExit = { node, while: string, stack: string, location }
 
 const eventFields = {
-  start: { node, again: z.boolean() },
+  start: { node, isRestart: z.boolean() },
   crash: { node },
   pause: { node },
   resume: { node },
   clock: { node, stepMs: number },
-  cut: { name: string, links: z.array(z.object({ from: z.array(node), to: z.array(node) })) },
+  partition: { name: string, links: z.array(z.object({ from: z.array(node), to: z.array(node) })) },
   heal: { name: string },
   send: { ...envelope, body: z.object({ type: string }) },
   deliver: envelope,
@@ -26,7 +26,7 @@ const eventFields = {
   repeat: change,
   unreadable: { node, reason: string, problem: string },
   log: { node, text: string, location },
-  'give-up': envelope,
+  timeout: envelope,
 } satisfies Record<TraceEventKind, z.ZodRawShape>
 
 const endFields = {

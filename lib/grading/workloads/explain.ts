@@ -69,7 +69,7 @@ export function explainTestRun(
 function hasMessageStorm(trace: Trace): boolean {
   const isHeavy = trace.events.length > 2000 * trace.plan.operations.length
   const allAreUp = trace.plan.faults.every(({ kind }) => kind === 'partition')
-  return allAreUp && isHeavy && trace.events.some(({ kind }) => kind === 'give-up')
+  return allAreUp && isHeavy && trace.events.some(({ kind }) => kind === 'timeout')
 }
 
 function explainLostValue(

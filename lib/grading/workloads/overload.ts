@@ -24,5 +24,5 @@ export function endedInInitTimeout({ end, events }: Trace, { startupTimedOut }: 
       (event.kind === 'start' && event.node === end.node) ||
       (event.kind === 'send' && event.src === end.node),
   )
-  return last?.kind === 'start' && last.again && end.at - last.at >= initTimeoutMs
+  return last?.kind === 'start' && last.isRestart && end.at - last.at >= initTimeoutMs
 }

@@ -23,7 +23,7 @@ export function normalizeRealTimeEvents(
   const recentArrivals = (node: string, now: number) =>
     (arrivals.get(node) ?? []).filter(({ at }) => now - at <= attributionWindowMs)
   for (const event of events) {
-    if (event.kind === 'give-up') bodies.delete(event.message)
+    if (event.kind === 'timeout') bodies.delete(event.message)
     if (event.kind === 'deliver' && isClient(event.src) && bodies.has(event.message)) {
       const [sent] = slots[event.cause ?? -1]?.splice(0) ?? []
       if (sent !== undefined) slots[event.id]?.unshift({ ...sent, at: event.at })

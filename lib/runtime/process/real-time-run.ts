@@ -222,9 +222,9 @@ export class RealTimeRun {
     const id = this.#recorder.record(event)
     if (event.kind === 'deliver') this.#lastDelivery.set(event.dest, id)
     const isReply = event.kind === 'deliver' && isClient(event.dest) && event.dest !== harnessClientId
-    if (isReply || event.kind === 'give-up') this.#completedRequests++
+    if (isReply || event.kind === 'timeout') this.#completedRequests++
     // The run has already failed, and each further timeout would take another five seconds.
-    if (event.kind === 'give-up' && this.#options.isGraded && this.#plan.nodes.length === 1)
+    if (event.kind === 'timeout' && this.#options.isGraded && this.#plan.nodes.length === 1)
       this.#completedRequests = this.#plan.operations.length
     return id
   }

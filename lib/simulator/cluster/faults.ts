@@ -23,7 +23,7 @@ export function scheduleFault(fault: Fault, context: FaultContext, { begin, sche
     case 'partition':
       begin(fault.from, () => {
         network.partition(fault.name, fault.links)
-        record({ kind: 'cut', name: fault.name, links: fault.links })
+        record({ kind: 'partition', name: fault.name, links: fault.links })
       })
       scheduleAt(fault.to, () => {
         network.heal(fault.name, fault.links)

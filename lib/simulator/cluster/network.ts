@@ -37,11 +37,11 @@ export class SimNetwork {
   }
 
   decideDelivery(src: string, dest: string): DeliveryOutcome {
-    const { fates: deliveryOverrides, seed, loss = 0, duplicate } = this.#plan
+    const { deliveryDelays: deliveryOverrides, seed, loss = 0, duplicate } = this.#plan
     const link = this.#getLink(src, dest)
     link.sentCount++
     if (link.partitions.length > 0)
-      return { kind: 'dropped', reason: 'cut', by: link.partitions[0] as string }
+      return { kind: 'dropped', reason: 'partition', by: link.partitions[0] as string }
     const planned = deliveryOverrides?.[`${link.name}#${link.sentCount}`]
     if (planned !== undefined)
       return planned.length === 0 ? lostOutcome : { kind: 'delivered', delays: planned.map(toMicros) }

@@ -44,7 +44,7 @@ export class PlanScheduler {
       send,
       scheduleAt: (at, run, rank) => queue.schedule(at, { kind: 'callback', run }, rank),
       reserveRank: () => queue.reserveRank(),
-      onTimeout: (message, src, dest) => context.record({ kind: 'give-up', message, src, dest }),
+      onTimeout: (message, src, dest) => context.record({ kind: 'timeout', message, src, dest }),
     }
   }
 

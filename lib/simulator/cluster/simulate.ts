@@ -115,7 +115,7 @@ export class Simulation implements SimContext {
   }
 
   #startNode(node: SimNode, isRestart: boolean): void {
-    const id = this.#record({ kind: 'start', node: node.id, again: isRestart })
+    const id = this.#record({ kind: 'start', node: node.id, isRestart: isRestart })
     this.#step(node, createRecordedCause(id), startupLabel, () => node.start())
     if (isRestart) this.#scheduler.harness.sendTopology(node.id)
   }
@@ -136,7 +136,7 @@ export class Simulation implements SimContext {
     }
     const node = this.#getNode(dest)
     const partition = isClient(src) ? undefined : this.#network.findPartition(src, dest)
-    if (partition !== undefined) this.#drop(inFlight, 'cut', partition)
+    if (partition !== undefined) this.#drop(inFlight, 'partition', partition)
     else if (!node.isUp) this.#drop(inFlight, 'crashed')
     else if (node.isPaused) this.#deliveries.hold(delivery, node, () => this.#arrive(node, inFlight))
     else this.#arrive(node, inFlight)

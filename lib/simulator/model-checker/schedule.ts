@@ -22,7 +22,7 @@ export type NetworkModel = {
 export type Schedule = {
   /** Indexed by request. */
   requestTimes: number[]
-  deliveryDelays: NonNullable<Plan['fates']>
+  deliveryDelays: NonNullable<Plan['deliveryDelays']>
   partitions: { from: number; to: number; links: PartitionLinks }[]
   /** The time after which no more faults occur. */
   faultFreeAt: number

@@ -6,13 +6,13 @@ import type { Body, Json, Value } from '../protocol/message.ts'
  * A `start` event has `again` set if it's a restart.
  */
 export type TraceEvent = { id: number; at: number; cause?: number } & (
-  | { kind: 'start'; node: string; again: boolean }
+  | { kind: 'start'; node: string; isRestart: boolean }
   | { kind: 'crash'; node: string }
   | { kind: 'pause'; node: string }
   | { kind: 'resume'; node: string }
   | { kind: 'clock'; node: string; stepMs: number }
   /** A partition began. */
-  | { kind: 'cut'; name: string; links: PartitionLinks }
+  | { kind: 'partition'; name: string; links: PartitionLinks }
   | { kind: 'heal'; name: string }
   /** `message` is the message's ID. Both deliveries of a duplicated message have the same ID. */
   | { kind: 'send'; message: number; src: string; dest: string; body: Body }
@@ -42,7 +42,7 @@ export type TraceEvent = { id: number; at: number; cause?: number } & (
       location?: { file: string; line: number }
     }
   /** A client's request timed out. */
-  | { kind: 'give-up'; message: number; src: string; dest: string }
+  | { kind: 'timeout'; message: number; src: string; dest: string }
 )
 
 /**
@@ -65,12 +65,12 @@ export type UnreadableReason =
   | 'invalid-value'
 
 /**
- * `loss` is random loss, `cut` is the partition named in the event's `by`, `manual` is a `drop-message` fault,
+ * `loss` is random loss, `partition` is the one named in the event's `by`, `manual` is a `drop-message` fault,
  * `crashed` means that the receiver was down, and `filter` means that `node.filter` rejected the message.
  */
 export type DropReason =
   | 'loss'
-  | 'cut'
+  | 'partition'
   | 'manual'
   | 'crashed'
   | 'sender-crashed'

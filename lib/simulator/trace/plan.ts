@@ -28,9 +28,9 @@ export type Plan = {
    * Per-message delivery overrides. The key `"n1>n2#3"` is the third message from n1 to n2. One copy arrives
    * after each delay, so an empty array drops the message.
    */
-  fates?: { [message: string]: number[] }
+  deliveryDelays?: { [message: string]: number[] }
   /** When a generated or model-checked run stops injecting faults. Convergence deadlines start no earlier than this. */
-  calmAt?: number
+  faultFreeAt?: number
   /** Each node's clock offset from true time. */
   skew?: { [node: string]: number }
   faults: Fault[]
@@ -87,8 +87,8 @@ export type Fault =
   /** Replaces the latency of all node-to-node links. If several overlap, the one that began last applies. */
   | { kind: 'latency'; from: number; to: number; latency: Latency }
   /**
-   * `message` names a message as in `Plan.fates`. The fault acts only if that message is in flight at `at`, or waiting
-   * at a paused node. Unlike `fates`, it doesn't shift the link's RNG.
+   * `message` names a message as in `Plan.deliveryDelays`. The fault acts only if that message is in flight at `at`, or waiting
+   * at a paused node. Unlike `deliveryDelays`, it doesn't shift the link's RNG.
    */
   | { kind: 'drop-message' | 'duplicate-message'; at: number; message: string }
 

@@ -91,7 +91,7 @@ function indexEvent(event: TraceEvent, index: TraceIndex, pending: PendingReques
     case 'drop':
       index.sent[event.message]?.drops.push(event)
       break
-    case 'give-up': {
+    case 'timeout': {
       const operation = index.operations.findLast(({ sent }) => sent.event.message === event.message)
       if (operation !== undefined) operation.timedOutAt = event.at
       break
@@ -122,7 +122,7 @@ function indexEvent(event: TraceEvent, index: TraceIndex, pending: PendingReques
     case 'pause':
     case 'resume':
     case 'clock':
-    case 'cut':
+    case 'partition':
     case 'heal':
     case 'timer':
     case 'repeat':

@@ -110,7 +110,7 @@ export function Checks({ report, fileArg }: CardProps) {
           return (
             <li key={check.id}>
               <span
-                className={`badge ${{ gold: 'warn', quiet: 'muted' }[tone as string] ?? tone}`}
+                className={`badge ${{ star: 'warn', quiet: 'muted' }[tone as string] ?? tone}`}
               >{`${glyph} ${label.toLowerCase()}`}</span>
               <div>
                 <strong>{check.name}</strong>

@@ -60,7 +60,7 @@ export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'
   return [
     { label: `${paint('good', symbols.passed)} ${paint('bad', symbols.failed)}`, text: 'Passed, failed' },
     {
-      label: paint('gold', `${symbols.star} ${symbols.noStar}`),
+      label: paint('star', `${symbols.star} ${symbols.noStar}`),
       text: 'Star earned, not earned',
     },
     { label: `${symbols.empty} ${symbols.skipped}`, text: 'Not graded yet, skipped' },

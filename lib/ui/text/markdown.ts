@@ -127,7 +127,7 @@ function createTheme(paint: Paint) {
     built_in: style('accent'),
     type: style('accent'),
     string: style('good'),
-    number: style('gold'),
+    number: style('star'),
     regexp: style('good'),
     comment: style('quiet'),
     attr: (text: string) => text,

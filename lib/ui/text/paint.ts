@@ -4,7 +4,7 @@ import { Chalk, type ChalkInstance } from 'chalk'
 export type Tone =
   | 'good'
   | 'bad'
-  | 'gold'
+  | 'star'
   | 'warn'
   | 'fresh'
   | 'accent'
@@ -46,7 +46,7 @@ const chalk = new Chalk({ level: 1 })
 const styles: Record<Tone, ChalkInstance> = {
   good: chalk.green,
   bad: chalk.red,
-  gold: chalk.yellow,
+  star: chalk.yellow,
   // Yellow text is hard to read on light themes.
   warn: chalk.magenta,
   fresh: chalk.bold.green,

@@ -13,7 +13,7 @@ export function renderCheckNames(
   checks: CheckDescription[],
   { symbols, paint, width }: RenderOptions,
 ): string[] {
-  return checks.flatMap(({ name, gold }) =>
-    wrapIndented(`  ${gold ? paint('gold', symbols.noStar) : paint('quiet', symbols.empty)} `, name, width),
+  return checks.flatMap(({ name, isStar }) =>
+    wrapIndented(`  ${isStar ? paint('star', symbols.noStar) : paint('quiet', symbols.empty)} `, name, width),
   )
 }

@@ -58,7 +58,7 @@ function formatTaskParts(
 ) {
   const { label, glyph, tone } = getStatusBadge(status, symbols)
   const start = `  ${glyph} ${task.number} `
-  const progress = paint(tone, label) + (stars > 0 ? ` ${paint('gold', symbols.star.repeat(stars))}` : '')
+  const progress = paint(tone, label) + (stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : '')
   return {
     left: start + (isNarrow ? task.slug : task.title),
     right: isNarrow ? progress : task.level + symbols.separator + progress,

@@ -208,7 +208,7 @@ export function rebuildDiagram(viewer: Omit<RunViewerState, 'diagram'>): RunView
   const failure = explanation && {
     at: explanation.violation.at,
     check: explanation.check.name,
-    isGold: !explanation.check.required,
+    isStar: !explanation.check.required,
     ...(focus?.unsent && { unsent: focus }),
   }
   const messages =

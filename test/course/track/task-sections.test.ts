@@ -28,7 +28,7 @@ Extra paragraph.
 
 ### ★ Batches
 
-Gold rule.
+Star rule.
 
 ## Why it matters
 
@@ -37,16 +37,16 @@ Gold rule.
 The end.
 `
 
-const delivers = { name: 'Delivers', gold: false, rule: 'Shared rule. Two sentences.' }
+const delivers = { name: 'Delivers', isStar: false, rule: 'Shared rule. Two sentences.' }
 const replies = { ...delivers, name: 'Replies' }
-const batches = { name: 'Batches', gold: true, rule: 'Gold rule.' }
+const batches = { name: 'Batches', isStar: true, rule: 'Star rule.' }
 
 describe('readTaskSections', () => {
   it("extracts the problem, goal, check rules and details, and adds the course's protocol", () => {
     const task = loadFixtureTask('1.1', { 'exercises/1-rumors/1-first-word/task.md': text })
     const { problem, goal, checks, details } = readTaskSections(task)
     expect([problem, goal]).toEqual(['It falls short.', 'Make it hold.'])
-    const protocol = expect.objectContaining({ name: 'Follows the protocol', gold: false })
+    const protocol = expect.objectContaining({ name: 'Follows the protocol', isStar: false })
     expect(checks).toEqual([delivers, replies, protocol, batches])
     expect(details).toMatch(/^## Details\n[\s\S]*### Follows the protocol\n[\s\S]*The end\.$/)
   })

@@ -120,11 +120,11 @@ it('starts the convergence deadline earlier when the last fault is removed', () 
   const plan = createPlan({
     operations: [broadcast(100, 'n1', 1)],
     faults: [pause(0), pause(4000)],
-    calmAt: 5000,
+    faultFreeAt: 5000,
   })
   const deadlines = listShrinkCandidates(plan)
     .filter(({ faults }) => faults.length === 1)
-    .map(({ faults, calmAt }) => ({ faults, calmAt }))
-  expect(deadlines).toContainEqual({ faults: [pause(0)], calmAt: 1000 })
-  expect(deadlines).toContainEqual({ faults: [pause(4000)], calmAt: 5000 })
+    .map(({ faults, faultFreeAt }) => ({ faults, faultFreeAt }))
+  expect(deadlines).toContainEqual({ faults: [pause(0)], faultFreeAt: 1000 })
+  expect(deadlines).toContainEqual({ faults: [pause(4000)], faultFreeAt: 5000 })
 })

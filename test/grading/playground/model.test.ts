@@ -223,7 +223,7 @@ describe('a branch of a graded run', () => {
   })
 
   it('forgets the delivery overrides of later messages', async () => {
-    const { trace } = await runSolution({ ...graded, fates: { 'n1>n2#1': [], 'n1>n2#2': [] } })
+    const { trace } = await runSolution({ ...graded, deliveryDelays: { 'n1>n2#1': [], 'n1>n2#2': [] } })
     expect(getState(await broadcastAgain(branchFromTrace(trace, 500)), 'n2')).toEqual([3])
   })
 

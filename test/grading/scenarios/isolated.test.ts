@@ -22,7 +22,11 @@ describe('buildIsolatedPlan', () => {
       sendOnceProgram,
       buildIsolatedPlan([[write(1)], [write(2), write(3)]], protocol),
     )
-    expect(index.serverMessages.map(({ drops }) => drops[0]?.reason)).toEqual(['cut', 'cut', 'cut'])
+    expect(index.serverMessages.map(({ drops }) => drops[0]?.reason)).toEqual([
+      'partition',
+      'partition',
+      'partition',
+    ])
     expect([...index.replicaState.values()].map(({ holders }) => [...holders])).toEqual([
       ['n1'],
       ['n2'],

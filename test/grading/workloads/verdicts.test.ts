@@ -101,7 +101,7 @@ describe('an overloaded machine', () => {
   it('is blamed for a slow start or restart, but not for a crash', () => {
     const endAt = (at: number): Trace => ({
       ...losesValues,
-      events: [{ id: 0, at: 0, kind: 'start', node: 'n0', again: true }],
+      events: [{ id: 0, at: 0, kind: 'start', node: 'n0', isRestart: true }],
       end: { kind: 'threw', at, node: 'n0', while: protocolViolation, error: '', stack: '' },
     })
     expect(computeTestResults(endAt(0), undefined, { ...starved, startupTimedOut: true }).valid).toBe(

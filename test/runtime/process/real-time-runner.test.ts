@@ -182,5 +182,5 @@ describe('a program that runs as a process', () => {
 it('ends a single-node run at the first request timeout', async () => {
   const operations = [0, 1, 2].map((value) => ({ ...broadcast(10_000 * value, 'n1', value), timeoutMs: 50 }))
   const trace = await runNode(onBroadcast('null'), { operations })
-  expect(trace.events.filter(({ kind }) => kind === 'give-up')).toHaveLength(1)
+  expect(trace.events.filter(({ kind }) => kind === 'timeout')).toHaveLength(1)
 })

@@ -50,7 +50,7 @@ describe('trace events', () => {
 
   it('lack a cause only if they come from the plan', () => {
     const roots = gossipRun.trace.events.filter(({ cause }) => cause === undefined)
-    const planned = ['start', 'crash', 'pause', 'resume', 'clock', 'cut', 'heal', 'give-up']
+    const planned = ['start', 'crash', 'pause', 'resume', 'clock', 'partition', 'heal', 'timeout']
     const others = roots.filter(({ kind }) => !planned.includes(kind))
     expect(others.length).toBeGreaterThan(0)
     expect(others.every((event) => event.kind === 'send' && event.src.startsWith('c'))).toBe(true)

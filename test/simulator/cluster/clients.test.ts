@@ -96,7 +96,7 @@ describe('a client', () => {
   it('times out if the node does not exist', () => {
     const run = simulateProgram(server, { operations: [request(0, 'n7', 'quick')] })
     expect(eventsOfKind(run, 'drop')).toMatchObject([{ dest: 'n7', reason: 'no-such-node' }])
-    expect(eventsOfKind(run, 'give-up')).toMatchObject([{ at: 5000, src: 'c1', dest: 'n7' }])
+    expect(eventsOfKind(run, 'timeout')).toMatchObject([{ at: 5000, src: 'c1', dest: 'n7' }])
   })
 })
 

@@ -78,8 +78,8 @@ describe('a restarted node', () => {
   it('records a second start event', () => {
     const run = simulateProgram(storeOnlyProgram, { nodes: ['n1'], faults: [crash('n1', 100, 200)] })
     expect(eventsOfKind(run, 'start')).toMatchObject([
-      { at: 0, again: false },
-      { at: 200, again: true },
+      { at: 0, isRestart: false },
+      { at: 200, isRestart: true },
     ])
   })
 })

@@ -86,15 +86,18 @@ describe('duplication', () => {
 })
 
 describe('a per-message delivery override', () => {
-  // `fates` maps the nth message on a link to the delay of each delivered copy, in ms.
-  const plan: Partial<Plan> = { loss: 1, fates: { 'n1>n2#1': [30], 'n1>n2#3': [5, 200], 'n2>n1#2': [] } }
+  // `deliveryDelays` maps the nth message on a link to the delay of each delivered copy, in ms.
+  const plan: Partial<Plan> = {
+    loss: 1,
+    deliveryDelays: { 'n1>n2#1': [30], 'n1>n2#3': [5, 200], 'n2>n1#2': [] },
+  }
 
   it('takes precedence over random loss for that message only', () => {
     const network = createNetwork(plan)
     const outcomes = Array.from({ length: 4 }, () => network.decideDelivery('n1', 'n2'))
     const lost = { kind: 'dropped', reason: 'loss' }
     expect(outcomes).toEqual([delivered(30), lost, { kind: 'delivered', delays: [5000, 200_000] }, lost])
-    expect(createNetwork({ fates: { 'n2>n1#1': [] } }).decideDelivery('n2', 'n1')).toEqual(lost)
+    expect(createNetwork({ deliveryDelays: { 'n2>n1#1': [] } }).decideDelivery('n2', 'n1')).toEqual(lost)
   })
 
   it('counts messages dropped by a partition in its sequence number', () => {
@@ -145,7 +148,7 @@ describe('a partition', () => {
     const oneWay = [{ from: ['n1'], to: ['n2', 'n3'] }]
     network.partition('first', oneWay)
     network.partition('second', [{ from: ['n1'], to: ['n2'] }])
-    expect(network.decideDelivery('n1', 'n3')).toEqual({ kind: 'dropped', reason: 'cut', by: 'first' })
+    expect(network.decideDelivery('n1', 'n3')).toEqual({ kind: 'dropped', reason: 'partition', by: 'first' })
     expect(network.decideDelivery('n3', 'n1')).toEqual(delivered(10))
     expect(network.findPartition('n1', 'n2')).toBe('first')
     network.heal('first', oneWay)

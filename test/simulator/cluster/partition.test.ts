@@ -16,13 +16,13 @@ describe('a partition', () => {
   it('drops messages sent while it is active, and is named in the drop', () => {
     const run = sendNotesAt([150], [partition(100, 200)])
     expect(eventsOfKind(run, 'drop')).toMatchObject([
-      { at: 150, src: 'n1', dest: 'n2', reason: 'cut', by: 'split' },
+      { at: 150, src: 'n1', dest: 'n2', reason: 'partition', by: 'split' },
     ])
   })
 
   it('drops messages that arrive while it is active', () => {
     const run = sendNotesAt([95], [partition(100, 200)])
-    expect(eventsOfKind(run, 'drop')).toMatchObject([{ at: 105, reason: 'cut', by: 'split' }])
+    expect(eventsOfKind(run, 'drop')).toMatchObject([{ at: 105, reason: 'partition', by: 'split' }])
   })
 
   it.each([
@@ -64,8 +64,8 @@ describe('a partition', () => {
 
   it('is recorded when it starts and heals', () => {
     const run = sendNotesAt([], [partition(100, 200)])
-    expect(run.trace.events.filter(({ kind }) => kind === 'cut' || kind === 'heal')).toMatchObject([
-      { at: 100, kind: 'cut', name: 'split', links: bidirectional },
+    expect(run.trace.events.filter(({ kind }) => kind === 'partition' || kind === 'heal')).toMatchObject([
+      { at: 100, kind: 'partition', name: 'split', links: bidirectional },
       { at: 200, kind: 'heal', name: 'split' },
     ])
   })

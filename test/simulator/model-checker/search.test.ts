@@ -70,7 +70,7 @@ function search(
 function toPlan({ requestNodes, schedule }: CandidateSchedule): Partial<Plan> {
   const { requestTimes, deliveryDelays, partitions } = schedule
   return {
-    fates: deliveryDelays,
+    deliveryDelays: deliveryDelays,
     faults: partitions.map((partition) => ({ kind: 'partition', name: 'split', ...partition })),
     operations: requestNodes.map((node, request) => ({
       at: requestTimes[request] as number,

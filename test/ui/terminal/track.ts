@@ -77,10 +77,10 @@ export const text: TaskSections = {
 \`\`\`
 `,
   checks: [
-    { name: 'Every value reaches every node', gold: false, rule: 'It stays there.' },
-    { name: 'Replies to every request', gold: false, rule: 'Such as `broadcast_ok`.' },
-    { name: 'Traffic stops when idle', gold: false, rule: 'After the last operation.' },
-    { name: 'Skips the sender', gold: true, rule: 'The sender already has the value.' },
+    { name: 'Every value reaches every node', isStar: false, rule: 'It stays there.' },
+    { name: 'Replies to every request', isStar: false, rule: 'Such as `broadcast_ok`.' },
+    { name: 'Traffic stops when idle', isStar: false, rule: 'After the last operation.' },
+    { name: 'Skips the sender', isStar: true, rule: 'The sender already has the value.' },
   ],
   details,
 }

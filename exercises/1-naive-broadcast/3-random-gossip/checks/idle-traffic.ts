@@ -16,7 +16,7 @@ export const quietForMs = 5000
 
 export function getIdleWindow({ trace, index }: Run): [from: number, to: number] {
   const writes = index.operations.filter(({ request }) => request.type === 'broadcast')
-  const restarts = trace.events.filter((event) => event.kind === 'start' && event.again)
+  const restarts = trace.events.filter((event) => event.kind === 'start' && event.isRestart)
   const lastAt = Math.max(0, ...writes.map(({ invokedAt }) => invokedAt), ...restarts.map(({ at }) => at))
   return [lastAt + quietAfterMs, lastAt + quietAfterMs + quietForMs]
 }

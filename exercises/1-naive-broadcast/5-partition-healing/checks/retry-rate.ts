@@ -49,7 +49,7 @@ export function findRetryBursts(
   filter: (sent: SentMessage) => boolean = () => true,
 ): Burst[] {
   // The model checker shifts messages by microseconds. Narrow the window to compensate.
-  const windowMs = run.trace.plan.fates === undefined ? secondMs : secondMs - 0.5
+  const windowMs = run.trace.plan.deliveryDelays === undefined ? secondMs : secondMs - 0.5
   const bursts = groupBlockedSends(run, workload, filter).flatMap((group): Burst[] => {
     const { from, messages } = findBusiestWindow(group.messages, windowMs)
     return messages.length > limit ? [{ ...group, from, messages }] : []

@@ -30,7 +30,7 @@ export const blocksUntilAcked: Mistake = {
           event.src === node &&
           event.at >= invokedAt &&
           containsValue(event.body, value as number | string) &&
-          drops.some(({ reason }) => reason === 'cut'),
+          drops.some(({ reason }) => reason === 'partition'),
       )
       if (dropped.length === 0) continue
       const reply = findEventualReply(write)

@@ -17,10 +17,11 @@ export const fireAndForget: Mistake = {
     if (run.index.serverMessages.some((sent) => isForward(sent) && !withValues.has(sent))) return
     for (const { src, dest, value, messages } of groups) {
       const [attempt] = messages
-      const drop = attempt?.drops.find(({ reason }) => reason === 'cut' || reason === 'loss')
+      const drop = attempt?.drops.find(({ reason }) => reason === 'partition' || reason === 'loss')
       if (attempt === undefined || drop === undefined || !isForward(attempt)) continue
       if (run.index.replicaState.get(JSON.stringify(value))?.learned.has(dest) === true) continue
-      const outcome = drop.reason === 'cut' ? `the partition "${drop.by}" dropped it` : 'the network lost it'
+      const outcome =
+        drop.reason === 'partition' ? `the partition "${drop.by}" dropped it` : 'the network lost it'
       yield cite(
         [attempt],
         `${src} sent ${formatValue(value)} to ${dest} at ${formatTime(attempt.event.at)}, and ${outcome}. No node ever resent a value.`,

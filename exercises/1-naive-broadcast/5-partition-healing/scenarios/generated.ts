@@ -39,7 +39,7 @@ export const generated = generatedScenario({
     return buildBroadcastPlan(
       pickRandom(rng, shapes)(nodes.length),
       [...requests, ...reads].sort((a, b) => a.at - b.at),
-      { settleMs: finalReadsMs, calmAt: endsAt, until: endsAt + finalReadsMs + 2000 },
+      { settleMs: finalReadsMs, faultFreeAt: endsAt, until: endsAt + finalReadsMs + 2000 },
     )
   },
 })

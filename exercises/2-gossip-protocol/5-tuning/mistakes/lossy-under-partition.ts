@@ -31,7 +31,7 @@ export const lossyUnderPartition: Mistake = {
     if (run.index.serverMessages.some((sent) => isControlMessageAfter(sent, healedAt, values))) return
     for (const { event, drops } of run.index.serverMessages) {
       const { dest, at, body } = event
-      if (!drops.some(({ reason }) => reason === 'cut') && at < healedAt) continue
+      if (!drops.some(({ reason }) => reason === 'partition') && at < healedAt) continue
       for (const value of findValuesInBody(body, values)) {
         if (at >= healedAt || dropped.get(value)?.dest === dest) resent.add(value)
         else if (!dropped.has(value)) dropped.set(value, event)

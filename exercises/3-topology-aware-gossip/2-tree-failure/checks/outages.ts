@@ -28,7 +28,7 @@ export function describeOutages({ trace }: Run, until: number): Step[] {
     if (event.at >= until) return []
     if (event.kind === 'crash' && event.cause !== undefined)
       return step.event(event, `${event.node} crashed right after sending its ack.`)
-    if (event.kind === 'start') return event.again ? step.fault(event) : []
+    if (event.kind === 'start') return event.isRestart ? step.fault(event) : []
     const isFault = event.kind === 'crash' || event.kind === 'pause' || event.kind === 'resume'
     return isFault ? step.fault(event) : []
   })

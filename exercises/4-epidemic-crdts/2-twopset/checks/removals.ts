@@ -176,7 +176,7 @@ export function checkRemovedEverywhere(run: Run, workload: SetWorkload, withinMs
     const removal = removals.find(isAcknowledged)
     if (removal?.reply === undefined) continue
     isAnyRemoved = true
-    const deadline = Math.max(healedAt, removal.reply.at, trace.plan.calmAt ?? 0) + withinMs
+    const deadline = Math.max(healedAt, removal.reply.at, trace.plan.faultFreeAt ?? 0) + withinMs
     if (trace.plan.until < deadline) continue
     const holders = [...index.liveNodes].filter((node) =>
       history.spans(node, key).some(({ endEvent }) => endEvent === undefined || endEvent.at > deadline),

@@ -62,7 +62,7 @@ export function findFirstSuspicion(run: Run) {
       event.src === suspicion.observer &&
       event.dest === suspicion.member &&
       event.at < suspicion.at &&
-      drops[0]?.reason === 'cut',
+      drops[0]?.reason === 'partition',
   )
   return { suspicion, lost }
 }

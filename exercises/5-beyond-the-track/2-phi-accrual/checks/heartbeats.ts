@@ -47,7 +47,9 @@ export function checkHeartbeatRate(run: Run): Finding {
 }
 
 export function checkEntries(run: Run): Finding {
-  const restarts = run.trace.events.filter((event) => event.kind === 'start').filter(({ again }) => again)
+  const restarts = run.trace.events
+    .filter((event) => event.kind === 'start')
+    .filter(({ isRestart }) => isRestart)
   const last = new Map<string, { entry: Entry; id: number }>()
   for (const event of findHeartbeats(run)) {
     const { src, dest, body, id } = event

@@ -51,9 +51,9 @@ export function checkNoOverselling(run: Run): Finding {
 
 function describePartitionAt({ trace }: Run, at: number): Step | undefined {
   const latest = trace.events.findLast(
-    (event) => (event.kind === 'cut' || event.kind === 'heal') && event.at <= at,
+    (event) => (event.kind === 'partition' || event.kind === 'heal') && event.at <= at,
   )
-  return latest?.kind === 'cut' ? step.fault(latest) : undefined
+  return latest?.kind === 'partition' ? step.fault(latest) : undefined
 }
 
 /** Without faults or concurrent buyers, a purchase must succeed while any seat is unsold. */

@@ -19,7 +19,7 @@ export function* detectEvictedPeers(run: Run): Iterable<Evidence> {
     (sent) => isForward(sent) && sent.event.body.type !== treeMessageType,
   )
   const crossing = gossip.filter(({ event }) => crossesPartition(event))
-  const lost = crossing.filter(({ drops }) => drops.some(({ reason }) => reason === 'cut'))
+  const lost = crossing.filter(({ drops }) => drops.some(({ reason }) => reason === 'partition'))
   const sameSide = gossip.filter(
     ({ event }) => event.at > healedAt + gracePeriodMs && !crossesPartition(event),
   )

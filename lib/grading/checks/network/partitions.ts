@@ -8,7 +8,7 @@ export type PartitionInterval = { name: string; from: number; to: number; links:
 export function findPartitions({ trace }: Run): PartitionInterval[] {
   const partitions: PartitionInterval[] = []
   for (const event of trace.events) {
-    if (event.kind === 'cut') {
+    if (event.kind === 'partition') {
       const { name, at, links } = event
       partitions.push({ name, from: at, to: Number.POSITIVE_INFINITY, links: toLinkKeys(links) })
     } else if (event.kind === 'heal') {

@@ -25,14 +25,14 @@ export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: num
       continue
     const { reason, outcome } = classifyReply(operation, deadline)
     const start = run.trace.events.find(
-      (event) => event.kind === 'cut' && event.name === partition.name && event.at === partition.from,
+      (event) => event.kind === 'partition' && event.name === partition.name && event.at === partition.from,
     )
     return fail({
       reason,
       message: `A node should reply to "${request.type}" within ${formatTime(withinMs)}, even during a partition. ${node} ${outcome}`,
       at: invokedAt,
       steps: [
-        start?.kind === 'cut' && step.fault(start),
+        start?.kind === 'partition' && step.fault(start),
         step.requested(operation),
         ...explainWait(run, operation),
         step.replied(operation),
@@ -62,7 +62,7 @@ function explainWait({ trace, index }: Run, { node, client, sent }: Operation): 
   const sends = index.serverMessages.filter(
     ({ event }) => event.src === node && event.cause === sent.deliveries[0]?.id,
   )
-  const awaited = sends.find(({ drops }) => drops.some(({ reason }) => reason === 'cut')) ?? sends[0]
+  const awaited = sends.find(({ drops }) => drops.some(({ reason }) => reason === 'partition')) ?? sends[0]
   if (awaited === undefined) return []
   const steps = [step.cause(step.sent(awaited))]
   const trigger = trace.events[sent.reply?.event.cause ?? -1]

@@ -113,7 +113,7 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
   const isUndelivered = !deviation && !lastChange && updates.every(({ kind }) => kind === 'add')
   if (isUndelivered && firstUpdate !== undefined)
     return fail({ ...failure, steps: explainMissingValue(run, value, [node], firstUpdate.operation) })
-  const faults = run.trace.events.filter((event) => event.kind === 'cut' || event.kind === 'heal')
+  const faults = run.trace.events.filter((event) => event.kind === 'partition' || event.kind === 'heal')
   const state = outcome === 'absent' ? 'still had' : "didn't have"
   return fail({
     ...failure,

@@ -31,7 +31,7 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
     const write = operations.find(isAcknowledged)
     if (write?.reply === undefined) continue
     const learned = run.index.replicaState.get(key)?.learned
-    const deadline = Math.max(healedAt, write.reply.at, run.trace.plan.calmAt ?? 0) + withinMs
+    const deadline = Math.max(healedAt, write.reply.at, run.trace.plan.faultFreeAt ?? 0) + withinMs
     const live = [...run.index.liveNodes]
     const missing = run.trace.plan.until < deadline ? [] : live.filter((node) => !learned?.has(node))
     const late = live.flatMap((node) => learned?.get(node) ?? []).filter(({ at }) => at > deadline)

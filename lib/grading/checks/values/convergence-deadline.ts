@@ -68,7 +68,7 @@ export function checkConvergenceDeadline(run: Run, workload: SetWorkload, within
 function findLastRestartTimes({ trace }: Run): Map<string, number> {
   const restarts = new Map<string, number>()
   for (const event of trace.events)
-    if (event.kind === 'start' && event.again) restarts.set(event.node, event.at)
+    if (event.kind === 'start' && event.isRestart) restarts.set(event.node, event.at)
   return restarts
 }
 

@@ -80,7 +80,7 @@ function findRecovery({ trace }: Run, { id, reason, by: partition, dest }: Event
   return trace.events.find(
     (event): event is EventOf<'heal' | 'start'> =>
       event.id > id &&
-      ((reason === 'cut' && event.kind === 'heal' && event.name === partition) ||
+      ((reason === 'partition' && event.kind === 'heal' && event.name === partition) ||
         (reason === 'crashed' && event.kind === 'start' && event.node === dest)),
   )
 }

@@ -69,7 +69,7 @@ function FailedCheck({ check, hasSteps }: { check: CheckResult; hasSteps: boolea
   const glyph = check.required ? symbols.failed : symbols.noStar
   return (
     <ScrollView>
-      <Text>{paint(check.required ? 'bad' : 'gold', `${glyph} ${check.name}`)}</Text>
+      <Text>{paint(check.required ? 'bad' : 'star', `${glyph} ${check.name}`)}</Text>
       <Text>{sanitize(check.message)}</Text>
       {hasSteps &&
         check.steps?.map(({ at, text }) => (

@@ -24,7 +24,7 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
   }
   const { verdict, stars, checks } = outcome.report
   if (verdict === 'passed')
-    return `${paint('fresh', `${symbols.passed} passed`)} ${paint('gold', symbols.star.repeat(stars))}`.trim()
+    return `${paint('fresh', `${symbols.passed} passed`)} ${paint('star', symbols.star.repeat(stars))}`.trim()
   const label =
     verdict === 'violated'
       ? formatFailureCount({ checks }, { isShort: columns < minLongStatusColumns })

@@ -11,13 +11,13 @@ export function CheckList({ checks, report }: CheckListProps) {
   const theme = useTheme()
   return (
     <Box flexDirection="column" flexShrink={0}>
-      {checks.map(({ name, gold }) => {
+      {checks.map(({ name, isStar }) => {
         const status = report?.checks.find((check) => check.name === name)?.status
-        const description = [name, gold && 'earns a star', status].filter(Boolean).join(', ')
+        const description = [name, isStar && 'earns a star', status].filter(Boolean).join(', ')
         return (
           <Box key={name} flexDirection="column" aria-label={description}>
-            <Field label={getGlyph(status, gold, theme)}>
-              {status === 'failed' && !gold ? theme.paint('bad', name) : name}
+            <Field label={getGlyph(status, isStar, theme)}>
+              {status === 'failed' && !isStar ? theme.paint('bad', name) : name}
             </Field>
           </Box>
         )
@@ -36,8 +36,8 @@ export function summarizeChecks(report: Report | undefined, { paint, symbols }: 
   return paint('bad', `${symbols.failed} ${summary}`)
 }
 
-function getGlyph(status: CheckResult['status'] | undefined, isGold: boolean, { paint, symbols }: Theme) {
-  if (isGold) return status === 'passed' ? paint('gold', symbols.star) : symbols.noStar
+function getGlyph(status: CheckResult['status'] | undefined, isStar: boolean, { paint, symbols }: Theme) {
+  if (isStar) return status === 'passed' ? paint('star', symbols.star) : symbols.noStar
   if (status === 'passed') return paint('good', symbols.passed)
   if (status === 'failed') return paint('bad', symbols.failed)
   return status === 'skipped' ? symbols.skipped : symbols.empty

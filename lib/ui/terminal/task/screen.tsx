@@ -73,7 +73,7 @@ function GoalPage({ task, report, fileLabel, columns }: PageProps) {
   const padding = columns >= goalWidth + 2 ? 1 : 0
   const width = columns - 2 * padding
   const lines = useMarkdownLines(goal, width)
-  const legend = checks.some(({ gold }) => gold) ? ` (${theme.symbols.noStar} is an optional star)` : ''
+  const legend = checks.some(({ isStar }) => isStar) ? ` (${theme.symbols.noStar} is an optional star)` : ''
   const title = `Checks${legend}${theme.symbols.separator}${summarizeChecks(report, theme)}`
   const spareRows = rows - goalFrameRows - lines.length - checks.length
   return (

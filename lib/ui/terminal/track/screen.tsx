@@ -51,7 +51,7 @@ function TaskList({ track, isSpaced }: { track: TrackState; isSpaced: boolean })
   const { paint, symbols } = useTheme()
   const glyphs = { new: ' ', started: paint('warn', symbols.bullet), passed: paint('good', symbols.passed) }
   const rows = listVisibleEntries(track).flatMap(({ task, status, stars }, index, entries) => {
-    const badge = status === 'started' ? paint('warn', 'started') : paint('gold', symbols.star.repeat(stars))
+    const badge = status === 'started' ? paint('warn', 'started') : paint('star', symbols.star.repeat(stars))
     const row = {
       number: task.number,
       text: `${glyphs[status]} ${task.number} ${task.title} ${badge}`.trimEnd(),
@@ -97,6 +97,6 @@ function formatProgress(entries: TrackEntry[], hasBar: boolean, { paint, symbols
   const bar =
     paint('good', symbols.bar.done.repeat(passed)) +
     paint('quiet', symbols.bar.left.repeat(required.length - passed))
-  const starCount = stars > 0 && paint('gold', `${symbols.star} ${stars}`)
+  const starCount = stars > 0 && paint('star', `${symbols.star} ${stars}`)
   return [hasBar && bar, `${passed} of ${required.length} passed`, starCount].filter(Boolean).join(' ')
 }

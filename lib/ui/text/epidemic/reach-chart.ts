@@ -64,7 +64,7 @@ type Marker = { glyph: string; tone: Tone }
 function getMarkers({ network }: Symbols): Marker[] {
   return [
     { glyph: network.pending, tone: 'good' },
-    { glyph: network.origin, tone: 'gold' },
+    { glyph: network.origin, tone: 'star' },
     { glyph: network.present, tone: 'accent' },
   ]
 }

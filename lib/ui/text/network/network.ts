@@ -101,7 +101,7 @@ function createView(trace: Trace, index: TraceIndex, isLive: boolean): NetworkVi
 }
 
 const getPropagation = memoizeFold(foldPropagation)
-const listPartitionEvents = memoizeFold(() => foldEventsOfKind('cut', 'heal'))
+const listPartitionEvents = memoizeFold(() => foldEventsOfKind('partition', 'heal'))
 
 /** Only the selected value's flow is kept, because a long run has hundreds of large ones. */
 const lastFlows = new WeakMap<

@@ -154,7 +154,7 @@ function drawEdges(
       drawMarker(points, getProgress(network.trace.plan, transmission, at), 'inFlight', arrowhead)
     } else if (transmission.outcome !== 'arrives') {
       const isPartitioned =
-        transmission.outcome === 'cut' && findPartition(transmission.from, transmission.to)
+        transmission.outcome === 'partition' && findPartition(transmission.from, transmission.to)
       // The cut link is already drawn, with its direction.
       const isOnCutLink = cutLinks.some(({ from, to }) =>
         [from, to].every((end) => end === transmission.from || end === transmission.to),
@@ -163,7 +163,7 @@ function drawEdges(
       const kind = isPartitioned ? 'partition' : 'lost'
       // Once the fault is over, the link works again, so only the marker shows the drop.
       const hasRecovered =
-        (transmission.outcome === 'cut' && !isPartitioned) ||
+        (transmission.outcome === 'partition' && !isPartitioned) ||
         (transmission.outcome === 'crashed' && healthAt(network.propagation, transmission.to, at) === 'up')
       const points = hasRecovered
         ? drawTransmission(transmission, 'idle', 'quiet')

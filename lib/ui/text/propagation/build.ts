@@ -48,7 +48,7 @@ export function foldPropagation(): TraceFold<Propagation> {
         recordHealth(event.node, at, 'down')
         break
       case 'start':
-        if (event.again) recordHealth(event.node, at, 'up')
+        if (event.isRestart) recordHealth(event.node, at, 'up')
         break
       case 'pause':
         recordHealth(event.node, at, 'paused')
@@ -57,7 +57,7 @@ export function foldPropagation(): TraceFold<Propagation> {
         // A node that crashed while paused stays down.
         if (health.get(event.node)?.at(-1)?.state !== 'down') recordHealth(event.node, at, 'up')
         break
-      case 'cut':
+      case 'partition':
       case 'heal':
         recordChange(at)
         break

@@ -76,7 +76,7 @@ function tracePath(value: PropagatedValue, node: string, { source, from, hops }:
 
 const dropExplanations: Record<DropReason, string> = {
   loss: 'The network dropped it.',
-  cut: 'The partition dropped it.',
+  partition: 'The partition dropped it.',
   manual: 'You dropped it.',
   crashed: 'The receiver was down.',
   'sender-crashed': 'The sender crashed before it left.',

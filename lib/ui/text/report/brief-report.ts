@@ -99,16 +99,17 @@ function describeShrinking({ shrunkFrom, size }: CheckResult): string {
   return ''
 }
 
-/** Counts gold checks separately, so that the numbers agree with the verdict line. */
+/** Counts stars separately, so that the numbers agree with the verdict line. */
 function renderTally({ checks }: Report, { paint, width }: RenderOptions): string[] {
   if (checks.every(({ status }) => status === 'skipped')) return []
   const describe = (status: CheckResult['status']) => {
     const matching = checks.filter((check) => check.status === status)
     const required = matching.filter((check) => check.required).length
-    const gold = matching.length - required
-    const counts = [required > 0 && pluralize(required, 'check'), gold > 0 && pluralize(gold, 'star')].filter(
-      Boolean,
-    )
+    const stars = matching.length - required
+    const counts = [
+      required > 0 && pluralize(required, 'check'),
+      stars > 0 && pluralize(stars, 'star'),
+    ].filter(Boolean)
     return counts.length === 0 ? '' : `${counts.join(' and ')} ${status}. `
   }
   return wrap(paint('quiet', `${describe('passed')}${describe('skipped')}Add --verbose for details.`), width)

@@ -24,12 +24,12 @@ export function renderCheck(check: CheckResult, style: ReportRenderOptions): str
   return [...wrapIndented(prefix, name, width), ...renderDetails(check, style)]
 }
 
-/** Excludes gold checks, which can't fail a task. */
+/** Excludes stars, which can't fail a task. */
 export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] {
   return checks.filter(({ required, status }) => required && status === 'failed')
 }
 
-/** For example, "1 of 7 checks failed". The total excludes gold checks, and says so unless `isShort` is set. */
+/** For example, "1 of 7 checks failed". The total excludes stars, and says so unless `isShort` is set. */
 export function formatFailureCount({ checks }: Pick<Report, 'checks'>, { isShort = false } = {}): string {
   const total = checks.filter(({ required }) => required).length
   const noun = total < checks.length && !isShort ? 'required check' : 'check'
@@ -44,7 +44,7 @@ export function getCheckBadge(
     case 'passed':
       return required
         ? { glyph: symbols.passed, label: 'passed', tone: 'good' }
-        : { glyph: symbols.star, label: 'star', tone: 'gold' }
+        : { glyph: symbols.star, label: 'star', tone: 'star' }
     case 'failed':
       return required
         ? { glyph: symbols.failed, label: 'FAILED', tone: 'bad' }

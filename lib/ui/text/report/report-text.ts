@@ -92,7 +92,7 @@ export function renderVerdict(report: Report, { width, paint, symbols }: RenderO
   const passed = report.verdict === 'passed'
   const tone: Tone = passed ? 'good' : 'bad'
   const prefix = `${passed ? symbols.passed : symbols.failed} ${report.task} `
-  const stars = report.stars > 0 ? ` ${paint('gold', symbols.star.repeat(report.stars))}` : ''
+  const stars = report.stars > 0 ? ` ${paint('star', symbols.star.repeat(report.stars))}` : ''
   return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
 }
 

@@ -17,7 +17,7 @@ export function renderResultLine(
   const outcome =
     verdict === 'violated' ? formatFailureCount(report, { isShort: true }) : formatVerdictLabel(verdict)
   const starGlyphs =
-    paint('gold', symbols.star.repeat(stars)) + symbols.noStar.repeat(countStars(report) - stars)
+    paint('star', symbols.star.repeat(stars)) + symbols.noStar.repeat(countStars(report) - stars)
   const right = verdict === 'passed' && countStars(report) > 0 ? `${starGlyphs} ${outcome}` : outcome
   return justify(`${glyph} ${number} ${title}`, right, width, symbols.ellipsis)
 }

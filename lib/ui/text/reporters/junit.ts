@@ -62,7 +62,7 @@ function renderTestCase(
       return [
         `${openTag}><failure${formatAttributes({ message })}>${escapeMarkup(text)}</failure></testcase>`,
       ]
-    case 'gold-failed':
+    case 'star-missed':
     case 'skipped':
       return [`${openTag}><skipped${formatAttributes({ message })}/></testcase>`]
   }
@@ -75,7 +75,7 @@ function formatCounts(cases: ReporterTestCase[]): string {
     tests: String(cases.length),
     failures: count('failed'),
     errors: '0',
-    skipped: count('skipped', 'gold-failed'),
+    skipped: count('skipped', 'star-missed'),
   })
 }
 

@@ -25,8 +25,8 @@ function renderTestPoint(
       return [`ok ${description}`]
     case 'skipped':
       return [`ok ${description} # SKIP ${escapeTap(message)}`]
-    case 'gold-failed':
-      return [`not ok ${description} # TODO gold: ${escapeTap(message)}`]
+    case 'star-missed':
+      return [`not ok ${description} # TODO star: ${escapeTap(message)}`]
     case 'failed':
       // Every JSON string is a valid YAML scalar.
       return [

@@ -15,10 +15,10 @@ export type ReporterInput = {
   fileArg: string | undefined
 }
 
-/** A format-independent test case. 'gold-failed' is a failed gold check, which doesn't fail the build. */
+/** A format-independent test case. 'star-missed' is a missed star, which doesn't fail the build. */
 export type ReporterTestCase = {
   name: string
-  outcome: 'passed' | 'failed' | 'gold-failed' | 'skipped'
+  outcome: 'passed' | 'failed' | 'star-missed' | 'skipped'
   message: string
   /** The full failure details, without line wrapping. */
   text: string
@@ -76,5 +76,5 @@ function findCitation(steps: Step[], path: string) {
 }
 
 function getOutcome({ status, required }: CheckResult): ReporterTestCase['outcome'] {
-  return status === 'failed' && !required ? 'gold-failed' : status
+  return status === 'failed' && !required ? 'star-missed' : status
 }

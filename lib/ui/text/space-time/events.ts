@@ -130,7 +130,7 @@ function toDiagramEvent(event: TraceEvent, formatLabel: (value: Value) => string
   const createNodeEvent = (to: string, text: string): DiagramEvent => ({ at, to, kind: 'event', text })
   switch (event.kind) {
     case 'start':
-      return event.again ? createNodeEvent(event.node, `${event.node} restarts with no state`) : undefined
+      return event.isRestart ? createNodeEvent(event.node, `${event.node} restarts with no state`) : undefined
     case 'crash':
       return createNodeEvent(event.node, `${event.node} crashes`)
     case 'pause':
@@ -139,7 +139,7 @@ function toDiagramEvent(event: TraceEvent, formatLabel: (value: Value) => string
       return createNodeEvent(event.node, `${event.node} resumes`)
     case 'clock':
       return createNodeEvent(event.node, `${event.node}'s clock steps by ${formatOffset(event.stepMs)}`)
-    case 'cut':
+    case 'partition':
       return { at, kind: 'network', text: `partition "${event.name}" begins` }
     case 'heal':
       return { at, kind: 'network', text: `partition "${event.name}" heals` }
@@ -148,7 +148,7 @@ function toDiagramEvent(event: TraceEvent, formatLabel: (value: Value) => string
         ...createNodeEvent(event.node, `${event.node} no longer has ${formatLabel(event.value)}`),
         about: event,
       }
-    case 'give-up':
+    case 'timeout':
       return {
         ...createNodeEvent(event.src, `${event.src} times out waiting for ${event.dest}`),
         about: event,
@@ -177,7 +177,7 @@ function describeDrop({ reason, by: partition, src, dest }: EventOf<'drop'>): st
   switch (reason) {
     case 'loss':
       return 'lost'
-    case 'cut':
+    case 'partition':
       return `dropped by partition "${partition}"`
     case 'manual':
       return 'dropped by you'

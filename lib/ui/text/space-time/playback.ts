@@ -38,7 +38,7 @@ export type DiagramFilter = {
 export type FailureMarker = {
   at: number
   check: string
-  isGold?: boolean
+  isStar?: boolean
   unsent?: { from: string; to: string }
 }
 
@@ -176,9 +176,9 @@ function renderDiagramRow(
 }
 
 function renderFailureRow(failure: FailureMarker, grid: DiagramGrid, style: DiagramRowStyle): string[] {
-  const { at, isGold = false } = failure
+  const { at, isStar = false } = failure
   const { paint, symbols } = style
-  const [glyph, tone] = isGold ? [symbols.noStar, 'warn' as const] : [symbols.failed, 'bad' as const]
+  const [glyph, tone] = isStar ? [symbols.noStar, 'warn' as const] : [symbols.failed, 'bad' as const]
   return renderRow(
     { at, glyph: paint(tone, glyph), arrow: '', text: describeFailure(failure), tone },
     grid,
@@ -199,8 +199,8 @@ export function describeDiagramRows(rows: DiagramRow[], since = Infinity): strin
   })
 }
 
-const describeFailure = ({ check, isGold = false }: FailureMarker) =>
-  `${isGold ? 'No gold' : 'FAILED'}: ${sanitize(check)}`
+const describeFailure = ({ check, isStar = false }: FailureMarker) =>
+  `${isStar ? 'No star' : 'FAILED'}: ${sanitize(check)}`
 const describeUnsent = ({ from, to }: { from: string; to: string }) =>
   `never sent: the message ${to} needed from ${from}`
 const emptyMessage = 'No message has arrived yet.'

@@ -23,7 +23,7 @@ export function describeCodeStep(viewer: RunViewerState, view: CodeView): string
   const event = getTriggerEvent(viewer, view)
   const send = event?.kind === 'deliver' ? network.index.sent[event.message]?.event : undefined
   const received = send && `received from ${send.src}: ${summarizeBody(send.body)}`
-  const action = event?.kind === 'start' ? `${event.again ? 're' : ''}started` : `ran ${step.activity}`
+  const action = event?.kind === 'start' ? `${event.isRestart ? 're' : ''}started` : `ran ${step.activity}`
   const health = network.propagation.health.get(node)?.findLast((change) => change.at <= at)
   const sentences = [
     `At ${formatExactTime(step.at)}, ${node} ${received ?? action}.`,

@@ -60,7 +60,7 @@ it.each([
     )
   const run = simulateProgram(main, plan)
   const failures = evaluateRun(grader, run).findings.filter(
-    ({ check, finding }) => !check.gold && finding.kind === 'fails',
+    ({ check, finding }) => !check.isStar && finding.kind === 'fails',
   )
   expect(failures.map(({ check }) => check.id)).toEqual(['nothing-lost'])
   for (const { finding } of failures) {

@@ -15,9 +15,9 @@ testScenarios(grader, { 'the solution': solution })
 
 it('catches a remove that deletes a concurrent add across a partition', () => {
   expect(findFailedChecks(grader, runPlan(removesByName, buildScenarioPlan(grader, 'cut')))).toEqual(['left'])
-  expect(diagnoseProgram(grader, ['cut'], removesByName)).toEqual(['removes-by-name'])
+  expect(diagnoseProgram(grader, ['partition'], removesByName)).toEqual(['removes-by-name'])
 })
 
 it('diagnoses tag reuse when a node cannot re-add its own elements', () => {
-  expect(diagnoseProgram(grader, ['cut'], sameTag)).toEqual(['same-tag-again'])
+  expect(diagnoseProgram(grader, ['partition'], sameTag)).toEqual(['same-tag-again'])
 })

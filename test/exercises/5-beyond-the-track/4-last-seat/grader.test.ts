@@ -24,7 +24,7 @@ testScenarios(grader, { 'a ledger': ledger })
 it('passes the stub with a single seller, but catches it overselling in a partition', () => {
   expect(findFailedChecks(grader, runPlan(stub, buildScenarioPlan(grader, 'one-door')))).toEqual([])
   expect(findFailedChecks(grader, runPlan(stub, buildScenarioPlan(grader, 'cut')))).toEqual(['oversold'])
-  expect(diagnoseProgram(grader, ['cut'], stub)).toEqual(['sells-the-whole'])
+  expect(diagnoseProgram(grader, ['partition'], stub)).toEqual(['sells-the-whole'])
 })
 
 it('passes fixed shares in a partition, but fails them when all buyers use one node', () => {

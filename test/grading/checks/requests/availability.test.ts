@@ -33,7 +33,7 @@ describe('checkAvailability fails', () => {
       reason: 'late-reply',
       at: 2000,
       steps: [
-        { kind: 'cut', at: 1000 },
+        { kind: 'partition', at: 1000 },
         { kind: 'send', at: 2000 },
         { link: { from: 'n1', to: 'n2' }, isCause: true },
         { kind: 'deliver', at: 6020 },

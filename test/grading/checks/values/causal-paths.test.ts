@@ -119,7 +119,7 @@ describe('a node that stores a value without a causal path', () => {
         )
         const run = toRun({ ...trace, events })
         return grader.checks
-          .filter((other) => !other.gold && canEvaluate(other, run))
+          .filter((other) => !other.isStar && canEvaluate(other, run))
           .map((other) => evaluateCheck(other, run))
       },
     )

@@ -28,7 +28,7 @@ describe('the Goal page', () => {
     const goal = `${'x'.repeat(39)} ${'y'.repeat(40)} `.repeat(12)
     const checks = [...'abcdefgh'].map((letter) => ({
       name: letter.repeat(72),
-      gold: letter > 'f',
+      isStar: letter > 'f',
       rule: '',
     }))
     const { press } = await renderApp(fakeServices({ readTask: () => ({ ...text, goal, checks }) }))
@@ -38,7 +38,7 @@ describe('the Goal page', () => {
   })
 
   it("shows each check's last result", async () => {
-    const checks = violatedReport.checks.map(({ name, required }) => ({ name, gold: !required, rule: '' }))
+    const checks = violatedReport.checks.map(({ name, required }) => ({ name, isStar: !required, rule: '' }))
     const { press } = await renderApp(
       fakeServices({ readTask: () => ({ ...text, checks }), lastResult: () => ({ report: violatedReport }) }),
     )

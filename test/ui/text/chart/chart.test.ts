@@ -19,7 +19,7 @@ const render = (chart: RunChart, { at = 1e6, width = 80, height = 14 } = {}) =>
   chart.render(at, 'n1', { ...plainStyle(width), height })
 
 const membershipChart = buildChart(roundRobin, { ...buildScenarioPlan(swim, 'stall'), until: 15_000 })
-const oversold = buildChart(mergedSet, { ...buildScenarioPlan(seats, 'cut'), until: 9000 })
+const oversold = buildChart(mergedSet, { ...buildScenarioPlan(seats, 'partition'), until: 9000 })
 const phiChart = buildChart(
   (node: Node) => {
     node.on('suspicion', () => ({ type: 'suspicion_ok', phi: { n3: node.id === 'n1' ? 9 : 2 } }))
@@ -41,7 +41,7 @@ it('draws only up to the current time', () => {
 it('draws above the limit only if seats are oversold', () => {
   const above = (chart: RunChart) => render(chart).join('\n').split('52 │')[0]
   expect(above(oversold)).toContain('█')
-  expect(above(buildChart(fixedShares, buildScenarioPlan(seats, 'cut')))).toMatch(/^[\s│]+$/)
+  expect(above(buildChart(fixedShares, buildScenarioPlan(seats, 'partition')))).toMatch(/^[\s│]+$/)
 })
 
 it('plots two nodes side by side against the thresholds', () => {

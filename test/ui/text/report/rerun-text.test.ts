@@ -13,7 +13,7 @@ const render = (event: Partial<GradeEvent & { kind: 'rerun' }>) =>
   ).join('\n')
 
 describe('renderRerunResult', () => {
-  it('reports a pass if only gold checks fail', () => {
+  it('reports a pass if only stars fail', () => {
     const failed = violatedReport.checks.filter(({ status, required }) => status === 'failed' && !required)
     expect(failed).not.toEqual([])
     expect(render({ failed })).toBe('✓ The run 1.1-ring-of-6-s3 passes now.')

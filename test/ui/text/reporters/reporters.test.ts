@@ -49,7 +49,7 @@ describe('JUnit', () => {
 })
 
 describe('TAP', () => {
-  it('numbers the test points and marks failed gold checks as TODO', () => {
+  it('numbers the test points and marks failed stars as TODO', () => {
     const all = renderTap(reports)
     const points = all.filter((line) => /^(not )?ok /.test(line))
     expect(all.slice(0, 2)).toEqual(['TAP version 14', `1..${points.length}`])

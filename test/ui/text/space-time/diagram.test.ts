@@ -8,13 +8,13 @@ import { plainStyle } from '../style.ts'
 const style = { ...plainStyle(80), maxEvents: 20 }
 
 /** A client broadcasts to n1, which forwards the value to n2 with the given outcome. */
-function twoNodeTrace(outcome: 'arrives' | 'cut' | 'lost'): Trace {
+function twoNodeTrace(outcome: 'arrives' | 'partition' | 'lost'): Trace {
   const body = { type: 'broadcast', message: 42 }
   const request = { message: 0, src: 'c1', dest: 'n1' }
   const forward = { message: 1, src: 'n1', dest: 'n2' }
   const finalEvents = {
     arrives: { at: 20, kind: 'deliver' },
-    cut: { at: 10, kind: 'drop', reason: 'cut', by: 'halves' },
+    partition: { at: 10, kind: 'drop', reason: 'partition', by: 'halves' },
     lost: { at: 10, kind: 'drop', reason: 'loss' },
   } as const
   return {
@@ -41,7 +41,7 @@ describe('a space-time diagram', () => {
   })
 
   it('stops an arrow before the receiver when a partition drops the message, and names it', () => {
-    expect(renderSpaceTime(twoNodeTrace('cut'), style).at(-1)).toBe(
+    expect(renderSpaceTime(twoNodeTrace('partition'), style).at(-1)).toBe(
       '   10 ms  │    •───×│    broadcast 42: dropped by partition "halves"',
     )
   })
@@ -164,7 +164,7 @@ describe('a space-time diagram', () => {
 
   it('fits the given width', () => {
     for (const width of [40, 60, 120]) {
-      for (const line of renderSpaceTime(twoNodeTrace('cut'), { ...style, width }))
+      for (const line of renderSpaceTime(twoNodeTrace('partition'), { ...style, width }))
         expect(line.length).toBeLessThanOrEqual(width)
     }
   })

@@ -44,7 +44,7 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
       >
         {viewer && check && check.id !== crashCheckId ? (
           <>
-            <Problem title={check.name} message={check.message} isGold={!check.required} />
+            <Problem title={check.name} message={check.message} isStar={!check.required} />
             <LikelyCause run={run} check={check} />
             <Difference run={run} check={check} baseFolder={baseFolder} />
             <Steps viewer={viewer} selectedRef={stepRef} />
@@ -74,10 +74,10 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
   )
 }
 
-function Problem({ title, message, isGold }: { title: string; message: string; isGold?: boolean }) {
+function Problem({ title, message, isStar }: { title: string; message: string; isStar?: boolean }) {
   const { paint, symbols } = useTheme()
-  const emphasize = (text: string) => paint('strong', paint(isGold ? 'warn' : 'bad', text))
-  const glyph = isGold ? symbols.noStar : symbols.failed
+  const emphasize = (text: string) => paint('strong', paint(isStar ? 'warn' : 'bad', text))
+  const glyph = isStar ? symbols.noStar : symbols.failed
   return (
     <Field
       label={emphasize(glyph)}
