@@ -57,5 +57,5 @@ it.each([
 
 it('grade prefers a hand-written counterexample to a smaller generated one', async () => {
   const { runId } = await gradeAsJson(['1.5', '--file', programPath('1.5', 'mistakes/fire-and-forget.ts')])
-  expect(runId).toMatch(/^1\.5-line-in-two-/)
+  expect(runId).toMatch(/^1\.5-partitioned-line-/)
 })

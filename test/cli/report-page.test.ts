@@ -39,7 +39,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
   const failure = join(cwd, 'failure.html')
 
   beforeAll(async () => {
-    await runWorkbench('report 1.5-line-in-two-s1001-min --file mine.ts --out failure.html', { cwd })
+    await runWorkbench('report 1.5-partitioned-line-s1001-min --file mine.ts --out failure.html', { cwd })
   })
 
   const readClock = (page: Page) => page.locator('.now').textContent()

@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { solutionsFolder } from '../../lib/course/track/solutions.ts'
+import { Run } from '../../lib/grading/checks/run.ts'
 import { findMistake } from '../../lib/grading/grade/diagnose.ts'
 import { evaluateRun, isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
 import type { Grader } from '../../lib/grading/grade/grader.ts'
@@ -12,7 +13,6 @@ import { bundleProgram } from '../../lib/runtime/sandbox/bundle.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import { defaultCaps } from '../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
-import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
 import { buildScenarioPlan } from '../support/task-grading.ts'
 
 const tasks = allTasks(loadTrack(findPackageRoot()))
@@ -43,19 +43,19 @@ async function loadTask(number: string) {
     const traces: Trace[] = []
     await sandbox.run(bundled.bundle, plans, (trace) => traces.push(trace))
     expect(traces.map(({ end }) => end.kind)).toEqual(plans.map(() => 'finished'))
-    return traces.map((trace) => evaluateRun(grader, { trace, index: indexTrace(trace) }))
+    return traces.map((trace) => evaluateRun(grader, new Run(trace)))
   }
   return { grader, gradeMutant }
 }
 
 /** `runs` is a space-separated list of `scenario` or `scenario:seed`. The default seed is 1001. */
-type Mutation = [task: string, wrongSlug: string, file: string, from: string, to: string, runs: string]
+type Mutation = [task: string, slug: string, file: string, from: string, to: string, runs: string]
 
 // biome-ignore format: one row per line
 const mutations: Mutation[] = [
   ['1.1', 'never-forwards', 'variants/class-with-lists.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
   ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
-  ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'line-in-two'],
+  ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
   ['2.4', 'one-way-merge', 'variants/three-legs.ts', 'missing.length > 0', 'false', 'halves'],
   ['3.2', 'acks-missing', 'solution.ts', "{ type: 'broadcast_ack', message }", "{ type: 'broadcast_ack' }", 'no-faults'],
   ['3.2', 'never-forgives', 'solution.ts', 'node.send(peer,', 'void (peer,', 'one-dies comes-back'],
@@ -75,23 +75,25 @@ const mutations: Mutation[] = [
   ['4.4', 'drops-concurrent-on-exchange', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-vv'],
 ]
 
-describe('a program with an injected bug', () => {
-  it.each(mutations)(
-    'fails %s without being misdiagnosed as %s',
-    async (task, wrongSlug, file, from, to, runs) => {
-      const { grader, gradeMutant } = await loadTask(task)
-      const evaluations = await gradeMutant(file, from, to, runs)
-      expect(grader.mistakes.map(({ slug }) => slug)).toContain(wrongSlug)
-      expect(evaluations.some(({ findings }) => findings.some(isRequiredFailure))).toBe(true)
-      const failures = evaluations.flatMap(({ run, findings }) => {
-        const finding = findings.find(isRequiredFailure)?.finding
-        return finding?.kind === 'fails' ? [{ run, finding }] : []
-      })
-      const failedRuns = failures.map(({ run }) => run)
-      expect(findMistake(grader.mistakes, failures, failedRuns)?.mistake.slug).not.toBe(wrongSlug)
-    },
-  )
-})
+it.each(mutations)(
+  'a program with an injected bug fails %s without being misdiagnosed as %s',
+  async (task, slug, ...edit) => {
+    expect((await loadTask(task)).grader.mistakes.map(({ slug }) => slug)).toContain(slug)
+    expect(await diagnoseMutant(task, ...edit)).not.toBe(slug)
+  },
+)
+
+/** Expects the mutant to fail, and returns the slug of its diagnosis. */
+async function diagnoseMutant(task: string, ...edit: [file: string, from: string, to: string, runs: string]) {
+  const { grader, gradeMutant } = await loadTask(task)
+  const failures = (await gradeMutant(...edit)).flatMap(({ run, findings }) => {
+    const finding = findings.find(isRequiredFailure)?.finding
+    return finding?.kind === 'fails' ? [{ run, finding }] : []
+  })
+  expect(failures).not.toEqual([])
+  return findMistake(grader.mistakes, failures, { failed: failures.map(({ run }) => run), passed: [] })
+    ?.mistake.slug
+}
 
 // biome-ignore format: one row per line
 const races: [task: string, check: string, file: string, from: string, to: string, runs: string][] = [
@@ -107,6 +109,18 @@ it.each(races)(
     const evaluations = await (await loadTask(task)).gradeMutant(file, from, to, runs)
     const failures = evaluations.flatMap(({ findings }) => findings.filter(isRequiredFailure))
     expect(failures.map(({ check }) => check.id)).toContain(id)
+  },
+)
+
+// biome-ignore format: one row per line
+const otherSpellings: Mutation[] = [
+  ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
+]
+
+it.each(otherSpellings)(
+  '%s diagnoses %s in a program other than its example',
+  async (task, slug, ...edit) => {
+    expect(await diagnoseMutant(task, ...edit)).toBe(slug)
   },
 )
 

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { Run } from '../../lib/grading/checks/run.ts'
 import { loadGrader } from '../../lib/grading/grade/load-grader.ts'
 import { RealTimeRunner } from '../../lib/runtime/process/real-time-runner.ts'
-import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
 import { createTempDir, executable } from '../cli/workbench.ts'
 import { realTime } from '../support/real-time.ts'
 import { buildScenarioPlan, findFailedChecks } from '../support/task-grading.ts'
@@ -52,7 +52,7 @@ it.skipIf(!canRun('python3', '-c', 'match 1:\n  case 1: pass'))('the Python exam
   const grader = await loadGrader(root, task as NonNullable<typeof task>)
   const runner = new RealTimeRunner({ program: 'python3', args: ['node.py'], cwd: folder }, realTime)
   const runs = await runner.run([buildScenarioPlan(grader, 'one-node', 1001)], { isGraded: true })
-  expect(
-    runs.map(({ trace }) => [trace.end.kind, findFailedChecks(grader, { trace, index: indexTrace(trace) })]),
-  ).toEqual([['finished', []]])
+  expect(runs.map(({ trace }) => [trace.end.kind, findFailedChecks(grader, new Run(trace))])).toEqual([
+    ['finished', []],
+  ])
 })

@@ -1,8 +1,9 @@
+import type { Mistake } from '../../lib/grading/checks/mistakes/mistake.ts'
 import { checkQuiescence } from '../../lib/grading/checks/network/quiescence.ts'
-import type { Run } from '../../lib/grading/checks/run.ts'
+import { Run } from '../../lib/grading/checks/run.ts'
 import { checkNoLostValues } from '../../lib/grading/checks/values/set-workload.ts'
 import { getRunSize } from '../../lib/grading/grade/evaluate.ts'
-import type { Check, Grader, Mistake, Scenario } from '../../lib/grading/grade/grader.ts'
+import type { Check, Grader, Scenario } from '../../lib/grading/grade/grader.ts'
 import { lineTopology, ringTopology } from '../../lib/grading/scenarios/topologies.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from './in-process-program.ts'
@@ -65,5 +66,5 @@ function getPlan(name: string, seed: number): Partial<Plan> {
 }
 
 export function markShrunkFrom(original: Run, { trace, index }: Run): Run {
-  return { trace: { ...trace, plan: { ...trace.plan, shrunkFrom: getRunSize(original) } }, index }
+  return new Run({ ...trace, plan: { ...trace.plan, shrunkFrom: getRunSize(original) } }, index)
 }

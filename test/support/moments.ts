@@ -1,4 +1,4 @@
-import { sum } from '../../lib/grading/checks/statistics/arithmetic.ts'
+import { sum } from '../../lib/grading/checks/collections.ts'
 
 export function computeMoments(values: number[]): { mean: number; stdDev: number } {
   const mean = sum(values) / values.length

@@ -1,10 +1,9 @@
-import type { Run } from '../../lib/grading/checks/run.ts'
+import { Run } from '../../lib/grading/checks/run.ts'
 import type { SetWorkload } from '../../lib/grading/checks/values/set-workload.ts'
 import { createMemoryRecorder } from '../../lib/simulator/cluster/recorder.ts'
 import { simulate } from '../../lib/simulator/cluster/simulate.ts'
 import type { EventOf, TraceEventKind } from '../../lib/simulator/trace/event.ts'
 import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
-import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'
 import { createInProcessProgram, type ProgramMain } from './in-process-program.ts'
 
 export const workload: SetWorkload = {
@@ -23,7 +22,7 @@ export function runPlan(main: ProgramMain, plan: Plan): Run {
   const recorder = createMemoryRecorder()
   const end = simulate(plan, createInProcessProgram(main), recorder)
   const trace = { version: 1 as const, plan, events: recorder.events, end }
-  return { trace, index: indexTrace(trace) }
+  return new Run(trace)
 }
 
 export function createPlan(overrides: Partial<Plan> = {}): Plan {

@@ -1,10 +1,11 @@
 import { readdirSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { Evidence } from '../../lib/grading/checks/evidence.ts'
+import type { Mistake } from '../../lib/grading/checks/mistakes/mistake.ts'
 import type { Run } from '../../lib/grading/checks/run.ts'
 import { findMistake } from '../../lib/grading/grade/diagnose.ts'
 import { evaluateRun, isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
-import type { Grader, Mistake, Scenario } from '../../lib/grading/grade/grader.ts'
+import type { Grader, Scenario } from '../../lib/grading/grade/grader.ts'
 import { buildSeededPlan } from '../../lib/grading/grade/planned-runs.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from './in-process-program.ts'
@@ -69,11 +70,7 @@ export function diagnoseProgram(grader: Grader, scenarios: string[], main: Progr
     .map((name) => runPlan(main, buildScenarioPlan(grader, name, 77)))
     .map((run) => ({ run, finding: findViolation(grader, run) }))
     .filter(({ run, finding }) => finding !== undefined || run.trace.end.kind !== 'finished')
-  const found = findMistake(
-    grader.mistakes,
-    failures,
-    failures.map(({ run }) => run),
-  )
+  const found = findMistake(grader.mistakes, failures, { failed: failures.map(({ run }) => run), passed: [] })
   return found === undefined ? [] : [found.mistake.slug]
 }
 

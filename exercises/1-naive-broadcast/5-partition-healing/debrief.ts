@@ -1,20 +1,24 @@
-import { type DebriefSpec, formatBytes, formatDuration, pluralize, type Run, sum } from '#checks'
+import { type DebriefSpec, format, type Run, sum } from '#checks'
 import { measureBroadcast } from '#demos'
 import { envelopeBytes } from '#trace'
 
-const networks = { 'line-in-two': 'line of 5', 'complete-in-two': 'full mesh of 5', 'lossy-grid': '5×5 grid' }
+const networks = {
+  'partitioned-line': 'line of 5',
+  'partitioned-mesh': 'full mesh of 5',
+  'lossy-grid': '5×5 grid',
+}
 
 export const debrief: DebriefSpec = {
   scenarios: Object.keys(networks),
   measure({ getGradedRuns }) {
     const measure = (scenario: string) => summarize(getGradedRuns(scenario)[0])
-    const { convergenceMs, messages, bytes } = measure('complete-in-two')
+    const { convergenceMs, messages, bytes } = measure('partitioned-mesh')
     const outcome =
       convergenceMs === null
         ? 'your nodes converged'
-        : `your nodes converged in ${formatDuration(convergenceMs)}`
+        : `your nodes converged in ${format.duration(convergenceMs)}`
     return {
-      summary: `After a 10 s partition of the full mesh, ${outcome}. A node can find out that a partition has healed only by trying, so the price was ${pluralize(messages, 'message')} (${formatBytes(bytes)}) that the partition dropped. Trying less often costs less, but delays recovery.`,
+      summary: `After a 10 s partition of the full mesh, ${outcome}. A node can find out that a partition has healed only by trying, so the price was ${format.count(messages, 'message')} (${format.bytes(bytes)}) that the partition dropped. Trying less often costs less, but delays recovery.`,
       table: {
         columns: [
           { heading: '10 s partition' },
@@ -35,11 +39,9 @@ export const debrief: DebriefSpec = {
 }
 
 function summarize(run: Run) {
-  const dropped = run.index.serverMessages.filter(({ drops }) =>
-    drops.some(({ reason }) => reason === 'partition'),
-  )
+  const dropped = run.messages({ droppedBy: 'partition' })
   return {
-    values: run.index.replicaState.size,
+    values: run.replicas.stored.size,
     convergenceMs: measureBroadcast(run).convergenceMs,
     messages: dropped.length,
     bytes: sum(dropped.map(({ event }) => envelopeBytes(event.src, event.dest, event.body))),

@@ -1,106 +1,213 @@
-import { checkNoLostValues, findNodesMissingValue, formatList, type Problem, type Scenario } from '#checks'
+import { format, type Problem } from '#checks'
 import {
-  broadcastWorkload,
-  buildBroadcastPlan,
+  broadcastDefaults,
+  broadcastRequest,
+  type CoverageGoal,
+  definePlans,
+  drawLogUniform,
+  drawRequestBursts,
   fullMeshTopology,
+  generatedScenario,
   gridTopology,
   lineTopology,
   nodeIds,
+  partition,
   partitionBetween,
+  partitionInHalf,
   pickRandom,
   type Rng,
   randInt,
+  randomDistinctValues,
+  readRequest,
+  ringTopology,
+  type Scenario,
+  type ScheduleSpace,
   toShuffled,
 } from '#scenarios'
-import { type Fault, valueKey } from '#trace'
-import { searchScenario } from '../../shared-schedules.ts'
-import { mutualDivergenceGoal } from './scenarios/coverage-goals.ts'
-import { generated } from './scenarios/generated.ts'
-import { buildPartitionPlan, splitAt, twoWayPartition } from './scenarios/partition-plan.ts'
-import { schedules } from './scenarios/schedules.ts'
+import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
+import type { Topology } from '#trace'
+import { broadcastSchedules, searchScenario } from '../../shared/schedules.ts'
+import { healWithinMs, replyWithinMs } from './checks.ts'
+
+const plan = definePlans(broadcastDefaults)
+
+/** Measured from the last heal: 500 ms past the convergence deadline. */
+const finalReadsMs = healWithinMs + 500
+
+/**
+ * The time between the heal and the writes on either side of it. No retry fits between the two writes, which catches
+ * programs that treat an ack of the second as an ack of both.
+ */
+const aroundHealMs = { min: 15, max: 90 }
+
+/** Large enough that checks can't mistake a count, sequence number or timestamp for a value. */
+const drawValues = (rng: Rng, count: number) =>
+  randomDistinctValues(rng, count).map((value) => value + 1_000_000)
 
 /** A 10 s interval. The random start keeps a program's timers from lining up with the heal. */
-function pickInterval(rng: Rng): [from: number, to: number] {
+function drawInterval(rng: Rng) {
   const from = randInt(rng, 1000, 2999)
-  return [from, from + 10_000]
+  return { from, to: from + 10_000 }
+}
+
+const splitAt = (nodes: string[], at: number) => [nodes.slice(0, at), nodes.slice(at)] as const
+
+type PartitionedRun = {
+  topology: Topology
+  from: number
+  to: number
+  sides: readonly [string[], string[]]
+  writes: number
+  /** Sends one node a write just before the heal and another just after it. */
+  writesAroundHeal?: boolean
 }
 
 /**
- * Drops 20% of node-to-node messages until `to`.
- *
- * The loss ends early enough that a correct program always meets the 5 s deadline. If it retries once a second, a hop
- * without loss takes at most 1.01 s.
- * It ends with the last write, 3.5 s before the heal. The grid's diameter is 8 hops (8.08 s) and ends 4.58 s after
- * the heal. A value that waits at the partition, which runs between two rows, has at most 3 hops left.
- *
- * With continuous loss, four attempts on both links to a corner would all fail with probability 0.2^8 = 2.6e-6.
- * That's too high, given the number of values and corners.
+ * One initial broadcast, then `writes` broadcasts on alternating sides of a partition, with half as many reads. They
+ * take 65% of the partition, so that the rest measures retry traffic, and convergence depends on repair alone.
  */
-function messageLossUntil(to: number): Fault {
-  return { kind: 'loss', from: 0, to, probability: 0.2 }
+function planPartition(rng: Rng, { topology, from, to, sides, writes, writesAroundHeal }: PartitionedRun) {
+  const nodes = Object.keys(topology)
+  const [first = 0, beforeHeal = 0, afterHeal = 0, ...values] = drawValues(rng, 3 + writes)
+  const requests = [broadcastRequest(50, pickRandom(rng, nodes), first)]
+  const intervalMs = Math.floor(((to - from) * 0.65) / writes)
+  for (const [index, value] of values.entries()) {
+    const side = sides[index % 2] as string[]
+    const at = from + 100 + index * intervalMs + randInt(rng, 0, Math.floor(intervalMs / 2))
+    // Round-robin, so every node receives a write if there are enough.
+    requests.push(broadcastRequest(at, side[Math.floor(index / 2) % side.length] as string, value))
+    if (index % 2 === 1) requests.push(readRequest(at + Math.floor(intervalMs / 3), pickRandom(rng, nodes)))
+  }
+  if (writesAroundHeal) {
+    const node = pickRandom(rng, nodes)
+    const drawOffset = () => randInt(rng, aroundHealMs.min, aroundHealMs.max)
+    requests.push(broadcastRequest(to - drawOffset(), node, beforeHeal))
+    requests.push(broadcastRequest(to + drawOffset(), node, afterHeal))
+  }
+  const faults = [partition('halves', from, to, partitionBetween(...sides))]
+  return plan({ topology, requests, faults, readAt: to + finalReadsMs, lingerMs: 2000 })
 }
 
-const fiveNodes = nodeIds(5)
-const gridNodes = nodeIds(25)
+/** Confirms that there is something to repair. Any program that stays available during the partition meets it. */
+const divergenceGoal: CoverageGoal = {
+  name: 'each side has a value that the other lacks when the last partition heals',
+  isMet(run) {
+    const { healedAt } = run
+    if (healedAt === undefined) return false
+    const staleGroups = run
+      .exchanges('broadcast')
+      .flatMap(({ node: origin, request, replyEvent: { at } }) => {
+        const learned = run.replicas.learned(request.message as number)
+        const stale = run.nodes.filter(
+          (dest) =>
+            run.partitionAt(at, { src: origin, dest }) && (learned.get(dest)?.at ?? healedAt) >= healedAt,
+        )
+        return stale.join() || []
+      })
+    return new Set(staleGroups).size > 1
+  },
+}
+
+export const schedules: ScheduleSpace = {
+  ...broadcastSchedules(lineTopology, healWithinMs),
+  network: {
+    latencyMs: 10,
+    canDrop: true,
+    partition: { durationMs: 10_000, oneWay: true, countsRetries: true },
+  },
+  maxMessagesPerLink: 2,
+  replyWithinMs,
+}
 
 export const scenarios: Scenario[] = [
   {
-    name: 'line-in-two',
+    name: 'partitioned-line',
     title: 'Five nodes in a line, partitioned for 10 s; both sides accept writes.',
     seeds: 2,
-    coverageGoals: [mutualDivergenceGoal],
-    plan: (rng) =>
-      buildPartitionPlan(rng, {
-        topology: lineTopology(5),
-        partitions: [twoWayPartition('halves', ...pickInterval(rng), splitAt(fiveNodes, randInt(rng, 2, 3)))],
-        writes: 24,
-        writesAroundHeal: true,
-      }),
+    coverageGoals: [divergenceGoal],
+    plan(rng) {
+      const split = { ...drawInterval(rng), sides: splitAt(nodeIds(5), randInt(rng, 2, 3)) }
+      return planPartition(rng, { ...split, topology: lineTopology(5), writes: 24, writesAroundHeal: true })
+    },
   },
   {
-    name: 'complete-in-two',
+    name: 'partitioned-mesh',
     title: 'A full mesh of five nodes, partitioned for 10 s.',
     seeds: 2,
-    coverageGoals: [mutualDivergenceGoal],
-    plan: (rng) =>
-      buildPartitionPlan(rng, {
+    coverageGoals: [divergenceGoal],
+    plan(rng) {
+      const split = { ...drawInterval(rng), sides: splitAt(toShuffled(rng, nodeIds(5)), 2) }
+      // Enough writes to overflow a small fixed-size retry queue on each side.
+      return planPartition(rng, {
+        ...split,
         topology: fullMeshTopology(5),
-        partitions: [twoWayPartition('halves', ...pickInterval(rng), splitAt(toShuffled(rng, fiveNodes), 2))],
-        // Enough to overflow a small fixed-size retry queue on each side.
         writes: 60,
         writesAroundHeal: true,
-      }),
+      })
+    },
   },
   {
-    name: 'cut-from-the-start',
+    name: 'partitioned-at-startup',
     title: 'Five nodes in a line, partitioned from startup for 2 to 6 s.',
-    seeds: 1,
-    coverageGoals: [mutualDivergenceGoal],
-    plan: (rng) =>
-      buildPartitionPlan(rng, {
-        topology: lineTopology(5),
-        partitions: [
-          twoWayPartition('halves', 0, randInt(rng, 2000, 5999), splitAt(fiveNodes, randInt(rng, 1, 4))),
-        ],
-        writes: 20,
-      }),
+    coverageGoals: [divergenceGoal],
+    plan(rng) {
+      const split = { from: 0, to: randInt(rng, 2000, 5999), sides: splitAt(nodeIds(5), randInt(rng, 1, 4)) }
+      return planPartition(rng, { ...split, topology: lineTopology(5), writes: 20 })
+    },
   },
   {
     name: 'lossy-grid',
     title: 'A partitioned 5 × 5 grid, with 20% message loss while clients write.',
-    seeds: 1,
-    coverageGoals: [mutualDivergenceGoal],
+    coverageGoals: [divergenceGoal],
+    // The loss ends with the last write, 3.5 s before the heal, so that a correct program always meets the deadline. If
+    // it retries once a second, the grid's 8 hops then take 8.08 s, and a value that waits at the partition has at most
+    // 3 left. With continuous loss, four attempts on both links to a corner would fail too often: 0.2^8 = 2.6e-6.
     plan(rng) {
-      const [from, to] = pickInterval(rng)
-      return buildPartitionPlan(rng, {
-        topology: gridTopology(5),
-        partitions: [twoWayPartition('halves', from, to, splitAt(gridNodes, pickRandom(rng, [10, 15])))],
-        writes: 16,
-        faults: [messageLossUntil(to - 3500)],
-      })
+      const split = { ...drawInterval(rng), sides: splitAt(nodeIds(25), pickRandom(rng, [10, 15])) }
+      const draft = planPartition(rng, { ...split, topology: gridTopology(5), writes: 16 })
+      draft.faults.push({ kind: 'loss', from: 0, to: split.to - 3500, probability: 0.2 })
+      return draft
     },
   },
-  generated,
+  // No path is longer than four hops, so a program that retries once a second converges 4.04 s after the last fault.
+  generatedScenario({
+    seeds: 12,
+    faultModel: {
+      nodes: { min: 2, max: 5 },
+      latency: { kind: 'constant', ms: 10 },
+      startMs: { min: 100, max: 3000 },
+      gapMs: { min: 1, max: 30_000 },
+      partitions: { durationMs: { min: 1000, max: 60_000 }, oneWay: true },
+      loss: 0.2,
+    },
+    workload(rng, schedule) {
+      const { nodes, phases, endsAt } = schedule
+      const shapes = [
+        lineTopology,
+        lineTopology,
+        fullMeshTopology,
+        ...(nodes.length > 3 ? [ringTopology] : []),
+      ]
+      const slots = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
+        nodes.map((node) => ({ at, node })),
+      )
+      // A write after the heal can expose a premature ack, but it can also hide a missing retry.
+      for (const { to } of rng() < 0.5 ? phases : []) {
+        const node = pickRandom(rng, nodes)
+        for (const sign of [-1, 1]) slots.push({ at: to + sign * drawLogUniform(rng, aroundHealMs), node })
+      }
+      const values = drawValues(rng, slots.length)
+      const writes = slots.map(({ at, node }, index) => broadcastRequest(at, node, values[index] as number))
+      const reads = phases.map(({ to }) => readRequest(to - 100, pickRandom(rng, nodes)))
+      return plan({
+        topology: pickRandom(rng, shapes)(nodes.length),
+        requests: [...writes, ...reads].sort((a, b) => a.at - b.at),
+        settleMs: finalReadsMs,
+        faultFreeAt: endsAt,
+        until: endsAt + finalReadsMs + 2000,
+      })
+    },
+  }),
   searchScenario(schedules),
 ]
 
@@ -108,31 +215,18 @@ export const problem: Problem = {
   task: '1.1',
   name: 'Converges after a partition heals',
   plan: () =>
-    buildBroadcastPlan(
-      lineTopology(4),
-      [
-        { at: 200, node: 'n1', message: 7 },
-        { at: 300, node: 'n4', message: 8 },
-      ],
-      {
-        faults: [
-          {
-            kind: 'partition',
-            name: 'halves',
-            from: 100,
-            to: 500,
-            links: partitionBetween(...splitAt(nodeIds(4), 2)),
-          },
-        ],
-      },
-    ),
+    plan({
+      topology: lineTopology(4),
+      requests: [broadcastRequest(200, 'n1', 7), broadcastRequest(300, 'n4', 8)],
+      faults: [partition('halves', 100, 500, partitionInHalf(nodeIds(4)))],
+    }),
   evaluate(run) {
-    const finding = checkNoLostValues(run, broadcastWorkload)
-    if (finding.kind !== 'fails') return finding
+    const finding = checkNoLostValues(run, workload)
     const gaps = [7, 8].flatMap((value) => {
-      const missing = findNodesMissingValue(run, valueKey(value))
-      return missing.length > 0 ? [`${formatList(missing)} never got ${value}`] : []
+      const missing = run.replicas.nodesMissing(value)
+      return missing.length > 0 ? `${format.list(missing)} never got ${value}` : []
     })
-    return { ...finding, message: `A partition healed after only 400 ms, but ${gaps.join(', and ')}.` }
+    const message = `A partition healed after only 400 ms, but ${gaps.join(', and ')}.`
+    return finding.kind === 'fails' ? { ...finding, message } : finding
   },
 }

@@ -1,4 +1,4 @@
-import { type DebriefSpec, formatBytes, formatDuration, formatNumber, type Run } from '#checks'
+import { type DebriefSpec, format, type Run } from '#checks'
 import { measureBroadcast } from '#demos'
 import { buildIdlePlan, idleSetSizes, measureIdleBytes } from '../idle-cost.ts'
 
@@ -22,7 +22,7 @@ export const debrief: DebriefSpec = {
       },
       limitation:
         largest > 2 * smallest
-          ? `your idle traffic grows with the set. With ${formatNumber(idleSetSizes.at(-1) ?? 0)} values, each node sends ${formatBytes(largest)}/s to peers that already have all of them.`
+          ? `your idle traffic grows with the set. With ${format.number(idleSetSizes.at(-1) ?? 0)} values, each node sends ${format.bytes(largest)}/s to peers that already have all of them.`
           : 'your idle traffic barely grows with the set, but nodes that differ must still find out which values are missing. 2.4 makes that cheap.',
     }
   },
@@ -30,5 +30,5 @@ export const debrief: DebriefSpec = {
 
 function formatConvergence(run: Run): string {
   // Both runs converged, or the program wouldn't have passed.
-  return formatDuration(measureBroadcast(run).convergenceMs ?? 0)
+  return format.duration(measureBroadcast(run).convergenceMs ?? 0)
 }

@@ -1,85 +1,50 @@
+import { check, defineGrader, type Run, star } from '#checks'
+import { periodicContract as contract, periodicReplySchemas as replySchemas } from '#scenarios'
 import {
-  type Check,
   checkAckedValuesAfterHeal,
   checkConvergenceAfterHeal,
   checkConvergenceDeadline,
-  type Grader,
-  type Mistake,
-} from '#checks'
-import { periodicContract, periodicReplySchemas, broadcastWorkload as workload } from '#scenarios'
-import { noPhantomValuesCheck, repliesCheck, validReadsCheck } from '../../shared-checks.ts'
-import { deadlineMs, defaults, pullDeadlineMs } from './bounds.ts'
-import { checkIdleTraffic } from './checks/idle-traffic.ts'
-import { checkRoundInterval } from './checks/round-interval.ts'
+  broadcastWorkload as workload,
+} from '#sets'
+import { noPhantomValuesCheck, repliesCheck, validReadsCheck } from '../../shared/checks.ts'
+import { deadlineMs, keepsInterval, pullDeadlineMs, sendsOnlyRounds } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { awaitsEachPeer } from './mistakes/awaits-each-peer.ts'
-import { configureIgnoredByRunningTimer } from './mistakes/configure-ignored-by-running-timer.ts'
-import { noTimer } from './mistakes/no-timer.ts'
-import { pushesOnlyNew } from './mistakes/pushes-only-new.ts'
-import { leakedTimers } from './mistakes/timer-drift-pileup.ts'
+import { mistakes } from './mistakes.ts'
 import { problem, scenarios } from './scenarios.ts'
 
-const allScenarios = scenarios.map(({ name }) => name)
+const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, deadlineMs)
+const catchesUp = (run: Run) => checkConvergenceDeadline(run, workload, deadlineMs)
+const convergesByPull = (run: Run) => checkAckedValuesAfterHeal(run, workload, pullDeadlineMs)
 
-const checks: Check[] = [
-  repliesCheck(allScenarios, periodicReplySchemas),
-  validReadsCheck(allScenarios, workload),
-  {
-    id: 'idle',
-    name: 'After converging, sends only rounds to K distinct peers, and replies',
-    needsExactTiming: true,
-    scenarios: allScenarios,
-    acceptsPartialRuns: true,
-    evaluate: (run) => checkIdleTraffic(run, defaults, 'gossip_sync'),
-  },
-  {
-    id: 'rhythm',
-    name: 'Runs a round every interval (±10%) from startup, even with no values',
-    needsExactTiming: true,
-    scenarios: allScenarios.filter((name) => name !== 'one-active'),
-    acceptsPartialRuns: true,
-    evaluate: (run) => checkRoundInterval(run, defaults, 'gossip_sync'),
-  },
-  {
-    id: 'in-time',
-    name: 'Converges within 5 s despite 30% message loss, and after partitions',
-    scenarios: ['lossy-2', 'lossy-25', 'timer-alone', 'generated'],
-    evaluate: (run) => checkConvergenceAfterHeal(run, workload, deadlineMs),
-  },
-  {
-    id: 'late-join',
-    name: 'A node that starts late catches up within 5 s',
-    scenarios: ['late-join'],
-    evaluate: (run) => checkConvergenceDeadline(run, workload, deadlineMs),
-  },
-  noPhantomValuesCheck(allScenarios, workload),
-  {
-    id: 'pull',
-    name: 'Pulls too: converges within 16 s if only one node runs rounds',
-    isStar: true,
-    scenarios: ['one-active'],
-    evaluate: (run) => checkAckedValuesAfterHeal(run, workload, pullDeadlineMs),
-  },
-]
-
-const mistakes: Mistake[] = [
-  noTimer,
-  awaitsEachPeer,
-  configureIgnoredByRunningTimer,
-  leakedTimers,
-  pushesOnlyNew,
-]
-
-const grader: Grader = {
-  contract: periodicContract,
-  replySchemas: periodicReplySchemas,
-  featuredScenario: 'lossy-25',
+export default defineGrader({
+  contract,
+  replySchemas,
   writeType: 'broadcast',
   scenarios,
-  checks,
+  featuredScenario: 'lossy-25',
+  checks: [
+    repliesCheck(replySchemas),
+    validReadsCheck(workload),
+    check(
+      'idle-traffic',
+      'After converging, sends only rounds to K distinct peers, and replies',
+      sendsOnlyRounds,
+      { modes: ['exact-timing', 'partial-runs'] },
+    ),
+    check('interval', 'Runs a round every interval (±10%) from startup, even with no values', keepsInterval, {
+      except: ['one-active'],
+      modes: ['exact-timing', 'partial-runs'],
+    }),
+    check('convergence', 'Converges within 5 s despite 30% message loss, and after partitions', converges, {
+      only: ['lossy-2', 'lossy-25', 'isolated', 'generated'],
+    }),
+    check('late-join', 'A node that starts late catches up within 5 s', catchesUp, { only: ['late-join'] }),
+    noPhantomValuesCheck(workload),
+    star('pull', 'Pulls too: converges within 16 s if only one node runs rounds', convergesByPull, {
+      only: ['one-active'],
+    }),
+  ],
   mistakes,
   problem,
   debrief,
-}
-
-export default grader
+})

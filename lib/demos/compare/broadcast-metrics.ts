@@ -1,7 +1,5 @@
 import type { Run } from '../../grading/checks/run.ts'
-import { getReplicaHistory } from '../../grading/checks/values/replica-history.ts'
-import { getWritesByValue } from '../../grading/checks/values/set-workload.ts'
-import { broadcastWorkload } from '../../grading/scenarios/broadcast.ts'
+import { broadcastWorkload, getWritesByValue } from '../../grading/checks/values/set-workload.ts'
 import { envelopeBytes } from '../../simulator/trace/metrics.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
@@ -128,7 +126,7 @@ function measureTimeToConverge(run: Run): number | undefined {
 
 /** The time after which every live node always holds every acknowledged value. */
 function findConvergenceTime(run: Run): number | undefined {
-  const history = getReplicaHistory(run)
+  const history = run.replicas
   const arrivalTimes = findAckedWrites(run).flatMap(({ key }) =>
     [...run.index.liveNodes].map((node) => {
       const last = history.spans(node, key).at(-1)

@@ -1,9 +1,8 @@
 import path from 'node:path'
-import { findPartitions } from '../../grading/checks/network/partitions.ts'
+import { Run } from '../../grading/checks/run.ts'
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
 import type { Comparison, ComparisonChartData, ComparisonResult, Contender } from './comparison.ts'
 
 export type ComparisonOptions = {
@@ -31,12 +30,12 @@ export async function runComparison({
     const values: (number | null)[][] = []
     await sandbox.run(bundled.bundle, plans, (trace, index) => {
       if (trace.end.kind !== 'finished') throw new Error(describeFailure(contender, trace))
-      const run = { trace, index: indexTrace(trace) }
+      const run = new Run(trace)
       values[index] = trials[index]?.metrics.map(({ measure }) => measure(run) ?? null) ?? []
       const chart = trials[index]?.chart
       if (chart === undefined) return
       const { incrementTimes, caption, limit } = chart
-      const partitions = findPartitions(run).map(({ from, to }) => ({ from, to }))
+      const partitions = run.partitions.map(({ from, to }) => ({ from, to }))
       const series = charts.get(index)?.incrementTimes ?? []
       charts.set(index, {
         caption,

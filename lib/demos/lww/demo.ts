@@ -1,10 +1,9 @@
-import type { Run } from '../../grading/checks/run.ts'
+import { Run } from '../../grading/checks/run.ts'
 import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { indexTrace } from '../../simulator/trace/trace-index.ts'
 import type { RaceConfig } from './config.ts'
 import {
   buildLostWritePlan,
@@ -106,7 +105,7 @@ async function runStore<Result>(
   const results: Result[] = []
   let failure: RunEnd | undefined
   await sandbox.run(bundled.bundle, plans, (trace, index) => {
-    if (trace.end.kind === 'finished') results[index] = analyze({ trace, index: indexTrace(trace) })
+    if (trace.end.kind === 'finished') results[index] = analyze(new Run(trace))
     else failure ??= trace.end
   })
   if (failure !== undefined)

@@ -1,5 +1,7 @@
 import type { Body, Json, Value } from '../../simulator/protocol/message.ts'
-import type { Step } from './steps.ts'
+import type { Operation } from '../../simulator/trace/trace-index.ts'
+import type { Run } from './run.ts'
+import { type Step, step } from './steps.ts'
 
 /** The result of one check on one run. */
 export type Finding =
@@ -23,11 +25,39 @@ export type Violation = {
   actual?: Json | Body | undefined
   /** What led to the failure, in time order. */
   steps: Step[]
-  /** A reply has the wrong shape, so the later checks, which read its contents, are skipped. */
-  isMalformed?: boolean | undefined
+  /** Set if the run's later checks would mislead, as after a malformed reply. It says why, as for `skip`. */
+  skipsLaterChecks?: string | undefined
 }
 
 export const holds: Finding = { kind: 'holds' }
+
+/**
+ * What a check requires of a run. It's usually a generator that yields each violation, and yields nothing if the run
+ * passes. Only the first violation is computed. Falsy values are ignored.
+ */
+export type Rule = (run: Run) => Finding | undefined | Iterable<Finding | false | undefined>
+
+/** Returns the rule's first violation, or else its first skip. */
+export function applyRule(rule: Rule, run: Run): Finding {
+  const result = rule(run) ?? holds
+  if ('kind' in result) return result
+  let outcome = holds
+  for (const finding of result) {
+    if (finding && finding.kind === 'fails') return finding
+    if (finding && outcome.kind === 'holds') outcome = finding
+  }
+  return outcome
+}
+
+/** For a run that never reached the situation that the check tests. `why` continues "Not checked: ". */
+export function skip(why: string): Finding {
+  return { kind: 'skipped', skipReason: `Not checked: ${why}.` }
+}
+
+/** The violation that happened first, for a rule that doesn't find them in time order. */
+export function earliest(violations: Iterable<Violation>): Violation | undefined {
+  return [...violations].sort((a, b) => a.at - b.at)[0]
+}
 
 type ViolationInput = Omit<Violation, 'kind' | 'at' | 'steps'> & {
   /** Defaults to the time of the last step. */
@@ -40,4 +70,13 @@ type ViolationInput = Omit<Violation, 'kind' | 'at' | 'steps'> & {
 export function fail(input: ViolationInput): Violation {
   const steps = input.steps.flatMap((step) => step || []).sort((a, b) => a.at - b.at)
   return { ...input, kind: 'fails', at: input.at ?? steps.at(-1)?.at ?? 0, steps }
+}
+
+/** A failure caused by a wrong reply. Adds the request and the reply to any given steps. */
+export function failRequest(
+  operation: Operation,
+  failure: Omit<ViolationInput, 'steps'> & Partial<Pick<ViolationInput, 'steps'>>,
+): Violation {
+  const steps = [...(failure.steps ?? []), step.requested(operation), step.replied(operation)]
+  return fail({ at: operation.invokedAt, ...failure, steps })
 }

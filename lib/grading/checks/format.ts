@@ -122,3 +122,18 @@ export function formatPercent(fraction: number): string {
   if (fraction > 0 && fraction < 0.005) return '<1%'
   return fraction < 1 && fraction >= 0.995 ? '>99%' : `${Math.round(100 * fraction)}%`
 }
+
+/** The formatters that graders use, under one name. */
+export const format = {
+  time: formatTime,
+  duration: formatDuration,
+  number: formatNumber,
+  metric: formatMetric,
+  percent: formatPercent,
+  bytes: formatBytes,
+  value: formatValue,
+  type: formatType,
+  list: formatList,
+  count: pluralize,
+  times: formatOccurrences,
+}

@@ -1,6 +1,5 @@
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
-import { memoizeFold } from './memoize-per-run.ts'
-import type { Run } from './run.ts'
+import { type IndexedTrace, memoizeFold } from './memoize-per-run.ts'
 
 /** `observer`'s view of `member`, starting at `at`. The state is "dropped" once the member leaves the list. */
 export type MembershipEntry = {
@@ -29,7 +28,7 @@ export function parseMembershipEntry(event: MembershipEntry['event']): Membershi
 }
 
 /** Every change to any node's entry for this member, in order. */
-export function getMemberHistory(run: Run, member: string): MembershipEntry[] {
+export function getMemberHistory(run: IndexedTrace, member: string): MembershipEntry[] {
   return getHistoriesByMember(run).get(member) ?? []
 }
 

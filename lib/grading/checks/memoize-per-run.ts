@@ -4,16 +4,20 @@ import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
 import type { Run } from './run.ts'
 
 /** Caches a result per run, because many checks and mistake detectors derive the same data. */
-export function memoizePerRun<T>(compute: (run: Run) => T): (run: Run) => T {
-  const cache = new WeakMap<Run, T>()
+export function memoizePerRun<T, Input extends IndexedTrace = Run>(
+  compute: (run: Input) => T,
+): (run: Input) => T {
+  const cache = new WeakMap<Input, T>()
   return (run) => {
     if (!cache.has(run)) cache.set(run, compute(run))
     return cache.get(run) as T
   }
 }
 
+export type IndexedTrace = Pick<Run, 'trace' | 'index'>
+
 /** Like `memoizePerRun`, but keeps up with a run in progress, whose snapshots all share one index. */
-export function memoizeFold<T>(createFold: (run: Run) => TraceFold<T>): (run: Run) => T {
+export function memoizeFold<T>(createFold: (run: IndexedTrace) => TraceFold<T>): (run: IndexedTrace) => T {
   const readers = new WeakMap<TraceIndex, (trace: Trace) => T>()
   return (run) => {
     if (!readers.has(run.index)) readers.set(run.index, createTraceReader(createFold(run)))

@@ -1,13 +1,141 @@
+import { type Body, isClient, type Value } from '../../simulator/protocol/message.ts'
+import type { DropReason, EventOf, TraceEvent, TraceEventKind } from '../../simulator/trace/event.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { indexTrace, type TraceIndex } from '../../simulator/trace/trace-index.ts'
+import {
+  containsValue,
+  indexTrace,
+  isAcknowledged,
+  isForward,
+  type Operation,
+  type SentMessage,
+  type TraceIndex,
+} from '../../simulator/trace/trace-index.ts'
+import { findPartitionIntervals, type PartitionInterval } from './network/partitions.ts'
+import { ReplicaHistory } from './values/replica-history.ts'
 
-export type Run = { trace: Trace; index: TraceIndex }
-
-export function toRun(trace: Trace): Run {
-  return { trace, index: indexTrace(trace) }
+/** A client request that arrived at `at`, and got its `_ok` reply in time. */
+export type Exchange = {
+  operation: Operation
+  node: string
+  at: number
+  request: Body
+  reply: Body
+  arrival: EventOf<'deliver'>
+  replyEvent: EventOf<'send'>
 }
 
-/** A run that finishes early because its event queue is empty counts as lasting until its planned end. */
-export function runEndTime({ trace: { plan, end } }: Run): number {
-  return end.kind === 'finished' ? plan.until : end.at
+/** A message must match every field that is given. `carrying` is an exact match at any depth of the body. */
+export type MessageFilter = {
+  from?: string
+  to?: string
+  type?: string
+  carrying?: Value
+  droppedBy?: DropReason
 }
+
+/** What a node was handling when it sent a message or changed its state. Node startup counts as a timer. */
+export type Trigger =
+  | { kind: 'timer'; from?: never; body?: never; message?: never; arrival?: never }
+  | { kind: 'client' | 'node'; from: string; body: Body; message: SentMessage; arrival: EventOf<'deliver'> }
+
+/** A trace, with the queries that checks, mistake detectors and debriefs need. Arrays are in time order. */
+export class Run {
+  readonly trace: Trace
+  readonly index: TraceIndex
+  #partitions: PartitionInterval[] | undefined
+  #replicas: ReplicaHistory | undefined
+
+  constructor(trace: Trace, index = indexTrace(trace)) {
+    this.trace = trace
+    this.index = index
+  }
+
+  get plan(): Plan {
+    return this.trace.plan
+  }
+
+  get nodes(): string[] {
+    return this.plan.nodes
+  }
+
+  /** In simulated ms. A run that finishes early because it has no events left counts as lasting until its planned end. */
+  get endsAt(): number {
+    return this.trace.end.kind === 'finished' ? this.plan.until : this.trace.end.at
+  }
+
+  events<Kind extends TraceEventKind>(...kinds: [Kind, ...Kind[]]): EventOf<Kind>[] {
+    return this.trace.events.filter((event): event is EventOf<Kind> => kinds.includes(event.kind as Kind))
+  }
+
+  /** The client requests of these types, or of all types, whatever their outcome. */
+  requests(...types: string[]): Operation[] {
+    return this.index.operations.filter(({ request }) => types.length === 0 || types.includes(request.type))
+  }
+
+  /** Like `requests`, but only those that succeeded. The protocol check reports the others. */
+  exchanges(...types: string[]): Exchange[] {
+    return this.requests(...types).flatMap((operation) => {
+      const { node, request, reply, sent } = operation
+      const [arrival, replyEvent] = [sent.deliveries[0], sent.reply?.event]
+      if (!isAcknowledged(operation) || !arrival || !reply || !replyEvent) return []
+      return { operation, node, at: arrival.at, request, reply: reply.body, arrival, replyEvent }
+    })
+  }
+
+  /** Node-to-node messages, including replies and those that were dropped. */
+  messages({ from, to, type, carrying, droppedBy }: MessageFilter = {}): SentMessage[] {
+    return this.index.serverMessages.filter(
+      ({ event: { src, dest, body }, drops }) =>
+        (from === undefined || src === from) &&
+        (to === undefined || dest === to) &&
+        (type === undefined || body.type === type) &&
+        (droppedBy === undefined || drops.some(({ reason }) => reason === droppedBy)) &&
+        (carrying === undefined || containsValue(body, carrying)),
+    )
+  }
+
+  /** Like `messages`, but without replies. */
+  forwards(filter?: MessageFilter): SentMessage[] {
+    return this.messages(filter).filter(isForward)
+  }
+
+  triggerOf(effect: TraceEvent | SentMessage): Trigger {
+    const { cause = -1 } = 'event' in effect ? effect.event : effect
+    const arrival = this.trace.events[cause]
+    const message = arrival?.kind === 'deliver' && this.index.sent[arrival.message]
+    if (!message) return { kind: 'timer' }
+    const from = arrival.src
+    return { kind: isClient(from) ? 'client' : 'node', from, body: message.event.body, message, arrival }
+  }
+
+  get partitions(): readonly PartitionInterval[] {
+    this.#partitions ??= findPartitionIntervals(this.trace.events)
+    return this.#partitions
+  }
+
+  /** The partition that is active at this time and, if `link` is given, blocks that direction. */
+  partitionAt(at: number, link?: { src: string; dest: string }): PartitionInterval | undefined {
+    return this.partitions.find(
+      ({ from, to, links }) => from <= at && at < to && (!link || links.has(`${link.src}>${link.dest}`)),
+    )
+  }
+
+  /** When the last partition healed. Undefined if there were none, or if one never healed. */
+  get healedAt(): number | undefined {
+    const last = Math.max(...this.partitions.map(({ to }) => to))
+    return Number.isFinite(last) ? last : undefined
+  }
+
+  /** What each node's reads would have returned at every moment. */
+  get replicas(): ReplicaHistory {
+    this.#replicas ??= new ReplicaHistory(this.trace, this.index)
+    return this.#replicas
+  }
+}
+
+// TRANSITION: delete after the rewrite.
+export const toRun = (trace: Trace) => new Run(trace)
+export const runEndTime = (run: Run) => run.endsAt
+export const findPartitions = (run: Run) => run.partitions
+export const getReplicaHistory = (run: Run) => run.replicas

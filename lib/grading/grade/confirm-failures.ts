@@ -1,7 +1,7 @@
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
-import { toRun } from '../checks/run.ts'
+import { Run } from '../checks/run.ts'
 import { findMistake } from './diagnose.ts'
 import { evaluateRun, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
 import type { Grader } from './grader.ts'
@@ -63,7 +63,7 @@ async function confirmOutcome(
     const { trace } = timed
     // Lag can't cause a crash, a protocol violation or a message storm.
     if (trace.end.kind !== 'finished') return { kind: 'fails', trace }
-    const evaluation = evaluateRun(grader, toRun(trace))
+    const evaluation = evaluateRun(grader, new Run(trace))
     const failures = evaluation.findings.filter(isRequiredFailure)
     if (failures.length === 0) return { kind: 'holds', trace }
     attempts.push({ ...timed, evaluation, failed: failures.map(({ check }) => check.id) })
@@ -103,7 +103,10 @@ function findConfirmedFailure(attempts: FailedAttempt[], grader: Grader): Failed
 
 function showsKnownMistake({ mistakes }: Grader, { run, findings }: RunEvaluation): boolean {
   const finding = findings.find(isRequiredFailure)?.finding
-  return finding?.kind === 'fails' && findMistake(mistakes, [{ run, finding }], [run]) !== undefined
+  return (
+    finding?.kind === 'fails' &&
+    findMistake(mistakes, [{ run, finding }], { failed: [run], passed: [] }) !== undefined
+  )
 }
 
 function batchPlans(plans: Plan[]): Plan[][] {

@@ -2,7 +2,7 @@ import path from 'node:path'
 import type { Task } from '../../course/track/task.ts'
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { toRun } from '../checks/run.ts'
+import { Run } from '../checks/run.ts'
 import { wilsonInterval } from '../checks/statistics/wilson-interval.ts'
 import { evaluateRun, hasFailed } from './evaluate.ts'
 import type { Grader } from './grader.ts'
@@ -67,7 +67,7 @@ async function findPassingSeeds(
     const others = plans.filter(({ scenario }) => scenario !== lastFailedScenario)
     let failedScenario: string | undefined
     const onTrace = (trace: Trace) => {
-      if (hasFailed(evaluateRun(grader, toRun(trace)))) failedScenario ??= trace.plan.scenario
+      if (hasFailed(evaluateRun(grader, new Run(trace)))) failedScenario ??= trace.plan.scenario
     }
     await sandbox.run(bundled.bundle, [...first, ...others], onTrace, {
       getRunLimit: () => (failedScenario === undefined ? plans.length : 0),

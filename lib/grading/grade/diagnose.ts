@@ -1,9 +1,10 @@
 import type { Evidence } from '../checks/evidence.ts'
 import type { Violation } from '../checks/finding.ts'
+import type { Mistake } from '../checks/mistakes/mistake.ts'
 import type { Run } from '../checks/run.ts'
 import { getRunSize, tryOr } from './evaluate.ts'
 import { createRelevanceTest } from './failure-history.ts'
-import type { Check, Mistake } from './grader.ts'
+import type { Check } from './grader.ts'
 import type { Diagnosis } from './report.ts'
 
 /** A failed check in a run or, without a finding, the run's abnormal end. */
@@ -11,16 +12,18 @@ export type RunFailure = { run: Run; finding?: Violation | undefined }
 
 /**
  * Returns the first mistake, in the grader's order, that has evidence about one of the failures, and the first such
- * failure. Any of `failedRuns` can refute a mistake.
+ * failure. Any of `runs` can refute a mistake.
  */
 export function findMistake<Failure extends RunFailure>(
   mistakes: Mistake[],
   failures: Failure[],
-  failedRuns: Run[],
+  runs: { failed: Run[]; passed: Run[] },
 ): { mistake: Mistake; failure: Failure } | undefined {
   for (const mistake of mistakes) {
     const failure = failures.find((candidate) => findEvidence(mistake, candidate) !== undefined)
-    if (failure !== undefined && !failedRuns.some((run) => tryOr(true, () => mistake.isRefutedBy?.(run))))
+    const refutes = (hasFailed: boolean) => (run: Run) =>
+      tryOr(true, () => mistake.isRefutedBy?.(run, hasFailed))
+    if (failure !== undefined && !runs.failed.some(refutes(true)) && !runs.passed.some(refutes(false)))
       return { mistake, failure }
   }
   return undefined

@@ -1,6 +1,7 @@
 import { isStoppedAtBudget } from '../../simulator/trace/event.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
-import { type Finding, fail, type Violation } from '../checks/finding.ts'
+import { type Finding, fail, skip, type Violation } from '../checks/finding.ts'
+import { afterMalformedReply } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
 import { step } from '../checks/steps.ts'
 import { toFailureDetails } from './failure-details.ts'
@@ -34,8 +35,7 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
     if (finding.kind === 'fails') {
       if (isUnreadable && check.validatesReads === true)
         skipped = { kind: 'skipped', skipReason: "Not checked: a node's state couldn't be read." }
-      if (finding.isMalformed)
-        skipped = { kind: 'skipped', skipReason: "Not checked: a reply doesn't have the documented shape." }
+      if (finding.skipsLaterChecks) skipped = skip(finding.skipsLaterChecks)
       if (check.isPrerequisite)
         skipped = { kind: 'skipped', skipReason: 'Not checked: it depends on a check that failed.' }
     }
@@ -50,7 +50,7 @@ export function evaluateCheck(check: Check, run: Run): Finding {
     return check.evaluate(run)
   } catch (error) {
     const message = `The check couldn't interpret this run (${error}). Make sure that your messages have the documented fields. If they do, please report this as a bug in the workbench.`
-    return { ...failWholeRun(run, 'uninterpretable-run', message), isMalformed: true }
+    return { ...failWholeRun(run, 'uninterpretable-run', message), skipsLaterChecks: afterMalformedReply }
   }
 }
 

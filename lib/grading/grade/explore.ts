@@ -6,7 +6,7 @@ import type { Bundle, BundleResult } from '../../runtime/sandbox/source-location
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { toRun } from '../checks/run.ts'
+import { Run } from '../checks/run.ts'
 import { evaluateRun, hasFailed, type RunEvaluation } from './evaluate.ts'
 import type { Grader, ScheduleSpace } from './grader.ts'
 import { runBundle } from './run-plans.ts'
@@ -97,6 +97,6 @@ async function findFailure(
 ): Promise<RunEvaluation | undefined> {
   const [trace] = await runBundle(sandbox, program, [plan])
   if (trace === undefined) return undefined
-  const evaluation = evaluateRun(grader, toRun(trace))
+  const evaluation = evaluateRun(grader, new Run(trace))
   return hasFailed(evaluation) ? evaluation : undefined
 }

@@ -1,5 +1,5 @@
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { type Run, runEndTime } from '../checks/run.ts'
+import type { Run } from '../checks/run.ts'
 
 const faultTests = {
   partition: ({ faults }) => faults.some(({ kind }) => kind === 'partition'),
@@ -49,7 +49,7 @@ export function addToCoverage(coverage: FuzzCoverage, run: Run): FuzzCoverage {
     maxNodes: Math.max(coverage.maxNodes, plan.nodes.length),
     requests: coverage.requests + run.index.operations.length,
     messages: coverage.messages + run.index.serverMessages.length,
-    simulatedMs: coverage.simulatedMs + runEndTime(run),
+    simulatedMs: coverage.simulatedMs + run.endsAt,
     longestPartitionMs: Math.max(coverage.longestPartitionMs, ...partitionMs),
     runsWithFault,
   }

@@ -1,6 +1,6 @@
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { toRun } from '../checks/run.ts'
+import { Run } from '../checks/run.ts'
 import { evaluateRun, hasFailed } from './evaluate.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
@@ -47,7 +47,7 @@ export async function fuzz(
     const runs = Array.from({ length }, (_, offset) => planFuzzRun({ ...options, grader }, first + offset))
     const failed: PlannedRun[] = []
     const onTrace = (trace: Trace, index: number) => {
-      const run = toRun(trace)
+      const run = new Run(trace)
       if (hasFailed(evaluateRun(grader, run))) failed.push(runs[index] as PlannedRun)
       else coverage = addToCoverage(coverage, run)
       onProgress({ ...getProgress(), hasFailed: failed.length > 0 })

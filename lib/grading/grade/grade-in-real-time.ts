@@ -47,7 +47,7 @@ export async function gradeInRealTime(
       })),
       realTime: {
         scenarios: runCount,
-        of: grader.scenarios.filter(({ seeds }) => seeds > 0).length,
+        of: grader.scenarios.filter(({ seeds }) => seeds !== 0).length,
         uninjectedFaults: findUninjectedFaults(options.grader, options.seed),
       },
     },

@@ -3,8 +3,8 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { Latency, PlanDraft, Topology } from '../../simulator/trace/plan.ts'
-import type { Evidence } from '../checks/evidence.ts'
-import type { Finding, Violation } from '../checks/finding.ts'
+import type { Finding } from '../checks/finding.ts'
+import type { Mistake } from '../checks/mistakes/mistake.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
 import type { DebriefSpec, Problem } from '../lesson/lesson.ts'
@@ -101,8 +101,8 @@ export type Scenario = {
   name: string
   /** A one-sentence description for the learner. */
   title: string
-  /** How many runs to grade, each with a different seed. */
-  seeds: number
+  /** How many runs to grade, each with a different seed. Defaults to 1. */
+  seeds?: number
   /** Use `rng` for random choices, and `seed` to cycle through variants on consecutive runs. */
   plan(rng: Rng, seed: number): PlanDraft
   /** A run that misses one of these tested too little to count as a pass. Every correct program must meet them. */
@@ -114,7 +114,23 @@ export type Scenario = {
 /** A situation that the scenario must exercise, such as "two values are in flight at once". */
 export type CoverageGoal = { name: string; isMet(run: Run): boolean }
 
+/** When a check applies, and how its failures may be treated. Most checks need none of these. */
+export type CheckMode =
+  /** Also judges runs that a resource cap stopped early. Use it for rules that a prefix of a run can break. */
+  | 'partial-runs'
+  /** The rule only makes sense under the full workload, as with a cost budget or a script. */
+  | 'no-shrink'
+  /** Skips the check in real time, where exact times and event order can't be observed. */
+  | 'exact-timing'
+  /** In real time, the check tolerates 250 ms of scheduling lag instead of 50 ms. */
+  | 'loose-timing'
+  /** Tests value types. Stdin/stdout nodes receive only integers, so for them it counts only if it's the only failure. */
+  | 'string-values'
+  /** Counts the bytes of long strings, so it's skipped for stdin/stdout nodes. */
+  | 'long-strings'
+
 export type Check = {
+  modes?: CheckMode[]
   /** Entries with the same ID and name are parts of one rule, and are reported as one check. */
   id: string
   /** Must match the check's name in the task description. */
@@ -144,25 +160,4 @@ export type Check = {
   /** The result comes from the schedule search instead of `evaluate`. */
   usesScheduleSearch?: boolean
   evaluate(run: Run): Finding
-}
-
-/** A common bug that can be recognized from a trace. */
-export type Mistake = {
-  slug: string
-  title: string
-  /**
-   * Yields each observation of this mistake in a failing run. The grader reports the first one that is about the failure
-   * on display (see `createRelevanceTest`). `finding` is undefined if the run ended abnormally.
-   */
-  evidence(run: Run, finding?: Violation): Iterable<Evidence>
-  /** Limits the mistake to failed checks with one of these reason codes. Without it, any failure qualifies. */
-  reasons?: string[]
-  /** Rules the mistake out. Called on every failing run once one of them has evidence. */
-  isRefutedBy?(run: Run): boolean
-  /** Also calls `evidence` on runs in which the program threw or hung. */
-  explainsCrashes?: boolean
-  /** Disables this diagnosis in real time. */
-  needsExactTiming?: boolean
-  cause: string
-  fix: string
 }

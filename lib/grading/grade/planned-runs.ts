@@ -13,11 +13,11 @@ const seedStride = 1000
 
 /** Interleaves the scenarios: all of them with their first seed, then with their second, and so on. */
 export function planRuns(grader: Grader, seed: number): PlannedRun[] {
-  const rounds = Math.max(...grader.scenarios.map(({ seeds }) => seeds))
+  const rounds = Math.max(...grader.scenarios.map(({ seeds = 1 }) => seeds))
   const runs: PlannedRun[] = []
   for (let round = 0; round < rounds; round++) {
     for (const scenario of grader.scenarios) {
-      if (round >= scenario.seeds) continue
+      if (round >= (scenario.seeds ?? 1)) continue
       runs.push({ scenario, plan: buildSeededPlan(scenario, seed * seedStride + round + 1) })
     }
   }

@@ -1,7 +1,7 @@
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { toRun } from '../checks/run.ts'
+import { Run } from '../checks/run.ts'
 import { buildFailedResult, evaluateRun, uniqueById } from './evaluate.ts'
 import type { GradeEvent } from './grade-event.ts'
 import { type GradingContext, restrictGraderToPlan } from './restrict-grader.ts'
@@ -19,7 +19,7 @@ export async function rerunAndEvaluate(
     runBundle(context.sandbox, program, [plan]),
   ])
   const [trace] = traces as [Trace]
-  const run = toRun(trace)
+  const run = new Run(trace)
   const failed = evaluateRun(grader, run).findings.flatMap(({ check, finding }) =>
     finding.kind === 'fails' ? [buildFailedResult(check, context.task.number, { run, finding })] : [],
   )

@@ -1,6 +1,7 @@
 import { computeMetrics } from '../../simulator/trace/metrics.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { type Run, toRun } from '../checks/run.ts'
+import type { Mistake } from '../checks/mistakes/mistake.ts'
+import { Run } from '../checks/run.ts'
 import { buildDiagnosis, findMistake, type RunFailure } from './diagnose.ts'
 import {
   buildResult,
@@ -15,7 +16,7 @@ import {
   summarizeCheck,
   uniqueById,
 } from './evaluate.ts'
-import type { Check, Grader, Mistake } from './grader.ts'
+import type { Check, Grader } from './grader.ts'
 import { isGeneratedPlan, type PlannedRun } from './planned-runs.ts'
 import type { CheckResult, Diagnosis } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
@@ -23,11 +24,15 @@ import { runIdForPlan } from './run-id.ts'
 /** The failure that a report leads with, and the mistake that explains it. */
 export type FeaturedFailure = FailedCheck & { mistake: Mistake | undefined }
 
-/** Aggregates check results across runs. Discards most passing traces to save memory. */
+/** Larger passing runs are discarded to save memory. */
+const maxKeptEvents = 20_000
+
+/** Aggregates check results across runs. */
 export class ResultCollector {
   readonly #grader: Grader
   readonly #tallies: Map<Check, CheckTally>
-  readonly #failedRuns: Run[] = []
+  /** The runs that can refute a diagnosis. */
+  readonly #runs = { failed: [] as Run[], passed: [] as Run[] }
   /** The runs that the task's debrief reads. */
   readonly debriefRuns: Run[] = []
   #featuredFailure: FeaturedFailure | undefined
@@ -55,7 +60,7 @@ export class ResultCollector {
   }
 
   get hasFailedRun(): boolean {
-    return this.#failedRuns.length > 0
+    return this.#runs.failed.length > 0
   }
 
   /** Stops expecting these runs, so that checks are judged on the others. */
@@ -68,7 +73,7 @@ export class ResultCollector {
 
   /** Evaluates a run and returns the checks that it failed. */
   addRun(trace: Trace): FailedCheck[] {
-    const run = toRun(trace)
+    const run = new Run(trace)
     const evaluation = evaluateRun(this.#grader, run)
     if (isOverBudget(evaluation)) this.#isOverBudget = true
     else if (trace.end.kind !== 'finished') this.fatalTrace ??= trace
@@ -83,7 +88,8 @@ export class ResultCollector {
         failed.push({ check, failingRun })
       }
     }
-    if (hasFailed(evaluation)) this.#failedRuns.push(run)
+    if (hasFailed(evaluation)) this.#runs.failed.push(run)
+    else if (trace.events.length <= maxKeptEvents) this.#runs.passed.push(run)
     if (this.#grader.debrief?.scenarios?.includes(trace.plan.scenario)) this.debriefRuns.push(run)
     this.#lastTrace = trace
     if (trace.plan.scenario === this.#grader.featuredScenario && this.#featuredTrace === undefined) {
@@ -163,7 +169,7 @@ export class ResultCollector {
     const failingRuns = sortBySize(this.#getTally(check).failingRuns).sort(
       (a, b) => Number(isGenerated(a)) - Number(isGenerated(b)),
     )
-    const found = this.fatalTrace ? undefined : findMistake(mistakes, failingRuns, this.#failedRuns)
+    const found = this.fatalTrace ? undefined : findMistake(mistakes, failingRuns, this.#runs)
     const failingRun = found?.failure ?? (failingRuns[0] as FailingRun)
     return this.setFailure({ check, failingRun, mistake: found?.mistake })
   }
@@ -184,7 +190,7 @@ export class ResultCollector {
   diagnose(): Diagnosis | undefined {
     const fatalRun = this.#fatalRun
     if (fatalRun !== undefined) {
-      const found = findMistake(this.#grader.mistakes, [{ run: fatalRun }], this.#failedRuns)
+      const found = findMistake(this.#grader.mistakes, [{ run: fatalRun }], this.#runs)
       return found && buildDiagnosis(found.mistake, found.failure)
     }
     const failure = this.#featuredFailure
@@ -211,7 +217,7 @@ export class ResultCollector {
   }
 
   get #fatalRun(): Run | undefined {
-    return this.#failedRuns.find(({ trace }) => trace === this.fatalTrace)
+    return this.#runs.failed.find(({ trace }) => trace === this.fatalTrace)
   }
 
   #getTally(check: Check): CheckTally {

@@ -3,7 +3,7 @@ import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { type Run, toRun } from '../checks/run.ts'
+import { Run } from '../checks/run.ts'
 
 /** Runs every plan, even after one ends abnormally. */
 export async function runBundle(sandbox: ProgramRunner, bundle: Bundle, plans: Plan[]): Promise<Trace[]> {
@@ -23,7 +23,7 @@ export async function runPlans<Result>(
   const bundled = await bundleProgram(file)
   if (bundled.kind !== 'built') return results
   await sandbox.run(bundled.bundle, plans, (trace, index) => {
-    if (trace.end.kind === 'finished') results[index] = mapRun(toRun(trace))
+    if (trace.end.kind === 'finished') results[index] = mapRun(new Run(trace))
   })
   return results
 }

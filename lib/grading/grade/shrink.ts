@@ -2,11 +2,12 @@ import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { type Run, toRun } from '../checks/run.ts'
+import type { Mistake } from '../checks/mistakes/mistake.ts'
+import { Run } from '../checks/run.ts'
 import { findEvidence } from './diagnose.ts'
 import { canEvaluate, evaluateCheck, type FailingRun, getRunSize } from './evaluate.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
-import type { Check, Grader, Mistake } from './grader.ts'
+import type { Check, Grader } from './grader.ts'
 import { nodeReduction, reductions, requestReduction, simplifyNetwork } from './plan-reductions.ts'
 import { isGeneratedPlan } from './planned-runs.ts'
 import type { PlanReduction } from './reduction.ts'
@@ -146,14 +147,14 @@ class Shrinker {
 
   async #confirmFailure(trace: Trace): Promise<FailingRun | undefined> {
     const { check, mistake, sandbox, reference } = this.#options
-    const run = toRun(trace)
+    const run = new Run(trace)
     if (!canEvaluate(check, run)) return undefined
     const finding = evaluateCheck(check, run)
     if (finding.kind !== 'fails' || finding.reason !== this.best.finding.reason) return undefined
     if (mistake !== undefined && findEvidence(mistake, { run, finding }) === undefined) return undefined
     const [referenceTrace] = await runBundle(sandbox, reference, [trace.plan])
     if (referenceTrace?.end.kind !== 'finished') return undefined
-    return check.evaluate(toRun(referenceTrace)).kind === 'holds' ? { run, finding } : undefined
+    return check.evaluate(new Run(referenceTrace)).kind === 'holds' ? { run, finding } : undefined
   }
 }
 

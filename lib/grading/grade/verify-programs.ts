@@ -1,5 +1,6 @@
 import path from 'node:path'
-import { listPrograms, solutionFile, solutionsFolder } from '../../course/track/solutions.ts'
+import { listPrograms, solutionFile } from '../../course/track/solutions.ts'
+import { mistakeFile } from '../../course/track/study/key-mistakes.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { buildConfusionMatrix, type ConfusionMatrix } from './confusion-matrix.ts'
@@ -82,7 +83,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     for (let seed = 1; seed <= seeds; seed++) {
       const runs = planRuns(grader, seed)
       const selectedRuns = isQuick
-        ? runs.slice(0, grader.scenarios.filter((scenario) => scenario.seeds > 0).length)
+        ? runs.slice(0, grader.scenarios.filter((scenario) => scenario.seeds !== 0).length)
         : runs
       const { report } = await gradeRuns(getGradeOptions(file, seed), selectedRuns, { shouldShrink: true })
       stars = Math.min(stars, report.stars)
@@ -131,19 +132,20 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
   const variantFiles = listPrograms(task, 'variants').slice(0, isQuick ? 1 : undefined)
   for (const file of variantFiles) variants.push(await verifyCorrect(file))
 
-  // Every declared mistake needs an example program, and vice versa.
+  // Every mistake needs an example program, unless another task has it, and every such program needs a mistake.
   const files = new Map(listPrograms(task, 'mistakes').map((file) => [path.parse(file).name, file]))
-  const declared = grader.mistakes.map(({ slug }) => slug)
+  const declared = grader.mistakes.flatMap(({ slug, exampleTask = task.number }) =>
+    exampleTask === task.number ? slug : [],
+  )
   const mistakes: BuggyProgramResult[] = []
   for (const slug of new Set([...declared, ...files.keys()])) {
     const file = files.get(slug)
     if (file !== undefined && declared.includes(slug)) mistakes.push(await verifyBuggy(file))
     else {
-      const pathIn = (folder: string) => path.relative(root, path.join(folder, 'mistakes', `${slug}.ts`))
       const message =
         file === undefined
-          ? `No program makes this mistake: write ${pathIn(solutionsFolder(task))}.`
-          : `The grader doesn't declare this mistake: define it in ${pathIn(task.folder)}, and list it in grader.ts.`
+          ? `No program makes this mistake: write ${path.relative(root, mistakeFile(task, slug))}.`
+          : `The grader doesn't declare this mistake: define it in ${path.relative(root, path.join(task.folder, 'mistakes.ts'))}.`
       mistakes.push({
         task: task.number,
         slug,

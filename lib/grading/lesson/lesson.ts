@@ -1,6 +1,6 @@
 import type { Rng } from '../../simulator/random.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
-import type { Finding } from '../checks/finding.ts'
+import type { Rule } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
 
 /** The run that a task opens with, in which an earlier design falls short. */
@@ -14,7 +14,7 @@ export type Problem = {
   name: string
   plan(rng: Rng): PlanDraft
   /** Must fail for our program. */
-  evaluate(run: Run): Finding
+  evaluate: Rule
 }
 
 /** Measures a passing program, to show what the task was about. */

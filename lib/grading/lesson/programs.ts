@@ -11,7 +11,7 @@ import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { toIntegerPlan } from '../../simulator/trace/integer-values.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { type Run, toRun } from '../checks/run.ts'
+import { Run } from '../checks/run.ts'
 import { isStdioBundle } from '../grade/integer-grader.ts'
 import { runBundle } from '../grade/run-plans.ts'
 import type { PassedPrograms } from './lesson.ts'
@@ -39,7 +39,7 @@ export async function runProgram(
   const [trace] = await runBundle(sandbox, bundled.bundle, [
     isStdioBundle(bundled) ? toIntegerPlan(plan) : plan,
   ])
-  return trace && toRun(trace)
+  return trace && new Run(trace)
 }
 
 /** Runs one of our own programs. Throws a HarnessFailure unless it finishes. */

@@ -4,6 +4,7 @@ import type { Task } from '../../course/track/task.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { applyRule } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
 import { buildFailedResult } from '../grade/evaluate.ts'
 import { buildSeededPlan } from '../grade/planned-runs.ts'
@@ -22,7 +23,8 @@ export async function runProblem(
   problem: Problem,
   context: { passed: PassedPrograms; sandbox: ProgramRunner },
 ): Promise<ProblemRun> {
-  const { name, evaluate } = problem
+  const { name } = problem
+  const evaluate = (run: Run) => applyRule(problem.evaluate, run)
   const plan = buildSeededPlan({ name: 'problem', plan: problem.plan }, 1)
   const describe = (program: ProblemProgram, file: string, run: Run): ProblemRun => {
     const finding = evaluate(run)

@@ -9,7 +9,7 @@ import type {
 } from '../../simulator/trace/plan.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { ScriptStep } from '../checks/requests/script.ts'
-import type { SetWorkload } from '../checks/values/set-workload.ts'
+import type { PlanSetup } from './define-plans.ts'
 
 export const broadcastContract: Contract = {
   topology: { topology: 'topology' },
@@ -23,18 +23,19 @@ export const broadcastReplySchemas: ReplySchemas = {
   read: { type: 'read_ok', fields: { messages: 'values' } },
 }
 
-export const broadcastWorkload: SetWorkload = {
-  writeType: 'broadcast',
-  valueField: 'message',
-  readType: 'read',
-  valuesField: 'messages',
-}
-
 export const broadcastObserver: ObserverConfig = {
   request: { type: 'read' },
   reply: 'read_ok',
   field: 'messages',
 }
+
+/** For `definePlans`: nodes get a topology, every message takes 10 ms, and clients read 1 s after the last request. */
+export const broadcastDefaults = {
+  contract: broadcastContract,
+  observe: broadcastObserver,
+  latency: { kind: 'constant', ms: 10 },
+  settleMs: 1000,
+} satisfies PlanSetup
 
 /** Valid values that break a program that uses them as object keys, tests their truthiness, or sorts them as strings. */
 export const edgeCaseValues: Value[] = [0, '', 1, '1', -1, 2.5, 'constructor', '__proto__', 'a b', 'ü']

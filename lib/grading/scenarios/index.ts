@@ -1,52 +1,56 @@
 // `#scenarios`, an entry point for exercises: topologies, workloads, faults and seeded randomness.
 
 export { createRng, type Rng } from '../../simulator/random.ts'
+export type { ReplySchemas } from '../checks/requests/replies.ts'
+export type { ScriptStep } from '../checks/requests/script.ts'
+export type { CoverageGoal, ScalingSpec, Scenario, ScheduleSpace } from '../grade/grader.ts'
 export {
-  type BroadcastWorkloadRequest,
   broadcastContract,
+  broadcastDefaults,
   broadcastObserver,
   broadcastReplySchemas,
   broadcastStep,
-  broadcastWorkload,
-  buildBroadcastPlan,
   buildStorageScript,
   edgeCaseValues,
   readStep,
 } from './broadcast.ts'
+export { type ClientRequest, definePlans, type PlanSetup, scriptSetup, sendToAll } from './define-plans.ts'
 export type { FaultModel } from './fault-model.ts'
 export type { FaultSchedule } from './fault-schedule.ts'
 export { drawRequestBursts, generatedScenario } from './generated.ts'
-export { buildIsolatedPlan, type HistoryRequest, permutations, withDuplicates } from './isolated.ts'
+export { type HistoryRequest, isolatedSetup, permutations, withDuplicates } from './isolated.ts'
+// TRANSITION
+export * from './old.ts'
 export {
+  isolateAll,
   isolateNode,
   majoritiesRing,
+  partition,
   partitionBetween,
   partitionInHalf,
   partitionOneWay,
 } from './partitions.ts'
 export {
   broadcastRequest,
-  buildPeriodicPlan,
   configureRequest,
   evenlySpacedTimes,
   periodicContract,
+  periodicDefaults,
   periodicReplySchemas,
   randomBroadcasts,
-  readAllNodes,
-  type TimedRequest,
+  readRequest,
 } from './periodic.ts'
 export { randomGraph, randomTree } from './random-graph.ts'
 export {
-  buildReplicaPlan,
   convergeWithinMs,
   elementsObserver,
   replicaCaps,
+  replicaDefaults,
   replicaIds,
   replicaLossRate,
   replyWithinMs,
 } from './replicas.ts'
-export { drawLogUniform, pickRandom, randInt, randomDistinctValues, toShuffled } from './sampling.ts'
-export { buildScriptPlan } from './script.ts'
+export { drawLogUniform, pickRandom, randInt, randomDistinctValues, times, toShuffled } from './sampling.ts'
 export { generatedSetScenarios } from './sets.ts'
 export {
   fullMeshTopology,
@@ -56,4 +60,4 @@ export {
   ringTopology,
   starTopology,
 } from './topologies.ts'
-export { buildVersionsPlan, VersionedWorkload, versionsContract, versionsReplySchemas } from './versions.ts'
+export { observeVersions, VersionedWorkload, versionsContract, versionsReplySchemas } from './versions.ts'

@@ -2,6 +2,8 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { ObserverConfig, Plan, PlanDraft, PlannedOperation } from '../../simulator/trace/plan.ts'
+import type { PlanSetup } from './define-plans.ts'
+import { isolateAll } from './partitions.ts'
 import { pickRandom, randInt } from './sampling.ts'
 import { nodeIds } from './topologies.ts'
 
@@ -18,6 +20,21 @@ export type HistoryRequest = {
 }
 
 const requestIntervalMs = 10
+
+/** One replica and one client per history. Each client sends its requests in order. */
+export function isolatedSetup(histories: HistoryRequest[][], until = 1000): PlanSetup {
+  const nodes = nodeIds(histories.length)
+  const requests = histories.flatMap((history, replica) =>
+    history.map(({ replicaIndex = replica, ...request }, index) => ({
+      at: requestIntervalMs * (index + 1),
+      client: `c${replica + 1}`,
+      node: nodes[replicaIndex] as string,
+      ...request,
+    })),
+  )
+  const faults = [isolateAll(nodes, 0, until)]
+  return { nodes, requests, faults, latency: { kind: 'constant', ms: 10 }, readAt: 'never', until }
+}
 
 /** Creates one replica and one client per history. Each client sends its requests in order. */
 export function buildIsolatedPlan(

@@ -1,6 +1,16 @@
 import type { PartitionLinks } from '../../simulator/trace/event.ts'
+import type { Fault } from '../../simulator/trace/plan.ts'
 
-// Each function returns the directed links that a partition blocks. Links that aren't in the topology are harmless.
+/** `name` appears in reports. The interval includes `from` and excludes `to`. */
+export function partition(name: string, from: number, to: number, links: PartitionLinks): Fault {
+  return { kind: 'partition', name, from, to, links }
+}
+
+export function isolateAll(nodes: string[], from: number, to: number): Fault {
+  return partition('all isolated', from, to, [{ from: nodes, to: nodes }])
+}
+
+// Each function below returns the directed links that a partition blocks. Links that aren't in the topology are harmless.
 
 /** Blocks both directions between two groups. */
 export function partitionBetween(left: readonly string[], right: readonly string[]): PartitionLinks {

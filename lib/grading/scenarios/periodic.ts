@@ -1,9 +1,10 @@
 import type { Contract } from '../../simulator/protocol/contract.ts'
-import type { Body, Value } from '../../simulator/protocol/message.ts'
+import type { Value } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { Plan, PlanDraft, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import { broadcastContract, broadcastObserver, broadcastReplySchemas } from './broadcast.ts'
+import type { ClientRequest } from './define-plans.ts'
 import { pickRandom, randomDistinctValues } from './sampling.ts'
 
 // Periodic gossip uses the broadcast workload, with `configure` in place of `topology`.
@@ -21,7 +22,14 @@ export const periodicReplySchemas: ReplySchemas = {
   configure: { type: 'configure_ok', fields: {} },
 }
 
-export type TimedRequest = { at: number; node: string; body: Body }
+/** For `definePlans`: a fully connected cluster. */
+export const periodicDefaults = { contract: periodicContract, observe: broadcastObserver }
+
+export type TimedRequest = ClientRequest
+
+export function readRequest(at: number, node: string): ClientRequest {
+  return { at, node, body: { type: 'read' } }
+}
 
 export function configureRequest(at: number, node: string, fanout: number, intervalMs: number): TimedRequest {
   return { at, node, body: { type: 'configure', fanout, gossip_interval_ms: intervalMs } }

@@ -28,6 +28,15 @@ export const replicaLossRate = 0.2
 /** Allows all-to-all gossip 20 times per second, even among 48 isolated nodes. */
 export const replicaCaps = { messages: 40_000 }
 
+/** For `definePlans`: clients read every replica just after the convergence deadline, and then the run ends. */
+export const replicaDefaults = {
+  nodes: replicaIds,
+  observe: elementsObserver,
+  caps: replicaCaps,
+  settleMs: convergeWithinMs + 100,
+  lingerMs: 400,
+}
+
 /** `lastUpdateAt` is the time of the last update or heal. */
 type ReplicaWorkload = { requests: TimedRequest[]; lastUpdateAt: number; nodes?: string[] } & Partial<Plan>
 

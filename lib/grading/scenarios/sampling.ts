@@ -1,6 +1,11 @@
 import type { Rng } from '../../simulator/random.ts'
 import type { Range } from './fault-model.ts'
 
+/** `[build(0), …, build(count - 1)]` */
+export function times<T>(count: number, build: (index: number) => T): T[] {
+  return Array.from({ length: count }, (_, index) => build(index))
+}
+
 export function pickRandom<T>(rng: Rng, items: readonly T[]): T {
   return items[Math.floor(rng() * items.length)] as T
 }

@@ -2,10 +2,11 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Value } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { PlanDraft } from '../../simulator/trace/plan.ts'
+import { definePlans } from './define-plans.ts'
 import type { FaultModel, Range } from './fault-model.ts'
 import type { FaultSchedule } from './fault-schedule.ts'
 import { drawRequestBursts, generatedScenario, type RequestBurst } from './generated.ts'
-import { buildReplicaPlan, replicaCaps, replicaLossRate } from './replicas.ts'
+import { replicaCaps, replicaDefaults, replicaLossRate } from './replicas.ts'
 import { drawLogUniform, pickRandom, randInt, randomDistinctValues, toShuffled } from './sampling.ts'
 
 type UpdateKind = 'add' | 'remove'
@@ -75,8 +76,8 @@ function drawSetWorkload(
       ),
     )
     .sort((a, b) => a.at - b.at)
-  const lastUpdateAt = Math.max(endsAt, requests.at(-1)?.at ?? 0)
-  return buildReplicaPlan(contract, { nodes, requests, lastUpdateAt, caps })
+  const readAt = Math.max(endsAt, requests.at(-1)?.at ?? 0) + replicaDefaults.settleMs
+  return definePlans({ ...replicaDefaults, contract })({ nodes, requests, caps, readAt })
 }
 
 /** From less than a network delay to a few rounds of gossip. */

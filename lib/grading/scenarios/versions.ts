@@ -22,7 +22,7 @@ export const versionsReplySchemas: ReplySchemas = {
   },
 }
 
-function observeVersions(keys: string[]): ObserverConfig {
+export function observeVersions(keys: string[]): ObserverConfig {
   return {
     request: { type: 'vv_read' },
     reply: 'vv_read_ok',

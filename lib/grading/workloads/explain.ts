@@ -4,7 +4,7 @@ import { indexTrace } from '../../simulator/trace/trace-index.ts'
 import { fail, type Violation } from '../checks/finding.ts'
 import { formatList, formatTime, formatValue } from '../checks/format.ts'
 import { describeLoggedError } from '../checks/requests/logged-error.ts'
-import type { Run } from '../checks/run.ts'
+import { Run } from '../checks/run.ts'
 import { step } from '../checks/steps.ts'
 import { explainMissingValue } from '../checks/values/missing-values.ts'
 import { toFailureDetails } from '../grade/failure-details.ts'
@@ -56,7 +56,7 @@ export function explainTestRun(
       : undefined) ??
     explainStaleRead(index, finalReadsAt(trace.plan)) ??
     explainSlowPropagation(index, lost, finalReadsAt(trace.plan)) ??
-    (requests && explainLostValue({ trace, index }, lost[0], requests.field))
+    (requests && explainLostValue(new Run(trace, index), lost[0], requests.field))
   const explainRequests = () =>
     malformed ? explainMalformedReply(malformed) : explainFailedRequests(trace, index)
   const violation =
@@ -90,7 +90,7 @@ function explainLostValue(
   // The value's path can't be traced through a crash: anything received since the node's last read is unobserved.
   const path = hasCrashes
     ? [step.requested(write, value)]
-    : explainMissingValue({ trace, index }, value, missing, write)
+    : explainMissingValue(new Run(trace, index), value, missing, write)
   const logged = write.reply === undefined ? describeLoggedError(trace, write) : []
   return fail({ reason: 'lost-value', message, at, value, steps: [...path, ...logged] })
 }

@@ -18,6 +18,7 @@ export { envelopeBytes } from './metrics.ts'
 export type { Fault, Latency, ObserverConfig, Plan, PlanDraft, PlannedOperation, Topology } from './plan.ts'
 export {
   containsValue,
+  isAcknowledged,
   isForward,
   isToOtherNode,
   type Operation,

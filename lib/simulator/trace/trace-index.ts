@@ -174,6 +174,11 @@ function indexClientReply(event: EventOf<'deliver'>, index: TraceIndex, pending:
   if (operation.timedOutAt === undefined) operation.reply = { at: event.at, body }
 }
 
+/** Whether the client received the request's `_ok` reply before it timed out. */
+export function isAcknowledged({ request, reply }: Operation): boolean {
+  return reply?.body.type === `${request.type}_ok`
+}
+
 /** Message budgets count any node-to-node message that isn't a reply as a forward. */
 export function isForward(sent: SentMessage): boolean {
   return !sent.isReply

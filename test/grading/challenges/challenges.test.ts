@@ -69,7 +69,7 @@ describe('a node that accepts only integers', () => {
   })
 
   it('passes 1.5', async () => {
-    const report = await gradeOn('1.5', ['line-in-two', 'complete-in-two', 'lossy-grid'], gossips)
+    const report = await gradeOn('1.5', ['partitioned-line', 'partitioned-mesh', 'lossy-grid'], gossips)
     expect(report).toMatchObject({ verdict: 'passed', mistakes: [] })
   })
 
@@ -125,13 +125,16 @@ it("doesn't blame the retries of a node that converges but rejects a request", a
       if (store(message)) for (const peer of neighbors) forward(peer, message)
       reply()
     }`
-  expect(await gradeOn('1.5', ['line-in-two'], retries)).toMatchObject({ verdict: 'violated', mistakes: [] })
+  expect(await gradeOn('1.5', ['partitioned-line'], retries)).toMatchObject({
+    verdict: 'violated',
+    mistakes: [],
+  })
 })
 
 describe('the difference from the original challenge', () => {
   const onlyGossips = 'getTargets = () => [];'
   it.each([
-    ['node-ids', '1.5', 'line-in-two', "getTargets = () => ['n0']"],
+    ['node-ids', '1.5', 'partitioned-line', "getTargets = () => ['n0']"],
     ['neighbors-only', '1.1', 'line-of-5', 'getTargets = () => ids'],
     ['periodic-gossip', '1.1', 'line-of-5', 'gossipEvery(500, () => neighbors)'],
     ['periodic-gossip', '1.1', 'complete-25', `${onlyGossips} gossipEvery(100, () => neighbors)`],
@@ -161,12 +164,12 @@ describe('the difference from the original challenge', () => {
       'line-of-5',
       'const { read } = on; on.read = (body, reply) => setTimeout(() => read(body, reply), 20)',
     ],
-    ['retry-budget', '1.5', 'cut-from-the-start', 'gossipEvery(40, () => neighbors)'],
-    ['convergence-deadline', '1.5', 'line-in-two', `${onlyGossips} gossipEvery(3000, () => neighbors)`],
+    ['retry-budget', '1.5', 'partitioned-at-startup', 'gossipEvery(40, () => neighbors)'],
+    ['convergence-deadline', '1.5', 'partitioned-line', `${onlyGossips} gossipEvery(3000, () => neighbors)`],
     [
       'reply-deadline',
       '1.5',
-      'cut-from-the-start',
+      'partitioned-at-startup',
       `${gossips}; on.broadcast = ({ message }, reply) => { store(message); setTimeout(reply, 1500) }`,
     ],
     ['extra-requests', '2.5', 'few', ''],
@@ -183,7 +186,7 @@ describe('the difference from the original challenge', () => {
 
   it.each([
     ['never forwards', '1.1', 'line-of-5', onlyGossips],
-    ['never retries', '1.5', 'line-in-two', ''],
+    ['never retries', '1.5', 'partitioned-line', ''],
     [
       'crashes on a broadcast',
       '2.5',

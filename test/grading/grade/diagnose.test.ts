@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest'
 import { type Citation, cite } from '../../../lib/grading/checks/evidence.ts'
 import { fail } from '../../../lib/grading/checks/finding.ts'
 import { detectMissingDeduplication } from '../../../lib/grading/checks/mistakes/missing-deduplication.ts'
+import type { Mistake } from '../../../lib/grading/checks/mistakes/mistake.ts'
 import { detectNoForwarding } from '../../../lib/grading/checks/mistakes/no-forwarding.ts'
 import type { Run } from '../../../lib/grading/checks/run.ts'
 import { step } from '../../../lib/grading/checks/steps.ts'
 import { buildDiagnosis, findEvidence, findMistake } from '../../../lib/grading/grade/diagnose.ts'
-import type { Mistake } from '../../../lib/grading/grade/grader.ts'
 import type { Operation } from '../../../lib/simulator/trace/trace-index.ts'
 import noDedup from '../../../solutions/1-naive-broadcast/1-basic-broadcast/mistakes/no-dedup.ts'
 import { expectFailure } from '../../support/finding.ts'
@@ -84,34 +84,36 @@ describe('findMistake', () => {
   )
 
   it('picks the first mistake with evidence, and the first failure that shows it', () => {
-    expect(findMistake([onlyInLarge, neverForwards], [small, large], [])).toEqual({
+    expect(findMistake([onlyInLarge, neverForwards], [small, large], { failed: [], passed: [] })).toEqual({
       mistake: onlyInLarge,
       failure: large,
     })
-    expect(findMistake([neverForwards, onlyInLarge], [small, large], [])).toEqual({
+    expect(findMistake([neverForwards, onlyInLarge], [small, large], { failed: [], passed: [] })).toEqual({
       mistake: neverForwards,
       failure: small,
     })
   })
 
   it('takes no evidence from the other failing runs', () => {
-    expect(findMistake([onlyInLarge], [small], [small.run, large.run])).toBeUndefined()
+    expect(
+      findMistake([onlyInLarge], [small], { failed: [small.run, large.run], passed: [] }),
+    ).toBeUndefined()
   })
 
   it('drops a mistake that another failing run refutes', () => {
     const refutable = { ...neverForwards, isRefutedBy: (run: Run) => run === large.run }
-    expect(findMistake([refutable], [small], [small.run])).toBeDefined()
-    expect(findMistake([refutable], [small], [small.run, large.run])).toBeUndefined()
+    expect(findMistake([refutable], [small], { failed: [small.run], passed: [] })).toBeDefined()
+    expect(findMistake([refutable], [small], { failed: [small.run, large.run], passed: [] })).toBeUndefined()
+    expect(findMistake([refutable], [small], { failed: [small.run], passed: [large.run] })).toBeUndefined()
   })
 })
 
 it('names the check, the run and the cited events in a diagnosis', () => {
-  const write = small.run.index.operations.find(({ request }) => request.type === 'broadcast')
   expect(buildDiagnosis(neverForwards, small, lostValuesCheck)).toMatchObject({
     slug: 'never-forwards',
     check: 'nothing-lost',
     scenario: 'small',
     seed: 1,
-    eventIds: [write?.sent.event.id],
+    eventIds: [small.run.events('learn')[0]?.id],
   })
 })

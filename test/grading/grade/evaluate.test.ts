@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { fail } from '../../../lib/grading/checks/finding.ts'
+import { afterMalformedReply } from '../../../lib/grading/checks/requests/replies.ts'
 import type { Run } from '../../../lib/grading/checks/run.ts'
 import { checkReadsArePure } from '../../../lib/grading/checks/values/reads.ts'
 import { type CheckTally, evaluateRun, summarizeCheck } from '../../../lib/grading/grade/evaluate.ts'
@@ -70,7 +71,8 @@ it('skips the later checks after a malformed reply', () => {
     id: 'replies',
     name: 'Replies',
     scenarios: ['small'],
-    evaluate: () => fail({ reason: 'missing-field', message: '', steps: [], isMalformed: true }),
+    evaluate: () =>
+      fail({ reason: 'missing-field', message: '', steps: [], skipsLaterChecks: afterMalformedReply }),
   }
   const evaluation = evaluateRun(
     { ...createTestGrader(), checks: [lostValuesCheck, shapeCheck, lostValuesCheck] },

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { fail, holds, type Violation } from '../../../lib/grading/checks/finding.ts'
+import { Run } from '../../../lib/grading/checks/run.ts'
 import { step } from '../../../lib/grading/checks/steps.ts'
 import { findInvolvedRequests } from '../../../lib/grading/grade/failure-scope.ts'
 import type { Check } from '../../../lib/grading/grade/grader.ts'
 import { shrinkFailure } from '../../../lib/grading/grade/shrink.ts'
 import { ringTopology } from '../../../lib/grading/scenarios/topologies.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
-import { indexTrace, type Operation } from '../../../lib/simulator/trace/trace-index.ts'
+import type { Operation } from '../../../lib/simulator/trace/trace-index.ts'
 import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { expectFailure } from '../../support/finding.ts'
 import { createTestGrader, lostValuesCheck } from '../../support/grader.ts'
@@ -98,8 +99,6 @@ describe('findInvolvedRequests', () => {
     ["a store entry's record", { value: 'entry-id' }],
   ])('identifies a request by %s', (_, fields) => {
     const finding = fail({ reason: 'lost', message: '', steps: [], ...fields })
-    expect(findInvolvedRequests({ run: { trace, index: indexTrace(trace) }, finding })).toEqual([
-      operations[1],
-    ])
+    expect(findInvolvedRequests({ run: new Run(trace), finding })).toEqual([operations[1]])
   })
 })

@@ -1,11 +1,10 @@
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import type { Run } from '../../../lib/grading/checks/run.ts'
+import { Run } from '../../../lib/grading/checks/run.ts'
 import type { Grader } from '../../../lib/grading/grade/grader.ts'
 import { bundleProgram } from '../../../lib/runtime/sandbox/bundle.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
 import { withSandbox } from '../../../lib/testing/shared-sandbox.ts'
 
 type SolvedTask = { number: string; grader: Grader; runSolution(plan: Plan): Promise<Run> }
@@ -25,7 +24,7 @@ async function loadTask(part: string, task: string): Promise<SolvedTask> {
       const traces: Trace[] = []
       await withSandbox((sandbox) => sandbox.run(built.bundle, [plan], (trace) => traces.push(trace)))
       const trace = traces[0] as Trace
-      return { trace, index: indexTrace(trace) }
+      return new Run(trace)
     },
   }
 }

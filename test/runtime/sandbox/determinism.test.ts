@@ -39,7 +39,7 @@ async function hashTraces(runners: number): Promise<string> {
   const grader = await loadGrader(root, task as NonNullable<typeof task>)
   // One run per scenario.
   const plans = planRuns(grader, 1)
-    .slice(0, grader.scenarios.filter((scenario) => scenario.seeds > 0).length)
+    .slice(0, grader.scenarios.filter((scenario) => scenario.seeds !== 0).length)
     .map(({ plan }) => plan)
   const bundle = await bundleOrThrow(program)
   const sandbox = openSandbox(runners)

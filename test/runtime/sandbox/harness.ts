@@ -6,6 +6,7 @@ import { loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
+import { Run } from '../../../lib/grading/checks/run.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import type { Grader } from '../../../lib/grading/grade/grader.ts'
 import { loadGrader } from '../../../lib/grading/grade/load-grader.ts'
@@ -15,7 +16,6 @@ import type { Bundle } from '../../../lib/runtime/sandbox/source-location.ts'
 import type { RunEnd } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
 import { buildScenarioPlan, findFailedChecks } from '../../support/task-grading.ts'
 
 export function getLogs(trace: Trace | undefined): string[] {
@@ -108,7 +108,7 @@ export class SandboxHarness {
     const traces = await this.#run(program, name, plans)
     return traces.flatMap((trace) =>
       trace.end.kind === 'finished'
-        ? findFailedChecks(this.#grader, { trace, index: indexTrace(trace) })
+        ? findFailedChecks(this.#grader, new Run(trace))
         : [JSON.stringify(trace.end)],
     )
   }

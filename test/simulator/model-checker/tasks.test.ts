@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../../lib/course/track/solutions.ts'
-import type { Run } from '../../../lib/grading/checks/run.ts'
+import { Run } from '../../../lib/grading/checks/run.ts'
 import { evaluateRun, isRequiredFailure } from '../../../lib/grading/grade/evaluate.ts'
 import type { ExplorableGrader } from '../../../lib/grading/grade/explore.ts'
 import { listSearchSizes } from '../../../lib/grading/grade/explore-sizes.ts'
@@ -18,7 +18,6 @@ import { buildSchedule } from '../../../lib/simulator/model-checker/schedule.ts'
 import { ModelChecker } from '../../../lib/simulator/model-checker/search.ts'
 import { StateSpace } from '../../../lib/simulator/model-checker/state-space.ts'
 import { createRng } from '../../../lib/simulator/random.ts'
-import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
 import { bundleOrThrow } from '../../runtime/sandbox/harness.ts'
 import { eventsOfKind } from '../../support/run.ts'
 
@@ -79,7 +78,7 @@ describe.each(tasks)('the schedules of $number', async (task) => {
       const recorder = createMemoryRecorder()
       const trace = { version: 1 as const, plan, end: program.run(plan, recorder), events: recorder.events }
       program.release({ reusable: true })
-      const run = { trace, index: indexTrace(trace) }
+      const run = new Run(trace)
       const label = `draw ${sample}, program ${programs.indexOf(program)}: ${JSON.stringify({ size, at: assignment, schedule })}`
       expect
         .soft(

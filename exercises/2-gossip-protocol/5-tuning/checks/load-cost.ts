@@ -8,7 +8,7 @@ import {
   holds,
   parseValueKey,
   pluralize,
-  type Run,
+  Run,
   type SetWorkload,
   type Step,
   step,
@@ -57,7 +57,7 @@ type Propagation = { key: string; requestedAt: number; latencyMs: number; lastNo
 
 /** For each acknowledged value, the time from the client's request until the last node stored it. */
 function measurePropagation({ index, trace }: Run, workload: SetWorkload): Propagation[] {
-  return [...getWritesByValue({ index, trace }, workload)].flatMap(([key, operations]) => {
+  return [...getWritesByValue(new Run(trace, index), workload)].flatMap(([key, operations]) => {
     if (!operations.some(({ reply }) => reply !== undefined)) return []
     const learned = index.replicaState.get(key)?.learned
     let last = { node: '', at: Number.NEGATIVE_INFINITY }

@@ -1,4 +1,4 @@
-import { checkReplies, type Finding, type Run } from '#checks'
+import { checkReplies, type Finding, Run } from '#checks'
 import { replySchemas } from '../scenarios/requests.ts'
 import { getBlocklists } from './blocklist-history.ts'
 
@@ -8,5 +8,5 @@ export function checkRepliesWhileBlocking(run: Run): Finding {
   const operations = run.index.operations.filter(
     ({ node, sent }) => blocklists.at(node, sent.deliveries[0]?.id ?? 0).definitely.size > 0,
   )
-  return checkReplies({ ...run, index: { ...run.index, operations } }, replySchemas)
+  return checkReplies(new Run(run.trace, { ...run.index, operations }), replySchemas)
 }

@@ -12,7 +12,7 @@ import {
   getStoreHistory,
   holds,
   lastHealTime,
-  type Run,
+  Run,
   type Step,
   step,
   usesCustomEncoding,
@@ -108,5 +108,5 @@ function indexBySearchToken(run: Run): Run {
     if (token !== undefined)
       replicaState.set(valueKey(token), { ...replicas, value: token, record: undefined })
   }
-  return { trace: run.trace, index: { ...run.index, replicaState } }
+  return new Run(run.trace, { ...run.index, replicaState })
 }

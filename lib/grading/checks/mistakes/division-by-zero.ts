@@ -2,6 +2,7 @@ import { getHandlerLabel } from '../../../simulator/trace/event.ts'
 import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, formatType, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
+import type { Mistake } from './mistake.ts'
 
 /** The reply to `requestType` has a `ratioField`, whose denominator counts requests of `denominatorType`. */
 export type RatioSpec = { requestType: string; ratioField: string; denominatorType: string }
@@ -34,3 +35,14 @@ export function* detectDivisionByZero(
       yield cite([operation], `${context} Its ${field} was ${formatValue(ratio)}.`)
   }
 }
+
+export const divisionByZero = (ratio: RatioSpec): Mistake => ({
+  slug: 'division-by-zero',
+  title: 'Division by zero in a metric',
+  cause:
+    "The node divides by its number of client writes, which is zero at first. JSON can't represent the result.",
+  fix: 'Report 0 until the node has received a client write.',
+  exampleTask: '2.5',
+  explainsCrashes: true,
+  evidence: (run) => detectDivisionByZero(run, ratio),
+})

@@ -4,7 +4,8 @@ import { findEchoes } from '../network/echoes.ts'
 import { Forest } from '../network/graph.ts'
 import type { Run } from '../run.ts'
 import { findValueForwards } from '../values/forwarded-values.ts'
-import type { SetWorkload } from '../values/set-workload.ts'
+import { broadcastWorkload, type SetWorkload } from '../values/set-workload.ts'
+import type { Mistake } from './mistake.ts'
 
 /** Detects values that follow a single tree but are also sent back to the node they came from. */
 export function* detectEchoToSender(run: Run, workload: SetWorkload): Iterable<Evidence> {
@@ -20,4 +21,13 @@ export function* detectEchoToSender(run: Run, workload: SetWorkload): Iterable<E
       [arrival, outgoing],
       `${outgoing.src} received ${formatValue(value)} from ${outgoing.dest} at ${formatTime(arrival.at)} and sent it back at ${formatTime(outgoing.at)}. Echoes made up ${echoes.length} of ${pluralize(forwards.length, 'forward')}.`,
     )
+}
+
+export const echoesToSender: Mistake = {
+  slug: 'echoes-to-sender',
+  title: 'Values are echoed to the sender',
+  cause: 'The node forwards a value to all its tree neighbors, including the one that sent it.',
+  fix: "Skip the sender, which is src in the handler's second parameter.",
+  exampleTask: '1.2',
+  evidence: (run) => detectEchoToSender(run, broadcastWorkload),
 }

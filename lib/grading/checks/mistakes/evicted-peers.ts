@@ -1,18 +1,19 @@
 import { isForward } from '../../../simulator/trace/trace-index.ts'
 import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, pluralize } from '../format.ts'
-import { findPartitions, lastHealTime } from '../network/partitions.ts'
-import { type Run, runEndTime } from '../run.ts'
+import { lastHealTime } from '../network/partitions.ts'
+import type { Run } from '../run.ts'
 import { treeMessageType } from '../values/first-arrivals.ts'
+import type { Mistake } from './mistake.ts'
 
 /** How long to wait after the heal before concluding that the nodes have stopped trying. */
 const gracePeriodMs = 5000
 
 /** Detects peers that were evicted during a partition: after the heal, gossip continues only within each side. */
 export function* detectEvictedPeers(run: Run): Iterable<Evidence> {
-  const partitions = findPartitions(run)
+  const partitions = run.partitions
   const healedAt = lastHealTime(partitions)
-  if (healedAt === undefined || runEndTime(run) < healedAt + gracePeriodMs) return
+  if (healedAt === undefined || run.endsAt < healedAt + gracePeriodMs) return
   const crossesPartition = ({ src, dest }: { src: string; dest: string }) =>
     partitions.some(({ links }) => links.has(`${src}>${dest}`))
   const gossip = run.index.serverMessages.filter(
@@ -33,4 +34,15 @@ export function* detectEvictedPeers(run: Run): Iterable<Evidence> {
       [learned.values().next().value],
       `The partition dropped ${pluralize(lost.length, 'gossip message')}, the last at ${formatTime(last.event.at)}. No gossip crossed after it healed at ${formatTime(healedAt)}, although nodes sent ${pluralize(sameSide.length, 'message')} within their own side after ${formatTime(healedAt + gracePeriodMs)}.`,
     )
+}
+
+export const evictsPeers: Mistake = {
+  slug: 'evicts-peers',
+  title: 'Unresponsive peers are evicted permanently',
+  cause:
+    'The node permanently stops contacting a peer that fails to reply. During a partition, each side evicts the other, so they never reconnect.',
+  fix: 'Keep retrying unresponsive peers. A retry costs one message, and the peer may be reachable again.',
+  exampleTask: '2.5',
+  reasons: ['value-missing'],
+  evidence: detectEvictedPeers,
 }

@@ -1,13 +1,15 @@
-// `#mistakes`, an entry point for exercises: mistake detectors that several tasks share.
+// `#mistakes`, an entry point for exercises: the mistakes that several tasks share.
 
-export { detectDivisionByZero } from './division-by-zero.ts'
-export { detectEchoToSender } from './echo-to-sender.ts'
-export { detectEvictedPeers } from './evicted-peers.ts'
-export { detectMessageToSelf } from './message-to-self.ts'
-export { detectMissingDeduplication } from './missing-deduplication.ts'
-export { detectMissingReply } from './missing-reply.ts'
-export { detectMissingTimer, hasTimerSends } from './missing-timer.ts'
-export { detectNoForwarding, hasServerMessages } from './no-forwarding.ts'
-export { detectNoRetransmission } from './no-retransmission.ts'
-export { sequentialRpcsMistake } from './sequential-rpcs.ts'
-export { detectTypeCoercion } from './type-coercion.ts'
+export { divisionByZero } from './division-by-zero.ts'
+export { echoesToSender } from './echo-to-sender.ts'
+export { evictsPeers } from './evicted-peers.ts'
+export { fireAndForget } from './fire-and-forget.ts'
+export { sendsToSelf } from './message-to-self.ts'
+export { noDedup } from './missing-deduplication.ts'
+export { missingReply } from './missing-reply.ts'
+export { noTimer } from './missing-timer.ts'
+export { neverForwards } from './no-forwarding.ts'
+// TRANSITION
+export * from './old.ts'
+export { sequentialRpcs } from './sequential-rpcs.ts'
+export { typeCoercion } from './type-coercion.ts'

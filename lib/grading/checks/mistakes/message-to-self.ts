@@ -1,6 +1,7 @@
 import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, formatType, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
+import type { Mistake } from './mistake.ts'
 
 export function* detectMessageToSelf({ index }: Run): Iterable<Evidence> {
   const selfSends = index.serverMessages.filter(({ event }) => event.src === event.dest)
@@ -9,4 +10,13 @@ export function* detectMessageToSelf({ index }: Run): Iterable<Evidence> {
       [event],
       `${event.src} sent ${formatType(event.body.type)} to itself at ${formatTime(event.at)}. The run had ${pluralize(selfSends.length, 'such message')}.`,
     )
+}
+
+export const sendsToSelf: Mistake = {
+  slug: 'sends-to-self',
+  title: 'A node sends messages to itself',
+  cause: 'The node takes its peers from a list that includes itself, such as node.nodeIds.',
+  fix: 'Filter node.id out of the list before you choose peers.',
+  exampleTask: '1.3',
+  evidence: detectMessageToSelf,
 }

@@ -3,15 +3,14 @@ import { containsValue, isForward, type SentMessage } from '../../../simulator/t
 import { cite, type Evidence } from '../evidence.ts'
 import { formatOccurrences, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
-import { getWritesByValue, parseValueKey, type SetWorkload } from '../values/set-workload.ts'
+import type { Mistake } from './mistake.ts'
 
 /**
  * Detects a node that forwards a value again each time a peer sends it. Repeated client requests don't count, because
  * a node may forward those and still deduplicate messages from its peers.
  */
-export function* detectMissingDeduplication(run: Run, workload: SetWorkload): Iterable<Evidence> {
-  for (const key of getWritesByValue(run, workload).keys()) {
-    const value = parseValueKey(key)
+export function* detectMissingDeduplication(run: Run, _workload?: unknown): Iterable<Evidence> {
+  for (const value of run.replicas.stored) {
     const sendsByLink = new Map<string, SentMessage[]>()
     const counted = new Set<string>()
     for (const sent of run.index.serverMessages) {
@@ -37,4 +36,14 @@ export function* detectMissingDeduplication(run: Run, workload: SetWorkload): It
       `${description} ${formatOccurrences(times.length)} between ${formatTime(times[0] ?? 0)} and ${formatTime(times.at(-1) ?? 0)}, each time in response to receiving it.`,
     )
   }
+}
+
+export const noDedup: Mistake = {
+  slug: 'no-dedup',
+  title: 'Missing deduplication',
+  cause:
+    'The node forwards a value every time it arrives, so the value loops forever around any cycle in the network.',
+  fix: "Track seen values in a set. Add each new value before you send it or wait for anything. Don't forward duplicates.",
+  exampleTask: '1.1',
+  evidence: (run) => detectMissingDeduplication(run),
 }

@@ -1,8 +1,7 @@
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { cite, type Evidence } from '../evidence.ts'
 import { formatList, formatTime, formatValue } from '../format.ts'
-import { type Run, runEndTime } from '../run.ts'
-import { getReplicaHistory } from '../values/replica-history.ts'
+import type { Run } from '../run.ts'
 
 /** The run must continue this long after the last forward, or a retry might still have been due. */
 const retryWindowMs = 1000
@@ -13,7 +12,7 @@ const retryWindowMs = 1000
  */
 export function* detectNoRetransmission(run: Run, { requireDrop = false } = {}): Iterable<Evidence> {
   const { index } = run
-  const history = getReplicaHistory(run)
+  const history = run.replicas
   const firstSends = new Map<
     string,
     { sent: SentMessage; node: string; key: string; at: number; to: string[]; lost: string[] }
@@ -39,7 +38,7 @@ export function* detectNoRetransmission(run: Run, { requireDrop = false } = {}):
       }
     }
   }
-  const endAt = runEndTime(run)
+  const endAt = run.endsAt
   if (endAt < Math.max(...lastAt.values()) + retryWindowMs) return
   for (const { sent, node, key, at, to, lost } of firstSends.values()) {
     const replicas = index.replicaState.get(key)

@@ -2,6 +2,7 @@ import { isForward } from '../../../simulator/trace/trace-index.ts'
 import { cite, type Evidence } from '../evidence.ts'
 import { formatOccurrences, formatTime, formatType } from '../format.ts'
 import type { Run } from '../run.ts'
+import type { Mistake } from './mistake.ts'
 
 /** Fewer occurrences could be a coincidence. */
 const minOccurrences = 5
@@ -26,11 +27,17 @@ export function* detectSequentialRpcs({ trace, index }: Run): Iterable<Evidence>
   }
 }
 
-export const sequentialRpcsMistake = {
+export const sequentialRpcsMistake: Mistake = {
   slug: 'awaits-each-peer',
   title: 'Sequential RPCs',
   cause:
     "The round waits for each peer's reply before it contacts the next. One lost message blocks the rest of the round until the request times out.",
   fix: "Send to all of a round's peers without waiting for replies. Handle each reply or timeout in the background, or send one-way messages if you don't need a reply.",
   evidence: detectSequentialRpcs,
+}
+
+export const sequentialRpcs: Mistake = {
+  ...sequentialRpcsMistake,
+  slug: 'sequential-rpcs',
+  exampleTask: '1.3',
 }

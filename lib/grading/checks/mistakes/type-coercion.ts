@@ -1,4 +1,5 @@
 import { valueKey } from '../../../simulator/protocol/message.ts'
+import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { cite, type Evidence } from '../evidence.ts'
 import { formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
@@ -6,10 +7,10 @@ import {
   coerceToOtherType,
   getUnremovedWrites,
   getWritesByValue,
-  isAcknowledged,
   parseValueKey,
   type SetWorkload,
 } from '../values/set-workload.ts'
+import type { Mistake } from './mistake.ts'
 
 /** Detects a node that converts between numbers and strings, or treats 1 and "1" as the same value. */
 export function* detectTypeCoercion(run: Run, workload: SetWorkload): Iterable<Evidence> {
@@ -50,3 +51,12 @@ function losesUnrelatedValues(run: Run, workload: SetWorkload): boolean {
     )
   })
 }
+
+export const typeCoercion = (workload: SetWorkload): Mistake => ({
+  slug: 'type-coercion',
+  title: 'Numbers and strings are mixed up',
+  cause: 'Values are used as object keys or converted to strings, so 1 and "1" collide.',
+  fix: 'Store values in a set that distinguishes 1 from "1". Don\'t convert them before forwarding.',
+  exampleTask: '1.1',
+  evidence: (run) => detectTypeCoercion(run, workload),
+})

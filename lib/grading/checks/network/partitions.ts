@@ -1,13 +1,12 @@
-import type { PartitionLinks } from '../../../simulator/trace/event.ts'
-import type { Run } from '../run.ts'
+import type { PartitionLinks, TraceEvent } from '../../../simulator/trace/event.ts'
 
 /** The interval is half-open. `to` is infinite if the partition never healed. */
 export type PartitionInterval = { name: string; from: number; to: number; links: ReadonlySet<string> }
 
 /** A run's partitions, ordered by start time. */
-export function findPartitions({ trace }: Run): PartitionInterval[] {
+export function findPartitionIntervals(events: TraceEvent[]): PartitionInterval[] {
   const partitions: PartitionInterval[] = []
-  for (const event of trace.events) {
+  for (const event of events) {
     if (event.kind === 'partition') {
       const { name, at, links } = event
       partitions.push({ name, from: at, to: Number.POSITIVE_INFINITY, links: toLinkKeys(links) })

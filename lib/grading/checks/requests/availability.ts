@@ -1,14 +1,14 @@
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatTime } from '../format.ts'
-import { activePartitionAt, findPartitions } from '../network/partitions.ts'
+import { activePartitionAt } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { couldReply, describeError, findLateReply, hasExpectedType, type ReplySchemas } from './replies.ts'
 
 /** Requires a valid reply within `withinMs` to every request made during a partition. */
 export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: number): Finding {
-  const partitions = findPartitions(run)
+  const partitions = run.partitions
   const { end } = run.trace
   for (const operation of run.index.operations) {
     const { node, request, invokedAt, reply } = operation

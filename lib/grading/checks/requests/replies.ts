@@ -25,6 +25,9 @@ type SchemaError = { reason: string; problem: string; actual: Json | undefined }
 
 const timeoutErrorCode = 0
 
+/** For `skipsLaterChecks`, because the later checks read the contents of replies. */
+export const afterMalformedReply = "a reply doesn't have the documented shape"
+
 /** Whether a reply has the documented type or is a documented error. */
 export function hasExpectedType(
   { type, errors = [] }: ReplySchema,
@@ -103,7 +106,7 @@ function checkReply(run: Run, operation: Operation, schema: ReplySchema): Findin
     message: `${node}'s reply to "${request.type}" ${error.problem}.`,
     at,
     actual: error.actual,
-    isMalformed: true,
+    skipsLaterChecks: afterMalformedReply,
     steps: [step.requested(operation), step.replied(operation)],
   })
 }

@@ -1,4 +1,4 @@
-import { type Run, runEndTime } from '../run.ts'
+import type { Run } from '../run.ts'
 
 export type GossipSettings = { fanout: number; intervalMs: number }
 
@@ -25,7 +25,7 @@ export function findSettingsPeriods(run: Run, defaults: GossipSettings): Setting
       settings: { fanout: fanout as number, intervalMs: gossip_interval_ms as number },
     })
   }
-  const end = { at: runEndTime(run), id: trace.events.length }
+  const end = { at: run.endsAt, id: trace.events.length }
   const open = new Map<string, SettingsPeriod>()
   const closed: SettingsPeriod[] = []
   const close = (node: string, to: SettingsPeriod['end']) => {

@@ -1,5 +1,5 @@
 import { valueKey } from '../../../simulator/protocol/message.ts'
-import { type Run, runEndTime } from '../run.ts'
+import type { Run } from '../run.ts'
 
 /** A half-open interval during which there was nothing new to gossip. */
 export type IdleInterval = { from: number; to: number }
@@ -35,7 +35,7 @@ export function findIdleIntervals(run: Run, afterMs: number): IdleInterval[] {
       idle.push({ from: convergedAt + afterMs, to: event.at })
     convergedAt = missing === 0 ? event.at : undefined
   }
-  const end = runEndTime(run)
+  const end = run.endsAt
   if (convergedAt !== undefined && end > convergedAt + afterMs)
     idle.push({ from: convergedAt + afterMs, to: end })
   return idle

@@ -1,11 +1,11 @@
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
-import type { Run } from '../run.ts'
+import type { IndexedTrace } from '../memoize-per-run.ts'
 
 /** The forwards that a node sent while handling a single event. */
 export type GossipRound = {
   node: string
   at: number
-  sends: SentMessage[]
+  sends: [SentMessage, ...SentMessage[]]
   /** The distinct destinations. */
   peers: string[]
   /** The sender of the message being handled, if any. */
@@ -16,17 +16,17 @@ export type GossipRound = {
  * Groups forwards by their cause, so a timer and a client request at the same instant produce two rounds.
  * Sending only to the node whose message is being handled counts as a response, not a round.
  */
-export function findGossipRounds({ trace, index }: Run): GossipRound[] {
+export function findGossipRounds({ trace, index }: IndexedTrace): GossipRound[] {
   const rounds = new Map<number | undefined, GossipRound>()
   for (const sent of index.serverMessages) {
     if (!isForward(sent)) continue
     const { src, dest, cause, at } = sent.event
     const trigger = trace.events[cause ?? -1]
     const triggeredBy = trigger?.kind === 'deliver' ? trigger.src : undefined
-    const round = rounds.get(cause) ?? { node: src, at, sends: [], peers: [], triggeredBy }
-    rounds.set(cause, round)
-    round.sends.push(sent)
-    if (!round.peers.includes(dest)) round.peers.push(dest)
+    const round = rounds.get(cause)
+    if (round === undefined) rounds.set(cause, { node: src, at, sends: [sent], peers: [dest], triggeredBy })
+    round?.sends.push(sent)
+    if (round && !round.peers.includes(dest)) round.peers.push(dest)
   }
   return [...rounds.values()].filter(({ peers, triggeredBy }) => peers.some((peer) => peer !== triggeredBy))
 }

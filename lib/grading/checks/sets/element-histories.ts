@@ -1,11 +1,11 @@
 import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import {
   getRemovalsByValue,
   getWritesByValue,
-  isAcknowledged,
   parseValueKey,
   type SetWorkload,
 } from '../values/set-workload.ts'

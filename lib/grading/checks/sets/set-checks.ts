@@ -1,7 +1,6 @@
 import { describeDeviation } from '../deviation.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatList, formatTime, formatValue } from '../format.ts'
-import { findPartitions } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { explainMissingValue } from '../values/missing-values.ts'
@@ -59,8 +58,7 @@ export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
   const updateTimes = elements.flatMap(({ updates }) =>
     updates.map(({ ack, arrival }) => (ack ?? arrival).at),
   )
-  const deadline =
-    Math.max(0, ...updateTimes, ...findPartitions(run).map(({ to }) => to)) + spec.convergeWithinMs
+  const deadline = Math.max(0, ...updateTimes, ...run.partitions.map(({ to }) => to)) + spec.convergeWithinMs
   if (plan.until < deadline)
     return { kind: 'skipped', skipReason: 'Not checked: the run ended before the deadline.' }
   const failures = elements.flatMap((element) => {

@@ -1,6 +1,4 @@
 import type { EventOf } from '../../../simulator/trace/event.ts'
-import { memoizePerRun } from '../memoize-per-run.ts'
-import { findPartitions } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
 import { getHappensBefore } from '../values/causal-paths.ts'
 import type { SetWorkload } from '../values/set-workload.ts'
@@ -43,8 +41,6 @@ export function judgeElements(run: Run, spec: SetSpec): ElementVerdict[] {
     new ElementModel(run, spec, history).judge(),
   )
 }
-
-const getPartitions = memoizePerRun(findPartitions)
 
 /** The lower bound on what one node knows about an element's adds. Its own removes move them to `canceled`. */
 type Knowledge = { observed: Set<SetUpdate>; canceled: Set<SetUpdate> }
@@ -145,7 +141,7 @@ class ElementModel {
   #hadTimeToConverge(since: number, until: number): boolean {
     const { convergeWithinMs } = this.#spec
     if (until - since < convergeWithinMs) return false
-    const partitions = getPartitions(this.#run)
+    const partitions = this.#run.partitions
     return [since, ...partitions.map(({ to }) => Math.max(to, since))].some((start) => {
       const end = start + convergeWithinMs
       return end <= until && partitions.every(({ from, to }) => to <= start || end <= from)

@@ -2,7 +2,6 @@ import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { containsValue, type Operation, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
-import { getReplicaHistory } from '../values/replica-history.ts'
 
 export type ReorderedRemoval = { removed: DeliveredMessage; added: DeliveredMessage }
 export type DeliveredMessage = { sent: SentMessage; delivery: EventOf<'deliver'> }
@@ -23,7 +22,7 @@ export function findReorderedRemoval(
   const sent = delivery?.kind === 'deliver' ? index.sent[delivery.message] : undefined
   const [removeRequest] = removal.sent.deliveries
   if (delivery?.kind !== 'deliver' || sent === undefined || removeRequest === undefined) return undefined
-  const history = getReplicaHistory(run)
+  const history = run.replicas
   const senderHadValue = ({ event }: SentMessage) =>
     history.hadValue(event.src, key, findHandlerEnd(run, event))
   if (!senderHadValue(sent)) return undefined

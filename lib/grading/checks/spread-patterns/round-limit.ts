@@ -1,5 +1,4 @@
 import { valueKey } from '../../../simulator/protocol/message.ts'
-import { runEndTime } from '../run.ts'
 import { getOutgoingGossip } from './outgoing-gossip.ts'
 import type { StallPattern } from './pattern.ts'
 import type { PropagationStall } from './stall.ts'
@@ -22,5 +21,5 @@ export function matchRoundLimit({ run, value, from }: PropagationStall): StallPa
   const last = times.at(-1)
   if (last === undefined || times.length < 2 || types > 1 || !isTimerDriven) return undefined
   const longestGap = Math.max(...times.slice(1).map((at, index) => at - (times[index] ?? at)))
-  return runEndTime(run) - last > gapMultiplier * longestGap ? { kind: 'round-limit', times } : undefined
+  return run.endsAt - last > gapMultiplier * longestGap ? { kind: 'round-limit', times } : undefined
 }

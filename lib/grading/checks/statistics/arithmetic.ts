@@ -1,7 +1,3 @@
-export function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0)
-}
-
 export function binomialCoefficient(n: number, k: number): number {
   let product = 1
   for (let i = 1; i <= k; i++) product *= (n - k + i) / i

@@ -1,7 +1,7 @@
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { fail, type Violation } from '../finding.ts'
 import type { Run } from '../run.ts'
-import { type Step, step } from '../steps.ts'
+import { step } from '../steps.ts'
 
 /** Whether the reply is Maelstrom's error 20, `key-does-not-exist`. */
 export function isKeyNotFound({ reply }: Operation): boolean {
@@ -17,13 +17,4 @@ export function findUnreadableStore({ trace }: Run): Violation | undefined {
     message: `Couldn't read ${event.node}'s state: ${event.problem}.`,
     steps: [step.event(event, `The workbench tried to read ${event.node}'s store.`)],
   })
-}
-
-/** A failure caused by a wrong reply. Appends the request and the reply to any given steps. */
-export function failRequest(
-  operation: Operation,
-  failure: Omit<Violation, 'kind' | 'at' | 'steps'> & { steps?: Step[] },
-): Violation {
-  const steps = [...(failure.steps ?? []), step.requested(operation), step.replied(operation)]
-  return fail({ ...failure, at: operation.invokedAt, steps })
 }

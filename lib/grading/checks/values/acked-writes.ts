@@ -1,14 +1,13 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
-import { getReplicaHistory } from './replica-history.ts'
 import {
   getUnremovedWrites,
   getWritesByValue,
-  isAcknowledged,
   parseValueKey,
   parseValueKeys,
   type SetWorkload,
@@ -19,7 +18,7 @@ export type AckedWrite = { value: Value; operation: Operation; isVisible: boolea
 
 /** Set `removed` to include values that a client also removed. */
 export function findAckedWrites(run: Run, workload: SetWorkload, { removed = false } = {}): AckedWrite[] {
-  const history = getReplicaHistory(run)
+  const history = run.replicas
   const deliveriesByBody = new Map(run.index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
   const writes = removed ? getWritesByValue(run, workload) : getUnremovedWrites(run, workload)
   return [...writes].flatMap(([key, operations]) =>

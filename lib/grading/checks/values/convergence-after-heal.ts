@@ -1,19 +1,13 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatList, formatTime, formatValue } from '../format.ts'
-import { findPartitions, lastHealTime } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
 import { explainLateValue } from './late-values.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
-import {
-  checkNoLostValues,
-  getUnremovedWrites,
-  isAcknowledged,
-  parseValueKey,
-  type SetWorkload,
-} from './set-workload.ts'
+import { checkNoLostValues, getUnremovedWrites, parseValueKey, type SetWorkload } from './set-workload.ts'
 
 type OverdueValue = {
   value: Value
@@ -25,7 +19,7 @@ type OverdueValue = {
 
 /** Requires each acknowledged value on every live node within `withinMs` of the last heal or its ack, whichever is later. */
 export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withinMs: number): Finding {
-  const healedAt = lastHealTime(findPartitions(run)) ?? 0
+  const healedAt = run.healedAt ?? 0
   const overdue: OverdueValue[] = []
   for (const [key, operations] of getUnremovedWrites(run, workload)) {
     const write = operations.find(isAcknowledged)

@@ -6,7 +6,6 @@ import type { Run } from '../run.ts'
 import type { Step } from '../steps.ts'
 import { explainLateValue } from './late-values.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
-import { getReplicaHistory } from './replica-history.ts'
 import { getWritesByValue, type SetWorkload } from './set-workload.ts'
 
 type OverdueValue = { value: Value; key: string; write: Operation; nodes: string[]; deadline: number }
@@ -17,7 +16,7 @@ type OverdueValue = { value: Value; key: string; write: Operation; nodes: string
  */
 export function checkConvergenceDeadline(run: Run, workload: SetWorkload, withinMs: number): Finding {
   const { index } = run
-  const history = getReplicaHistory(run)
+  const history = run.replicas
   const acknowledged = [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
     const write = operations.find(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
     return write === undefined ? [] : [{ key, write }]
@@ -84,7 +83,7 @@ function wasUpInitially({ trace }: Run, node: string): boolean {
 function explainOverdueValue(run: Run, { value, key, write, nodes, deadline }: OverdueValue): Step[] {
   const missing = nodes.filter((node) => !run.index.replicaState.get(key)?.holders.has(node))
   if (missing.length > 0) return explainMissingValue(run, value, missing, write)
-  const spans = nodes.flatMap((node) => getReplicaHistory(run).spans(node, key))
+  const spans = nodes.flatMap((node) => run.replicas.spans(node, key))
   const arrivals = spans.map(({ startEvent }) => startEvent).filter(({ at }) => at > deadline)
   return explainLateValue(run, write, arrivals, deadline)
 }

@@ -2,7 +2,7 @@ import { isClient, type Value, valueKey } from '../../../simulator/protocol/mess
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 import { getWrittenValues } from './forwarded-values.ts'
-import type { SetWorkload } from './set-workload.ts'
+import { broadcastWorkload } from './set-workload.ts'
 import { findValuesInBody } from './values-in-message.ts'
 
 /** How a value first reached a node. Assumes that nodes never lose values. */
@@ -27,20 +27,13 @@ export type FirstArrivals = Map<string, FirstArrival>
 /** Any other message type that carries a value counts as gossip. */
 export const treeMessageType = 'tree_broadcast'
 
-const workload: SetWorkload = {
-  writeType: 'broadcast',
-  valueField: 'message',
-  readType: 'read',
-  valuesField: 'messages',
-}
-
 /**
  * Prefers the message that caused the node to store the value, since an earlier one may have been only a digest.
  * Falls back to the first message that contained the value, and omits values that appear in no message.
  */
 export const findFirstArrivals = memoizePerRun((run): FirstArrivals => {
   const { trace, index } = run
-  const values = getWrittenValues(run, workload)
+  const values = getWrittenValues(run, broadcastWorkload)
   const earliest = new Map<string, EventOf<'deliver'>>()
   for (const event of trace.events) {
     if (event.kind !== 'deliver' || isClient(event.dest)) continue

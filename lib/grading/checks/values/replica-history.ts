@@ -1,7 +1,8 @@
 import { type Body, isHeader, type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
-import { memoizePerRun } from '../memoize-per-run.ts'
-import type { Run } from '../run.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { TraceIndex } from '../../../simulator/trace/trace-index.ts'
+import { findValuesInBody } from './values-in-message.ts'
 
 /** An interval during which a node had a value. `endEvent` is undefined if the node kept it until the end. */
 export type VisibilitySpan = { startEvent: EventOf<'learn'>; endEvent: TraceEvent | undefined }
@@ -11,13 +12,18 @@ export class ReplicaHistory {
   /** By node, then by `valueKey`. */
   readonly #spans = new Map<string, Map<string, VisibilitySpan[]>>()
   readonly #values = new Map<string, Value>()
+  readonly #index: TraceIndex
+  /** Every value that any node ever stored, in order of appearance. */
+  readonly stored = new Set<Value>()
 
-  constructor({ trace }: Run) {
+  constructor(trace: Trace, index: TraceIndex) {
+    this.#index = index
     for (const node of trace.plan.nodes) this.#spans.set(node, new Map())
     for (const event of trace.events) {
       if (event.kind === 'learn') {
         const key = valueKey(event.value)
         this.#values.set(key, event.value)
+        this.stored.add(event.value)
         const nodeSpans = this.#spans.get(event.node)
         nodeSpans?.set(key, [...(nodeSpans.get(key) ?? []), { startEvent: event, endEvent: undefined }])
       } else if (event.kind === 'forget') {
@@ -28,7 +34,43 @@ export class ReplicaHistory {
     }
   }
 
-  /** Every value that any node ever stored, by key. */
+  /** The intervals in which the node had the value. */
+  spansOf(node: string, value: Value): readonly VisibilitySpan[] {
+    return this.#spans.get(node)?.get(valueKey(value)) ?? []
+  }
+
+  /** Whether the node had the value at the given event. */
+  has(node: string, value: Value, { id }: { id: number }): boolean {
+    return this.spansOf(node, value).some(
+      ({ startEvent, endEvent }) => startEvent.id <= id && (endEvent === undefined || id < endEvent.id),
+    )
+  }
+
+  /** The node's values at the given event, or by default at the end, in the order in which it first stored them. */
+  valuesAt(node: string, event = { id: Number.POSITIVE_INFINITY }): Value[] {
+    const values = [...(this.#spans.get(node)?.values() ?? [])].flatMap(
+      ([first]) => first?.startEvent.value ?? [],
+    )
+    return values.filter((value) => this.has(node, value, event))
+  }
+
+  /** The event in which each node first stored the value, in time order. */
+  learned(value: Value): ReadonlyMap<string, EventOf<'learn'>> {
+    return this.#index.replicaState.get(valueKey(value))?.learned ?? new Map()
+  }
+
+  /** The live nodes that end the run without the value. */
+  nodesMissing(value: Value): string[] {
+    const holders = this.#index.replicaState.get(valueKey(value))?.holders
+    return [...this.#index.liveNodes].filter((node) => !holders?.has(node))
+  }
+
+  /** The stored values that appear at any depth of a message body. Ignores headers and substrings. */
+  valuesIn(body: Body): Set<Value> {
+    return findValuesInBody(body, this.stored)
+  }
+
+  // TRANSITION: delete from here to #close after the rewrite.
   get values(): ReadonlyMap<string, Value> {
     return this.#values
   }
@@ -69,5 +111,3 @@ export class ReplicaHistory {
     if (last !== undefined && last.endEvent === undefined) last.endEvent = event
   }
 }
-
-export const getReplicaHistory = memoizePerRun((run) => new ReplicaHistory(run))

@@ -1,5 +1,6 @@
 import { type Body, type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatList, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
@@ -18,6 +19,13 @@ export type SetWorkload = {
   /** A bulk write: its request type, and the fields that hold added and removed values. */
   merge?: { writeType: string; valuesField: string; tombstonesField?: string }
   removeType?: string
+}
+
+export const broadcastWorkload: SetWorkload = {
+  writeType: 'broadcast',
+  valueField: 'message',
+  readType: 'read',
+  valuesField: 'messages',
 }
 
 /** Client writes, grouped by `valueKey`. */
@@ -67,8 +75,16 @@ export function parseValueKey(key: string): Value {
   return JSON.parse(key)
 }
 
-export function isAcknowledged({ request, reply }: Operation): boolean {
-  return reply?.body.type === `${request.type}_ok`
+/** Client writes, grouped by value. */
+export function findWrites(run: Run, workload: SetWorkload): Map<Value, Operation[]> {
+  return new Map([...getWritesByValue(run, workload)].map(([key, writes]) => [parseValueKey(key), writes]))
+}
+
+/** Client removals, grouped by value. Excludes requests that were rejected with an error. */
+export function findRemovals(run: Run, workload: SetWorkload): Map<Value, Operation[]> {
+  return new Map(
+    [...getRemovalsByValue(run, workload)].map(([key, removals]) => [parseValueKey(key), removals]),
+  )
 }
 
 /** Requires every live node to end up with every value that was acknowledged or stored anywhere. */

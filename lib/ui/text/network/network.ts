@@ -1,6 +1,6 @@
 import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import { areNeighbors } from '../../../grading/checks/network/edges.ts'
-import { findPartitions, type PartitionInterval } from '../../../grading/checks/network/partitions.ts'
+import { findPartitionIntervals, type PartitionInterval } from '../../../grading/checks/network/partitions.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, foldEventsOfKind } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -95,7 +95,7 @@ function createView(trace: Trace, index: TraceIndex, isLive: boolean): NetworkVi
     index,
     propagation: { ...getPropagation(run), end },
     shape: detectShape(nodes, topology),
-    partitions: findPartitions({ trace: { ...trace, events: listPartitionEvents(run) }, index }),
+    partitions: findPartitionIntervals(listPartitionEvents(run)),
     isLive,
   }
 }

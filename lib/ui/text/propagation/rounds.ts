@@ -1,4 +1,4 @@
-import { memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
+import { type IndexedTrace, memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
 import { findGossipRounds } from '../../../grading/checks/rounds/rounds.ts'
 import { solveInfectAndDie } from '../../../theory/infect-and-die.ts'
 import { solveInfectForever } from '../../../theory/infect-forever.ts'
@@ -31,7 +31,7 @@ export function hasRounds(network: NetworkView): boolean {
 }
 
 /** Measures the interval and the fanout from the trace, because most tasks let the program choose them. */
-export const detectSchedule = memoizePerRun((run): GossipSchedule | undefined => {
+export const detectSchedule = memoizePerRun((run: IndexedTrace): GossipSchedule | undefined => {
   const { configure } = run.trace.plan.contract
   const forwardsOnce =
     configure !== undefined && 'fanout' in configure && !('gossip_interval_ms' in configure)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { findBusiestWindow } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks/busiest-window.ts'
+import { findBusiestWindow } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
 
 const sentAt = (times: number[]) => times.map((at) => ({ event: { at } }))
 
@@ -10,11 +10,5 @@ it.each([
   ['prefers the earliest window in a tie', [100, 5000], [100]],
   ['returns an empty window for no messages', [], []],
 ])('findBusiestWindow %s', (_, times, busiest) => {
-  const window = findBusiestWindow(sentAt(times), 1000)
-  expect(window).toEqual({ from: busiest[0] ?? 0, total: busiest.length, messages: sentAt(busiest) })
-})
-
-it('findBusiestWindow maximizes the total weight rather than the message count', () => {
-  const window = findBusiestWindow(sentAt([0, 1, 2, 5000]), 1000, ({ event }) => (event.at < 5000 ? 1 : 10))
-  expect(window).toEqual({ from: 5000, total: 10, messages: sentAt([5000]) })
+  expect(findBusiestWindow(sentAt(times), 1000)).toEqual(sentAt(busiest))
 })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { forwardRateLimit } from '../../../../exercises/1-naive-broadcast/3-random-gossip/scenarios.ts'
-import { retryLimit } from '../../../../exercises/1-naive-broadcast/5-partition-healing/bounds.ts'
+import { retryLimit } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
 import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
 import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
 import { solutionFile } from '../../../../lib/course/track/solutions.ts'
@@ -33,7 +33,7 @@ const slowestProgram: ProgramMain = (node: Node) => {
 }
 
 const seeds = [1, 2]
-const clusterScenarios = grader.scenarios.filter(({ seeds }) => seeds > 0)
+const clusterScenarios = grader.scenarios.filter(({ seeds }) => seeds !== 0)
 
 testScenarios(
   grader,
@@ -67,5 +67,5 @@ it.each(disconnectedScenarios)('$name fails a program that never retries', ({ na
   for (const seed of seeds)
     expect(
       findFailedChecks(grader, simulateProgram(fireAndForget, buildScenarioPlan(grader, name, seed))),
-    ).toContain('healed')
+    ).toContain('convergence')
 })

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { checkRetryRate } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks/retry-rate.ts'
+import { limitsRetryRate } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
 import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { checkAckedValuesAfterHeal } from '../../../../lib/grading/checks/values/convergence-after-heal.ts'
 import { partitionOneWay } from '../../../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
@@ -122,7 +123,7 @@ describe('diagnosis does not report', () => {
     }
     const oneWay = { ...twoNodePartition, links: partitionOneWay(['n2'], ['n1']) }
     const run = runPartitioned(main, { ...plan, faults: [oneWay] })
-    expect(checkRetryRate(run, workload, 20).kind).toBe('fails')
+    expect(applyRule(limitsRetryRate, run).kind).toBe('fails')
     expect(evidence('retry-storm', run)).toBeUndefined()
   })
 

@@ -1,17 +1,18 @@
 import { describe, expect, it } from 'vitest'
-import { checkPartitionTraffic } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks/partition-traffic.ts'
+import { limitsPartitionTraffic } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createRetryingProgram, runPartitioned } from '../../../support/partitioned.ts'
-import { broadcast, workload } from '../../../support/run.ts'
+import { broadcast } from '../../../support/run.ts'
 
 /** Simultaneous broadcasts at n1. The partition heals at 6 s. */
 const createBurst = (count: number, at = 2000) =>
   Array.from({ length: count }, (_, index) => broadcast(at, 'n1', 9000 + index, `c${index + 1}`))
 
 const check = (main: ProgramMain, operations = createBurst(11)) =>
-  checkPartitionTraffic(runPartitioned(main, { operations }), workload, { limit: 10, settleMs: 2000 })
+  applyRule(limitsPartitionTraffic, runPartitioned(main, { operations }))
 
-describe('checkPartitionTraffic', () => {
+describe('limitsPartitionTraffic', () => {
   const laterWrites = [broadcast(3500, 'n1', 1, 'c20'), broadcast(5000, 'n1', 2, 'c21')]
 
   it.each([

@@ -3,7 +3,7 @@ import {
   checkCoverage,
   measureCoverage,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/coverage.ts'
-import { sum } from '../../../../lib/grading/checks/statistics/arithmetic.ts'
+import { sum } from '../../../../lib/grading/checks/collections.ts'
 import { binomialBounds } from '../../../../lib/grading/checks/statistics/binomial-bounds.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import { computeReachDistribution } from '../../../../lib/theory/forward-once.ts'

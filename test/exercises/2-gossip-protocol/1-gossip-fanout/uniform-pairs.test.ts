@@ -3,7 +3,7 @@ import {
   checkUniformPairs,
   countPairSelections,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/uniform-pairs.ts'
-import { sum } from '../../../../lib/grading/checks/statistics/arithmetic.ts'
+import { sum } from '../../../../lib/grading/checks/collections.ts'
 import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
 import { pearsonChiSquare } from '../../../../lib/grading/checks/statistics/pearson.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'

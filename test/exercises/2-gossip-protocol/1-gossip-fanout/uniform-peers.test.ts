@@ -3,7 +3,7 @@ import {
   checkUniformPeers,
   countPeerSelections,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/uniform-peers.ts'
-import { sum } from '../../../../lib/grading/checks/statistics/arithmetic.ts'
+import { sum } from '../../../../lib/grading/checks/collections.ts'
 import { type PeerSelector, runLoad, selectByRandomSort, selectFirst, selectRandom } from './forwarder.ts'
 
 const errorRate = 1e-7

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest'
 import {
   deadlineMs,
   defaults,
-  loss,
   pullDeadlineMs,
-} from '../../../../exercises/2-gossip-protocol/3-gossip-timer/bounds.ts'
+} from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader.ts'
+import { loss } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/scenarios.ts'
 import { solveInfectForever } from '../../../../lib/theory/infect-forever.ts'
 import noTimer from '../../../../solutions/2-gossip-protocol/3-gossip-timer/mistakes/no-timer.ts'
-import pushesOnlyNew from '../../../../solutions/2-gossip-protocol/3-gossip-timer/mistakes/pushes-only-new.ts'
 import oneWay from '../../../../solutions/2-gossip-protocol/3-gossip-timer/variants/one-way.ts'
+import { createGossiper } from '../../../support/gossiper.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
 
@@ -33,6 +33,7 @@ testScenarios(grader, { 'a program that only pushes': oneWay }, { seeds })
 
 it.each(seeds)('rejects programs that push each value once or have no timer (seed %i)', (seed) => {
   const plan = buildScenarioPlan(grader, 'late-join', seed)
+  const pushesOnlyNew = createGossiper({ selectValues: (_, newValues) => newValues })
   expect(findFailedChecks(grader, simulateProgram(pushesOnlyNew, plan))).toContain('late-join')
-  expect(findFailedChecks(grader, simulateProgram(noTimer, plan))).toContain('rhythm')
+  expect(findFailedChecks(grader, simulateProgram(noTimer, plan))).toContain('interval')
 })

@@ -28,9 +28,9 @@ describe('mistake detection', () => {
 
   it.each<[string, GossiperOverrides, Partial<Plan>]>([
     ['no-timer', { noTimer: true, leaksTimers: true, ignoresInterval: true }, {}],
-    ['configure-ignored-by-running-timer', { ignoresInterval: true }, {}],
-    ['timer-drift-pileup', { leaksTimers: true }, sameIntervalPlan],
-    ['pushes-only-new', { selectValues: (_, newValues) => newValues }, { loss: 1 }],
+    ['stale-interval', { ignoresInterval: true }, {}],
+    ['leaked-timers', { leaksTimers: true }, sameIntervalPlan],
+    ['fire-and-forget', { selectValues: (_, newValues) => newValues }, { loss: 1 }],
   ])('detects only %s', (slug, overrides, planOverrides) => {
     expect(detect(overrides, planOverrides)).toEqual([slug])
   })
@@ -55,6 +55,6 @@ describe('mistake detection', () => {
   it('does not mistake a minimum interval for ignoring configure', () => {
     const operations = [...writes, configure(1111, 'n1', 2, 100), configure(2999, 'n1', 2, 500)]
     expect(detect({ minIntervalMs: 200 }, { operations })).toEqual([])
-    expect(detect({ ignoresInterval: true }, { operations })).toEqual(['configure-ignored-by-running-timer'])
+    expect(detect({ ignoresInterval: true }, { operations })).toEqual(['stale-interval'])
   })
 })

@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { checkIdleTraffic } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks/idle-traffic.ts'
-import { checkRoundInterval } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks/round-interval.ts'
+import {
+  keepsInterval,
+  sendsOnlyRounds,
+} from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {
@@ -8,19 +11,18 @@ import {
   configure,
   createGossiper,
   type GossiperOverrides,
-  gossipDefaults,
 } from '../../../support/gossiper.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
 const runWith = (overrides: GossiperOverrides, plan: Partial<Plan>) =>
   simulateProgram(createGossiper(overrides), { ...baseGossipPlan, ...plan })
 const checkInterval = (overrides: GossiperOverrides, plan: Partial<Plan> = {}) =>
-  checkRoundInterval(runWith(overrides, plan), gossipDefaults, 'gossip_sync')
+  applyRule(keepsInterval, runWith(overrides, plan))
 const checkIdle = (overrides: GossiperOverrides, plan: Partial<Plan>) =>
-  checkIdleTraffic(runWith(overrides, plan), gossipDefaults, 'gossip_sync')
+  applyRule(sendsOnlyRounds, runWith(overrides, plan))
 const slower: Partial<Plan> = { operations: [configure(1000, 'n1', 2, 500)] }
 
-describe('checkRoundInterval', () => {
+describe('keepsInterval', () => {
   it.each<[string, Partial<Plan>]>([
     ['a regular timer', {}],
     ['a reconfigured timer', slower],
@@ -67,7 +69,7 @@ describe('checkRoundInterval', () => {
   })
 })
 
-describe('checkIdleTraffic', () => {
+describe('sendsOnlyRounds', () => {
   const fanouts = [configure(10, 'n1', 1, 200), configure(12, 'n2', 9, 200)]
 
   it.each<[string, Partial<Plan>]>([

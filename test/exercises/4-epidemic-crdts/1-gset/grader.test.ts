@@ -93,7 +93,9 @@ it('sets a deadline that fanout 1 meets with 200 ms rounds, but not with 1 s rou
     { nodes: 5, fanout: 1, loss: replicaLossRate, crashed: 0 },
     convergeWithinMs / 200,
   )
-  const elements = grader.scenarios.filter(({ name }) => name === 'lossy').flatMap(({ seeds }) => 20 * seeds)
+  const elements = grader.scenarios
+    .filter(({ name }) => name === 'lossy')
+    .flatMap(({ seeds = 1 }) => 20 * seeds)
   expect((coverageByRound[convergeWithinMs / 200]?.pMiss ?? 1) * (elements[0] ?? 0)).toBeLessThan(1e-6)
   expect(coverageByRound[convergeWithinMs / 1000]?.pAll).toBeCloseTo(0.75, 2)
 })

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { checkReplies, type ReplySchemas } from '../../../../lib/grading/checks/requests/replies.ts'
+import {
+  afterMalformedReply,
+  checkReplies,
+  type ReplySchemas,
+} from '../../../../lib/grading/checks/requests/replies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'
@@ -115,7 +119,11 @@ describe('checkReplies fails', () => {
     [{ type: 'read_ok', messages: [], count: 0 }, 'extra-field', ['count']],
     [{ type: 'read_ok', messages: [], count: 0, since: 1 }, 'extra-field', ['count', 'since']],
   ])('when the reply is %j', (body, reason, actual) => {
-    expect(check(handleReads(() => body))).toMatchObject({ reason, actual, isMalformed: true })
+    expect(check(handleReads(() => body))).toMatchObject({
+      reason,
+      actual,
+      skipsLaterChecks: afterMalformedReply,
+    })
   })
 
   it.each([
@@ -132,8 +140,10 @@ describe('checkReplies fails', () => {
   })
 
   it('without marking a missing reply or an error as malformed', () => {
-    expect(expectFailure(check(neverReply)).isMalformed).toBeUndefined()
-    expect(expectFailure(check(handleReads(() => ({ type: 'error', code: 11 })))).isMalformed).toBeUndefined()
+    expect(expectFailure(check(neverReply)).skipsLaterChecks).toBeUndefined()
+    expect(
+      expectFailure(check(handleReads(() => ({ type: 'error', code: 11 })))).skipsLaterChecks,
+    ).toBeUndefined()
   })
 })
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../../lib/course/track/solutions.ts'
-import { type Run, toRun } from '../../../../lib/grading/checks/run.ts'
+import { Run } from '../../../../lib/grading/checks/run.ts'
 import { checkNoLostValues, checkNoPhantoms } from '../../../../lib/grading/checks/values/set-workload.ts'
 import { canEvaluate, evaluateCheck } from '../../../../lib/grading/grade/evaluate.ts'
 import { loadGrader } from '../../../../lib/grading/grade/load-grader.ts'
@@ -117,7 +117,7 @@ describe('a node that stores a value without a causal path', () => {
             ? ({ ...event, kind: 'drop', reason: 'loss' } as const)
             : event,
         )
-        const run = toRun({ ...trace, events })
+        const run = new Run({ ...trace, events })
         return grader.checks
           .filter((other) => !other.isStar && canEvaluate(other, run))
           .map((other) => evaluateCheck(other, run))
@@ -169,7 +169,7 @@ describe('a correct program passes', () => {
       node.after(50, () => node.send('n2', { type: 'heartbeat', sequence: 7 }))
       node.after(150, () => node.send('n2', { type: 'hex', text: '0x7' }))
     }, oneWrite)
-    const run = toRun({ ...trace, events: normalizeRealTimeEvents(trace.events, trace.plan.observe) })
+    const run = new Run({ ...trace, events: normalizeRealTimeEvents(trace.events, trace.plan.observe) })
     expect(run.index.replicaState.get('7')?.learned.get('n2')?.at).toBe(60)
     expect(check(run).kind).toBe('holds')
   })

@@ -1,0 +1,115 @@
+import { fail, format, groupBy, maxBy, type Run, step } from '#checks'
+import { findValuesInBody, findWrites, broadcastWorkload as workload } from '#sets'
+import { type SentMessage, valueKey, withoutIds } from '#trace'
+
+/** The deadline for replying to a client during a partition. */
+export const replyWithinMs = 1000
+
+/** The convergence deadline, measured from the last heal or the value's ack, whichever is later. */
+export const healWithinMs = 5000
+
+/** Per second, value and blocked link. Above the 18 messages/s that task 1.3 allows, so that its gossip passes. */
+export const retryLimit = 20
+
+/** Messages per node per second during a partition, replies included, starting `settleMs` after the last write. */
+const partitionTraffic = { limit: 10, settleMs: 2000 }
+
+export function* limitsRetryRate(run: Run) {
+  for (const { value, messages } of findRetryBursts(run, run.forwards())) {
+    const overLimit = messages[retryLimit] as SentMessage
+    const { src, dest, body, at } = overLimit.event
+    const payload = value === undefined ? `the same "${body.type}" message` : format.value(value)
+    yield fail({
+      reason: value === undefined ? 'probe-rate-exceeded' : 'retry-rate-exceeded',
+      message: `${src} sent ${payload} to ${dest} ${format.times(messages.length)} in one second during the partition "${run.partitionAt(at, overLimit.event)?.name}". The limit is ${retryLimit} per second.`,
+      value,
+      expected: retryLimit,
+      actual: messages.length,
+      steps: [...messages.slice(0, 3), overLimit].map((sent) => step.sent(sent, value)),
+    })
+  }
+}
+
+export function* limitsPartitionTraffic(run: Run) {
+  const { limit, settleMs } = partitionTraffic
+  const writes = [...findWrites(run, workload).values()]
+  const writeTimes = run.requests('broadcast').map(({ invokedAt }) => invokedAt)
+  for (const partition of run.partitions) {
+    const until = Math.min(partition.to, run.endsAt)
+    const starts = [partition.from - settleMs, ...writeTimes.filter((at) => at < until)]
+    for (const [index, lastWriteAt] of starts.entries()) {
+      const [from, to] = [Math.max(partition.from, lastWriteAt + settleMs), starts[index + 1] ?? until]
+      for (const node of from < to ? run.nodes : []) {
+        const idle = run.messages({ from: node }).filter(({ event }) => event.at >= from && event.at < to)
+        const busiest = findBusiestWindow(idle, 1000)
+        const repeats = maxBy(
+          groupBy(busiest, ({ event }) => `${event.dest} ${event.body.type}`).values(),
+          ({ length }) => length,
+        )
+        const [at, last] = [busiest[0]?.event.at ?? 0, repeats?.at(-1)?.event]
+        if (busiest.length <= limit || !repeats || !last) continue
+        const valueCount = writes.filter(([first]) => first && first.invokedAt < at).length
+        yield fail({
+          reason: 'traffic-during-partition',
+          message: `${node} sent ${format.count(busiest.length, 'message')} in one second during the partition "${partition.name}". Once writes stop, the limit is ${limit}, however many values are pending.`,
+          at,
+          expected: limit,
+          actual: busiest.length,
+          steps: [
+            step.note(
+              Math.max(0, from - settleMs),
+              `Clients had stopped after broadcasting ${format.count(valueCount, 'value')}.`,
+            ),
+            step.event(
+              last,
+              `${node} sent "${last.body.type}" to ${last.dest} ${format.times(repeats.length)} in that second.`,
+            ),
+          ],
+        })
+      }
+    }
+  }
+}
+
+/**
+ * The seconds in which one value was sent on one blocked link more often than the limit allows, earliest first.
+ * Identical messages that carry no value count too, with an undefined `value`.
+ */
+export function findRetryBursts(run: Run, forwards: SentMessage[]) {
+  // The model checker shifts messages by microseconds. Narrow the window to compensate.
+  const windowMs = run.plan.deliveryDelays === undefined ? 1000 : 999.5
+  const written = new Set(findWrites(run, workload).keys())
+  const attempts = forwards.flatMap((sent) => {
+    const { src, dest, at, body } = sent.event
+    if (!run.partitionAt(at, sent.event)) return []
+    const values = [...findValuesInBody(body, written)]
+    return (values.length > 0 ? values : [undefined]).map((value) => {
+      const payload = value === undefined ? JSON.stringify(withoutIds(body)) : valueKey(value)
+      return { sent, value, key: `${src}>${dest} ${payload}` }
+    })
+  })
+  return [...groupBy(attempts, ({ key }) => key).values()]
+    .map((group) => ({
+      value: group[0].value,
+      messages: findBusiestWindow(
+        group.map(({ sent }) => sent),
+        windowMs,
+      ),
+    }))
+    .filter(({ messages }) => messages.length > retryLimit)
+    .sort((a, b) => (a.messages[0]?.event.at ?? 0) - (b.messages[0]?.event.at ?? 0))
+}
+
+/** The earliest half-open window with the most messages. */
+export function findBusiestWindow<Message extends { event: { at: number } }>(
+  messages: Message[],
+  widthMs: number,
+) {
+  let best = { start: 0, end: 0 }
+  let end = 0
+  for (const [start, { event }] of messages.entries()) {
+    while ((messages[end]?.event.at ?? Number.POSITIVE_INFINITY) < event.at + widthMs) end++
+    if (end - start > best.end - best.start) best = { start, end }
+  }
+  return messages.slice(best.start, best.end)
+}

@@ -1,0 +1,108 @@
+import { cite, format, groupBy, type Mistake, pairwise, type Run } from '#checks'
+import { fireAndForget } from '#mistakes'
+import type { Operation, Value } from '#trace'
+import { findRetryBursts } from './checks.ts'
+
+/** Ample for a node that doesn't wait for its peers, even if it replies from a timer. */
+const promptReplyMs = 500
+
+/** Sends closer together than this may be duplicates from two code paths rather than retries. */
+const minRetrySpanMs = 200
+
+/** A node that retries every second or two hasn't given up. */
+const maxRetryDelayMs = 2500
+
+export const mistakes: Mistake[] = [
+  {
+    slug: 'blocks-until-acked',
+    title: 'The reply waits for unreachable neighbors',
+    cause:
+      'The "broadcast" handler waits for every neighbor to ack the value, but acks can\'t cross a partition.',
+    fix: 'Reply as soon as the value is stored locally. Replicate in the background, without blocking the handler.',
+    /** A missing reply counts only if other writes got prompt replies; otherwise the handler may never reply at all. */
+    *evidence(run) {
+      const writes = run.requests('broadcast')
+      for (const write of writes) {
+        const { node, client, request, invokedAt, sent } = write
+        if (!run.partitionAt(invokedAt) || hasPromptReply(write)) continue
+        const dropped = run
+          .messages({ from: node, carrying: request.message as Value, droppedBy: 'partition' })
+          .filter(({ event }) => event.at >= invokedAt)
+        const reply = sent.reply?.event
+        if (dropped.length === 0 || (!reply && !writes.some(hasPromptReply))) continue
+        const outcome = reply ? `didn't reply until ${format.time(reply.at)}` : 'never replied'
+        const unreachable = format.list([...new Set(dropped.map(({ event }) => event.dest))])
+        const text = `${client} broadcast ${format.value(request.message)} at ${format.time(invokedAt)}. ${node} forwarded it across the partition to ${unreachable} and ${outcome}.`
+        yield cite([sent, dropped[0]], text)
+      }
+    },
+  },
+  {
+    slug: 'retry-storm',
+    title: 'Retry storm',
+    cause:
+      "Retries flood the partitioned link with messages that can't arrive. Either the interval is too short, or the node keeps starting new timers.",
+    fix: 'Wait 500 ms to 1 s between retries. Use one timer per neighbor instead of one per value or failed attempt.',
+    /** Counts only sends from timers. A send in response to a message isn't a retry. */
+    *evidence(run, finding) {
+      if (finding !== undefined && finding.reason !== 'retry-rate-exceeded') return
+      const retries = run.forwards().filter((sent) => run.triggerOf(sent).kind === 'timer')
+      for (const { value, messages } of findRetryBursts(run, retries)) {
+        const [first, next] = messages.map(({ event }) => event)
+        if (value === undefined || !first || !next) continue
+        const text = `${first.src}'s timers sent ${format.value(value)} across the partition to ${first.dest} ${format.times(messages.length)} in one second: at ${format.time(first.at)}, ${format.time(next.at)} and so on.`
+        yield cite([first, next], text)
+      }
+    },
+  },
+  {
+    slug: 'gives-up-retrying',
+    title: 'Retries end before the partition does',
+    cause:
+      'During a long partition, the node stops retrying unacknowledged values or retries them too rarely. Look for a retry limit, a deadline, a neighbor marked as dead, or uncapped exponential backoff.',
+    fix: 'Keep each value pending until the neighbor acks it, and retry at least once a second. To reduce traffic, back off to one retry per second, but never give up.',
+    /** A partition dropped every attempt. The node then stopped retrying, or its backoff delayed the next retry. */
+    *evidence(run) {
+      if (run.trace.end.kind !== 'finished') return
+      const links = [...run.replicas.stored].flatMap((value) => {
+        const byLink = groupBy(run.messages({ carrying: value }), ({ event }) => `${event.src}>${event.dest}`)
+        return [...byLink.values()].map((sends) => ({ value, sends }))
+      })
+      for (const { value, sends } of links) {
+        const attempts = sends.flatMap(({ event, isReply, deliveries }) =>
+          isReply || deliveries[0] ? [] : event,
+        )
+        const [first, last] = [attempts[0], attempts.at(-1)]
+        if (!first || !last || last.at - first.at < minRetrySpanMs) continue
+        const healedAt = run.partitionAt(last.at, last)?.to ?? Number.POSITIVE_INFINITY
+        if (healedAt > run.trace.end.at || run.triggerOf(last).kind !== 'timer') continue
+        const delays = pairwise(attempts).map(([a, b]) => b.at - a.at)
+        const isBackingOff = delays.length >= 3 && pairwise(delays).every(([a, b]) => b > 1.3 * a)
+        const dueAt = last.at + 1.5 * Math.max(...delays)
+        const hasStopped = dueAt < healedAt && !receivesInput(run, last.src, last.at, dueAt)
+        const next = sends.find(({ deliveries }) => deliveries.length > 0)?.event
+        const summary = `${last.src} sent ${format.value(value)} to ${last.dest} ${format.times(attempts.length)} by ${format.time(last.at)}, and every attempt was dropped. The partition healed at ${format.time(healedAt)},`
+        if (!next && (hasStopped || isBackingOff))
+          yield cite([first, last], `${summary} but ${last.src} never sent it again.`)
+        if (next && next.at - healedAt > maxRetryDelayMs && isBackingOff)
+          yield cite(
+            [first, last],
+            `${summary} but the delays kept growing, and the next retry was at ${format.time(next.at)}.`,
+          )
+      }
+    },
+  },
+  fireAndForget,
+]
+
+function hasPromptReply({ reply, invokedAt }: Operation): boolean {
+  return reply !== undefined && reply.body.type !== 'error' && reply.at - invokedAt <= promptReplyMs
+}
+
+/** If a message arrived before the next retry was due, a misread ack or an overwritten value could be the bug instead. */
+function receivesInput(run: Run, node: string, from: number, to: number): boolean {
+  return run.index.sent.some(
+    ({ event: { dest, body }, deliveries }) =>
+      dest === node && body.type !== 'read' && deliveries.some(({ at }) => at >= from && at <= to),
+  )
+}

@@ -1,0 +1,33 @@
+/** Like `Map.groupBy`, which Node 20 lacks. Groups are in order of first appearance, and never empty. */
+export function groupBy<Item, Key>(
+  items: Iterable<Item>,
+  getKey: (item: Item) => Key,
+): Map<Key, [Item, ...Item[]]> {
+  const groups = new Map<Key, [Item, ...Item[]]>()
+  for (const item of items) {
+    const key = getKey(item)
+    const group = groups.get(key)
+    if (group === undefined) groups.set(key, [item])
+    else group.push(item)
+  }
+  return groups
+}
+
+/** `[a, b, c]` gives `[[a, b], [b, c]]`. */
+export function pairwise<Item>(items: readonly Item[]): [Item, Item][] {
+  return items.slice(1).map((next, index) => [items[index] as Item, next])
+}
+
+/** The first item with the highest score. */
+export function maxBy<Item>(items: Iterable<Item>, getScore: (item: Item) => number): Item | undefined {
+  let best: { item: Item; score: number } | undefined
+  for (const item of items) {
+    const score = getScore(item)
+    if (best === undefined || score > best.score) best = { item, score }
+  }
+  return best?.item
+}
+
+export function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, number) => total + number, 0)
+}

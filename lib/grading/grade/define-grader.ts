@@ -1,0 +1,46 @@
+import { applyRule, type Rule } from '../checks/finding.ts'
+import type { Check, CheckMode, Grader } from './grader.ts'
+
+/** A check applies to every scenario, unless `only` or `except` names some. */
+export type CheckOptions = { only?: string[]; except?: string[]; modes?: CheckMode[] }
+
+/** A check as its author writes it. `defineGrader` resolves its scenarios. */
+export type CheckSpec = Omit<Check, 'scenarios' | 'modes'> & CheckOptions
+
+/**
+ * A requirement of the task. `name` is a sentence that includes the limit, and must be a heading in task.md. Checks
+ * with the same ID are parts of one requirement, and are reported together.
+ */
+export function check(id: string, name: string, rule: Rule, options: CheckOptions = {}): CheckSpec {
+  return { id, name, evaluate: (run) => applyRule(rule, run), ...options }
+}
+
+/** Like `check`, but it earns a star and never fails the task. */
+export function star(id: string, name: string, rule: Rule, options?: CheckOptions): CheckSpec {
+  return { ...check(id, name, rule, options), isStar: true }
+}
+
+/** Throws if the grader refers to a scenario that it doesn't have, because that check would silently never run. */
+export function defineGrader(spec: Omit<Grader, 'checks'> & { checks: CheckSpec[] }): Grader {
+  const names = spec.scenarios.map(({ name }) => name)
+  const unknown = [
+    spec.featuredScenario,
+    ...(spec.debrief?.scenarios ?? []),
+    ...spec.checks.flatMap(({ only = [], except = [] }) => [...only, ...except]),
+  ].find((name) => !names.includes(name))
+  if (unknown !== undefined)
+    throw new Error(`Unknown scenario "${unknown}". The grader has ${names.join(', ')}.`)
+  const checks = spec.checks.map(({ only = names, except = [], modes = [], ...rest }) => ({
+    ...rest,
+    scenarios: only.filter((name) => !except.includes(name)),
+    modes,
+    // TRANSITION
+    ...(modes.includes('partial-runs') && { acceptsPartialRuns: true }),
+    ...(modes.includes('exact-timing') && { needsExactTiming: true }),
+    ...(modes.includes('loose-timing') && { slackMs: 250 }),
+    ...(modes.includes('no-shrink') && { shrinkable: false }),
+    ...(modes.includes('string-values') && { needsStrings: 'for-types' as const }),
+    ...(modes.includes('long-strings') && { needsStrings: 'for-size' as const }),
+  }))
+  return { ...spec, checks }
+}
