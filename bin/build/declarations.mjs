@@ -10,12 +10,14 @@ import { resolvePackageBin, root } from './modules.mjs'
 export async function buildDeclarations() {
   const [api, messages, globals] = await Promise.all([
     emitDeclarations('lib/simulator/node/api.ts'),
-    readFile(path.join(root, 'lib/simulator/node/task-messages.ts'), 'utf8'),
+    readFile(path.join(root, 'exercises/task-messages.ts'), 'utf8'),
     readFile(path.join(root, 'lib/simulator/node/globals.d.ts'), 'utf8'),
   ])
   const parts = [
-    api.replace(/^import .*\n/m, ''),
-    messages.replace(/^\/\/.*\n/gm, ''),
+    // The tasks augment an empty interface. One file can declare it whole.
+    api.replace('interface TaskMessages {\n}', () =>
+      messages.slice(messages.indexOf('interface '), messages.lastIndexOf('}')).replace(/^ {2}/gm, ''),
+    ),
     // The API's exports already make the file a module, so `export {}` is redundant.
     globals.replace(/^export \{\}\n+/m, ''),
   ]

@@ -54,7 +54,7 @@ function toReport({ trace, results, reason, exitReason }: CompletedTest): Report
     scenario,
     seed,
     status: isValid ? 'passed' : 'failed',
-    ...(reason ?? { message: 'The results are printed when you leave this screen.', chain: [] }),
+    ...(reason ?? { message: 'The results are printed when you leave this screen.' }),
   }
   return {
     task: scenario,

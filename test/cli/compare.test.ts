@@ -13,7 +13,7 @@ type ComparisonJson = {
   contenders: { name: string; program: string }[]
   trials: {
     name: string
-    figures: { id: string }[]
+    metrics: { id: string }[]
     results: { contender: string; [id: string]: number | string | null }[]
   }[]
 }
@@ -46,9 +46,9 @@ describe('workbench compare', () => {
 
   it('reports every metric for every contender', () => {
     for (const { contenders, trials } of comparisons) {
-      for (const { figures, results } of trials) {
+      for (const { metrics, results } of trials) {
         expect(results.map(({ contender }) => contender)).toEqual(contenders.map(({ name }) => name))
-        const ids = ['contender', ...figures.map(({ id }) => id)]
+        const ids = ['contender', ...metrics.map(({ id }) => id)]
         for (const result of results) expect(Object.keys(result)).toEqual(ids)
       }
     }

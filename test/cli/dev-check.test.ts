@@ -12,7 +12,7 @@ it('dev check verifies a task, prints the documented JSON and reports progress o
     stubs: [{ task, failed: true }],
     solutions: [{ task, file: expect.any(String), passed: true }],
     variants: [{ task, file: expect.any(String), passed: true }],
-    confusion: [{ task, clear: true }],
+    confusion: [{ task, isAllCorrect: true }],
   })
   expect(report.mistakes).not.toEqual([])
   for (const mistake of report.mistakes)
@@ -20,7 +20,7 @@ it('dev check verifies a task, prints the documented JSON and reports progress o
       task,
       slug: expect.any(String),
       failed: true,
-      named: true,
+      isDiagnosed: true,
       stepsValid: true,
     })
 })

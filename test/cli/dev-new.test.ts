@@ -84,11 +84,11 @@ describe('a scaffolded task', () => {
   it('has a working stub, solution and mistake, but is reported as incomplete', async () => {
     expect(await runDevCheck()).toMatchObject({
       tasks: [{ task: number, complete: false }],
-      stubs: [{ failed: true, asMeant: true }],
+      stubs: [{ failed: true, failedAsExpected: true }],
       solutions: [{ passed: true }],
       variants: [],
-      mistakes: [{ slug: 'always-first-node', failed: true, named: true }],
-      confusion: [{ clear: true }],
+      mistakes: [{ slug: 'always-first-node', failed: true, isDiagnosed: true }],
+      confusion: [{ isAllCorrect: true }],
       ok: false,
     })
   })
@@ -109,8 +109,8 @@ describe('a scaffolded task', () => {
     const { mistakes } = await runDevCheck()
     renameSync(program('undeclared'), program('always-first-node'))
     expect(mistakes).toMatchObject([
-      { slug: 'always-first-node', named: false },
-      { slug: 'undeclared', named: false },
+      { slug: 'always-first-node', isDiagnosed: false },
+      { slug: 'undeclared', isDiagnosed: false },
     ])
   })
 

@@ -10,14 +10,14 @@ it('dev power counts the seeds with which a program passes', async () => {
   ])
   expect(code).toBe(1)
   expect(JSON.parse(stdout)).toEqual([
-    { task: '1.1', program: 'solution', seeds: 2, passed: 2, passedWith: [1, 2], atMost: 1 },
+    { task: '1.1', program: 'solution', seeds: 2, passed: 2, passingSeeds: [1, 2], passRateUpperBound: 1 },
     {
       task: '1.1',
       program: 'no-dedup',
       seeds: 2,
       passed: 0,
-      passedWith: [],
-      atMost: expect.closeTo(0.575, 3),
+      passingSeeds: [],
+      passRateUpperBound: expect.closeTo(0.575, 3),
     },
   ])
 })

@@ -4,11 +4,11 @@ import { describe, expect, it } from 'vitest'
 import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
 import { createTempDir, measureWidth, programPath } from './workbench.ts'
 
-type Write = { name: string; takenAt: number; fate: { kind: string } }
+type Write = { name: string; receivedAt: number; outcome: { kind: string } }
 type StoreResult = {
   writes: Write[]
-  settled: { [node: string]: string[] }
-  resolution?: { write: { name: string }; agreedAt: number }
+  settledValues: { [node: string]: string[] }
+  resolution?: { write: { name: string }; convergedAt: number }
 }
 type Demo = {
   files: { lww: string; vv: string }
@@ -19,7 +19,7 @@ type Demo = {
 const runDemo = (args: string, options?: { cwd: string }): Promise<Demo> =>
   runJson(`lww-demo --trials 1 ${args}`, options)
 const listLostWrites = ({ writes }: StoreResult) =>
-  writes.filter(({ fate }) => fate.kind === 'lost').map(({ name }) => name)
+  writes.filter(({ outcome }) => outcome.kind === 'lost').map(({ name }) => name)
 
 describe('workbench lww-demo', () => {
   it('shows a write that LWW loses and version vectors keep', async () => {
@@ -34,7 +34,7 @@ describe('workbench lww-demo', () => {
   it('gives both stores the same requests at the same times', async () => {
     const { race } = await runDemo('--clients 3 --replicas 3')
     const listWriteTimes = ({ writes }: StoreResult) =>
-      writes.map(({ name, takenAt }) => `${name} ${takenAt}`)
+      writes.map(({ name, receivedAt }) => `${name} ${receivedAt}`)
     expect(listWriteTimes(race.vv)).toEqual(listWriteTimes(race.lww))
     expect(race.lww.writes).toHaveLength(6)
   })
@@ -43,16 +43,16 @@ describe('workbench lww-demo', () => {
     const { race } = await runDemo('--clients 4 --replicas 4 --writes 1 --skew 0 --seed 3')
     expect(listLostWrites(race.lww)).toHaveLength(3)
     expect(listLostWrites(race.vv)).toEqual([])
-    expect(Object.values(race.vv.settled)).toEqual(Array(4).fill(['a1', 'b1', 'd1', 'e1']))
+    expect(Object.values(race.vv.settledValues)).toEqual(Array(4).fill(['a1', 'b1', 'd1', 'e1']))
     expect(race.vv.resolution).toMatchObject({
       write: { name: 'a1+b1+d1+e1' },
-      agreedAt: expect.any(Number),
+      convergedAt: expect.any(Number),
     })
   })
 
   it('loses nothing with a single client', async () => {
     const { race, losses } = await runDemo('--clients 1 --writes 3')
-    expect(race.lww.writes.map(({ fate }) => fate.kind)).toEqual(['built-on', 'built-on', 'kept'])
+    expect(race.lww.writes.map(({ outcome }) => outcome.kind)).toEqual(['built-on', 'built-on', 'kept'])
     for (const { clients, lost } of losses.cells) if (clients === 1) expect(lost).toEqual({ lww: 0, vv: 0 })
   })
 

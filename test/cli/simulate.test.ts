@@ -48,12 +48,12 @@ describe('workbench simulate', () => {
   it('runs a rumor until no node is spreading it', async () => {
     for (const model of ['feedback-counter', 'feedback-coin', 'blind-counter', 'blind-coin']) {
       const result = await runJson(`--nodes 500 --model ${model} --k 2`)
-      expect(result).toMatchObject({ nodes: 500, way: 'push', k: 2 })
+      expect(result).toMatchObject({ nodes: 500, direction: 'push', k: 2 })
       expect(`${result.when}-${result.stop}`).toBe(model)
-      expect(result.interested.at(-1)).toBe(0)
+      expect(result.spreading.at(-1)).toBe(0)
       expect(result.residue).toBeCloseTo(1 - result.informed.at(-1) / 500, 12)
     }
-    expect(await runJson('--nodes 500 --model feedback-counter --pull')).toMatchObject({ way: 'pull' })
+    expect(await runJson('--nodes 500 --model feedback-counter --pull')).toMatchObject({ direction: 'pull' })
   })
 
   it('compares the feedback-coin residue with the textbook formula', async () => {
@@ -84,8 +84,8 @@ describe('workbench simulate', () => {
     expect({ runs, confidence }).toEqual({ runs: 30, confidence: 0.99 })
     expect(tables.map(({ rows }: { rows: unknown[] }) => rows.length)).toEqual([5, 5, 3])
     expect(tables[0].rows[0].residue).toEqual({
-      paper: '.18',
-      ours: expect.closeTo(0.174, 1),
+      published: '.18',
+      simulated: expect.closeTo(0.174, 1),
       halfWidth: expect.any(Number),
       agrees: true,
     })

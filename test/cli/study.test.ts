@@ -25,6 +25,7 @@ const question = z.strictObject({
 })
 const mistake = z.strictObject({
   task: z.string(),
+  tasks: z.array(z.string()),
   slug: text,
   title: text,
   cause: text,
@@ -118,7 +119,7 @@ describe.concurrent('mistakes', () => {
     const { stdout } = await runWorkbench('mistakes --task 1.2')
     const all = await listEntries(mistake, 'mistakes --task 1.2')
     expect(stdout.match(/^Cause$/gm)).toHaveLength(all.length)
-    for (const { task } of all) expect(task).toBe('1.2')
+    for (const { tasks } of all) expect(tasks).toContain('1.2')
   })
 
   it('prints JSON, with `whyItMatters` for the key mistakes', async () => {
@@ -130,8 +131,8 @@ describe.concurrent('mistakes', () => {
   it('shows one mistake and the command to run it', async () => {
     const { code, stdout } = await runWorkbench('mistakes never-forwards')
     expect(code).toBe(0)
-    expect(stdout).toMatch(/^.+\nnever-forwards · Task 1\.1 /)
-    expect(stdout).toContain('npx workbench mistakes never-forwards --task 1.1 --run')
+    expect(stdout).toMatch(/^.+\nnever-forwards · Tasks 1\.1, /)
+    expect(stdout).toContain('npx workbench mistakes never-forwards --run')
   })
 
   it('identifies, grades and diagnoses the example program with --run', async () => {

@@ -1,32 +1,22 @@
-import type { Grader, ReplySchemas } from '#checks'
-import { repliesCheck } from '../../shared-checks.ts'
-import { checkOwnId } from './checks/names-itself.ts'
+import { check, defineGrader } from '#checks'
+import { repliesCheck } from '../../shared/checks.ts'
+import { repliesWithOwnId } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { alwaysFirstNode } from './mistakes/always-first-node.ts'
-import { contract, problem, scenarios } from './scenarios.ts'
+import { mistakes } from './mistakes.ts'
+import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
-const replySchemas: ReplySchemas = { hello: { type: 'hello_ok', fields: { node: 'string' } } }
-const allScenarios = scenarios.map(({ name }) => name)
-
-const grader: Grader = {
+export default defineGrader({
   contract,
   replySchemas,
-  featuredScenario: 'two-nodes',
   writeType: 'hello',
   scenarios,
+  featuredScenario: 'two-nodes',
   checks: [
     // Reported as "Follows the protocol". See exercises/protocol.md for what else that check may cover.
-    repliesCheck(allScenarios, replySchemas),
-    {
-      id: 'names-itself',
-      name: 'Replies with its own node ID',
-      scenarios: allScenarios,
-      evaluate: checkOwnId,
-    },
+    repliesCheck(replySchemas),
+    check('own-id', 'Replies with its own node ID', repliesWithOwnId),
   ],
-  mistakes: [alwaysFirstNode],
+  mistakes,
   problem,
   debrief,
-}
-
-export default grader
+})

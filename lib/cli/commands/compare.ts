@@ -13,9 +13,6 @@ import { renderComparison } from '../../ui/text/comparison/comparison-text.ts'
 import { renderOwnComparison } from '../../ui/text/comparison/own-comparison.ts'
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
-import { renameKeys } from '../rename-keys.ts'
-
-const legacyJsonKeys = { description: 'what', incrementTimes: 'moments', partitions: 'cuts' }
 
 export async function run(invocation: Invocation): Promise<number> {
   const { options, context } = invocation
@@ -87,16 +84,16 @@ function toJson({ slug, title, question, seed, contenders, trials }: ComparisonR
     title,
     question,
     seed,
-    contenders: renameKeys(contenders, legacyJsonKeys),
+    contenders,
     trials: trials.map(({ name, title, metrics, rows, chart }) => ({
       name,
       title,
-      figures: metrics.map(({ id, heading, unit }) => ({ id, head: heading, unit })),
+      metrics: metrics.map(({ id, heading, unit }) => ({ id, heading, unit })),
       results: rows.map((row, index) => ({
         contender: contenders[index]?.name,
         ...Object.fromEntries(metrics.map(({ id }, column) => [id, row[column] ?? null])),
       })),
-      chart: renameKeys(chart, legacyJsonKeys),
+      chart,
     })),
   }
 }

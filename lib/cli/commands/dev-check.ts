@@ -8,10 +8,6 @@ import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderDevCheck } from '../../ui/text/dev-check-text.ts'
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
-import { renameKeys } from '../rename-keys.ts'
-
-const legacyJsonKeys = { failedAsExpected: 'asMeant', diagnoses: 'named_as', isDiagnosed: 'named' }
-const legacyConfusionKeys = { isAllCorrect: 'clear', diagnoses: 'named', isCorrect: 'right' }
 
 export async function run({ options, context }: Invocation): Promise<number> {
   const { cwd, now, notify, print, signal } = context
@@ -35,9 +31,7 @@ export async function run({ options, context }: Invocation): Promise<number> {
     onProgram: (program) => notify(`Graded ${program}.`),
   })
   signal.throwIfAborted()
-  if (options.json) {
-    const confusion = renameKeys(report.confusion, legacyConfusionKeys)
-    context.printJson(renameKeys({ ...report, confusion }, legacyJsonKeys))
-  } else print(...renderDevCheck(report, root, context.style))
+  if (options.json) context.printJson(report)
+  else print(...renderDevCheck(report, root, context.style))
   return report.ok ? 0 : 1
 }

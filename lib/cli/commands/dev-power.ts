@@ -9,9 +9,6 @@ import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderTable } from '../../ui/text/simple-table.ts'
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
-import { renameKeys } from '../rename-keys.ts'
-
-const legacyJsonKeys = { passingSeeds: 'passedWith', passRateUpperBound: 'atMost' }
 
 export async function run({ args: files, options, context }: Invocation): Promise<number> {
   const { cwd, now, notify, print, signal, style } = context
@@ -32,7 +29,7 @@ export async function run({ args: files, options, context }: Invocation): Promis
     signal.throwIfAborted()
   }
   const anyPassed = results.some((result) => result.passed > 0)
-  if (options.json) context.printJson(renameKeys(results, legacyJsonKeys))
+  if (options.json) context.printJson(results)
   else
     print(
       ...renderTable({ head, rows: results.map(toRow), align: ['left', 'left'] }, style.width, style.paint),

@@ -7,19 +7,7 @@ import { formatSearchProgress, renderExploration } from '../../ui/text/explorati
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { printReport } from '../print-report.ts'
-import { renameKeys } from '../rename-keys.ts'
 import { createStatusLine } from '../status-line.ts'
-
-const legacyJsonKeys = {
-  canDrop: 'loses',
-  canDuplicate: 'doubles',
-  maxExtraDelayMs: 'lateMs',
-  partition: 'cut',
-  durationMs: 'ms',
-  countsRetries: 'countsTries',
-  maxMessagesPerLink: 'messages',
-}
-const legacyEndNames = { complete: 'all', counterexample: 'breaks', timeout: 'time', error: 'broken' }
 
 export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
   const task = resolveTask(name, context)
@@ -54,9 +42,9 @@ function toJson(
     version: 1,
     task: number,
     file,
-    model: renameKeys(model, legacyJsonKeys),
+    model,
     finished,
-    end: end === undefined ? 'build-error' : legacyEndNames[end.kind],
+    end: end?.kind ?? 'build-error',
     report: gradeResult?.report,
   }
   if (end?.kind !== 'counterexample')

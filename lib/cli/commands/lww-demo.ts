@@ -9,20 +9,6 @@ import { renderLossRates, renderLwwDemo } from '../../ui/text/lww/lww-text.ts'
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import type { CliOptions } from '../options.ts'
-import { renameKeys } from '../rename-keys.ts'
-
-const legacyJsonKeys = {
-  outcome: 'fate',
-  receivedAt: 'takenAt',
-  localTime: 'clock',
-  siblings: 'beside',
-  supersededBy: 'by',
-  replacedBy: 'to',
-  values: 'names',
-  replicaChanges: 'holdings',
-  settledValues: 'settled',
-  convergedAt: 'agreedAt',
-}
 
 /** Runs per combination of client count and skew. Enough to estimate loss rates within a few percent. */
 const defaultTrials = 10
@@ -79,7 +65,7 @@ function toJson({ config, stores, outcomes }: LwwDemo, lossStats: LostWriteStats
   return {
     ...config,
     files: { lww: stores.lww.file, vv: stores.vv.file },
-    race: renameKeys({ lww, vv }, legacyJsonKeys),
+    race: { lww, vv },
     losses: { trials, replicas: lossReplicas, writesPerClient: lossWrites, cells: lossStats },
   }
 }

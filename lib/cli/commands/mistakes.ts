@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { findClosestMatches } from '../../course/track/closest-matches.ts'
-import { didYouMean, formatAlternatives } from '../../course/track/did-you-mean.ts'
+import { didYouMean } from '../../course/track/did-you-mean.ts'
 import { allTasks } from '../../course/track/load.ts'
 import { loadKeyMistakes } from '../../course/track/study/key-mistakes.ts'
 import type { Task } from '../../course/track/task.ts'
@@ -18,8 +18,8 @@ import { loadStudyStyle, printEntries, resolveStudyScope } from '../study.ts'
 export async function run(invocation: Invocation): Promise<number> {
   const { args, options, context } = invocation
   const { root, track, task } = resolveStudyScope(invocation)
-  const tasks = task === undefined ? allTasks(track) : [task]
-  const all = await loadKnownMistakes(root, tasks, loadKeyMistakes(root, track))
+  const catalog = await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track))
+  const all = catalog.filter(({ tasks }) => task === undefined || tasks.includes(task.number))
   const [slug] = args
   const selected = slug === undefined ? all : selectBySlug(all, slug, task)
   if (options.run) await runAndPrint(requireSingle(selected, slug), invocation)
@@ -58,16 +58,14 @@ function selectBySlug(all: KnownMistake[], name: string, task: Task | undefined)
 }
 
 function requireSingle(selected: KnownMistake[], slug: string | undefined): KnownMistake {
-  const [first, second] = selected
-  if (slug === undefined || first === undefined)
+  const [mistake] = selected
+  if (slug === undefined || mistake === undefined)
     throw new UserError('no-mistake', 'Specify a mistake, such as `npx workbench mistakes no-dedup --run`.')
-  if (second === undefined) return first
-  const tasks = formatAlternatives(selected.map(({ task }) => task.number))
-  throw new UserError('several-tasks', `Several tasks have the mistake ${slug}. Add --task ${tasks}.`)
+  return mistake
 }
 
-function toJson({ task, slug, title, cause, fix, whyItMatters, program }: KnownMistake) {
-  return { task: task.number, slug, title, cause, fix, whyItMatters: whyItMatters ?? null, program }
+function toJson({ task, tasks, slug, title, cause, fix, whyItMatters, program }: KnownMistake) {
+  return { task: task.number, tasks, slug, title, cause, fix, whyItMatters: whyItMatters ?? null, program }
 }
 
 const usageTips = `

@@ -9,19 +9,7 @@ import { iterateEpidemic } from '../../theory/epidemic/run-epidemic.ts'
 import { RumorSimulation } from '../../theory/epidemic/run-rumor.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
-import { renameKeys } from '../rename-keys.ts'
 import { parseSimulationRequest } from '../simulation-request.ts'
-
-const legacyJsonKeys = {
-  direction: 'way',
-  feedbackMode: 'when',
-  stopRule: 'stop',
-  maxDelay: 'last',
-  meanDelay: 'average',
-  spreading: 'interested',
-  published: 'paper',
-  simulated: 'ours',
-}
 
 /** The JSON output omits per-node details for larger clusters. */
 const maxListedNodes = 1000
@@ -46,7 +34,7 @@ async function printEpidemic(epidemic: EpidemicConfig, seed: number, { options, 
 
 async function printRumor(rumor: RumorConfig, seed: number, { options, context }: Invocation) {
   const result = await runToCompletion(new RumorSimulation(rumor).cycles(createRng(seed, 'rumor')), context)
-  if (options.json) context.printJson(renameKeys({ ...rumor, seed, ...result }, legacyJsonKeys))
+  if (options.json) context.printJson({ ...rumor, seed, ...result })
   else {
     const { renderRumor } = await import('../../ui/text/epidemic/rumor-text.ts')
     context.print(...renderRumor(rumor, seed, result, context.style))
@@ -57,7 +45,7 @@ async function printDemers(runs: number, seed: number, { options, context }: Inv
   const rowCount = demersPaper.tables.flatMap(({ rows }) => rows).length
   context.notify(`Simulating ${rowCount} rows of ${runs} runs each. Use --trials to change the run count.`)
   const result = await reproduceDemers(runs, seed, context.signal)
-  if (options.json) return context.printJson(renameKeys({ paper: 'demers', ...result }, legacyJsonKeys))
+  if (options.json) return context.printJson({ paper: 'demers', ...result })
   const { renderDemersTables } = await import('../../ui/text/epidemic/demers-text.ts')
   context.print(...renderDemersTables({ ...result, assumedRuns: assumedPaperRuns }, context.style))
 }

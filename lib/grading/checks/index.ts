@@ -1,4 +1,4 @@
-// `#checks`, the entry point that every grader uses. See docs/writing-graders.md.
+// `#checks`, the entry point that every grader uses. CONTRIBUTING.md lists these names.
 
 export { type CheckOptions, check, defineGrader, star } from '../grade/define-grader.ts'
 export type { DebriefSpec, Problem } from '../lesson/lesson.ts'

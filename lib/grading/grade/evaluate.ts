@@ -119,7 +119,7 @@ export function buildResult(
   status: CheckResult['status'],
   message: string,
 ): CheckResult {
-  return { id, name, required: isStar !== true, status, message, chain: [] }
+  return { id, name, required: isStar !== true, status, message }
 }
 
 export function buildFailedResult(check: Check, task: string, { run, finding }: FailingRun): CheckResult {

@@ -3,12 +3,10 @@ import { formatFixedSeconds } from '../checks/format.ts'
 import type { Step } from '../checks/steps.ts'
 
 /** The fields of a violation that appear in `--json` output. */
-export type FailureDetails = Pick<Violation, 'reason' | 'message' | 'at' | 'value' | 'steps'> & {
-  chain: string[]
-}
+export type FailureDetails = Pick<Violation, 'reason' | 'message' | 'at' | 'value' | 'steps'>
 
 export function toFailureDetails({ reason, message, at, value, steps }: Violation): FailureDetails {
-  return { reason, message, at, value, steps, chain: steps.map(formatStep) }
+  return { reason, message, at, value, steps }
 }
 
 /** "1.20 s  n2 sent 7 to n3." */

@@ -3,7 +3,10 @@ import type { Task } from '../../course/track/task.ts'
 import { loadGrader } from './load-grader.ts'
 
 export type KnownMistake = {
+  /** The task that has the example program. */
   task: Task
+  /** The numbers of all tasks whose graders recognize it. */
+  tasks: string[]
   slug: string
   title: string
   cause: string
@@ -14,6 +17,7 @@ export type KnownMistake = {
   whyItMatters?: string
 }
 
+/** Lists each mistake once, in the order of the examples' tasks. */
 export async function loadKnownMistakes(
   root: string,
   tasks: readonly Task[],
@@ -22,10 +26,23 @@ export async function loadKnownMistakes(
   const graders = await Promise.all(
     tasks.map(async (task) => ({ task, grader: await loadGrader(root, task) })),
   )
+  const findTasks = (slug: string) =>
+    graders.flatMap(({ task, grader }) =>
+      grader.mistakes.some((other) => other.slug === slug) ? task.number : [],
+    )
   return graders.flatMap(({ task, grader }) =>
-    grader.mistakes.map(({ slug, title, cause, fix }) => {
-      const keyMistake = keyMistakes.find((entry) => entry.slug === slug && entry.tasks.includes(task.number))
-      const mistake = { task, slug, title, cause, fix, program: mistakeFile(task, slug) }
+    grader.mistakes.flatMap(({ slug, title, cause, fix, exampleTask = task.number }) => {
+      if (exampleTask !== task.number) return []
+      const keyMistake = keyMistakes.find((entry) => entry.slug === slug)
+      const mistake = {
+        task,
+        tasks: findTasks(slug),
+        slug,
+        title,
+        cause,
+        fix,
+        program: mistakeFile(task, slug),
+      }
       return keyMistake ? { ...mistake, whyItMatters: keyMistake.whyItMatters } : mistake
     }),
   )

@@ -38,7 +38,6 @@ const check = z.object({
   notApplicable: z.literal(true).optional(),
   rule: string.optional(),
   message: string,
-  chain: strings,
   reason: string.optional(),
   value: value.optional(),
   steps: z.array(step).optional(),

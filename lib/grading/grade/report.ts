@@ -68,8 +68,6 @@ export type CheckResult = {
   /** The rule that a failed check enforces, quoted from the task description. */
   rule?: string
   message: string
-  /** `steps` as strings, kept for existing `--json` consumers. */
-  chain: string[]
   /** From a failed check's `Violation`. */
   reason?: string | undefined
   value?: Value | undefined

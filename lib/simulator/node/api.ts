@@ -1,5 +1,3 @@
-import type { TaskMessages } from './task-messages.ts'
-
 /**
  * One node in the cluster.
  *
@@ -247,3 +245,7 @@ type ExtraField<Returned, Expected> =
     ? never
     : Exclude<FieldName<Exclude<Returned, ErrorBody>>, FieldName<Expected | ErrorBody> | 'in_reply_to'>
 type FieldName<T> = T extends object ? keyof T : never
+
+/** The client requests of each task, and their replies. `Node<'1.1'>` selects a task. */
+// biome-ignore lint/suspicious/noEmptyInterface: exercises/task-messages.ts adds the tasks
+export interface TaskMessages {}

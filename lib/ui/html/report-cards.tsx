@@ -54,7 +54,7 @@ export function VerdictCard({ report, fileArg }: CardProps) {
           {debrief?.findings.kind === 'measured' && <Findings findings={debrief.findings} />}
         </div>
         {mistakes.map((mistake) => (
-          <LikelyCause key={mistake.slug} mistake={mistake} task={report.task} />
+          <LikelyCause key={mistake.slug} mistake={mistake} />
         ))}
       </div>
     </div>
@@ -77,13 +77,7 @@ function Findings({ findings: { summary, table, limitation } }: { findings: Debr
   )
 }
 
-function LikelyCause({
-  mistake: { slug, title, cause, fix, evidence },
-  task,
-}: {
-  mistake: Diagnosis
-  task: string
-}) {
+function LikelyCause({ mistake: { slug, title, cause, fix, evidence } }: { mistake: Diagnosis }) {
   return (
     <div className="cause">
       <h3>{`Likely cause: ${title}`}</h3>
@@ -93,7 +87,7 @@ function LikelyCause({
           <Text>{text}</Text>
         </p>
       ))}
-      <Command label="More" command={formatMistakeCommand({ slug, task })} />
+      <Command label="More" command={formatMistakeCommand(slug)} />
     </div>
   )
 }

@@ -19,7 +19,6 @@ export function createCrashCheck(report: Report, { plan, end }: Trace): CheckRes
     required: true,
     status: 'failed',
     message: problem,
-    chain: [],
     steps,
     at: end.at,
     scenario,

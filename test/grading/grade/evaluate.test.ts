@@ -4,7 +4,6 @@ import { afterMalformedReply } from '../../../lib/grading/checks/requests/replie
 import type { Run } from '../../../lib/grading/checks/run.ts'
 import { checkReadsArePure } from '../../../lib/grading/checks/values/reads.ts'
 import { type CheckTally, evaluateRun, summarizeCheck } from '../../../lib/grading/grade/evaluate.ts'
-import { formatStep } from '../../../lib/grading/grade/failure-details.ts'
 import type { Check } from '../../../lib/grading/grade/grader.ts'
 import noDedup from '../../../solutions/1-naive-broadcast/1-basic-broadcast/mistakes/no-dedup.ts'
 import solution from '../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
@@ -96,7 +95,7 @@ describe('summarizeCheck', () => {
   const large = runLargeScenario(storeOnlyProgram)
 
   it('passes a check that held in every run', () => {
-    expect(summarize(passing)).toMatchObject({ status: 'passed', chain: [] })
+    expect(summarize(passing)).toMatchObject({ status: 'passed' })
   })
 
   it('skips a check that no run exercised', () => {
@@ -118,7 +117,6 @@ describe('summarizeCheck', () => {
       message,
       reason,
       steps,
-      chain: steps.map(formatStep),
       at,
     })
     expect(result).toMatchObject({ scenario: 'small', seed: 5, replay: '1.1-small-s5' })

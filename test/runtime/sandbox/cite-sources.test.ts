@@ -34,7 +34,6 @@ async function cite(requests: number, replay?: string) {
     status: 'failed',
     required: true,
     message: '',
-    chain: [],
     replay: replay ?? runIdForPlan('1.1', plan),
     steps: trace.events.flatMap((event) =>
       'src' in event ? step.event(event, `${event.kind} ${event.src}>${event.dest}`) : [],

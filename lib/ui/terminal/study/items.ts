@@ -25,7 +25,7 @@ export function getTitle(item: StudyItem): string {
 }
 
 export function isAboutTask(item: StudyItem, task: string): boolean {
-  return 'order' in item || ('tasks' in item ? item.tasks.includes(task) : item.task.number === task)
+  return 'order' in item || item.tasks.includes(task)
 }
 
 export function matchesQuery(item: StudyItem, query: string): boolean {

@@ -67,7 +67,7 @@ export function renderReportDetails(report: Report, style: ReportRenderOptions):
   const sections = [
     renderProblem(report, style),
     ...failed.map((check) => renderCheck(check, style)),
-    ...report.mistakes.map((mistake) => renderDiagnosis(mistake, report, style)),
+    ...report.mistakes.map((mistake) => renderDiagnosis(mistake, style)),
     renderDifference(report, style),
     dedupeSkipMessages(report.checks.filter((check) => !failed.includes(check))).flatMap((check) =>
       renderCheck(check, style),
@@ -156,7 +156,7 @@ export function renderProblem(
   return [...lines, '', ...command]
 }
 
-function renderDiagnosis(mistake: Diagnosis, { task }: Report, style: RenderOptions): string[] {
+function renderDiagnosis(mistake: Diagnosis, style: RenderOptions): string[] {
   const { slug, title, evidence, cause, fix } = mistake
   const { width, paint } = style
   const renderField = (name: string, text: string) =>
@@ -166,11 +166,7 @@ function renderDiagnosis(mistake: Diagnosis, { task }: Report, style: RenderOpti
     ...renderField('Observed', evidence),
     ...renderField('Why', cause),
     ...renderField('Fix', fix),
-    ...renderSuggestedCommand(
-      `  ${paint('strong', padEnd('More', 9))}`,
-      formatMistakeCommand({ slug, task }),
-      style,
-    ),
+    ...renderSuggestedCommand(`  ${paint('strong', padEnd('More', 9))}`, formatMistakeCommand(slug), style),
   ]
 }
 

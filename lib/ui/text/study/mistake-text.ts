@@ -6,21 +6,21 @@ import { padEnd, wrap, wrapIndented } from '../text.ts'
 import { renderEntryHeader, renderPlainSection, renderSection, type StudyRenderOptions } from './sections.ts'
 
 export function renderMistake(
-  { task, slug, title, cause, fix, whyItMatters }: KnownMistake,
+  { task, tasks, slug, title, cause, fix, whyItMatters }: KnownMistake,
   style: StudyRenderOptions,
 ): string[] {
   return [
-    ...renderEntryHeader(title, [slug, `Task ${task.number} ${task.title}`], style),
+    ...renderEntryHeader(
+      title,
+      [slug, tasks.length > 1 ? `Tasks ${tasks.join(', ')}` : `Task ${task.number} ${task.title}`],
+      style,
+    ),
     '',
     ...renderPlainSection('Cause', cause, style),
     ...renderPlainSection('Fix', fix, style),
     ...(whyItMatters === undefined ? [] : renderSection('Why it matters in production', whyItMatters, style)),
     '',
-    ...renderSuggestedCommand(
-      'See it fail:',
-      `${formatMistakeCommand({ slug, task: task.number })} --run`,
-      style,
-    ),
+    ...renderSuggestedCommand('See it fail:', `${formatMistakeCommand(slug)} --run`, style),
   ]
 }
 
@@ -77,7 +77,6 @@ export function renderExampleNotice(
   ]
 }
 
-/** Includes the task, because slugs aren't unique across tasks. */
-export function formatMistakeCommand({ slug, task }: { slug: string; task: string }): string {
-  return `npx workbench mistakes ${slug} --task ${task}`
+export function formatMistakeCommand(slug: string): string {
+  return `npx workbench mistakes ${slug}`
 }

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { commands } from '../../../../lib/cli/commands.ts'
@@ -12,6 +12,7 @@ import { loadKeyMistakes } from '../../../../lib/course/track/study/key-mistakes
 import { loadPrerequisites } from '../../../../lib/course/track/study/prerequisites.ts'
 import { loadReadingList } from '../../../../lib/course/track/study/reading.ts'
 import { loadKnownMistakes } from '../../../../lib/grading/grade/known-mistakes.ts'
+import { loadGrader } from '../../../../lib/grading/grade/load-grader.ts'
 
 const root = findPackageRoot()
 const track = loadTrack(root)
@@ -56,6 +57,16 @@ describe('the glossary and reading list', () => {
     expect(loadConcepts(root, track).length).toBeGreaterThanOrEqual(58)
     expect(loadReadingList(root, track).length).toBeGreaterThanOrEqual(4)
   })
+})
+
+it('every mistake has one definition and one example', async () => {
+  const tasks = allTasks(track)
+  const catalog = await loadKnownMistakes(root, tasks, [])
+  expect(catalog.length).toBeLessThanOrEqual(130)
+  expect(catalog.filter(({ program }) => !existsSync(program))).toEqual([])
+  for (const task of tasks)
+    for (const { slug, title, cause, fix } of (await loadGrader(root, task)).mistakes)
+      expect(catalog.filter((known) => known.slug === slug)).toMatchObject([{ title, cause, fix }])
 })
 
 describe('the key mistakes', () => {

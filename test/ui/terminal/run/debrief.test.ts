@@ -24,7 +24,6 @@ const createMissedStar = (name: string): CheckResult => ({
   required: false,
   status: 'failed',
   message: 'It took 8 forwards.',
-  chain: [],
   scenario: 'ring-of-6',
   seed: 9,
 })

@@ -19,6 +19,7 @@ export const studyTexts: StudyTexts = {
   mistakes: [
     {
       task,
+      tasks: ['1.1'],
       slug: 'no-dedup',
       title: 'Missing deduplication',
       cause: 'The node forwards duplicates.',

@@ -58,7 +58,7 @@ describe('buildExplanation', () => {
     const steps = [request, sent, neverSent]
     const text = 'n3 never sent 42 to n1 at 2 s.'
     const getFocus = (message: string, steps: Step[]) => {
-      const explanation = explain({ message, steps, chain: [message] })
+      const explanation = explain({ message, steps })
       return [
         explanation.value,
         [...explanation.steps, explanation.violation].map(({ text: _, ...focus }) => focus),
@@ -69,7 +69,7 @@ describe('buildExplanation', () => {
   })
 
   it('accepts a result that has no steps', () => {
-    expect(explain({ at: 1280, chain: [sent.text] })).toMatchObject({
+    expect(explain({ at: 1280 })).toMatchObject({
       steps: [],
       value: undefined,
       violation: { at: 1280 },

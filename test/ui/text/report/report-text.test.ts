@@ -83,7 +83,7 @@ describe('a failing report', () => {
   })
 
   it('prints a shared skip message once', () => {
-    const skipped = { status: 'skipped' as const, required: true, message: 'Not checked.', chain: [] }
+    const skipped = { status: 'skipped' as const, required: true, message: 'Not checked.' }
     const checks = ['one', 'two'].map((name) => ({ ...skipped, id: name, name }))
     expect(render({ ...violatedReport, checks })).toContain(
       '– skipped one\n– skipped two\n          Not checked.',

@@ -2,7 +2,7 @@ import { step } from '../../../../lib/grading/checks/steps.ts'
 import type { CheckResult, Report } from '../../../../lib/grading/grade/report.ts'
 
 export function createCheck(id: string, name: string, overrides: Partial<CheckResult> = {}): CheckResult {
-  return { id, name, status: 'passed', required: true, message: '', chain: [], ...overrides }
+  return { id, name, status: 'passed', required: true, message: '', ...overrides }
 }
 
 const delivered = createCheck('delivered', 'Every value reaches every node and stays', {
@@ -42,7 +42,6 @@ export const violatedReport: Report = {
       required: true,
       message:
         'A client broadcast 42 at n1. Once every node knew it, at 30 ms, no more messages were expected; instead n2 sent the 50,000th at 812 ms, and the run was ended there.',
-      chain: [],
       steps: [
         step.note(0, 'c1 broadcast 42 to n1.', { node: 'n1', value: 42 }),
         step.note(10, 'n1 sent 42 to n2.', { node: 'n1', link: { from: 'n1', to: 'n2' } }),

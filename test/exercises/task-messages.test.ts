@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
-import type { Grader } from '../../../lib/grading/grade/grader.ts'
+import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
+import type { Grader } from '../../lib/grading/grade/grader.ts'
 import { renderTaskMessages } from './render-task-messages.ts'
 
 const tasks = await Promise.all(
@@ -17,5 +17,5 @@ it('has a reply schema for exactly the requests in each contract', () => {
 })
 
 it('keeps task-messages.ts in sync with the graders (run this file with -u to regenerate it)', async () => {
-  await expect(renderTaskMessages(tasks)).toMatchFileSnapshot('../../../lib/simulator/node/task-messages.ts')
+  await expect(renderTaskMessages(tasks)).toMatchFileSnapshot('../../exercises/task-messages.ts')
 })

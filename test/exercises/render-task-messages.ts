@@ -1,5 +1,5 @@
-import type { Grader } from '../../../lib/grading/grade/grader.ts'
-import type { FieldKind, FieldKinds } from '../../../lib/simulator/protocol/contract.ts'
+import type { Grader } from '../../lib/grading/grade/grader.ts'
+import type { FieldKind, FieldKinds } from '../../lib/simulator/protocol/contract.ts'
 
 const requestTypes: Record<FieldKind, string> = {
   any: 'any',
@@ -20,22 +20,25 @@ const requestTypes: Record<FieldKind, string> = {
 /** With `unknown` values, an object type rejects a Map, which isn't JSON. */
 const replyTypes = { ...requestTypes, object: '{ [key: string]: unknown }' }
 
-/** Returns the source of lib/simulator/node/task-messages.ts. */
+/** Returns the source of exercises/task-messages.ts. */
 export function renderTaskMessages(tasks: { number: string; title: string; grader: Grader }[]): string {
   return [
     "// Generated from each grader's `contract` and `replySchemas`. Don't edit it; run",
-    '// `npx vitest run test/simulator/node/task-messages.test.ts -u`.',
+    '// `npx vitest run test/exercises/task-messages.test.ts -u`.',
     '// biome-ignore-all format: generated',
     '// biome-ignore-all lint/suspicious/noExplicitAny: the learner chooses how to type arbitrary JSON',
     '',
-    "/** The client requests of each task, and their replies. `Node<'1.1'>` selects a task. */",
-    'export interface TaskMessages {',
+    "import 'gossip-workbench'",
+    '',
+    "declare module 'gossip-workbench' {",
+    '  interface TaskMessages {',
     ...tasks.flatMap(({ number, title, grader }) => [
-      `  /** ${title} */`,
-      `  '${number}': {`,
+      `    /** ${title} */`,
+      `    '${number}': {`,
       ...renderMessages(grader),
-      '  }',
+      '    }',
     ]),
+    '  }',
     '}',
     '',
   ].join('\n')
@@ -48,7 +51,7 @@ function renderMessages({ contract, replySchemas }: Grader): string[] {
       return `${name}: ${itemFields ? `${renderObject(itemFields)}[]` : replyTypes[kind]}`
     })
     const reply = renderObject([`type: '${type}'`, ...replyFields])
-    return `    ${request}: { request: ${renderRequest(contract[request] ?? {})}; reply: ${reply} }`
+    return `      ${request}: { request: ${renderRequest(contract[request] ?? {})}; reply: ${reply} }`
   })
 }
 
