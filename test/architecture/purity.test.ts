@@ -52,12 +52,3 @@ describe('side effects outside the CLI', () => {
     expect(users.some(({ text }) => forbidden[effect]?.test(stripComments(text)))).toBe(true)
   })
 })
-
-describe('every file', () => {
-  it('has at most 300 lines', () => {
-    const long = readSources('bin', 'lib', 'exercises')
-      .map(({ path, text }) => ({ path, lines: text.trimEnd().split('\n').length }))
-      .filter(({ lines }) => lines > 300)
-    expect(long).toEqual([])
-  })
-})

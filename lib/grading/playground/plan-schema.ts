@@ -45,6 +45,7 @@ const observer = z.strictObject({
   keys: z.array(z.string()).max(1000).optional(),
   each: z.boolean().optional(),
   part: label.optional(),
+  isSingle: z.boolean().optional(),
 })
 
 const chart = z.discriminatedUnion('kind', [

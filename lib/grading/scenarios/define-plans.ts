@@ -1,5 +1,10 @@
 import type { Body } from '../../simulator/protocol/message.ts'
-import type { ObserverConfig, PlanDraft, PlannedOperation } from '../../simulator/trace/plan.ts'
+import {
+  listReadRequests,
+  type ObserverConfig,
+  type PlanDraft,
+  type PlannedOperation,
+} from '../../simulator/trace/plan.ts'
 
 /** Unless it names a `client`, a request gets its own, so it never waits for an earlier reply. */
 export type ClientRequest = Omit<PlannedOperation, 'client'> & { client?: string }
@@ -39,7 +44,9 @@ export function definePlans(
     const lastAt = requests.reduce((last, { at }) => Math.max(last, at), 0)
     const finalAt = readAt ?? (settleMs === undefined ? 'never' : lastAt + settleMs)
     const reads =
-      finalAt === 'never' ? [] : listReads(observe).flatMap((body) => sendToAll(finalAt, nodes, body))
+      finalAt === 'never' || !observe
+        ? []
+        : listReadRequests(observe).flatMap((body) => sendToAll(finalAt, nodes, body))
     return {
       nodes,
       latency: { kind: 'uniform', min: 5, max: 20 },
@@ -65,10 +72,4 @@ export function scriptSetup(script: { request: Body }[]): PlanSetup {
     readAt: 'never',
     until: script.length * defaultLingerMs,
   }
-}
-
-/** A store is read one key at a time. */
-function listReads(observe: ObserverConfig | undefined): Body[] {
-  if (observe === undefined) return []
-  return 'keys' in observe ? observe.keys.map((key) => ({ ...observe.request, key })) : [observe.request]
 }

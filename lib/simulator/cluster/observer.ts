@@ -1,6 +1,6 @@
 import { type Body, isRecord, type Json, type Value } from '../protocol/message.ts'
 import type { ReplicaRecord, UnreadableReason } from '../trace/event.ts'
-import type { KeyObserverConfig, ObserverConfig } from '../trace/plan.ts'
+import { type KeyObserverConfig, listReadRequests, type ObserverConfig } from '../trace/plan.ts'
 import { formatStoreEntry } from '../trace/writes.ts'
 import type { ProgramInstance } from './program.ts'
 
@@ -30,8 +30,7 @@ export class StateObserver {
 
   constructor(config: ObserverConfig) {
     this.#config = config
-    const { request } = config
-    this.#requests = 'keys' in config ? config.keys.map((key) => ({ ...request, key })) : [request]
+    this.#requests = listReadRequests(config)
     this.#emptyReplies = Array.from(this.#requests, () => undefined)
   }
 

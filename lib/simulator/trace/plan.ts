@@ -136,6 +136,14 @@ export type KeyObserverConfig = SetObserverConfig & {
   each?: boolean
   /** The property to observe if a value is an object. */
   part?: string
+  /** The node has a single value, such as a counter. Its request has no `key`, and the one entry of `keys` labels it. */
+  isSingle?: boolean
+}
+
+/** The requests that read all of a node's observed state. */
+export function listReadRequests(config: ObserverConfig): Body[] {
+  const { request } = config
+  return 'keys' in config && !config.isSingle ? config.keys.map((key) => ({ ...request, key })) : [request]
 }
 
 /** A time-series chart that replaces the cluster view. It doesn't affect the run. */
