@@ -1,72 +1,66 @@
-import type { Problem, Scenario } from '#checks'
+import type { Problem } from '#checks'
 import {
-  buildPeriodicPlan,
+  definePlans,
   generatedScenario,
   nodeIds,
+  partition,
   partitionBetween,
   pickRandom,
+  type ReplySchemas,
   randInt,
-  readAllNodes,
+  type Scenario,
   toShuffled,
 } from '#scenarios'
-import type { Fault, PlanDraft } from '#trace'
-import { contract, dropWithinMs, observe, rejoinWithinMs, suspicionMs } from './bounds.ts'
-import { checkNoFalseSuspicions } from './checks/accuracy.ts'
+import type { Contract, Fault } from '#trace'
+import { dropWithinMs, measureLoad, rejoinWithinMs, suspicionMs, trustsReachableNodes } from './checks.ts'
+
+const columns = ['node', 'state', 'incarnation']
+
+export const contract: Contract = { members: {} }
+export const replySchemas: ReplySchemas = {
+  members: { type: 'members_ok', fields: { members: 'objects' }, items: { members: columns } },
+}
+export const observe = { request: { type: 'members' }, reply: 'members_ok', field: 'members', columns }
 
 const latency = { kind: 'uniform', min: 10, max: 50 } as const
-
-/** Reads every node's membership list at `readAt`, then ends the run. */
-export function buildClusterPlan(size: number, readAt: number, faults: Fault[]): PlanDraft {
-  const nodes = nodeIds(size)
-  return buildPeriodicPlan(nodes, readAllNodes(readAt, nodes, 'members'), {
-    latency,
-    chart: { kind: 'members' },
-    contract,
-    observe,
-    faults,
-    until: readAt + 200,
-  })
-}
+export const plan = definePlans({ contract, observe, latency, chart: { kind: 'members' }, lingerMs: 200 })
 
 const stallMs = 4000
 /** Long enough for a restarted node to rejoin before the next fault. */
 const recoveryMs = rejoinWithinMs + 1000
 
 export const scenarios: Scenario[] = [
-  { name: 'calm', title: '20 nodes, no faults.', seeds: 1, plan: () => buildClusterPlan(20, 15_000, []) },
   {
-    name: 'bad-link',
+    name: 'fault-free',
+    title: '20 nodes, no faults.',
+    plan: () => plan({ nodes: nodeIds(20), readAt: 15_000 }),
+  },
+  {
+    name: 'broken-link',
     title: 'Eight nodes with one broken link.',
-    seeds: 1,
     plan(rng) {
-      const order = toShuffled(rng, nodeIds(8))
-      const links = partitionBetween(order.slice(0, 1), order.slice(1, 2))
+      const [a = '', b = ''] = toShuffled(rng, nodeIds(8))
       // The probability that no ping uses this link is (6/7)^58, about 10⁻⁴.
-      return buildClusterPlan(8, 30_000, [
-        { kind: 'partition', name: 'one link', from: 0, to: 31_000, links },
-      ])
+      const faults = [partition('one link', 0, 31_000, partitionBetween([a], [b]))]
+      return plan({ nodes: nodeIds(8), faults, readAt: 30_000 })
     },
   },
   {
     name: 'stall',
     title: 'Twelve nodes; one stalls for 4 s.',
-    seeds: 1,
     plan(rng) {
       const from = randInt(rng, 2000, 3000)
       const stall: Fault = { kind: 'pause', node: pickRandom(rng, nodeIds(12)), from, to: from + stallMs }
-      return buildClusterPlan(12, stall.to + suspicionMs + 1000, [stall])
+      return plan({ nodes: nodeIds(12), faults: [stall], readAt: stall.to + suspicionMs + 1000 })
     },
   },
   {
     name: 'crash',
     title: '20 nodes; one crashes and restarts 35 s later.',
-    seeds: 1,
     plan(rng) {
       const at = randInt(rng, 2000, 6000)
-      const restartAt = at + 35_000
-      return buildClusterPlan(20, restartAt + rejoinWithinMs, [
-        { kind: 'crash', node: pickRandom(rng, nodeIds(20)), at, restartAt },
-      ])
+      const crash = { kind: 'crash', node: pickRandom(rng, nodeIds(20)), at, restartAt: at + 35_000 } as const
+      return plan({ nodes: nodeIds(20), faults: [crash], readAt: crash.restartAt + rejoinWithinMs })
     },
   },
   generatedScenario({
@@ -81,7 +75,7 @@ export const scenarios: Scenario[] = [
       // A node needs about 5 s between stalls to learn of a suspicion and spread its refutation.
       gapMs: { min: 5000, max: 8000 },
     },
-    workload: (_, { nodes, endsAt }) => buildClusterPlan(nodes.length, endsAt + suspicionMs + 1000, []),
+    workload: (_, { nodes, endsAt }) => plan({ nodes, readAt: endsAt + suspicionMs + 1000 }),
   }),
   generatedScenario({
     name: 'generated-crashes',
@@ -101,25 +95,19 @@ export const scenarios: Scenario[] = [
       const node = nodes.find((other) => !phases.at(-1)?.liveNodes.includes(other)) ?? pickRandom(rng, nodes)
       return [{ kind: 'crash', node, at: endsAt + recoveryMs }]
     },
-    workload: (_, { nodes, endsAt }) =>
-      buildClusterPlan(nodes.length, endsAt + recoveryMs + dropWithinMs, []),
+    workload: (_, { nodes, endsAt }) => plan({ nodes, readAt: endsAt + recoveryMs + dropWithinMs }),
   }),
 ]
 
 export const problem: Problem = {
   name: 'One broken link causes no suspicion',
-  plan: () =>
-    buildClusterPlan(6, 3500, [
-      { kind: 'partition', name: 'one link', from: 500, to: 4000, links: partitionBetween(['n1'], ['n2']) },
-    ]),
+  plan() {
+    const faults = [partition('one link', 500, 4000, partitionBetween(['n1'], ['n2']))]
+    return plan({ nodes: nodeIds(6), faults, readAt: 3500 })
+  },
   evaluate(run) {
-    const finding = checkNoFalseSuspicions(run)
-    if (finding.kind !== 'fails') return finding
-    const { nodes, until } = run.trace.plan
-    const load = Math.round(run.index.serverMessages.length / nodes.length / Math.ceil(until / 1000))
-    return {
-      ...finding,
-      message: `Each of ${nodes.length} nodes sent ${load} heartbeats a second. Still, ${finding.message}`,
-    }
+    const finding = trustsReachableNodes(run)
+    const load = `Each of ${run.nodes.length} nodes sent ${Math.round(measureLoad(run))} heartbeats a second.`
+    return finding && { ...finding, message: `${load} Still, ${finding.message}` }
   },
 }

@@ -1,12 +1,18 @@
 import { expect, it } from 'vitest'
-import { checkCrashDetected } from '../../../../exercises/5-beyond-the-track/1-swim/checks/deadlines.ts'
-import { checkMembershipLists } from '../../../../exercises/5-beyond-the-track/1-swim/checks/lists.ts'
-import { checkMessageSize } from '../../../../exercises/5-beyond-the-track/1-swim/checks/traffic.ts'
+import {
+  dropsCrashedNodes,
+  hasValidLists,
+  limitsMessageSize,
+} from '../../../../exercises/5-beyond-the-track/1-swim/checks.ts'
 import grader from '../../../../exercises/5-beyond-the-track/1-swim/grader.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { findMistake } from '../../../../lib/grading/grade/diagnose.ts'
+import { evaluateRun } from '../../../../lib/grading/grade/evaluate.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
+import heartbeats from '../../../../solutions/5-beyond-the-track/1-swim/references/heartbeats.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { runPlan } from '../../../support/run.ts'
-import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
+import { buildScenarioPlan, findFailedChecks } from '../../../support/task-grading.ts'
 
 const alive = (node: string) => ({ node, state: 'alive', incarnation: 0 })
 type Entry = ReturnType<typeof alive>
@@ -28,16 +34,16 @@ it.each<[string, string | undefined, (members: Entry[]) => Entry[]]>([
   ['invalid-member-state', undefined, (members) => members.map((entry) => ({ ...entry, state: 'dead' }))],
 ])('rejects a malformed list with %s', (reason, member, listMembers) => {
   const finding = expectFailure(
-    checkMembershipLists(runPlan(createProgram(listMembers), buildScenarioPlan(grader, 'bad-link'))),
+    applyRule(hasValidLists, runPlan(createProgram(listMembers), buildScenarioPlan(grader, 'broken-link'))),
   )
   expect([finding.reason, finding.value]).toEqual([reason, member])
 })
 
 it.each<[string, (at: number) => boolean, string[]]>([
   ['just in time', (at) => at >= 34_000, []],
-  ['a second late', (at) => at >= 35_000, ['dropped']],
-  ['before it crashed', (at) => at >= 1000, ['kept']],
-  ['and listed again', (at) => at >= 14_000 && at < 36_000, ['dropped']],
+  ['a second late', (at) => at >= 35_000, ['crash-detection']],
+  ['before it crashed', (at) => at >= 1000, ['no-false-drops']],
+  ['and listed again', (at) => at >= 14_000 && at < 36_000, ['crash-detection']],
 ])('grades a crashed node that is dropped %s, without a diagnosis', (_, isDropped, failed) => {
   const run = runPlan(
     createProgram((members, at) => members.slice(isDropped(at) ? 1 : 0)),
@@ -48,7 +54,10 @@ it.each<[string, (at: number) => boolean, string[]]>([
     },
   )
   expect(findFailedChecks(grader, run)).toEqual(failed)
-  expect(detectMistakes(grader, run)).toEqual([])
+  const failures = evaluateRun(grader, run).findings.flatMap(({ finding }) =>
+    finding.kind === 'fails' ? { run, finding } : [],
+  )
+  expect(findMistake(grader.mistakes, failures, { failed: [run], passed: [] })).toBeUndefined()
 })
 
 it.each([
@@ -57,7 +66,14 @@ it.each([
 ])('with %i node IDs in a message, the size check %s', (count, kind) => {
   const program = (node: Node) =>
     node.send('n1', { type: 'ping', updates: node.nodeIds.slice(0, count).join() })
-  expect(checkMessageSize(runPlan(program, buildScenarioPlan(grader, 'calm'))).kind).toBe(kind)
+  expect(applyRule(limitsMessageSize, runPlan(program, buildScenarioPlan(grader, 'fault-free'))).kind).toBe(
+    kind,
+  )
+})
+
+it('fails all-to-all heartbeats for their load', () => {
+  const run = runPlan(heartbeats, { ...buildScenarioPlan(grader, 'fault-free'), until: 3000 })
+  expect(findFailedChecks(grader, run)).toEqual(['load'])
 })
 
 it('applies the deadline again when a node crashes a second time', () => {
@@ -74,13 +90,13 @@ it('applies the deadline again when a node crashes a second time', () => {
         until,
       }),
     )
-  expect([findFailures(67_000), findFailures(69_000)]).toEqual([[], ['dropped']])
+  expect([findFailures(67_000), findFailures(69_000)]).toEqual([[], ['crash-detection']])
 })
 
 function explainCrashOfN1(program: (node: Node) => void) {
   const faults = [{ kind: 'crash' as const, node: 'n1', at: 2000 }]
   const run = runPlan(program, { ...buildScenarioPlan(grader, 'crash'), faults, until: 40_000 })
-  return expectFailure(checkCrashDetected(run)).steps
+  return expectFailure(applyRule(dropsCrashedNodes, run)).steps
 }
 
 it('shows the probe of a crashed node that no node suspected', () => {

@@ -1,0 +1,274 @@
+import { fail, format, maxBy, memoizePerRun, type Run, type Step, skip, step, type Violation } from '#checks'
+import { getMemberHistory, type MembershipEntry, membershipEntryAt, parseMembershipEntry } from '#gossip'
+import type { EventOf } from '#trace'
+
+// An observer is the node that owns a membership list. A finding's `value` selects the member to show in the chart.
+
+export const suspicionMs = 10_000
+
+/**
+ * Allows 1 s for the ping, 10 s of suspicion, 3 s for dissemination and 18 s for some node to pick the crashed one.
+ * The probability that none of 19 nodes picks it in that time is (18/19)^(19·18), about 10⁻⁸.
+ */
+export const dropWithinMs = 32_000
+
+/**
+ * Allows a few pings for a restarted node to learn that it was dropped, and 10 s for its refutation to spread. An update
+ * reaches 20 nodes in about 3 s. After that, a node misses it with probability below 0.15 per second.
+ */
+export const rejoinWithinMs = 15_000
+
+/** Messages per node per second. A ping and its ack count as two. */
+const maxLoad = 5
+
+/** Enough for the sender, the receiver, a ping target and four piggybacked updates. */
+const maxNodesPerMessage = 8
+
+export function* hasValidLists(run: Run) {
+  const countsByObserver = new Map<string, Map<string, number>>()
+  const duplicates = new Map<string, Violation>()
+  for (const event of run.trace.events) {
+    if (event.kind === 'unreadable') yield failList(event, 'unreadable-state', event.problem)
+    if (event.kind === 'crash') countsByObserver.delete(event.node)
+    if (event.kind !== 'learn' && event.kind !== 'forget' && event.kind !== 'repeat') {
+      // An update is a `learn` followed by a `forget`, so a duplicate counts only if it outlasts those events.
+      yield* duplicates.values()
+      continue
+    }
+    const { observer, member, state, incarnation } = parseMembershipEntry(event)
+    if (!run.nodes.includes(member))
+      yield failList(event, 'unknown-member', `${format.value(member)} is not a node`)
+    if (state !== 'alive' && state !== 'suspect') {
+      const problem = `${member} is ${format.value(state)}. Use "alive" or "suspect", and omit dropped nodes`
+      yield failList(event, 'invalid-member-state', problem)
+    }
+    if (!Number.isInteger(incarnation))
+      yield failList(event, 'invalid-incarnation', `${member}'s incarnation is not an integer`)
+    const counts = countsByObserver.get(observer) ?? new Map<string, number>()
+    const count = (counts.get(member) ?? 0) + (event.kind === 'forget' ? -1 : 1)
+    countsByObserver.set(observer, counts.set(member, count))
+    const pair = `${observer} ${member}`
+    if (count <= 1) duplicates.delete(pair)
+    else duplicates.set(pair, failList(event, 'duplicate-member', `${member} is listed twice`, member))
+  }
+  for (const member of run.nodes)
+    for (const node of run.nodes.filter((observer) => !entryAt(run, observer, member, 0)))
+      yield fail({
+        reason: 'initial-member-missing',
+        message: `${node}'s membership list should start with every node.`,
+        value: member,
+        steps: [step.missing(0, `${node} didn't list ${member}.`, { node })],
+      })
+}
+
+function failList(
+  event: MembershipEntry['event'] | EventOf<'unreadable'>,
+  reason: string,
+  problem: string,
+  value?: string,
+) {
+  const steps = [step.event(event, `The workbench read ${event.node}'s list.`)]
+  return fail({ reason, message: `${event.node}'s membership list is invalid: ${problem}.`, value, steps })
+}
+
+export function* keepsLiveNodes(run: Run) {
+  const crashes = run.events('crash')
+  for (const drop of getAllChanges(run)) {
+    const { member, observer, state, at } = drop
+    if (state !== 'dropped' || crashes.some((crash) => crash.node === member && crash.at <= at)) continue
+    // The window includes any earlier suspicion whose timer could have caused the drop.
+    const recent = getMemberHistory(run, member).filter(
+      (entry) =>
+        entry.observer === observer && entry.event.id < drop.event.id && entry.at >= at - 1.5 * suspicionMs,
+    )
+    const suspicions = recent.filter(({ state }) => state === 'suspect')
+    const [suspicion, since] = [suspicions.at(-1), (suspicions[0]?.at ?? at) - suspicionMs / 2]
+    const pauses = run.events('pause', 'resume').filter(({ node }) => node === member)
+    const refutation = suspicion && findRefutation(run, suspicion)
+    yield fail({
+      reason: 'live-member-dropped',
+      message: `${observer} dropped ${member}, which hadn't crashed. ${describeStateBefore(drop, suspicion)}`,
+      value: member,
+      steps: [
+        ...pauses.filter((pause) => since <= pause.at && pause.at <= at).map(step.fault),
+        refutation && refutation.at <= at && describeChange(run, refutation),
+        ...recent.filter((entry) => entry.at > Math.max(0, since)).map((entry) => describeChange(run, entry)),
+        step.cause(describeChange(run, drop)),
+      ],
+    })
+  }
+}
+
+function describeStateBefore(
+  { member, at, incarnation, event }: MembershipEntry,
+  suspicion?: MembershipEntry,
+) {
+  const held = `${member} as ${event.record?.state} with incarnation ${incarnation}`
+  if (suspicion === undefined || event.record?.state !== 'suspect')
+    return `It ${suspicion && suspicion.incarnation < incarnation ? 'already had the refutation, and ' : ''}listed ${held}.`
+  const isEarly = at - suspicion.at < suspicionMs
+  return `It had listed ${held} for ${format.time(at - suspicion.at)}${isEarly ? ', but a suspect has 10 s to refute the suspicion' : ''}.`
+}
+
+export function trustsReachableNodes(run: Run) {
+  const [suspicion] = findSuspicions(run)
+  if (suspicion === undefined) return undefined
+  const { member, observer, state } = suspicion
+  const ping = findBlockedPing(run, suspicion)
+  return fail({
+    reason: 'reachable-member-suspected',
+    message: `${observer} ${state === 'suspect' ? 'suspected' : state} ${member}, although ${member} was running and other nodes could reach it.`,
+    value: member,
+    steps: [ping && step.sent(ping), describeChange(run, suspicion)],
+  })
+}
+
+export const dropsCrashedNodes = (run: Run) => checkListsAfter(run, run.events('crash'), dropWithinMs)
+
+export function relistsRestartedNodes(run: Run) {
+  const restarts = run.events('start').filter(({ isRestart }) => isRestart)
+  return checkListsAfter(run, restarts, rejoinWithinMs)
+}
+
+/** Every other node's list must reflect each fault within the deadline, and until that node next crashes or restarts. */
+function* checkListsAfter(run: Run, faults: EventOf<'crash' | 'start'>[], withinMs: number) {
+  if (faults.length === 0) yield skip('no crashed node was dropped or restarted')
+  for (const fault of faults) {
+    const [member, isDown] = [fault.node, fault.kind === 'crash']
+    const next = run.events('crash', 'start').find(({ node, id }) => node === member && id > fault.id)
+    const [from, to] = [fault.at + withinMs, next?.at ?? run.endsAt]
+    const isWrong = ({ observer, state }: MembershipEntry) =>
+      observer !== member && (state === 'dropped') !== isDown
+    const late = run.nodes.flatMap((observer) => entryAt(run, observer, member, from) ?? []).filter(isWrong)
+    const first = late[0] ?? getMemberHistory(run, member).find((entry) => entry.at > from && isWrong(entry))
+    const at = Math.max(from, first?.at ?? to)
+    if (first === undefined || at >= to) continue
+    const node = first.observer
+    const observers = late.length === 0 ? node : format.list(late.map(({ observer }) => observer))
+    const ownEntry = !isDown && entryAt(run, member, member, at)
+    const [expected, problem] = isDown ? ['dropped', 'still listed'] : ['listed', "didn't list"]
+    yield fail({
+      reason: isDown ? 'crashed-member-listed' : 'restarted-member-missing',
+      message: `${member} should be ${expected} by every node from ${format.time(from)} on, but ${observers} ${problem} it.`,
+      at,
+      value: member,
+      steps: [
+        step.fault(fault),
+        ...(fault.kind === 'crash' ? explainUndetectedCrash(run, fault, node, at) : []),
+        first.at > 0 && describeChange(run, first),
+        ownEntry &&
+          step.note(at, `${member}'s own incarnation was ${ownEntry.incarnation}.`, { node: member }),
+        step.missing(at, `${node} ${problem} ${member}.`, { node }),
+      ],
+    })
+  }
+}
+
+/** Shows how far the detection of a crash had gotten by `until`: a probe, a suspicion or a drop by another node. */
+function* explainUndetectedCrash(run: Run, crash: EventOf<'crash'>, observer: string, until: number) {
+  const member = crash.node
+  const blameObserver = (text: string) => step.cause(step.missing(until, text, { node: observer }))
+  const detections = findSuspicions(run, member)
+    .filter((entry) => entry.observer !== member && entry.at <= until)
+    // A suspicion from before the crash counts if it was still in effect.
+    .filter((entry) => entry.at >= crash.at || entry === entryAt(run, entry.observer, member, crash.at))
+  if (detections.length === 0) {
+    yield* describeFirstProbe(run, crash, until)
+    yield blameObserver(
+      `No node suspected ${member} in the ${format.time(until - crash.at)} after its crash.`,
+    )
+    return
+  }
+  const own = detections.find((entry) => entry.observer === observer)
+  // The caller shows the observer's latest entry.
+  for (const entry of new Set([detections[0], detections.find(({ state }) => state === 'dropped'), own]))
+    if (entry && entry !== entryAt(run, observer, member, until)) yield describeChange(run, entry)
+  if (own === undefined) yield blameObserver(`${observer} never suspected ${member} after its crash.`)
+}
+
+/** The first request to the crashed member, and what a peer did when the sender then named that member to it. */
+function* describeFirstProbe(run: Run, { node: member, at }: EventOf<'crash'>, until: number) {
+  const probe = run.forwards({ to: member }).find(({ event }) => event.at >= at)?.event
+  if (probe === undefined || probe.at > until) {
+    yield step.note(until, `No node sent ${member} a request after its crash.`)
+    return
+  }
+  yield step.event(probe, `${probe.src} sent ${format.type(probe.body.type)} to ${member}, which was down.`)
+  // A probe, with its indirect pings, ends within a second.
+  const during = run
+    .messages()
+    .filter(({ event }) => event.id > probe.id && event.at < probe.at + 1000 && event.at <= until)
+  const request = during
+    .filter(({ event, deliveries }) => event.src === probe.src && event.dest !== member && deliveries[0])
+    // Only top-level fields count, because piggybacked entries name every member.
+    .find(({ event }) => Object.values(event.body).includes(member))
+  if (request === undefined) return
+  const { dest: helper, body } = request.event
+  yield step.event(request.event, `${probe.src} sent ${format.type(body.type)} about ${member} to ${helper}.`)
+  const relayed = during.find(({ event }) => event.cause === request.deliveries[0]?.id)
+  for (const event of new Set([relayed?.event, request.reply?.event]))
+    if (event)
+      yield step.event(event, `${helper} then sent ${format.type(event.body.type)} to ${event.dest}.`)
+}
+
+export function* limitsLoad(run: Run) {
+  const load = measureLoad(run)
+  if (load <= maxLoad) return
+  const busiest = maxBy(run.nodes, (from) => run.messages({ from }).length) as string
+  const sent = run.messages({ from: busiest }).map(({ event }) => event)
+  const text = `${busiest} had sent ${format.count(sent.length, 'message')}, the most of any node.`
+  yield fail({
+    reason: 'load-too-high',
+    message: `${format.count(run.nodes.length, 'node')} sent ${format.count(run.messages().length, 'message')} in ${format.time(run.trace.end.at)} without any faults: at least ${format.number(Math.floor(load * 10) / 10)} per node per second. The limit is ${maxLoad}.`,
+    expected: maxLoad,
+    actual: load,
+    steps: sent.slice(-1).map((last) => step.event(last, text)),
+  })
+}
+
+/** Rounds the duration up, because a program may send at both the start and the end of the run. */
+export const measureLoad = (run: Run) =>
+  run.messages().length / run.nodes.length / Math.ceil(run.plan.until / 1000)
+
+export function* limitsMessageSize(run: Run) {
+  for (const sent of run.messages()) {
+    const nodeCount = new Set(JSON.stringify(sent.event.body).match(/\bn\d+\b/g)).size
+    if (nodeCount <= maxNodesPerMessage) continue
+    yield fail({
+      reason: 'message-too-large',
+      message: `A message from ${sent.event.src} mentions ${nodeCount} nodes. The limit is ${maxNodesPerMessage}.`,
+      expected: maxNodesPerMessage,
+      actual: nodeCount,
+      steps: [step.sent(sent)],
+    })
+  }
+}
+
+/** Every change to any membership list, in time order. */
+export const getAllChanges = memoizePerRun((run) =>
+  run.nodes.flatMap((member) => getMemberHistory(run, member)).sort((a, b) => a.at - b.at),
+)
+
+/** The changes that suspect or drop this member, or any member. */
+export const findSuspicions = (run: Run, member?: string) =>
+  (member ? getMemberHistory(run, member) : getAllChanges(run)).filter(({ state }) => state !== 'alive')
+
+export const entryAt = (run: Run, observer: string, member: string, at: number) =>
+  membershipEntryAt(getMemberHistory(run, member), observer, at)
+
+/** The first time that the member raised its own incarnation past that of this entry. */
+export const findRefutation = (run: Run, { member, incarnation }: MembershipEntry) =>
+  getMemberHistory(run, member).find((entry) => entry.observer === member && entry.incarnation > incarnation)
+
+/** The observer's last message to the member that a partition dropped before this suspicion. */
+export const findBlockedPing = (run: Run, { observer, member, at }: MembershipEntry) =>
+  run.messages({ from: observer, to: member, droppedBy: 'partition' }).findLast(({ event }) => event.at < at)
+
+function describeChange(run: Run, { observer, member, state, incarnation, event }: MembershipEntry): Step {
+  const { from, body } = run.triggerOf(event)
+  const trigger = body ? ` after ${format.type(body.type)} from ${from}` : ''
+  const target = member === observer ? 'itself' : member
+  const action =
+    state === 'dropped' ? `dropped ${target}` : `listed ${target} as ${state} with incarnation ${incarnation}`
+  return step.event(event, `${observer} ${action}${trigger}.`)
+}
