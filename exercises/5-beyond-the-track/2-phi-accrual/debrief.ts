@@ -1,7 +1,6 @@
-import { type DebriefSpec, formatPercent, type Run } from '#checks'
-import { thresholds } from './bounds.ts'
-import { mean, type PhiReading, replayReference } from './checks/replay.ts'
-import { buildPolledPlan } from './scenarios.ts'
+import { type DebriefSpec, format, type Run } from '#checks'
+import { mean, type PhiReading, replayReference } from './checks.ts'
+import { planPolls, thresholds } from './scenarios.ts'
 
 /** Readings before this time don't count, because φ is 0 until a node has enough gaps. */
 const warmUpMs = 30_000
@@ -24,9 +23,9 @@ const fixedTimeout: SuspicionRule = {
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {
-    const runWithLoss = (loss: number) => run(() => ({ ...buildPolledPlan(4, untilMs, [crash]), loss }))
+    const runWithLoss = (loss: number) => run(() => ({ ...planPolls(4, untilMs, [crash]), loss }))
     const [reliable, lossy] = await Promise.all([runWithLoss(0), runWithLoss(0.5)])
-    const formatFalseAlarms = (rule: SuspicionRule) => formatPercent(measureFalseAlarms(lossy, rule))
+    const formatFalseAlarms = (rule: SuspicionRule) => format.percent(measureFalseAlarms(lossy, rule))
     return {
       summary: `At 50% loss, a 5 s timeout would have suspected healthy peers ${formatFalseAlarms(fixedTimeout)} of the time, and your φ > 3 did so ${formatFalseAlarms(phiAbove(3))} of the time. φ adapts to a worse network by waiting longer, and its threshold trades false alarms against detection time.`,
       table: {

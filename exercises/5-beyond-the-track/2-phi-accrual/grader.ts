@@ -1,84 +1,57 @@
-import type { Check, Grader, Mistake } from '#checks'
-import { repliesCheck } from '../../shared-checks.ts'
-import { contract, replySchemas } from './bounds.ts'
-import { checkEntries, checkHeartbeatRate } from './checks/heartbeats.ts'
-import { checkNormalPhi, checkPhi, checkSuspects, checkUpdateInterval } from './checks/phi.ts'
+import { type CheckOptions, check, defineGrader, star } from '#checks'
+import { prerequisite, repliesCheck } from '../../shared/checks.ts'
+import {
+  hasValidEntries,
+  hearsFromPeers,
+  matchesNormalPhi,
+  matchesPhi,
+  sendsEverySecond,
+  suspectsByThreshold,
+} from './checks.ts'
 import { debrief } from './debrief.ts'
-import { ignoresGeneration } from './mistakes/ignores-generation.ts'
-import { noSlidingWindow } from './mistakes/keeps-all-gaps.ts'
-import { naturalLogarithm } from './mistakes/natural-logarithm.ts'
-import { outageCountedAsGap } from './mistakes/outage-is-a-gap.ts'
-import { ownEntryOnly } from './mistakes/own-entry-only.ts'
-import { staleEntriesCountAsHeartbeats } from './mistakes/repeats-count-as-news.ts'
-import { wallClockGaps } from './mistakes/wall-clock-gaps.ts'
-import { problem, scenarios } from './scenarios.ts'
+import { mistakes } from './mistakes.ts'
+import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
-const requiredScenarios = scenarios.map(({ name }) => name).filter((name) => name !== 'normal')
+/** There are no requests to remove, and the first scenarios have only two or three nodes. */
+const modes: CheckOptions['modes'] = ['no-shrink']
 
-/** Shrinking is off: there are no requests to remove, and the first scenarios have only two or three nodes. */
-const checks: Check[] = [
-  repliesCheck(requiredScenarios, replySchemas),
-  {
-    id: 'pace',
-    name: 'Each node sends one table per second',
-    scenarios: ['clock', 'calm'],
-    evaluate: checkHeartbeatRate,
-  },
-  {
-    id: 'entries',
-    name: 'Each table has a newer entry for its sender, and relays others unchanged',
-    isPrerequisite: true,
-    scenarios: requiredScenarios,
-    evaluate: checkEntries,
-  },
-  {
-    id: 'phi',
-    name: 'φ is within 2% of the formula, despite loss, restarts and clock jumps',
-    needsExactTiming: true,
-    scenarios: requiredScenarios,
-    evaluate: checkPhi,
-  },
-  {
-    id: 'suspects',
-    name: 'Suspects exactly the peers whose φ exceeds the threshold',
-    scenarios: requiredScenarios,
-    evaluate: checkSuspects,
-  },
-  {
-    id: 'passed-on',
-    name: 'Hears from each of 7 peers, directly or not, every 4 s on average',
-    scenarios: ['calm'],
-    evaluate: checkUpdateInterval,
-  },
-  {
-    id: 'normal',
-    name: 'Supports model: "normal", for normally distributed gaps',
-    isStar: true,
-    needsExactTiming: true,
-    scenarios: ['normal'],
-    evaluate: checkNormalPhi,
-  },
-].map((check) => ({ ...check, shrinkable: false }))
-
-const mistakes: Mistake[] = [
-  naturalLogarithm,
-  staleEntriesCountAsHeartbeats,
-  ignoresGeneration,
-  outageCountedAsGap,
-  wallClockGaps,
-  noSlidingWindow,
-  ownEntryOnly,
-]
-
-const grader: Grader = {
+export default defineGrader({
   contract,
   replySchemas,
-  featuredScenario: 'far',
   scenarios,
-  checks,
+  featuredScenario: 'relayed',
+  checks: [
+    repliesCheck(replySchemas, { except: ['normal-model'], modes }),
+    check('heartbeat-rate', 'Each node sends one table per second', sendsEverySecond, {
+      only: ['clock-jump', 'fault-free'],
+      modes,
+    }),
+    check(
+      'valid-entries',
+      'Each table has a newer entry for its sender, and relays others unchanged',
+      prerequisite(hasValidEntries),
+      { except: ['normal-model'], modes },
+    ),
+    check('phi', 'φ is within 2% of the formula, despite loss, restarts and clock jumps', matchesPhi, {
+      except: ['normal-model'],
+      modes: [...modes, 'exact-timing'],
+    }),
+    check('suspects', 'Suspects exactly the peers whose φ exceeds the threshold', suspectsByThreshold, {
+      except: ['normal-model'],
+      modes,
+    }),
+    check(
+      'update-interval',
+      'Hears from each of 7 peers, directly or not, every 4 s on average',
+      hearsFromPeers,
+      { only: ['fault-free'], modes },
+    ),
+    star('normal-model', 'Supports model: "normal", for normally distributed gaps', matchesNormalPhi, {
+      only: ['normal-model'],
+      modes: [...modes, 'exact-timing'],
+    }),
+  ],
   mistakes,
   problem,
   debrief,
-}
-
-export default grader
+})

@@ -1,24 +1,34 @@
-import { fail, formatTime, getMemberHistory, holds, type Problem, type Scenario, step } from '#checks'
-import { generatedScenario, nodeIds, partitionBetween, pickRandom, type Rng, randInt } from '#scenarios'
-import type { Fault, PlanDraft } from '#trace'
-import { buildClusterPlan } from '../1-swim/scenarios.ts'
-import { contract, thresholds } from './bounds.ts'
+import { fail, format, type Problem, step } from '#checks'
+import {
+  definePlans,
+  generatedScenario,
+  nodeIds,
+  partition,
+  partitionBetween,
+  pickRandom,
+  type ReplySchemas,
+  type Rng,
+  randInt,
+  type Scenario,
+} from '#scenarios'
+import type { Contract, Fault } from '#trace'
+import { findSuspicions } from '../1-swim/checks.ts'
+import { plan as planSwim } from '../1-swim/scenarios.ts'
+
+export const contract: Contract = { suspicion: { threshold: 'number', 'model?': 'string' } }
+export const replySchemas: ReplySchemas = {
+  suspicion: { type: 'suspicion_ok', fields: { phi: 'object', suspects: 'strings' } },
+}
+export const thresholds = [1, 3, 8]
 
 const latency = { kind: 'uniform', min: 10, max: 50 } as const
+const plan = definePlans({ contract, latency, chart: { kind: 'levels', field: 'phi', lines: thresholds } })
 
 /** Polls every node, cycling through the thresholds. Small clusters are polled more often for a smoother chart. */
-export function buildPolledPlan(size: number, until: number, faults: Fault[], model?: string): PlanDraft {
+export function planPolls(size: number, until: number, faults: Fault[] = [], model?: string) {
   const rounds = thresholds.map((threshold) => [{ type: 'suspicion', threshold, ...(model && { model }) }])
-  return {
-    nodes: nodeIds(size),
-    latency,
-    operations: [],
-    polls: [{ from: 250, everyMs: size <= 3 ? 700 : 2500, rounds }],
-    chart: { kind: 'levels', field: 'phi', lines: thresholds },
-    contract,
-    faults,
-    until,
-  }
+  const polls = [{ from: 250, everyMs: size <= 3 ? 700 : 2500, rounds }]
+  return plan({ nodes: nodeIds(size), polls, faults, until })
 }
 
 function drawClockJump(rng: Rng, nodes: string[], from: number, to: number): Fault {
@@ -27,40 +37,35 @@ function drawClockJump(rng: Rng, nodes: string[], from: number, to: number): Fau
 
 export const scenarios: Scenario[] = [
   {
-    name: 'pair',
+    name: 'restart',
     title: 'Two nodes; one crashes for 25 s.',
-    seeds: 1,
     plan(rng) {
       // 12 s is long enough to collect five gaps, both before the crash and after the restart.
       const at = 12_000 + randInt(rng, 0, 3000)
-      return buildPolledPlan(2, at + 37_000, [
-        { kind: 'crash', node: pickRandom(rng, nodeIds(2)), at, restartAt: at + 25_000 },
-      ])
+      const node = pickRandom(rng, nodeIds(2))
+      return planPolls(2, at + 37_000, [{ kind: 'crash', node, at, restartAt: at + 25_000 }])
     },
   },
   {
-    name: 'far',
+    name: 'relayed',
     title: 'Three nodes; n3, whose heartbeats reach n2 only through n1, crashes permanently.',
-    seeds: 1,
     plan: (rng) =>
-      buildPolledPlan(3, 90_000, [
+      planPolls(3, 90_000, [
         { kind: 'crash', node: 'n3', at: randInt(rng, 36_000, 40_000) },
-        { kind: 'partition', name: 'n2-n3', from: 0, to: 90_000, links: partitionBetween(['n2'], ['n3']) },
+        partition('n2-n3', 0, 90_000, partitionBetween(['n2'], ['n3'])),
       ]),
   },
   {
-    name: 'clock',
+    name: 'clock-jump',
     title: "Four nodes; one node's clock jumps ahead by a minute.",
-    seeds: 1,
-    plan: (rng) => buildPolledPlan(4, 35_000, [drawClockJump(rng, nodeIds(4), 20_000, 25_000)]),
+    plan: (rng) => planPolls(4, 35_000, [drawClockJump(rng, nodeIds(4), 20_000, 25_000)]),
   },
-  { name: 'calm', title: 'Eight nodes, no faults.', seeds: 1, plan: () => buildPolledPlan(8, 60_000, []) },
+  { name: 'fault-free', title: 'Eight nodes, no faults.', plan: () => planPolls(8, 60_000) },
   {
-    name: 'normal',
+    name: 'normal-model',
     title: 'Three nodes using the normal model; one crashes.',
-    seeds: 1,
     plan: (rng) =>
-      buildPolledPlan(3, 40_000, [{ kind: 'crash', node: 'n3', at: randInt(rng, 24_000, 27_000) }], 'normal'),
+      planPolls(3, 40_000, [{ kind: 'crash', node: 'n3', at: randInt(rng, 24_000, 27_000) }], 'normal'),
   },
   generatedScenario({
     seeds: 6,
@@ -75,7 +80,7 @@ export const scenarios: Scenario[] = [
       loss: 0.4,
     },
     extraFaults: (rng, { nodes, endsAt }) => (rng() < 0.5 ? [drawClockJump(rng, nodes, 1000, endsAt)] : []),
-    workload: (_, { nodes, endsAt }) => buildPolledPlan(nodes.length, endsAt + 14_000, []),
+    workload: (_, { nodes, endsAt }) => planPolls(nodes.length, endsAt + 14_000),
   }),
 ]
 
@@ -84,26 +89,20 @@ const slowLatencyMs = 700
 export const problem: Problem = {
   task: '5.1',
   name: 'Trusts healthy nodes on a slow network',
-  plan: () => ({ ...buildClusterPlan(3, 6000, []), latency: { kind: 'constant', ms: slowLatencyMs } }),
-  evaluate(run) {
-    const suspicions = run.trace.plan.nodes
-      .flatMap((member) => getMemberHistory(run, member))
-      .filter(({ state }) => state !== 'alive')
-      .sort((a, b) => a.at - b.at)
-    const [first] = suspicions
-    if (first === undefined) return holds
-    const { observer, member, event, at } = first
-    const ping = run.index.serverMessages.find(
-      ({ event }) => event.src === observer && event.dest === member && event.at < at,
-    )
-    return fail({
-      reason: 'healthy-member-suspected',
-      message: `No node crashed and no message was lost, but with ${formatTime(slowLatencyMs)} of latency, ${new Set(suspicions.map(({ member }) => member)).size} of ${run.trace.plan.nodes.length} nodes were suspected.`,
-      value: member,
-      steps: [
-        ping && step.sent(ping),
-        step.event(event, `${observer} stopped waiting, and suspected ${member}.`),
-      ],
-    })
+  plan: () => planSwim({ nodes: nodeIds(3), latency: { kind: 'constant', ms: slowLatencyMs }, readAt: 6000 }),
+  *evaluate(run) {
+    const suspected = new Set(findSuspicions(run).map(({ member }) => member))
+    for (const { observer, member, event, at } of findSuspicions(run)) {
+      const ping = run.messages({ from: observer, to: member }).find(({ event }) => event.at < at)
+      yield fail({
+        reason: 'healthy-member-suspected',
+        message: `No node crashed and no message was lost, but with ${format.time(slowLatencyMs)} of latency, ${suspected.size} of ${run.nodes.length} nodes were suspected.`,
+        value: member,
+        steps: [
+          ping && step.sent(ping),
+          step.event(event, `${observer} stopped waiting, and suspected ${member}.`),
+        ],
+      })
+    }
   },
 }

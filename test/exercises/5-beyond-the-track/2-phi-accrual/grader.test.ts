@@ -1,7 +1,10 @@
 import { expect, it } from 'vitest'
-import { checkEntries } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/heartbeats.ts'
-import { replayReference } from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks/replay.ts'
+import {
+  hasValidEntries,
+  replayReference,
+} from '../../../../exercises/5-beyond-the-track/2-phi-accrual/checks.ts'
 import grader from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
@@ -19,7 +22,7 @@ function runWith(entry: EntryFactory) {
     node.on('suspicion', () => ({ type: 'suspicion_ok', phi: { [peer]: 2 }, suspects: [] }))
   }
   return runPlan(program, {
-    ...buildScenarioPlan(grader, 'pair'),
+    ...buildScenarioPlan(grader, 'restart'),
     latency: { kind: 'constant', ms: 10 },
     faults: [{ kind: 'crash', node: 'n2', at: 10_500, restartAt: 30_000 }],
     polls: [{ from: 510, everyMs: 1000, rounds: [[{ type: 'suspicion', threshold: 1 }]] }],
@@ -52,5 +55,21 @@ it.each<[string, EntryFactory]>([
   ['version-not-increased', (startedAt) => [startedAt, 1]],
   ['malformed-table', (_, now) => [now]],
 ])('rejects an invalid entry with %s', (reason, entry) => {
-  expect(checkEntries(runWith(entry))).toMatchObject({ reason })
+  expect(applyRule(hasValidEntries, runWith(entry))).toMatchObject({ reason })
+})
+
+it.each([
+  [1000, ['update-interval']],
+  [2000, ['heartbeat-rate', 'update-interval']],
+])('a node that sends only its own entry every %i ms fails %j', (everyMs, failed) => {
+  const program = (node: Node) => {
+    let version = 0
+    node.every(everyMs, () => {
+      const peer = node.peers[version++ % node.peers.length] as string
+      node.send(peer, { type: 'heartbeats', table: { [node.id]: [1, version] } })
+    })
+    node.on('heartbeats', () => {})
+  }
+  const plan = { ...buildScenarioPlan(grader, 'fault-free'), polls: [] }
+  expect(findFailedChecks(grader, runPlan(program, plan))).toEqual(failed)
 })
