@@ -112,9 +112,9 @@ describe('workbench compare', () => {
     const [set, majority, escrow] = ['set', 'majority', 'escrow'].map((name) =>
       findResult('seats', 'partition', name),
     )
-    expect(set?.soldTooMany).toBeGreaterThan(0)
-    expect([majority?.soldTooMany, escrow?.soldTooMany]).toEqual([0, 0])
-    expect(escrow?.refusedInVain).toBeLessThan(Number(majority?.refusedInVain))
+    expect(set?.oversold).toBeGreaterThan(0)
+    expect([majority?.oversold, escrow?.oversold]).toEqual([0, 0])
+    expect(escrow?.rejectedEarly).toBeLessThan(Number(majority?.rejectedEarly))
   })
 
   it('prints tables within 80 columns', () => {

@@ -73,6 +73,9 @@ const mutations: Mutation[] = [
   ['4.4', 'drops-concurrent-on-exchange', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
   ['4.4', 'tie-keeps-local', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-lww:1002 race-vv'],
   ['4.4', 'drops-concurrent-on-exchange', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-vv'],
+  ['5.1', 'drop-not-refuted', 'variants/one-number.js', 'version <= table[id]', 'version <= table[id] && (version % 3 < 2 || id === node.id)', 'crash'],
+  ['5.1', 'incarnation-not-raised', 'solution.ts', 'updates.forEach(apply)', '', 'stall'],
+  ['5.1', 'dropped-is-final', 'solution.ts', 'entry.incarnation > current.incarnation', 'false', 'stall crash'],
 ]
 
 it.each(mutations)(
@@ -100,7 +103,7 @@ const races: [task: string, check: string, file: string, from: string, to: strin
   ['4.1', 'equal', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
   ['4.3', 'equal', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
   ['4.5', 'converges', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
-  ['5.4', 'oversold', 'solution.ts', 'Math.max(received.get(peer) ?? 0, totalGranted)', 'totalGranted', 'rush:1 rush:2 rush:3 rush:4 rush:5'],
+  ['5.4', 'no-overselling', 'solution.ts', 'Math.max(received.get(peer) ?? 0, totalGranted)', 'totalGranted', 'reordered-burst:1 reordered-burst:2 reordered-burst:3 reordered-burst:4 reordered-burst:5'],
 ]
 
 it.each(races)(

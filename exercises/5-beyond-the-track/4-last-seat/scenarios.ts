@@ -1,32 +1,43 @@
-import { fail, holds, type Problem, type Scenario, type ScriptStep, step } from '#checks'
+import { fail, type Problem, step } from '#checks'
 import {
-  buildPeriodicPlan,
-  buildScriptPlan,
+  type ClientRequest,
+  definePlans,
   drawRequestBursts,
   evenlySpacedTimes,
   generatedScenario,
+  nodeIds,
+  type PlanSetup,
+  partition,
   partitionInHalf,
   pickRandom,
+  type ReplySchemas,
   type Rng,
   randInt,
   replicaIds,
-  type TimedRequest,
+  type Scenario,
+  type ScriptStep,
+  scriptSetup,
   toShuffled,
 } from '#scenarios'
-import type { Plan, PlanDraft } from '#trace'
-import { buyerTimeoutMs, contract, observe } from './bounds.ts'
-import { countSeats, findSales } from './checks/seats.ts'
+import type { Contract } from '#trace'
+import { buyerTimeoutMs, countSeats, findSales } from './checks.ts'
 
-const buy = { type: 'buy' }
+export const contract: Contract = { open: { seats: 'integer' }, buy: {}, left: {} }
+export const replySchemas: ReplySchemas = {
+  open: { type: 'open_ok', fields: {} },
+  // `servesLoneBuyers` decides whether the error is justified.
+  buy: { type: 'buy_ok', fields: {}, errors: [22] },
+  left: { type: 'left_ok', fields: { left: 'integer' } },
+}
 
-const expectLeft = (amount: number): ScriptStep => ({
-  request: { type: 'left' },
-  expect: { type: 'left_ok', left: amount },
-})
-const expectSale: ScriptStep = { request: buy, expect: { type: 'buy_ok' } }
+const observe = { request: { type: 'left' }, reply: 'left_ok', field: 'left', keys: ['left'] }
+const plan = definePlans({ contract, observe, lingerMs: buyerTimeoutMs + 500 })
+
+const expectLeft = (left: number) => ({ request: { type: 'left' }, expect: { type: 'left_ok', left } })
+const expectSale = { request: { type: 'buy' }, expect: { type: 'buy_ok' } }
 /** Checks only the error code; any error text is allowed. */
 const expectRejection: ScriptStep = {
-  request: buy,
+  request: { type: 'buy' },
   expect: ({ type, code }) =>
     type === 'error' && code === 22 ? undefined : 'expected error 22 because all three seats are sold',
 }
@@ -45,114 +56,76 @@ export const script: ScriptStep[] = [
 ]
 
 /** Opens the sale on every node at time 0, then sends the purchase requests. */
-export function buildSalePlan(seats: number, buys: TimedRequest[], overrides: Partial<Plan> = {}): PlanDraft {
-  const { nodes = replicaIds } = overrides
-  const openRequests = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
-  const until = Math.max(...buys.map(({ at }) => at)) + buyerTimeoutMs + 500
+export function planSale(
+  seats: number,
+  buys: ClientRequest[],
+  { nodes = replicaIds, ...setup }: PlanSetup = {},
+) {
+  const opens = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
+  const requests = [...opens, ...buys].map((request) => ({
+    ...markSetup(request),
+    timeoutMs: buyerTimeoutMs,
+  }))
   const chart = { kind: 'count', reply: 'buy_ok', limit: seats, caption: 'seats sold' } as const
-  const draft = buildPeriodicPlan(nodes, [...openRequests, ...buys], {
-    contract,
-    observe,
-    chart,
-    until,
-    ...overrides,
-  })
-  return markSetup({
-    ...draft,
-    operations: draft.operations.map((operation) => ({ ...operation, timeoutMs: buyerTimeoutMs })),
-  })
+  return plan({ nodes, requests, chart, ...setup })
 }
 
 /** A node that never got "open" has no share, so shrinking must keep that request. */
-function markSetup(draft: PlanDraft): PlanDraft {
-  const operations = draft.operations.map((operation) =>
-    operation.body.type === 'open' ? { ...operation, isSetup: true } : operation,
-  )
-  return { ...draft, operations }
-}
+const markSetup = (request: ClientRequest) =>
+  request.body.type === 'open' ? { ...request, isSetup: true } : request
 
-function scheduleBuys(
-  from: number,
-  to: number,
-  everyMs: number,
-  nodeAt: (at: number) => string,
-): TimedRequest[] {
-  return evenlySpacedTimes({ from, to, everyMs }).map((at) => ({ at, node: nodeAt(at), body: buy }))
-}
+/** Evenly spaced buyers, who go to each of the sellers in turn. */
+export const buysAt = (sellers: string[], from: number, to: number, everyMs: number): ClientRequest[] =>
+  evenlySpacedTimes({ from, to, everyMs }).map((at, index) => ({
+    at,
+    node: sellers[index % sellers.length] as string,
+    body: { type: 'buy' },
+  }))
 
-const partition = { from: 1000, to: 11_000 }
-/** How long buyers keep arriving after the partition heals. */
-const afterHealMs = 4000
-
-/** Partitions two nodes from the other three. `pickSellers` chooses which nodes on each side receive buyers. */
-function buildPartitionPlan(
-  rng: Rng,
-  seats: number,
-  pickSellers: (side: string[]) => string[],
-  everyMs: number,
-): PlanDraft {
+/** Partitions two nodes from the other three. Buyers keep arriving until 4 s after the heal. */
+function planPartition(rng: Rng, seats: number, everyMs: number, maxSellersPerSide: number) {
+  const [from, to] = [1000, 11_000]
   const order = toShuffled(rng, replicaIds)
-  const sellers = [order.slice(0, 2), order.slice(2)].flatMap(pickSellers)
-  const buys = sellers.flatMap((seller) =>
-    scheduleBuys(
-      partition.from + randInt(rng, 50, 50 + everyMs),
-      partition.to + afterHealMs,
-      everyMs,
-      () => seller,
-    ),
-  )
-  return buildSalePlan(seats, buys, {
-    faults: [{ kind: 'partition', name: 'halves', ...partition, links: partitionInHalf(order) }],
-  })
+  const buys = [order.slice(0, 2), order.slice(2)]
+    .flatMap((side) => side.slice(0, maxSellersPerSide))
+    .flatMap((seller) => buysAt([seller], from + randInt(rng, 50, 50 + everyMs), to + 4000, everyMs))
+  return planSale(seats, buys, { faults: [partition('halves', from, to, partitionInHalf(order))] })
 }
 
 export const scenarios: Scenario[] = [
   {
-    name: 'talk',
+    name: 'script',
     title: 'One node, three seats and five buyers.',
-    seeds: 1,
-    plan: () => markSetup(buildScriptPlan(script, { contract, observe })),
+    plan() {
+      const { requests = [], ...setup } = scriptSetup(script)
+      return plan({ ...setup, requests: requests.map(markSetup) })
+    },
   },
   {
-    name: 'one-door',
+    name: 'hot-node',
     title: 'Five nodes and 50 seats; all 200 buyers use one node, 100 ms apart.',
-    seeds: 1,
-    plan(rng) {
-      const seller = pickRandom(rng, replicaIds)
-      return buildSalePlan(
-        50,
-        scheduleBuys(100, 20_000, 100, () => seller),
-      )
-    },
+    plan: (rng) => planSale(50, buysAt([pickRandom(rng, replicaIds)], 100, 20_000, 100)),
   },
   {
     name: 'three-seats',
     title: 'Five nodes and three seats; buyers arrive one at a time, rotating through the nodes.',
     seeds: 2,
-    plan(rng) {
-      const order = toShuffled(rng, replicaIds)
-      // Longer than the timeout, so that purchases never overlap.
-      const everyMs = buyerTimeoutMs + 200
-      return buildSalePlan(
-        3,
-        scheduleBuys(100, 100 + 9 * everyMs, everyMs, (at) => order[Math.floor(at / everyMs) % 5] as string),
-      )
-    },
+    // Ten buyers, further apart than the timeout, so that purchases never overlap.
+    plan: (rng) => planSale(3, buysAt(toShuffled(rng, replicaIds), 100, 11_000, buyerTimeoutMs + 200)),
   },
   {
-    name: 'cut',
+    name: 'partition',
     title: 'Five nodes and 52 seats, partitioned for 10 s; buyers use every node.',
-    seeds: 1,
-    plan: (rng) => buildPartitionPlan(rng, 52, (side) => side, 300),
+    plan: (rng) => planPartition(rng, 52, 300, 3),
   },
   {
-    name: 'cut-doors',
+    name: 'partition-hot-nodes',
     title: 'Five nodes and 50 seats, partitioned for 10 s; buyers use one node on each side.',
     seeds: 2,
-    plan: (rng) => buildPartitionPlan(rng, 50, (side) => side.slice(0, 1), 120),
+    plan: (rng) => planPartition(rng, 50, 120, 1),
   },
   {
-    name: 'rush',
+    name: 'reordered-burst',
     title:
       'Five nodes and 60 seats; a burst of buyers on two nodes, with 50% of messages duplicated and 50% delayed.',
     // Only about one run in three catches a program that applies stale messages, so this needs many seeds.
@@ -160,8 +133,8 @@ export const scenarios: Scenario[] = [
     plan(rng) {
       const sellers = toShuffled(rng, replicaIds).slice(0, 2)
       const from = randInt(rng, 100, 600)
-      const buys = sellers.flatMap((seller) => scheduleBuys(from, from + 1800, 50, () => seller))
-      return buildSalePlan(60, buys, { duplicate: 0.5, reorder: 0.5, reorderMs: 200 })
+      const buys = sellers.flatMap((seller) => buysAt([seller], from, from + 1800, 50))
+      return planSale(60, buys, { duplicate: 0.5, reorder: 0.5, reorderMs: 200 })
     },
   },
   generatedScenario({
@@ -179,50 +152,38 @@ export const scenarios: Scenario[] = [
     workload(rng, schedule) {
       const { nodes, phases, endsAt } = schedule
       const seats = randInt(rng, 1, 30)
+      const share = Math.ceil(seats / nodes.length)
       const buys = [
         // One node sells out just before each fault, which then hits a transfer in flight.
         ...phases.flatMap(({ from }) =>
-          scheduleBuys(
-            from - 20 - Math.ceil(seats / nodes.length),
-            from - 18,
-            1,
-            () => nodes[from % nodes.length] as string,
-          ),
+          buysAt([nodes[from % nodes.length] as string], from - 20 - share, from - 18, 1),
         ),
-        ...drawRequestBursts(rng, schedule).flatMap((burst) =>
-          burst.nodes.flatMap((node) => scheduleBuys(burst.at, burst.at + randInt(rng, 0, 1), 1, () => node)),
+        ...drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
+          nodes.flatMap((node) => buysAt([node], at, at + randInt(rng, 0, 1), 1)),
         ),
-      ]
-      // Transfers get 10 s to recover, and then there are still enough buyers for every seat.
-      const seller = pickRandom(rng, nodes)
-      buys.push(...scheduleBuys(endsAt + 500, endsAt + 10_500 + 500 * seats, 500, () => seller))
-      return buildSalePlan(
-        seats,
-        buys.sort((a, b) => a.at - b.at),
-        { nodes },
-      )
+        // Transfers get 10 s to recover, and then there are still enough buyers for every seat.
+        ...buysAt([pickRandom(rng, nodes)], endsAt + 500, endsAt + 10_500 + 500 * seats, 500),
+      ].sort((a, b) => a.at - b.at)
+      return planSale(seats, buys, { nodes })
     },
   }),
 ]
 
 export const problem: Problem = {
   name: 'Never oversells',
-  plan() {
-    const nodes = ['n1', 'n2', 'n3']
-    const buys = [...scheduleBuys(300, 900, 200, () => 'n1'), ...scheduleBuys(400, 1000, 200, () => 'n2')]
-    return buildSalePlan(3, buys, {
-      nodes,
-      faults: [{ kind: 'partition', name: 'halves', from: 200, to: 1200, links: partitionInHalf(nodes) }],
-    })
-  },
-  evaluate(run) {
+  plan: () =>
+    planSale(3, [...buysAt(['n1'], 300, 900, 200), ...buysAt(['n2'], 400, 1000, 200)], {
+      nodes: nodeIds(3),
+      faults: [partition('halves', 200, 1200, partitionInHalf(nodeIds(3)))],
+    }),
+  *evaluate(run) {
     const [seats, sales] = [countSeats(run), findSales(run)]
-    if (sales.length <= seats) return holds
-    return fail({
+    if (sales.length <= seats) return
+    yield fail({
       reason: 'oversold',
       message: `During a partition, the nodes sold ${sales.length} tickets for ${seats} seats. Merging their counts afterward can't undo a sale.`,
       steps: [
-        ...run.trace.events.filter((event) => event.kind === 'partition').map(step.fault),
+        ...run.events('partition').map(step.fault),
         ...sales.map(({ node, sent }, i) =>
           step.event((sent.reply ?? sent).event, `${node} sold a ticket, which made ${i + 1} in total.`),
         ),

@@ -1,8 +1,9 @@
+import { sum } from '#checks'
 import { type Comparison, type ComparisonMetric, createHalvesFault } from '#demos'
-import { buildPeriodicPlan, createRng, evenlySpacedTimes, nodeIds, pickRandom } from '#scenarios'
-import type { Fault, PlanDraft } from '#trace'
-import { contract, observe } from '../../5-beyond-the-track/4-last-seat/bounds.ts'
-import { findBuyRequests, findSales } from '../../5-beyond-the-track/4-last-seat/checks/seats.ts'
+import { createRng, evenlySpacedTimes, nodeIds, pickRandom } from '#scenarios'
+import type { Fault } from '#trace'
+import { findEarlyRejections, findSales } from '../../5-beyond-the-track/4-last-seat/checks.ts'
+import { planSale } from '../../5-beyond-the-track/4-last-seat/scenarios.ts'
 
 const taskDir = 'solutions/5-beyond-the-track/4-last-seat'
 const nodes = nodeIds(5)
@@ -10,24 +11,18 @@ const seats = 50
 const buyers = { from: 100, to: 14_000, everyMs: 100 }
 const partition = { from: 1000, to: 10_000 }
 
-function buildPlan(seed: number, faults: Fault[] = []): PlanDraft {
+function buildPlan(seed: number, faults: Fault[] = []) {
   const rng = createRng(seed, 'seats')
-  const openRequests = nodes.map((node) => ({ at: 0, node, body: { type: 'open', seats } }))
-  const buyRequests = evenlySpacedTimes(buyers).map((at) => ({
+  const buys = evenlySpacedTimes(buyers).map((at) => ({
     at,
     node: pickRandom(rng, nodes),
     body: { type: 'buy' },
   }))
-  return buildPeriodicPlan(nodes, [...openRequests, ...buyRequests], {
-    contract,
-    observe,
-    faults,
-    until: buyers.to + 1500,
-  })
+  return planSale(seats, buys, { nodes, faults })
 }
 
 const oversold: ComparisonMetric = {
-  id: 'soldTooMany',
+  id: 'oversold',
   heading: 'oversold',
   unit: 'count',
   winnerLabel: 'never oversold',
@@ -42,16 +37,11 @@ const sold: ComparisonMetric = {
 }
 
 const rejectedEarly: ComparisonMetric = {
-  id: 'refusedInVain',
+  id: 'rejectedEarly',
   heading: 'rejected early',
   unit: 'count',
   winnerLabel: 'fewest rejections before selling out',
-  measure(run) {
-    const soldOutAt = findSales(run)[seats - 1]?.repliedAt ?? Number.POSITIVE_INFINITY
-    return findBuyRequests(run).filter(
-      ({ outcome, repliedAt }) => outcome === 'rejected' && repliedAt < soldOutAt,
-    ).length
-  },
+  measure: (run) => findEarlyRejections(run).length,
 }
 
 const meanWait: ComparisonMetric = {
@@ -61,7 +51,7 @@ const meanWait: ComparisonMetric = {
   winnerLabel: 'shortest wait',
   measure(run) {
     const waits = findSales(run).map(({ invokedAt, repliedAt }) => repliedAt - invokedAt)
-    return waits.length === 0 ? undefined : waits.reduce((sum, ms) => sum + ms, 0) / waits.length
+    return waits.length === 0 ? undefined : sum(waits) / waits.length
   },
 }
 
@@ -74,7 +64,7 @@ const comparison: Comparison = {
   contenders: [
     {
       name: 'set',
-      program: `${taskDir}/mistakes/sells-the-whole.ts`,
+      program: `${taskDir}/mistakes/sells-full-inventory.ts`,
       description: 'replicates sales as a set and sells until its local copy is sold out',
     },
     {
@@ -89,9 +79,9 @@ const comparison: Comparison = {
     },
   ],
   trials: [
-    { name: 'whole', title: 'No faults.', plan: (seed) => buildPlan(seed), metrics },
+    { name: 'fault-free', title: 'No faults.', plan: (seed) => buildPlan(seed), metrics },
     {
-      name: 'cut',
+      name: 'partition',
       title: `Two nodes are partitioned from the other three from ${partition.from / 1000} to ${partition.to / 1000} s.`,
       plan: (seed) => buildPlan(seed, [createHalvesFault(nodes, partition)]),
       metrics,

@@ -1,1 +1,1 @@
-export { default } from './mistakes/sells-the-whole.ts'
+export { default } from './mistakes/sells-full-inventory.ts'

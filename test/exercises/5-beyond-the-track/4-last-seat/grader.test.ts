@@ -1,13 +1,12 @@
 import { assert, expect, it } from 'vitest'
-import {
-  checkNoOverselling,
-  checkSoldOut,
-} from '../../../../exercises/5-beyond-the-track/4-last-seat/checks/sales.ts'
+import { neverOversells, sellsOut } from '../../../../exercises/5-beyond-the-track/4-last-seat/checks.ts'
 import grader from '../../../../exercises/5-beyond-the-track/4-last-seat/grader.ts'
 import stub from '../../../../exercises/5-beyond-the-track/4-last-seat/stub.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import { requestReduction } from '../../../../lib/grading/grade/plan-reductions.ts'
-import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/shares-stay.ts'
+import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/no-rebalancing.ts'
+import majority from '../../../../solutions/5-beyond-the-track/4-last-seat/references/majority.ts'
 import ledger from '../../../../solutions/5-beyond-the-track/4-last-seat/variants/gossiped-ledger.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
@@ -22,18 +21,25 @@ import {
 testScenarios(grader, { 'a ledger': ledger })
 
 it('passes the stub with a single seller, but catches it overselling in a partition', () => {
-  expect(findFailedChecks(grader, runPlan(stub, buildScenarioPlan(grader, 'one-door')))).toEqual([])
-  expect(findFailedChecks(grader, runPlan(stub, buildScenarioPlan(grader, 'cut')))).toEqual(['oversold'])
-  expect(diagnoseProgram(grader, ['partition'], stub)).toEqual(['sells-the-whole'])
+  expect(findFailedChecks(grader, runPlan(stub, buildScenarioPlan(grader, 'hot-node')))).toEqual([])
+  expect(findFailedChecks(grader, runPlan(stub, buildScenarioPlan(grader, 'partition')))).toEqual([
+    'no-overselling',
+  ])
+  expect(diagnoseProgram(grader, ['partition'], stub)).toEqual(['sells-full-inventory'])
 })
 
 it('passes fixed shares in a partition, but fails them when all buyers use one node', () => {
-  expect(findFailedChecks(grader, runPlan(fixedShares, buildScenarioPlan(grader, 'cut')))).toEqual([])
-  expect(findFailedChecks(grader, runPlan(fixedShares, buildScenarioPlan(grader, 'one-door')))).toEqual([
-    'refused',
+  expect(findFailedChecks(grader, runPlan(fixedShares, buildScenarioPlan(grader, 'partition')))).toEqual([])
+  expect(findFailedChecks(grader, runPlan(fixedShares, buildScenarioPlan(grader, 'hot-node')))).toEqual([
+    'no-false-rejections',
     'sold-out',
   ])
-  expect(diagnoseProgram(grader, ['one-door'], fixedShares)).toEqual(['shares-stay'])
+  expect(diagnoseProgram(grader, ['hot-node'], fixedShares)).toEqual(['no-rebalancing'])
+})
+
+it("fails a majority vote, because the minority side can't sell", () => {
+  const run = runPlan(majority, buildScenarioPlan(grader, 'partition'))
+  expect(findFailedChecks(grader, run)).toContain('partition-sales')
 })
 
 it('keeps every "open" when shrinking removes requests', () => {
@@ -66,16 +72,17 @@ const addsEachCopy: ProgramMain = (node) => {
 }
 
 it('points at the duplicate that first created seats', () => {
-  const run = runPlan(addsEachCopy, { ...buildScenarioPlan(grader, 'one-door'), duplicate: 1 })
-  const cause = run.trace.events[findCauseStep(expectFailure(checkNoOverselling(run)).steps)?.eventId ?? -1]
+  const run = runPlan(addsEachCopy, { ...buildScenarioPlan(grader, 'hot-node'), duplicate: 1 })
+  const cause =
+    run.trace.events[findCauseStep(expectFailure(applyRule(neverOversells, run)).steps)?.eventId ?? -1]
   assert(cause?.kind === 'deliver')
   expect(run.index.sent[cause.message]?.event.body.type).toBe('grant')
   expect(run.index.sent[cause.message]?.deliveries[1]).toBe(cause)
 })
 
 it('points at a transfer that was lost', () => {
-  const run = runPlan(addsEachCopy, { ...buildScenarioPlan(grader, 'one-door'), loss: 0.5 })
-  const { reason, steps } = expectFailure(checkSoldOut(run))
+  const run = runPlan(addsEachCopy, { ...buildScenarioPlan(grader, 'hot-node'), loss: 0.5 })
+  const { reason, steps } = expectFailure(applyRule(sellsOut, run))
   const lostGrants = run.index.serverMessages.filter(
     ({ event, drops }) => event.body.type === 'grant' && drops.length > 0,
   )

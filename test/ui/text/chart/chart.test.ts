@@ -8,7 +8,7 @@ import { createRunChart } from '../../../../lib/ui/text/chart/chart.ts'
 import type { RunChart } from '../../../../lib/ui/text/chart/run-chart.ts'
 import { buildNetworkView } from '../../../../lib/ui/text/network/network.ts'
 import roundRobin from '../../../../solutions/5-beyond-the-track/1-swim/variants/round-robin.ts'
-import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/shares-stay.ts'
+import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/no-rebalancing.ts'
 import { runPlan } from '../../../support/run.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 import { plainStyle } from '../style.ts'
@@ -24,7 +24,7 @@ const phiChart = buildChart(
   (node: Node) => {
     node.on('suspicion', () => ({ type: 'suspicion_ok', phi: { n3: node.id === 'n1' ? 9 : 2 } }))
   },
-  buildScenarioPlan(phi, 'far'),
+  buildScenarioPlan(phi, 'relayed'),
 )
 
 it('shows a paused member being suspected and refuting the suspicion', () => {
