@@ -1,22 +1,23 @@
-import { type DebriefSpec, distancesFrom, formatMetric, getReportedNeighbors } from '#checks'
+import { type DebriefSpec, format } from '#checks'
+import { distancesFrom, getReportedNeighbors } from '#gossip'
 import { lineTopology, starTopology } from '#scenarios'
 import type { Topology } from '#trace'
-import { findCopies } from './checks/copies.ts'
+import { findCopies } from './checks.ts'
 
 export const debrief: DebriefSpec = {
   scenarios: ['star-100'],
   measure({ getGradedRuns }) {
     const [run] = getGradedRuns('star-100')
-    const size = run.trace.plan.nodes.length
+    const size = run.nodes.length
     const own = measureTree(Object.fromEntries(getReportedNeighbors(run)))
-    const copies = findCopies(run).length / run.index.replicaState.size
+    const copies = findCopies(run).length / run.replicas.stored.size
     const shapes = {
       chain: measureTree(lineTopology(size)),
       yours: own,
       star: measureTree(starTopology(size)),
     }
     return {
-      summary: `Your tree reached ${size} nodes with ${formatMetric(copies)} copies per value, as any tree would. Its shape sets the load and the latency: your busiest node has ${own.degree} neighbors, and a value needs at most ${own.diameter} hops.`,
+      summary: `Your tree reached ${size} nodes with ${format.metric(copies)} copies per value, as any tree would. Its shape sets the load and the latency: your busiest node has ${own.degree} neighbors, and a value needs at most ${own.diameter} hops.`,
       table: {
         columns: [
           { heading: 'tree' },
@@ -24,12 +25,7 @@ export const debrief: DebriefSpec = {
           { heading: 'diameter' },
           { heading: 'nodes one crash can cut off' },
         ],
-        rows: Object.entries(shapes).map(([name, { degree, diameter, cutOff }]) => [
-          name,
-          degree,
-          diameter,
-          cutOff,
-        ]),
+        rows: Object.entries(shapes).map(([name, tree]) => [name, tree.degree, tree.diameter, tree.cutOff]),
       },
       limitation: `a tree has only one path between two nodes. If ${own.weakest} crashes, ${own.cutOff} live nodes are cut off from the largest remaining group.`,
     }

@@ -1,23 +1,40 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkOneCopyPerNode,
-  checkTreeEdgesOnly,
   findCopies,
-} from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/checks/copies.ts'
+  sendsOneCopyPerNode,
+  usesOnlyTreeEdges,
+} from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/checks.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/grader.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
+import oneWay from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/one-way-forwarding.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/solution.ts'
 import batching from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/variants/invited-batches.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, request, simulateProgram } from '../../../support/run.ts'
-import { diagnoseProgram, loadBuggyPrograms } from '../../../support/task-grading.ts'
+import { diagnoseProgram } from '../../../support/task-grading.ts'
 
-const getBuggyProgram = await loadBuggyPrograms('3-topology-aware-gossip/1-tree-broadcast')
+/** Forwards values to all other nodes, although its `tree_info` replies describe a star around n1. */
+const flood =
+  ({ echoes = false, deduplicates = true } = {}) =>
+  (node: Node) => {
+    const seen = new Set<Value>()
+    node.on('broadcast', ({ message }, { src }) => {
+      const peers = deduplicates && seen.has(message) ? [] : node.peers
+      seen.add(message)
+      for (const peer of peers) if (echoes || peer !== src) node.send(peer, { type: 'broadcast', message })
+      return { type: 'broadcast_ok' }
+    })
+    node.on('topology', () => ({ type: 'topology_ok' }))
+    node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: node.id === 'n1' ? node.peers : ['n1'] }))
+    node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
+  }
 
 /** Broadcasts one value per node, 3 ms apart, and requests `tree_info` before, during and after. */
 function simulate(main: ProgramMain, size: number, extraOperations: PlannedOperation[] = []) {
@@ -47,14 +64,14 @@ describe.each([
   it.each([1, 2, 3, 10])('passes all copy checks with %i nodes', (size) => {
     const run = simulate(main, size)
     expect(findCopies(run)).toHaveLength(size * (size - 1))
-    const findings = [checkOneCopyPerNode(run), checkTreeEdgesOnly(run)]
+    const findings = [applyRule(sendsOneCopyPerNode, run), applyRule(usesOnlyTreeEdges, run)]
     expect(findings).toEqual([{ kind: 'holds' }, { kind: 'holds' }])
   })
 })
 
 describe('duplicate copies', () => {
   it('detects a copy that arrives over a second path', () => {
-    expect(checkOneCopyPerNode(simulate(getBuggyProgram('cyclic-overlay'), 3))).toMatchObject({
+    expect(applyRule(sendsOneCopyPerNode, simulate(flood(), 3))).toMatchObject({
       reason: 'duplicate-copy',
       at: 210,
       value: 4000,
@@ -70,15 +87,15 @@ describe('duplicate copies', () => {
 
   it('detects an echo to the origin', () => {
     const { reason, steps } = expectFailure(
-      checkOneCopyPerNode(simulate(getBuggyProgram('echoes-to-sender'), 2)),
+      applyRule(sendsOneCopyPerNode, simulate(flood({ echoes: true }), 2)),
     )
     expect(reason).toBe('duplicate-copy')
     expect(findCauseStep(steps)).toMatchObject({ at: 210, link: { from: 'n2', to: 'n1' }, value: 4000 })
   })
 
   it('detects a resend after a repeated broadcast', () => {
-    const run = simulate(getBuggyProgram('duplicate-copies'), 2, [broadcast(500, 'n1', 4000, 'c7')])
-    expect(checkOneCopyPerNode(run)).toMatchObject({
+    const run = simulate(flood({ deduplicates: false }), 2, [broadcast(500, 'n1', 4000, 'c7')])
+    expect(applyRule(sendsOneCopyPerNode, run)).toMatchObject({
       reason: 'duplicate-copy',
       steps: [{ at: 200 }, { at: 500, kind: 'deliver' }, { at: 500, link: { from: 'n1', to: 'n2' } }],
     })
@@ -87,7 +104,7 @@ describe('duplicate copies', () => {
 
 describe('missing copies', () => {
   it('detects a value that was never sent', () => {
-    const failure = expectFailure(checkOneCopyPerNode(simulate(getBuggyProgram('root-only-origin'), 2)))
+    const failure = expectFailure(applyRule(sendsOneCopyPerNode, simulate(oneWay, 2)))
     expect(failure).toMatchObject({ reason: 'missing-copy', at: 203, value: 4001 })
     expect(findCauseStep(failure.steps)).toMatchObject({ kind: 'missing', link: { from: 'n2', to: 'n1' } })
   })
@@ -100,7 +117,7 @@ describe('missing copies', () => {
       node.on('encoded', ({ text }) => void seen.add(Number(text.slice(1))))
       node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: node.peers }))
     }
-    expect(checkOneCopyPerNode(simulate(encodesValues, 2))).toMatchObject({
+    expect(applyRule(sendsOneCopyPerNode, simulate(encodesValues, 2))).toMatchObject({
       reason: 'missing-copy',
       steps: [{ link: { from: 'n1', to: 'n2' } }, { kind: 'learn', node: 'n2', at: 210 }],
     })
@@ -108,7 +125,7 @@ describe('missing copies', () => {
 })
 
 it('detects a value sent outside the reported tree', () => {
-  expect(expectFailure(checkTreeEdgesOnly(simulate(getBuggyProgram('tree-per-origin'), 3)))).toMatchObject({
+  expect(expectFailure(applyRule(usesOnlyTreeEdges, simulate(flood(), 3)))).toMatchObject({
     reason: 'off-tree-edge',
     steps: [{ at: 203, link: { from: 'n2', to: 'n3' }, value: 4001 }],
   })
@@ -124,6 +141,6 @@ it('treats a retried request as one copy', () => {
     node.on('gossip', ({ message }) => void seen.add(message))
   }
   const run = simulateProgram(retries, { operations: [broadcast(100, 'n1', 4242)], until: 2000 })
-  expect(run.index.serverMessages).toHaveLength(2)
-  expect(checkOneCopyPerNode(run)).toEqual({ kind: 'holds' })
+  expect(run.messages()).toHaveLength(2)
+  expect(applyRule(sendsOneCopyPerNode, run)).toEqual({ kind: 'holds' })
 })

@@ -10,10 +10,9 @@ import {
 import { checkNeighborLists, getReportedNeighbors } from '../../../../lib/grading/checks/overlay/tree-info.ts'
 import { nodeIds } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
-import asymmetric from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/asymmetric-neighbours.ts'
-import chain from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/chain.ts'
-import cyclic from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/cyclic-overlay.ts'
-import star from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/star.ts'
+import asymmetric from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/asymmetric-neighbors.ts'
+import chain from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/chain-overlay.ts'
+import star from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/mistakes/star-overlay.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/solution.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { request, simulateProgram } from '../../../support/run.ts'
@@ -65,7 +64,11 @@ describe('the overlay checks', () => {
   })
 
   it('reject a cycle', () => {
-    expect(checkAcyclic(queryTree(cyclic, 3))).toMatchObject({ reason: 'cycle', actual: ['n2', 'n1', 'n3'] })
+    const triangle = reportNeighbors({ n1: [['n2', 'n3']], n2: [['n1', 'n3']], n3: [['n1', 'n2']] })
+    expect(checkAcyclic(queryTree(triangle, 3))).toMatchObject({
+      reason: 'cycle',
+      actual: ['n2', 'n1', 'n3'],
+    })
   })
 
   it('reject a disconnected graph', () => {

@@ -1,0 +1,77 @@
+import { fail, format, groupBy, memoizePerRun, type Run, skip, step } from '#checks'
+import { findValueForwards, getReportedNeighbors } from '#gossip'
+import { explainMissingValue, findWrites, broadcastWorkload as workload } from '#sets'
+import type { SentMessage, TraceEvent } from '#trace'
+
+/** A copy is one value in one node-to-node message. Replies and retries of unanswered requests don't count. */
+export const findCopies = memoizePerRun((run) =>
+  findValueForwards(run, workload).flatMap(({ forward: sent, values }) =>
+    values.map((value) => ({ value, sent })),
+  ),
+)
+
+/** Every node except a value's origin must receive exactly one copy of it. */
+export function* sendsOneCopyPerNode(run: Run) {
+  const expected = run.nodes.length - 1
+  const copiesByValue = groupBy(findCopies(run), ({ value }) => value)
+  for (const [value, [write]] of findWrites(run, workload)) {
+    if (write === undefined) continue
+    const describeTrigger = (effect: TraceEvent | SentMessage) => {
+      const { message } = run.triggerOf(effect)
+      return message && { ...step.received(message), value }
+    }
+    const copies = copiesByValue.get(value) ?? []
+    const firstCopies = new Map<string, SentMessage>()
+    for (const { sent } of copies) {
+      const { dest } = sent.event
+      const original = firstCopies.get(dest)
+      if (original === undefined && dest !== write.node) {
+        firstCopies.set(dest, sent)
+        continue
+      }
+      const total = ` The total should be n − 1 = ${expected}, but the nodes sent ${copies.length}.`
+      yield fail({
+        reason: 'duplicate-copy',
+        message: `${dest} was sent a redundant copy of ${format.value(value)}. Each node except the origin should get exactly one.${copies.length > expected ? total : ''}`,
+        value,
+        expected,
+        actual: copies.length,
+        steps: [
+          original ? step.sent(original, value) : step.requested(write, value),
+          describeTrigger(sent),
+          step.cause(step.sent(sent, value)),
+        ],
+      })
+    }
+    const missing = run.nodes.filter((node) => node !== write.node && !firstCopies.get(node)?.deliveries[0])
+    if (missing[0] === undefined || run.trace.end.kind !== 'finished') continue
+    const learn = run.replicas.learned(value).get(missing[0])
+    yield fail({
+      reason: 'missing-copy',
+      message: `${format.list(missing)} never received a copy of ${format.value(value)}. A message counts as a copy if it isn't a reply and contains the value unencoded.`,
+      at: learn?.at ?? write.invokedAt,
+      value,
+      steps: learn
+        ? [describeTrigger(learn), step.stateChanged(learn)]
+        : explainMissingValue(run, value, missing, write),
+    })
+  }
+}
+
+/** Values may cross only the edges that nodes report in `tree_info`. */
+export function* usesOnlyTreeEdges(run: Run) {
+  const overlay = getReportedNeighbors(run)
+  if (overlay.size === 0) yield skip('no node replied to "tree_info"')
+  for (const { value, sent } of findCopies(run)) {
+    const { src, dest } = sent.event
+    const [reporter, other] = overlay.has(src) ? [src, dest] : [dest, src]
+    const neighbors = overlay.get(reporter)
+    if (neighbors === undefined || neighbors.includes(other)) continue
+    yield fail({
+      reason: 'off-tree-edge',
+      message: `Values must follow the tree's edges, but ${other} isn't among the neighbors in ${reporter}'s "tree_info" (${format.list(neighbors, 8)}).`,
+      value,
+      steps: [step.sent(sent, value)],
+    })
+  }
+}

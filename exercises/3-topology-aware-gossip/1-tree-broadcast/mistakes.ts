@@ -1,0 +1,117 @@
+import { cite, format, type Mistake, type Run, type Violation } from '#checks'
+import { distancesFrom, getReportedNeighbors } from '#gossip'
+import { echoesToSender, noDedup } from '#mistakes'
+import { findCopies } from './checks.ts'
+
+/** The simplest tree within the depth and degree limits. */
+const binaryTreeAdvice =
+  'The node at index i of node.nodeIds has its parent at Math.floor((i - 1) / 2) and its children at 2i + 1 and 2i + 2, if those indexes exist.'
+
+export const mistakes: Mistake[] = [
+  {
+    slug: 'tree-from-topology',
+    title: 'The tree uses only topology edges',
+    cause:
+      'The node builds its tree from the "topology" message, which is just a suggestion in this task. A line topology makes the tree too deep, a star makes it too wide, and a disconnected topology leaves nodes out.',
+    fix: `Build the tree from node.nodeIds, which has the same order on every node. ${binaryTreeAdvice} All nodes can reach each other directly.`,
+    reasons: ['cycle', 'disconnected', 'degree-too-high', 'diameter-too-large'],
+    *evidence(run, finding) {
+      const size = run.nodes.length
+      const density = Object.values(run.plan.topology ?? {}).flat().length / (size * (size - 1))
+      // In a small or dense topology, a tree might use only topology edges by coincidence.
+      if (size < 8 || density > 0.5 || getReportedNeighbors(run).size < size || departsFromTopology(run))
+        return
+      yield citeReports(run, finding, `None of the ${size} nodes listed a neighbor outside the topology.`)
+    },
+    isRefutedBy: departsFromTopology,
+  },
+  {
+    slug: 'asymmetric-neighbors',
+    title: 'Asymmetric neighbor lists',
+    cause:
+      'The nodes disagree about the tree. They may be building it from node.peers, which is different on every node. Other causes are a neighbor list that omits the parent, and mismatched parent and child formulas.',
+    fix: "Compute the tree from node.nodeIds, which is identical on every node. A node's neighbors are its parent and its children.",
+    reasons: ['asymmetric-edge'],
+    *evidence(run, finding) {
+      const overlay = getReportedNeighbors(run)
+      const oneSided = [...overlay].flatMap(([node, neighbors]) =>
+        neighbors.filter((other) => overlay.get(other)?.includes(node) === false),
+      )
+      const text = `The "tree_info" replies list ${format.count(oneSided.length, 'edge')} at only one end.`
+      yield citeReports(run, finding, text)
+    },
+  },
+  {
+    slug: 'star-overlay',
+    title: 'The tree is a star',
+    cause:
+      'All nodes connect to a single hub. The tree is shallow, but the hub has to send every value to every node.',
+    fix: `Give each node two to seven children. Even with two, a tree of 100 nodes has a depth of only six. ${binaryTreeAdvice}`,
+    reasons: ['degree-too-high'],
+    *evidence(run, finding) {
+      const hub = finding?.steps[0]?.node
+      const others = [...getReportedNeighbors(run)].filter(([node]) => node !== hub)
+      if (others.length === run.nodes.length - 1 && others.every(([, neighbors]) => neighbors.join() === hub))
+        yield citeReports(run, finding, `${hub} is the only neighbor of all ${others.length} other nodes.`)
+    },
+    /** A tree with too many children per node looks like a star only in a small cluster. */
+    isRefutedBy: (run) =>
+      [...getReportedNeighbors(run).values()].filter(({ length }) => length > 1).length > 1,
+  },
+  {
+    slug: 'chain-overlay',
+    title: 'The tree is a chain',
+    cause:
+      'Each node forwards values to the adjacent nodes in the list, which forms the deepest possible tree.',
+    fix: `Give each node at least two children. ${binaryTreeAdvice}`,
+    reasons: ['diameter-too-large'],
+    *evidence(run, finding) {
+      const lists = [...getReportedNeighbors(run).values()]
+      if (lists.length === run.nodes.length && lists.every(({ length }) => length <= 2))
+        yield citeReports(run, finding, `None of the ${lists.length} nodes listed more than two neighbors.`)
+    },
+  },
+  {
+    slug: 'one-way-forwarding',
+    title: 'Values cross each edge in only one direction',
+    cause:
+      'Nodes forward values only to their children, or only to their parent. A value can start at any node, so it must travel both up and down the tree.',
+    fix: 'Forward each value to the parent as well as the children, but skip the sender.',
+    reasons: ['missing-copy'],
+    *evidence(run, finding) {
+      const write = run.requests('broadcast').find(({ request }) => request.message === finding?.value)
+      if (write === undefined || finding?.value === undefined || usesBothDirections(run)) return
+      for (const { value, sent } of findCopies(run)) {
+        const { src, dest } = sent.event
+        if (dest !== write.node || run.replicas.learned(finding.value).has(src)) continue
+        const text = `${src} sent ${format.value(value)} to ${dest}, but ${dest} never sent ${format.value(finding.value)} to ${src}. No edge carried values in both directions.`
+        yield cite([sent, write.sent], text)
+      }
+    },
+    isRefutedBy: usesBothDirections,
+  },
+  { ...echoesToSender, reasons: ['duplicate-copy'] },
+  { ...noDedup, reasons: ['duplicate-copy'] },
+]
+
+/** Cites the `tree_info` replies that the failure shows. */
+function citeReports(run: Run, finding: Violation | undefined, text: string) {
+  const reports = run.exchanges('tree_info')
+  const shown = finding?.steps.map((step) => reports.find(({ node }) => node === step.node)?.replyEvent)
+  return cite(shown ?? [], text)
+}
+
+/** A node lists an edge that the topology lacks, or has no neighbors although the topology is connected. */
+function departsFromTopology(run: Run): boolean {
+  const { nodes, topology = {} } = run.plan
+  const isConnected = nodes.length > 1 && distancesFrom(topology, nodes[0] as string).size === nodes.length
+  return [...getReportedNeighbors(run)].some(([node, others]) =>
+    others.length === 0 ? isConnected : others.some((other) => !topology[node]?.includes(other)),
+  )
+}
+
+function usesBothDirections(run: Run): boolean {
+  const sends = findCopies(run).map(({ sent }) => sent.event)
+  const links = new Set(sends.map(({ src, dest }) => `${src}>${dest}`))
+  return sends.some(({ src, dest }) => links.has(`${dest}>${src}`))
+}
