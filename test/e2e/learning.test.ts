@@ -24,7 +24,7 @@ const cases = [
   {
     task: '3.2',
     next: '3.3',
-    mistake: 'fallback-stops-at-children',
+    mistake: 'fallback-skips-nodes',
     reason: /▸ \d\. .*n\d (did not|didn't|never) sen[dt] .*to n\d/,
   },
   { task: '4.4', next: '4.5', mistake: 'arrival-order-wins', reason: /▸ \d\. .*n\d .*"cart"/ },

@@ -1,32 +1,22 @@
-import {
-  type DebriefSpec,
-  findNodesMissingValue,
-  formatDuration,
-  getReportedNeighbors,
-  pluralize,
-  type Run,
-  sum,
-} from '#checks'
-import { broadcastRequest, nodeIds, partitionInHalf, type Rng } from '#scenarios'
-import type { PlanDraft } from '#trace'
-import { findOutages } from './checks/outages.ts'
-import { findDirectSends, findNeedlessSends } from './checks/value-messages.ts'
-import { buildFailurePlan } from './scenarios/failure-plan.ts'
-
-type Spread = { crashed: string; ms: number; direct: number; needless: number }
+import { type DebriefSpec, format, type Run, sum } from '#checks'
+import { getReportedNeighbors } from '#gossip'
+import { nodeIds, partition, partitionInHalf, type Rng } from '#scenarios'
+import type { SentMessage, Value } from '#trace'
+import { findDirectSends, findNeedlessSends, listReceivers } from './checks.ts'
+import { planFailure } from './scenarios.ts'
 
 export const debrief: DebriefSpec = {
-  scenarios: ['one-dies'],
+  scenarios: ['crash'],
   async measure({ getGradedRuns, run }) {
-    const spreads = getGradedRuns('one-dies').flatMap(measureSpreads)
+    const spreads = getGradedRuns('crash').flatMap(measureSpreads)
     const { ms, needless } = summarize(spreads)
-    const missing = findNodesMissingValue(await run(buildPartitionPlan), '42')
+    const missing = (await run(planPartition)).replicas.nodesMissing(42)
     const waste =
       needless === 0
         ? 'Your fallback sent a value only to nodes that lacked it.'
-        : `Your fallback also resent a value to up to ${pluralize(needless, 'node')} that already had it. A timeout can't tell you where a value stopped.`
+        : `Your fallback also resent a value to up to ${format.count(needless, 'node')} that already had it. A timeout can't tell you where a value stopped.`
     return {
-      summary: `With one of 10 nodes down, your values reached all the others within ${formatDuration(ms)}. ${waste}`,
+      summary: `With one of 10 nodes down, your values reached all the others within ${format.duration(ms)}. ${waste}`,
       table: {
         columns: [
           { heading: 'crashed node' },
@@ -49,33 +39,26 @@ export const debrief: DebriefSpec = {
 }
 
 /** The first value spreads before the crash. A value that is in flight during the crash counts only for needless resends. */
-function measureSpreads(run: Run): Spread[] {
-  const [crash] = findOutages(run)
+function measureSpreads(run: Run) {
+  const [crash] = run.events('crash')
   if (crash === undefined) return []
   const position = getReportedNeighbors(run).get(crash.node)?.length === 1 ? 'a leaf' : 'an inner node'
-  const replicas = [...run.index.replicaState.values()]
-  const countNeedless = (until: number) =>
-    Math.max(
-      ...replicas.map(({ value }) => {
-        const sends = findNeedlessSends(run, value).filter(({ event }) => event.at < until)
-        return new Set(sends.map(({ event }) => event.dest)).size
-      }),
-    )
-  return replicas.flatMap(({ value, learned }, index) => {
-    const times = [...learned.values()].map(({ at }) => at)
-    const startedAt = Math.min(...times)
-    if (index > 0 && startedAt < crash.from) return []
-    const until = index === 0 ? crash.from : Number.POSITIVE_INFINITY
+  const values = [...run.replicas.stored]
+  return values.flatMap((value, index) => {
+    const times = [...run.replicas.learned(value).values()].map(({ at }) => at)
+    if (index > 0 && Math.min(...times) < crash.at) return []
+    const counts = ({ event }: SentMessage) => index > 0 || event.at < crash.at
+    const countNeedless = (other: Value) => listReceivers(findNeedlessSends(run, other).filter(counts)).length
     return {
       crashed: index === 0 ? 'none' : position,
-      ms: Math.max(...times) - startedAt,
-      direct: findDirectSends(run, value).filter(({ event }) => event.at < until).length,
-      needless: countNeedless(until),
+      ms: Math.max(...times) - Math.min(...times),
+      direct: findDirectSends(run, value).filter(counts).length,
+      needless: Math.max(...values.map(countNeedless)),
     }
   })
 }
 
-function summarize(spreads: Spread[]) {
+function summarize(spreads: ReturnType<typeof measureSpreads>) {
   return {
     ms: Math.max(...spreads.map(({ ms }) => ms)),
     direct: sum(spreads.map(({ direct }) => direct)) / spreads.length,
@@ -83,11 +66,7 @@ function summarize(spreads: Spread[]) {
   }
 }
 
-function buildPartitionPlan(rng: Rng): PlanDraft {
-  const nodes = nodeIds(10)
-  return buildFailurePlan(rng, nodes, {
-    broadcasts: [broadcastRequest(1100, 'n1', 42)],
-    faults: [{ kind: 'partition', name: 'halves', from: 1100, to: 3100, links: partitionInHalf(nodes) }],
-    lingerMs: 5000,
-  })
+function planPartition(rng: Rng) {
+  const faults = [partition('halves', 1100, 3100, partitionInHalf(nodeIds(10)))]
+  return planFailure(rng, nodeIds(10), { broadcasts: [[1100, 'n1', 42]], faults, settleMs: 4900 })
 }

@@ -1,181 +1,215 @@
+import { fail, format, type Problem, step } from '#checks'
 import {
-  fail,
-  findNodesMissingValue,
-  findSendsTo,
-  formatList,
-  holds,
-  type Problem,
-  type Scenario,
-  step,
-} from '#checks'
-import {
-  buildBroadcastPlan,
+  broadcastContract,
+  broadcastDefaults,
+  broadcastReplySchemas,
+  broadcastRequest,
+  definePlans,
+  drawRequestBursts,
+  type FaultModel,
+  type FaultSchedule,
   fullMeshTopology,
+  generatedScenario,
   nodeIds,
   pickRandom,
+  type ReplySchemas,
   type Rng,
+  randInt,
   randomDistinctValues,
+  randomGraph,
+  type Scenario,
   toShuffled,
 } from '#scenarios'
-import { describeOutages } from './checks/outages.ts'
-import {
-  buildBroadcasts,
-  buildFailurePlan,
-  type FailureWorkload,
-  randomMultipleOf10,
-} from './scenarios/failure-plan.ts'
-import { generatedScenarios } from './scenarios/generated.ts'
+import type { Contract, Fault, Value } from '#trace'
+import { deliveryDeadlineMs, describeOutages } from './checks.ts'
 
-/** With ten nodes and at most eight neighbors each, every tree has an internal node besides the root. */
-const smallCluster = 10
-const largeCluster = 15
+export const contract: Contract = { ...broadcastContract, tree_info: {} }
 
-type WorkloadBuilder = (rng: Rng, others: string[], victim: string) => FailureWorkload
-
-function defineScenario(
-  name: string,
-  title: string,
-  seeds: number,
-  size: number,
-  buildWorkload: WorkloadBuilder,
-): Scenario {
-  return {
-    name,
-    title,
-    seeds,
-    plan(rng, seed) {
-      const nodes = nodeIds(size)
-      // Seeds are consecutive, so n runs make each of n nodes the victim once.
-      const victim = nodes[seed % size] as string
-      const others = toShuffled(rng, nodes).filter((node) => node !== victim)
-      return buildFailurePlan(rng, nodes, buildWorkload(rng, others, victim))
-    },
-  }
+export const replySchemas: ReplySchemas = {
+  ...broadcastReplySchemas,
+  tree_info: { type: 'tree_info_ok', fields: { neighbors: 'strings' } },
 }
 
+/** Nodes must have built the tree by this time. Broadcasts start afterward. */
+const treeReadyAt = 1000
+
+const plan = definePlans(broadcastDefaults)
+
+type Broadcast = [at: number, node: string | undefined, value: Value | undefined]
+type Workload = { broadcasts: Broadcast[]; faults?: Fault[]; settleMs?: number }
+
+/** Sends every node `tree_info` at the start, and again with the final reads. */
+export function planFailure(rng: Rng, nodes: string[], workload: Workload) {
+  const { broadcasts, faults = [], settleMs = deliveryDeadlineMs + 600 } = workload
+  const requests = broadcasts.map(([at, node = '', value = '']) => broadcastRequest(at, node, value))
+  const readAt = Math.max(...requests.map(({ at }) => at)) + settleMs
+  const topology = randomGraph(rng, nodes.length, randInt(rng, 0, nodes.length))
+  const polls = [
+    { from: treeReadyAt, everyMs: readAt - treeReadyAt, rounds: [[{ type: 'tree_info' }]] },
+    // task.md offers this as a timer. It isn't in the contract, so its reply is ignored, and diagrams hide it.
+    { from: treeReadyAt + 103, everyMs: 500, rounds: [[{ type: 'check_acks' }]] },
+  ]
+  return plan({ contract, nodes, topology, requests, faults, polls, readAt, lingerMs: 100 })
+}
+
+/** Seeds are consecutive, so n runs make each of n nodes the victim once. */
+const withVictim =
+  (size: number, drawWorkload: (rng: Rng, others: string[], victim: string) => Workload) =>
+  (rng: Rng, seed: number) => {
+    const nodes = nodeIds(size)
+    const victim = nodes[seed % size] as string
+    const others = toShuffled(rng, nodes).filter((node) => node !== victim)
+    return planFailure(rng, nodes, drawWorkload(rng, others, victim))
+  }
+
+/** A multiple of the 10 ms latency. Both bounds are inclusive. */
+const drawTime = (rng: Rng, min: number, max: number) => 10 * randInt(rng, min / 10, max / 10)
+
+const faultModel: FaultModel = {
+  nodes: { min: 6, max: 15 },
+  latency: { kind: 'constant', ms: 10 },
+  startMs: { min: 1300, max: 2000 },
+  maxPhases: 2,
+  gapMs: { min: 20, max: 1500 },
+  pauses: { durationMs: { min: 1000, max: 4000 } },
+}
+
+function planAroundFaults(rng: Rng, schedule: FaultSchedule) {
+  const { nodes, phases } = schedule
+  // A value's origin must stay up, so a node gets broadcasts only after it recovers from its last fault.
+  const isHealthyFrom = (at: number, node: string) =>
+    phases.every(({ to, fault }) => {
+      if (fault === undefined || !('node' in fault) || fault.node !== node) return true
+      return to < at && (fault.kind !== 'crash' || fault.restartAt !== undefined)
+    })
+  const times = [
+    // These values are in flight when the fault starts, and the next ones right after it ends.
+    ...phases.flatMap(({ from, to }) => [from - randInt(rng, 1, 60), to + randInt(rng, 100, 1000)]),
+    ...drawRequestBursts(rng, schedule).flatMap(({ at, nodes: burst }) => burst.slice(0, 2).map(() => at)),
+  ]
+  const values = randomDistinctValues(rng, times.length)
+  const broadcasts = times.map((time, index): Broadcast => {
+    const at = Math.max(time, treeReadyAt + 100)
+    const healthy = nodes.filter((node) => isHealthyFrom(at, node))
+    return [at, pickRandom(rng, healthy), values[index]]
+  })
+  return planFailure(rng, nodes, { broadcasts: broadcasts.sort(([a], [b]) => a - b) })
+}
+
+// With ten nodes and at most eight neighbors each, every tree has an internal node besides the root.
 export const scenarios: Scenario[] = [
-  defineScenario(
-    'no-faults',
-    '15 nodes and no faults. Broadcasts from many nodes include a duplicate.',
-    2,
-    largeCluster,
-    (rng, origins) => {
+  {
+    name: 'fault-free',
+    title: '15 nodes and no faults. Broadcasts from many nodes include a duplicate.',
+    seeds: 2,
+    plan: withVictim(15, (rng, origins) => {
       const [a, b, c, d] = randomDistinctValues(rng, 4)
-      return {
-        broadcasts: buildBroadcasts(
-          [1100, origins[0], a],
-          [1110, origins[1], b],
-          [1580, origins[4], c],
-          [1590, origins[5], d],
-          // A duplicate, after every node has the value.
-          [2000, origins[6], a],
-        ),
-        lingerMs: 2000,
-      }
-    },
-  ),
-  defineScenario(
-    'one-dies',
-    'Ten nodes. One crashes while a value is in flight, and more broadcasts follow.',
-    smallCluster,
-    smallCluster,
-    (rng, others, victim) => {
+      const broadcasts: Broadcast[] = [
+        [1100, origins[0], a],
+        [1110, origins[1], b],
+        [1580, origins[4], c],
+        [1590, origins[5], d],
+        [2000, origins[6], a], // A duplicate, after every node has the value.
+      ]
+      return { broadcasts, settleMs: 1900 }
+    }),
+  },
+  {
+    name: 'crash',
+    title: 'Ten nodes. One crashes while a value is in flight, and more broadcasts follow.',
+    seeds: 10,
+    plan: withVictim(10, (rng, others, victim) => {
       const [a, b, c, d, e, f, g, h] = randomDistinctValues(rng, 8)
-      const at = 2000 + randomMultipleOf10(rng, 0, 490)
+      const at = drawTime(rng, 2000, 2490)
+      const broadcasts: Broadcast[] = [
+        [1100, others[0], a],
+        [at - drawTime(rng, 10, 40), others[1], b],
+        [at + 300, others[2], c],
+        [at + 310, others[2], h],
+        // The fallback's cost depends on the origin's position relative to the victim, so vary the origin.
+        [at + 600, others[4], e],
+        [at + 700, others[5], f],
+        [at + 800, others[6], g],
+        [at + 900, others[3], d],
+      ]
+      return { broadcasts, faults: [{ kind: 'crash', node: victim, at: at + 5 }] }
+    }),
+  },
+  {
+    name: 'crash-after-ack',
+    title: 'Ten nodes. One acks a value and crashes before sending anything else.',
+    seeds: 10,
+    plan: withVictim(10, (rng, others, victim) => {
+      const values = randomDistinctValues(rng, 3)
+      const times = [1100, drawTime(rng, 2000, 2490), drawTime(rng, 3000, 3490)]
       return {
-        broadcasts: buildBroadcasts(
-          [1100, others[0], a],
-          [at - randomMultipleOf10(rng, 10, 40), others[1], b],
-          [at + 300, others[2], c],
-          [at + 310, others[2], h],
-          // The fallback's cost depends on the origin's position relative to the victim, so vary the origin.
-          [at + 600, others[4], e],
-          [at + 700, others[5], f],
-          [at + 800, others[6], g],
-          [at + 900, others[3], d],
-        ),
-        faults: [{ kind: 'crash', node: victim, at: at + 5 }],
-      }
-    },
-  ),
-  defineScenario(
-    'dies-after-ack',
-    'Ten nodes. One acks a value and crashes before sending anything else.',
-    smallCluster,
-    smallCluster,
-    (rng, others, victim) => {
-      const [a, b, c] = randomDistinctValues(rng, 3)
-      return {
-        broadcasts: buildBroadcasts(
-          [1100, others[0], a],
-          [2000 + randomMultipleOf10(rng, 0, 490), others[1], b],
-          [3000 + randomMultipleOf10(rng, 0, 490), others[2], c],
-        ),
+        broadcasts: times.map((at, index) => [at, others[index], values[index]]),
         faults: [{ kind: 'crash-after-sending', node: victim, type: 'broadcast_ack', from: 1900 }],
       }
-    },
-  ),
-  defineScenario(
-    'slow',
-    'Ten nodes. One pauses for 1.8 s and then resumes.',
-    4,
-    smallCluster,
-    (rng, others, victim) => {
-      const [a, b, c] = randomDistinctValues(rng, 3)
+    }),
+  },
+  {
+    name: 'pause',
+    title: 'Ten nodes. One pauses for 1.8 s and then resumes.',
+    seeds: 4,
+    plan: withVictim(10, (rng, others, victim) => {
+      const values = randomDistinctValues(rng, 3)
+      const times = [drawTime(rng, 2020, 2200), drawTime(rng, 2220, 2400), 4500]
       return {
-        broadcasts: buildBroadcasts(
-          [2000 + randomMultipleOf10(rng, 20, 200), others[0], a],
-          [2000 + randomMultipleOf10(rng, 220, 400), others[1], b],
-          [4500, others[2], c],
-        ),
+        broadcasts: times.map((at, index) => [at, others[index], values[index]]),
         faults: [{ kind: 'pause', node: victim, from: 2000, to: 3800 }],
       }
-    },
-  ),
-  defineScenario(
-    'comes-back',
-    'Ten nodes. One crashes and restarts 2 s later with empty state.',
-    2,
-    smallCluster,
-    (rng, others, victim) => {
-      const [a, b, c, d, e] = randomDistinctValues(rng, 5)
+    }),
+  },
+  {
+    name: 'restart',
+    title: 'Ten nodes. One crashes and restarts 2 s later with empty state.',
+    seeds: 2,
+    plan: withVictim(10, (rng, others, victim) => {
+      const values = randomDistinctValues(rng, 5)
+      const origins = [others[0], others[1], pickRandom(rng, others), victim, pickRandom(rng, others)]
       return {
-        broadcasts: buildBroadcasts(
-          [1100, others[0], a],
-          [2400, others[1], b],
-          [5500, pickRandom(rng, others), c],
-          [5600, victim, d],
-          [5700, pickRandom(rng, others), e],
-        ),
+        broadcasts: [1100, 2400, 5500, 5600, 5700].map((at, index) => [at, origins[index], values[index]]),
         faults: [{ kind: 'crash', node: victim, at: 2205, restartAt: 4205 }],
       }
-    },
-  ),
-  ...generatedScenarios,
+    }),
+  },
+  generatedScenario({
+    seeds: 4,
+    faultModel: { ...faultModel, crashes: { maxCount: 2, downMs: { min: 2000, max: 4000 } } },
+    workload: planAroundFaults,
+  }),
+  generatedScenario({
+    name: 'generated-no-restarts',
+    seeds: 3,
+    faultModel: { ...faultModel, crashes: { maxCount: 2 } },
+    workload: planAroundFaults,
+  }),
 ]
 
 export const problem: Problem = {
   task: '3.1',
   name: 'Every live node gets the value',
-  // n1 is the root of most trees.
   plan: () =>
-    buildBroadcastPlan(fullMeshTopology(9), [{ at: 1200, node: 'n2', message: 42 }], {
-      faults: [{ kind: 'crash', node: 'n1', at: 1100 }],
+    plan({
+      topology: fullMeshTopology(9),
+      requests: [broadcastRequest(1200, 'n2', 42)],
+      faults: [{ kind: 'crash', node: 'n1', at: 1100 }], // n1 is the root of most trees.
     }),
-  evaluate(run) {
-    const missing = findNodesMissingValue(run, '42')
-    const [write] = run.index.operations.filter(({ request }) => request.type === 'broadcast')
-    const [lost] = findSendsTo(run, 42, 'n1')
-    if (missing.length === 0 || write === undefined || lost === undefined) return holds
-    return fail({
+  *evaluate(run) {
+    const missing = run.replicas.nodesMissing(42)
+    const [write] = run.requests('broadcast')
+    const [lost] = run.messages({ to: 'n1', carrying: 42 })
+    if (missing.length === 0 || write === undefined || lost === undefined) return
+    yield fail({
       reason: 'subtree-cut-off',
-      message: `n1 crashed, and ${missing.length} of the 8 live nodes never got 42: ${formatList(missing, 6)}.`,
+      message: `n1 crashed, and ${missing.length} of the 8 live nodes never got 42: ${format.list(missing, 6)}.`,
       value: 42,
       steps: [
         ...describeOutages(run, write.invokedAt),
         step.requested(write, 42),
         step.cause(step.sent(lost, 42)),
-        step.note(run.trace.end.at, `${formatList(missing, 6)} could only have gotten 42 through n1.`),
+        step.note(run.trace.end.at, `${format.list(missing, 6)} could only have gotten 42 through n1.`),
       ],
     })
   },

@@ -1,15 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { checkAcksInTime } from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks/acks-in-time.ts'
 import {
-  checkCatchUp,
-  checkLiveNodesReached,
-} from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks/delivery-deadlines.ts'
-import {
-  checkFaultFreeCost,
-  checkNoNeedlessSends,
-} from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks/fallback-cost.ts'
-import { findOutages } from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks/outages.ts'
+  acksInTime,
+  avoidsResends,
+  catchesUp,
+  crossesEachEdgeOnce,
+  findOutages,
+  reachesLiveNodes,
+} from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/checks.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/2-tree-failure/grader.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Body, Node } from '../../../../lib/simulator/node/api.ts'
 import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
@@ -19,7 +18,7 @@ import waitsForSubtree from '../../../../solutions/3-topology-aware-gossip/2-tre
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
-import { detectMistakes } from '../../../support/task-grading.ts'
+import { detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
 import { crash, crashAfterAck, pause, simulateTree, type TimedBroadcast } from './fixtures.ts'
 
 /** The solution, without the messages that `isDropped` selects. */
@@ -50,8 +49,8 @@ describe.each<[string, Fault[]]>([
 ])('when %s', (_, faults) => {
   it('correct programs reach every live node, and show no mistakes', () => {
     for (const program of [solution, waitsForSubtree, heartbeats as ProgramMain]) {
-      const run = simulateTree(program, values, faults, { scenario: 'one-dies' })
-      expect(checkLiveNodesReached(run, 2000)).toEqual({ kind: 'holds' })
+      const run = simulateTree(program, values, faults, { scenario: 'crash' })
+      expect(applyRule(reachesLiveNodes, run)).toEqual({ kind: 'holds' })
       expect(detectMistakes(grader, run)).toEqual([])
     }
   })
@@ -66,8 +65,18 @@ describe("a custom ack to the value's sender", () => {
       }
       waitsForSubtree({ ...node, send })
     }
-    expect(checkFaultFreeCost(simulateTree(sendsReceipts, values))).toEqual({ kind: 'holds' })
+    expect(applyRule(crossesEachEdgeOnce, simulateTree(sendsReceipts, values))).toEqual({ kind: 'holds' })
   })
+})
+
+it("rejects reported neighbors that don't form a tree", () => {
+  const reportsAllPeers: ProgramMain = (node) => {
+    solution(node)
+    node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: node.peers }))
+  }
+  expect(findFailedChecks(grader, simulateTree(reportsAllPeers, values, [], { scenario: 'crash' }))).toEqual([
+    'spanning-tree',
+  ])
 })
 
 describe('outages', () => {
@@ -78,23 +87,23 @@ describe('outages', () => {
       crash('n4', 1400),
     ])
     expect(findOutages(run).map(({ kind, node, from, to }) => [kind, node, from, to])).toEqual([
-      ['down', 'n2', 1050, 2000],
-      ['paused', 'n3', 1200, 1300],
-      ['down', 'n4', 1400, Number.POSITIVE_INFINITY],
+      ['crash', 'n2', 1050, 2000],
+      ['pause', 'n3', 1200, 1300],
+      ['crash', 'n4', 1400, Number.POSITIVE_INFINITY],
     ])
   })
 })
 
 describe('delivery checks', () => {
   it('detect a missing ack', () => {
-    const finding = expectFailure(checkAcksInTime(simulateTree(acksMissing, values), 500))
+    const finding = expectFailure(applyRule(acksInTime, simulateTree(acksMissing, values)))
     expect(finding).toMatchObject({ reason: 'missing-ack', value: 4242 })
     expect(findCauseStep(finding.steps)).toMatchObject({ kind: 'missing', node: 'n2' })
   })
 
   it("blame the sender when a crashed node's subtree misses a value", () => {
     const finding = expectFailure(
-      checkLiveNodesReached(simulateTree(toDeadChild, values, [crash('n2', 1050)]), 2000),
+      applyRule(reachesLiveNodes, simulateTree(toDeadChild, values, [crash('n2', 1050)])),
     )
     expect(finding).toMatchObject({
       reason: 'live-node-missed-value',
@@ -113,7 +122,7 @@ describe('delivery checks', () => {
 
   it('detect a value lost when a node crashes right after acking', () => {
     const finding = expectFailure(
-      checkLiveNodesReached(simulateTree(toDeadChild, values, [crashAfterAck('n2')]), 2000),
+      applyRule(reachesLiveNodes, simulateTree(toDeadChild, values, [crashAfterAck('n2')])),
     )
     expect(finding.steps).toContainEqual(expect.objectContaining({ kind: 'crash', node: 'n2', at: 1110 }))
     expect(finding.steps).toContainEqual(expect.objectContaining({ link: { from: 'n2', to: 'n4' } }))
@@ -121,13 +130,14 @@ describe('delivery checks', () => {
 
   it("detect a restarted node that doesn't catch up", () => {
     const run = simulateTree(waitsForSubtree, values, [crash('n2', 1600, 2500)])
-    expect(checkCatchUp(run, 2000)).toMatchObject({ reason: 'no-catch-up', at: 4500 })
+    expect(applyRule(catchesUp, run)).toMatchObject({ reason: 'no-catch-up', at: 4500 })
   })
 })
 
 describe('cost checks', () => {
   it('detect resends to healthy nodes when a leaf crashes', () => {
-    const check = (main: ProgramMain) => checkNoNeedlessSends(simulateTree(main, values, [crash('n7', 1050)]))
+    const check = (main: ProgramMain) =>
+      applyRule(avoidsResends, simulateTree(main, values, [crash('n7', 1050)]))
     expect(check(waitsForSubtree)).toMatchObject({ reason: 'resent-known-value' })
     expect(check(solution)).toEqual({ kind: 'holds' })
   })
@@ -139,7 +149,9 @@ describe('cost checks', () => {
       })
       node.on('encoded', ({ text }) => void seen.add(Number(text.slice(1))))
     }
-    expect(checkFaultFreeCost(simulateTree(encodesValues, values))).toMatchObject({ reason: 'encoded-value' })
+    expect(applyRule(crossesEachEdgeOnce, simulateTree(encodesValues, values))).toMatchObject({
+      reason: 'encoded-value',
+    })
   })
 
   it('detect a value that bypasses the tree in a fault-free run', () => {
@@ -149,7 +161,7 @@ describe('cost checks', () => {
         for (const peer of node.peers) node.send(peer, { type: 'delivery', message })
       })
     }
-    const finding = checkFaultFreeCost(simulateTree(sendsToAll, values))
+    const finding = applyRule(crossesEachEdgeOnce, simulateTree(sendsToAll, values))
     expect(finding).toMatchObject({ reason: 'off-tree-edge' })
   })
 
@@ -161,7 +173,7 @@ describe('cost checks', () => {
         if (node.id === 'n1') node.send('n2', { type: 'delivery', message: 4242 })
       })
     }
-    const finding = checkFaultFreeCost(simulateTree(sendsDuplicates, values))
+    const finding = applyRule(crossesEachEdgeOnce, simulateTree(sendsDuplicates, values))
     expect(finding).toMatchObject({ reason: 'too-many-messages', expected: 6 })
   })
 })

@@ -1,0 +1,267 @@
+import { fail, format, groupBy, memoizePerRun, type Run, type Step, skip, step } from '#checks'
+import { Forest, getReportedNeighbors } from '#gossip'
+import {
+  describeArrival,
+  explainMissingValue,
+  findPayloadValues,
+  findWrites,
+  broadcastWorkload as workload,
+} from '#sets'
+import { isAcknowledged, type Operation, type SentMessage, type Value } from '#trace'
+
+/** The time a node has to ack a value when no node fails. */
+const ackDeadlineMs = 500
+
+/** The time a value has to reach every live node, measured from its broadcast or from a later failure. */
+export const deliveryDeadlineMs = 2000
+
+/** Without failures, a value must cross each tree edge once and no other link, for n − 1 messages. */
+export function* crossesEachEdgeOnce(run: Run) {
+  const overlay = getReportedNeighbors(run)
+  const expected = run.nodes.length - 1
+  for (const value of run.replicas.stored) {
+    const sends = findSends(run, value)
+    for (const sent of sends) {
+      const { src, dest } = sent.event
+      const neighbors = overlay.get(src)
+      if (neighbors === undefined || neighbors.includes(dest)) continue
+      yield fail({
+        reason: 'off-tree-edge',
+        message: `No node failed, so ${format.value(value)} should have followed the tree. ${dest} isn't among ${src}'s tree neighbors (${format.list(neighbors, 8)}).`,
+        value,
+        steps: [step.sent(sent, value)],
+      })
+    }
+    const byReceiver = groupBy(sends, ({ event }) => event.dest)
+    if (sends.length > expected) {
+      const repeat = sends.find((sent) => byReceiver.get(sent.event.dest)?.[0] !== sent) ?? sends[expected]
+      const shown = sends.filter(({ event }) => event.dest === repeat?.event.dest).slice(0, 2)
+      yield fail({
+        reason: 'too-many-messages',
+        message: `${format.value(value)} was sent ${format.times(sends.length)}, although no node failed. Expected n − 1 = ${expected}, once per tree edge.`,
+        value,
+        expected,
+        actual: sends.length,
+        steps: shown.map((sent) => step.sent(sent, value)),
+      })
+    }
+    const [, ...fromPeers] = run.replicas.learned(value).values()
+    for (const learn of fromPeers.filter(({ node }) => !byReceiver.has(node)))
+      yield fail({
+        reason: 'encoded-value',
+        message: `${learn.node} stored ${format.value(value)}, but no message to it contained that value. Send values unencoded, as fields or array elements.`,
+        value,
+        steps: [describeArrival(run, learn)],
+      })
+  }
+}
+
+/** Every node but a value's origin must ack the value soon after storing it. The ack may go to any node. */
+export function* acksInTime(run: Run) {
+  for (const value of run.replicas.stored) {
+    const [, ...fromPeers] = run.replicas.learned(value).values()
+    for (const learn of fromPeers) {
+      const { node, at } = learn
+      const ack = findAck(run, node, value)
+      if ((ack?.event.at ?? run.endsAt) <= at + ackDeadlineMs) continue
+      const text = `${node} never sent a "broadcast_ack" with "message": ${format.value(value)}.`
+      const outcome = ack ? step.cause(step.sent(ack)) : step.missing(at, text, { node, value })
+      yield fail({
+        reason: ack ? 'late-ack' : 'missing-ack',
+        message: `${node} didn't ack ${format.value(value)} within ${format.time(ackDeadlineMs)}, although no node failed.`,
+        at: at + ackDeadlineMs,
+        value,
+        steps: [describeArrival(run, learn), outcome],
+      })
+    }
+  }
+}
+
+/** Every acknowledged value must reach every node that stayed up, by that node's deadline. */
+export function* reachesLiveNodes(run: Run) {
+  // Each outage before the deadline restarts the countdown. For a paused node, it restarts when that node resumes.
+  const getDeadline = (node: string, writtenAt: number) => {
+    let deadline = writtenAt + deliveryDeadlineMs
+    for (const outage of findOutages(run)) {
+      if (outage.from > deadline || outage.to <= writtenAt) continue
+      if (outage.node === node && outage.kind === 'crash') return undefined
+      deadline = Math.max(deadline, (outage.node === node ? outage.to : outage.from) + deliveryDeadlineMs)
+    }
+    return deadline
+  }
+  for (const { value, write, deadline, missing } of findLateValues(run, getDeadline))
+    yield fail({
+      reason: 'live-node-missed-value',
+      message: `${format.list(missing)} didn't have ${format.value(value)} at ${format.time(deadline)}. It should reach every live node within ${format.time(deliveryDeadlineMs)} of the broadcast or of a later failure.`,
+      at: deadline,
+      value,
+      actual: { missing },
+      steps: [...explainTreePath(run, value, missing, write), ...describeOutages(run, deadline)],
+    })
+}
+
+export function* avoidsResends(run: Run) {
+  for (const value of run.replicas.stored) {
+    const resends = findNeedlessSends(run, value)
+    const [first] = resends
+    if (first === undefined) continue
+    const learn = run.replicas.learned(value).get(first.event.dest)
+    yield fail({
+      reason: 'resent-known-value',
+      message: `${format.value(value)} was resent to ${format.list(listReceivers(resends))}, which already had it.`,
+      value,
+      steps: [
+        ...describeOutages(run, first.event.at),
+        learn && describeArrival(run, learn),
+        step.cause(step.sent(first, value)),
+      ],
+    })
+  }
+}
+
+/** A restarted node must recover the values that were broadcast before its restart. */
+export function* catchesUp(run: Run) {
+  const restarts = findOutages(run).filter(({ kind, to }) => kind === 'crash' && to < run.endsAt)
+  if (restarts.length === 0) yield skip('no node restarted')
+  const getDeadline = (node: string, writtenAt: number) => {
+    const last = restarts.findLast((outage) => outage.node === node && outage.to > writtenAt)
+    return last && last.to + deliveryDeadlineMs
+  }
+  for (const { value, write, deadline, missing } of findLateValues(run, getDeadline))
+    yield fail({
+      reason: 'no-catch-up',
+      message: `${format.list(missing)} restarted at ${format.time(deadline - deliveryDeadlineMs)} and should have caught up within ${format.time(deliveryDeadlineMs)}, but still didn't have ${format.value(value)}.`,
+      at: deadline,
+      value,
+      actual: { missing },
+      steps: explainMissingValue(run, value, missing, write),
+    })
+}
+
+/** The acknowledged values that some nodes lacked at their deadline. A node without a deadline is exempt. */
+function* findLateValues(run: Run, getDeadline: (node: string, writtenAt: number) => number | undefined) {
+  for (const [value, writes] of findWrites(run, workload)) {
+    const write = writes.find(isAcknowledged)
+    if (write === undefined) continue
+    const late = run.nodes.flatMap((node) => {
+      const deadline = getDeadline(node, write.invokedAt)
+      if (deadline === undefined || deadline > run.endsAt) return []
+      const hadValue = run.replicas
+        .spansOf(node, value)
+        .some(
+          ({ startEvent, endEvent }) => startEvent.at <= deadline && deadline < (endEvent?.at ?? Infinity),
+        )
+      return hadValue ? [] : { node, deadline }
+    })
+    for (const [deadline, group] of groupBy(late, ({ deadline }) => deadline))
+      yield { value, write, deadline, missing: group.map(({ node }) => node) }
+  }
+}
+
+/** Explains where a value stopped on its tree path to the first `missing` node, and why the fallback didn't help. */
+function explainTreePath(run: Run, value: Value, missing: string[], write: Operation): Step[] {
+  const [target = ''] = missing
+  const path = findTreePath(run, write.node, target)
+  const learned = run.replicas.learned(value)
+  const upstream = path.slice(0, path.findLastIndex((node) => learned.has(node)) + 1)
+  const [lastLearn, nextHop] = [learned.get(upstream.at(-1) ?? ''), path[upstream.length]]
+  if (lastLearn === undefined || nextHop === undefined || wasDelivered(run, value, target))
+    return explainMissingValue(run, value, missing, write)
+  const { node: lastHolder, at } = lastLearn
+  const isLive = (node: string) => run.index.liveNodes.has(node)
+  const steps = [step.requested(write, value)]
+  if (path.length > 2)
+    steps.push(step.note(write.invokedAt, `The tree path to ${target} is ${path.join('–')}.`))
+  if (upstream.length > 1) steps.push(describeArrival(run, lastLearn))
+  const sent = findSends(run, value).find(({ event }) => event.src === lastHolder && event.dest === nextHop)
+  const direct = findDirectSends(run, value)
+  if (sent !== undefined) steps.push(step.sent(sent, value))
+  // A node that got the value from the fallback isn't expected to forward it.
+  else if (!listReceivers(direct).includes(lastHolder)) {
+    steps.push(step.neverSent(at, lastHolder, nextHop, value))
+    if (isLive(lastHolder)) return steps
+  }
+
+  // A crashed node can't fall back, so blame the closest node that did, or else the closest live one.
+  const fallbacks = groupBy(direct, ({ event }) => event.src)
+  const sender = upstream.findLast((node) => fallbacks.has(node)) ?? upstream.findLast(isLive) ?? write.node
+  const first = fallbacks.get(sender)?.[0].event
+  const targets = listReceivers(fallbacks.get(sender) ?? [])
+  if (first) steps.push(step.event(first, `${sender} sent it directly to ${format.list(targets, 8)}.`, value))
+  const text = `${sender} never sent ${format.value(value)} directly to ${target}.`
+  const subject = { node: sender, link: { from: sender, to: target }, value }
+  return targets.includes(target) ? steps : [...steps, step.missing(first?.at ?? at, text, subject)]
+}
+
+/** Includes both endpoints. Empty if the reported tree doesn't connect them. */
+export function findTreePath(run: Run, from: string, to: string): string[] {
+  const tree = new Forest()
+  for (const [node, neighbors] of getReportedNeighbors(run))
+    for (const other of neighbors) tree.add(node, other)
+  return tree.findPath(from, to) ?? []
+}
+
+/** The intervals in which a node was down or paused, by start time. `to` is infinite if it never recovered. */
+export const findOutages = memoizePerRun((run) => {
+  const recoveries = run.events('start', 'resume')
+  return run.events('crash', 'pause').map(({ kind, node, id, at }) => {
+    const recovery = recoveries.find((event) => event.node === node && event.id > id)
+    return { kind, node, from: at, to: recovery?.at ?? Infinity }
+  })
+})
+
+export function describeOutages(run: Run, until: number): Step[] {
+  return run.events('crash', 'start', 'pause', 'resume').flatMap((event) => {
+    if (event.at >= until || (event.kind === 'start' && !event.isRestart)) return []
+    const followsAck = event.kind === 'crash' && event.cause !== undefined
+    return followsAck
+      ? step.event(event, `${event.node} crashed right after sending its ack.`)
+      : step.fault(event)
+  })
+}
+
+/**
+ * The node-to-node messages that deliver each value. Replies, `*_ack` messages and messages to a node that had the
+ * value first are treated as acks, unless some node learned a value from a message of the same type.
+ */
+const getSendsByValue = memoizePerRun((run) => {
+  const written = new Set(findWrites(run, workload).keys())
+  const deliveryTypes = new Set(run.events('learn').map((learn) => run.triggerOf(learn).body?.type))
+  const copies = run.messages().flatMap((sent) => {
+    const { src, dest, body } = sent.event
+    return findPayloadValues(body, written).flatMap((value) => {
+      const learned = run.replicas.learned(value)
+      const receiverHadItFirst = (learned.get(dest)?.id ?? Infinity) < (learned.get(src)?.id ?? -Infinity)
+      const looksLikeAck = sent.isReply || body.type.endsWith('_ack') || receiverHadItFirst
+      return looksLikeAck && !deliveryTypes.has(body.type) ? [] : { value, sent }
+    })
+  })
+  return groupBy(copies, ({ value }) => value)
+})
+
+export function findSends(run: Run, value: Value): SentMessage[] {
+  return (getSendsByValue(run).get(value) ?? []).map(({ sent }) => sent)
+}
+
+/** The fallback: sends of a value that leave the tree, or that repeat an earlier send over the same link. */
+export function findDirectSends(run: Run, value: Value): SentMessage[] {
+  const overlay = getReportedNeighbors(run)
+  const usedLinks = new Set<string>()
+  return findSends(run, value).filter(({ event: { src, dest }, isReply }) => {
+    const isRepeat = usedLinks.has(`${src}>${dest}`)
+    usedLinks.add(`${src}>${dest}`)
+    return !isReply && (isRepeat || overlay.get(src)?.includes(dest) === false)
+  })
+}
+
+/** Sends of a value to a node that already had it. */
+export const findNeedlessSends = (run: Run, value: Value) =>
+  findSends(run, value).filter(({ event }) => run.replicas.has(event.dest, value, event))
+
+export const wasDelivered = (run: Run, value: Value, node: string) =>
+  findSends(run, value).some(({ event, deliveries }) => event.dest === node && deliveries.length > 0)
+
+export const findAck = (run: Run, node: string, value: Value) =>
+  run.messages({ from: node, type: 'broadcast_ack' }).find(({ event }) => event.body.message === value)
+
+export const listReceivers = (sends: SentMessage[]) => [...new Set(sends.map(({ event }) => event.dest))]

@@ -1,0 +1,84 @@
+import { cite, format, type Mistake, type Run, type Violation } from '#checks'
+import { getReportedNeighbors } from '#gossip'
+import { findAck, findDirectSends, findSends, findTreePath, listReceivers, wasDelivered } from './checks.ts'
+
+export const mistakes: Mistake[] = [
+  {
+    slug: 'no-fallback',
+    title: 'The fallback never runs',
+    cause:
+      'No node notices that an ack is overdue. Perhaps no node waits for acks, the timeout never fires, or one ack ends the wait for all the others.',
+    fix: 'Start a timer when you send a value. When it fires, send the value directly to the nodes that may have missed it.',
+    *evidence(run, finding) {
+      const gap = findGap(run, finding)
+      if (gap === undefined || gap.ack || gap.direct.length > 0) return
+      const text = `${gap.crashed} never acked ${format.value(gap.value)}, and no node sent that value directly.`
+      yield cite([gap.lost], text)
+    },
+    isRefutedBy: (run) => findAllDirectSends(run).length > 0,
+  },
+  {
+    slug: 'fallback-only-to-dead-node',
+    title: 'The fallback targets only the unresponsive node',
+    cause:
+      'After the timeout, the node resends the value to the same neighbor. If that neighbor is dead, the live nodes behind it receive nothing.',
+    fix: 'Send the value directly to every node that may have missed it, whether or not that node is your tree neighbor.',
+    *evidence(run, finding) {
+      const gap = findGap(run, finding)
+      const resend = gap?.direct.find(({ event }) => event.dest === gap.crashed)
+      if (gap === undefined || resend === undefined) return
+      const text = `${resend.event.src} resent ${format.value(gap.value)} to ${gap.crashed}, which had crashed. No node sent it to ${gap.skipped}, behind ${gap.crashed}.`
+      yield cite([gap.lost, resend], text)
+    },
+    isRefutedBy(run) {
+      const overlay = getReportedNeighbors(run)
+      return findAllDirectSends(run).some(
+        ({ event }) => overlay.get(event.src)?.includes(event.dest) === false,
+      )
+    },
+  },
+  {
+    slug: 'fallback-skips-nodes',
+    title: 'The fallback skips some of the nodes that are cut off',
+    cause:
+      "The node miscalculates which nodes missed the value. It may go only one level past the crashed node, or assume that the crashed node is a child when it's the parent.",
+    fix: "Send the value to every node behind the crashed one, however deep. Alternatively, have every node ack to the value's origin, which then knows exactly which nodes missed it.",
+    *evidence(run, finding) {
+      const gap = findGap(run, finding)
+      if (gap === undefined || gap.ack || gap.direct.every(({ event }) => event.dest === gap.crashed)) return
+      const text = `${format.value(gap.value)} was sent directly to ${format.list(listReceivers(gap.direct))}, but not to ${gap.skipped}, which is behind ${gap.crashed}.`
+      yield cite([gap.lost, ...gap.direct], text)
+    },
+  },
+  {
+    slug: 'premature-ack',
+    title: 'Premature ack',
+    cause:
+      "A node acks a value on arrival and crashes before forwarding it. The sender considers the value delivered, so the crashed node's subtree never receives it.",
+    fix: "Have every node ack to the value's origin, so that an ack vouches only for its sender. Alternatively, delay each ack until the nodes behind it have acked.",
+    *evidence(run, finding) {
+      const gap = findGap(run, finding)
+      if (!gap?.ack || !run.events('crash').some(({ cause }) => cause === gap.ack?.id)) return
+      const text = `${gap.crashed} acked ${format.value(gap.value)} at ${format.time(gap.ack.at)} and crashed before forwarding it. The value never reached ${gap.skipped}, behind ${gap.crashed}.`
+      yield cite([gap.ack], text)
+    },
+  },
+]
+
+/** The failing value was sent to a node that `crashed`, and never reached `skipped`, which is behind that node. */
+function findGap(run: Run, finding: Violation | undefined) {
+  if (finding?.reason !== 'live-node-missed-value' || finding.value === undefined) return undefined
+  const { value } = finding
+  const [skipped = ''] = (finding.actual as { missing: string[] }).missing
+  const [origin = ''] = run.replicas.learned(value).keys()
+  const relays = findTreePath(run, origin, skipped).slice(1, -1)
+  const crashed = relays.find((relay) => run.events('crash').some(({ node }) => node === relay))
+  const lost = findSends(run, value).find(({ event }) => event.dest === crashed)
+  if (crashed === undefined || lost === undefined || wasDelivered(run, value, skipped)) return undefined
+  const ack = findAck(run, crashed, value)?.event
+  return { value, crashed, skipped, lost, ack, direct: findDirectSends(run, value) }
+}
+
+function findAllDirectSends(run: Run) {
+  return [...run.replicas.stored].flatMap((value) => findDirectSends(run, value))
+}
