@@ -57,9 +57,6 @@ const mutations: Mutation[] = [
   ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
   ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
   ['2.4', 'one-way-merge', 'variants/three-legs.ts', 'missing.length > 0', 'false', 'halves'],
-  ['3.2', 'acks-missing', 'solution.ts', "{ type: 'broadcast_ack', message }", "{ type: 'broadcast_ack' }", 'no-faults'],
-  ['3.2', 'never-forgives', 'solution.ts', 'node.send(peer,', 'void (peer,', 'one-dies comes-back'],
-  ['3.3', 'unnamed-tree', 'solution.ts', 'neighbor !== from', 'neighbor === from', 'three'],
   ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-blocks-one'],
   ['4.1', 'stringly-elements', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'calm'],
   ['4.1', 'no-timer', 'variants/deltas.js', 'learn([element], src)', '', 'calm busy'],
@@ -115,6 +112,9 @@ it.each(races)(
 // biome-ignore format: one row per line
 const otherSpellings: Mutation[] = [
   ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
+  ['3.1', 'echoes-to-sender', 'solution.ts', 'neighbor !== src', 'true', 'pair'],
+  ['3.1', 'no-dedup', 'solution.ts', '!seen.has(message)', 'true', 'grid-25'],
+  ['3.3', 'no-timer', 'solution.ts', 'ids.length > 0', 'false', 'crash-7:1 crash-7:2 crash-7:3 crash-7:4'],
 ]
 
 it.each(otherSpellings)(

@@ -1,15 +1,12 @@
-import { type DebriefSpec, formatDuration, formatPercent, type Run } from '#checks'
-import { warmUpEndsAt } from './bounds.ts'
-import { findPeerArrivals } from './checks/hybrid-cost.ts'
-
-const conditions = { 'calm-25': 'no faults', 'crash-7': 'two crashes', generated: 'loss, partitions' }
+import { type DebriefSpec, format, type Run } from '#checks'
+import { findPeerArrivals, warmUpEndsAt } from './checks.ts'
 
 export const debrief: DebriefSpec = {
-  scenarios: Object.keys(conditions),
+  scenarios: ['fault-free-25', 'crash-7', 'generated'],
   measure({ getGradedRuns }) {
-    const [faultFree, crashes, partitions] = Object.keys(conditions).map((name) =>
-      measureDeliveries(getGradedRuns(name), name === 'calm-25' ? warmUpEndsAt : 0),
-    ) as [Deliveries, Deliveries, Deliveries]
+    const faultFree = measureDeliveries('no faults', getGradedRuns('fault-free-25'), warmUpEndsAt)
+    const crashes = measureDeliveries('two crashes', getGradedRuns('crash-7'))
+    const partitions = measureDeliveries('loss, partitions', getGradedRuns('generated'))
     const lesson =
       crashes.gossip === 0
         ? 'Your repairs are `tree_broadcast` messages too, so they count as the tree.'
@@ -18,7 +15,7 @@ export const debrief: DebriefSpec = {
       summary:
         faultFree.tree === undefined || crashes.gossip === undefined
           ? "Your messages encode their values, so the workbench can't tell whether the tree or gossip delivered them."
-          : `Without faults, your tree made ${formatPercent(faultFree.tree)} of the deliveries. With two nodes crashed, your gossip made ${formatPercent(crashes.gossip)}. ${lesson}`,
+          : `Without faults, your tree made ${format.percent(faultFree.tree)} of the deliveries. With two nodes crashed, your gossip made ${format.percent(crashes.gossip)}. ${lesson}`,
       table: {
         columns: [
           { heading: 'conditions' },
@@ -26,31 +23,26 @@ export const debrief: DebriefSpec = {
           { heading: 'by gossip', unit: 'fraction' },
           { heading: 'slowest delivery', unit: 'ms' },
         ],
-        rows: [faultFree, crashes, partitions].map(({ tree, gossip, slowestMs }, index) => [
-          Object.values(conditions)[index] ?? '',
-          tree ?? 'unknown',
-          gossip ?? 'unknown',
-          slowestMs,
-        ]),
+        rows: [faultFree, crashes, partitions].map(
+          ({ label, tree = 'unknown', gossip = 'unknown', slowestMs }) => [label, tree, gossip, slowestMs],
+        ),
       },
-      limitation: `gossip can't cross a partition. Including the wait for a heal, a value took up to ${formatDuration(partitions.slowestMs)} to reach every node. Until then, nodes gave different answers to the same read.`,
+      limitation: `gossip can't cross a partition. Including the wait for a heal, a value took up to ${format.duration(partitions.slowestMs)} to reach every node. Until then, nodes gave different answers to the same read.`,
     }
   },
 }
 
 /** `tree` and `gossip` are shares of the messages that gave a node a new value. */
-type Deliveries = { tree?: number; gossip?: number; slowestMs: number }
-
-function measureDeliveries(runs: Run[], since: number): Deliveries {
+function measureDeliveries(label: string, runs: Run[], since = 0) {
   const arrivals = runs.flatMap((run) => findPeerArrivals(run, since))
-  const spreadTimes = runs.flatMap(({ index }) =>
-    [...index.replicaState.values()].map(({ learned }) => {
-      const times = [...learned.values()].map(({ at }) => at)
+  const spreadTimes = runs.flatMap(({ replicas }) =>
+    [...replicas.stored].map((value) => {
+      const times = [...replicas.learned(value).values()].map(({ at }) => at)
       return Math.min(...times) < since ? 0 : Math.max(...times) - Math.min(...times)
     }),
   )
   const slowestMs = Math.max(...spreadTimes)
-  if (arrivals.length === 0) return { slowestMs }
+  if (arrivals.length === 0) return { label, slowestMs }
   const tree = arrivals.filter(({ via }) => via === 'tree').length / arrivals.length
-  return { tree, gossip: 1 - tree, slowestMs }
+  return { label, tree, gossip: 1 - tree, slowestMs }
 }

@@ -1,17 +1,9 @@
+import { fail, format, type Problem, step } from '#checks'
 import {
-  fail,
-  findNodesMissingValue,
-  findSendsTo,
-  formatList,
-  holds,
-  type Problem,
-  type Scenario,
-  step,
-} from '#checks'
-import {
+  broadcastDefaults,
   broadcastRequest,
-  buildPeriodicPlan,
-  broadcastContract as contract,
+  type ClientRequest,
+  definePlans,
   drawRequestBursts,
   type FaultSchedule,
   fullMeshTopology,
@@ -19,68 +11,47 @@ import {
   gridTopology,
   lineTopology,
   nodeIds,
+  partition,
   partitionInHalf,
   pickRandom,
   type Rng,
   randomBroadcasts,
   randomDistinctValues,
-  readAllNodes,
   ringTopology,
-  type TimedRequest,
+  type Scenario,
+  sendToAll,
   toShuffled,
 } from '#scenarios'
-import type { Fault, PlanDraft, Topology, Value } from '#trace'
-import { hopMs, repairMs, startAt, warmUpEndsAt } from './bounds.ts'
+import type { Fault, Topology, Value } from '#trace'
+import { hopMs, repairMs, warmUpEndsAt } from './checks.ts'
 
-const caps = { messages: 40_000, bytes: 60_000_000 }
+/** When clients start. */
+const startAt = warmUpEndsAt - 1000
 
-/** Kept short: the final requests need no communication, and gossip is expensive to simulate. */
-const lingerMs = 1100
+const plan = definePlans({
+  ...broadcastDefaults,
+  latency: { kind: 'constant', ms: hopMs },
+  caps: { messages: 40_000, bytes: 60_000_000 },
+  readAt: warmUpEndsAt + 3500,
+  lingerMs: 1100, // The final reads need no communication, and gossip is expensive to simulate.
+})
 
-type Workload = {
-  topology: Topology
-  values: TimedRequest[]
-  faults?: Fault[]
-  finalAt: number
-  down?: string[]
-}
+/** Reads the surviving nodes just after the repair deadline that starts at `lastAt`. */
+const finalReads = (survivors: string[], lastAt: number) =>
+  sendToAll(lastAt + repairMs + 200, survivors, { type: 'read' })
 
-/** Adds a final read of every live node. */
-function buildPlan({ topology, values, faults = [], finalAt, down = [] }: Workload): PlanDraft {
-  const nodes = Object.keys(topology)
-  const liveNodes = nodes.filter((node) => !down.includes(node))
-  const requests = [...values, ...readAllNodes(finalAt, liveNodes)]
-  return buildPeriodicPlan(nodes, requests, {
-    contract,
-    caps,
-    topology,
-    faults,
-    latency: { kind: 'constant', ms: hopMs },
-    until: finalAt + lingerMs,
-  })
-}
+const drawBroadcast = (rng: Rng, nodes: string[], at: number) =>
+  randomBroadcasts(rng, nodes, { count: 1, from: at, everyMs: 0 })
 
 /** Rebroadcasts the first two values. */
-function buildDuplicates(
-  rng: Rng,
-  nodes: readonly string[],
-  values: TimedRequest[],
-  at: number,
-): TimedRequest[] {
-  const [first, second] = values as [TimedRequest, TimedRequest]
-  return [
-    { ...first, at },
-    { ...(second ?? first), at: at + 30, node: pickRandom(rng, nodes) },
-  ]
+function withDuplicates(rng: Rng, nodes: string[], broadcasts: ClientRequest[]) {
+  const [first, second] = broadcasts as [ClientRequest, ClientRequest]
+  const at = warmUpEndsAt + 1500
+  return [...broadcasts, { ...first, at }, { ...second, at: at + 30, node: pickRandom(rng, nodes) }]
 }
 
 function shuffleNodeOrder(rng: Rng, topology: Topology): Topology {
   return Object.fromEntries(toShuffled(rng, Object.keys(topology)).map((id) => [id, topology[id] ?? []]))
-}
-
-/** Long values make the rest of a message negligible in size. */
-function randomLongValues(rng: Rng, count: number): string[] {
-  return randomDistinctValues(rng, count).map((number) => `${number} `.repeat(40))
 }
 
 const network = {
@@ -90,85 +61,66 @@ const network = {
   loss: 0.1,
 } as const
 
-function buildFaultWorkload(rng: Rng, schedule: FaultSchedule): PlanDraft {
+function planAroundFaults(rng: Rng, schedule: FaultSchedule) {
+  const { nodes, phases, endsAt } = schedule
   const down = schedule.network.faults.flatMap((fault) => (fault.kind === 'crash' ? fault.node : []))
   // A node that is partitioned and then crashes would take its values with it, so only survivors get writes.
-  const writers = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
-    nodes
-      .filter((node) => !down.includes(node))
-      .slice(0, 3)
-      .map((node) => ({ at: Math.max(at, startAt), node })),
-  )
-  const survivor = pickRandom(
-    rng,
-    schedule.nodes.filter((node) => !down.includes(node)),
-  )
+  const survivorsOf = (group: string[]) => group.filter((node) => !down.includes(node))
+  const writers = drawRequestBursts(rng, schedule).flatMap((burst) => {
+    const targets = survivorsOf(burst.nodes).slice(0, 3)
+    return targets.map((node) => ({ at: Math.max(burst.at, startAt), node }))
+  })
   // A backlog at one node exposes gossip that carries only the most recent values.
-  const backlogAt = pickRandom(rng, schedule.phases).from + 50
-  const messages = randomDistinctValues(rng, writers.length + 16)
-  const backlog = schedule.nodes.length > 6 ? messages.slice(-1) : messages.slice(-16)
-  const values = [
+  const [backlogNode, backlogAt] = [pickRandom(rng, survivorsOf(nodes)), pickRandom(rng, phases).from + 50]
+  const values = randomDistinctValues(rng, writers.length + 16)
+  const backlog = values.slice(nodes.length > 6 ? -1 : -16)
+  const writes = [
     // One write in ten repeats the previous value, which may give that value two origins.
     ...writers.map(({ at, node }, index) =>
-      broadcastRequest(at, node, messages[index > 0 && rng() < 0.1 ? index - 1 : index] as Value),
+      broadcastRequest(at, node, values[index > 0 && rng() < 0.1 ? index - 1 : index] as Value),
     ),
-    ...backlog.map((message, index) => broadcastRequest(backlogAt + 5 * index, survivor, message)),
+    ...backlog.map((value, index) => broadcastRequest(backlogAt + 5 * index, backlogNode, value)),
   ]
-  const topology = shuffleNodeOrder(rng, lineTopology(schedule.nodes.length))
-  const faultFreeAt = schedule.endsAt
-  return { ...buildPlan({ topology, values, down, finalAt: faultFreeAt + repairMs + 200 }), faultFreeAt }
+  const topology = shuffleNodeOrder(rng, lineTopology(nodes.length))
+  const requests = [...writes, ...finalReads(survivorsOf(Object.keys(topology)), endsAt)]
+  return plan({ topology, requests, readAt: 'never', faultFreeAt: endsAt })
 }
 
 export const scenarios: Scenario[] = [
   {
-    name: 'three',
+    name: 'line-3',
     title: 'Three nodes in a line, with one broadcast each and no faults.',
-    seeds: 1,
     plan(rng) {
-      const topology = lineTopology(3)
-      const nodes = Object.keys(topology)
-      const values = nodes.flatMap((node, index) =>
-        randomBroadcasts(rng, [node], {
-          count: 1,
-          from: index === 0 ? startAt : warmUpEndsAt + 300 * index,
-          everyMs: 0,
-        }),
+      const broadcasts = nodeIds(3).flatMap((node, index) =>
+        drawBroadcast(rng, [node], index === 0 ? startAt : warmUpEndsAt + 300 * index),
       )
-      const duplicates = buildDuplicates(rng, nodes, values, warmUpEndsAt + 1500)
-      return buildPlan({ topology, values: [...values, ...duplicates], finalAt: warmUpEndsAt + 3500 })
+      return plan({ topology: lineTopology(3), requests: withDuplicates(rng, nodeIds(3), broadcasts) })
     },
   },
   {
-    name: 'calm-25',
+    name: 'fault-free-25',
     title: '25 nodes in a grid topology, with 22 broadcasts, mostly 50 ms apart, and no faults.',
-    seeds: 1,
     plan(rng) {
-      const topology = gridTopology(5)
-      const nodes = Object.keys(topology)
-      const first = randomBroadcasts(rng, nodes, { count: 1, from: startAt, everyMs: 0 })
-      const values = [
-        ...first,
-        ...randomBroadcasts(rng, nodes, { count: 19, from: warmUpEndsAt, everyMs: 50 }),
-      ]
-      const duplicates = buildDuplicates(rng, nodes, values, warmUpEndsAt + 1500)
-      return buildPlan({
-        topology,
-        values: [...values, ...duplicates],
-        finalAt: warmUpEndsAt + 3500,
+      const nodes = nodeIds(25)
+      const warmUp = drawBroadcast(rng, nodes, startAt)
+      const measured = randomBroadcasts(rng, nodes, { count: 19, from: warmUpEndsAt, everyMs: 50 })
+      return plan({
+        topology: gridTopology(5),
+        requests: withDuplicates(rng, nodes, [...warmUp, ...measured]),
       })
     },
   },
   {
     name: 'long-values',
     title: 'Ten shuffled nodes, with 21 values of a few hundred characters each and no faults.',
-    seeds: 1,
     plan(rng) {
       const topology = shuffleNodeOrder(rng, ringTopology(10))
-      const values = randomLongValues(rng, 21).map((message, index) => {
+      // Long values make the rest of a message negligible in size.
+      const requests = randomDistinctValues(rng, 21).map((number, index) => {
         const at = index === 0 ? startAt : warmUpEndsAt + 60 * index
-        return broadcastRequest(at, pickRandom(rng, Object.keys(topology)), message)
+        return broadcastRequest(at, pickRandom(rng, Object.keys(topology)), `${number} `.repeat(40))
       })
-      return buildPlan({ topology, values, finalAt: warmUpEndsAt + 3500 })
+      return plan({ topology, requests })
     },
   },
   {
@@ -178,22 +130,16 @@ export const scenarios: Scenario[] = [
     // Four runs crash every node at least once, so any tree loses an internal node.
     seeds: 4,
     plan(rng, seed) {
-      const topology = fullMeshTopology(7)
       const nodes = nodeIds(7)
       const down = [0, 1].map((offset) => nodes[(2 * (seed % 4) + offset) % 7] as string)
-      const liveNodes = nodes.filter((node) => !down.includes(node))
-      const before = nodes.flatMap((node, index) =>
-        randomBroadcasts(rng, [node], { count: 1, from: startAt + 40 * index, everyMs: 0 }),
-      )
-      const after = randomBroadcasts(rng, liveNodes, { count: 12, from: 2950, everyMs: 100 })
+      const survivors = nodes.filter((node) => !down.includes(node))
+      const requests = [
+        ...nodes.flatMap((node, index) => drawBroadcast(rng, [node], startAt + 40 * index)),
+        ...randomBroadcasts(rng, survivors, { count: 12, from: 2950, everyMs: 100 }),
+        ...finalReads(survivors, 4050),
+      ]
       const faults = down.map((node, index): Fault => ({ kind: 'crash', node, at: 3000 + 500 * index }))
-      return buildPlan({
-        topology,
-        values: [...before, ...after],
-        faults,
-        down,
-        finalAt: 4050 + repairMs + 200,
-      })
+      return plan({ topology: fullMeshTopology(7), requests, faults, readAt: 'never' })
     },
   },
   generatedScenario({
@@ -203,7 +149,7 @@ export const scenarios: Scenario[] = [
       nodes: { min: 3, max: 6 },
       partitions: { durationMs: { min: 1000, max: 60_000 } },
     },
-    workload: buildFaultWorkload,
+    workload: planAroundFaults,
   }),
   // Gossip in a large cluster is expensive to simulate, so its partitions are short.
   generatedScenario({
@@ -215,43 +161,36 @@ export const scenarios: Scenario[] = [
       partitions: { durationMs: { min: 200, max: 4000 } },
       crashes: { maxCount: 2 },
     },
-    workload: buildFaultWorkload,
+    workload: planAroundFaults,
   }),
 ]
 
 export const problem: Problem = {
   task: '3.2',
   name: 'Every node gets the value once the network heals',
-  plan() {
-    const links = partitionInHalf(nodeIds(6))
-    return {
-      ...buildPlan({
-        topology: fullMeshTopology(6),
-        values: [broadcastRequest(1200, 'n1', 42)],
-        faults: [{ kind: 'partition', name: 'halves', from: 1100, to: 3100, links }],
-        finalAt: 7000,
-      }),
+  plan: () =>
+    plan({
+      topology: fullMeshTopology(6),
       latency: { kind: 'constant', ms: 10 },
-    }
-  },
-  evaluate(run) {
-    const missing = findNodesMissingValue(run, '42')
+      requests: [broadcastRequest(1200, 'n1', 42)],
+      faults: [partition('halves', 1100, 3100, partitionInHalf(nodeIds(6)))],
+      readAt: 7000,
+    }),
+  *evaluate(run) {
+    const missing = run.replicas.nodesMissing(42)
     const [target = ''] = missing
-    const sends = findSendsTo(run, 42, target)
-    const last = sends.at(-1)
-    if (last === undefined) return holds
-    const heal = run.trace.events.find((event) => event.kind === 'heal')
-    return fail({
+    const sends = run.messages({ to: target, carrying: 42 })
+    const [last, heal] = [sends.at(-1)?.event, run.events('heal')[0]]
+    if (last === undefined) return
+    const text = `No node sent 42 to ${target} again.`
+    yield fail({
       reason: 'fallback-lost',
-      message: `A 2 s partition dropped every copy of 42 for ${formatList(missing)}. Five seconds after it healed, 42 was still missing there.`,
+      message: `A 2 s partition dropped every copy of 42 for ${format.list(missing)}. Five seconds after it healed, 42 was still missing there.`,
       value: 42,
       steps: [
         ...sends.slice(0, 3).map((sent) => step.sent(sent, 42)),
         heal && step.fault(heal),
-        step.missing(heal?.at ?? last.event.at, `No node sent 42 to ${target} again.`, {
-          node: last.event.src,
-          value: 42,
-        }),
+        step.missing((heal ?? last).at, text, { node: last.src, value: 42 }),
       ],
     })
   },

@@ -5,8 +5,10 @@ import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
 
-export function simulateHybrid(main: ProgramMain, size: number, operations = [broadcast(100, 'n1', 4242)]) {
-  return simulateProgram(main, { nodes: nodeIds(size), contract, operations, until: 5000 })
+/** By default, broadcasts one value just after the warm-up. The run ends 5 s after the warm-up. */
+export function simulateHybrid(main: ProgramMain, size: number, operations = [broadcast(2100, 'n1', 4242)]) {
+  const latency = { kind: 'constant', ms: 25 } as const
+  return simulateProgram(main, { nodes: nodeIds(size), contract, latency, operations, until: 7000 })
 }
 
 /** Forwards new values along a chain, in messages of the given type. */

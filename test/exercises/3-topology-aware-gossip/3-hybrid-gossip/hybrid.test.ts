@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkMessageBudget,
-  checkPayloadBytes,
-  checkTreeLatency,
-  checkTreeMessageCount,
-  checkTreeShare,
-} from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/checks/hybrid-cost.ts'
+  limitsAllMessages,
+  limitsPayload,
+  limitsTreeMessages,
+  spreadsAtTreeSpeed,
+  treeBeatsGossip,
+} from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/checks.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/grader.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { findFirstArrivals } from '../../../../lib/grading/checks/values/first-arrivals.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
-import gossipOnly from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/mistakes/gossip-only.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/solution.ts'
 import plumtree from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/variants/plumtree.ts'
 import { expectFailure } from '../../../support/finding.ts'
@@ -19,8 +19,6 @@ import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast } from '../../../support/run.ts'
 import { diagnoseProgram } from '../../../support/task-grading.ts'
 import { createChainProgram, simulateHybrid } from './fixtures.ts'
-
-const messageBudget = { treeFactor: 1.5, perNode: 2, everyMs: 200 }
 
 describe('findFirstArrivals', () => {
   const arrivals = (main: ProgramMain) =>
@@ -54,7 +52,7 @@ describe('findFirstArrivals', () => {
       node.on('tree_broadcast', ({ message }) => void seen.add(message))
       node.on('repair', ({ messages }) => void seen.add(messages[0]))
       if (node.id === repairer)
-        node.after(500, () => node.send('n3', { type: 'repair', messages: [...seen] }))
+        node.after(2500, () => node.send('n3', { type: 'repair', messages: [...seen] }))
     }
     const run = simulateHybrid(program, 3)
     expect(findFirstArrivals(run).get('n3 4242')).toMatchObject({ from: repairer, via: 'gossip', hops })
@@ -71,7 +69,7 @@ describe('findFirstArrivals', () => {
       })
     }
     const run = simulateHybrid(announcesFirst, 2)
-    expect(run.index.serverMessages[0]?.event.body.type).toBe('announce')
+    expect(run.messages()[0]?.event.body.type).toBe('announce')
     expect(findFirstArrivals(run).get('n2 4242')).toMatchObject({ via: 'tree', type: 'tree_broadcast' })
   })
 })
@@ -81,7 +79,7 @@ describe.each([
   ['Plumtree', plumtree],
 ])('%s', (_, main) => {
   it('shows no mistakes', () => {
-    expect(diagnoseProgram(grader, ['three', 'calm-25', 'crash-7', 'generated'], main)).toEqual([])
+    expect(diagnoseProgram(grader, ['line-3', 'fault-free-25', 'crash-7', 'generated'], main)).toEqual([])
   })
 })
 
@@ -99,41 +97,45 @@ it('accepts a tree that is grown by flooding the whole cluster with the first va
       seen.add(message)
     })
   }
-  const run = simulateHybrid(prunesFlood, 10, [broadcast(100, 'n1', 4242), broadcast(1100, 'n5', 4343, 'c2')])
-  expect(checkTreeMessageCount(run, 1.5).kind).toBe('fails')
-  expect(checkTreeMessageCount(run, 1.5, 1000)).toEqual({ kind: 'holds' })
-  expect(checkPayloadBytes(run, 1.2, 1000)).toEqual({ kind: 'holds' })
+  const floodAt = (at: number) =>
+    simulateHybrid(prunesFlood, 10, [broadcast(at, 'n1', 4242), broadcast(at + 1000, 'n5', 4343, 'c2')])
+  expect(applyRule(limitsTreeMessages, floodAt(1000))).toEqual({ kind: 'holds' })
+  expect(applyRule(limitsPayload, floodAt(1000))).toEqual({ kind: 'holds' })
+  // After the warm-up, the flood counts.
+  expect(applyRule(limitsTreeMessages, floodAt(2000)).kind).toBe('fails')
 })
 
 describe('latency and cost checks', () => {
   it('reject gossip without a tree', () => {
-    const run = simulateHybrid(gossipOnly, 4, [broadcast(105, 'n1', 4242)])
-    expect(checkTreeLatency(run, 10)).toMatchObject({
+    const gossipOnly: ProgramMain = (node) => {
+      const send: Node['send'] = (dest, body) => {
+        if (body.type !== 'tree_broadcast') node.send(dest, body)
+      }
+      solution({ ...node, send })
+    }
+    const run = simulateHybrid(gossipOnly, 4)
+    expect(applyRule(spreadsAtTreeSpeed, run)).toMatchObject({
       reason: 'slower-than-tree',
-      at: 185,
-      expected: 80,
+      at: 2300,
+      expected: 200,
     })
-    expect(checkTreeShare(run, 0.95)).toMatchObject({ reason: 'low-tree-share', actual: 0 })
+    expect(applyRule(treeBeatsGossip, run)).toMatchObject({ reason: 'low-tree-share', actual: 0 })
   })
 
-  it('accept the reference solution at the tightest limits', () => {
-    const run = simulateHybrid(solution, 4, [broadcast(105, 'n1', 4242)])
-    const findings = [
-      checkTreeLatency(run, 10),
-      checkTreeShare(run, 1),
-      checkTreeMessageCount(run, 1),
-      checkPayloadBytes(run, 1),
-    ]
+  it('accept the reference solution', () => {
+    const run = simulateHybrid(solution, 4)
+    const rules = [spreadsAtTreeSpeed, treeBeatsGossip, limitsTreeMessages, limitsPayload]
+    const findings = rules.map((rule) => applyRule(rule, run))
     expect(findings).toEqual(findings.map(() => ({ kind: 'holds' })))
   })
 
   it('reject a path one hop over the limit', () => {
     const simulateChain = (size: number) => simulateHybrid(createChainProgram({}), size)
     // A chain of 13 nodes takes 12 hops, and the limit is 4 × ⌈log₂ 13⌉ = 16.
-    expect(checkTreeLatency(simulateChain(13), 10)).toEqual({ kind: 'holds' })
-    expect(checkTreeLatency(simulateChain(16), 10)).toEqual({ kind: 'holds' })
+    expect(applyRule(spreadsAtTreeSpeed, simulateChain(13))).toEqual({ kind: 'holds' })
+    expect(applyRule(spreadsAtTreeSpeed, simulateChain(16))).toEqual({ kind: 'holds' })
     // A chain of 22 nodes takes 21 hops, and the limit is 20.
-    expect(checkTreeLatency(simulateChain(22), 10)).toMatchObject({ expected: 200, actual: 210 })
+    expect(applyRule(spreadsAtTreeSpeed, simulateChain(22))).toMatchObject({ expected: 500, actual: 525 })
   })
 
   it('reject flooding with the tree message type', () => {
@@ -148,7 +150,7 @@ describe('latency and cost checks', () => {
       })
     }
     const run = simulateHybrid(flood, 4)
-    expect(checkTreeMessageCount(run, 1.5)).toMatchObject({
+    expect(applyRule(limitsTreeMessages, run)).toMatchObject({
       reason: 'too-many-tree-messages',
       expected: 4,
       actual: 12,
@@ -163,8 +165,7 @@ describe('latency and cost checks', () => {
         for (let index = 0; index < perRound; index++) node.send(node.peers[0] ?? '', { type: 'noise' })
       })
     }
-    const checkRate = (perRound: number) =>
-      checkMessageBudget(simulateHybrid(chatty(perRound), 2), messageBudget)
+    const checkRate = (perRound: number) => applyRule(limitsAllMessages, simulateHybrid(chatty(perRound), 2))
     expect(checkRate(2)).toEqual({ kind: 'holds' })
     expect(checkRate(3)).toMatchObject({ reason: 'over-budget', expected: 101 })
   })
@@ -176,23 +177,23 @@ describe('latency and cost checks', () => {
       node.every(100, () => void node.rpc(node.peers[0] ?? '', { type: 'ping' }).catch(() => {}))
     }
     const run = simulateHybrid(usesRpc, 2)
-    expect(run.index.serverMessages.length).toBeGreaterThan(150)
-    expect(checkMessageBudget(run, messageBudget)).toEqual({ kind: 'holds' })
+    expect(run.messages().length).toBeGreaterThan(150)
+    expect(applyRule(limitsAllMessages, run)).toEqual({ kind: 'holds' })
   })
 
   it('measure redundant payload in bytes', () => {
     const eager = (node: Node) => {
       createChainProgram({})(node)
       node.on('sync', () => {})
-      node.after(1000, () => node.send(node.peers[0] ?? '', { type: 'sync', messages: ['abcdefgh', 'ü'] }))
+      node.after(3000, () => node.send(node.peers[0] ?? '', { type: 'sync', messages: ['abcdefgh', 'ü'] }))
     }
-    const operations = [broadcast(100, 'n1', 'abcdefgh'), broadcast(150, 'n1', 'ü', 'c2')]
+    const operations = [broadcast(2100, 'n1', 'abcdefgh'), broadcast(2150, 'n1', 'ü', 'c2')]
     // The tree sends 10 + 4 bytes, and then each node resends both values.
-    expect(expectFailure(checkPayloadBytes(simulateHybrid(eager, 2, operations), 1.2))).toMatchObject({
+    expect(expectFailure(applyRule(limitsPayload, simulateHybrid(eager, 2, operations)))).toMatchObject({
       reason: 'payload-over-budget',
       expected: 1.2 * 14,
       actual: 42,
-      steps: [{ at: 1000, link: { from: 'n1', to: 'n2' } }],
+      steps: [{ at: 3000, link: { from: 'n1', to: 'n2' } }],
     })
   })
 })

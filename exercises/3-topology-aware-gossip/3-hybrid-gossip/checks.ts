@@ -1,0 +1,164 @@
+import { fail, format, maxBy, type Run, skip, step, sum } from '#checks'
+import { describeMessageTypes, findFirstArrivals, maxTreeDiameter, treeMessageType } from '#gossip'
+import {
+  checkAckedValuesAfterHeal,
+  checkConvergenceDeadline,
+  checkNoLostValues,
+  describeArrival,
+  explainMissingValue,
+  findEmbeddedValues,
+  findWrites,
+  broadcastWorkload as workload,
+} from '#sets'
+import { type Value, valueKey } from '#trace'
+
+/** In a fault-free run, the first value spreads alone and unmeasured until this time, so that a program can prune its tree. */
+export const warmUpEndsAt = 2000
+
+/** Link latency. Crossing a 25-node tree takes about one gossip round, so gossip can race the tree. */
+export const hopMs = 25
+
+/** The convergence deadline, measured from the last broadcast or heal. */
+export const repairMs = 15_000
+
+/** The minimum fraction of first arrivals that must come via the tree. */
+const minTreeShare = 0.95
+
+/** The limits on tree messages and on value bytes, as multiples of what n − 1 copies of each value need. */
+const treeFactor = 1.5
+const payloadFactor = 1.2
+
+/** Per node, excluding replies. */
+const gossipPerSecond = 10
+
+/** A value must reach every node in the time it takes to cross the deepest allowed tree. */
+export function* spreadsAtTreeSpeed(run: Run) {
+  const hops = maxTreeDiameter(run.nodes.length)
+  for (const [value, [write]] of findWrites(run, workload)) {
+    const broadcastAt = write?.sent.deliveries[0]?.at ?? 0
+    const learned = run.replicas.learned(value)
+    if (write === undefined || broadcastAt < warmUpEndsAt || learned.size === 0) continue
+    const deadline = broadcastAt + hops * hopMs
+    const late = run.nodes.filter((node) => (learned.get(node)?.at ?? Infinity) > deadline)
+    const [first] = late
+    if (first === undefined) continue
+    const learn = learned.get(first)
+    const arrival = findFirstArrivals(run).get(`${first} ${valueKey(value)}`)
+    // A value can be hundreds of characters long, so only the first step quotes it.
+    const text = `${first} got it${arrival?.from ? ` from ${arrival.from}, in ${format.type(arrival.type)}` : ''}.`
+    yield fail({
+      reason: 'slower-than-tree',
+      message: `${format.list(late)} didn't receive a value within ${format.time(hops * hopMs)}. The limit for ${run.nodes.length} nodes is ${hops} hops of ${hopMs} ms.`,
+      at: deadline,
+      value,
+      expected: hops * hopMs,
+      actual: learn && learn.at - broadcastAt,
+      steps: learn
+        ? [
+            step.requested(write, value),
+            { ...describeArrival(run, learn), node: arrival?.from ?? first, text },
+          ]
+        : explainMissingValue(run, value, [first], write),
+    })
+  }
+}
+
+export function* treeBeatsGossip(run: Run) {
+  const arrivals = findPeerArrivals(run, warmUpEndsAt)
+  if (arrivals.length === 0) yield skip('no value traveled between nodes')
+  const treeCount = arrivals.filter(({ via }) => via === 'tree').length
+  const firstByGossip = arrivals.find(({ via }) => via === 'gossip')
+  if (firstByGossip === undefined || treeCount >= minTreeShare * arrivals.length) return
+  const { node, from, value, type, delivery } = firstByGossip
+  const [write] = findWrites(run, workload).get(value) ?? []
+  const send = run.index.sent[delivery.message]?.event ?? delivery
+  const text = `${from} sent it to ${node} in ${format.type(type)}, which arrived before any tree message.`
+  yield fail({
+    reason: 'low-tree-share',
+    message: `Only ${treeCount} of ${format.count(arrivals.length, 'first arrival')} (${format.number((100 * treeCount) / arrivals.length)}%) came in ${format.type(treeMessageType)}. Expected at least ${format.percent(minTreeShare)} in a fault-free run.`,
+    at: delivery.at,
+    expected: minTreeShare,
+    actual: treeCount / arrivals.length,
+    steps: [write && step.requested(write, value), step.event(send, text, value)],
+  })
+}
+
+/** Catches programs that flood using the tree's message type. */
+export function* limitsTreeMessages(run: Run) {
+  const valueCount = findValuesWrittenSince(run, warmUpEndsAt).size
+  const sent = run.messages({ type: treeMessageType }).filter(({ event }) => event.at >= warmUpEndsAt)
+  const limit = Math.floor(treeFactor * valueCount * (run.nodes.length - 1))
+  const firstExcess = sent[limit]
+  if (firstExcess === undefined) return
+  yield fail({
+    reason: 'too-many-tree-messages',
+    message: `${format.count(valueCount, 'value')} took ${format.count(sent.length, `"${treeMessageType}" message`)}. Without faults, the limit for ${run.nodes.length} nodes is ${format.number(limit)}: ${treeFactor} × (n − 1) per value.`,
+    expected: limit,
+    actual: sent.length,
+    steps: [step.sent(firstExcess)],
+  })
+}
+
+/** Tree messages and gossip share one budget. */
+export function* limitsAllMessages(run: Run) {
+  const size = run.nodes.length
+  const valueCount = findValuesWrittenSince(run, warmUpEndsAt).size
+  const forwards = run.forwards().filter(({ event }) => event.at >= warmUpEndsAt)
+  const durationMs = Math.max(0, run.endsAt - warmUpEndsAt)
+  const limit = Math.floor(
+    treeFactor * valueCount * (size - 1) + (gossipPerSecond * size * durationMs) / 1000,
+  )
+  const firstExcess = forwards[limit]
+  if (firstExcess === undefined) return
+  yield fail({
+    reason: 'over-budget',
+    message: `${format.count(size, 'node')} sent ${format.count(forwards.length, 'message')} for ${format.count(valueCount, 'value')} in ${format.time(durationMs)}. The limit is ${format.number(limit)}: ${treeFactor} × (n − 1) per value, plus ${gossipPerSecond} per node per second. Replies don't count.`,
+    at: firstExcess.event.at,
+    expected: limit,
+    actual: forwards.length,
+    steps: [step.sent(firstExcess), ...describeMessageTypes(forwards)],
+  })
+}
+
+export function* repairsLosses(run: Run) {
+  yield run.plan.faults.some(({ kind }) => kind === 'partition')
+    ? checkAckedValuesAfterHeal(run, workload, repairMs)
+    : checkConvergenceDeadline(run, workload, repairMs)
+  yield checkNoLostValues(run, workload)
+}
+
+/** Limits the JSON bytes of all values sent, including values embedded in strings, relative to a pure tree. */
+export function* limitsPayload(run: Run) {
+  const values = findValuesWrittenSince(run, warmUpEndsAt)
+  const countBytes = (items: Set<Value>) =>
+    sum([...items].map((item) => Buffer.byteLength(JSON.stringify(item))))
+  const treeCost = countBytes(values) * (run.nodes.length - 1)
+  const payloads = run.messages().map(({ event }) => {
+    const embedded = findEmbeddedValues(event.body, values)
+    return { event, count: embedded.size, bytes: countBytes(embedded) }
+  })
+  const total = sum(payloads.map(({ bytes }) => bytes))
+  const largest = maxBy(payloads, ({ bytes }) => bytes)
+  if (largest === undefined || total <= payloadFactor * treeCost) return
+  const { event, count } = largest
+  const text = `${event.src} sent ${event.dest} the largest message, ${format.type(event.body.type)} with ${format.count(count, 'value')}.`
+  yield fail({
+    reason: 'payload-over-budget',
+    message: `The nodes sent ${format.number(total)} bytes of values. The limit is ${payloadFactor} × the ${format.number(treeCost)} bytes that a tree needs to send ${format.count(values.size, 'value')} to ${format.count(run.nodes.length - 1, 'node')}.`,
+    at: run.trace.end.at,
+    expected: payloadFactor * treeCost,
+    actual: total,
+    steps: [step.event(event, text)],
+  })
+}
+
+/** The messages from peers that gave a node a new value. */
+export function findPeerArrivals(run: Run, since = 0) {
+  const values = findValuesWrittenSince(run, since)
+  return [...findFirstArrivals(run).values()].filter(({ from, value }) => from && values.has(value))
+}
+
+function findValuesWrittenSince(run: Run, since: number): Set<Value> {
+  const recent = [...findWrites(run, workload)].filter(([, [first]]) => first && first.invokedAt >= since)
+  return new Set(recent.map(([value]) => value))
+}
