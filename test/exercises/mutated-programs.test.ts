@@ -60,7 +60,9 @@ const mutations: Mutation[] = [
   ['3.2', 'acks-missing', 'solution.ts', "{ type: 'broadcast_ack', message }", "{ type: 'broadcast_ack' }", 'no-faults'],
   ['3.2', 'never-forgives', 'solution.ts', 'node.send(peer,', 'void (peer,', 'one-dies comes-back'],
   ['3.3', 'unnamed-tree', 'solution.ts', 'neighbor !== from', 'neighbor === from', 'three'],
-  ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-blocks-one'],
+  ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-way-block'],
+  ['3.4', 'blocks-outgoing-only', 'solution.ts', 'blocked = new Set(body.blocked)', '', 'replaced-list'],
+  ['3.4', 'blocklist-not-replaced', 'solution.ts', '!blocked.has(src))', "src.startsWith('c'))", 'replaced-list'],
   ['4.1', 'stringly-elements', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'calm'],
   ['4.1', 'no-timer', 'variants/deltas.js', 'learn([element], src)', '', 'calm busy'],
   ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'talk'],
@@ -115,6 +117,8 @@ it.each(races)(
 // biome-ignore format: one row per line
 const otherSpellings: Mutation[] = [
   ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
+  ['3.4', 'blocklist-not-replaced', 'variants/guarded-sends.ts', 'blocked = body.blocked', 'blocked.push(...body.blocked)', 'replaced-list'],
+  ['3.4', 'no-timer', 'solution.ts', 'node.every(syncIntervalMs,', 'void (syncIntervalMs,', 'replaced-list two-groups'],
 ]
 
 it.each(otherSpellings)(

@@ -1,140 +1,182 @@
-import { describeArrival, fail, getLearnEvents, holds, type Problem, type Scenario, step } from '#checks'
+import { fail, type Problem, step } from '#checks'
 import {
+  broadcastObserver,
   broadcastRequest,
+  type ClientRequest,
+  definePlans,
+  drawRequestBursts,
+  type FaultSchedule,
+  fullMeshTopology,
+  generatedScenario,
+  nodeIds,
+  type PlanSetup,
   pickRandom,
   type Rng,
   randInt,
   randomDistinctValues,
-  readAllNodes,
-  type TimedRequest,
+  readRequest,
+  type Scenario,
   toShuffled,
 } from '#scenarios'
-import type { Value } from '#trace'
-import { generatedPartitions } from './scenarios/generated.ts'
-import { buildMeshPlan, healRequest, partitionGroups, partitionRequest } from './scenarios/requests.ts'
+import { describeArrival } from '#sets'
+import { contract, convergeWithinMs } from './checks.ts'
 
-const nodes = ['n1', 'n2', 'n3', 'n4', 'n5']
+const nodes = nodeIds(5)
+const plan = definePlans({ contract, observe: broadcastObserver, lingerMs: 1000 })
 
-/** Returns a generator of times shortly after `at`, so that commands don't reach all nodes at once. */
-function jitter(rng: Rng, at: number): () => number {
-  return () => at + randInt(rng, 0, 30)
+/** Sorts the requests, so that clients are numbered in time order. */
+export const planMesh = (size: number, requests: ClientRequest[], setup?: PlanSetup) =>
+  plan({ topology: fullMeshTopology(size), requests: requests.toSorted((a, b) => a.at - b.at), ...setup })
+
+export function partitionRequest(at: number, node: string, blocked: string[]): ClientRequest {
+  return { at, node, body: { type: 'partition', blocked } }
 }
+
+export const healRequest = (at: number, node: string): ClientRequest => ({ at, node, body: { type: 'heal' } })
+
+/** Keeps commands from reaching all nodes at once. */
+const jitter = (rng: Rng) => randInt(rng, 0, 30)
 
 export const scenarios: Scenario[] = [
   {
-    name: 'one-blocks-one',
+    name: 'one-way-block',
     title: "One node blocks a peer, which isn't notified and keeps sending.",
-    seeds: 1,
     plan(rng) {
       const [node = '', peer = '', third = ''] = toShuffled(rng, nodes)
-      const [first, probe, peerValue, localValue] = randomDistinctValues(rng, 4) as [
-        Value,
-        Value,
-        Value,
-        Value,
-      ]
+      const [first = 0, probe = 0, peerValue = 0, localValue = 0] = randomDistinctValues(rng, 4)
       // By now the first value has converged. The fractional offset avoids coinciding with a timer.
       const from = 4000 + randInt(rng, 0, 400) + 0.137
-      return buildMeshPlan([
+      const requests = [
         broadcastRequest(100, third, first),
         partitionRequest(from, node, [peer]),
         broadcastRequest(from, node, probe),
         broadcastRequest(from + 200, peer, peerValue),
         broadcastRequest(from + 500, node, localValue),
         healRequest(from + 4000, node),
-        ...readAllNodes(from + 7300, nodes),
-      ])
+      ]
+      return planMesh(5, requests, { readAt: from + 7300 })
     },
   },
   {
     name: 'replaced-list',
     title: 'One of three nodes blocks the other two, and then gets an empty blocklist.',
-    seeds: 1,
     plan(rng) {
-      const three = nodes.slice(0, 3)
       const requests = [
         partitionRequest(500, 'n1', ['n2', 'n3']),
         ...randomDistinctValues(rng, 2).map((value, index) => broadcastRequest(800, `n${index + 1}`, value)),
         partitionRequest(2000, 'n1', []),
-        ...readAllNodes(5200, three),
       ]
-      return buildMeshPlan(requests, { nodes: three })
+      return planMesh(3, requests, { readAt: 5200 })
     },
   },
   {
     name: 'two-groups',
     title: 'Groups of two and three nodes block each other, and both accept writes.',
-    seeds: 1,
     plan(rng) {
       const shuffled = toShuffled(rng, nodes)
-      const groups = [shuffled.slice(0, 2), shuffled.slice(2)]
-      const values = randomDistinctValues(rng, 12)
+      const [left, right] = [shuffled.slice(0, 2), shuffled.slice(2)]
+      const [first = 0, ...values] = randomDistinctValues(rng, 12)
+      const [beforeHeal = 0, afterHeal = 0] = values.splice(-2)
       const from = randInt(rng, 1000, 1999)
       const healAt = from + 5000
-      const partitionedWrites = values.slice(1, 10).map((value, index) => {
-        const side = groups[index % 2] ?? nodes
-        return broadcastRequest(from + 100 + index * randInt(rng, 60, 180), pickRandom(rng, side), value)
-      })
-      return buildMeshPlan([
-        broadcastRequest(100, pickRandom(rng, nodes), values[0] as Value),
-        ...partitionGroups(jitter(rng, from), ...groups),
-        ...partitionedWrites,
-        ...readAllNodes(from + 2000, nodes),
-        // Broadcast just before and just after the heal.
-        broadcastRequest(healAt - 40, pickRandom(rng, groups[0] ?? nodes), values[10] as Value),
-        ...nodes.map((node) => healRequest(jitter(rng, healAt)(), node)),
-        broadcastRequest(healAt + 60, pickRandom(rng, nodes), values[11] as Value),
-        ...readAllNodes(healAt + 3200, nodes),
-      ])
+      const requests = [
+        ...values.map((value, index) => {
+          const side = index % 2 === 0 ? left : right
+          return broadcastRequest(from + 100 + index * randInt(rng, 60, 180), pickRandom(rng, side), value)
+        }),
+        broadcastRequest(100, pickRandom(rng, nodes), first),
+        ...left.map((node) => partitionRequest(from + jitter(rng), node, right)),
+        ...right.map((node) => partitionRequest(from + jitter(rng), node, left)),
+        ...nodes.map((node) => readRequest(from + 2000, node)),
+        broadcastRequest(healAt - 40, pickRandom(rng, left), beforeHeal),
+        ...nodes.map((node) => healRequest(healAt + jitter(rng), node)),
+        broadcastRequest(healAt + 60, pickRandom(rng, nodes), afterHeal),
+      ]
+      return planMesh(5, requests, { readAt: healAt + 3200 })
     },
   },
   {
-    name: 'under-way',
+    name: 'in-flight',
     title:
       'Slow links and frequently changing blocklists, so that blocks begin between a request and its reply.',
     seeds: 2,
     plan(rng) {
       const values = randomDistinctValues(rng, 16)
       const commands = nodes.flatMap((node) => {
-        const others = nodes.filter((other) => other !== node)
-        return Array.from({ length: 9 }, (_, index): TimedRequest => {
+        const peers = nodes.filter((other) => other !== node)
+        return Array.from({ length: 9 }, (_, index) => {
           const at = 600 + 600 * index + randInt(rng, 0, 500)
           const isHeal = rng() < 0.25
-          const list = toShuffled(rng, others).slice(0, randInt(rng, 1, 3))
-          return isHeal ? healRequest(at, node) : partitionRequest(at, node, list)
+          const blocked = toShuffled(rng, peers).slice(0, randInt(rng, 1, 3))
+          return isHeal ? healRequest(at, node) : partitionRequest(at, node, blocked)
         })
       })
-      const healAt = 6600
-      return buildMeshPlan(
-        [
-          ...values.map((value, index) =>
-            broadcastRequest(200 + 370 * index + randInt(rng, 0, 200), pickRandom(rng, nodes), value),
-          ),
-          ...commands,
-          ...nodes.map((node) => healRequest(jitter(rng, healAt)(), node)),
-          ...readAllNodes(healAt + 3300, nodes),
-        ],
-        { latency: { kind: 'uniform', min: 40, max: 120 } },
+      const writes = values.map((value, index) =>
+        broadcastRequest(200 + 370 * index + randInt(rng, 0, 200), pickRandom(rng, nodes), value),
       )
+      const healAt = 6600
+      const heals = nodes.map((node) => healRequest(healAt + jitter(rng), node))
+      const requests = [...writes, ...commands, ...heals]
+      return planMesh(5, requests, { latency: { kind: 'uniform', min: 40, max: 120 }, readAt: healAt + 3300 })
     },
   },
-  generatedPartitions,
+  generatedScenario({
+    seeds: 5,
+    faultModel: {
+      nodes: { min: 3, max: 5 },
+      latency: { kind: 'uniform', min: 5, max: 20 },
+      startMs: { min: 300, max: 1500 },
+      maxPhases: 3,
+      partitions: { durationMs: { min: 500, max: 60_000 }, oneWay: true },
+    },
+    faultsAreRequests: true,
+    workload(rng, schedule) {
+      const { nodes, phases, endsAt } = schedule
+      const slots = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
+        nodes.slice(0, 2).map((node) => ({ at, node })),
+      )
+      // A backlog at one node exposes gossip that carries only the most recent values.
+      const [backlogAt, backlogNode] = [pickRandom(rng, phases).from + 100, pickRandom(rng, nodes)]
+      for (let index = 0; index < 12; index++) slots.push({ at: backlogAt + 30 * index, node: backlogNode })
+      const values = randomDistinctValues(rng, slots.length)
+      const requests = [
+        ...nodes.flatMap((node) => buildCommands(rng, schedule, node)),
+        ...slots.map(({ at, node }, index) => broadcastRequest(at, node, values[index] as number)),
+      ]
+      return planMesh(nodes.length, requests, { readAt: endsAt + convergeWithinMs + 200 })
+    },
+  }),
 ]
+
+/** Tells a node to block the peers that each partition stops it from sending to. */
+function buildCommands(rng: Rng, { phases }: FaultSchedule, node: string): ClientRequest[] {
+  // One delay per node keeps its commands in order.
+  const delayMs = jitter(rng)
+  const blocks = phases.flatMap(({ from, to, fault }) => {
+    const links = fault?.kind === 'partition' ? fault.links : []
+    const peers = [...new Set(links.flatMap((link) => (link.from.includes(node) ? link.to : [])))]
+    return peers.length > 0 ? { from: from + delayMs, to: to + delayMs, peers } : []
+  })
+  return blocks.flatMap(({ from, to, peers }, index) => {
+    const block = partitionRequest(from, node, toShuffled(rng, peers))
+    if (blocks[index + 1]?.from === to) return block
+    return [block, rng() < 0.3 ? partitionRequest(to, node, []) : healRequest(to, node)]
+  })
+}
 
 export const problem: Problem = {
   name: 'A node hears nothing from a peer that it has blocked',
   plan: () =>
-    buildMeshPlan(
-      [partitionRequest(100, 'n1', ['n2']), broadcastRequest(200, 'n2', 22), ...readAllNodes(350, ['n1'])],
-      { nodes: nodes.slice(0, 2) },
-    ),
-  evaluate(run) {
-    const [block, write, read] = ['partition', 'broadcast', 'read'].map((type) =>
-      run.index.operations.find(({ request }) => request.type === type),
-    )
-    const leak = getLearnEvents(run, 22).get('n1')
-    if (block === undefined || write === undefined || read === undefined || leak === undefined) return holds
-    return fail({
+    planMesh(2, [
+      partitionRequest(100, 'n1', ['n2']),
+      broadcastRequest(200, 'n2', 22),
+      readRequest(350, 'n1'),
+    ]),
+  *evaluate(run) {
+    const [block, write, read] = run.requests('partition', 'broadcast', 'read')
+    const leak = run.replicas.learned(22).get('n1')
+    if (!block || !write || !read || !leak) return
+    yield fail({
       reason: 'partition-leaks',
       message:
         'n1 blocked n2, but still read a value that was then written to n2. A real partition would make that read stale; this test hides it.',

@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest'
-import { findBlockedArrivals } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/blocked-messages.ts'
-import { findGroups } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/reachable-groups.ts'
+import {
+  convergeWithinMs,
+  findBlockedArrivals,
+  findGroups,
+} from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks.ts'
 import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader.ts'
-import { convergenceMs } from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/scenarios/requests.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, testScenarios } from '../../../support/task-grading.ts'
 import { createProgram, sendUnlessBlocked } from './fixtures.ts'
@@ -33,14 +35,14 @@ testScenarios(
 
 it('the slow-link scenario starts a block while a message is in flight', () => {
   const blockedArrivals = findBlockedArrivals(
-    simulateProgram(eagerProgram, buildScenarioPlan(grader, 'under-way')),
+    simulateProgram(eagerProgram, buildScenarioPlan(grader, 'in-flight')),
   )
-  expect(blockedArrivals.some(({ sent, command }) => sent.event.id < command.arrivalId)).toBe(true)
+  expect(blockedArrivals.some(({ sent, command }) => sent.event.id < command.arrival.id)).toBe(true)
 })
 
 it('two-groups gives each group time to converge', () => {
   const groups = findGroups(simulateProgram(eagerProgram, buildScenarioPlan(grader, 'two-groups'))).filter(
-    ({ isWholeCluster, from, to }) => !isWholeCluster && to - from > convergenceMs,
+    ({ nodes, from, to }) => nodes.length < 5 && to - from > convergeWithinMs,
   )
   expect(groups.map(({ nodes }) => nodes.length).sort()).toEqual([2, 3])
 })
@@ -51,5 +53,5 @@ it('generated runs partition the cluster with requests, and end with every node 
   )
   expect(runs.flatMap(({ trace }) => trace.plan.faults)).toEqual([])
   expect(runs.flatMap(findBlockedArrivals)).not.toEqual([])
-  for (const run of runs) expect(findGroups(run).at(-1)?.isWholeCluster).toBe(true)
+  for (const run of runs) expect(findGroups(run).at(-1)?.nodes).toEqual(run.nodes)
 })

@@ -1,11 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/grader.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
+import { findMistake } from '../../../../lib/grading/grade/diagnose.ts'
+import { evaluateRun, isRequiredFailure } from '../../../../lib/grading/grade/evaluate.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
-import { createEvidenceFinder, detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
+import { findFailedChecks } from '../../../support/task-grading.ts'
 import {
   acceptUnlessBlocked,
   broadcast,
@@ -16,10 +19,14 @@ import {
   type ProgramOverrides,
   partition,
   simulate,
-  twoGroups,
 } from './fixtures.ts'
 
-const findEvidence = createEvidenceFinder(grader)
+function diagnose(run: Run): string | undefined {
+  const finding = expectFailure(
+    evaluateRun(grader, run).findings.find(isRequiredFailure)?.finding ?? { kind: 'holds' },
+  )
+  return findMistake(grader.mistakes, [{ run, finding }], { failed: [run], passed: [] })?.mistake.slug
+}
 
 const fourNodes = { nodes: ['n1', 'n2', 'n3', 'n4'] }
 /** The empty list must unblock n1's peers, so that it gets 4711. */
@@ -64,25 +71,14 @@ const simulateBug = (bug: ProgramOverrides, operations = isolatedNode) =>
 
 /** A run that exhibits each mistake. */
 const runs: { [slug: string]: () => Run } = {
-  'blocks-clients': () =>
-    simulateBug(rejectsClients, [partition(1000, 'n1', 'n2'), broadcast(1500, 'n1', 4711)]),
-  'adds-instead-of-replaces': () => simulateBug(accumulatesLists, changingLists),
+  'blocklist-not-replaced': () => simulateBug(accumulatesLists, changingLists),
   'blocks-outgoing-only': () => simulateBug(bugs.acceptsAll),
-  'blocks-incoming-only': () => simulateBug(bugs.sendsToAll),
-  'kept-for-later': () => simulateBug(bugs.buffersUntilHeal),
-  'idle-in-partition': () =>
-    simulate(createProgram({ skipsGossip: ({ blocked }) => blocked.size > 0 }), twoGroups),
   'no-merge-after-heal': () =>
     simulate(sendsOnce, [partition(1000, 'n1', 'n2'), broadcast(1500, 'n2', 4711), heal(3000, 'n1')]),
 }
 
-it.each(Object.entries(runs))('detects only %s in its run', (slug, simulateRun) => {
-  expect(detectMistakes(grader, simulateRun())).toEqual([slug])
-})
-
-it('detects no mistakes in a correct program', () => {
-  for (const operations of [oneWayBlock, twoGroups, changingLists, isolatedNode])
-    expect(detectMistakes(grader, simulateBug({}, operations))).toEqual([])
+it.each(Object.entries(runs))('diagnoses %s in its run', (slug, simulateRun) => {
+  expect(diagnose(simulateRun())).toBe(slug)
 })
 
 describe('a program that resends old values once, on heal', () => {
@@ -97,17 +93,14 @@ describe('a program that resends old values once, on heal', () => {
       })
     }
     const operations = [broadcast(900, 'n1', 1001), partition(1000, 'n1', 'n2'), broadcast(1500, 'n2', 4711)]
-    const detect = (main: ProgramMain) =>
-      findEvidence('no-merge-after-heal', simulate(main, [...operations, heal(3000, 'n1')]))
-    expect(detect(sendsOnce)).toBeDefined()
-    expect(detect(resendsOnHeal)).toBeUndefined()
+    const diagnoseProgram = (main: ProgramMain) => diagnose(simulate(main, [...operations, heal(3000, 'n1')]))
+    expect(diagnoseProgram(sendsOnce)).toBe('no-merge-after-heal')
+    expect(diagnoseProgram(resendsOnHeal)).not.toBe('no-merge-after-heal')
   })
 })
 
 it('diagnoses an ignored empty list as a blocklist that was not replaced', () => {
-  expect(detectMistakes(grader, simulateBug(ignoresEmptyList, changingLists))).toEqual([
-    'adds-instead-of-replaces',
-  ])
+  expect(diagnose(simulateBug(ignoresEmptyList, changingLists))).toBe('blocklist-not-replaced')
 })
 
 it('fails the availability check for a node that rejects clients', () => {

@@ -1,13 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkGroupConvergence,
+  converges,
   findGroups,
-} from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks/reachable-groups.ts'
+} from '../../../../exercises/3-topology-aware-gossip/4-partition-simulation/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { createProgram, oneWayBlock, type ProgramOverrides, simulate, twoGroups } from './fixtures.ts'
 
-const check = (overrides: ProgramOverrides, scope: 'partitions' | 'cluster') =>
-  checkGroupConvergence(simulate(createProgram(overrides), twoGroups), 3000, scope)
+const check = (overrides: ProgramOverrides, scope: 'group' | 'cluster') =>
+  applyRule((run) => converges(run, scope), simulate(createProgram(overrides), twoGroups))
 
 describe('findGroups', () => {
   it('finds the fully connected groups between consecutive commands', () => {
@@ -31,15 +32,15 @@ describe('findGroups', () => {
   })
 })
 
-describe('checkGroupConvergence', () => {
+describe('converges', () => {
   it('passes when gossip continues during and after the partition', () => {
-    expect(check({}, 'partitions')).toEqual({ kind: 'holds' })
+    expect(check({}, 'group')).toEqual({ kind: 'holds' })
     expect(check({}, 'cluster')).toEqual({ kind: 'holds' })
   })
 
   it('fails when gossip stops during the partition', () => {
     const skipsGossip: ProgramOverrides['skipsGossip'] = ({ blocked }) => blocked.size > 0
-    expect(expectFailure(check({ skipsGossip }, 'partitions'))).toMatchObject({
+    expect(expectFailure(check({ skipsGossip }, 'group'))).toMatchObject({
       at: 4500.1,
       reason: 'group-not-converged',
       value: 1002,
