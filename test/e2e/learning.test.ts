@@ -27,7 +27,7 @@ const cases = [
     mistake: 'fallback-stops-at-children',
     reason: /▸ \d\. .*n\d (did not|didn't|never) sen[dt] .*to n\d/,
   },
-  { task: '4.4', next: '4.5', mistake: 'arrival-order-wins', reason: /▸ \d\. .*n\d .*"cart"/ },
+  { task: '4.4', next: '4.5', mistake: 'merge-drops-siblings', reason: /▸ \d\. .*n\d .*"cart"/ },
 ]
 
 describe('in a terminal', () => {

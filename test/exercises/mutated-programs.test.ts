@@ -71,10 +71,8 @@ const mutations: Mutation[] = [
   ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'talk step-back'],
   ['4.3', 'tie-keeps-local', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'pairs talk'],
   ['4.3', 'ignores-seen', 'variants/versions.js', 'current.ts +', 'current.ts -', 'talk behind'],
-  ['4.4', 'tie-keeps-local', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-lww:1002 race-vv'],
-  ['4.4', 'drops-concurrent-on-exchange', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
-  ['4.4', 'tie-keeps-local', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-lww:1002 race-vv'],
-  ['4.4', 'drops-concurrent-on-exchange', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-vv'],
+  ['4.4', 'merge-drops-siblings', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
+  ['4.4', 'merge-drops-siblings', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-vv'],
 ]
 
 it.each(mutations)(
@@ -119,6 +117,7 @@ const otherSpellings: Mutation[] = [
   ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
   ['3.4', 'blocklist-not-replaced', 'variants/guarded-sends.ts', 'blocked = body.blocked', 'blocked.push(...body.blocked)', 'replaced-list'],
   ['3.4', 'no-timer', 'solution.ts', 'node.every(syncIntervalMs,', 'void (syncIntervalMs,', 'replaced-list two-groups'],
+  ['4.4', 'merge-drops-siblings', 'solution.ts', 'pruneDominated(combined))', 'pruneDominated(versions))', 'race-vv generated-vv'],
 ]
 
 it.each(otherSpellings)(
@@ -139,7 +138,7 @@ describe('valid behavior', () => {
       'variants/plain.js',
       "node.on('vv_write'",
       delayedHandler,
-      'behind-lww',
+      'slow-clock-lww',
     )
     expect(evaluation?.findings.filter(isRequiredFailure)).toEqual([])
   })

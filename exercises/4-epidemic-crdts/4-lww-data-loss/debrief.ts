@@ -1,24 +1,20 @@
-import { type DebriefSpec, formatList, formatValue, formatVector, pluralize, type Run } from '#checks'
-import { getReads, returnsWrite } from './checks/reads.ts'
-import { getWrites } from './checks/writes.ts'
-import { buildCartRacePlan } from './scenarios/cart-race.ts'
+import { type DebriefSpec, format, type Run } from '#checks'
+import { formatVector } from '#stores'
+import { getReads, getWrites, returnsWrite } from './model.ts'
+import { planCartRace } from './scenarios.ts'
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {
-    const lww = summarize(await run(() => buildCartRacePlan('lww')))
-    const vv = summarize(await run(() => buildCartRacePlan('vv')))
+    const lww = summarize(await run(() => planCartRace('lww')))
+    const vv = summarize(await run(() => planCartRace('vv')))
+    const siblings = vv.versions.map(({ value, vc }) => `${value} ${formatVector(vc)}`)
     return {
       summary: `Two clients wrote to one cart on opposite sides of a partition. On the same race, your store ${describeLoss(lww)} in lww mode, and ${describeLoss(vv)} in vv mode. Vectors can tell a concurrent write from an overwrite, and wall clocks can't. For a bigger race, run \`npx workbench lww-demo --mine\`.`,
       table: {
         columns: ['mode', 'acknowledged', 'read after healing', 'lost'].map((heading) => ({ heading })),
         rows: [
           ['lww', listValues(lww.acked), listValues(lww.versions), listValues(lww.lost)],
-          [
-            'vv',
-            listValues(vv.acked),
-            listValues(vv.versions.map(({ value, vc }) => ({ value: `${value} ${formatVector(vc)}` }))),
-            listValues(vv.lost),
-          ],
+          ['vv', listValues(vv.acked), siblings.join(', ') || 'nothing', listValues(vv.lost)],
         ],
       },
       limitation:
@@ -35,8 +31,8 @@ function summarize(run: Run) {
 }
 
 function describeLoss({ acked, lost }: ReturnType<typeof summarize>): string {
-  if (lost.length > 0) return `lost ${formatList(lost.map(({ value }) => formatValue(value)))}`
-  return `kept ${acked.length === 2 ? 'both writes' : pluralize(acked.length, 'write')}`
+  if (lost.length > 0) return `lost ${format.list(lost.map(({ value }) => format.value(value)))}`
+  return `kept ${acked.length === 2 ? 'both writes' : format.count(acked.length, 'write')}`
 }
 
 function listValues(versions: { value: unknown }[]): string {

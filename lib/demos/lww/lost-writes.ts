@@ -5,13 +5,16 @@ import {
   type VersionVector,
 } from '../../grading/checks/versions/version-vector.ts'
 import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
+import { definePlans } from '../../grading/scenarios/define-plans.ts'
 import { nodeIds } from '../../grading/scenarios/topologies.ts'
-import { buildVersionsPlan, VersionedWorkload } from '../../grading/scenarios/versions.ts'
+import { VersionedWorkload, versionsContract } from '../../grading/scenarios/versions.ts'
 import { createRng } from '../../simulator/random.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { planWrites, raceKey } from './config.ts'
 
 // Measures how often writes are lost on a healthy network.
+
+const plan = definePlans({ contract: versionsContract })
 
 const timeline = { writesFrom: 500, writesTo: 2500 }
 /** Replicas that gossip every 200 ms converge well before this time. */
@@ -58,8 +61,8 @@ export function buildLostWritePlan(
   }
   for (const node of nodes) workload.read(finalReadAt, node, raceKey)
   // Only the final reads matter, and observing every step would double the run time.
-  const { observe: _, ...plan } = buildVersionsPlan(workload, { skew, until: finalReadAt + 200 })
-  return { scenario: `losses-${mode}`, seed, ...plan }
+  const draft = plan({ nodes, requests: workload.operations, skew, until: finalReadAt + 200 })
+  return { scenario: `losses-${mode}`, seed, ...draft }
 }
 
 /** An acknowledged write is lost if no replica holds it at the end and no later write had seen it. */

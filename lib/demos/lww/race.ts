@@ -1,10 +1,13 @@
 import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
+import { definePlans } from '../../grading/scenarios/define-plans.ts'
 import { nodeIds } from '../../grading/scenarios/topologies.ts'
-import { buildVersionsPlan, VersionedWorkload } from '../../grading/scenarios/versions.ts'
+import { VersionedWorkload, versionsContract } from '../../grading/scenarios/versions.ts'
 import { createRng } from '../../simulator/random.ts'
 import type { PartitionLinks } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { fastClockNode, type PlannedWrite, planWrites, type RaceConfig, raceKey } from './config.ts'
+
+const plan = definePlans({ contract: versionsContract })
 
 /** Times are in simulated milliseconds. */
 export const raceTimeline = {
@@ -57,7 +60,8 @@ export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
     addWrite(resolution)
     workload.readAll(raceTimeline.endsAt)
   }
-  const draft = buildVersionsPlan(workload, {
+  const draft = plan({
+    ...workload.setup,
     skew: { [fastClockNode(config)]: skewMs },
     faults: [
       {

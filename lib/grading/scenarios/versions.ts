@@ -1,9 +1,10 @@
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
-import type { ObserverConfig, Plan, PlanDraft, PlannedOperation } from '../../simulator/trace/plan.ts'
+import type { ObserverConfig, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import { findMaximalVersions, mergeVectors, type VersionVector } from '../checks/versions/version-vector.ts'
 import type { ConflictMode } from '../checks/versions/versions.ts'
+import type { PlanSetup } from './define-plans.ts'
 
 export const versionsContract: Contract = {
   set_mode: { mode: 'string' },
@@ -53,6 +54,11 @@ export class VersionedWorkload {
 
   get keys(): string[] {
     return [...this.#keys]
+  }
+
+  /** For `definePlans`: the requests so far, with an observer for their keys. */
+  get setup(): PlanSetup {
+    return { nodes: [...this.nodes], requests: this.operations, observe: observeVersions(this.keys) }
   }
 
   /** Sets the mode on every node at time 0. */
@@ -123,19 +129,4 @@ function deduplicate(versions: Version[]): Version[] {
     versions.map((version) => [JSON.stringify(Object.entries(version.vc).sort()), version]),
   )
   return [...byVector.values()]
-}
-
-export function buildVersionsPlan(
-  workload: VersionedWorkload,
-  overrides: Partial<Plan> & { until: number },
-): PlanDraft {
-  return {
-    nodes: [...workload.nodes],
-    latency: { kind: 'uniform', min: 5, max: 20 },
-    faults: [],
-    operations: workload.operations,
-    observe: observeVersions(workload.keys),
-    contract: versionsContract,
-    ...overrides,
-  }
 }

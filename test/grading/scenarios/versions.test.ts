@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { buildVersionsPlan, VersionedWorkload } from '../../../lib/grading/scenarios/versions.ts'
+import { definePlans } from '../../../lib/grading/scenarios/define-plans.ts'
+import { VersionedWorkload, versionsContract } from '../../../lib/grading/scenarios/versions.ts'
 
 const nodes = ['n1', 'n2']
 const request = (client: string, node: string) => ({ at: 100, client, node, key: 'x' })
@@ -34,7 +35,7 @@ describe('VersionedWorkload', () => {
     workload.write({ ...request('c1', 'n1'), value: 'a' })
     workload.write({ ...request('c1', 'n1'), key: 'y', value: 'a' })
     workload.readAll(900)
-    const plan = buildVersionsPlan(workload, { until: 1000 })
+    const plan = definePlans({ contract: versionsContract })(workload.setup)
     expect(plan.operations.map(({ body }) => body.type)).toEqual([
       ...['set_mode', 'set_mode', 'vv_write', 'vv_write'],
       ...['vv_read', 'vv_read', 'vv_read', 'vv_read'],

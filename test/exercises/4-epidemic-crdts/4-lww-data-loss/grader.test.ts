@@ -26,12 +26,12 @@ describe('the race', () => {
 })
 
 it('catches a write that is never stored, even if no client reads it', () => {
-  const plan = buildScenarioPlan(grader, 'behind-lww')
+  const plan = buildScenarioPlan(grader, 'slow-clock-lww')
   const operations = plan.operations.filter(({ body }) => body.type !== 'vv_read')
   const grade = (main: ProgramMain) =>
     findFailedChecks(grader, simulateProgram(main, { ...plan, operations }))
   expect(grade(correctStore)).toEqual([])
-  expect(grade(getBuggyProgram('own-write-loses'))).toEqual(['loss'])
+  expect(grade(getBuggyProgram('local-write-loses-to-skew'))).toEqual(['last-write'])
 })
 
 it('catches a store that treats siblings with equal values as one', () => {
@@ -45,8 +45,8 @@ it('catches a store that treats siblings with equal values as one', () => {
           return { ...reply, values: [...new Map(reply.values.map((v) => [v.value, v])).values()] }
         }),
     } as typeof node)
-  const plan = buildScenarioPlan(grader, 'talk-vv')
-  expect(findFailedChecks(grader, simulateProgram(mergesEqualValues, plan))).toEqual(['kept'])
+  const plan = buildScenarioPlan(grader, 'script-vv')
+  expect(findFailedChecks(grader, simulateProgram(mergesEqualValues, plan))).toEqual(['siblings'])
 })
 
 describe('mistake detection', () => {
@@ -57,15 +57,8 @@ describe('mistake detection', () => {
     expect(diagnose(correctStore, name, 2)).toEqual([])
   })
 
-  it('detects mode-ignored both on one node and in a cluster', () => {
-    for (const name of ['talk-lww', 'race-lww'])
-      expect(diagnose(getBuggyProgram('mode-ignored'), name, 2)[0]).toBe('mode-ignored')
-  })
-
-  it.each([
-    ['own-write-loses', 'behind-lww'],
-    ['vectors-before-clocks', 'race-lww'],
-  ])('detects only %s in %s', (slug, name) => {
-    expect(diagnose(getBuggyProgram(slug), name, 1)).toEqual([slug])
+  it('detects only local-write-loses-to-skew in slow-clock-lww', () => {
+    const slug = 'local-write-loses-to-skew'
+    expect(diagnose(getBuggyProgram(slug), 'slow-clock-lww', 1)).toEqual([slug])
   })
 })

@@ -1,33 +1,34 @@
 import { describe, expect, it } from 'vitest'
-import { checkConvergence } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/convergence.ts'
-import { checkNoDroppedVersions } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/dropped-versions.ts'
+import {
+  assignsVectors,
+  converges,
+  dropsOnlyDominatedVersions,
+  readsConsistently,
+  readsLastWrite,
+  readsSiblings,
+  readsWrittenVersions,
+  returnsContext,
+} from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks.ts'
 import {
   findTransitions,
-  isDeviation,
-} from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/model.ts'
-import {
-  checkLwwReads,
-  checkReadVersions,
-  checkSiblingReads,
-} from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/read-siblings.ts'
-import {
-  checkReadContext,
-  checkWriteVectors,
-} from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/vectors.ts'
-import { checkStoreReads } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/visibility.ts'
-import { getWrites, isLwwMode } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks/writes.ts'
-import { buildVersionsPlan, VersionedWorkload } from '../../../../lib/grading/scenarios/versions.ts'
+  getWrites,
+  isLwwMode,
+} from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/model.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { definePlans } from '../../../../lib/grading/scenarios/define-plans.ts'
+import { VersionedWorkload, versionsContract } from '../../../../lib/grading/scenarios/versions.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { formatStoreEntry } from '../../../../lib/simulator/trace/writes.ts'
 import overwrites from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/overwrites-siblings.ts'
-import reusesCounters from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/reused-dot.ts'
-import sendsOnce from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/told-once.ts'
+import reusesCounters from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/reused-vector-counter.ts'
 import correctStore from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/variants/push-to-all.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { rewriteReplies } from '../../../support/rewrite-replies.ts'
 import { simulateProgram } from '../../../support/run.ts'
+
+const plan = definePlans({ contract: versionsContract })
 
 /** Two nodes accept concurrent writes to "x", and both are read after the convergence deadline. */
 function runRace(
@@ -39,7 +40,7 @@ function runRace(
   workload.write({ at: 100, client: 'c1', node: 'n1', key: 'x', value: 'a' })
   workload.write({ at: 102, client: 'c2', node: 'n2', key: 'x', value: 'b' })
   workload.readAll(5500)
-  return simulateProgram(main, buildVersionsPlan(workload, { until: 6000, ...overrides }))
+  return simulateProgram(main, plan({ ...workload.setup, until: 6000, ...overrides }))
 }
 
 /** On one node, c1 writes a and b, c2 writes c, and c1 writes d with a context that includes only b. */
@@ -54,7 +55,7 @@ function runScript(main: ProgramMain) {
   writeAndRead(200, 'c1', 'b')
   writeAndRead(300, 'c2', 'c')
   writeAndRead(400, 'c1', 'd', { c1: 2 })
-  return simulateProgram(main, buildVersionsPlan(workload, { until: 1000 }))
+  return simulateProgram(main, plan({ ...workload.setup, until: 1000 }))
 }
 
 const withReadReplies = (rewrite: (reply: Body) => Body) => rewriteReplies(correctStore, 'vv_read', rewrite)
@@ -62,7 +63,7 @@ const withReadReplies = (rewrite: (reply: Body) => Body) => rewriteReplies(corre
 const holds = { kind: 'holds' }
 const entryId = (value: string) => formatStoreEntry('x', value)
 
-describe('checkWriteVectors', () => {
+describe('assignsVectors', () => {
   it('expects one counter per client', () => {
     expect(getWrites(runScript(correctStore)).map(({ value, vc }) => [value, vc])).toEqual([
       ['a', { c1: 1 }],
@@ -70,11 +71,11 @@ describe('checkWriteVectors', () => {
       ['c', { c2: 1 }],
       ['d', { c1: 3 }],
     ])
-    expect(checkWriteVectors(runScript(correctStore))).toEqual(holds)
+    expect(applyRule(assignsVectors, runScript(correctStore))).toEqual(holds)
   })
 
   it('rejects a reused counter, and includes the failing write in the steps', () => {
-    expect(checkWriteVectors(runScript(reusesCounters))).toMatchObject({
+    expect(applyRule(assignsVectors, runScript(reusesCounters))).toMatchObject({
       reason: 'wrong-vector',
       expected: { c1: 2 },
       actual: { c1: 1 },
@@ -84,23 +85,33 @@ describe('checkWriteVectors', () => {
 
   it('rejects a malformed vector', () => {
     const run = runScript(rewriteReplies(correctStore, 'vv_write', (reply) => ({ ...reply, vc: [1] })))
-    expect(checkWriteVectors(run)).toMatchObject({ reason: 'malformed-vector', actual: [1] })
+    expect(applyRule(assignsVectors, run)).toMatchObject({ reason: 'malformed-vector', actual: [1] })
   })
 })
 
 describe('read checks', () => {
   it('accept a correct store', () => {
-    expect(checkReadVersions(runScript(correctStore))).toEqual(holds)
-    expect(checkSiblingReads(runScript(correctStore))).toEqual(holds)
-    expect(checkStoreReads(runScript(correctStore))).toEqual(holds)
+    expect(applyRule(readsWrittenVersions, runScript(correctStore))).toEqual(holds)
+    expect(applyRule(readsSiblings, runScript(correctStore))).toEqual(holds)
+    expect(applyRule(readsConsistently, runScript(correctStore))).toEqual(holds)
   })
 
   it('reject a missing sibling', () => {
-    expect(checkSiblingReads(runScript(overwrites))).toMatchObject({
+    expect(applyRule(readsSiblings, runScript(overwrites))).toMatchObject({
       reason: 'missing-sibling',
       at: 350,
       value: entryId('b'),
     })
+  })
+
+  it('reject a dominated sibling, and siblings in lww mode', () => {
+    const values = [
+      { value: 'a', vc: { c1: 1 } },
+      { value: 'b', vc: { c1: 2 } },
+    ]
+    const run = runScript(withReadReplies((reply) => ({ ...reply, values })))
+    expect(applyRule(readsSiblings, run)).toMatchObject({ reason: 'dominated-sibling' })
+    expect(applyRule(readsLastWrite, run)).toMatchObject({ reason: 'siblings-in-lww-mode' })
   })
 
   const version = { value: 'a', vc: { c1: 1 } }
@@ -113,7 +124,7 @@ describe('read checks', () => {
     ['malformed-versions', ['a']],
   ])('report %s for %j', (reason, values) => {
     const program = withReadReplies((reply) => ({ ...reply, values }))
-    expect(checkReadVersions(runScript(program))).toMatchObject({ reason })
+    expect(applyRule(readsWrittenVersions, runScript(program))).toMatchObject({ reason })
   })
 
   it('require the latest local write in lww mode, even with a slow clock', () => {
@@ -123,14 +134,14 @@ describe('read checks', () => {
     workload.write({ at: 400, client: 'c2', node: 'n2', key: 'x', value: 'behind' })
     workload.read(400, 'n2', 'x')
     const run = (main: ProgramMain) =>
-      simulateProgram(main, buildVersionsPlan(workload, { skew: { n1: 900 }, until: 450 }))
+      simulateProgram(main, plan({ ...workload.setup, skew: { n1: 900 }, until: 450 }))
     // n2 acknowledges writes without storing them.
     const dropsWrites: ProgramMain = (node) => {
       correctStore(node)
       if (node.id === 'n2') node.on('vv_write', () => ({ type: 'vv_write_ok', vc: { c2: 1 } }))
     }
-    expect(checkLwwReads(run(correctStore))).toEqual(holds)
-    expect(checkLwwReads(run(dropsWrites))).toMatchObject({
+    expect(applyRule(readsLastWrite, run(correctStore))).toEqual(holds)
+    expect(applyRule(readsLastWrite, run(dropsWrites))).toMatchObject({
       reason: 'stale-read',
       value: entryId('behind'),
     })
@@ -141,15 +152,15 @@ describe('read checks', () => {
     const run = runScript(
       withReadReplies((reply) => (readCount++ % 2 === 1 ? { ...reply, values: [] } : reply)),
     )
-    expect(checkStoreReads(run).kind).toBe('fails')
+    expect(applyRule(readsConsistently, run).kind).toBe('fails')
   })
 })
 
-describe('checkNoDroppedVersions', () => {
+describe('dropsOnlyDominatedVersions', () => {
   it('allows discarding only dominated versions', () => {
-    expect(checkNoDroppedVersions(runScript(correctStore))).toEqual(holds)
-    expect(checkNoDroppedVersions(runRace(correctStore))).toEqual(holds)
-    expect(checkNoDroppedVersions(runScript(overwrites))).toMatchObject({
+    expect(applyRule(dropsOnlyDominatedVersions, runScript(correctStore))).toEqual(holds)
+    expect(applyRule(dropsOnlyDominatedVersions, runRace(correctStore))).toEqual(holds)
+    expect(applyRule(dropsOnlyDominatedVersions, runScript(overwrites))).toMatchObject({
       reason: 'version-dropped',
       at: 300,
       value: entryId('b'),
@@ -157,34 +168,45 @@ describe('checkNoDroppedVersions', () => {
   })
 })
 
-describe('checkConvergence', () => {
+describe('converges', () => {
+  const loss = { kind: 'loss' as const, from: 0, to: 400, probability: 1 }
+
   it('expects both concurrent writes in vv mode', () => {
-    expect(checkConvergence(runRace(correctStore), 5000)).toEqual(holds)
+    expect(applyRule(converges, runRace(correctStore))).toEqual(holds)
   })
 
   it("expects the later write according to the nodes' clocks in lww mode", () => {
     expect(isLwwMode(runRace(correctStore, { mode: 'lww' }))).toBe(true)
-    expect(checkConvergence(runRace(correctStore, { mode: 'lww' }), 5000)).toEqual(holds)
-    expect(checkConvergence(runRace(correctStore, { mode: 'lww', skew: { n1: 500 } }), 5000)).toEqual(holds)
+    expect(applyRule(converges, runRace(correctStore, { mode: 'lww' }))).toEqual(holds)
+    expect(applyRule(converges, runRace(correctStore, { mode: 'lww', skew: { n1: 500 } }))).toEqual(holds)
     const run = runRace(correctStore, { mode: 'lww', skew: { n1: 500 } })
-    const results = run.index.operations.map(({ reply }) => reply?.body.values).filter(Boolean)
+    const results = run
+      .requests()
+      .map(({ reply }) => reply?.body.values)
+      .filter(Boolean)
     expect(results).toEqual([[{ value: 'a', vc: { c1: 1 } }], [{ value: 'a', vc: { c1: 1 } }]])
   })
 
   it('rejects a node that lacks a version', () => {
-    const loss = { kind: 'loss' as const, from: 0, to: 400, probability: 1 }
-    const finding = expectFailure(checkConvergence(runRace(sendsOnce, { faults: [loss] }), 5000))
+    const ignoresGossip: ProgramMain = (node) => {
+      correctStore(node)
+      node.on('state', () => {})
+    }
+    const finding = expectFailure(applyRule(converges, runRace(ignoresGossip)))
     expect(finding).toMatchObject({ reason: 'missing-version', at: 5500, value: entryId('b') })
     expect(finding.steps).toContainEqual(expect.objectContaining({ kind: 'missing', node: 'n1' }))
   })
 
   it('is skipped if every read precedes the deadline', () => {
-    expect(checkConvergence(runRace(correctStore), 5500).kind).toBe('skipped')
+    expect(applyRule(converges, runRace(correctStore, { faults: [{ ...loss, to: 600 }] })).kind).toBe(
+      'skipped',
+    )
   })
 })
 
 describe('the reference model', () => {
-  const findDeviations = (main: ProgramMain) => findTransitions(runScript(main), 'x').filter(isDeviation)
+  const findDeviations = (main: ProgramMain) =>
+    findTransitions(runScript(main), 'x', 'n1').filter(({ wrong }) => wrong.length > 0)
 
   it('finds no deviation in a correct store', () => {
     expect(findDeviations(correctStore)).toEqual([])
@@ -200,13 +222,16 @@ describe('the reference model', () => {
   })
 })
 
-describe('checkReadContext', () => {
+describe('returnsContext', () => {
   it('requires the element-wise maximum of the returned vectors', () => {
     const expected = { c1: 1, c2: 1 }
-    expect(checkReadContext(runRace(correctStore))).toEqual(holds)
-    expect(checkReadContext(runRace(overwrites))).toMatchObject({ reason: 'missing-context', expected })
+    expect(applyRule(returnsContext, runRace(correctStore))).toEqual(holds)
+    expect(applyRule(returnsContext, runRace(overwrites))).toMatchObject({
+      reason: 'missing-context',
+      expected,
+    })
     const staleContext = withReadReplies((reply) => ({ ...reply, context: { c1: 1 } }))
-    expect(checkReadContext(runRace(staleContext))).toMatchObject({
+    expect(applyRule(returnsContext, runRace(staleContext))).toMatchObject({
       reason: 'wrong-context',
       expected,
       actual: { c1: 1 },

@@ -50,7 +50,7 @@ async function gradeProgram(task: Task, file: string) {
   return { events, report }
 }
 
-it.each(['drops-concurrent-on-exchange', 'overwrites-siblings'])(
+it.each(['merge-drops-siblings', 'overwrites-siblings'])(
   '4.4 %s: the table shows the lost write',
   async (name) => {
     const task = requireTask(loadTrack(root), '4.4', root)

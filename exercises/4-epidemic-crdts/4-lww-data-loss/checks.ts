@@ -1,0 +1,281 @@
+import { fail, format, type Run, type Step, skip, step } from '#checks'
+import { convergeWithinMs } from '#scenarios'
+import {
+  areVectorsEqual,
+  checkCausalPaths,
+  describeStoreChange,
+  dominates,
+  explainMissingWrite,
+  findMaximalVersions,
+  findUnreadableStore,
+  formatKeyValue,
+  formatVector,
+  getStoreHistory,
+  getWritesByEntry,
+  isKeyNotFound,
+  isVersionVector,
+  mergeVectors,
+  type VersionedValue,
+} from '#stores'
+import { canonicalJson, type Json, type TracePoint } from '#trace'
+import {
+  describeVersionedWrite,
+  explainDeviation,
+  findOnlyWrite,
+  findStoredWrites,
+  findSurvivors,
+  formatVersion,
+  formatVersions,
+  getReads,
+  getWrites,
+  getWritesUntil,
+  isLwwMode,
+  isSameVersion,
+  type Read,
+  returnsWrite,
+  type Write,
+} from './model.ts'
+
+export function* assignsVectors(run: Run) {
+  for (const write of getWrites(run)) {
+    const { operation, received, key, vc, reportedVc } = write
+    if (!operation.reply || (reportedVc && areVectorsEqual(reportedVc, vc))) continue
+    const actual = operation.reply.body.vc
+    yield fail({
+      reason: reportedVc ? 'wrong-vector' : 'malformed-vector',
+      message: `The vector for ${formatKeyValue(write)} should be ${formatVector(vc)}, but was ${formatVectorField(actual)}. Copy the context and set ${operation.client}'s entry to its number of writes to this key, including this one.`,
+      at: received.at,
+      value: write.entryId,
+      expected: vc,
+      actual,
+      steps: describeWrites(run, key, received),
+    })
+  }
+}
+
+/** A read must return only written versions, each once, and must find a key that its node has acknowledged. */
+export function* readsWrittenVersions(run: Run) {
+  for (const read of getReads(run)) {
+    const { node, versions = [] } = read
+    if (read.versions === undefined) {
+      const message = 'Expected a "vv_read_ok" whose "values" is an array of {"value": …, "vc": {…}}.'
+      yield failRead(run, read, 'malformed-versions', message)
+    }
+    const latest = getAckedWrites(read).at(-1)
+    if (latest && versions.length === 0) {
+      const message = `${node} returned no versions after acknowledging ${formatKeyValue(latest)}.`
+      yield failRead(run, read, 'key-not-found', message, latest)
+    }
+    const known = hasHeardFromPeer(run, read) ? read.earlierWrites : getLocalWrites(read)
+    for (const [index, version] of versions.entries()) {
+      const { value, vc } = version
+      const sameValue = known.filter((write) => canonicalJson(write.value) === canonicalJson(value))
+      const write = sameValue.find((write) => areVectorsEqual(write.vc, vc)) ?? sameValue.at(-1)
+      if (write === undefined) {
+        const message = `No write of ${format.value(value)} had reached this node.`
+        yield failRead(run, read, 'phantom-value', message)
+      } else if (!areVectorsEqual(write.vc, vc)) {
+        const message = `${format.value(value)} should have the vector ${formatVector(write.vc)}, but the read returned ${formatVector(vc)}.`
+        yield failRead(run, read, 'vector-changed', message, write)
+      } else if (versions.slice(0, index).some((other) => isSameVersion(other, version))) {
+        const message = `${formatVersion(version)} appears more than once.`
+        yield failRead(run, read, 'duplicate-version', message, write)
+      }
+    }
+  }
+}
+
+/** Reads must have no side effects, and must return the values that the observer saw. */
+export function* readsConsistently(run: Run) {
+  yield findUnreadableStore(run)
+  const listValues = (versions: VersionedValue[]) =>
+    [...new Set(versions.map(({ value }) => canonicalJson(value)))].sort()
+  for (const read of getReads(run)) {
+    const { reply, received, key, node, versions } = read
+    // Skip delayed replies, because the store may have changed in the meantime.
+    if (!versions || reply.at !== received.at || !getStoreHistory(run).observedKeys.includes(key)) continue
+    const observed = listValues(findStoredWrites(run, node, key, received))
+    if (observed.join() === listValues(versions).join()) continue
+    const message = `${node} returned ${format.list(observed)} to the workbench, but gave a client different values at the same moment.`
+    yield failRead(run, read, 'inconsistent-read', message)
+  }
+  yield checkCausalPaths(run, getWritesByEntry(run))
+}
+
+/** A read must include its node's acknowledged writes unless they're dominated, and nothing dominated. */
+export function* readsSiblings(run: Run) {
+  for (const read of getReads(run)) {
+    const { versions = [], earlierWrites } = read
+    for (const version of versions) {
+      const newer = findNewerVersion(version, versions)
+      if (newer === undefined) continue
+      const write = earlierWrites.find((write) => isSameVersion(write, version))
+      const message = `${formatVersion(version)} should be gone, because ${formatVersion(newer)} dominates it: every entry of its vector is at least as high.`
+      yield failRead(run, read, 'dominated-sibling', message, write)
+    }
+    for (const write of findMaximalVersions(getAckedWrites(read))) {
+      if (versions.some(({ vc }) => dominates(vc, write.vc))) continue
+      const message = `${write.node} lost an acknowledged write. The read should include ${formatVersion(write)} or a version that dominates it.`
+      yield failRead(run, read, 'missing-sibling', message, write)
+    }
+  }
+}
+
+export function* dropsOnlyDominatedVersions(run: Run) {
+  for (const event of run.events('forget')) {
+    const write = findOnlyWrite(run, event.value)
+    if (write === undefined) continue
+    // A handler's `learn` events precede its `forget` events, so this includes any replacement.
+    const remaining = findStoredWrites(run, event.node, write.key, event)
+    if (findNewerVersion(write, remaining)) continue
+    const deviation = explainDeviation(run, write, event.node, event.at) ?? [describeStoreChange(run, event)]
+    yield fail({
+      reason: 'version-dropped',
+      message: `${event.node} discarded ${formatVersion(write)} and kept ${formatVersions(remaining)}. A version must stay until another one dominates it.`,
+      at: event.at,
+      value: write.entryId,
+      steps: [...describeWrites(run, write.key, event, write), ...deviation],
+    })
+  }
+}
+
+/** A write must be visible on its node once acknowledged, even if no client reads it. */
+export function* storesAckedWrites(run: Run) {
+  for (const write of getWrites(run)) {
+    const { operation, received, node, key } = write
+    const completed = operation.reply && operation.sent.reply?.deliveries[0]
+    if (!completed || !getStoreHistory(run).observedKeys.includes(key)) continue
+    const stored = findStoredWrites(run, node, key, completed)
+    // A message that arrived in the meantime could have legitimately replaced the write.
+    const wasInterrupted = run.trace.events
+      .slice(received.id + 1, completed.id)
+      .some((event) => event.kind === 'deliver' && event.dest === node)
+    if (stored.includes(write) || wasInterrupted) continue
+    const deviation = explainDeviation(run, write, node, received.at) ?? []
+    yield fail({
+      reason: 'write-not-visible',
+      message: `${node} acknowledged ${formatKeyValue(write)}, so reads should include it. The workbench read the key and got ${formatVersions(stored)}.`,
+      at: received.at,
+      value: write.entryId,
+      steps: [...describeWrites(run, key, received), ...deviation],
+    })
+  }
+}
+
+/** A read must return one version: its node's last write, unless a peer may have sent a newer one since. */
+export function* readsLastWrite(run: Run) {
+  for (const read of getReads(run)) {
+    if (read.versions && read.versions.length > 1)
+      yield failRead(run, read, 'siblings-in-lww-mode', 'In lww mode, a read must return a single value.')
+    const latest = getAckedWrites(read).at(-1)
+    if (!latest || hasHeardFromPeer(run, read, latest.received.id)) continue
+    const allowed = getLocalWrites(read).filter(({ received }) => received.id >= latest.received.id)
+    if (allowed.some((write) => returnsWrite(read, write))) continue
+    const message = `${read.node} should return its latest write, ${formatVersion(latest)}. In lww mode, a write replaces the stored value.`
+    yield failRead(run, read, 'stale-read', message, latest)
+  }
+}
+
+/** Reads after the deadline must return exactly the versions that survive conflict resolution. */
+export function* converges(run: Run) {
+  const finalReads = findFinalReads(run)
+  if (finalReads.length === 0) yield skip('no client read a key after the convergence deadline')
+  for (const { read, quietMs } of finalReads) {
+    const { versions = [], earlierWrites, node, key, received } = read
+    const expected = findSurvivors(run, earlierWrites)
+    const missing = expected.find((write) => !returnsWrite(read, write))
+    const hasExtra = versions.some((version) => !expected.some((write) => isSameVersion(write, version)))
+    if (!missing && !hasExtra) continue
+    const culprit =
+      missing ?? earlierWrites.find((write) => returnsWrite(read, write) && !expected.includes(write))
+    const deviation = culprit && explainDeviation(run, culprit, node, received.at)
+    const cause = deviation ?? (missing ? explainMissingWrite(run, missing, node, received.at) : [])
+    yield fail({
+      reason: missing ? 'missing-version' : 'extra-version',
+      message: `After ${format.time(quietMs)} without writes to ${format.value(key)} or faults, ${node} should return ${formatVersions(expected)}. ${explainSurvivors(run, expected, read)}`,
+      at: received.at,
+      value: missing?.entryId,
+      expected: expected.map(({ value, vc }) => ({ value, vc })),
+      actual: versions,
+      steps: [...describeWrites(run, key, received, missing), ...cause, describeRead(read)],
+    })
+  }
+}
+
+/** The reads of written keys after the convergence deadline. `quietMs` is the time since the last write or fault. */
+export function findFinalReads(run: Run) {
+  const faults = [...run.partitions, ...run.plan.faults.filter((fault) => fault.kind === 'loss')]
+  return getReads(run).flatMap((read) => {
+    const { received, earlierWrites } = read
+    const healTimes = faults.filter(({ from }) => from <= received.at).map(({ to }) => to)
+    const quietSince = Math.max(earlierWrites.at(-1)?.received.at ?? Infinity, ...healTimes)
+    return received.at >= quietSince + convergeWithinMs ? { read, quietMs: received.at - quietSince } : []
+  })
+}
+
+function explainSurvivors(run: Run, [winner, ...siblings]: Write[], { earlierWrites }: Read): string {
+  if (!winner || siblings.length > 0) return 'These versions are concurrent.'
+  if (!isLwwMode(run)) return 'Its vector dominates all others.'
+  const tied = earlierWrites.find((write) => write !== winner && write.clock === winner.clock)
+  return tied
+    ? `It ties with ${tied.node}'s ${format.value(tied.value)} at ${format.time(winner.clock)}, and ${winner.node} is the higher node ID.`
+    : `It has the latest timestamp, ${format.time(winner.clock)} on ${winner.node}'s clock.`
+}
+
+/** A read must return the context that lets the client's next write replace all the siblings. */
+export function* returnsContext(run: Run) {
+  for (const read of getReads(run)) {
+    const { reply, versions = [] } = read
+    const [expected, actual] = [mergeVectors(versions.map(({ vc }) => vc)), reply.body.context]
+    if (versions.length === 0 || (isVersionVector(actual) && areVectorsEqual(actual, expected))) continue
+    const reason = actual === undefined ? 'missing-context' : 'wrong-context'
+    const message = `The read's context should be ${formatVector(expected)}, the element-wise maximum of its vectors, but was ${formatVectorField(actual)}.`
+    yield { ...failRead(run, read, reason, message), expected, actual }
+  }
+}
+
+const getLocalWrites = ({ earlierWrites, node }: Read) => earlierWrites.filter((write) => write.node === node)
+
+/** A write may be visible on its node once it arrives, and must be once it is acknowledged. */
+const getAckedWrites = (read: Read) =>
+  getLocalWrites(read).filter(({ operation: { reply } }) => reply && reply.at <= read.received.at)
+
+/** Whether the node received a message from a peer between event `sinceId` and the read. */
+const hasHeardFromPeer = (run: Run, { node, received }: Read, sinceId = -1) =>
+  run
+    .messages({ to: node })
+    .some(({ deliveries }) => deliveries.some(({ id }) => sinceId < id && id < received.id))
+
+/** The first candidate that strictly dominates the version. */
+const findNewerVersion = ({ vc }: VersionedValue, candidates: VersionedValue[]) =>
+  candidates.find((other) => dominates(other.vc, vc) && !dominates(vc, other.vc))
+
+/** `write` is the one that the read got wrong. */
+function failRead(run: Run, read: Read, reason: string, message: string, write?: Write) {
+  const deviation = write && explainDeviation(run, write, read.node, read.received.at)
+  const steps = [
+    ...describeWrites(run, read.key, read.received, write),
+    ...(deviation ?? []),
+    describeRead(read),
+  ]
+  return fail({ reason, message, at: read.received.at, value: write?.entryId, steps })
+}
+
+/** The last four writes to a key, up to and including `until`. Always includes `failing`, however old it is. */
+function describeWrites(run: Run, key: string, until: TracePoint, failing?: Write): Step[] {
+  return getWritesUntil(run, key, until)
+    .filter((write, index, writes) => write === failing || index >= writes.length - 4)
+    .map(describeVersionedWrite)
+}
+
+function describeRead({ operation, reply, key, node, versions }: Read): Step {
+  const { client, sent } = operation
+  const body = versions ? formatVersions(versions) : format.value(reply.body)
+  const text = `${client} read ${format.value(key)} from ${node} and got ${isKeyNotFound(operation) ? 'error 20' : body}.`
+  return step.event((sent.reply ?? sent).event, text)
+}
+
+function formatVectorField(field: Json | undefined): string {
+  if (field === undefined) return 'missing'
+  return isVersionVector(field) ? formatVector(field) : `${format.value(field)}, which is not a vector`
+}

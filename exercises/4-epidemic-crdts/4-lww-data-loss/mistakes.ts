@@ -1,0 +1,183 @@
+import { cite, format, type Mistake, type Run, type Violation } from '#checks'
+import { fireAndForget, neverForwards } from '#mistakes'
+import { dominates, getVectorEntry, mergeVectors } from '#stores'
+import { containsValue, type Value } from '#trace'
+import { findFinalReads } from './checks.ts'
+import {
+  describeVersionedWrite,
+  findDeviation,
+  findOnlyWrite,
+  findTransitions,
+  formatVersion,
+  formatVersions,
+  getReads,
+  getWrites,
+  getWritesUntil,
+  isLwwMode,
+  type Write,
+} from './model.ts'
+
+export const mistakes: Mistake[] = [
+  {
+    slug: 'vector-keyed-by-node',
+    title: 'Vectors keyed by node instead of client',
+    cause:
+      "On each write, the node increments the vector entry for itself instead of the one for the client. All clients of that node share the entry, so one client's blind write appears to dominate another's.",
+    fix: "Increment the entry for the client, which is the message's src: node.on('vv_write', (body, { src }) => …).",
+    *evidence(run, finding) {
+      const write = findWrongVector(run, finding)
+      if (!write?.reportedVc) return
+      const { node, context, reportedVc } = write
+      const { client } = write.operation
+      const countsClient = getVectorEntry(reportedVc, client) !== getVectorEntry(context, client)
+      if (getVectorEntry(reportedVc, node) > 0 && !countsClient)
+        yield citeWrite(write, `The vector counts ${node} instead of ${client}.`)
+    },
+  },
+  {
+    slug: 'vector-includes-unread-writes',
+    title: 'Write dominates versions its client never read',
+    cause:
+      "The new vector is built from the node's stored siblings or counters instead of the context alone, as if the client had read every sibling.",
+    fix: "Copy the context, then set the writing client's entry to its next counter value. Don't merge in the stored vectors.",
+    *evidence(run, finding) {
+      const write = findWrongVector(run, finding)
+      if (!write?.reportedVc) return
+      const { key, vc, reportedVc, received } = write
+      const unread = Object.keys(reportedVc).filter(
+        (id) => getVectorEntry(reportedVc, id) > getVectorEntry(vc, id),
+      )
+      // The extra entries must come from earlier writes to this key.
+      const written = mergeVectors(getWritesUntil(run, key, received).map(({ vc }) => vc))
+      if (unread.length === 0 || !dominates(written, reportedVc)) return
+      const remark = `The vector includes writes by ${format.list(unread)} that aren't in the context.`
+      yield citeWrite(write, remark)
+    },
+  },
+  {
+    slug: 'reused-vector-counter',
+    title: 'Counter value reused',
+    cause:
+      "The node reuses a client's counter value, because it computes the next one from the write's context or from a stale count. Two values then get the same vector, and replicas can't tell them apart.",
+    fix: "Count each client's writes per key. Copy the context, then set the client's entry to that count: { ...context, [src]: counter }.",
+    *evidence(run, finding) {
+      const write = findWrongVector(run, finding)
+      if (!write?.reportedVc) return
+      const { client } = write.operation
+      const [counter, expected] = [getVectorEntry(write.reportedVc, client), getVectorEntry(write.vc, client)]
+      if (counter > 0 && counter < expected)
+        yield citeWrite(write, `But ${client} had already written this key ${format.times(expected - 1)}.`)
+    },
+  },
+  {
+    slug: 'overwrites-siblings',
+    title: 'Write overwrites concurrent siblings',
+    cause:
+      'In vv mode, which is the default, a write replaces every stored version of the key, or reads return only the newest one.',
+    fix: 'Add the new version to the stored ones, and remove only the versions it dominates.',
+    *evidence(run, finding) {
+      const failing = findFailingTransition(run, finding)
+      if (!failing?.isClientWrite || failing.expected.length < 2) return
+      const conflicts = findConflicts(run).filter(({ isClientWrite }) => isClientWrite)
+      const keptOnlyNew = conflicts.every(
+        ({ after, incoming }) => after.length === 1 && after[0] === incoming[0],
+      )
+      // A single overwrite could have another cause.
+      if (conflicts.length < 2 || !keptOnlyNew) return
+      const text = `${failing.node} replaced ${formatVersions(failing.before)} with ${formatVersions(failing.after)}. Every concurrent write in the run left only the new version.`
+      yield cite([failing.trigger], text)
+    },
+    isRefutedBy: (run) =>
+      run.nodes.length === 1 && getReads(run).some(({ versions = [] }) => versions.length > 1),
+  },
+  {
+    slug: 'duplicate-versions',
+    title: 'Duplicate versions',
+    cause:
+      'Gossip delivers versions that the node already has. The node keeps both copies because neither is strictly newer, so the number of copies doubles with every exchange.',
+    fix: 'If two versions have equal vectors, keep just one of them.',
+    // The array grows exponentially, so the program can hang or run out of memory.
+    explainsCrashes: true,
+    *evidence(run, finding) {
+      if (finding && finding.reason !== 'duplicate-version') return
+      for (const event of run.events('repeat')) {
+        const [write, { kind, from }] = [findOnlyWrite(run, event.value), run.triggerOf(event)]
+        if (!write || kind !== 'node') continue
+        const text = `At ${format.time(event.at)}, after a message from ${from}, ${event.node} had several copies of ${formatVersion(write)} for ${format.value(write.key)}. It was written only once.`
+        yield cite([event], text)
+      }
+    },
+  },
+  {
+    slug: 'local-write-loses-to-skew',
+    title: 'Local write loses to a faster clock',
+    cause:
+      "In lww mode, the node wrongly discards a client's write when the stored version has a later timestamp. If the node's clock is behind, the write is lost before it is even acknowledged.",
+    fix: "In lww mode, a client's write should always replace the stored version. Reserve timestamp comparisons for merges. Assign vectors the same way in both modes.",
+    *evidence(run, finding) {
+      const failing = findFailingTransition(run, finding)
+      if (!isLwwMode(run) || !failing?.isClientWrite) return
+      const [[write], [kept]] = [failing.incoming, failing.after]
+      if (!write || !kept || kept.clock <= write.clock) return
+      const text = `${write.node} acknowledged ${formatVersion(write)} at ${format.time(write.clock)} on its own clock, but kept ${formatVersion(kept)}, written at ${format.time(kept.clock)} on ${kept.node}'s clock.`
+      yield cite([write.operation], text)
+    },
+    /** With a single node, a write can't lose to a peer with a faster clock. */
+    isRefutedBy: (run, hasFailed) => hasFailed && run.nodes.length === 1 && isLwwMode(run),
+  },
+  { ...neverForwards, reasons: ['missing-version'] },
+  { ...fireAndForget, reasons: ['missing-version'] },
+  {
+    slug: 'merge-drops-siblings',
+    title: 'Merge drops concurrent versions',
+    cause:
+      "When the node merges a peer's versions, it loses concurrent versions that it should keep as siblings.",
+    fix: 'Combine the local and incoming versions, then remove the dominated ones. The write handler can reuse this logic.',
+    *evidence(run, finding) {
+      const failing = findFailingTransition(run, finding)
+      if (failing?.trigger.kind !== 'deliver' || failing.isClientWrite) return
+      const { trigger, node, before, after, expected } = failing
+      const lost = expected.filter((write) => !after.includes(write))
+      if (before.length === 0 || expected.length < 2 || lost.length === 0) return
+      const text = `After a message from ${trigger.src}, ${node} had ${formatVersions(after)} but not the concurrent ${formatVersions(lost)}.`
+      yield cite([trigger], text)
+    },
+    /** The bug is elsewhere if whole keys go missing, client writes lose siblings too, or a merge combines both sides. */
+    isRefutedBy: (run) =>
+      findFinalReads(run).some(({ read }) => read.versions?.length === 0) ||
+      findConflicts(run).some(({ trigger, isClientWrite, before, after, wrong }) => {
+        if (isClientWrite) return wrong.length > 0
+        const body = trigger.kind === 'deliver' ? run.index.sent[trigger.message]?.event.body : undefined
+        const isLocalOnly = (write: Write) =>
+          before.includes(write) && !containsValue(body, write.value as Value)
+        return after.some(isLocalOnly) && after.some((write) => !before.includes(write))
+      }),
+  },
+]
+
+/** The write that got a wrong vector, unless its node had already deviated from the model, which could be the cause. */
+function findWrongVector(run: Run, finding?: Violation): Write | undefined {
+  const write = findOnlyWrite(run, finding?.value)
+  if (!write || finding?.reason !== 'wrong-vector') return undefined
+  const deviation = findTransitions(run, write.key, write.node).find(({ wrong }) => wrong.length > 0)
+  return deviation && deviation.trigger.id < write.received.id ? undefined : write
+}
+
+function citeWrite(write: Write, remark: string) {
+  const { at, text } = describeVersionedWrite(write)
+  return cite([write.operation], `At ${format.time(at)}, ${text} ${remark}`)
+}
+
+/** The transition in which the failing write was lost or wrongly kept. */
+function findFailingTransition(run: Run, finding?: Violation) {
+  const write = findOnlyWrite(run, finding?.value)
+  const node = finding?.steps.find(({ isCause }) => isCause)?.node
+  return finding && write && node ? findDeviation(run, write, node, finding.at) : undefined
+}
+
+/** All transitions that should have left siblings. */
+function findConflicts(run: Run) {
+  const keys = new Set(getWrites(run).map(({ key }) => key))
+  const transitions = [...keys].flatMap((key) => run.nodes.flatMap((node) => findTransitions(run, key, node)))
+  return transitions.filter(({ expected }) => expected.length > 1)
+}
