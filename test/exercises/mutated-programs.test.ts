@@ -57,7 +57,9 @@ const mutations: Mutation[] = [
   ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
   ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
   ['2.4', 'one-way-merge', 'variants/three-legs.ts', 'missing.length > 0', 'false', 'halves'],
-  ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-blocks-one'],
+  ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-way-block'],
+  ['3.4', 'blocks-outgoing-only', 'solution.ts', 'blocked = new Set(body.blocked)', '', 'replaced-list'],
+  ['3.4', 'blocklist-not-replaced', 'solution.ts', '!blocked.has(src))', "src.startsWith('c'))", 'replaced-list'],
   ['4.1', 'stringly-elements', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'calm'],
   ['4.1', 'no-timer', 'variants/deltas.js', 'learn([element], src)', '', 'calm busy'],
   ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'talk'],
@@ -66,13 +68,11 @@ const mutations: Mutation[] = [
   ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'talk step-back'],
   ['4.3', 'tie-keeps-local', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'pairs talk'],
   ['4.3', 'ignores-seen', 'variants/versions.js', 'current.ts +', 'current.ts -', 'talk behind'],
-  ['4.4', 'tie-keeps-local', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-lww:1002 race-vv'],
-  ['4.4', 'drops-concurrent-on-exchange', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
-  ['4.4', 'tie-keeps-local', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-lww:1002 race-vv'],
-  ['4.4', 'drops-concurrent-on-exchange', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-vv'],
   ['5.1', 'drop-not-refuted', 'variants/one-number.js', 'version <= table[id]', 'version <= table[id] && (version % 3 < 2 || id === node.id)', 'crash'],
   ['5.1', 'incarnation-not-raised', 'solution.ts', 'updates.forEach(apply)', '', 'stall'],
   ['5.1', 'dropped-is-final', 'solution.ts', 'entry.incarnation > current.incarnation', 'false', 'stall crash'],
+  ['4.4', 'merge-drops-siblings', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
+  ['4.4', 'merge-drops-siblings', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-vv'],
 ]
 
 it.each(mutations)(
@@ -118,6 +118,9 @@ const otherSpellings: Mutation[] = [
   ['3.1', 'echoes-to-sender', 'solution.ts', 'neighbor !== src', 'true', 'pair'],
   ['3.1', 'no-dedup', 'solution.ts', '!seen.has(message)', 'true', 'grid-25'],
   ['3.3', 'no-timer', 'solution.ts', 'ids.length > 0', 'false', 'crash-7:1 crash-7:2 crash-7:3 crash-7:4'],
+  ['3.4', 'blocklist-not-replaced', 'variants/guarded-sends.ts', 'blocked = body.blocked', 'blocked.push(...body.blocked)', 'replaced-list'],
+  ['3.4', 'no-timer', 'solution.ts', 'node.every(syncIntervalMs,', 'void (syncIntervalMs,', 'replaced-list two-groups'],
+  ['4.4', 'merge-drops-siblings', 'solution.ts', 'pruneDominated(combined))', 'pruneDominated(versions))', 'race-vv generated-vv'],
 ]
 
 it.each(otherSpellings)(
@@ -138,7 +141,7 @@ describe('valid behavior', () => {
       'variants/plain.js',
       "node.on('vv_write'",
       delayedHandler,
-      'behind-lww',
+      'slow-clock-lww',
     )
     expect(evaluation?.findings.filter(isRequiredFailure)).toEqual([])
   })
