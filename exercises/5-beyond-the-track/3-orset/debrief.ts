@@ -1,56 +1,47 @@
-import { type DebriefSpec, formatBytes, type Run } from '#checks'
-import { buildReplicaPlan, convergeWithinMs, partitionInHalf } from '#scenarios'
-import { type PlanDraft, valueKey } from '#trace'
-import { contract } from './bounds.ts'
-import { checkMessageGrowth, measureMessageGrowth } from './checks/message-growth.ts'
+import { type DebriefSpec, format, type Run } from '#checks'
+import { convergeWithinMs, partition, partitionInHalf } from '#scenarios'
+import { addRequest as add, afterDeadline, removeRequest as remove } from '../../shared/sets.ts'
+import { measureMessageGrowth } from './checks.ts'
+import { plan } from './scenarios.ts'
 
 const nodes = ['n1', 'n2']
-const partition = { from: convergeWithinMs + 200, to: convergeWithinMs + 1200 }
 
-/** What happens during the partition to an element that both nodes have. */
-const conflicts: { element: number; label: string; updates: [node: string, type: string][] }[] = [
-  {
-    element: 1,
-    label: 'n1 removes 1, then adds it again',
-    updates: [
-      ['n1', 'remove'],
-      ['n1', 'add'],
-    ],
-  },
-  {
-    element: 2,
-    label: 'n2 adds 2, then n1 removes it',
-    updates: [
-      ['n2', 'add'],
-      ['n1', 'remove'],
-    ],
-  },
-  { element: 3, label: 'n1 removes 3', updates: [['n1', 'remove']] },
-]
+/** What happens during the partition to the elements 1, 2 and 3, which both nodes have. */
+const conflicts = ['n1 removes 1, then adds it again', 'n2 adds 2, then n1 removes it', 'n1 removes 3']
+
+function planConflicts() {
+  const [from, to] = [convergeWithinMs + 200, convergeWithinMs + 1200]
+  const requests = [
+    ...[1, 2, 3].map((element) => ({ at: 100, node: 'n1', body: add(element) })),
+    { at: from + 300, node: 'n1', body: remove(1) },
+    { at: from + 600, node: 'n1', body: add(1) },
+    { at: from + 300, node: 'n2', body: add(2) },
+    { at: from + 600, node: 'n1', body: remove(2) },
+    { at: from + 300, node: 'n1', body: remove(3) },
+  ]
+  const faults = [partition('halves', from, to, partitionInHalf(nodes))]
+  return plan({ nodes, requests, faults, readAt: afterDeadline(to) })
+}
 
 export const debrief: DebriefSpec = {
   scenarios: ['churn'],
   async measure({ getGradedRuns, run, runEarlier }) {
-    const [own, earlier] = await Promise.all([run(buildConflictPlan), runEarlier('4.2', buildConflictPlan)])
+    const [own, earlier] = await Promise.all([run(planConflicts), runEarlier('4.2', planConflicts)])
     const [churn] = getGradedRuns('churn')
-    const { earlyBytes, lateBytes } = measureMessageGrowth(churn)
-    const removals = churn.index.operations.filter(({ request }) => request.type === 'remove').length
-    const trend =
-      checkMessageGrowth(churn).kind === 'fails'
-        ? 'your gossip grows with the history of the set'
-        : "past removals don't pile up in your gossip"
+    const { early, late, isBounded } = measureMessageGrowth(churn)
+    const trend = isBounded
+      ? "past removals don't pile up in your gossip"
+      : 'your gossip grows with the history of the set'
     return {
-      summary: `Your remove cancels the adds that it observed, not the element. Over ${removals} removals, your largest message went from ${formatBytes(earlyBytes)} to ${formatBytes(lateBytes)}: ${trend}.`,
+      summary: `Your remove cancels the adds that it observed, not the element. Over ${churn.requests('remove').length} removals, your largest message went from ${format.bytes(early.bytes)} to ${format.bytes(late.bytes)}: ${trend}.`,
       table: {
-        columns: [
-          { heading: 'from {1,2,3}, while partitioned' },
-          { heading: earlier.label },
-          { heading: 'your 5.3' },
-        ],
-        rows: conflicts.map(({ element, label }) => [
+        columns: ['from {1,2,3}, while partitioned', earlier.label, 'your 5.3'].map((heading) => ({
+          heading,
+        })),
+        rows: conflicts.map((label, i) => [
           label,
-          describeOutcome(earlier.run, element),
-          describeOutcome(own, element),
+          describeOutcome(earlier.run, i + 1),
+          describeOutcome(own, i + 1),
         ]),
       },
       limitation:
@@ -59,25 +50,8 @@ export const debrief: DebriefSpec = {
   },
 }
 
-function buildConflictPlan(): PlanDraft {
-  const requests = conflicts.flatMap(({ element, updates }) => [
-    { at: 100, node: 'n1', body: { type: 'add', element } },
-    ...updates.map(([node, type], i) => ({
-      at: partition.from + 300 * (i + 1),
-      node,
-      body: { type, element },
-    })),
-  ])
-  return buildReplicaPlan(contract, {
-    nodes,
-    requests,
-    lastUpdateAt: partition.to,
-    faults: [{ kind: 'partition', name: 'halves', ...partition, links: partitionInHalf(nodes) }],
-  })
-}
-
-function describeOutcome({ index }: Run, element: number): string {
-  const holders = index.replicaState.get(valueKey(element))?.holders.size ?? 0
-  if (holders === 0) return 'gone'
-  return holders === nodes.length ? 'present' : 'nodes disagree'
+function describeOutcome(run: Run, element: number): string {
+  const missing = run.replicas.nodesMissing(element)
+  if (missing.length === 0) return 'present'
+  return missing.length === nodes.length ? 'gone' : 'nodes disagree'
 }

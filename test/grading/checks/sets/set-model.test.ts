@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { setSpec } from '../../../../exercises/5-beyond-the-track/3-orset/bounds.ts'
+import { orSet as setSpec } from '../../../../exercises/5-beyond-the-track/3-orset/checks.ts'
 import { checkSetConvergence } from '../../../../lib/grading/checks/sets/set-checks.ts'
 import { judgeElements } from '../../../../lib/grading/checks/sets/set-model.ts'
 import { partitionBetween } from '../../../../lib/grading/scenarios/partitions.ts'
 import { elementsObserver as observe } from '../../../../lib/grading/scenarios/replicas.ts'
 import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
-import removesByName from '../../../../solutions/5-beyond-the-track/3-orset/mistakes/removes-by-name.ts'
+import removesConcurrentAdds from '../../../../solutions/5-beyond-the-track/3-orset/mistakes/removes-concurrent-adds.ts'
 import orSet from '../../../../solutions/5-beyond-the-track/3-orset/solution.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
@@ -80,7 +80,7 @@ describe('the OR-Set model', () => {
 
 describe('checkSetConvergence', () => {
   it('points at the message that made a replica deviate from the model', () => {
-    expect(checkSetConvergence(simulate(removesByName, concurrentAdd), setSpec)).toMatchObject({
+    expect(checkSetConvergence(simulate(removesConcurrentAdds, concurrentAdd), setSpec)).toMatchObject({
       reason: 'add-lost',
       steps: expect.arrayContaining([
         expect.objectContaining({ kind: 'deliver', link: { from: 'n1', to: 'n2' }, isCause: true }),
@@ -89,6 +89,8 @@ describe('checkSetConvergence', () => {
   })
 
   it('skips a run that ends before the deadline', () => {
-    expect(checkSetConvergence(simulate(removesByName, concurrentAdd, 12_000), setSpec).kind).toBe('skipped')
+    expect(checkSetConvergence(simulate(removesConcurrentAdds, concurrentAdd, 12_000), setSpec).kind).toBe(
+      'skipped',
+    )
   })
 })

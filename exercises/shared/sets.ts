@@ -1,0 +1,85 @@
+import { fail, format, maxBy, type Run, step } from '#checks'
+import {
+  isolatedSetup,
+  type PlanSetup,
+  permutations,
+  type Rng,
+  replicaDefaults,
+  scriptSetup,
+  toShuffled,
+  withDuplicates,
+} from '#scenarios'
+import type { SetWorkload } from '#sets'
+import { type Body, envelopeBytes, type SentMessage, type Value } from '#trace'
+import { protocolCheck } from './checks.ts'
+
+// Requests, plans and checks that the set CRDTs share.
+
+export const baseWorkload: SetWorkload = {
+  writeType: 'add',
+  valueField: 'element',
+  readType: 'read',
+  valuesField: 'elements',
+}
+
+export const addRequest = (element: Value): Body => ({ type: 'add', element })
+export const removeRequest = (element: Value): Body => ({ type: 'remove', element })
+
+/** Just after the convergence deadline that starts with an update or a heal at `at`. */
+export const afterDeadline = (at: number) => at + replicaDefaults.settleMs
+
+/** One client sends the updates to a single node, and reads after each one. */
+export const readAfterEach = (updates: Body[]): PlanSetup =>
+  scriptSetup(updates.flatMap((request) => [{ request }, { request: { type: 'read' } }]))
+
+/** Two isolated replicas for each order of the updates. The second also receives a duplicate. */
+export function inEveryOrder(rng: Rng, updates: Body[]): PlanSetup {
+  const orders = permutations(toShuffled(rng, updates).map((body) => ({ body })))
+  return isolatedSetup([...orders, ...orders.map((order) => withDuplicates(rng, order, 1))], 600)
+}
+
+/** The first of the largest messages between nodes in this interval, if there were any. */
+export function findLargestMessage(run: Run, from: number, to = Number.POSITIVE_INFINITY) {
+  const messages = run.messages().filter(({ event }) => event.at >= from && event.at < to)
+  const sizeOf = ({ event: { src, dest, body } }: SentMessage) => envelopeBytes(src, dest, body)
+  const sent = maxBy(messages, sizeOf)
+  return { sent, bytes: sent ? sizeOf(sent) : 0 }
+}
+
+/** The removes that reached a node, and whether it had the element then. That's unknown if a read failed. */
+export function findRemoves(run: Run) {
+  if (run.events('unreadable').length > 0) return []
+  return run.requests('remove').flatMap((operation) => {
+    const [value, arrival] = [operation.request.element as Value, operation.sent.deliveries[0]]
+    if (!arrival) return []
+    return { operation, value, arrival, wasPresent: run.replicas.has(operation.node, value, arrival) }
+  })
+}
+
+function* repliesToRemoves(run: Run) {
+  for (const { operation, value, arrival, wasPresent } of findRemoves(run)) {
+    const { node, reply } = operation
+    const changedLater = run.replicas
+      .spansOf(node, value)
+      .flatMap(({ startEvent, endEvent }) => [startEvent, endEvent])
+      .some((change) => change && change.id > arrival.id && change.cause !== arrival.id)
+    // If the reply was delayed, gossip may have changed the set in the meantime.
+    if (!reply || (reply.at > arrival.at && changedLater)) continue
+    const isRejected = reply.body.type === 'error' && reply.body.code === 20
+    if (isRejected !== wasPresent) continue
+    yield fail({
+      reason: wasPresent ? 'valid-remove-rejected' : 'invalid-remove-accepted',
+      message: wasPresent
+        ? `${node} had ${format.value(value)}, so removing it should succeed.`
+        : `${node} didn't have ${format.value(value)}, so removing it should fail with error 20.`,
+      at: arrival.at,
+      value,
+      steps: [step.requested(operation, value), step.replied(operation, value)],
+    })
+  }
+}
+
+export const removeRepliesCheck = {
+  ...protocolCheck(repliesToRemoves),
+  rule: 'A remove replies remove_ok if the node has the element, and error 20 otherwise.',
+}
