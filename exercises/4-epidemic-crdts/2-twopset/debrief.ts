@@ -1,22 +1,26 @@
-import { type DebriefSpec, formatBytes, type Run } from '#checks'
-import { buildReplicaPlan, partitionInHalf } from '#scenarios'
-import { envelopeBytes, type PlanDraft } from '#trace'
-import { contract } from './bounds.ts'
-import { addRequest, removeRequest } from './scenarios/histories.ts'
+import { type DebriefSpec, format } from '#checks'
+import { partition, partitionInHalf } from '#scenarios'
+import { addRequest, findLargestMessage, removeRequest } from '../../shared/sets.ts'
+import { plan } from './scenarios.ts'
 
 const nodes = ['n1', 'n2']
-const times = { add: 100, remove: 400, heal: 700, addAgain: 3000 }
+const addAgainAt = 3000
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {
-    const measure = async (removed: number) => ({
-      removed,
-      ...summarize(await run(() => buildRemovalPlan(removed))),
-    })
+    const measure = async (removed: number) => {
+      const result = await run(() => planRemovals(removed))
+      const { bytes } = findLargestMessage(result, 0, addAgainAt)
+      return {
+        removed,
+        bytes,
+        returned: new Set(nodes.flatMap((node) => result.replicas.valuesAt(node))).size,
+      }
+    }
     const [few, some, many] = await Promise.all([measure(1), measure(10), measure(100)])
     const cost =
       many.bytes > 2 * few.bytes
-        ? `your largest message still grew from ${formatBytes(few.bytes)} to ${formatBytes(many.bytes)}`
+        ? `your largest message still grew from ${format.bytes(few.bytes)} to ${format.bytes(many.bytes)}`
         : 'your nodes have to remember every one'
     return {
       summary: `One node added and removed up to ${many.removed} elements during a partition. Removing them frees nothing: ${cost}. A tombstone is what stops old gossip from bringing an element back, and it stops a new add too.`,
@@ -35,26 +39,11 @@ export const debrief: DebriefSpec = {
 }
 
 /** The partition makes n2 catch up on everything at once, so that programs that send deltas show their state too. */
-function buildRemovalPlan(count: number): PlanDraft {
+function planRemovals(count: number) {
   const requests = Array.from({ length: count }, (_, i) => 1000 + i).flatMap((element) => [
-    { at: times.add, node: 'n1', body: addRequest(element) },
-    { at: times.remove, node: 'n1', body: removeRequest(element) },
-    { at: times.addAgain, node: 'n1', body: addRequest(element) },
+    { at: 100, node: 'n1', body: addRequest(element) },
+    { at: 400, node: 'n1', body: removeRequest(element) },
+    { at: addAgainAt, node: 'n1', body: addRequest(element) },
   ])
-  return buildReplicaPlan(contract, {
-    nodes,
-    requests,
-    lastUpdateAt: times.addAgain,
-    faults: [{ kind: 'partition', name: 'halves', from: 0, to: times.heal, links: partitionInHalf(nodes) }],
-  })
-}
-
-function summarize({ index }: Run) {
-  const sizes = index.serverMessages
-    .filter(({ event }) => event.at < times.addAgain)
-    .map(({ event: { src, dest, body } }) => envelopeBytes(src, dest, body))
-  return {
-    bytes: sizes.reduce((largest, size) => Math.max(largest, size), 0),
-    returned: [...index.replicaState.values()].filter(({ holders }) => holders.size > 0).length,
-  }
+  return plan({ nodes, requests, faults: [partition('halves', 0, 700, partitionInHalf(nodes))] })
 }

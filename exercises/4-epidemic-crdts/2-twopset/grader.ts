@@ -1,110 +1,66 @@
-import {
-  type Check,
-  checkConvergenceAfterHeal,
-  checkSetModel,
-  checkSetReads,
-  type Grader,
-  type Mistake,
-} from '#checks'
+import { check, defineGrader, type Run } from '#checks'
 import { convergeWithinMs, replyWithinMs } from '#scenarios'
+import { checkConvergenceAfterHeal, checkSetModel, checkSetReads } from '#sets'
 import {
   ackedWritesVisibleCheck,
   availabilityCheck,
+  everyScheduleStar,
   mergeLawsCheck,
   noPhantomValuesCheck,
-  protocol,
+  protocolCheck,
+  readValidator,
   repliesCheck,
   validReadsCheck,
-} from '../../shared-checks.ts'
-import { scheduleSearchCheck } from '../../shared-schedules.ts'
-import { contract, replySchemas, setSpec, workload } from './bounds.ts'
-import { checkRemovedEverywhere, checkRemoveReplies, checkStaysRemoved } from './checks/removals.ts'
+} from '../../shared/checks.ts'
+import { removeRepliesCheck } from '../../shared/sets.ts'
+import {
+  contract,
+  laws,
+  removalsConverge,
+  replySchemas,
+  staysRemoved,
+  twoPhaseSet,
+  workload,
+} from './checks.ts'
 import { debrief } from './debrief.ts'
-import { addWins } from './mistakes/add-wins.ts'
-import { dropsEarlyTombstones } from './mistakes/drops-early-tombstones.ts'
-import { neverGossips } from './mistakes/never-gossips.ts'
-import { noTimer } from './mistakes/no-timer.ts'
-import { noTombstones } from './mistakes/plain-delete.ts'
-import { readdAfterRemove } from './mistakes/readd-after-remove.ts'
-import { tombstonesAbsentElement } from './mistakes/remove-poisons-unseen.ts'
-import { removesAbsentElement } from './mistakes/removes-anything.ts'
-import { removesTwice } from './mistakes/removes-twice.ts'
-import { tombstonesNotMerged } from './mistakes/tombstones-not-merged.ts'
-import { laws } from './scenarios/histories.ts'
-import { schedules } from './scenarios/schedules.ts'
-import { problem, scenarios } from './scenarios.ts'
+import { mistakes } from './mistakes.ts'
+import { problem, scenarios, schedules } from './scenarios.ts'
 
-const allScenarios = scenarios.map(({ name }) => name)
-const isolatedScenarios = ['orders', 'any-history']
-const clusterScenarios = allScenarios.filter((name) => name !== 'talk' && !isolatedScenarios.includes(name))
+const withoutGossip = ['script', 'permutations', 'random-histories']
 
-const staysRemoved = {
-  id: 'stays-removed',
-  name: "An element stays until it's removed, and then never returns",
-}
-const converges = { id: 'equal', name: 'Converges within 5 s of a write or of healing' }
+const permanence = "An element stays until it's removed, and then never returns"
+const convergence = 'Converges within 5 s of a write or of healing'
 
-const checks: Check[] = [
-  repliesCheck(allScenarios, replySchemas),
-  // Before the other checks, in which a number that comes back as a string would look like a lost element.
-  noPhantomValuesCheck(allScenarios, workload),
-  {
-    ...protocol,
-    rule: 'A remove replies remove_ok if the node has the element, and error 20 otherwise.',
-    scenarios: allScenarios,
-    evaluate: (run) => checkRemoveReplies(run, workload),
-  },
-  { ...validReadsCheck(allScenarios, workload), evaluate: (run) => checkSetReads(run, setSpec) },
-  ackedWritesVisibleCheck(allScenarios, workload),
-  { ...staysRemoved, scenarios: allScenarios, evaluate: (run) => checkStaysRemoved(run, workload) },
-  {
-    ...staysRemoved,
-    scenarios: ['talk', ...isolatedScenarios, 'generated', 'generated-long'],
-    evaluate: (run) => checkSetModel(run, setSpec),
-  },
-  mergeLawsCheck(['orders'], laws),
-  {
-    ...availabilityCheck(allScenarios, replySchemas, replyWithinMs),
-    name: 'Replies within 100 ms, even during a partition',
-  },
-  {
-    ...converges,
-    scenarios: clusterScenarios,
-    evaluate: (run) => checkRemovedEverywhere(run, workload, convergeWithinMs),
-  },
-  {
-    ...converges,
-    scenarios: clusterScenarios,
-    evaluate: (run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs),
-  },
-  scheduleSearchCheck,
-]
+const hasValidReads = readValidator((run) => checkSetReads(run, twoPhaseSet))
+const matchesModel = (run: Run) => checkSetModel(run, twoPhaseSet)
+const addsConverge = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
 
-const mistakes: Mistake[] = [
-  noTombstones,
-  addWins,
-  tombstonesAbsentElement,
-  removesAbsentElement,
-  removesTwice,
-  readdAfterRemove,
-  dropsEarlyTombstones,
-  tombstonesNotMerged,
-  neverGossips,
-  noTimer,
-]
-
-const grader: Grader = {
+export default defineGrader({
   contract,
   replySchemas,
-  featuredScenario: 'halves',
-  playground: { defaults: { merge: () => ({ remove_set: [] }) } },
   writeType: 'add',
   scenarios,
-  checks,
+  featuredScenario: 'partition',
+  checks: [
+    repliesCheck(replySchemas),
+    // Before the other checks, in which a number that comes back as a string would look like a lost element.
+    noPhantomValuesCheck(workload),
+    removeRepliesCheck,
+    { ...validReadsCheck(workload), ...protocolCheck(hasValidReads) },
+    ackedWritesVisibleCheck(workload),
+    check('stays-removed', permanence, staysRemoved),
+    check('stays-removed', permanence, matchesModel, {
+      only: [...withoutGossip, 'generated', 'generated-long'],
+    }),
+    mergeLawsCheck(laws, { only: ['permutations'] }),
+    availabilityCheck(replySchemas, replyWithinMs),
+    check('convergence', convergence, removalsConverge, { except: withoutGossip }),
+    check('convergence', convergence, addsConverge, { except: withoutGossip }),
+    everyScheduleStar,
+  ],
   mistakes,
   problem,
   debrief,
   schedules,
-}
-
-export default grader
+  playground: { defaults: { merge: () => ({ remove_set: [] }) } },
+})

@@ -1,225 +1,211 @@
+import { fail, type Problem, type Run, step } from '#checks'
 import {
-  activePartitionAt,
+  type ClientRequest,
   type CoverageGoal,
-  fail,
-  findPartitions,
-  getRemovalsByValue,
-  getReplicaHistory,
-  holds,
-  isAcknowledged,
-  type Problem,
-  type Run,
-  type Scenario,
-  step,
-} from '#checks'
-import {
-  buildIsolatedPlan,
-  buildReplicaPlan,
-  buildScriptPlan,
   convergeWithinMs,
+  definePlans,
   generatedSetScenarios,
+  isolatedSetup,
   replicaIds as nodes,
-  elementsObserver as observe,
+  partition,
   partitionInHalf,
   pickRandom,
   type Rng,
   randInt,
   randomDistinctValues,
-  replicaCaps,
+  replicaDefaults,
   replyWithinMs,
-  type TimedRequest,
+  type Scenario,
   toShuffled,
 } from '#scenarios'
-import type { Body, PlanDraft, Value } from '#trace'
-import { inFlightWritesScenario } from '../../shared-scenarios.ts'
-import { searchScenario, staleAckScenario } from '../../shared-schedules.ts'
-import { toScript } from '../1-gset/scenarios/histories.ts'
-import { contract, workload } from './bounds.ts'
-import { findResurrectingMessage, findResurrections } from './checks/removals.ts'
+import { findRemovals } from '#sets'
+import { type Body, isAcknowledged, type Value } from '#trace'
+import { inFlightWritesScenario } from '../../shared/scenarios.ts'
+import { replicaSchedules, searchScenario, staleAckScenario } from '../../shared/schedules.ts'
 import {
-  addRequest,
-  buildPermutedHistories,
-  buildRandomHistories,
-  historyLength,
-  mergeRequest,
-  removeRequest,
-  sampleElements,
-  singleNodeRequests,
-} from './scenarios/histories.ts'
-import { schedules } from './scenarios/schedules.ts'
+  addRequest as add,
+  afterDeadline,
+  inEveryOrder,
+  readAfterEach,
+  removeRequest as remove,
+} from '../../shared/sets.ts'
+import { contract, findResurrections, workload } from './checks.ts'
 
-const planBase = { contract, observe }
+export const plan = definePlans({ ...replicaDefaults, contract })
 
-function findAckedRemovals(run: Run) {
-  return [...getRemovalsByValue(run, workload)].flatMap(([key, removals]) =>
-    removals.filter(isAcknowledged).map((removal) => ({ key, removal })),
+const merge = (add_set: Value[], remove_set: Value[]): Body => ({ type: 'merge', add_set, remove_set })
+
+const script = [
+  remove('unknown'),
+  // Removal is permanent.
+  add('x'),
+  add('x'),
+  remove('x'),
+  remove('x'),
+  add('x'),
+  remove('x'),
+  // A rejected remove leaves no tombstone.
+  remove('y'),
+  add('y'),
+  // Merges carry adds, tombstones or both.
+  merge([], []),
+  merge(['a', 'b', 'b'], ['a']),
+  remove('a'),
+  merge(['x', 'a', 'c'], []),
+  merge([], ['b', 'c', 'c']),
+  add('b'),
+  // Tombstones can arrive before their elements.
+  merge([], ['late', 'later']),
+  remove('late'),
+  add('late'),
+  merge(['later', 7], []),
+  remove(7),
+  merge([7], []),
+]
+
+const sampleElements: Value[] = ['a', 'b', 'c', 'd', 'e', 3, 5, 7, 8, 9]
+
+/** When the initial adds must have reached every node. */
+const replicatedAt = 1000 + convergeWithinMs
+
+/** Returns a function that sends one request per value, at a random time and node. */
+const defineDraw =
+  (buildBody: (value: Value, index: number) => Body) =>
+  (rng: Rng, values: Value[], from: number, to: number, targets = nodes): ClientRequest[] =>
+    values.map((value, index) => ({
+      at: randInt(rng, from, to),
+      node: pickRandom(rng, targets),
+      body: buildBody(value, index),
+    }))
+
+const drawAdds = defineDraw((value, index) => (index % 3 === 2 ? merge([value], []) : add(value)))
+const drawRemoves = defineDraw((value, index) => (index % 4 === 3 ? merge([], [value]) : remove(value)))
+
+/** Draws from only four elements, so that adds and removes often collide. */
+function drawHistory(rng: Rng, length: number) {
+  const elements = toShuffled(rng, sampleElements).slice(0, 4)
+  const drawSubset = () => elements.filter(() => rng() < 0.4)
+  return Array.from({ length }, () => {
+    const kind = randInt(rng, 0, 9)
+    if (kind < 4) return { body: add(pickRandom(rng, elements)) }
+    return { body: kind < 7 ? remove(pickRandom(rng, elements)) : merge(drawSubset(), drawSubset()) }
+  })
+}
+
+const findAckedRemovals = (run: Run) =>
+  [...findRemovals(run, workload)].flatMap(([value, removals]) =>
+    removals.filter(isAcknowledged).map((removal) => ({ value, ...removal })),
   )
-}
-
-const partitionedRemoveGoal: CoverageGoal = {
-  name: 'an element is removed on one side of a partition while the other side still has it',
-  isMet(run) {
-    const history = getReplicaHistory(run)
-    return findAckedRemovals(run).some(({ key, removal: { node, reply, invokedAt, sent } }) => {
-      const partition = activePartitionAt(findPartitions(run), invokedAt)
-      const [arrival] = sent.deliveries
-      return nodes.some(
-        (other) =>
-          partition?.links.has(`${node}>${other}`) === true &&
-          reply !== undefined &&
-          arrival !== undefined &&
-          history.hadValue(other, key, arrival),
-      )
-    })
-  },
-}
 
 const remoteRemoveGoal: CoverageGoal = {
   name: 'an element is added on one node and removed on another',
   isMet: (run) =>
-    findAckedRemovals(run).some(({ key, removal }) =>
-      run.index.operations.some(
-        ({ request, node }) =>
-          request.type === 'add' && JSON.stringify(request.element) === key && node !== removal.node,
+    findAckedRemovals(run).some(({ value, node }) =>
+      run.requests('add').some((write) => write.request.element === value && write.node !== node),
+    ),
+}
+
+const partitionedRemoveGoal: CoverageGoal = {
+  name: 'an element is removed on one side of a partition while the other side still has it',
+  isMet: (run) =>
+    findAckedRemovals(run).some(({ value, node: src, invokedAt, sent }) =>
+      nodes.some(
+        (dest) => run.partitionAt(invokedAt, { src, dest }) && run.replicas.has(dest, value, sent.event),
       ),
     ),
 }
 
-/** Creates a generator that schedules one request per value at a random time and node. */
-const createGenerator =
-  (bodyOf: (value: Value, index: number) => Body) =>
-  (rng: Rng, values: Value[], from: number, to: number, targets: readonly string[] = nodes): TimedRequest[] =>
-    values.map((value, index) => ({
-      at: randInt(rng, from, to),
-      node: pickRandom(rng, targets),
-      body: bodyOf(value, index),
-    }))
-
-const randomAdds = createGenerator((value, index) =>
-  index % 3 === 2 ? mergeRequest([value], []) : addRequest(value),
-)
-
-const randomRemoves = createGenerator((value, index) =>
-  index % 4 === 3 ? mergeRequest([], [value]) : removeRequest(value),
-)
-
-/** When the initial adds must have reached every node. */
-const replicatedAt = 1000 + convergeWithinMs
-const partitionMs = 8000
-
-/**
- * Replicates 16 elements, then partitions the cluster. Each side removes five (one in common), re-adds the five that
- * the other side removed, and adds two new ones.
- */
-function buildPartitionPlan(rng: Rng): PlanDraft {
-  const from = replicatedAt + randInt(rng, 0, 299)
-  const to = from + partitionMs
-  const order = toShuffled(rng, nodes)
-  const sides = [order.slice(0, 2), order.slice(2)] as const
-  const values = randomDistinctValues(rng, 20)
-  const [common, removedLeft, removedRight] = [values.slice(0, 16), values.slice(0, 5), values.slice(4, 9)]
-  const [early, late] = [from + 100, to - 200]
-  return buildReplicaPlan(contract, {
-    requests: [
-      ...randomAdds(rng, common, 50, 900),
-      ...randomRemoves(rng, removedLeft, early, early + 2000, sides[0]),
-      ...randomRemoves(rng, removedRight, early, early + 2000, sides[1]),
-      ...randomAdds(rng, [...removedRight, ...values.slice(16, 18)], early + 2500, late, sides[0]),
-      ...randomAdds(rng, [...removedLeft, ...values.slice(18)], early + 2500, late, sides[1]),
-    ],
-    lastUpdateAt: to,
-    faults: [{ kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }],
-  })
-}
+/** Uses a single element, because updates to different elements don't conflict. */
+export const schedules = replicaSchedules(contract, [add('x'), remove('x'), add('x'), remove('x')])
 
 export const scenarios: Scenario[] = [
+  { name: 'script', title: 'One node and one client.', plan: () => plan(readAfterEach(script)) },
   {
-    name: 'talk',
-    title: 'One node and one client.',
-    seeds: 1,
-    plan: () => buildScriptPlan(toScript(singleNodeRequests), planBase),
-  },
-  {
-    name: 'orders',
+    name: 'permutations',
     title: 'Isolated replicas receive the same updates in every order, with and without duplicates.',
-    seeds: 1,
-    plan: (rng) =>
-      buildIsolatedPlan(buildPermutedHistories(rng), planBase, { caps: replicaCaps, until: 600 }),
+    plan(rng) {
+      const [a, b, c, d] = toShuffled(rng, sampleElements) as [Value, Value, Value, Value]
+      return plan(inEveryOrder(rng, [add(a), merge([b, c], [a]), merge([c], [b]), merge([a, d], [d])]))
+    },
   },
   {
-    name: 'any-history',
+    name: 'random-histories',
     title: 'Isolated replicas receive random adds, removes and merges of a few elements.',
     seeds: 2,
     plan(rng) {
-      const histories = buildRandomHistories(rng)
-      const until = historyLength * replyWithinMs + 200
-      return buildIsolatedPlan(histories, planBase, { caps: replicaCaps, until })
+      const length = 14
+      const histories = Array.from({ length: 12 }, () => drawHistory(rng, length))
+      return plan(isolatedSetup(histories, length * replyWithinMs + 200))
     },
   },
   {
-    name: 'calm',
+    name: 'fault-free',
     title: 'Five replicas with an early tombstone, and removes that are repeated on other nodes.',
-    seeds: 1,
+    coverageGoals: [remoteRemoveGoal],
     plan(rng) {
       const values = toShuffled(rng, sampleElements)
       const [removedBeforeAdd = 0, ...others] = randomDistinctValues(rng, 5)
-      const toRemove = [...values.slice(0, 4), ...others.slice(0, 2)]
+      const [removed, remaining] = [[...values.slice(0, 4), ...others.slice(0, 2)], others.slice(2)]
       const [first = '', second = ''] = toShuffled(rng, nodes)
-      const initialAdds = randomAdds(rng, [...values, ...others], 50, 900)
-      const removals = randomRemoves(rng, toRemove, replicatedAt, replicatedAt + 200)
-      const pickOtherNode = ({ node }: TimedRequest) =>
-        pickRandom(
-          rng,
-          nodes.filter((other) => other !== node),
-        )
-      const remaining = others.slice(2)
-      const convergedAt = replicatedAt + 710 + convergeWithinMs + 100
-      return buildReplicaPlan(contract, {
-        requests: [
-          ...initialAdds,
-          ...removals,
-          ...randomAdds(rng, toRemove.slice(0, 3), replicatedAt + 300, replicatedAt + 600),
-          { at: replicatedAt + 700, node: first, body: mergeRequest([], [removedBeforeAdd]) },
-          { at: replicatedAt + 710, node: second, body: addRequest(removedBeforeAdd) },
-          // After convergence, any node must reject a repeated remove and accept one for a remaining element.
-          ...removals.map((removal, index) => ({
-            at: convergedAt + 10 * index,
-            node: pickOtherNode(removal),
-            body: removeRequest(toRemove[index] as Value),
-          })),
-          ...initialAdds.slice(-2).map((add, index) => ({
-            at: convergedAt + 100 + 10 * index,
-            node: pickOtherNode(add),
-            body: removeRequest(remaining[index] as Value),
-          })),
-        ],
-        lastUpdateAt: convergedAt + 110,
-      })
+      const adds = drawAdds(rng, [...values, ...others], 50, 900)
+      const removes = drawRemoves(rng, removed, replicatedAt, replicatedAt + 200)
+      const removeElsewhere = (elements: Value[], earlier: ClientRequest[], from: number) =>
+        elements.map((element, index) => {
+          const otherNodes = nodes.filter((node) => node !== earlier[index]?.node)
+          return { at: from + 10 * index, node: pickRandom(rng, otherNodes), body: remove(element) }
+        })
+      const convergedAt = afterDeadline(replicatedAt + 710)
+      const requests = [
+        ...adds,
+        ...removes,
+        ...drawAdds(rng, removed.slice(0, 3), replicatedAt + 300, replicatedAt + 600),
+        { at: replicatedAt + 700, node: first, body: merge([], [removedBeforeAdd]) },
+        { at: replicatedAt + 710, node: second, body: add(removedBeforeAdd) },
+        // After convergence, any node must reject a repeated remove and accept one for a remaining element.
+        ...removeElsewhere(removed, removes, convergedAt),
+        ...removeElsewhere(remaining, adds.slice(-2), convergedAt + 100),
+      ]
+      return plan({ requests })
     },
-    coverageGoals: [remoteRemoveGoal],
   },
   {
-    name: 'halves',
+    name: 'partition',
     title: 'Five replicas, partitioned for 8 s; each side re-adds the elements that the other removed.',
-    seeds: 1,
-    plan: buildPartitionPlan,
     coverageGoals: [partitionedRemoveGoal],
+    // Of 16 replicated elements, each side removes five (one in common). Each side also adds two new ones.
+    plan(rng) {
+      const from = replicatedAt + randInt(rng, 0, 299)
+      const to = from + 8000
+      const order = toShuffled(rng, nodes)
+      const [left, right] = [order.slice(0, 2), order.slice(2)]
+      const values = randomDistinctValues(rng, 20)
+      const [removedLeft, removedRight] = [values.slice(0, 5), values.slice(4, 9)]
+      const requests = [
+        ...drawAdds(rng, values.slice(0, 16), 50, 900),
+        ...drawRemoves(rng, removedLeft, from + 100, from + 2100, left),
+        ...drawRemoves(rng, removedRight, from + 100, from + 2100, right),
+        ...drawAdds(rng, [...removedRight, ...values.slice(16, 18)], from + 2600, to - 200, left),
+        ...drawAdds(rng, [...removedLeft, ...values.slice(18)], from + 2600, to - 200, right),
+      ]
+      const faults = [partition('halves', from, to, partitionInHalf(order))]
+      return plan({ requests, faults, readAt: afterDeadline(to) })
+    },
   },
-  inFlightWritesScenario(({ nodes, writes, lastAt }) => {
+  inFlightWritesScenario(({ nodes, writes }) => {
     const requests = writes.map(({ at, node, value, replaces }) => ({
       at,
       node,
-      body: replaces === undefined ? addRequest(value) : removeRequest(replaces),
+      body: replaces === undefined ? add(value) : remove(replaces),
     }))
-    return buildReplicaPlan(contract, { nodes, requests, lastUpdateAt: lastAt })
+    return plan({ nodes, requests })
   }),
-  staleAckScenario(schedules, addRequest),
+  staleAckScenario(schedules, add),
   ...generatedSetScenarios({
     contract,
     canRemove: true,
     buildRequest(type, element, rng) {
       if (rng() < 0.75) return { type, element }
-      return type === 'add' ? mergeRequest([element], []) : mergeRequest([], [element])
+      return type === 'add' ? merge([element], []) : merge([], [element])
     },
   }),
   searchScenario(schedules),
@@ -228,28 +214,26 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   name: 'A removed element stays removed',
   plan: () =>
-    buildReplicaPlan(contract, {
+    plan({
       nodes: ['n1', 'n2', 'n3'],
       requests: [
-        { at: 100, node: 'n1', body: addRequest('x') },
-        { at: 700, node: 'n1', body: removeRequest('x') },
+        { at: 100, node: 'n1', body: add('x') },
+        { at: 700, node: 'n1', body: remove('x') },
       ],
-      lastUpdateAt: 700,
     }),
-  evaluate(run) {
-    const [resurrection] = findResurrections(run, workload)
-    const gossip = resurrection && findResurrectingMessage(run, resurrection)
-    if (resurrection === undefined || gossip === undefined) return holds
-    const { node, value, removalEvent, reappearance } = resurrection
-    return fail({
-      reason: 'element-resurrected',
-      message: `${node} removed "x", and gossip from ${gossip.event.src} brought it back. To ${node}, that old copy looked just like a new add.`,
-      value,
-      steps: [
-        step.event(removalEvent, `${node} deleted "x", and kept no record of it.`),
-        step.received(gossip, value),
-        step.event(reappearance, `${node} had "x" again.`),
-      ],
-    })
+  *evaluate(run) {
+    for (const { node, value, removal, reappearance } of findResurrections(run)) {
+      const { from, message: gossip } = run.triggerOf(reappearance)
+      yield fail({
+        reason: 'element-resurrected',
+        message: `${node} removed "x", and gossip from ${from} brought it back. To ${node}, that old copy looked just like a new add.`,
+        value,
+        steps: [
+          step.event(removal, `${node} deleted "x", and kept no record of it.`),
+          gossip && step.received(gossip, value),
+          step.event(reappearance, `${node} had "x" again.`),
+        ],
+      })
+    }
   },
 }

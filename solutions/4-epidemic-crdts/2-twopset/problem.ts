@@ -1,1 +1,1 @@
-export { default } from './mistakes/plain-delete.ts'
+export { default } from './mistakes/no-tombstones.ts'

@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import dropsEarlyTombstones from '../../../../solutions/4-epidemic-crdts/2-twopset/mistakes/drops-early-tombstones.ts'
-import noTimer from '../../../../solutions/4-epidemic-crdts/2-twopset/mistakes/no-timer.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/2-twopset/solution.ts'
 import log from '../../../../solutions/4-epidemic-crdts/2-twopset/variants/log-of-updates.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
+import { createTwoPhaseSet } from './two-phase-set.ts'
 
 testScenarios(grader, { 'the solution': solution, 'a program that keeps a log': log })
 
@@ -14,10 +15,26 @@ const gradeScenario = (main: ProgramMain, name: string) =>
   findFailedChecks(grader, simulateProgram(main, buildScenarioPlan(grader, name)))
 
 it('catches dropped early tombstones on both isolated and gossiping replicas', () => {
-  for (const name of ['talk', 'orders', 'any-history', 'calm'])
+  for (const name of ['script', 'permutations', 'random-histories', 'fault-free'])
     expect(gradeScenario(dropsEarlyTombstones, name).length, name).toBeGreaterThan(0)
+  expect(gradeScenario(dropsEarlyTombstones, 'permutations')).toContain('merge-laws')
 })
 
-it('catches a missing gossip timer when no writes follow a partition', () => {
-  expect(gradeScenario(noTimer, 'halves')).toEqual(['equal', 'equal'])
+it('catches gossip that stops after an update when no writes follow a partition', () => {
+  expect(gradeScenario(createTwoPhaseSet({ gossip: 'after updates' }), 'partition')).toEqual([
+    'convergence',
+    'convergence',
+  ])
+})
+
+it('catches a slow reply', () => {
+  const repliesLate = (node: Node) => {
+    node.on('add', (_, message) => void node.after(200, () => node.reply(message, { type: 'add_ok' })))
+    node.on('read', () => ({ type: 'read_ok', elements: [] }))
+  }
+  const plan = buildScenarioPlan(grader, 'partition')
+  const operations = plan.operations.filter(({ body }) => body.type === 'add')
+  expect(findFailedChecks(grader, simulateProgram(repliesLate, { ...plan, operations }))).toContain(
+    'available',
+  )
 })

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { setSpec, workload } from '../../../../exercises/4-epidemic-crdts/2-twopset/bounds.ts'
-import { findGossipedTombstones } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks/gossiped-tombstones.ts'
 import {
-  checkRemovedEverywhere,
-  checkRemoveReplies,
-  checkStaysRemoved,
-} from '../../../../exercises/4-epidemic-crdts/2-twopset/checks/removals.ts'
+  removalsConverge,
+  staysRemoved,
+  twoPhaseSet,
+  workload,
+} from '../../../../exercises/4-epidemic-crdts/2-twopset/checks.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader.ts'
+import { removeRepliesCheck } from '../../../../exercises/shared/sets.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { checkSetModel } from '../../../../lib/grading/checks/sets/set-checks.ts'
 import { checkAckedValuesAfterHeal } from '../../../../lib/grading/checks/values/convergence-after-heal.ts'
@@ -49,7 +50,7 @@ function simulate(options: SetOptions = {}, operations = baseOperations, plan: P
     operations,
     contract: {},
     observe,
-    until: 4000,
+    until: 8000,
     ...plan,
   })
 }
@@ -60,16 +61,21 @@ const simulateOneNode = (options: SetOptions, operations: PlannedOperation[]) =>
 describe('removal checks', () => {
   it('pass when both sets are gossiped', () => {
     const run = simulate()
-    const checks = [checkRemoveReplies, checkStaysRemoved, checkReads, checkNoLostValues]
-    expect(checks.map((check) => check(run, workload).kind)).toEqual(checks.map(() => 'holds'))
-    expect(checkRemovedEverywhere(run, workload, 1000)).toEqual({ kind: 'holds' })
+    const findings = [
+      removeRepliesCheck.evaluate(run),
+      applyRule(staysRemoved, run),
+      applyRule(removalsConverge, run),
+      checkReads(run, workload),
+      checkNoLostValues(run, workload),
+    ]
+    expect(findings).toEqual(findings.map(() => ({ kind: 'holds' })))
     expect(checkAckedValuesAfterHeal(run, workload, 1000)).toEqual({ kind: 'holds' })
   })
 
   it('require an error for an absent element', () => {
-    expect(checkRemoveReplies(simulate({}, [request(10, 'remove', 1)]), workload)).toEqual({ kind: 'holds' })
+    expect(removeRepliesCheck.evaluate(simulate({}, [request(10, 'remove', 1)]))).toEqual({ kind: 'holds' })
     const run = simulate({ rejectRemove: 'never' }, [request(10, 'remove', 1)])
-    expect(checkRemoveReplies(run, workload)).toMatchObject({
+    expect(removeRepliesCheck.evaluate(run)).toMatchObject({
       reason: 'invalid-remove-accepted',
       at: 10,
       value: 1,
@@ -78,7 +84,7 @@ describe('removal checks', () => {
 
   it('require success for a present element', () => {
     const run = simulate({ rejectRemove: 'always' }, [request(10, 'add', 1), request(20, 'remove', 1)])
-    expect(checkRemoveReplies(run, workload)).toMatchObject({
+    expect(removeRepliesCheck.evaluate(run)).toMatchObject({
       reason: 'valid-remove-rejected',
       at: 20,
       value: 1,
@@ -86,9 +92,9 @@ describe('removal checks', () => {
   })
 
   it('fail when tombstones are not gossiped', () => {
-    expect(checkRemovedEverywhere(simulate({ gossip: 'adds only' }), workload, 1000)).toMatchObject({
+    expect(applyRule(removalsConverge, simulate({ gossip: 'adds only' }))).toMatchObject({
       reason: 'removal-not-propagated',
-      at: 2010,
+      at: 6010,
       value: 5000,
       actual: { nodes: ['n2'], affectedValues: 2 },
       steps: [
@@ -122,12 +128,12 @@ describe('removal checks', () => {
     const run = simulateProgram(operationBasedSet, {
       nodes: ['n1', 'n2', 'n3'],
       contract: {},
-      until: 4000,
+      until: 8000,
       links: { 'n1>n3': { kind: 'constant', ms: 500 } },
       operations: [request(100, 'add', 5000), request(200, 'remove', 5000, 'n2')],
       observe,
     })
-    expect(expectFailure(checkRemovedEverywhere(run, workload, 1000)).steps).toMatchObject([
+    expect(expectFailure(applyRule(removalsConverge, run)).steps).toMatchObject([
       { at: 200, node: 'n2' },
       { at: 210, link: { from: 'n2', to: 'n3' } },
       { at: 600, link: { from: 'n1', to: 'n3' }, isCause: true },
@@ -147,10 +153,10 @@ describe('removal checks', () => {
   })
 })
 
-describe('checkStaysRemoved', () => {
+describe('staysRemoved', () => {
   it('points at the request that restored an element', () => {
     const run = simulate({ addClearsTombstone: true }, [...baseOperations, request(2000, 'add', 5000)])
-    expect(checkStaysRemoved(run, workload)).toMatchObject({
+    expect(applyRule(staysRemoved, run)).toMatchObject({
       reason: 'element-resurrected',
       value: 5000,
       steps: [
@@ -164,15 +170,15 @@ describe('checkStaysRemoved', () => {
   it('enforces a tombstone that arrived before its element', () => {
     const tombstoneFirst = [merge(10, [], [1]), request(20, 'add', 1)]
     expect(
-      checkStaysRemoved(simulate({ keepTombstones: 'known elements' }, tombstoneFirst), workload),
+      applyRule(staysRemoved, simulate({ keepTombstones: 'known elements' }, tombstoneFirst)),
     ).toMatchObject({ reason: 'tombstone-ignored', at: 20, value: 1 })
-    expect(checkStaysRemoved(simulate({}, tombstoneFirst), workload)).toEqual({ kind: 'holds' })
+    expect(applyRule(staysRemoved, simulate({}, tombstoneFirst))).toEqual({ kind: 'holds' })
   })
 })
 
 describe('the 2P-Set model', () => {
   const check = (options: SetOptions, updates: PlannedOperation[]) =>
-    checkSetModel(simulateOneNode(options, updates), setSpec)
+    checkSetModel(simulateOneNode(options, updates), twoPhaseSet)
   const updates = [request(0, 'add', 1), request(0, 'remove', 1), merge(0, [1, 2], [3]), request(0, 'add', 3)]
   const orders = permutations(updates).map((order) =>
     order.map((update, index) => ({ ...update, at: 10 * index, client: 'c1' })),
@@ -213,20 +219,20 @@ describe('the 2P-Set model', () => {
   })
 
   it('judges replicas that gossip', () => {
-    expect(checkSetModel(simulate(), setSpec).kind).toBe('holds')
-    expect(checkSetModel(simulate({ hardDelete: 'always' }), setSpec)).toMatchObject({
+    expect(checkSetModel(simulate(), twoPhaseSet).kind).toBe('holds')
+    expect(checkSetModel(simulate({ hardDelete: 'always' }), twoPhaseSet)).toMatchObject({
       value: 6000,
       expected: 'absent',
     })
   })
 })
 
-it('finds gossiped tombstones only if the set keeps them', () => {
-  expect(findGossipedTombstones(simulate(), workload).length).toBeGreaterThan(0)
-  expect(findGossipedTombstones(simulate({ hardDelete: 'always' }), workload)).toEqual([])
-})
-
 describe('mistake detection', () => {
+  const diagnose = (run: Run) => {
+    const mistakes = grader.mistakes.filter((mistake) => !mistake.isRefutedBy?.(run, true))
+    return detectMistakes({ ...grader, mistakes }, run)
+  }
+
   /** Also covers requests for removed and unknown elements. */
   const extendedOperations = [
     ...baseOperations,
@@ -241,14 +247,12 @@ describe('mistake detection', () => {
   it.each<[string, SetOptions, string[]]>([
     ['a correct set', {}, []],
     ['a correct set with compact gossip', { gossip: 'live elements and tombstones' }, []],
-    ['missing tombstones', { hardDelete: 'always' }, ['plain-delete']],
+    ['missing tombstones', { hardDelete: 'always' }, ['no-tombstones']],
     ['dropped early tombstones', { keepTombstones: 'known elements' }, ['drops-early-tombstones']],
-    ['local-only tombstones', { gossip: 'adds only', keepTombstones: 'none' }, ['tombstones-not-merged']],
-    ['tombstones for absent elements', { rejectRemove: 'after tombstoning' }, ['remove-poisons-unseen']],
-    ['repeatable removes', { rejectRemove: 'if never added' }, ['removes-twice']],
-    ['unchecked removes', { rejectRemove: 'never' }, ['removes-anything']],
+    ['local-only tombstones', { gossip: 'adds only', keepTombstones: 'none' }, ['tombstones-not-replicated']],
+    ['tombstones for absent elements', { rejectRemove: 'after tombstoning' }, ['tombstones-absent-element']],
   ])('classifies %s', (_, options, slugs) => {
-    expect(detectMistakes(grader, simulate(options, extendedOperations)).slice(0, 1)).toEqual(slugs)
+    expect(diagnose(simulate(options, extendedOperations)).slice(0, 1)).toEqual(slugs)
   })
 
   const reAdd = [request(10, 'add', 5000), request(20, 'remove', 5000), request(30, 'add', 5000)]
@@ -256,14 +260,14 @@ describe('mistake detection', () => {
 
   it.each<[string, SetOptions, string[]]>([
     ['neither add nor merge', {}, []],
-    ['merge', { mergeClearsTombstones: true }, ['add-wins']],
-    ['add', { addClearsTombstone: true }, ['readd-after-remove']],
+    ['merge', { mergeClearsTombstones: true }, []],
+    ['add', { addClearsTombstone: true }, ['add-clears-tombstone']],
     ['both add and merge', { addClearsTombstone: true, mergeClearsTombstones: true }, []],
   ])('classifies a set that restores elements on %s', (_, options, slugs) => {
-    expect(detectMistakes(grader, simulateOneNode(options, [...reAdd, ...reMerge]))).toEqual(slugs)
+    expect(diagnose(simulateOneNode(options, [...reAdd, ...reMerge]))).toEqual(slugs)
   })
 
   it('detects missing tombstones even if merged ones are forwarded', () => {
-    expect(detectMistakes(grader, simulate({ hardDelete: 'on remove' }))).toContain('plain-delete')
+    expect(diagnose(simulate({ hardDelete: 'on remove' }))).toContain('no-tombstones')
   })
 })

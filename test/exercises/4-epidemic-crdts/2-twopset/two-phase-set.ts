@@ -11,9 +11,9 @@ export type SetOptions = {
   /** Which tombstones a merge keeps. Defaults to all. */
   keepTombstones?: 'known elements' | 'none'
   /** When a remove fails. By default, it fails without side effects if the element is absent. */
-  rejectRemove?: 'never' | 'always' | 'if never added' | 'after tombstoning'
-  /** Defaults to both sets in full. */
-  gossip?: 'adds only' | 'live elements and tombstones'
+  rejectRemove?: 'never' | 'always' | 'after tombstoning'
+  /** Defaults to both sets in full, in every round. */
+  gossip?: 'after updates' | 'adds only' | 'live elements and tombstones'
   filterRead?: (elements: Value[]) => Value[]
 }
 
@@ -32,8 +32,7 @@ export function createTwoPhaseSet(options: SetOptions = {}): ProgramMain {
       return { type: 'add_ok' }
     })
     node.on('remove', ({ element }) => {
-      const isPresent =
-        rejectRemove === 'if never added' ? added.has(element) : getElements().includes(element)
+      const isPresent = getElements().includes(element)
       if (rejectRemove === 'after tombstoning') remove(element)
       if ((!isPresent && rejectRemove !== 'never') || rejectRemove === 'always') throw node.error(20)
       if (isPresent && hardDelete) added.delete(element)
@@ -50,7 +49,10 @@ export function createTwoPhaseSet(options: SetOptions = {}): ProgramMain {
       return { type: 'merge_ok' }
     })
     node.on('read', () => ({ type: 'read_ok', elements: filterRead(getElements()) }))
+    let sentSize = 0
     node.every(100, () => {
+      if (gossip === 'after updates' && sentSize === added.size + removed.size) return
+      sentSize = added.size + removed.size
       const add_set = gossip === 'live elements and tombstones' ? getElements() : [...added]
       const remove_set = gossip === 'adds only' ? [] : [...removed]
       for (const peer of node.peers) node.send(peer, { type: 'merge', add_set, remove_set })

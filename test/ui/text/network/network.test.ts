@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { contract } from '../../../../exercises/4-epidemic-crdts/2-twopset/bounds.ts'
+import { contract } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { buildNetworkView, buildValueFlow, getNodeMarker } from '../../../../lib/ui/text/network/network.ts'
 import { simulateProgram } from '../../../support/run.ts'

@@ -1,1 +1,0 @@
-export { noTimer } from '../../1-gset/mistakes/no-timer.ts'
