@@ -6,30 +6,59 @@ import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, programPath } from './workbench.ts'
 
 const gsetProgram = (name: string) => programPath('4.1', `${name}.ts`)
-const explore = (name: string, ...flags: string[]) =>
-  runWorkbench(['explore', '4.1', '--file', gsetProgram(name), '--seconds', '100', ...flags])
+const explore = (file: string, ...flags: string[]) =>
+  runWorkbench(['explore', '4.1', '--file', file, '--seconds', '100', ...flags])
 
 describe('explore', () => {
   it('reports the sizes it verified', async () => {
-    const { code, stdout } = await explore('solution', '--nodes', '2', '--values', '1', '--faults', '1')
+    const { code, stdout } = await explore(
+      gsetProgram('solution'),
+      '--nodes',
+      '2',
+      '--values',
+      '1',
+      '--faults',
+      '1',
+    )
     expect(code).toBe(0)
     expect(collapseWhitespace(stdout)).toMatch(/^✓ .*\d+ schedules.*2 nodes.*1 value.*1 fault/)
   })
 
   it('finds the shortest counterexample, which replays without a workspace', async () => {
-    const { code, stdout } = await explore('mistakes/tells-once', '--json')
+    const sendsOnce = patchSolution(
+      /node\.every\(gossipIntervalMs, \(\) => \{/,
+      `let sentSize = 0
+       node.every(gossipIntervalMs, () => {
+         if (sentSize === elements.size) return
+         sentSize = elements.size`,
+    )
+    const { code, stdout } = await explore(sendsOnce, '--json')
     expect(code).toBe(1)
     const id = '4.1-any-schedule-s211'
     const { found, report } = JSON.parse(stdout)
     expect(found).toMatchObject({ nodes: 2, values: 1, faults: 1, replay: id })
     expect(report.verdict).toBe('violated')
-    expect((await explore('mistakes/tells-once')).stdout).toContain(`npx workbench replay ${id}`)
-    const replayed = await runWorkbench(['replay', id, '--file', gsetProgram('mistakes/tells-once')])
+    expect((await explore(sendsOnce)).stdout).toContain(`npx workbench replay ${id}`)
+    const replayed = await runWorkbench(['replay', id, '--file', sendsOnce])
     expect(replayed.code).toBe(1)
   })
 
   it('distinguishes mistakes that have the same shortest counterexample', async () => {
-    const { report }: { report: Report } = JSON.parse((await explore('mistakes/no-timer', '--json')).stdout)
+    const withoutTimer = patchSolution(
+      /return \{ type: 'add_ok' \}(.*)node\.every\(gossipIntervalMs, (.*?\n {2}\})\)/s,
+      "gossip(); return { type: 'add_ok' }$1const gossip = $2",
+      '4.2',
+    )
+    const { stdout } = await runWorkbench([
+      'explore',
+      '4.2',
+      '--file',
+      withoutTimer,
+      '--seconds',
+      '100',
+      '--json',
+    ])
+    const { report }: { report: Report } = JSON.parse(stdout)
     expect(report.mistakes.map(({ slug }) => slug)).toEqual(['no-timer'])
   })
 
@@ -85,9 +114,9 @@ describe('the model-checking star', () => {
   })
 })
 
-/** Writes a copy of the 4.1 solution with one replacement, and returns its path. */
-function patchSolution(from: string | RegExp, to: string): string {
-  const source = readFileSync(gsetProgram('solution'), 'utf8')
+/** Writes a copy of a task's solution with one replacement, and returns its path. */
+function patchSolution(from: string | RegExp, to: string, task = '4.1'): string {
+  const source = readFileSync(programPath(task, 'solution.ts'), 'utf8')
   expect(source).toMatch(from)
   return path.join(createTempDir({ 'program.ts': source.replace(from, to) }), 'program.ts')
 }

@@ -23,7 +23,7 @@ export function solutionPath(name: string): string {
   return programPath('1.1', name)
 }
 
-/** Returns the path of any task's program, such as "mistakes/tells-once.ts" for 4.1. */
+/** Returns the path of any task's program, such as "mistakes/unnumbered-acks.ts" for 4.1. */
 export function programPath(task: string, name: string): string {
   return path.join(solutionsFolder(requireTask(track, task, repository)), name)
 }

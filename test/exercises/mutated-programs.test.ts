@@ -61,11 +61,9 @@ const mutations: Mutation[] = [
   ['3.2', 'never-forgives', 'solution.ts', 'node.send(peer,', 'void (peer,', 'one-dies comes-back'],
   ['3.3', 'unnamed-tree', 'solution.ts', 'neighbor !== from', 'neighbor === from', 'three'],
   ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-blocks-one'],
-  ['4.1', 'stringly-elements', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'calm'],
-  ['4.1', 'no-timer', 'variants/deltas.js', 'learn([element], src)', '', 'calm busy'],
-  ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'talk'],
-  ['4.2', 'removes-twice', 'solution.ts', "on('read'", "on('typo'", 'talk'],
-  ['4.2', 'removes-anything', 'variants/one-map.ts', '!phases.has(element)', '!new Map(phases.entries).has(element)', 'talk any-history'],
+  ['4.1', 'type-coercion', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'fault-free'],
+  ['4.1', 'merge-not-gossiped', 'solution.ts', 'node.every(', 'node.after(', 'fault-free write-burst lossy partition generated'],
+  ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'script'],
   ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'talk step-back'],
   ['4.3', 'tie-keeps-local', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'pairs talk'],
   ['4.3', 'ignores-seen', 'variants/versions.js', 'current.ts +', 'current.ts -', 'talk behind'],
@@ -97,7 +95,7 @@ async function diagnoseMutant(task: string, ...edit: [file: string, from: string
 
 // biome-ignore format: one row per line
 const races: [task: string, check: string, file: string, from: string, to: string, runs: string][] = [
-  ['4.1', 'equal', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
+  ['4.1', 'convergence', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
   ['4.3', 'equal', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
   ['4.5', 'converges', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
   ['5.4', 'oversold', 'solution.ts', 'Math.max(received.get(peer) ?? 0, totalGranted)', 'totalGranted', 'rush:1 rush:2 rush:3 rush:4 rush:5'],
@@ -115,6 +113,9 @@ it.each(races)(
 // biome-ignore format: one row per line
 const otherSpellings: Mutation[] = [
   ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
+  ['4.1', 'merge-overwrites-set', 'variants/deltas.js', 'learn(elements, src)', "if (src[0] === 'n') state.clear(); learn(elements, src)", 'in-flight'],
+  ['4.1', 'unnumbered-acks', 'mistakes/unnumbered-acks.ts', "{ type: 'ack' }", "{ type: 'ack', from: node.id }", 'stale-ack'],
+  ['4.2', 'tombstones-not-replicated', 'solution.ts', 'remove_set: [...removed]', 'remove_set: []', 'in-flight partition'],
 ]
 
 it.each(otherSpellings)(

@@ -1,55 +1,40 @@
-import { type DebriefSpec, formatNumber, pluralize, type Run } from '#checks'
+import { type DebriefSpec, format } from '#checks'
 import type { Value } from '#trace'
-import { lawExamples, sampleSets } from './scenarios/histories.ts'
+import { sampleSets } from './scenarios.ts'
+
+/** Each law as an equation, with the node that computes each side in the merge-laws scenario. */
+const equations = [
+  { law: 'commutative', sides: { n1: 'A+B', n2: 'B+A' }, allows: 'reordered' },
+  { law: 'associative', sides: { n4: '(A+B)+C', n5: 'A+(B+C)' }, allows: 'relayed, batched' },
+  { law: 'idempotent', sides: { n1: 'A+B', n3: 'A+B+B' }, allows: 'duplicated, resent' },
+]
+
+const formatSet = (elements: Value[]) => `{${elements.toSorted().join()}}`
 
 export const debrief: DebriefSpec = {
-  scenarios: ['laws', 'lossy'],
+  scenarios: ['merge-laws', 'lossy'],
   measure({ getGradedRuns }) {
-    const [isolated] = getGradedRuns('laws')
-    const { nodes, lost, duplicated, orders, shared } = measureGossip(getGradedRuns('lossy')[0])
+    const [[isolated], [lossy]] = [getGradedRuns('merge-laws'), getGradedRuns('lossy')]
+    const { nodes, replicas } = lossy
+    const lost = lossy.messages({ droppedBy: 'loss' }).length
+    const duplicated = lossy.messages().filter(({ deliveries }) => deliveries.length > 1).length
+    const orders = new Set(nodes.map((node) => replicas.valuesAt(node).join())).size
     const { A, B, C } = sampleSets
     return {
-      summary: `Your set is a CRDT. In one run, the network lost ${pluralize(lost, 'message')} and duplicated ${formatNumber(duplicated)}, and your ${nodes} nodes learned the elements in ${orders === 1 ? 'one order' : `${orders} different orders`}. All of them still ended with the same ${shared}. Gossip is safe because your merge (+) obeys three laws. Here it is, run on A=${formatSet(A)}, B=${formatSet(B)} and C=${formatSet(C)}:`,
+      summary: `Your set is a CRDT. In one run, the network lost ${format.count(lost, 'message')} and duplicated ${format.number(duplicated)}, and your ${nodes.length} nodes learned the elements in ${orders === 1 ? 'one order' : `${orders} different orders`}. All of them still ended with the same ${replicas.stored.size}. Gossip is safe because your merge (+) obeys three laws. Here it is, run on A=${formatSet(A)}, B=${formatSet(B)} and C=${formatSet(C)}:`,
       table: {
-        columns: [
-          { heading: 'your merge is' },
-          { heading: 'on one node' },
-          { heading: 'on another' },
-          { heading: 'so gossip can be' },
-        ],
-        rows: lawExamples.map(({ law, sides, allows }) => [
-          law,
-          ...Object.entries(sides).map(
-            ([node, label]) => `${label} = ${formatSet(getFinalSet(isolated, node))}`,
-          ),
-          allows,
-        ]),
+        columns: ['your merge is', 'on one node', 'on another', 'so gossip can be'].map((heading) => ({
+          heading,
+        })),
+        rows: equations.map(({ law, sides, allows }) => {
+          const results = Object.entries(sides).map(
+            ([node, side]) => `${side} = ${formatSet(isolated.replicas.valuesAt(node))}`,
+          )
+          return [law, ...results, allows]
+        }),
       },
       limitation:
         'this works because the set only grows. Delete an element from one node, and the next merge with any other node brings it back.',
     }
   },
-}
-
-function measureGossip(run: Run) {
-  const { trace, index } = run
-  const { nodes } = trace.plan
-  const learned = trace.events.filter((event) => event.kind === 'learn')
-  const getOrder = (node: string) =>
-    learned.flatMap((event) => (event.node === node ? event.value : [])).join()
-  return {
-    nodes: nodes.length,
-    lost: index.serverMessages.filter(({ drops }) => drops.some(({ reason }) => reason === 'loss')).length,
-    duplicated: index.serverMessages.filter(({ deliveries }) => deliveries.length > 1).length,
-    orders: new Set(nodes.map(getOrder)).size,
-    shared: [...index.replicaState.values()].filter(({ holders }) => holders.size === nodes.length).length,
-  }
-}
-
-function getFinalSet({ index }: Run, node: string): Value[] {
-  return [...index.replicaState.values()].filter(({ holders }) => holders.has(node)).map(({ value }) => value)
-}
-
-function formatSet(elements: Value[]): string {
-  return `{${elements.toSorted().join()}}`
 }

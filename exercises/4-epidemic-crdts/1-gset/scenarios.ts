@@ -1,171 +1,160 @@
-import { fail, formatValue, holds, type Problem, type Scenario, step } from '#checks'
+import { fail, format, type Problem, step } from '#checks'
 import {
-  buildIsolatedPlan,
-  buildReplicaPlan,
-  buildScriptPlan,
+  type ClientRequest,
+  definePlans,
   evenlySpacedTimes,
   generatedSetScenarios,
+  type HistoryRequest,
+  isolatedSetup,
   replicaIds as nodes,
-  elementsObserver as observe,
+  partition,
   partitionInHalf,
   pickRandom,
   type Rng,
   randInt,
   randomDistinctValues,
-  replicaCaps,
-  type TimedRequest,
+  replicaDefaults,
+  type Scenario,
   toShuffled,
 } from '#scenarios'
-import type { PlanDraft, Value } from '#trace'
+import type { Body, Value } from '#trace'
 import {
   divergenceGoal,
   inFlightWritesScenario,
   lossyNetwork,
   messageLossGoal,
-} from '../../shared-scenarios.ts'
-import { searchScenario, staleAckScenario } from '../../shared-schedules.ts'
-import { contract } from './bounds.ts'
-import {
-  addRequest,
-  buildPermutedHistories,
-  durationsMs,
-  lawHistories,
-  mergeRequest,
-  singleNodeRequests,
-  toScript,
-} from './scenarios/histories.ts'
-import { schedules } from './scenarios/schedules.ts'
+} from '../../shared/scenarios.ts'
+import { replicaSchedules, searchScenario, staleAckScenario } from '../../shared/schedules.ts'
+import { addRequest as add, afterDeadline, inEveryOrder, readAfterEach } from '../../shared/sets.ts'
+import { contract } from './checks.ts'
 
-const planBase = { contract, observe }
+const plan = definePlans({ ...replicaDefaults, contract })
+
+const merge = (elements: Value[]): Body => ({ type: 'merge', elements })
+
+const script = [
+  merge([]),
+  add('x'),
+  add('a'),
+  merge(['a', 'b', 7]),
+  add('x'),
+  merge(['b', 7, 8]),
+  merge(['a', 8]),
+  merge(['e', 'e', 'a']),
+  add(9),
+  merge([]),
+]
+
+export const sampleSets = { A: [1, 2], B: [2, 3], C: [4] }
+
+const mergeA = { body: merge(sampleSets.A) }
+const mergeB = { body: merge(sampleSets.B) }
+const mergeC = { body: merge(sampleSets.C) }
+
+/** One history for each of n1 to n6. n5 merges n6's state, late enough for a slow n6 to have finished its merges. */
+const lawHistories: HistoryRequest[][] = [
+  [mergeA, mergeB],
+  [mergeB, mergeA],
+  [mergeA, mergeB, mergeB],
+  [mergeA, mergeB, mergeC],
+  [
+    mergeA,
+    { body: { type: 'read' }, replicaIndex: 5, at: 400 },
+    { body: { type: 'merge' }, copies: { elements: 'elements' }, at: 400 },
+  ],
+  [mergeB, mergeC],
+]
 
 /** Writes the values at random times and nodes, alternating between adding one and merging two. */
-function randomWrites(
-  rng: Rng,
-  values: Value[],
-  from: number,
-  to: number,
-  targets: readonly string[] = nodes,
-): TimedRequest[] {
-  const requests: TimedRequest[] = []
+function drawWrites(rng: Rng, values: Value[], from: number, to: number, targets = nodes) {
+  const requests: ClientRequest[] = []
   const remaining = [...values]
   while (remaining.length > 0) {
-    const body =
-      requests.length % 2 === 0
-        ? addRequest(remaining.shift() as Value)
-        : mergeRequest(remaining.splice(0, 2))
+    const body = requests.length % 2 === 0 ? add(remaining.shift() as Value) : merge(remaining.splice(0, 2))
     requests.push({ at: randInt(rng, from, to), node: pickRandom(rng, targets), body })
   }
   return requests
 }
 
-const partitionMs = 8000
-
-/** Writes arrive faster than the minimum round trip of 10 ms, so some arrive while an ack is pending. */
-const burst = { from: 50, to: 1550, everyMs: 9 }
-
-/** Large enough to catch programs that gossip only their few newest elements. */
-const bulkMergeSize = 15
-
-/**
- * Writes before and during a partition. The first two nodes receive as many elements as the other
- * three, so comparing set sizes can't detect that they diverged.
- */
-function buildPartitionPlan(rng: Rng): PlanDraft {
-  const from = 1000 + randInt(rng, 0, 299)
-  const to = from + partitionMs
-  const order = toShuffled(rng, nodes)
-  const values = randomDistinctValues(rng, 18)
-  const sides = [order.slice(0, 2), order.slice(2)]
-  return buildReplicaPlan(contract, {
-    requests: [
-      ...randomWrites(rng, values.slice(0, 6), 50, 900),
-      ...randomWrites(rng, values.slice(6, 12), from + 100, to - 200, sides[0]),
-      ...randomWrites(rng, values.slice(12, 18), from + 100, to - 200, sides[1]),
-      ...sides.map((side) => ({
-        at: randInt(rng, from + 100, to - 200),
-        node: pickRandom(rng, side),
-        body: mergeRequest(randomDistinctValues(rng, bulkMergeSize)),
-      })),
-    ],
-    lastUpdateAt: to,
-    faults: [{ kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }],
-  })
-}
+export const schedules = replicaSchedules(contract, [add(7), merge(['b', 'b']), add('c'), merge([8])])
 
 export const scenarios: Scenario[] = [
+  { name: 'script', title: 'One node and one client.', plan: () => plan(readAfterEach(script)) },
   {
-    name: 'talk',
-    title: 'One node and one client.',
-    seeds: 1,
-    plan: () => buildScriptPlan(toScript(singleNodeRequests), planBase),
-  },
-  {
-    name: 'orders',
+    name: 'permutations',
     title: 'Isolated replicas receive the same updates in every order, with and without duplicates.',
-    seeds: 1,
-    plan(rng) {
-      const histories = buildPermutedHistories(rng)
-      return buildIsolatedPlan(histories, planBase, { caps: replicaCaps, until: durationsMs.orders })
-    },
+    plan: (rng) => plan(inEveryOrder(rng, [add('a'), merge([7]), merge([7, 'c']), merge([9, 'a'])])),
   },
   {
-    name: 'laws',
+    name: 'merge-laws',
     title: 'Isolated replicas merge three sets in different orders and groupings.',
-    seeds: 1,
-    plan: () => buildIsolatedPlan(lawHistories, planBase, { caps: replicaCaps, until: durationsMs.laws }),
+    plan: () => plan(isolatedSetup(lawHistories, 900)),
   },
   {
-    name: 'calm',
+    name: 'fault-free',
     title: 'Five replicas receive a few elements, some of them twice.',
-    seeds: 1,
     plan(rng) {
       const values = [...randomDistinctValues(rng, 6), 'a', 'b', 'c']
-      const requests = [values, toShuffled(rng, values).slice(0, 4)].flatMap((batch) =>
-        randomWrites(rng, batch, 50, 900),
-      )
-      return buildReplicaPlan(contract, { requests, lastUpdateAt: 900 })
+      const repeated = toShuffled(rng, values).slice(0, 4)
+      const requests = [...drawWrites(rng, values, 50, 900), ...drawWrites(rng, repeated, 50, 900)]
+      return plan({ requests, readAt: afterDeadline(900) })
     },
   },
   {
-    name: 'busy',
+    name: 'write-burst',
     title: 'Five replicas; one receives an element every 9 ms for 1.5 s.',
-    seeds: 1,
+    // Writes arrive faster than the minimum round trip of 10 ms, so some arrive while an ack is pending.
     plan(rng) {
       const node = pickRandom(rng, nodes)
-      const times = evenlySpacedTimes(burst)
+      const times = evenlySpacedTimes({ from: 50, to: 1550, everyMs: 9 })
       const values = randomDistinctValues(rng, times.length)
-      const requests = times.map((at, index) => ({ at, node, body: addRequest(values[index] as Value) }))
-      return buildReplicaPlan(contract, { requests, lastUpdateAt: burst.to })
+      const requests = times.map((at, index) => ({ at, node, body: add(values[index] as Value) }))
+      return plan({ requests, readAt: afterDeadline(1550) })
     },
   },
   {
     name: 'lossy',
     title: 'Five replicas with 20% message loss, duplication and reordering.',
-    seeds: 1,
-    plan: (rng) =>
-      buildReplicaPlan(contract, {
-        requests: randomWrites(rng, randomDistinctValues(rng, 20), 50, 3000),
-        lastUpdateAt: 3000,
-        ...lossyNetwork,
-      }),
     coverageGoals: [messageLossGoal],
+    plan(rng) {
+      const requests = drawWrites(rng, randomDistinctValues(rng, 20), 50, 3000)
+      return plan({ ...lossyNetwork, requests, readAt: afterDeadline(3000) })
+    },
   },
   {
-    name: 'halves',
+    name: 'partition',
     title: 'Five replicas, partitioned for 8 s; both sides receive the same number of elements.',
-    seeds: 1,
-    plan: buildPartitionPlan,
     coverageGoals: [divergenceGoal],
+    // The two sides' sets have equal sizes, so comparing sizes can't detect that they diverged.
+    plan(rng) {
+      const from = randInt(rng, 1000, 1299)
+      const to = from + 8000
+      const order = toShuffled(rng, nodes)
+      const values = randomDistinctValues(rng, 18)
+      const sides = [order.slice(0, 2), order.slice(2)]
+      const requests = [
+        ...drawWrites(rng, values.slice(0, 6), 50, 900),
+        ...drawWrites(rng, values.slice(6, 12), from + 100, to - 200, sides[0]),
+        ...drawWrites(rng, values.slice(12), from + 100, to - 200, sides[1]),
+        // Large merges catch programs that gossip only their few newest elements.
+        ...sides.map((side) => ({
+          at: randInt(rng, from + 100, to - 200),
+          node: pickRandom(rng, side),
+          body: merge(randomDistinctValues(rng, 15)),
+        })),
+      ]
+      const faults = [partition('halves', from, to, partitionInHalf(order))]
+      return plan({ requests, faults, readAt: afterDeadline(to) })
+    },
   },
-  inFlightWritesScenario(({ nodes, writes, lastAt }) => {
-    const requests = writes.map(({ at, node, value }) => ({ at, node, body: addRequest(value) }))
-    return buildReplicaPlan(contract, { nodes, requests, lastUpdateAt: lastAt })
-  }),
-  staleAckScenario(schedules, addRequest),
+  inFlightWritesScenario(({ nodes, writes }) =>
+    plan({ nodes, requests: writes.map(({ at, node, value }) => ({ at, node, body: add(value) })) }),
+  ),
+  staleAckScenario(schedules, add),
   ...generatedSetScenarios({
     contract,
     canRemove: false,
-    buildRequest: (_, element, rng) => (rng() < 0.3 ? mergeRequest([element]) : addRequest(element)),
+    buildRequest: (_, element, rng) => (rng() < 0.3 ? merge([element]) : add(element)),
   }),
   searchScenario(schedules),
 ]
@@ -173,29 +162,25 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   name: 'Every node ends up with every element',
   plan: () =>
-    buildReplicaPlan(contract, {
+    plan({
       nodes: ['n1', 'n2', 'n3'],
-      requests: ['a', 'b', 'c'].map((element, i) => ({
-        at: 100,
-        node: `n${i + 1}`,
-        body: addRequest(element),
-      })),
-      lastUpdateAt: 100,
+      requests: ['a', 'b', 'c'].map((element, i) => ({ at: 100, node: `n${i + 1}`, body: add(element) })),
     }),
-  evaluate({ trace, index }) {
-    const lost = [...index.replicaState.values()].find(({ holders }) => holders.size === 0)
-    const write = index.operations.find(({ request }) => request.element === lost?.value)
-    const last = trace.events.findLast((event) => event.kind === 'forget' && event.value === lost?.value)
-    if (lost === undefined || write === undefined || last?.kind !== 'forget') return holds
-    const label = formatValue(lost.value)
-    return fail({
-      reason: 'element-overwritten',
-      message: `Every message arrived, but ${label} vanished from every node. Each kept only the set that happened to arrive last.`,
-      value: lost.value,
-      steps: [
-        step.requested(write, lost.value),
-        step.event(last, `Gossip overwrote the last copy of ${label}, on ${last.node}.`),
-      ],
-    })
+  *evaluate(run) {
+    for (const write of run.requests('add')) {
+      const value = write.request.element as Value
+      const last = run.events('forget').findLast((event) => event.value === value)
+      if (!last || run.replicas.nodesMissing(value).length < run.nodes.length) continue
+      const label = format.value(value)
+      yield fail({
+        reason: 'element-overwritten',
+        message: `Every message arrived, but ${label} vanished from every node. Each kept only the set that happened to arrive last.`,
+        value,
+        steps: [
+          step.requested(write, value),
+          step.event(last, `Gossip overwrote the last copy of ${label}, on ${last.node}.`),
+        ],
+      })
+    }
   },
 }

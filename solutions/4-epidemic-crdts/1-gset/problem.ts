@@ -1,1 +1,1 @@
-export { default } from './mistakes/replaces-on-merge.ts'
+export { default } from './mistakes/merge-overwrites-set.ts'

@@ -89,7 +89,7 @@ describe('a node that accepts only integers', () => {
       on.add = ({ element }, reply) => { store(element); reply() }
       on.merge = ({ elements }, reply) => { elements.forEach(store); reply() }
       on.read = (body, reply) => reply({ elements: seen })`
-    expect(await gradeOn('4.1', ['talk', 'calm'], set)).toMatchObject({ verdict: 'passed' })
+    expect(await gradeOn('4.1', ['script', 'fault-free'], set)).toMatchObject({ verdict: 'passed' })
   })
 
   it('gets integers from the fuzzer', async () => {
@@ -177,7 +177,7 @@ describe('the difference from the original challenge', () => {
     [
       'read-field',
       '4.1',
-      'talk',
+      'script',
       'on.add = on.merge = (body, reply) => reply(); on.read = (body, reply) => reply({ value: seen })',
     ],
   ])('is %s in %s, scenario %s', async (id, task, scenario, changes) => {

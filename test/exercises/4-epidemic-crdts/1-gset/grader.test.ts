@@ -1,18 +1,21 @@
 import { describe, expect, it } from 'vitest'
+import { laws } from '../../../../exercises/4-epidemic-crdts/1-gset/checks.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader.ts'
-import { noRetransmission as sendsOnceMistake } from '../../../../exercises/4-epidemic-crdts/1-gset/mistakes/tells-once.ts'
-import { laws } from '../../../../exercises/4-epidemic-crdts/1-gset/scenarios/histories.ts'
 import { findMergeViolation } from '../../../../lib/grading/checks/values/merge-laws.ts'
 import { convergeWithinMs, replicaLossRate } from '../../../../lib/grading/scenarios/replicas.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import { solveInfectForever } from '../../../../lib/theory/infect-forever.ts'
-import sendsOnce from '../../../../solutions/4-epidemic-crdts/1-gset/mistakes/tells-once.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/1-gset/solution.ts'
 import eagerPush from '../../../../solutions/4-epidemic-crdts/1-gset/variants/news-and-digests.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
-import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
+import {
+  buildScenarioPlan,
+  detectMistakes,
+  findFailedChecks,
+  testScenarios,
+} from '../../../support/task-grading.ts'
 import { createGSet } from './g-set.ts'
 
 testScenarios(grader, { 'the solution': solution, 'an eager-push variant': eagerPush })
@@ -24,7 +27,7 @@ const gradeScenario = (main: ProgramMain, name: string, seed = 1) =>
 
 describe('the merge order scenario', () => {
   it('covers all 24 orders, with and without a duplicate', () => {
-    const plan = buildScenarioPlan(grader, 'orders')
+    const plan = buildScenarioPlan(grader, 'permutations')
     const histories = plan.nodes.map((node) =>
       plan.operations.filter((operation) => operation.node === node).map(({ body }) => JSON.stringify(body)),
     )
@@ -35,12 +38,16 @@ describe('the merge order scenario', () => {
   })
 
   it.each([1, 2, 3])('catches a set capped at %i elements', (capacity) => {
-    expect(findMergeViolation(runScenario(createGSet({ capacity }), 'orders'), laws).violation).toBeDefined()
+    expect(
+      findMergeViolation(runScenario(createGSet({ capacity }), 'permutations'), laws).violation,
+    ).toBeDefined()
   })
 })
 
+const sendsOnce = createGSet({ gossips: (_, added) => added.splice(0) })
+
 it('catches missing retransmission when no writes follow a partition', () => {
-  expect(gradeScenario(sendsOnce, 'halves')).toEqual(['equal'])
+  expect(gradeScenario(sendsOnce, 'partition')).toEqual(['convergence'])
 })
 
 /** Resends elements to each peer until it acks them. `ackMode` controls which elements an ack marks as delivered. */
@@ -78,14 +85,36 @@ const createAckingSet =
 
 describe.each([1, 2, 3])('with seed %i', (seed) => {
   it.each([50, 200, 1000])('catches acks that clear unsent elements, with gossip every %i ms', (everyMs) => {
-    expect(gradeScenario(createAckingSet('sent elements', everyMs), 'busy', seed)).toEqual([])
-    expect(gradeScenario(createAckingSet('all elements', everyMs), 'busy', seed)).toEqual(['equal'])
+    expect(gradeScenario(createAckingSet('sent elements', everyMs), 'write-burst', seed)).toEqual([])
+    expect(gradeScenario(createAckingSet('all elements', everyMs), 'write-burst', seed)).toEqual([
+      'convergence',
+    ])
   })
 })
 
 it('diagnoses missing retransmission only if a message was dropped', () => {
-  expect([...sendsOnceMistake.evidence(runScenario(sendsOnce, 'halves'))]).not.toEqual([])
-  expect([...sendsOnceMistake.evidence(runScenario(createAckingSet('all elements'), 'busy'))]).toEqual([])
+  expect(detectMistakes(grader, runScenario(sendsOnce, 'partition'))).toContain('fire-and-forget')
+  expect(detectMistakes(grader, runScenario(createAckingSet('all elements'), 'write-burst'))).toEqual([])
+})
+
+it('catches a set that shrinks, and a merge that depends on order', () => {
+  const intersects = createGSet({
+    merges: (local, remote) => local.filter((value) => remote.includes(value)),
+  })
+  expect(gradeScenario(intersects, 'script')).toContain('grow-only')
+  expect(gradeScenario(createGSet({ capacity: 2 }), 'permutations')).toContain('merge-laws')
+})
+
+it('catches a reply that waits for peers', () => {
+  const waitsForPeers = (node: Node) => {
+    node.on('add', async () => {
+      await Promise.allSettled(node.peers.map((peer) => node.rpc(peer, { type: 'merge', elements: [] })))
+      return { type: 'add_ok' }
+    })
+    node.on('merge', () => ({ type: 'merge_ok' }))
+    node.on('read', () => ({ type: 'read_ok', elements: [] }))
+  }
+  expect(gradeScenario(waitsForPeers, 'partition')).toContain('available')
 })
 
 it('sets a deadline that fanout 1 meets with 200 ms rounds, but not with 1 s rounds', () => {

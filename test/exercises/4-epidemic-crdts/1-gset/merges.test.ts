@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { workload } from '../../../../exercises/4-epidemic-crdts/1-gset/bounds.ts'
+import { workload } from '../../../../exercises/4-epidemic-crdts/1-gset/checks.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/1-gset/grader.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { checkAckedWritesVisible } from '../../../../lib/grading/checks/values/acked-writes.ts'
@@ -53,24 +53,21 @@ describe('merges', () => {
 describe('mistake detection', () => {
   const diagnose = (options: SetOptions, operations?: PlannedOperation[]) => {
     // Most of these programs don't gossip, which is irrelevant here.
-    return detectMistakes(grader, simulate(options, operations)).filter((slug) => slug !== 'never-gossips')
+    return detectMistakes(grader, simulate(options, operations)).filter((slug) => slug !== 'never-forwards')
   }
 
   it.each<[string, SetOptions, string[]]>([
     ['a correct union', {}, []],
     ['a correct union with gossip', { gossips: (stored) => stored }, []],
-    ['a list', { merges: (local, remote) => [...local, ...remote] }, ['list-not-set']],
-    ['a replacement', { merges: (_, remote) => [...new Set(remote)] }, ['replaces-on-merge']],
+    ['a replacement', { merges: (_, remote) => [...new Set(remote)] }, ['merge-overwrites-set']],
     ['gossip that omits merged elements', { gossips: (_, added) => added }, ['merge-not-gossiped']],
     ['a merge that does nothing', { merges: (local) => local }, []],
   ])('classifies %s', (_, options, slugs) => {
     expect(diagnose(options)).toEqual(slugs)
   })
 
-  it('detects an intersection only if the sets overlap', () => {
+  it("doesn't mistake an intersection for an overwrite", () => {
     const intersection = (local: Value[], remote: Value[]) => local.filter((value) => remote.includes(value))
-    const overlapping = [add(10, 'x'), add(20, 'y'), merge(30, 'y', 'z')]
-    expect(diagnose({ merges: intersection }, overlapping)).toEqual(['intersection'])
-    expect(diagnose({ merges: intersection }, defaultOperations.slice(0, 1))).toEqual([])
+    expect(diagnose({ merges: intersection }, [add(10, 'x'), add(20, 'y'), merge(30, 'y', 'z')])).toEqual([])
   })
 })
