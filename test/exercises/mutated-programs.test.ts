@@ -60,11 +60,9 @@ const mutations: Mutation[] = [
   ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-way-block'],
   ['3.4', 'blocks-outgoing-only', 'solution.ts', 'blocked = new Set(body.blocked)', '', 'replaced-list'],
   ['3.4', 'blocklist-not-replaced', 'solution.ts', '!blocked.has(src))', "src.startsWith('c'))", 'replaced-list'],
-  ['4.1', 'stringly-elements', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'calm'],
-  ['4.1', 'no-timer', 'variants/deltas.js', 'learn([element], src)', '', 'calm busy'],
-  ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'talk'],
-  ['4.2', 'removes-twice', 'solution.ts', "on('read'", "on('typo'", 'talk'],
-  ['4.2', 'removes-anything', 'variants/one-map.ts', '!phases.has(element)', '!new Map(phases.entries).has(element)', 'talk any-history'],
+  ['4.1', 'type-coercion', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'fault-free'],
+  ['4.1', 'merge-not-gossiped', 'solution.ts', 'node.every(', 'node.after(', 'fault-free write-burst lossy partition generated'],
+  ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'script'],
   ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'talk step-back'],
   ['4.3', 'tie-keeps-local', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'pairs talk'],
   ['4.3', 'ignores-seen', 'variants/versions.js', 'current.ts +', 'current.ts -', 'talk behind'],
@@ -97,7 +95,7 @@ async function diagnoseMutant(task: string, ...edit: [file: string, from: string
 
 // biome-ignore format: one row per line
 const races: [task: string, check: string, file: string, from: string, to: string, runs: string][] = [
-  ['4.1', 'equal', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
+  ['4.1', 'convergence', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
   ['4.3', 'equal', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
   ['4.5', 'converges', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
   ['5.4', 'no-overselling', 'solution.ts', 'Math.max(received.get(peer) ?? 0, totalGranted)', 'totalGranted', 'reordered-burst:1 reordered-burst:2 reordered-burst:3 reordered-burst:4 reordered-burst:5'],
@@ -121,6 +119,9 @@ const otherSpellings: Mutation[] = [
   ['3.4', 'blocklist-not-replaced', 'variants/guarded-sends.ts', 'blocked = body.blocked', 'blocked.push(...body.blocked)', 'replaced-list'],
   ['3.4', 'no-timer', 'solution.ts', 'node.every(syncIntervalMs,', 'void (syncIntervalMs,', 'replaced-list two-groups'],
   ['4.4', 'merge-drops-siblings', 'solution.ts', 'pruneDominated(combined))', 'pruneDominated(versions))', 'race-vv generated-vv'],
+  ['4.1', 'merge-overwrites-set', 'variants/deltas.js', 'learn(elements, src)', "if (src[0] === 'n') state.clear(); learn(elements, src)", 'in-flight'],
+  ['4.1', 'unnumbered-acks', 'mistakes/unnumbered-acks.ts', "{ type: 'ack' }", "{ type: 'ack', from: node.id }", 'stale-ack'],
+  ['4.2', 'tombstones-not-replicated', 'solution.ts', 'remove_set: [...removed]', 'remove_set: []', 'in-flight partition'],
 ]
 
 it.each(otherSpellings)(
