@@ -66,9 +66,11 @@ const mutations: Mutation[] = [
   ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'talk'],
   ['4.2', 'removes-twice', 'solution.ts', "on('read'", "on('typo'", 'talk'],
   ['4.2', 'removes-anything', 'variants/one-map.ts', '!phases.has(element)', '!new Map(phases.entries).has(element)', 'talk any-history'],
-  ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'talk step-back'],
-  ['4.3', 'tie-keeps-local', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'pairs talk'],
-  ['4.3', 'ignores-seen', 'variants/versions.js', 'current.ts +', 'current.ts -', 'talk behind'],
+  ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'script clock-jump'],
+  ['4.3', 'no-tie-breaker', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'merge-orders script'],
+  ['4.3', 'ignores-remote-timestamps', 'variants/versions.js', 'current.ts +', 'current.ts -', 'script slow-clock'],
+  ['4.3', 'no-tie-breaker', 'solution.ts', 'compare(entry, current) > 0', 'entry.ts > current.ts || (entry.ts === current.ts && entry.node > node.id)', 'script merge-orders'],
+  ['4.3', 'lost-epsilon', 'mistakes/wall-clock-only.ts', "'write_ok', ts }", "'write_ok', ts: store.get(key).ts }", 'clock-jump slow-clock generated'],
   ['4.4', 'tie-keeps-local', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-lww:1002 race-vv'],
   ['4.4', 'drops-concurrent-on-exchange', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
   ['4.4', 'tie-keeps-local', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-lww:1002 race-vv'],
@@ -98,7 +100,7 @@ async function diagnoseMutant(task: string, ...edit: [file: string, from: string
 // biome-ignore format: one row per line
 const races: [task: string, check: string, file: string, from: string, to: string, runs: string][] = [
   ['4.1', 'equal', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
-  ['4.3', 'equal', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
+  ['4.3', 'convergence', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
   ['4.5', 'converges', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
   ['5.4', 'oversold', 'solution.ts', 'Math.max(received.get(peer) ?? 0, totalGranted)', 'totalGranted', 'rush:1 rush:2 rush:3 rush:4 rush:5'],
 ]
@@ -115,6 +117,9 @@ it.each(races)(
 // biome-ignore format: one row per line
 const otherSpellings: Mutation[] = [
   ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
+  ['4.3', 'no-tie-breaker', 'solution.ts', 'compare(entry, current) > 0', 'entry.ts >= current.ts', 'script merge-orders'],
+  ['4.3', 'last-arrival-wins', 'solution.ts', 'mergeAll(reply.entries)', 'for (const pair of Object.entries(reply.entries)) store.set(...pair)', 'in-flight partition'],
+  ['4.3', 'wall-clock-only', 'mistakes/wall-clock-only.ts', 'merge(key, { value', 'store.set(key, { value', 'script clock-jump'],
 ]
 
 it.each(otherSpellings)(

@@ -1,5 +1,5 @@
-import { contract, observeKeys } from '../../exercises/4-epidemic-crdts/3-lww-kv/bounds.ts'
-import { compareEntries, type Entry } from '../../exercises/4-epidemic-crdts/3-lww-kv/checks/entry-order.ts'
+import { compareEntries, type Entry } from '../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
+import { contract, observeKeys } from '../../exercises/4-epidemic-crdts/3-lww-kv/scenarios.ts'
 import type { Run } from '../../lib/grading/checks/run.ts'
 import { partitionBetween } from '../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../lib/simulator/node/api.ts'

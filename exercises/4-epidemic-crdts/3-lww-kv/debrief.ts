@@ -1,27 +1,29 @@
-import { type DebriefSpec, formatList, getStoreHistory, type Run } from '#checks'
-import { nodeIds, partitionInHalf } from '#scenarios'
-import { epochMs, type PlanDraft } from '#trace'
-import { convergeWithinMs } from './bounds.ts'
-import { getUpdates } from './checks/updates.ts'
-import { write } from './scenarios/script.ts'
-import { buildStorePlan, requestAt } from './scenarios/workload.ts'
+import { type DebriefSpec, format, type Run } from '#checks'
+import { convergeWithinMs, nodeIds, partition, partitionInHalf } from '#scenarios'
+import { getStoreHistory } from '#stores'
+import { epochMs } from '#trace'
+import { getUpdates } from './model.ts'
+import { planCluster, write } from './scenarios.ts'
 
 /** Long enough for the first write to reach n2, unless a partition stops it. */
 const gapMs = convergeWithinMs + 1000
 const skewMs = 10_000
 
-const conditions = [
-  { label: 'partition', isPartitioned: true, isSkewed: false },
-  { label: 'clock skew', isPartitioned: false, isSkewed: true },
-  { label: 'both', isPartitioned: true, isSkewed: true },
+const nodes = nodeIds(2)
+const requests = [
+  { at: 1000, node: 'n1', ...write('x', 'old') },
+  { at: 1000 + gapMs, node: 'n2', ...write('x', 'new') },
 ]
+const faults = [partition('halves', 0, 1500 + gapMs, partitionInHalf(nodes))]
+const skew = { n1: skewMs }
+const conditions = { partition: { faults }, 'clock skew': { skew }, both: { faults, skew } }
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {
     const rows = await Promise.all(
-      conditions.map(async (condition) => ({
-        ...condition,
-        ...summarize(await run(() => buildOverwritePlan(condition))),
+      Object.entries(conditions).map(async ([label, setup]) => ({
+        label,
+        ...summarize(await run(() => planCluster({ nodes, requests, ...setup }, ['x']))),
       })),
     )
     const kept = rows.filter(({ final }) => final === 'new').length
@@ -37,25 +39,14 @@ export const debrief: DebriefSpec = {
   },
 }
 
-function buildOverwritePlan({ isPartitioned, isSkewed }: (typeof conditions)[number]): PlanDraft {
-  const nodes = nodeIds(2)
-  const links = partitionInHalf(nodes)
-  return buildStorePlan(nodes, {
-    requests: [requestAt(1000, 'n1', write('x', 'old')), requestAt(1000 + gapMs, 'n2', write('x', 'new'))],
-    observedKeys: ['x'],
-    faults: isPartitioned ? [{ kind: 'partition', name: 'halves', from: 0, to: 1500 + gapMs, links }] : [],
-    skew: { n1: isSkewed ? skewMs : 0 },
-  })
-}
-
 function summarize(run: Run) {
-  const finalValues = run.trace.plan.nodes.map((node) => getStoreHistory(run).entryAt(node, 'x')?.value)
+  const finalValues = nodes.map((node) => getStoreHistory(run).entryAt(node, 'x')?.value)
   return {
     // In seconds since the start of the run, precise enough to show a microsecond increment.
     timestamps: ['old', 'new'].map((value) => {
       const update = getUpdates(run).find((update) => update.value === value)
       return update === undefined ? 'none' : `${Number((update.entry.ts - epochMs / 1000).toFixed(6))}`
     }),
-    final: formatList([...new Set(finalValues.map((value) => String(value ?? 'none')))]),
+    final: format.list([...new Set(finalValues.map((value) => String(value ?? 'none')))]),
   }
 }

@@ -1,37 +1,207 @@
-import { fail, holds, type Problem, type Scenario, step } from '#checks'
+import { fail, type Problem, step } from '#checks'
 import {
-  buildIsolatedPlan,
-  buildReplicaPlan,
+  convergeWithinMs,
+  definePlans,
+  drawRequestBursts,
+  type FaultSchedule,
   generatedScenario,
   type HistoryRequest,
+  isolatedSetup,
   nodeIds,
+  type PlanSetup,
+  partition,
   partitionInHalf,
   pickRandom,
+  type ReplySchemas,
+  type Rng,
   randInt,
   randomDistinctValues,
+  replicaDefaults,
+  type Scenario,
+  times,
   toShuffled,
 } from '#scenarios'
-import { inFlightWritesScenario } from '../../shared-scenarios.ts'
-import { contract, convergeWithinMs, faultModel, maxSkewMs, observeKeys } from './bounds.ts'
-import { entry, merge, read, script, write } from './scenarios/script.ts'
-import { buildOppositeOrders } from './scenarios/ties.ts'
-import { buildStorePlan, buildValues, drawWorkload, keys, requestAt } from './scenarios/workload.ts'
+import { type Body, type Contract, epochMs, type Json, type ObserverConfig } from '#trace'
+import { inFlightWritesScenario } from '../../shared/scenarios.ts'
 
-function buildIsolatedStorePlan(histories: HistoryRequest[][], observedKeys: string[], until: number) {
-  return buildIsolatedPlan(histories, { contract, observe: observeKeys(observedKeys) }, { until })
+export const contract: Contract = {
+  write: { key: 'string', value: 'any' },
+  kv_read: { key: 'string' },
+  kv_merge: { entries: 'object' },
+}
+
+export const replySchemas: ReplySchemas = {
+  write: { type: 'write_ok', fields: { ts: 'number' } },
+  kv_read: { type: 'kv_read_ok', fields: { key: 'string', value: 'any', ts: 'number' }, errors: [20] },
+  kv_merge: { type: 'kv_merge_ok', fields: {} },
+}
+
+export function observeKeys(keys: string[]): ObserverConfig {
+  return { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys }
+}
+
+/** The largest clock offset, not counting clock jumps. */
+const maxSkewMs = 2000
+
+/** Two ordinary keys, a falsy one, and one that breaks plain objects. */
+const keys = ['x', 'y', '', '__proto__']
+
+export const write = (key: string, value: Json) => ({ body: { type: 'write', key, value } })
+const read = (key: string) => ({ body: { type: 'kv_read', key } })
+
+/** Takes key-entry pairs, because `__proto__` in an object literal would set the prototype. */
+const merge = (...entries: [string, Json][]) => ({
+  body: { type: 'kv_merge', entries: Object.fromEntries(entries) },
+})
+
+/** `at` is in seconds since the start of the run. */
+const entry = (value: Json, at: number, node: string): Json => ({ value, ts: epochMs / 1000 + at, node })
+
+/** Sends the request as soon as the previous one completes, within the same millisecond. */
+const immediately = (request: HistoryRequest) => ({ ...request, at: 0 })
+
+const plan = definePlans({ contract, lingerMs: 400 })
+
+const planIsolated = (histories: HistoryRequest[][], observedKeys: string[], until: number) =>
+  plan({ ...isolatedSetup(histories, until), observe: observeKeys(observedKeys) })
+
+/** Sends the requests, then reads every key on every node after the convergence deadline. */
+export function planCluster(setup: PlanSetup, observedKeys = keys) {
+  const { nodes = [], requests = [], faults = [] } = setup
+  const healTimes = faults.flatMap((fault) => (fault.kind === 'partition' ? fault.to : []))
+  const at = Math.max(...requests.map(({ at }) => at), ...healTimes) + replicaDefaults.settleMs
+  const reads = nodes.flatMap((node) => observedKeys.map((key) => ({ at, node, ...read(key) })))
+  return plan({ ...setup, requests: [...requests, ...reads], observe: observeKeys(observedKeys) })
+}
+
+/** Keys that are falsy, inherited by plain objects, or otherwise unusual. */
+const edgeCaseKeys = ['', 'constructor', '__proto__', 'toString', 'ü', 'a b']
+
+/** Values that are easy to mistake for a missing one. */
+const emptyValues: Json[] = [null, false, 0, '', [], {}]
+
+const nested = { b: [1, { d: null, c: 'x' }], a: { '10': 1, '9': 2 } }
+
+/** Offsets in seconds that lie well outside the run. */
+const [past, future] = [-100, 100]
+
+/** The reference model in model.ts computes the expected replies. */
+const script: HistoryRequest[] = [
+  ...['x', ...edgeCaseKeys].map(read),
+  write('x', 1),
+  read('x'),
+  ...[2, 2, 1, 0].flatMap((value) => [write('x', value), read('x')]).map(immediately),
+  ...edgeCaseKeys.flatMap((key) => [write(key, `under ${key}`), read(key)]),
+  ...emptyValues.flatMap((value) => [write('empty', value), read('empty')]),
+  write('nested', nested),
+  read('nested'),
+  read('unwritten'),
+  merge(),
+  // An older entry.
+  merge(['x', entry('old', past, 'n2')]),
+  read('x'),
+  // The higher node ID, as a string, breaks ties regardless of the value.
+  ...Object.entries({ n3: 'first', n8: 'other', n6: 'zzz', n9: 'a', n10: 'ten' }).flatMap(([node, value]) => [
+    merge(['t', entry(value, 7, node)]),
+    read('t'),
+  ]),
+  // A newer entry.
+  merge(['x', entry('new', future, 'n2')]),
+  read('x'),
+  // A write must beat a merged entry that is ahead of the clock.
+  write('x', 'mine'),
+  read('x'),
+  write('x', 'mine again'),
+  read('x'),
+  // Batches in which only some entries win.
+  merge(['m1', entry(1, 5, 'n2')], ['m2', entry(2, 5, 'n4')], ['x', entry('late', past, 'n9')]),
+  merge(
+    ['m1', entry(1, 5, 'n2')],
+    ['m2', entry(3, 6, 'n4')],
+    ['m3', entry(null, 5, 'n3')],
+    ['m4', entry(false, 0, 'n2')],
+  ),
+  ...['m1', 'm2', 'm3', 'm4', 'x'].map(read),
+  // The same value with a higher timestamp replaces the entry.
+  merge(['m1', entry(1, 6, 'n2')]),
+  read('m1'),
+  // Timestamps must be compared numerically, at full precision.
+  merge(['ts', { value: 'nine', ts: 9, node: 'n2' }]),
+  merge(['ts', { value: 'eight', ts: 10, node: 'n2' }]),
+  merge(['ts', { value: 'later', ts: 10.000001, node: 'n2' }]),
+  merge(['ts', { value: 'not yet', ts: 10.0000005, node: 'n2' }]),
+  read('ts'),
+  // 0 is a valid timestamp.
+  merge(
+    ['zero', { value: 'first', ts: 0, node: 'n4' }],
+    ['__proto__', entry('merged', future, 'n3')],
+    ['', entry(0, future, 'n3')],
+  ),
+  ...['zero', '__proto__', '', 'constructor'].map(read),
+  merge(['zero', { value: 'second', ts: 0, node: 'n5' }]),
+  merge(['zero', { value: 'a', ts: 0, node: 'n3' }]),
+  read('zero'),
+  ...['__proto__', '', 'zero'].flatMap((key) => [write(key, null), read(key)]),
+]
+
+/** Each pair is newer than the last, so all of them can share a key. */
+function drawTiedPairs(rng: Rng): Json[][] {
+  const nodes = ['n1', 'n2', 'n3', 'n8', 'n9', 'n10', 'n11', 'n20', 'n100']
+  // Mixed types, to catch programs that break ties by value instead of node ID.
+  const values = ['z', 'a', '', '10', -1, 0, 9, 10, 0.5, [], [9], false, null, true, {}, { a: 3, b: 1 }]
+  return times(12, (index) => {
+    const [firstNode = '', secondNode = ''] = toShuffled(rng, nodes)
+    const [first = 0, second = 1] = toShuffled<Json>(rng, values)
+    return [entry(first, 10 + index, firstNode), entry(second, 10 + index, secondNode)]
+  })
+}
+
+/** Four falsy values, and others that wrap a unique number, so that checks can identify an entry by its value. */
+function drawValues(rng: Rng, count: number): Json[] {
+  const truthy = randomDistinctValues(rng, count - 4).map(
+    (number, index) => [number, `text ${number}`, { number, of: null }, [number]][index % 4] as Json,
+  )
+  return toShuffled(rng, [null, false, 0, '', ...truthy])
+}
+
+/** The writers of merged entries, in string order, where "n10" is below "n9". None of them is in the cluster. */
+const remoteNodes = times(15, (index) => `n${index + 6}`).sort()
+
+/**
+ * In each burst, several nodes update one key in the same millisecond. Two more keys receive only entries that share
+ * a timestamp: in random order for "tied", and with each entry beating the last for "rising".
+ */
+function drawWorkload(rng: Rng, schedule: FaultSchedule) {
+  const bursts = drawRequestBursts(rng, schedule)
+  const values = drawValues(rng, bursts.length * (schedule.nodes.length + 3) + 4)
+  const nextValue = () => values.pop() as Json
+  const shuffledNodes = toShuffled(rng, remoteNodes)
+  const tiedAt = randInt(rng, -100, 100)
+  const requests = bursts.flatMap(({ at, nodes }, index) => {
+    const key = pickRandom(rng, keys)
+    const writes = nodes.map((node) => ({ at, node, ...write(key, nextValue()) }))
+    // Without clock skew, an offset of 0 ties with the writes.
+    const ts = at / 1000 + pickRandom(rng, [-60, 0, 60])
+    const entries: [string, Json][] = [
+      ['tied', entry(nextValue(), tiedAt, shuffledNodes[index] as string)],
+      ['rising', entry(nextValue(), tiedAt, remoteNodes[index] as string)],
+    ]
+    if (rng() < 0.3) entries.push([key, entry(nextValue(), ts, shuffledNodes[index] as string)])
+    return toShuffled(rng, [...writes, { at, node: pickRandom(rng, nodes), ...merge(...entries) }])
+  })
+  const { nodes, network } = schedule
+  return planCluster({ nodes, requests, faults: network.faults }, [...keys, 'tied', 'rising'])
 }
 
 export const scenarios: Scenario[] = [
   {
-    name: 'talk',
+    name: 'script',
     title: 'One node handles a sequence of writes, reads and merges.',
-    seeds: 1,
-    plan: () => buildIsolatedStorePlan([script], ['x', 't'], 2000),
+    plan: () => planIsolated([script], ['x', 't'], 2000),
   },
   {
-    name: 'step-back',
+    name: 'clock-jump',
     title: 'One node whose clock jumps back between two writes to the same key.',
-    seeds: 1,
     plan(rng) {
       const requests = [
         { ...write('x', 'before'), at: 1000 },
@@ -44,29 +214,35 @@ export const scenarios: Scenario[] = [
         write('x', 'last'),
         read('x'),
       ]
-      const stepMs = -randInt(rng, 1000, 5000)
-      const plan = buildIsolatedStorePlan([requests], ['x', 'y'], 2500)
-      return { ...plan, faults: [...plan.faults, { kind: 'clock-step', node: 'n1', at: 1200, stepMs }] }
+      const draft = planIsolated([requests], ['x', 'y'], 2500)
+      draft.faults.push({ kind: 'clock-step', node: 'n1', at: 1200, stepMs: -randInt(rng, 1000, 5000) })
+      return draft
     },
   },
   {
-    name: 'pairs',
+    name: 'merge-orders',
     title: 'Two isolated nodes merge pairs of entries, most of them tied, in opposite orders.',
-    seeds: 1,
-    plan: (rng) => buildIsolatedStorePlan(buildOppositeOrders(rng, 'x'), ['x'], 2500),
+    plan(rng) {
+      // Tells a store that ignores timestamps from one that only lacks a tie-breaker.
+      const untied = [entry('older', 50, 'n9'), entry('newer', 51, 'n2')]
+      const pairs = [...drawTiedPairs(rng), untied].map((pair) => toShuffled(rng, pair))
+      const mergeAndRead = (pair: Json[]) => [...pair.map((item) => merge(['x', item])), read('x')]
+      const reversed = pairs.map((pair) => pair.toReversed())
+      return planIsolated([pairs.flatMap(mergeAndRead), reversed.flatMap(mergeAndRead)], ['x'], 2500)
+    },
   },
   {
-    name: 'behind',
+    name: 'slow-clock',
     title: 'A node with a slow clock overwrites entries from a node with a fast clock.',
-    seeds: 1,
     plan(rng) {
       const [fast = '', slow = ''] = toShuffled(rng, nodeIds(2))
       const values = randomDistinctValues(rng, 2 * keys.length)
-      const at = 500 + convergeWithinMs + 200
-      return buildStorePlan(nodeIds(2), {
+      const overwriteAt = 500 + convergeWithinMs + 200
+      return planCluster({
+        nodes: nodeIds(2),
         requests: keys.flatMap((key, index) => [
-          requestAt(500, fast, write(key, values[index] ?? 0)),
-          requestAt(at + 10 * index, slow, write(key, values[index + keys.length] ?? 1)),
+          { at: 500, node: fast, ...write(key, values[index] ?? 0) },
+          { at: overwriteAt + 10 * index, node: slow, ...write(key, values[index + keys.length] ?? 1) },
         ]),
         faults: [{ kind: 'clock-step', node: slow, at: 2000, stepMs: -5000 }],
         skew: { [fast]: maxSkewMs, [slow]: -maxSkewMs },
@@ -74,56 +250,73 @@ export const scenarios: Scenario[] = [
     },
   },
   {
-    name: 'halves',
+    name: 'partition',
     title: 'Five nodes with clock skew, partitioned for 5 s while both sides accept writes.',
-    seeds: 1,
     plan(rng) {
       const nodes = nodeIds(5)
-      const order = toShuffled(rng, nodes)
-      const from = 1000 + randInt(rng, 0, 499)
-      const to = from + 5000
-      const requests = buildValues(rng, 24).map((value, index) =>
-        requestAt(100 + 240 * index, pickRandom(rng, nodes), write(keys[index % keys.length] ?? '', value)),
-      )
-      return buildStorePlan(nodes, {
-        requests,
-        faults: [{ kind: 'partition', name: 'halves', from, to, links: partitionInHalf(order) }],
-        skew: Object.fromEntries(nodes.map((node) => [node, randInt(rng, -maxSkewMs, maxSkewMs)])),
-      })
+      const links = partitionInHalf(toShuffled(rng, nodes))
+      const from = randInt(rng, 1000, 1499)
+      const requests = drawValues(rng, 24).map((value, index) => ({
+        at: 100 + 240 * index,
+        node: pickRandom(rng, nodes),
+        ...write(keys[index % keys.length] as string, value),
+      }))
+      const skew = Object.fromEntries(nodes.map((node) => [node, randInt(rng, -maxSkewMs, maxSkewMs)]))
+      return planCluster({ nodes, requests, faults: [partition('halves', from, from + 5000, links)], skew })
     },
   },
   inFlightWritesScenario(({ nodes, writes, keys }) => {
-    const requests = writes.map(({ at, node, key, value }) => requestAt(at, node, write(key, value)))
-    return buildStorePlan(nodes, { requests, observedKeys: keys })
+    const requests = writes.map(({ at, node, key, value }) => ({ at, node, ...write(key, value) }))
+    return planCluster({ nodes, requests }, keys)
   }),
-  generatedScenario({ seeds: 5, faultModel, workload: drawWorkload }),
+  generatedScenario({
+    seeds: 5,
+    faultModel: {
+      nodes: { min: 2, max: 5 },
+      latency: { kind: 'uniform', min: 5, max: 20 },
+      startMs: { min: 500, max: 2000 },
+      maxPhases: 2,
+      partitions: { durationMs: { min: 100, max: 60_000 } },
+      loss: 0.2,
+      duplicate: 0.1,
+      reorder: { probability: 0.2, maxDelayMs: 300 },
+      clockSkewMs: { min: -maxSkewMs, max: maxSkewMs },
+      clockStepMs: { min: -5000, max: -1000 },
+    },
+    workload: drawWorkload,
+  }),
 ]
+
+/** For real-time runs. Low timestamps, such as 9 and 10, test numeric comparison and aren't dates, so they stay. */
+export function shiftTimestamps(request: Body, dateMs: number): Body {
+  const seconds = Math.round((dateMs - epochMs) / 1000)
+  return JSON.parse(JSON.stringify(request), (field, value) =>
+    field === 'ts' && typeof value === 'number' && value > 1e9 ? value + seconds : value,
+  )
+}
 
 export const problem: Problem = {
   task: '4.1',
   name: 'A read returns only the latest value',
   plan: () =>
-    buildReplicaPlan(
-      { add: { element: 'value' }, read: {} },
-      {
-        nodes: nodeIds(3),
-        requests: [
-          { at: 100, node: 'n1', body: { type: 'add', element: 'red' } },
-          { at: 1000, node: 'n2', body: { type: 'add', element: 'blue' } },
-        ],
-        lastUpdateAt: 1000,
-      },
-    ),
-  evaluate({ index: { operations } }) {
-    const read = operations.at(-1)
+    plan({
+      ...replicaDefaults,
+      contract: { add: { element: 'value' }, read: {} },
+      nodes: nodeIds(3),
+      requests: [
+        { at: 100, node: 'n1', body: { type: 'add', element: 'red' } },
+        { at: 1000, node: 'n2', body: { type: 'add', element: 'blue' } },
+      ],
+    }),
+  *evaluate(run) {
+    const read = run.requests('read').at(-1)
     const elements = read?.reply?.body.elements
-    if (read === undefined || !Array.isArray(elements) || elements.length < 2) return holds
-    const adds = operations.filter(({ request }) => request.type === 'add')
-    return fail({
+    if (!read || !Array.isArray(elements) || elements.length < 2) return
+    yield fail({
       reason: 'keeps-old-value',
       message: `Clients added "red" and then "blue". ${read.node} returned both, and nothing in the set says which one is current.`,
       value: 'red',
-      steps: [...adds.map((add) => step.requested(add)), step.replied(read)],
+      steps: [...run.requests('add').map((add) => step.requested(add)), step.replied(read)],
     })
   },
 }

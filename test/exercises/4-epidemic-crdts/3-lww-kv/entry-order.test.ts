@@ -1,9 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import {
-  compareEntries,
-  type Entry,
-  explainOrder,
-} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/entry-order.ts'
+import { explainOrder } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks.ts'
+import { compareEntries, type Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
 
 const entry = (ts: number, node: string, value = 0): Entry => ({ value, ts, node })
 

@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import {
-  compareEntries,
-  type Entry,
-} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/entry-order.ts'
-import { getMergeEntries } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/updates.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
+import { compareEntries, type Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
 import { canonicalJson } from '../../../../lib/simulator/protocol/canonical-json.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
@@ -20,7 +16,7 @@ function gradeStore(overrides: LwwStoreOverrides, scenarios: string[]): string[]
   return [...new Set(failed)]
 }
 
-const isolatedScenarios = ['talk', 'step-back', 'pairs']
+const isolatedScenarios = ['script', 'clock-jump', 'merge-orders']
 
 function withTimestampOrder(compare: (a: number, b: number) => number): LwwStoreOverrides {
   return {
@@ -47,7 +43,8 @@ function groupValuesByKey({ operations }: Plan): Map<string, string[]> {
     valuesByKey.set(key, [...(valuesByKey.get(key) ?? []), canonicalJson(value)])
   for (const { body } of operations) {
     if (body.type === 'write') add(body.key as string, body.value as Json)
-    for (const [key, entry] of getMergeEntries(body)) add(key, entry.value)
+    for (const [key, entry] of Object.entries((body.entries ?? {}) as Record<string, Entry>))
+      add(key, entry.value)
   }
   return valuesByKey
 }
@@ -89,8 +86,8 @@ describe('scenarios', () => {
 
   it.each<[string, LwwStoreOverrides, string]>([
     ['gossips entries without node IDs', { selectEntries: stripNodeIds }, 'generated'],
-    ['gossips only every 6 s', { everyMs: 6000 }, 'halves'],
-    ['applies gossip without comparing', { shouldReplaceFromPeer: () => true }, 'behind'],
+    ['gossips only every 6 s', { everyMs: 6000 }, 'partition'],
+    ['applies gossip without comparing', { shouldReplaceFromPeer: () => true }, 'slow-clock'],
     ['uses only the wall clock', { nextTimestamp: (now) => now }, 'generated'],
     [
       'uses a counter as the timestamp',

@@ -1,11 +1,12 @@
 import { assert, describe, expect, it } from 'vitest'
-import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/entry-order.ts'
 import {
-  checkIsolatedKeys,
-  checkIsolatedWinners,
-  checkIsolatedWrites,
-  findIsolatedOperations,
-} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/isolated-replies.ts'
+  findLosingWrite,
+  findWrongEntry,
+  findWrongKeyStatus,
+  matchesModel,
+} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks.ts'
+import { type Entry, runReferenceModel } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {
   kvMerge,
@@ -32,7 +33,9 @@ const buildRequests = () => [
 
 function findFailures(overrides: LwwStoreOverrides, operations = buildRequests()) {
   const run = runIsolatedLwwStore(overrides, operations)
-  const findings = [checkIsolatedKeys(run), checkIsolatedWinners(run), checkIsolatedWrites(run)]
+  const findings = [findWrongKeyStatus, findWrongEntry, findLosingWrite].map((find) =>
+    applyRule(matchesModel(find), run),
+  )
   return findings.filter(({ kind }) => kind === 'fails')
 }
 
@@ -74,17 +77,16 @@ describe('the reference model', () => {
   })
 })
 
-describe('findIsolatedOperations', () => {
+describe('runReferenceModel', () => {
   it('stops at the first message from a peer', () => {
     // The first gossip arrives at 110 ms.
-    const operations = findIsolatedOperations(runLwwStore({}, [write(10, 'n1', 1), write(350, 'n2', 2)]))
-    expect(operations.get('n1')).toHaveLength(1)
-    expect(operations.get('n2')).toHaveLength(0)
+    const results = runReferenceModel(runLwwStore({}, [write(10, 'n1', 1), write(350, 'n2', 2)]))
+    expect(results).toMatchObject([{ operation: { node: 'n1' } }])
   })
 
   it('stops at the first concurrent request', () => {
     const slowStore = { everyMs: Number.POSITIVE_INFINITY, replyDelayMs: 100 }
     const run = runLwwStore(slowStore, [write(10, 'n1', 1), write(50, 'n1', 2)])
-    expect(findIsolatedOperations(run).get('n1')).toHaveLength(1)
+    expect(runReferenceModel(run)).toHaveLength(1)
   })
 })

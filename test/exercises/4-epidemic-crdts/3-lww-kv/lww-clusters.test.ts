@@ -1,15 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { checkConvergence } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/convergence.ts'
 import {
-  checkNumericTimestamps,
-  checkStoreReads,
-} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/replies.ts'
-import {
-  checkNoPhantomEntries,
-  checkNoRegressions,
-} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/stored-entries.ts'
-import { checkTimestamps } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/timestamps.ts'
-import { checkWritesWin } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/writes-win.ts'
+  converges,
+  hasNumericTimestamps,
+  neverRegresses,
+  readsMatchStore,
+  storesOnlyWrittenValues,
+  timestampsFollowClock,
+  writesWin,
+} from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { formatStoreEntry } from '../../../../lib/simulator/trace/writes.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {
@@ -36,21 +35,21 @@ describe('a correct store', () => {
   it('passes every cluster check', () => {
     const run = runOverwrites()
     const findings = [
-      checkNumericTimestamps(run),
-      checkTimestamps(run),
-      checkWritesWin(run),
-      checkNoRegressions(run),
-      checkNoPhantomEntries(run),
-      checkConvergence(run, 5000),
-      checkStoreReads(run),
+      applyRule(hasNumericTimestamps, run),
+      applyRule(timestampsFollowClock, run),
+      applyRule(writesWin, run),
+      applyRule(neverRegresses, run),
+      applyRule(storesOnlyWrittenValues, run),
+      applyRule(converges, run),
+      applyRule(readsMatchStore, run),
     ]
     expect(findings).toEqual(findings.map(() => ({ kind: 'holds' })))
   })
 })
 
-describe('checkWritesWin', () => {
+describe('writesWin', () => {
   it('rejects a write that loses to an entry from a peer', () => {
-    expect(checkWritesWin(runOverwrites(usesWallClock))).toMatchObject({
+    expect(applyRule(writesWin, runOverwrites(usesWallClock))).toMatchObject({
       reason: 'write-loses',
       actual: { value: 1002, ts: 1767225600.5 },
       steps: [{ at: 50 }, { kind: 'learn', node: 'n2', at: 110 }, { node: 'n2', at: 500, isCause: true }],
@@ -62,7 +61,7 @@ describe('checkWritesWin', () => {
       nodes: ['n1'],
       faults: [{ kind: 'clock-step', node: 'n1', at: 300, stepMs: -1500 }],
     })
-    expect(checkWritesWin(run)).toMatchObject({
+    expect(applyRule(writesWin, run)).toMatchObject({
       reason: 'write-loses',
       steps: [{ at: 50 }, { kind: 'clock', node: 'n1', at: 300 }, { at: 500 }],
     })
@@ -73,13 +72,13 @@ describe('checkWritesWin', () => {
       write(50, 'n1', 1001),
       write(500, 'n1', 1002),
     ])
-    expect(checkWritesWin(run)).toMatchObject({ reason: 'write-not-visible', actual: { value: 1001 } })
+    expect(applyRule(writesWin, run)).toMatchObject({ reason: 'write-not-visible', actual: { value: 1001 } })
   })
 })
 
-describe('checkTimestamps', () => {
+describe('timestampsFollowClock', () => {
   const check = (nextTimestamp: NonNullable<LwwStoreOverrides['nextTimestamp']>) =>
-    checkTimestamps(runOverwrites({ nextTimestamp }))
+    applyRule(timestampsFollowClock, runOverwrites({ nextTimestamp }))
 
   it('allows truncated milliseconds, and any increment above a later timestamp', () => {
     expect(check((now, current) => Math.max(now - 0.005, (current?.ts ?? 0) + 0.3)).kind).toBe('holds')
@@ -101,19 +100,27 @@ describe('stored entries', () => {
       write(50, 'n1', 1001),
       kvMerge(200, 'n1', older),
     ])
-    expect(checkNoRegressions(run)).toMatchObject({ reason: 'winner-overwritten', at: 200, actual: older })
+    expect(applyRule(neverRegresses, run)).toMatchObject({
+      reason: 'winner-overwritten',
+      at: 200,
+      actual: older,
+    })
   })
 
   it('must come from a client', () => {
     const run = runOverwrites({ readEntry: (entry) => entry && { value: [entry.value], ts: entry.ts } })
-    expect(checkNoPhantomEntries(run)).toMatchObject({ reason: 'phantom-value', at: 50, actual: [1001] })
+    expect(applyRule(storesOnlyWrittenValues, run)).toMatchObject({
+      reason: 'phantom-value',
+      at: 50,
+      actual: [1001],
+    })
   })
 })
 
-describe('checkConvergence', () => {
+describe('converges', () => {
   it('blames the sender for a write that was never sent', () => {
     const run = runLwwStore({ everyMs: Number.POSITIVE_INFINITY }, [write(50, 'n1', 1001)])
-    const failure = expectFailure(checkConvergence(run, 5000))
+    const failure = expectFailure(applyRule(converges, run))
     expect(failure).toMatchObject({ reason: 'not-converged', at: 5050, actual: undefined })
     expect(failure.steps.at(-1)).toMatchObject({ kind: 'missing', node: 'n1', link })
   })
@@ -127,7 +134,7 @@ describe('checkConvergence', () => {
       },
     }
     const writes = [write(50, 'n1', 1001, 'y'), write(300, 'n1', 1002, 'x')]
-    const { steps } = expectFailure(checkConvergence(runLwwStore(overrides, writes), 5000))
+    const { steps } = expectFailure(applyRule(converges, runLwwStore(overrides, writes)))
     expect(steps).toContainEqual(
       expect.objectContaining({ kind: 'note', link, value: formatStoreEntry('x', 1002) }),
     )
@@ -135,26 +142,24 @@ describe('checkConvergence', () => {
 
   it('points at a lost message', () => {
     const run = runLwwStore(sendsOnce, [write(50, 'n1', 1001)], { loss: 1 })
-    const { steps } = expectFailure(checkConvergence(run, 5000))
+    const { steps } = expectFailure(applyRule(converges, run))
     expect(steps[1]).toMatchObject({ kind: 'send', at: 50, link, isCause: true })
   })
 
   it('rejects replicas that agree on the losing entry', () => {
     const run = runLwwStore({ shouldReplace: () => false }, [write(50, 'n1', 1001), write(800, 'n1', 1002)])
-    expect(checkConvergence(run, 5000)).toMatchObject({ expected: { value: 1002 }, actual: { value: 1001 } })
+    expect(applyRule(converges, run)).toMatchObject({ expected: { value: 1002 }, actual: { value: 1001 } })
   })
 
   it('is skipped if the run ends before the deadline', () => {
-    expect(checkConvergence(runLwwStore({}, [write(50, 'n1', 1)], { until: 4000 }), 5000).kind).toBe(
-      'skipped',
-    )
+    expect(applyRule(converges, runLwwStore({}, [write(50, 'n1', 1)], { until: 4000 })).kind).toBe('skipped')
   })
 })
 
 describe('replies', () => {
   it('must have a numeric timestamp', () => {
     const run = runOverwrites({ reportTimestamp: (ts) => String(ts) as unknown as number })
-    expect(checkNumericTimestamps(run)).toMatchObject({
+    expect(applyRule(hasNumericTimestamps, run)).toMatchObject({
       reason: 'non-numeric-field',
       actual: '1767225602.05',
     })
@@ -162,12 +167,12 @@ describe('replies', () => {
 
   it('must report the same timestamp for a write and its reads', () => {
     const run = runOverwrites({ reportTimestamp: (ts) => ts - 0.001 })
-    expect(checkStoreReads(run)).toMatchObject({ reason: 'timestamp-changed', at: 6000 })
+    expect(applyRule(readsMatchStore, run)).toMatchObject({ reason: 'timestamp-changed', at: 6000 })
   })
 
   it('must match the state that the observer sees', () => {
     let readCount = 0
     const run = runOverwrites({ readEntry: (entry) => (readCount++ % 7 === 6 ? undefined : entry) })
-    expect(checkStoreReads(run).kind).toBe('fails')
+    expect(applyRule(readsMatchStore, run).kind).toBe('fails')
   })
 })

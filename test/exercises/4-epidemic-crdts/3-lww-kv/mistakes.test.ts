@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { observeKeys } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/bounds.ts'
-import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks/entry-order.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
+import type { Entry } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/model.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import {
@@ -52,9 +51,9 @@ function runTies(overrides: LwwStoreOverrides, pairs = ties): Run {
 describe('tie-breaking mistakes', () => {
   it.each<[string, LwwStoreOverrides, string[]]>([
     ['finds none in a correct store', {}, []],
-    ['detects keeping the stored entry', keepsStored, ['tie-keeps-local']],
-    ['detects taking the incoming entry', breakTiesWith(() => true), ['tie-takes-remote']],
-    ['detects preferring the lower node ID', breakTiesWith((a, b) => b.node < a.node), ['smaller-id-wins']],
+    ['detects keeping the stored entry', keepsStored, ['no-tie-breaker']],
+    ['detects taking the incoming entry', breakTiesWith(() => true), ['no-tie-breaker']],
+    ['finds none when the lower node ID wins', breakTiesWith((a, b) => b.node < a.node), []],
     ['finds none when ties are broken by value', breakTiesWith((a, b) => `${b.value}` > `${a.value}`), []],
   ])('%s', (_, overrides, expected) => {
     expect(detectMistakes(grader, runTies(overrides))).toEqual(expected)
@@ -69,7 +68,7 @@ describe('tie-breaking mistakes', () => {
   })
 
   it('needs only one tied pair', () => {
-    expect(findEvidence('tie-keeps-local', runTies(keepsStored, ties.slice(2)))).toBeDefined()
+    expect(findEvidence('no-tie-breaker', runTies(keepsStored, ties.slice(2)))).toBeDefined()
   })
 })
 
@@ -79,20 +78,20 @@ describe('stale overwrites', () => {
     kvRead(20 * index + 20, 'n1'),
   ])
 
-  it('detects arrival-order-wins when every merge overwrites, but not if one is rejected', () => {
+  it('detects last-arrival-wins when every merge overwrites, but not if one is rejected', () => {
     const overwrites: LwwStoreOverrides = { shouldReplace: () => true }
-    expect(diagnoseIsolated(overwrites, newestFirst)).toEqual(['arrival-order-wins'])
+    expect(diagnoseIsolated(overwrites, newestFirst)).toEqual(['last-arrival-wins'])
     const rejectsOne: LwwStoreOverrides = { shouldReplace: (_, { value }) => value !== 4 }
     expect(diagnoseIsolated(rejectsOne, newestFirst)).toEqual([])
   })
 
-  it('detects stale-overwrites when gossip repeatedly overwrites a newer entry', () => {
+  it('detects last-arrival-wins when gossip repeatedly overwrites a newer entry', () => {
     const run = runLwwStore({ shouldReplaceFromPeer: () => true }, [
       write(50, 'n1', 1001),
       write(550, 'n2', 1002),
       write(555, 'n1', 1003),
     ])
-    expect(detectMistakes(grader, run)).toEqual(['stale-overwrites'])
+    expect(detectMistakes(grader, run)).toEqual(['last-arrival-wins'])
     expect(diagnose({}, [write(50, 'n1', 1001), write(500, 'n2', 1002)])).toEqual([])
   })
 })
@@ -116,7 +115,7 @@ describe('timestamp mistakes', () => {
     [
       'detects ignoring remote entries',
       (now, _, lastLocalTs) => Math.max(now, lastLocalTs + 0.001),
-      ['ignores-seen'],
+      ['ignores-remote-timestamps'],
     ],
   ])('%s', (_, nextTimestamp, expected) => {
     expect(diagnoseIsolated({ nextTimestamp }, writes(), clockJump)).toEqual(expected)
@@ -148,7 +147,7 @@ describe('reply mistakes', () => {
 
   it.each<[string, LwwStoreOverrides, string[]]>([
     ['finds none in a correct store', {}, []],
-    ['detects treating null as missing', hide(null), ['null-is-missing']],
+    ['finds none when null is missing', hide(null), []],
     ['finds none when a truthy value is missing', hide('seven'), []],
     ['detects a read that returns an inherited property', readsInherited, ['object-as-map']],
   ])('%s', (_, overrides, expected) => {
@@ -159,40 +158,9 @@ describe('reply mistakes', () => {
 describe('replication mistakes', () => {
   const operations = () => [write(50, 'n1', 1001), kvMerge(100, 'n1', createEntry(2e9, 1002), 'y')]
 
-  const gossipsOwnEntries: LwwStoreOverrides = {
-    selectEntries: (stored, node) => new Map([...stored].filter(([, entry]) => entry.node === node.id)),
-  }
-
-  it('detects merged entries that are not gossiped', () => {
-    expect(diagnose(gossipsOwnEntries, operations())).toEqual(['merged-not-gossiped'])
-    expect(diagnose({}, operations())).toEqual([])
-  })
-
-  it('ignores merged entries that arrived during an RPC', () => {
-    const sendsRpc: LwwStoreOverrides = {
-      ...gossipsOwnEntries,
-      onClientUpdate: (node) => void node.rpc('n2', { type: 'kv_merge', entries: {} }).catch(() => {}),
-    }
-    const detectWithMergeAt = (time: number) =>
-      findEvidence(
-        'merged-not-gossiped',
-        runLwwStore(sendsRpc, [write(50, 'n1', 1001), kvMerge(time, 'n1', createEntry(2e9, 1002), 'y')]),
-      )
-    expect(detectWithMergeAt(60)).toBeUndefined()
-    expect(detectWithMergeAt(100)).toBeDefined()
-  })
-
-  it('detects a "__proto__" key that is not replicated', () => {
-    const observe = observeKeys(['x', '__proto__'])
-    const selectEntries = (stored: Map<string, Entry>) =>
-      new Map([...stored].filter(([key]) => key !== '__proto__'))
-    const writes = [write(50, 'n1', 1001), write(100, 'n1', 1002, '__proto__')]
-    expect(diagnose({ selectEntries }, writes, { observe })).toEqual(['object-as-map'])
-  })
-
   it('detects a dropped write that is never resent', () => {
     const faults = partitionUntil(500)
-    expect(findEvidence('sent-once', runLwwStore(sendsOnce, operations(), { faults }))).toBeDefined()
+    expect(findEvidence('fire-and-forget', runLwwStore(sendsOnce, operations(), { faults }))).toBeDefined()
     expect(diagnose({}, operations(), { faults })).toEqual([])
   })
 })

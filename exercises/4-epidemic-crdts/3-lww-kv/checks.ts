@@ -1,0 +1,407 @@
+import {
+  fail,
+  failRequest,
+  format,
+  groupBy,
+  memoizePerRun,
+  pairwise,
+  Run,
+  type Step,
+  skip,
+  step,
+  type Violation,
+} from '#checks'
+import { convergeWithinMs } from '#scenarios'
+import { customEncodingNote, usesCustomEncoding } from '#sets'
+import {
+  checkCausalPaths,
+  describeDeviation,
+  describeStoreChange,
+  describeWrite,
+  explainMissingWrite,
+  explainStall,
+  findSearchToken,
+  findUnreadableStore,
+  formatKeyValue,
+  getStoreHistory,
+  getWritesByEntry,
+  isKeyNotFound,
+} from '#stores'
+import {
+  canonicalJson,
+  createClockReader,
+  formatStoreEntry,
+  type Json,
+  type TraceEvent,
+  type Value,
+  type ValueReplicas,
+  valueKey,
+} from '#trace'
+import {
+  compareEntries,
+  type Entry,
+  findNextInputId,
+  findRestampedUpdate,
+  findStoredUpdates,
+  formatEntry,
+  getUpdates,
+  isStoredAfter,
+  type ModelResult,
+  runReferenceModel,
+  storedUpdateAt,
+  type Update,
+} from './model.ts'
+
+/** Allows for truncated milliseconds and for the increment that makes a write win. */
+const toleranceSeconds = 0.01
+
+/** Message loss may continue for this long after the last update or heal. */
+const extraLossMs = 1000
+
+export function* hasNumericTimestamps(run: Run) {
+  for (const { operation, reply } of run.exchanges('write', 'kv_read')) {
+    const { type, ts } = reply
+    if (typeof ts === 'number') continue
+    yield failRequest(operation, {
+      reason: 'non-numeric-field',
+      message: `"ts" in "${type}" should be a number, but was ${typeof ts === 'string' ? 'the string ' : ''}${format.value(ts)}.`,
+      actual: ts,
+    })
+  }
+}
+
+/** Reads must have no side effects, and must return the value that the observer saw with its original timestamp. */
+export function* readsMatchStore(run: Run) {
+  yield findUnreadableStore(run)
+  for (const read of run.requests('kv_read')) {
+    const { node, request, reply, sent } = read
+    const [arrival] = sent.deliveries
+    // Skip delayed replies, because the store may have changed in the meantime.
+    if (!arrival || reply?.at !== arrival.at) continue
+    const { type, key, value, ts } = reply.body
+    const update = findRestampedUpdate(run, read)
+    if (update)
+      yield failRequest(read, {
+        reason: 'timestamp-changed',
+        message: `${node} returned ${formatKeyValue(update)} with ts ${ts}. The entry must keep its original ts, ${update.entry.ts}, on every node.`,
+        // An entry ID only identifies events for an observed key.
+        value: getStoreHistory(run).observedKeys.includes(update.key) ? update.entryId : undefined,
+        expected: update.entry.ts,
+        actual: ts,
+        steps: [describeUpdate(update)],
+      })
+    if (type === 'kv_read_ok' && key !== request.key)
+      yield failRequest(read, {
+        reason: 'wrong-key',
+        message: `The reply should echo the key ${format.value(request.key)}, but had ${format.value(key)}.`,
+      })
+    const stored = storedUpdateAt(run, node, request.key as string, arrival.id)
+    if (!stored || (type === 'kv_read_ok' && canonicalJson(value as Json) === canonicalJson(stored.value)))
+      continue
+    yield failRequest(read, {
+      reason: 'inconsistent-read',
+      message: `${node} returned ${formatKeyValue(stored)} to the workbench, but gave a client a different result at the same moment.`,
+      value: stored.entryId,
+      steps: [describeUpdate(stored)],
+    })
+  }
+}
+
+/** Every stored value must come from a client request for that key, acknowledged or not. */
+export function storesOnlyWrittenValues(run: Run) {
+  const writes = getWritesByEntry(run)
+  const phantom = getStoreHistory(run).allSpans.find(({ entryId }) => !writes.has(valueKey(entryId)))
+  if (phantom === undefined) return checkCausalPaths(run, writes)
+  return fail({
+    reason: 'phantom-value',
+    message: `${phantom.startEvent.node} has ${formatKeyValue(phantom)}, which no client wrote.`,
+    value: phantom.entryId,
+    actual: phantom.value,
+    steps: [describeStoreChange(run, phantom.startEvent)],
+  })
+}
+
+type Mismatch = Pick<Violation, 'reason' | 'message' | 'expected' | 'actual'> | undefined
+
+/** A rule that compares each reply of an isolated node with the reference model's, using one of the next three functions. */
+export const matchesModel = (findMismatch: (result: ModelResult) => Mismatch) =>
+  function* (run: Run) {
+    const results = runReferenceModel(run)
+    for (const [index, result] of results.entries()) {
+      const mismatch = findMismatch(result)
+      if (mismatch === undefined) continue
+      const { node, request, invokedAt } = result.operation
+      const earlier = results
+        .slice(0, index)
+        .flatMap(({ merges }) => merges)
+        .filter(({ update }) => update.node === node && update.key === request.key)
+      const steps = [
+        ...earlier.slice(-3).map(({ update }) => describeUpdate(update)),
+        step.requested(result.operation),
+        ...(request.type === 'kv_read' ? explainFirstDeviation(run, earlier) : []),
+        step.replied(result.operation),
+      ]
+      yield fail({ ...mismatch, at: invokedAt, steps })
+    }
+  }
+
+export function findWrongKeyStatus({ operation, expected }: ModelResult): Mismatch {
+  if (operation.request.type !== 'kv_read' || isKeyNotFound(operation) === !expected) return undefined
+  const [key, actual] = [format.value(operation.request.key), operation.reply?.body]
+  if (expected === undefined) {
+    const message = `${key} was never written, so reading it should return error 20.`
+    return { reason: 'unwritten-key-found', message, actual }
+  }
+  const hint = expected.value ? '' : ` ${format.value(expected.value)} is a valid value.`
+  const message = `Reading ${key} should return ${formatEntry(expected)}, not error 20.${hint}`
+  return { reason: 'key-not-found', message, expected, actual }
+}
+
+export function findWrongEntry({ operation: { request, reply }, expected }: ModelResult): Mismatch {
+  const actual = reply?.body
+  if (expected === undefined || actual?.type !== 'kv_read_ok') return undefined
+  if (actual.ts === expected.ts && canonicalJson(actual.value as Json) === canonicalJson(expected.value))
+    return undefined
+  const message = `Reading ${format.value(request.key)} should return ${formatEntry(expected)}, but returned ${format.value(actual.value)} (ts ${format.value(actual.ts)}). The higher ts wins, and the higher node ID breaks ties.`
+  return { reason: 'wrong-entry', message, expected, actual }
+}
+
+export function findLosingWrite({ merges: [merge] }: ModelResult): Mismatch {
+  if (!merge || merge.update.isMerge || merge.after === merge.update.entry) return undefined
+  const { node, entry } = merge.update
+  const message = `A write must beat the stored entry, ${formatEntry(merge.before)}, but ${node} assigned it ts ${entry.ts}.`
+  return { reason: 'write-loses', message, actual: entry }
+}
+
+/** The first merge after which the observer saw a different value than the model has. */
+function explainFirstDeviation(run: Run, merges: ModelResult['merges']): Step[] {
+  for (const { update, before, after: expected } of merges) {
+    const candidates = [expected, update.entry, before, undefined]
+    const index = candidates.findIndex((entry) => isStoredAfter(run, update, entry))
+    if (index > 0)
+      return explainDeviation(run, update.received, update.key, {
+        before,
+        after: candidates[index],
+        expected,
+      })
+  }
+  return []
+}
+
+/** The trace doesn't show which timestamps a node has seen, so any clock and any earlier timestamp in the cluster count. */
+export function* timestampsFollowClock(run: Run) {
+  const readClock = createClockReader(run.trace)
+  let highestTs = 0
+  for (const update of getUpdates(run)) {
+    const { node, received, acknowledged, entryId, isMerge } = update
+    const { ts } = update.entry
+    const readSeconds = (id: string) => [readClock(id, received) / 1000, readClock(id, acknowledged) / 1000]
+    const clock = Math.min(...readSeconds(node))
+    const mayExceedClock = highestTs >= clock - toleranceSeconds
+    highestTs = Math.max(highestTs, ts)
+    if (isMerge) continue
+    const blame = (reason: string, rule: string) => {
+      const message = `${node} assigned ts ${ts} when its clock read ${clock.toFixed(3)} s. ${rule}`
+      const steps = [describeUpdate(update)]
+      return fail({ reason, message, at: acknowledged.at, value: entryId, actual: ts, steps })
+    }
+    if (ts < clock - toleranceSeconds)
+      yield blame('timestamp-too-low', 'A timestamp must not be behind the clock.')
+    if (mayExceedClock || ts <= Math.max(...run.nodes.flatMap(readSeconds)) + toleranceSeconds) continue
+    yield Math.abs(ts / 1000 - clock) < 10
+      ? blame('timestamp-in-milliseconds', 'Timestamps are in seconds, not milliseconds.')
+      : blame('timestamp-too-high', 'Every earlier timestamp was lower, so it should have used its clock.')
+  }
+}
+
+/** Each time that a node replaced one update with another, in time order. */
+export function findReplacements(run: Run) {
+  return run.nodes
+    .flatMap((node) => getStoreHistory(run).observedKeys.map((key) => findStoredUpdates(run, node, key)))
+    .flatMap((stored) => pairwise(stored))
+    .map(([previous, { update, event }]) => ({ before: previous.update, after: update, event }))
+    .sort((a, b) => a.event.id - b.event.id)
+}
+
+export function* neverRegresses(run: Run) {
+  for (const { before, after, event } of findReplacements(run)) {
+    if (compareEntries(after.entry, before.entry) >= 0) continue
+    const entries = { before: before.entry, after: after.entry, expected: before.entry }
+    const deviation = explainDeviation(run, run.trace.events[event.cause ?? -1], before.key, entries)
+    yield fail({
+      reason: 'winner-overwritten',
+      message: `${event.node} replaced ${formatKeyValue(before)} with ${format.value(after.value)}. It should have kept its entry, because ${explainOrder(before.entry, after.entry)}.`,
+      at: event.at,
+      value: before.entryId,
+      expected: before.entry,
+      actual: after.entry,
+      steps: [describeUpdate(before), describeUpdate(after), ...deviation],
+    })
+  }
+}
+
+/** The writes that fail to beat an entry that their node had already seen. */
+export const getLosingWrites = memoizePerRun((run) =>
+  getUpdates(run).flatMap((write) => {
+    const { node, key, received, acknowledged, isMerge } = write
+    if (isMerge) return []
+    // Concurrent requests have no defined order, so only completed ones count.
+    const completed = getUpdates(run).filter(
+      (update) => update.node === node && update.key === key && update.acknowledged.id < received.id,
+    )
+    const stored = findStoredUpdates(run, node, key)
+      .filter(({ update, event }) => update !== write && event.id < acknowledged.id)
+      .map(({ update }) => update)
+    const winner = findWinner([...completed, ...stored])
+    return winner && compareEntries(write.entry, winner.entry) <= 0 ? { write, winner } : []
+  }),
+)
+
+/** A write must beat every entry that its node has seen for the key, and be visible there once acknowledged. */
+export function* writesWin(run: Run) {
+  for (const { write, winner } of getLosingWrites(run)) {
+    const { node, acknowledged } = write
+    const [span] = getStoreHistory(run).spansOfEntry(node, winner)
+    const jumps = run.events('clock').filter((jump) => jump.node === node && jump.id < acknowledged.id)
+    yield fail({
+      reason: 'write-loses',
+      message: `The write ${formatKeyValue(write)} must beat ${format.value(winner.value)}, which ${node} had already seen, but ${explainOrder(winner.entry, write.entry)}.`,
+      at: acknowledged.at,
+      value: write.entryId,
+      actual: write.entry,
+      steps: [
+        describeUpdate(winner),
+        winner.node !== node && span && describeStoreChange(run, span.startEvent),
+        ...jumps.map(step.fault),
+        step.cause(describeUpdate(write)),
+      ],
+    })
+  }
+  yield* findInvisibleUpdates(run)
+}
+
+export function* findInvisibleUpdates(run: Run) {
+  for (const update of getUpdates(run)) {
+    const { node, key, entry, received, acknowledged } = update
+    if (!getStoreHistory(run).observedKeys.includes(key)) continue
+    const stored = storedUpdateAt(run, node, key, findNextInputId(run, node, acknowledged))
+    if (stored && compareEntries(stored.entry, entry) >= 0) continue
+    const before = storedUpdateAt(run, node, key, received.id)?.entry
+    const deviation = explainDeviation(run, received, key, { before, after: stored?.entry, expected: entry })
+    yield fail({
+      reason: 'write-not-visible',
+      message: `After acknowledging ${formatKeyValue(update)}, ${node} should have that entry or one that beats it. It had ${formatEntry(stored?.entry)}.`,
+      at: acknowledged.at,
+      value: update.entryId,
+      expected: entry,
+      actual: stored?.entry,
+      steps: [stored && describeUpdate(stored), describeUpdate(update), ...deviation],
+    })
+  }
+}
+
+/** By the deadline, every node must store the winning entry of each key, and then keep it. */
+export function* converges(run: Run) {
+  const updates = getUpdates(run)
+  const updatedAt = Math.max(0, ...updates.map(({ received }) => received.at))
+  const { healedAt = 0, plan } = run
+  // Shrinking can remove the last updates but keep the message loss that accompanied them.
+  const lossEnds = plan.faults.flatMap((fault) => (fault.kind === 'loss' ? fault.to - extraLossMs : []))
+  const deadline = Math.max(updatedAt, healedAt, ...lossEnds) + convergeWithinMs
+  if (plan.until < deadline) {
+    yield skip('the run ends before the convergence deadline')
+    return
+  }
+  if (updates.length === 0) yield skip('no "write" or "kv_merge" was acknowledged')
+  const deadlineId = run.trace.events.find(({ at }) => at > deadline)?.id
+  for (const [key, keyUpdates] of groupBy(updates, ({ key }) => key)) {
+    const winner = findWinner(keyUpdates) as Update
+    for (const node of run.nodes) {
+      const atDeadline = storedUpdateAt(run, node, key, deadlineId)
+      const stored = atDeadline === winner ? storedUpdateAt(run, node, key) : atDeadline
+      if (stored === winner) continue
+      yield fail({
+        reason: 'not-converged',
+        message: `${format.time(convergeWithinMs)} after the last ${healedAt > updatedAt ? 'partition healed' : 'update'}, every node should have the winning entry for ${format.value(key)}, ${formatEntry(winner.entry)}. ${node} had ${formatEntry(stored?.entry)}.`,
+        at: deadline,
+        value: winner.entryId,
+        expected: winner.entry,
+        actual: stored?.entry,
+        steps: [
+          stored && describeUpdate(stored),
+          describeUpdate(winner),
+          ...explainMissingWinner(run, winner, node, deadline),
+        ],
+      })
+    }
+  }
+}
+
+/** Shows the node rejecting the winner, if it did, and otherwise why the winner never arrived. */
+function explainMissingWinner(run: Run, winner: Update, node: string, deadline: number): Step[] {
+  const steps = explainMissingWrite(run, winner, node, deadline)
+  const token = findSearchToken(winner.value)
+  if (token === undefined) return steps
+  const messages = run.messages({ to: node, carrying: token })
+  if (messages.length === 0 && node !== winner.node)
+    return [...steps, ...explainUnsent(run, winner, token, node, deadline)]
+  const first = messages.find(({ deliveries }) => deliveries.length > 0)
+  const delivery = first?.deliveries[0]
+  if (!delivery || first.drops.length > 0 || getStoreHistory(run).everStored(node, winner)) return steps
+  const before = storedUpdateAt(run, node, winner.key, delivery.id)?.entry
+  const after = storedUpdateAt(run, node, winner.key, findNextInputId(run, node, delivery))?.entry
+  return explainDeviation(run, delivery, winner.key, { before, after, expected: winner.entry })
+}
+
+/** Looks for a pattern in the messages that were sent to `node` instead of the winner. */
+function explainUnsent(run: Run, winner: Update, token: Value, node: string, deadline: number): Step[] {
+  // The broadcast diagnostics expect replica state to be indexed by the string or number that identifies each value.
+  const replicaState = new Map<string, ValueReplicas>()
+  for (const replicas of run.index.replicaState.values()) {
+    const value = findSearchToken(replicas.record?.value ?? null)
+    if (value !== undefined) replicaState.set(valueKey(value), { ...replicas, value, record: undefined })
+  }
+  const tokenRun = new Run(run.trace, { ...run.index, replicaState })
+  if (usesCustomEncoding(tokenRun)) return [step.note(deadline, customEncodingNote)]
+  const byToken = groupBy(getUpdates(run), ({ value }) => findSearchToken(value))
+  // The patterns depend on recognizing every value in a message.
+  if (byToken.has(undefined)) return []
+  const steps = run.nodes
+    .filter((from) => from !== node && storedUpdateAt(run, from, winner.key) === winner)
+    .map((from) => explainStall({ run: tokenRun, value: token, from, to: node }))
+    .find(({ length }) => length > 0)
+  return (steps ?? []).map((stall) => ({ ...stall, value: byToken.get(stall.value)?.[0].entryId }))
+}
+
+function findWinner(updates: Update[]): Update | undefined {
+  return updates.toSorted((a, b) => compareEntries(b.entry, a.entry))[0]
+}
+
+/** A clause that names the field that decides between two entries. */
+export function explainOrder(winner: Entry, loser: Entry): string {
+  if (winner.ts !== loser.ts) return `ts ${winner.ts} > ${loser.ts}`
+  if (winner.node !== loser.node) return `the timestamps tie and "${winner.node}" > "${loser.node}"`
+  return 'both have the same timestamp and node ID'
+}
+
+function describeUpdate(update: Update): Step {
+  const { ts, node } = update.entry
+  const detail = update.isMerge ? ` using kv_merge (ts ${ts}, node ${node})` : ` and got ts ${ts}`
+  return describeWrite(update, detail)
+}
+
+/** The steps for a replica that handled `trigger` and ended up with a different entry than the model. */
+function explainDeviation(
+  run: Run,
+  trigger: TraceEvent | undefined,
+  key: string,
+  { before, after, expected }: { before: Entry | undefined; after: Entry | undefined; expected: Entry },
+): Step[] {
+  if (trigger?.kind !== 'deliver' && trigger?.kind !== 'timer') return []
+  const states = {
+    before: `${formatEntry(before)} for the key ${format.value(key)}`,
+    after: formatEntry(after),
+    expected: formatEntry(expected),
+  }
+  return describeDeviation(run, trigger, states, formatStoreEntry(key, expected.value))
+}

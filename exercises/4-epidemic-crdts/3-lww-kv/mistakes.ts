@@ -1,0 +1,197 @@
+import { cite, format, type Mistake, type Run, type Violation } from '#checks'
+import { fireAndForget, neverForwards } from '#mistakes'
+import { formatKeyValue } from '#stores'
+import { type Body, createClockReader, modifiedPrototypeMessage } from '#trace'
+import {
+  findInvisibleUpdates,
+  findReplacements,
+  findWrongEntry,
+  findWrongKeyStatus,
+  getLosingWrites,
+} from './checks.ts'
+import {
+  compareEntries,
+  findRestampedUpdate,
+  formatEntry,
+  getUpdates,
+  isStoredAfter,
+  type MergeRule,
+  runReferenceModel,
+  storedUpdateAt,
+  type Update,
+} from './model.ts'
+
+/** Clocks are read in whole milliseconds, and a timestamp may add a small increment. */
+const clockPrecisionSeconds = 0.002
+
+const rulesWithoutTieBreaker: MergeRule[] = [(a, b) => a.ts > b.ts, (a, b) => a.ts >= b.ts]
+
+export const mistakes: Mistake[] = [
+  {
+    slug: 'object-as-map',
+    title: 'Plain object used as a map',
+    cause:
+      'Entries are stored or sent in a plain object. Every object inherits "constructor" and "toString", and assigning to "__proto__" changes the prototype instead of adding a key.',
+    fix: 'Keep entries in a Map, and send it as [...store] or Object.fromEntries(store). Object.entries(…) is safe too; entries[key] = … is not.',
+    explainsCrashes: true,
+    *evidence(run) {
+      const { end } = run.trace
+      const write = getUpdates(run).find(({ key }) => key === '__proto__')
+      if (write && end.kind === 'threw' && end.error.includes(modifiedPrototypeMessage)) {
+        const text = `After a client wrote the key "__proto__", ${end.node} failed to send a message at ${format.time(end.at)}: ${end.error}`
+        yield cite([write.operation], text)
+      }
+      const wrongReads = runReferenceModel(run).filter(findWrongKeyStatus)
+      if (wrongReads.some(({ operation }) => !(String(operation.request.key) in Object.prototype))) return
+      for (const { operation, expected } of wrongReads) {
+        const text = `At ${format.time(operation.invokedAt)}, ${operation.node} didn't return error 20 for the key ${format.value(operation.request.key)}, which was never written. Ordinary keys were not affected.`
+        if (expected === undefined) yield cite([operation], text)
+      }
+    },
+  },
+  {
+    slug: 'lost-epsilon',
+    title: 'Timestamp increment is missing or lost to rounding',
+    cause:
+      'The node gives a new write the same timestamp as the entry that it should replace. Floating-point numbers near 1.8e9, the current Unix time, are 2.4e-7 apart, so adding 1e-9 or Number.EPSILON has no effect.',
+    fix: 'Advance the timestamp by a larger step, such as a microsecond (1e-6).',
+    /** An equal timestamp that is ahead of the clock must have been derived from the stored one. */
+    evidence: (run, finding) =>
+      citeLosingWrite(
+        run,
+        finding,
+        (write, winner) => write.entry.ts === winner.entry.ts && !usesClock(run, write),
+      ),
+    /** A lost increment never gives a lower timestamp, and the write is still stored if it wins the tie. */
+    isRefutedBy: (run) =>
+      getLosingWrites(run).some(({ write, winner }) => write.entry.ts < winner.entry.ts) ||
+      [...findInvisibleUpdates(run)].some(({ actual }) => actual !== undefined),
+  },
+  {
+    slug: 'wall-clock-only',
+    title: 'Timestamps use only the wall clock',
+    cause:
+      'If the clock jumps back, or two writes arrive in the same millisecond, a later write loses to an earlier one on the same node.',
+    fix: "Stamp each write with the current time. If that isn't later than the stored ts, use the stored ts plus a small increment.",
+    /** An equal timestamp proves nothing, because it could also come from a lost increment. */
+    evidence: (run, finding) =>
+      citeLosingWrite(
+        run,
+        finding,
+        (write, winner) => isLocal(write, winner) && write.entry.ts < winner.entry.ts,
+      ),
+    isRefutedBy: (run) => getUpdates(run).some((update) => !update.isMerge && !usesClock(run, update)),
+  },
+  {
+    slug: 'ignores-remote-timestamps',
+    title: 'Timestamps ignore remote entries',
+    cause:
+      'The node tracks the last timestamp it assigned, but not the ones it received. An entry from a node with a fast clock then beats later local writes.',
+    fix: 'Give each write a higher timestamp than the entry it replaces, even if another node wrote that entry.',
+    needsExactTiming: true,
+    evidence: (run, finding) =>
+      citeLosingWrite(
+        run,
+        finding,
+        (write, winner) => !isLocal(write, winner) && write.entry.ts < winner.entry.ts,
+      ),
+    isRefutedBy: (run) => getLosingWrites(run).some(({ write, winner }) => isLocal(write, winner)),
+  },
+  {
+    slug: 'no-tie-breaker',
+    title: 'No tie-breaker for equal timestamps',
+    cause:
+      'The node compares only ts, with > or >=, so the order of arrival decides a tie. Replicas that receive tied entries in different orders diverge.',
+    fix: 'On equal timestamps, let the higher node ID win.',
+    reasons: ['wrong-entry'],
+    *evidence(run) {
+      const tieOrders = listMerges(run).map(
+        ({ update: { entry }, before }) => before?.ts === entry.ts && compareEntries(entry, before),
+      )
+      // It takes a higher and a lower incoming node ID to rule out a reversed tie-breaker.
+      if (!tieOrders.includes(1) || !tieOrders.includes(-1)) return
+      for (const rule of rulesWithoutTieBreaker) yield* citeWrongMerges(run, rule)
+    },
+    isRefutedBy: (run) => !rulesWithoutTieBreaker.some((rule) => predictsReads(run, rule)),
+  },
+  {
+    slug: 'last-arrival-wins',
+    title: 'Last arrival wins',
+    cause:
+      'The node stores an entry from kv_merge or from a peer without comparing it with the current one, so a stale entry overwrites a newer one.',
+    fix: 'Route writes, kv_merge and gossip through one function that keeps the entry with the higher ts. On a tie, the higher node ID wins.',
+    reasons: ['wrong-entry', 'winner-overwritten'],
+    *evidence(run) {
+      // Without an older entry in the run, only the tie-breaker may be wrong.
+      if (listMerges(run).some(({ update, before }) => before && update.entry.ts < before.ts))
+        yield* citeWrongMerges(run, () => true)
+      if (hasRestampedReads(run)) return
+      // Gossip replaced two entries in both directions, which no consistent order does, even a wrong one.
+      const byGossip = findReplacements(run).filter(({ event }) => run.triggerOf(event).kind === 'node')
+      for (const { before, after, event } of byGossip) {
+        const hasReverse = byGossip.some((other) => other.before === after && other.after === before)
+        const text = `After a message from ${run.triggerOf(event).from}, ${event.node} replaced ${formatEntry(before.entry)} with the older ${formatEntry(after.entry)}.`
+        if (after.entry.ts < before.entry.ts && hasReverse) yield cite([event], text)
+      }
+    },
+  },
+  neverForwards,
+  fireAndForget,
+]
+
+/** Whether the winner is an earlier write on the same node. */
+const isLocal = (write: Update, winner: Update) => !winner.isMerge && winner.node === write.node
+
+const readClock = (run: Run, { node, received }: Update) =>
+  createClockReader(run.trace)(node, received) / 1000
+
+const usesClock = (run: Run, write: Update) =>
+  Math.abs(write.entry.ts - readClock(run, write)) < clockPrecisionSeconds
+
+/** Timestamps come from replies, so they prove nothing if the replies contradict each other. */
+const hasRestampedReads = (run: Run) => run.requests('kv_read').some((read) => findRestampedUpdate(run, read))
+
+/** Cites the run's first losing write, if it loses to the stored entry and satisfies `matches`. */
+function* citeLosingWrite(
+  run: Run,
+  finding: Violation | undefined,
+  matches: (write: Update, winner: Update) => boolean,
+) {
+  const [losing] = getLosingWrites(run)
+  if (!losing || !matches(losing.write, losing.winner) || hasRestampedReads(run)) return
+  const { write, winner } = losing
+  // A node that stores the losing write anyway fails when a read returns it.
+  const wasRead = finding?.reason === 'wrong-entry' && (finding.actual as Body).value === write.value
+  if (finding && finding.reason !== 'write-loses' && !wasRead) return
+  const text = `At ${format.time(write.acknowledged.at)}, ${write.node}'s clock read ${readClock(run, write).toFixed(3)} s and it assigned ts ${write.entry.ts} to ${formatKeyValue(write)}. That doesn't beat its stored entry, ${formatEntry(winner.entry)}.`
+  if (winner === storedUpdateAt(run, write.node, write.key, write.received.id))
+    yield cite([write.operation], text)
+}
+
+const listMerges = (run: Run, rule?: MergeRule) =>
+  runReferenceModel(run, rule).flatMap(({ merges }) => merges)
+
+/** Whether `rule` predicts the reads of every key that was only merged. Writes may have a bug of their own. */
+function predictsReads(run: Run, rule: MergeRule): boolean {
+  const written = new Set(run.requests('write').map(({ request }) => request.key))
+  return runReferenceModel(run, rule).every(
+    (result) => written.has(result.operation.request.key) || !findWrongEntry(result),
+  )
+}
+
+/** Cites the merges in which the node followed `rule` instead of last-writer-wins, for the key of the first wrong read. */
+function* citeWrongMerges(run: Run, rule: MergeRule) {
+  const wrongRead = runReferenceModel(run).find(findWrongEntry)?.operation
+  if (!predictsReads(run, rule)) return
+  for (const { update, before, after } of listMerges(run, rule)) {
+    const { key, entry, operation } = update
+    const rejected = after === entry ? before : entry
+    if (key !== wrongRead?.request.key || !rejected || compareEntries(after, rejected) >= 0) continue
+    const choice =
+      after === entry
+        ? `replaced ${formatEntry(before)} with ${formatEntry(entry)}`
+        : `kept ${formatEntry(before)} and rejected ${formatEntry(entry)}`
+    const text = `At ${format.time(operation.invokedAt)}, ${operation.node} ${choice} for the key ${format.value(key)}.`
+    if (isStoredAfter(run, update, after)) yield cite([operation], text)
+  }
+}
