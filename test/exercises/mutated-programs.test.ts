@@ -71,6 +71,7 @@ const mutations: Mutation[] = [
   ['4.3', 'ignores-remote-timestamps', 'variants/versions.js', 'current.ts +', 'current.ts -', 'script slow-clock'],
   ['4.3', 'no-tie-breaker', 'solution.ts', 'compare(entry, current) > 0', 'entry.ts > current.ts || (entry.ts === current.ts && entry.node > node.id)', 'script merge-orders'],
   ['4.3', 'lost-epsilon', 'mistakes/wall-clock-only.ts', "'write_ok', ts }", "'write_ok', ts: store.get(key).ts }", 'clock-jump slow-clock generated'],
+  ['4.5', 'counts-replicated-writes', 'solution.ts', 'total_writes: writes', 'total_writes: messages', 'tied-writes'],
   ['4.4', 'tie-keeps-local', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-lww:1002 race-vv'],
   ['4.4', 'drops-concurrent-on-exchange', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
   ['4.4', 'tie-keeps-local', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-lww:1002 race-vv'],
@@ -101,7 +102,7 @@ async function diagnoseMutant(task: string, ...edit: [file: string, from: string
 const races: [task: string, check: string, file: string, from: string, to: string, runs: string][] = [
   ['4.1', 'equal', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
   ['4.3', 'convergence', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
-  ['4.5', 'converges', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
+  ['4.5', 'convergence', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
   ['5.4', 'oversold', 'solution.ts', 'Math.max(received.get(peer) ?? 0, totalGranted)', 'totalGranted', 'rush:1 rush:2 rush:3 rush:4 rush:5'],
 ]
 
@@ -120,6 +121,8 @@ const otherSpellings: Mutation[] = [
   ['4.3', 'no-tie-breaker', 'solution.ts', 'compare(entry, current) > 0', 'entry.ts >= current.ts', 'script merge-orders'],
   ['4.3', 'last-arrival-wins', 'solution.ts', 'mergeAll(reply.entries)', 'for (const pair of Object.entries(reply.entries)) store.set(...pair)', 'in-flight partition'],
   ['4.3', 'wall-clock-only', 'mistakes/wall-clock-only.ts', 'merge(key, { value', 'store.set(key, { value', 'script clock-jump'],
+  ['4.5', 'counts-replicated-writes', 'solution.ts', 'return accepted', 'writes += accepted.length; return accepted', 'tied-writes'],
+  ['4.5', 'uncounted-retries', 'solution.ts', 'node.send(peer, body)', "node.send(peer, body); if (body.type === 'push') node.after(300, () => node.send(peer, body))", 'tied-writes'],
 ]
 
 it.each(otherSpellings)(

@@ -1,12 +1,9 @@
-import { reportType, requestTypes } from '../../exercises/4-epidemic-crdts/5-kv-benchmark/bounds.ts'
 import { partitionBetween } from '../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../lib/simulator/node/api.ts'
 import type { Json } from '../../lib/simulator/protocol/message.ts'
 import type { Plan, PlannedOperation } from '../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { simulateProgram } from './run.ts'
-
-export { reportType, requestTypes as storeRequests }
 
 export type Entry = { key: string; value: Json; at: number; node: string }
 
@@ -112,7 +109,7 @@ export const write = (at: number, node: string, key: string, value: Json) =>
   buildRequest(at, node, { type: 'bench_write', key, value })
 export const readKey = (at: number, node: string, key: string) =>
   buildRequest(at, node, { type: 'bench_read', key })
-export const reportRequest = (at: number, node: string) => buildRequest(at, node, { type: reportType })
+export const reportRequest = (at: number, node: string) => buildRequest(at, node, { type: 'bench_report' })
 
 /** A plan for three nodes that observes every key used in `operations`. */
 export function buildStorePlan(operations: PlannedOperation[], overrides: Partial<Plan> = {}): Partial<Plan> {

@@ -1,53 +1,72 @@
-import { describeWrite, fail, formatDuration, holds, type Problem, type Scenario, step } from '#checks'
+import { fail, format, type Problem, step } from '#checks'
 import {
-  buildPeriodicPlan,
+  type ClientRequest,
+  convergeWithinMs,
+  definePlans,
   drawRequestBursts,
   type FaultSchedule,
   generatedScenario,
   nodeIds,
+  type PlanSetup,
+  partition,
   partitionInHalf,
   pickRandom,
+  type ReplySchemas,
   type Rng,
+  randInt,
   randomDistinctValues,
-  readAllNodes,
-  type TimedRequest,
+  replicaDefaults,
+  type Scenario,
+  sendToAll,
+  times,
   toShuffled,
 } from '#scenarios'
-import { type Fault, findStoreWrites, type Json, type Plan, type PlanDraft } from '#trace'
-import { inFlightWritesScenario } from '../../shared-scenarios.ts'
-import {
-  contract,
-  convergeWithinMs,
-  faultModel,
-  faults,
-  maxMessages,
-  reportType,
-  requestTypes,
-  sizes,
-} from './bounds.ts'
-import { buildStoreLoad, requestFromEachNode } from './scenarios/store-load.ts'
+import { describeWrite } from '#stores'
+import { type Contract, findStoreWrites, type Json } from '#trace'
+import { inFlightWritesScenario } from '../../shared/scenarios.ts'
 
-const { writeType, readType } = requestTypes
-const keys = ['k1', 'k2', 'k3', 'k4']
-
-/** Partitions start while the load is running and heal when it ends. */
-const load = { from: 300, to: 2500 }
-const partitionWindow = { from: 700, to: 2500 }
-const deadline = load.to + convergeWithinMs
-
-function writeAt(at: number, node: string, key: string, value: Json): TimedRequest {
-  return { at, node, body: { type: writeType, key, value } }
+export const contract: Contract = {
+  bench_write: { key: 'string', value: 'any' },
+  bench_read: { key: 'string' },
+  bench_report: {},
 }
 
-function buildPlan(nodes: string[], operations: TimedRequest[], overrides: Partial<Plan>): PlanDraft {
-  const observedKeys = [...new Set(operations.flatMap(({ body }) => (body.key as string | undefined) ?? []))]
-  return buildPeriodicPlan(nodes, operations, {
-    until: deadline + 300,
-    observe: { request: { type: readType }, reply: `${readType}_ok`, field: 'value', keys: observedKeys },
-    contract,
-    caps: { messages: maxMessages, events: 8 * maxMessages, bytes: 400 * maxMessages },
-    ...overrides,
-  })
+export const replySchemas: ReplySchemas = {
+  bench_write: { type: 'bench_write_ok', fields: {} },
+  bench_read: { type: 'bench_read_ok', fields: { value: 'any' }, errors: [20] },
+  bench_report: {
+    type: 'bench_report_ok',
+    fields: {
+      total_writes: 'integer',
+      total_gossip_msgs: 'integer',
+      msgs_per_write: 'number',
+      keys_stored: 'integer',
+      'convergence_ms?': 'any',
+    },
+  },
+}
+
+const keys = ['k1', 'k2', 'k3', 'k4']
+
+/** When clients write and read in the benchmark. Its partitions heal when the load ends. */
+const load = { from: 300, to: 2500 }
+
+const write = (at: number, node: string, key: string, value: Json) => ({
+  at,
+  node,
+  body: { type: 'bench_write', key, value },
+})
+const read = (at: number, node: string, key: string) => ({ at, node, body: { type: 'bench_read', key } })
+const reports = (at: number, nodes: string[]) => sendToAll(at, nodes, { type: 'bench_report' })
+
+const plan = definePlans({ contract, lingerMs: 200 })
+
+/** Observes every key that the requests use. */
+function planStore(nodes: string[], requests: ClientRequest[], setup?: PlanSetup) {
+  const keys = [...new Set(requests.flatMap(({ body }) => (body.key as string | undefined) ?? []))]
+  const observe = { request: { type: 'bench_read' }, reply: 'bench_read_ok', field: 'value', keys }
+  const caps = { messages: 100_000, events: 800_000, bytes: 40_000_000 }
+  return plan({ nodes, requests, observe, caps, ...setup })
 }
 
 /**
@@ -58,155 +77,148 @@ const races = [1, 2, 3].flatMap((round) => [
   { key: `race high ${round}`, values: [`${round} m`, `${round} z`, `${round} a`] as const },
   { key: `race low ${round}`, values: [`${round} m`, `${round} a`, `${round} z`] as const },
 ])
-const racesStartAt = 1810
-const raceIntervalMs = 30
 
-function buildTiesPlan(rng: Rng): PlanDraft {
+function planTiedWrites(rng: Rng) {
   const nodes = nodeIds(3)
-  const [first, second, third] = toShuffled(rng, nodes) as [string, string, string]
-  const requestReports = (at: number) => readAllNodes(at, nodes, reportType)
-  const tiedWrites = [
-    writeAt(2000, first, 'twice', 'first'),
-    writeAt(2000, first, 'twice', 'second'),
-    writeAt(2000, second, 'three-way tie', 2),
-    writeAt(2000, first, 'three-way tie', 1),
-    writeAt(2000, third, 'three-way tie', 10),
-  ]
+  const [first = '', second = '', third = ''] = toShuffled(rng, nodes)
   const racingWrites = races.flatMap(({ key, values: [a, b, replacement] }, index) => {
-    const [nodeA, nodeB] = toShuffled(rng, nodes) as [string, string]
-    const from = racesStartAt + index * raceIntervalMs
-    return [
-      writeAt(from, nodeA, key, a),
-      writeAt(from, nodeB, key, b),
-      writeAt(from + 3, nodeB, key, replacement),
-    ]
+    const [nodeA = '', nodeB = ''] = toShuffled(rng, nodes)
+    const at = 1810 + 30 * index
+    return [write(at, nodeA, key, a), write(at, nodeB, key, b), write(at + 3, nodeB, key, replacement)]
   })
-  const finalAt = 2000 + convergeWithinMs + 100
-  const operations = [
-    ...requestReports(20),
-    writeAt(600, first, 'later', 4001),
-    writeAt(1700, second, 'later', 4002),
-    ...requestReports(1801),
+  const finalAt = 2000 + replicaDefaults.settleMs
+  return planStore(nodes, [
+    ...reports(20, nodes),
+    write(600, first, 'later', 4001),
+    write(1700, second, 'later', 4002),
+    ...reports(1801, nodes),
     ...racingWrites,
-    ...tiedWrites,
-    ...requestReports(2000),
-    ...requestReports(2013),
-    ...requestReports(finalAt),
-    ...['later', 'never written'].map((key) => ({ at: finalAt, node: third, body: { type: readType, key } })),
-  ]
-  return buildPlan(nodes, operations, { until: finalAt + 200 })
+    write(2000, first, 'twice', 'first'),
+    write(2000, first, 'twice', 'second'),
+    write(2000, second, 'three-way tie', 2),
+    write(2000, first, 'three-way tie', 1),
+    write(2000, third, 'three-way tie', 10),
+    ...[2000, 2013, finalAt].flatMap((at) => reports(at, nodes)),
+    read(finalAt, third, 'later'),
+    read(finalAt, third, 'never written'),
+  ])
 }
 
+/** Spreads reads and unique writes evenly over the load. One node gets no writes, so it depends entirely on gossip. */
+function drawLoad(rng: Rng, nodes: string[]): ClientRequest[] {
+  const [writeCount, readCount] = [10 + nodes.length, 20 + 4 * nodes.length]
+  const readOnlyNode = pickRandom(rng, nodes)
+  const writers = nodes.filter((node) => node !== readOnlyNode)
+  const drawTime = (index: number, count: number) =>
+    load.from + Math.floor(((index + rng()) * (load.to - load.from)) / count)
+  const writes = randomDistinctValues(rng, writeCount).map((value, index) => {
+    // Write every key once before picking keys at random.
+    const key = keys[index] ?? pickRandom(rng, keys)
+    return write(drawTime(index, writeCount), pickRandom(rng, writers), key, value)
+  })
+  const reads = times(readCount, (index) =>
+    read(drawTime(index, readCount), pickRandom(rng, nodes), pickRandom(rng, keys)),
+  )
+  return [...writes, ...reads].sort((a, b) => a.at - b.at)
+}
+
+const benchmarkFaults = [
+  { suffix: '', description: 'no faults' },
+  { suffix: '-loss', description: '10% message loss', setup: () => ({ loss: 0.1 }) },
+  {
+    suffix: '-partition',
+    description: 'a 1.8 s partition',
+    setup: (rng: Rng, nodes: string[]) => ({
+      faults: [partition('two halves', 700, load.to, partitionInHalf(toShuffled(rng, nodes)))],
+    }),
+  },
+]
+
+/** Every cluster size with every fault. Each node reports before, during and after the load. */
+const benchmarks = [5, 10, 25].flatMap((size) =>
+  benchmarkFaults.map(({ suffix, description, setup }) => ({
+    name: `replicas-${size}${suffix}`,
+    title: `${size} replicas handle writes and reads with ${description}.`,
+    plan(rng: Rng) {
+      const nodes = nodeIds(size)
+      const drawReports = (from: number, to: number) =>
+        nodes.flatMap((node) => reports(randInt(rng, from, to - 1), [node]))
+      const finalAt = load.to + replicaDefaults.settleMs
+      const requests = [
+        ...drawReports(1, load.from),
+        ...drawLoad(rng, nodes),
+        ...drawReports(load.from, load.to),
+        ...drawReports(load.from, load.to + 1000),
+        ...reports(finalAt, nodes),
+        ...nodes.map((node) => read(finalAt, node, pickRandom(rng, keys))),
+      ]
+      return planStore(nodes, requests, setup?.(rng, nodes))
+    },
+  })),
+)
+
 /** In each burst, several nodes write one key in the same millisecond, and a few of them overwrite it right away. */
-function drawWorkload(rng: Rng, schedule: FaultSchedule): PlanDraft {
+function drawWorkload(rng: Rng, schedule: FaultSchedule) {
   const bursts = drawRequestBursts(rng, schedule)
   const values = randomDistinctValues(rng, 2 * bursts.length * schedule.nodes.length)
   const requests = bursts.flatMap(({ at, nodes }) => {
     const key = pickRandom(rng, keys)
     const writers = [...nodes, ...nodes.filter(() => rng() < 0.25)]
-    const writes = writers.map((node) => writeAt(at, node, key, values.pop() ?? 0))
-    return [...writes, ...readAllNodes(at, [pickRandom(rng, schedule.nodes)], reportType)]
+    const writes = writers.map((node) => write(at, node, key, values.pop() ?? 0))
+    return [...writes, ...reports(at, [pickRandom(rng, schedule.nodes)])]
   })
-  const finalAt = schedule.endsAt + convergeWithinMs + 100
-  const finalReports = readAllNodes(finalAt, schedule.nodes, reportType)
-  return buildPlan(schedule.nodes, [...requests, ...finalReports], { until: finalAt + 200 })
-}
-
-type FaultKind = (typeof faults)[number]
-
-function buildLoadPlan(rng: Rng, size: number, fault: FaultKind): PlanDraft {
-  const nodes = nodeIds(size)
-  const operations = [
-    ...requestFromEachNode(rng, nodes, { type: reportType }, { from: 1, to: load.from }),
-    ...buildStoreLoad(rng, nodes, {
-      writeType,
-      readType,
-      keys,
-      writes: 10 + size,
-      reads: 20 + 4 * size,
-      ...load,
-    }),
-    ...requestFromEachNode(rng, nodes, { type: reportType }, load),
-    ...requestFromEachNode(rng, nodes, { type: reportType }, { from: load.from, to: load.to + 1000 }),
-    ...readAllNodes(deadline + 100, nodes, reportType),
-    ...nodes.map((node) => ({
-      at: deadline + 100,
-      node,
-      body: { type: readType, key: pickRandom(rng, keys) },
-    })),
-  ]
-  switch (fault) {
-    case 'normal':
-      return buildPlan(nodes, operations, {})
-    case 'loss':
-      return buildPlan(nodes, operations, { loss: 0.1 })
-    case 'partition': {
-      const links = partitionInHalf(toShuffled(rng, nodes))
-      const partition: Fault = { kind: 'partition', name: 'two halves', ...partitionWindow, links }
-      return buildPlan(nodes, operations, { faults: [partition] })
-    }
-  }
-}
-
-function getScenarioName(size: number, fault: FaultKind): string {
-  return fault === 'normal' ? `replicas-${size}` : `replicas-${size}-${fault}`
-}
-
-const faultDescriptions: { [fault in FaultKind]: string } = {
-  normal: 'no faults',
-  loss: '10% message loss',
-  partition: 'a 1.8 s partition',
+  const finalReports = reports(schedule.endsAt + replicaDefaults.settleMs, schedule.nodes)
+  return planStore(schedule.nodes, [...requests, ...finalReports])
 }
 
 export const scenarios: Scenario[] = [
   {
-    name: 'tricky',
+    name: 'tied-writes',
     title: 'Three replicas with several writes in the same millisecond.',
-    seeds: 1,
-    plan: buildTiesPlan,
+    plan: planTiedWrites,
   },
-  inFlightWritesScenario(({ nodes, writes, lastAt }) => {
-    const operations = writes.map(({ at, node, key, value }) => writeAt(at, node, key, value))
-    return buildPlan(nodes, operations, { until: lastAt + convergeWithinMs + 300 })
+  inFlightWritesScenario(({ nodes, writes }) => {
+    const requests = writes.map(({ at, node, key, value }) => write(at, node, key, value))
+    return planStore(nodes, requests, { lingerMs: convergeWithinMs + 300 })
   }),
-  ...sizes.flatMap((size) =>
-    faults.map(
-      (fault): Scenario => ({
-        name: getScenarioName(size, fault),
-        title: `${size} replicas handle writes and reads with ${faultDescriptions[fault]}.`,
-        seeds: 1,
-        plan: (rng) => buildLoadPlan(rng, size, fault),
-      }),
-    ),
-  ),
-  generatedScenario({ seeds: 4, faultModel, workload: drawWorkload }),
+  ...benchmarks,
+  generatedScenario({
+    seeds: 4,
+    faultModel: {
+      nodes: { min: 2, max: 5 },
+      latency: { kind: 'uniform', min: 5, max: 20 },
+      startMs: { min: 300, max: 1000 },
+      maxPhases: 3,
+      partitions: { durationMs: { min: 100, max: 30_000 } },
+      loss: 0.1,
+    },
+    workload: drawWorkload,
+  }),
 ]
 
 export const problem: Problem = {
   task: '4.3',
   name: 'A read returns the latest acknowledged write',
   plan: () =>
-    buildPeriodicPlan(
-      nodeIds(5),
-      [
+    plan({
+      contract: { write: { key: 'string', value: 'any' }, kv_read: { key: 'string' } },
+      observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: ['x'] },
+      nodes: nodeIds(5),
+      requests: [
         { at: 100, node: 'n1', body: { type: 'write', key: 'x', value: 3 } },
         // Sooner than any message can arrive.
         { at: 104, node: 'n5', body: { type: 'kv_read', key: 'x' } },
       ],
-      {
-        contract: { write: { key: 'string', value: 'any' }, kv_read: { key: 'string' } },
-        observe: { request: { type: 'kv_read' }, reply: 'kv_read_ok', field: 'value', keys: ['x'] },
-        until: 3000,
-      },
-    ),
-  evaluate({ trace, index }) {
-    const [write] = findStoreWrites(index, { writeType: 'write', readType: 'kv_read' })
-    const read = index.operations.at(-1)
-    const last = trace.events.findLast((event) => event.kind === 'learn')
-    if (write === undefined || last === undefined || read?.reply?.body.type !== 'error') return holds
-    return fail({
+      until: 3000,
+    }),
+  *evaluate(run) {
+    const [write] = findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' })
+    const [read] = run.requests('kv_read')
+    const last = run.events('learn').at(-1)
+    if (!write || !last || read?.reply?.body.type !== 'error') return
+    yield fail({
       reason: 'stale-read',
-      message: `n5 missed a write that n1 had acknowledged. The write spread for ${formatDuration(last.at - write.received.at)}, and the nodes sent ${index.serverMessages.length} messages in ${formatDuration(trace.plan.until)}.`,
+      message: `n5 missed a write that n1 had acknowledged. The write spread for ${format.duration(last.at - write.received.at)}, and the nodes sent ${run.messages().length} messages in ${format.duration(run.plan.until)}.`,
       value: write.entryId,
       steps: [
         describeWrite(write, ', which acknowledged it'),

@@ -1,16 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { checkCostReports } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/cost-reports.ts'
+import { reportsExactCounts } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
-import { detectDivisionByZero } from '../../../../lib/grading/checks/mistakes/division-by-zero.ts'
-import omitsSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/leaves-out-a-kind.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import omitsSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/uncounted-message-type.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {
   type KvStoreOverrides,
   type KvStoreStats,
   reportRequest,
-  reportType,
   runKvStore,
-  storeRequests,
   write,
 } from '../../../support/kv-store.ts'
 import { simulateProgram } from '../../../support/run.ts'
@@ -29,10 +27,10 @@ const operations = [
 ]
 const runStore = (overrides: KvStoreOverrides) =>
   runKvStore({ resendAfterMs: 400, acksGossip: true, ...overrides }, operations)
-const check = (overrides: KvStoreOverrides) => checkCostReports(runStore(overrides))
+const check = (overrides: KvStoreOverrides) => applyRule(reportsExactCounts, runStore(overrides))
 const withReport = (overrideReport: (stats: KvStoreStats) => object): KvStoreOverrides => ({ overrideReport })
 
-describe('checkCostReports', () => {
+describe('reportsExactCounts', () => {
   it('counts retries but not replies', () => {
     expect(check({})).toEqual({ kind: 'holds' })
   })
@@ -71,13 +69,9 @@ describe('checkCostReports', () => {
 
 describe('counting mistakes', () => {
   const cases: [string, KvStoreOverrides][] = [
-    ['counts-answers-as-gossip', withReport(({ sent, replies }) => ({ total_gossip_msgs: sent + replies }))],
-    ['misses-retries', withReport(({ firstSends }) => ({ total_gossip_msgs: firstSends }))],
+    ['uncounted-retries', withReport(({ firstSends }) => ({ total_gossip_msgs: firstSends }))],
     ['counts-rounds', withReport(({ rounds }) => ({ total_gossip_msgs: rounds }))],
-    ['counts-received', withReport(({ received }) => ({ total_gossip_msgs: received }))],
-    ['own-keys-only', withReport(({ writes }) => ({ keys_stored: Math.min(1, writes) }))],
-    ['counts-gossiped-writes', withReport(({ writes, lags }) => ({ total_writes: writes + lags.length }))],
-    ['constant-report', withReport(() => ({ total_gossip_msgs: 24 }))],
+    ['counts-replicated-writes', withReport(({ writes, lags }) => ({ total_writes: writes + lags.length }))],
   ]
 
   it.each(cases)('detects %s', (slug, overrides) => {
@@ -88,35 +82,20 @@ describe('counting mistakes', () => {
   it.each(cases)('does not report %s for other programs', (slug) => {
     expect(findEvidence(slug, runStore({}))).toBeUndefined()
     for (const [other, overrides] of cases) {
-      // Every request gets a reply, so counting replies looks the same as counting received requests.
-      if (other === slug || (slug === 'counts-received' && other === 'counts-answers-as-gossip')) continue
+      if (other === slug) continue
       expect([other, findEvidence(slug, runStore(overrides))]).toEqual([other, undefined])
     }
   })
 
-  it('does not report constant-report if the reports are close together in time', () => {
-    const early = operations.filter(({ at }) => at < 500)
-    const overrides = withReport(() => ({ total_gossip_msgs: 24 }))
-    const run = runKvStore(overrides, [...early, reportRequest(305, 'n1'), reportRequest(305, 'n2')])
-    expect(findEvidence('constant-report', run)).toBeUndefined()
-  })
-
   it('detects division by zero', () => {
-    const ratio = {
-      requestType: reportType,
-      ratioField: 'msgs_per_write',
-      denominatorType: storeRequests.writeType,
-    }
     const dividesByZero = withReport(({ writes, sent }) => ({ msgs_per_write: sent / writes }))
-    expect([...detectDivisionByZero(runStore(dividesByZero), ratio)]).not.toEqual([])
-    expect([
-      ...detectDivisionByZero(runStore(withReport(() => ({ msgs_per_write: '0.00' }))), ratio),
-    ]).toEqual([])
+    expect(findEvidence('division-by-zero', runStore(dividesByZero))).toBeDefined()
+    const formatsZero = withReport(() => ({ msgs_per_write: '0.00' }))
+    expect(findEvidence('division-by-zero', runStore(formatsZero))).toBeUndefined()
   })
 
-  it('distinguishes an uncounted message type from a constant ratio', () => {
+  it('detects an uncounted message type', () => {
     const run = simulateProgram(omitsSummaries, buildScenarioPlan(grader, 'replicas-5-loss'))
-    expect(findEvidence('leaves-out-a-kind', run)).toBeDefined()
-    expect(findEvidence('constant-report', run)).toBeUndefined()
+    expect(findEvidence('uncounted-message-type', run)).toBeDefined()
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { checkLagReports } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/lag-reports.ts'
-import { computePercentiles } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/metrics/store-metrics.ts'
+import { findPercentile, reportsLag } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { type KvStoreStats, reportRequest, runKvStore, write } from '../../../support/kv-store.ts'
 
@@ -13,13 +13,17 @@ const operations = [
   reportRequest(2000, 'n2'),
 ]
 const check = (overrideReport: (stats: KvStoreStats) => object) =>
-  checkLagReports(
+  applyRule(
+    reportsLag,
     runKvStore({ overrideReport }, operations, { latency: { kind: 'uniform', min: 5, max: 40 } }),
-    2,
   )
-const summarize = ({ lags }: KvStoreStats) => computePercentiles(lags)
+const summarize = ({ lags }: KvStoreStats) => ({
+  p50: findPercentile(lags, 50),
+  p95: findPercentile(lags, 95),
+  max: findPercentile(lags, 100),
+})
 
-describe('checkLagReports', () => {
+describe('reportsLag', () => {
   it('accepts the true lag of writes from other nodes', () => {
     expect(check((stats) => ({ convergence_ms: summarize(stats) }))).toEqual({ kind: 'holds' })
   })

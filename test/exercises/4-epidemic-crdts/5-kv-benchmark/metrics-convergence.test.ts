@@ -1,20 +1,19 @@
 import { describe, expect, it } from 'vitest'
-import { measureConvergence } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/metrics/convergence.ts'
+import { getWrites } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks.ts'
+import { measureConvergence } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/debrief.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
-import { findStoreWrites } from '../../../../lib/simulator/trace/writes.ts'
 import {
   buildStorePlan,
   createKvStore,
   isolateN3,
   type KvStoreOverrides,
-  storeRequests,
   write,
 } from '../../../support/kv-store.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
 const measure = (overrides: KvStoreOverrides, operations: Plan['operations'], plan: Partial<Plan> = {}) => {
-  const { index } = simulateProgram(createKvStore(overrides), buildStorePlan(operations, plan))
-  return measureConvergence(index, findStoreWrites(index, storeRequests)).map(({ ms }) => ms)
+  const run = simulateProgram(createKvStore(overrides), buildStorePlan(operations, plan))
+  return getWrites(run).map((write) => measureConvergence(run, write))
 }
 
 describe('a write', () => {
@@ -38,15 +37,15 @@ describe('a write', () => {
         Number(incoming.value) < Number(current.value),
     }
     expect(measure(smallestWins, operations)).toEqual([10, 5])
-    expect(measure(firstWins, operations)).toEqual([10, undefined])
+    expect(measure(firstWins, operations)).toEqual([10, Infinity])
   })
 
   it('does not converge if a node misses it and no write follows', () => {
-    expect(measure({}, [write(1000, 'n1', 'x', 1)], { faults: isolateN3(500, 2000) })).toEqual([undefined])
+    expect(measure({}, [write(1000, 'n1', 'x', 1)], { faults: isolateN3(500, 2000) })).toEqual([Infinity])
   })
 
   it('is not superseded by a write to another key', () => {
     const operations = [write(1000, 'n1', 'x', 1), write(3000, 'n1', 'y', 2)]
-    expect(measure({}, operations, { faults: isolateN3(500, 2000) })).toEqual([undefined, 10])
+    expect(measure({}, operations, { faults: isolateN3(500, 2000) })).toEqual([Infinity, 10])
   })
 })

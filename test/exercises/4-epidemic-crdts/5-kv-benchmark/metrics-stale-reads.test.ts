@@ -1,18 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import {
-  findStaleReads,
-  findStoreReads,
-} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/metrics/stale-reads.ts'
+import { isStale } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/debrief.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
-import { findStoreWrites } from '../../../../lib/simulator/trace/writes.ts'
-import { buildStorePlan, createKvStore, readKey, storeRequests, write } from '../../../support/kv-store.ts'
+import { buildStorePlan, createKvStore, readKey, write } from '../../../support/kv-store.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
 const getStaleReadTimes = (operations: Plan['operations']) => {
-  const { index } = simulateProgram(createKvStore(), buildStorePlan(operations))
-  return findStaleReads(findStoreReads(index, storeRequests), findStoreWrites(index, storeRequests)).map(
-    ({ operation }) => operation.invokedAt,
-  )
+  const run = simulateProgram(createKvStore(), buildStorePlan(operations))
+  return run
+    .requests('bench_read')
+    .filter((read) => isStale(run, read))
+    .map(({ invokedAt }) => invokedAt)
 }
 
 describe('a read', () => {

@@ -1,35 +1,36 @@
 import { describe, expect, it } from 'vitest'
-import { checkConvergence } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/convergence.ts'
 import {
-  checkNewestKept,
-  checkNoPhantomEntries,
-} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/newest-kept.ts'
-import { checkStoreReads } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/reads.ts'
-import { checkWritesVisible } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks/writes.ts'
+  converges,
+  neverReverts,
+  readsMatchStore,
+  storesOnlyWrittenValues,
+  writesAreVisible,
+} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { isolateN3, type KvStoreOverrides, readKey, runKvStore, write } from '../../../support/kv-store.ts'
 
 const twoWrites = [write(1000, 'n1', 'x', 1001), write(1100, 'n2', 'x', 1002)]
 const partitioned = { faults: isolateN3(500, 2000) }
 
-describe('checkConvergence', () => {
+describe('converges', () => {
   it('accepts replicas that agree 5 s after the last write', () => {
-    expect(checkConvergence(runKvStore({}, twoWrites), 5000)).toEqual({ kind: 'holds' })
+    expect(applyRule(converges, runKvStore({}, twoWrites))).toEqual({ kind: 'holds' })
   })
 
   it('measures from the heal if that is later', () => {
-    expect(checkConvergence(runKvStore({ resendAfterMs: 5500 }, twoWrites, partitioned), 5000)).toEqual({
+    expect(applyRule(converges, runKvStore({ resendAfterMs: 5500 }, twoWrites, partitioned))).toEqual({
       kind: 'holds',
     })
   })
 
   it('is skipped without writes, or if the run is too short', () => {
-    expect(checkConvergence(runKvStore({}, [readKey(100, 'n1', 'x')]), 5000).kind).toBe('skipped')
-    expect(checkConvergence(runKvStore({}, twoWrites, { until: 3000 }), 5000).kind).toBe('skipped')
+    expect(applyRule(converges, runKvStore({}, [readKey(100, 'n1', 'x')])).kind).toBe('skipped')
+    expect(applyRule(converges, runKvStore({}, twoWrites, { until: 3000 })).kind).toBe('skipped')
   })
 
   it('points at a dropped message that was never resent', () => {
-    const failure = expectFailure(checkConvergence(runKvStore({}, twoWrites, partitioned), 5000))
+    const failure = expectFailure(applyRule(converges, runKvStore({}, twoWrites, partitioned)))
     expect(failure).toMatchObject({ reason: 'not-converged', at: 7000, expected: 1002, actual: undefined })
     expect(failure.steps[1]).toMatchObject({ at: 1100, link: { from: 'n2', to: 'n3' }, isCause: true })
   })
@@ -37,7 +38,7 @@ describe('checkConvergence', () => {
   it('points at a node that received the write but kept its own value', () => {
     const neverReplaces = { wins: () => false, resendAfterMs: 3000 }
     const operations = [write(1000, 'n3', 'x', 1003), ...twoWrites]
-    const failure = expectFailure(checkConvergence(runKvStore(neverReplaces, operations, partitioned), 5000))
+    const failure = expectFailure(applyRule(converges, runKvStore(neverReplaces, operations, partitioned)))
     expect(failure).toMatchObject({ reason: 'not-converged', expected: 1001, actual: 1003 })
     expect(failure.steps.slice(-2)).toMatchObject([
       { kind: 'deliver', at: 4010, link: { from: 'n1', to: 'n3' } },
@@ -49,31 +50,31 @@ describe('checkConvergence', () => {
     let writes = 0
     const sendsFirstWrite: KvStoreOverrides = { selectPeers: (node) => (writes++ === 0 ? node.peers : []) }
     const overwrite = [write(1000, 'n1', 'x', 1001), write(1005, 'n1', 'x', 1002)]
-    const failure = expectFailure(checkConvergence(runKvStore(sendsFirstWrite, overwrite), 5000))
+    const failure = expectFailure(applyRule(converges, runKvStore(sendsFirstWrite, overwrite)))
     expect(failure).toMatchObject({ expected: 1002, actual: 1001 })
     expect(failure.steps.at(-1)).toMatchObject({ kind: 'missing', link: { from: 'n1', to: 'n2' } })
   })
 
   it('points at a node that discarded the value', () => {
     const tiedWrites = [write(1000, 'n1', 'x', 1001), write(1000, 'n2', 'x', 1002)]
-    const { steps } = expectFailure(checkConvergence(runKvStore({ wins: () => true }, tiedWrites), 5000))
+    const { steps } = expectFailure(applyRule(converges, runKvStore({ wins: () => true }, tiedWrites)))
     expect(steps.at(-1)).toMatchObject({ kind: 'forget', at: 1010, isCause: true })
   })
 
   it('rejects changes after the deadline', () => {
     const late = expectFailure(
-      checkConvergence(runKvStore({ resendAfterMs: 7000 }, twoWrites, partitioned), 5000),
+      applyRule(converges, runKvStore({ resendAfterMs: 7000 }, twoWrites, partitioned)),
     )
     expect(late.reason).toBe('not-converged')
     const flapping = { wins: () => true, resendAfterMs: 8000 }
-    const finding = expectFailure(checkConvergence(runKvStore(flapping, twoWrites), 5000))
+    const finding = expectFailure(applyRule(converges, runKvStore(flapping, twoWrites)))
     expect(finding).toMatchObject({ reason: 'changed-after-deadline', steps: [{ at: 9010, node: 'n2' }] })
   })
 })
 
 describe('stored values', () => {
   const check = (overrides: KvStoreOverrides, operations = twoWrites) =>
-    checkNewestKept(runKvStore(overrides, operations), 5000)
+    applyRule(neverReverts, runKvStore(overrides, operations))
 
   it('accepts a last-writer-wins store', () => {
     expect(check({})).toEqual({ kind: 'holds' })
@@ -104,7 +105,7 @@ describe('stored values', () => {
 
   it('rejects a value that was never written', () => {
     const run = runKvStore({ overrideRead: () => ({ type: 'bench_read_ok', value: 7 }) }, twoWrites)
-    expect(checkNoPhantomEntries(run)).toMatchObject({ reason: 'phantom-value', actual: 7 })
+    expect(applyRule(storesOnlyWrittenValues, run)).toMatchObject({ reason: 'phantom-value', actual: 7 })
   })
 
   it('rejects losing a key on every node', () => {
@@ -112,21 +113,23 @@ describe('stored values', () => {
   })
 })
 
-describe('checkWritesVisible', () => {
+describe('writesAreVisible', () => {
   it('accepts visible writes', () => {
     const operations = [...twoWrites, write(1100, 'n2', 'x', 1003), write(1200, 'n2', 'y', 1)]
-    expect(checkWritesVisible(runKvStore({ wins: () => true }, operations))).toEqual({ kind: 'holds' })
+    expect(applyRule(writesAreVisible, runKvStore({ wins: () => true }, operations))).toEqual({
+      kind: 'holds',
+    })
   })
 
   it('rejects a write that is acknowledged but not stored', () => {
-    const finding = checkWritesVisible(runKvStore({ wins: () => false }, twoWrites))
+    const finding = applyRule(writesAreVisible, runKvStore({ wins: () => false }, twoWrites))
     expect(finding).toMatchObject({ reason: 'write-not-visible', at: 1100, expected: 1002, actual: 1001 })
   })
 })
 
-describe('checkStoreReads', () => {
+describe('readsMatchStore', () => {
   const reads = [readKey(100, 'n1', 'x'), ...twoWrites, readKey(1200, 'n3', 'x')]
-  const check = (overrides: KvStoreOverrides) => checkStoreReads(runKvStore(overrides, reads))
+  const check = (overrides: KvStoreOverrides) => applyRule(readsMatchStore, runKvStore(overrides, reads))
 
   it('accepts the stored value, or error 20 for a missing key', () => {
     expect(check({})).toEqual({ kind: 'holds' })

@@ -1,56 +1,43 @@
 import { describe, expect, it } from 'vitest'
-import {
-  computePercentiles,
-  measureStore,
-} from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/metrics/store-metrics.ts'
-import {
-  buildStorePlan,
-  createKvStore,
-  isolateN3,
-  readKey,
-  storeRequests,
-  write,
-} from '../../../support/kv-store.ts'
+import { findPercentile } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks.ts'
+import { measureStore } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/debrief.ts'
+import { buildStorePlan, createKvStore, isolateN3, readKey, write } from '../../../support/kv-store.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
 describe('measureStore', () => {
   it('averages the cost of the whole run over its writes', () => {
     const operations = [write(100, 'n1', 'x', 1), write(200, 'n2', 'y', 2), readKey(205, 'n3', 'y')]
-    const { index } = simulateProgram(createKvStore({ acksGossip: true }), buildStorePlan(operations))
-    const bytes = index.serverMessages.reduce((sum, { event: { src, dest, body } }) => {
+    const run = simulateProgram(createKvStore({ acksGossip: true }), buildStorePlan(operations))
+    const bytes = run.messages().reduce((sum, { event: { src, dest, body } }) => {
       return sum + JSON.stringify({ src, dest, body }).length
     }, 0)
-    expect(measureStore(index, storeRequests)).toEqual({
-      writes: 2,
-      convergenceMs: { p50: 10, p95: 10, max: 10 },
+    expect(measureStore(run)).toEqual({
+      nodes: 3,
+      medianMs: 10,
       // One message and one ack for each of two peers.
       msgsPerWrite: 4,
       bytesPerWrite: bytes / 2,
-      reads: 1,
-      staleReads: 1,
+      staleFraction: 1,
     })
   })
 
   it('reports no convergence times if no write converged', () => {
-    const { index } = simulateProgram(
+    const run = simulateProgram(
       createKvStore(),
       buildStorePlan([write(1000, 'n1', 'x', 1)], { faults: isolateN3(500, 2000) }),
     )
-    expect(measureStore(index, storeRequests)).toMatchObject({ convergenceMs: null })
-  })
-
-  it('reports zero cost without writes', () => {
-    const { index } = simulateProgram(createKvStore(), buildStorePlan([readKey(100, 'n1', 'x')]))
-    expect(measureStore(index, storeRequests)).toMatchObject({ writes: 0, msgsPerWrite: 0, bytesPerWrite: 0 })
+    expect(measureStore(run)).toMatchObject({ medianMs: null })
   })
 })
 
 describe('percentiles', () => {
   it('use the nearest-rank method', () => {
+    const computePercentiles = (times: number[]) =>
+      [50, 95, 100].map((percent) => findPercentile(times, percent))
     const countDownFrom = (max: number) => Array.from({ length: max }, (_, index) => max - index)
-    expect(computePercentiles(countDownFrom(20))).toEqual({ p50: 10, p95: 19, max: 20 })
-    expect(computePercentiles(countDownFrom(21))).toEqual({ p50: 11, p95: 20, max: 21 })
-    expect(computePercentiles([7])).toEqual({ p50: 7, p95: 7, max: 7 })
-    expect(computePercentiles([])).toEqual({ p50: 0, p95: 0, max: 0 })
+    expect(computePercentiles(countDownFrom(20))).toEqual([10, 19, 20])
+    expect(computePercentiles(countDownFrom(21))).toEqual([11, 20, 21])
+    expect(computePercentiles([7])).toEqual([7, 7, 7])
+    expect(computePercentiles([])).toEqual([0, 0, 0])
   })
 })

@@ -1,0 +1,344 @@
+import { fail, failRequest, format, groupBy, memoizePerRun, type Run, type Step, skip, step } from '#checks'
+import { convergeWithinMs } from '#scenarios'
+import {
+  checkCausalPaths,
+  describeDeviation,
+  describeStoreChange,
+  describeWrite,
+  type EntrySpan,
+  explainMissingWrite,
+  findUnreadableStore,
+  formatKeyValue,
+  getStoreHistory,
+  getWritesByEntry,
+  isKeyNotFound,
+  type StoreEntry,
+} from '#stores'
+import {
+  canonicalJson,
+  findStoreWrites,
+  isToOtherNode,
+  type Json,
+  type StoreWrite,
+  type TracePoint,
+} from '#trace'
+
+/** Rounding allowances for `msgs_per_write`. The larger one applies. */
+const ratioTolerance = { relative: 0.01, absolute: 0.01 }
+
+/** The sender and the receiver may each round their clock to whole milliseconds. */
+const lagToleranceMs = 2
+
+const maxEventsShown = 3
+
+/** In order of arrival. */
+export const getWrites = memoizePerRun((run) =>
+  findStoreWrites(run.index, { writeType: 'bench_write', readType: 'bench_read' }),
+)
+
+const groupWritesByEntry = memoizePerRun((run) => groupBy(getWrites(run), ({ entryId }) => entryId))
+
+const findWrite = (run: Run, entry?: StoreEntry) => entry && groupWritesByEntry(run).get(entry.entryId)?.[0]
+
+/** Reads must have no side effects, and must return the value that the observer saw. */
+export function* readsMatchStore(run: Run) {
+  yield findUnreadableStore(run)
+  const history = getStoreHistory(run)
+  for (const read of run.requests('bench_read')) {
+    const { request, node, sent, reply } = read
+    const [key, arrival] = [String(request.key), sent.deliveries[0]]
+    // Skip delayed replies, because the store may have changed in the meantime.
+    if (!arrival || !reply || reply.at > arrival.at || !history.observedKeys.includes(key)) continue
+    const stored = history.entryAt(node, key, arrival.id)
+    const returned = isKeyNotFound(read) ? undefined : canonicalJson(reply.body.value ?? null)
+    if (returned === (stored && canonicalJson(stored.value))) continue
+    yield failRequest(read, {
+      reason: 'inconsistent-read',
+      message: `${node} returned ${formatKeyValue(stored)} to the workbench, but gave a client a different result at the same moment.`,
+      value: stored?.entryId,
+    })
+  }
+  yield checkCausalPaths(run, getWritesByEntry(run))
+}
+
+export function* writesAreVisible(run: Run) {
+  const history = getStoreHistory(run)
+  for (const write of getWrites(run)) {
+    const { node, key, entryId, received, acknowledged } = write
+    if (!acknowledged || !history.observedKeys.includes(key)) continue
+    const previous = history.entryAt(node, key, received.id)
+    const changes = history
+      .spans(node, key)
+      .filter(({ startEvent }) => startEvent.id > received.id && startEvent.at <= acknowledged.at)
+    // If the reply was delayed, a newer write may have won in the meantime.
+    if (acknowledged.at > received.at && changes.length > 0) continue
+    if ([previous, ...changes].some((entry) => entry?.entryId === entryId)) continue
+    yield fail({
+      reason: 'write-not-visible',
+      message: `${node} acknowledged ${formatKeyValue(write)} but still had ${formatKeyValue(previous)}. A write must be visible on its node once acknowledged.`,
+      value: entryId,
+      expected: write.value,
+      actual: previous?.value,
+      steps: [
+        previous && describeStoreChange(run, previous.startEvent),
+        describeWrite(write),
+        step.replied(write.operation),
+      ],
+    })
+  }
+}
+
+export function* storesOnlyWrittenValues(run: Run) {
+  for (const span of getStoreHistory(run).allSpans) {
+    const write = findWrite(run, span)
+    if (write && write.received.id < span.startEvent.id) continue
+    yield fail({
+      reason: 'phantom-value',
+      message: `${span.startEvent.node} had ${formatKeyValue(span)}, which no client had written.`,
+      value: span.entryId,
+      actual: span.value,
+      steps: [describeStoreChange(run, span.startEvent)],
+    })
+  }
+}
+
+/** Undefined if there were no writes, or if the run ended before the deadline. */
+function findDeadline(run: Run): number | undefined {
+  const lastWrite = getWrites(run).at(-1)
+  const deadline = lastWrite && Math.max(lastWrite.received.at, run.healedAt ?? 0) + convergeWithinMs
+  return deadline && deadline <= run.endsAt ? deadline : undefined
+}
+
+/** By the deadline, all replicas must be equal and stop changing. */
+export function* converges(run: Run) {
+  const deadline = findDeadline(run)
+  if (!deadline) {
+    yield skip('there were no writes, or the run ended before the convergence deadline')
+    return
+  }
+  const rule = `Replicas should converge within ${format.time(convergeWithinMs)} of the last write or heal`
+  const deadlineId = run.trace.events.find(({ at }) => at > deadline)?.id
+  for (const key of getStoreHistory(run).observedKeys) {
+    const divergence = findDivergence(run, key, deadlineId)
+    if (divergence === undefined) continue
+    const { newest, holders, node, stale } = divergence
+    const [write, staleWrite] = [findWrite(run, newest), findWrite(run, stale)]
+    const steps = write
+      ? [describeWrite(write), ...explainMissingWrite(run, write, node, deadline)]
+      : [describeStoreChange(run, newest.startEvent)]
+    yield fail({
+      reason: 'not-converged',
+      message: `${rule}. ${format.list(holders)} had ${formatKeyValue(newest)}, but ${node} had ${formatKeyValue(stale)}.`,
+      at: deadline,
+      value: newest.entryId,
+      expected: newest.value,
+      actual: stale?.value,
+      steps: [staleWrite && describeWrite(staleWrite), ...steps],
+    })
+  }
+  for (const event of run.events('learn', 'forget').filter(({ at }) => at > deadline))
+    yield fail({
+      reason: 'changed-after-deadline',
+      message: `${rule}, but ${event.node}'s store changed after the deadline at ${format.time(deadline)}.`,
+      value: event.value,
+      steps: [describeStoreChange(run, event)],
+    })
+}
+
+/**
+ * The newest entry for the key that some node lacks, if there is one. A write that never reached the node comes first,
+ * because one that did may have rightly lost a conflict.
+ */
+function findDivergence(run: Run, key: string, eventId: number | undefined) {
+  const history = getStoreHistory(run)
+  const getEntry = (node: string) => history.entryAt(node, key, eventId)
+  const getWriteOrder = (span: EntrySpan) => findWrite(run, span)?.received.id ?? span.startEvent.id
+  const entries = run.nodes
+    .flatMap((node) => getEntry(node) ?? [])
+    .sort((a, b) => getWriteOrder(b) - getWriteOrder(a))
+  const gaps = [...groupBy(entries, ({ entryId }) => entryId).values()].flatMap(([newest]) => {
+    const holders = run.nodes.filter((node) => getEntry(node)?.entryId === newest.entryId)
+    const others = run.nodes.filter((node) => !holders.includes(node))
+    return others.map((node) => ({ newest, holders, node, stale: getEntry(node) }))
+  })
+  const undelivered = gaps.find(({ newest, node }) => {
+    const write = findWrite(run, newest)
+    return write && !history.everStored(node, newest) && !wasDelivered(run, write, node)
+  })
+  return undelivered ?? gaps[0]
+}
+
+/** Whether any message delivered to the node contains the write's value, even as part of a longer string. */
+function wasDelivered(run: Run, { value, received }: StoreWrite, node: string): boolean {
+  const text = typeof value === 'string' ? value : JSON.stringify(value)
+  return run
+    .messages({ to: node })
+    .filter(({ event, deliveries }) => event.at >= received.at && deliveries.length > 0)
+    .some(({ event }) => JSON.stringify(event.body).includes(text))
+}
+
+/** Replicas must never return to a value that they replaced, end on an overwritten one, or lose a key. */
+export function* neverReverts(run: Run) {
+  const history = getStoreHistory(run)
+  for (const span of history.allSpans) {
+    const { node, id, cause = -1 } = span.startEvent
+    const [original] = history.spansOfEntry(node, span)
+    if (!original || original === span) continue
+    const replacement = history.entryAt(node, span.key, id)
+    const [before, after] = [formatKeyValue(replacement), formatKeyValue(span)]
+    const trigger = run.trace.events[cause]
+    const deviation =
+      trigger?.kind === 'deliver' || trigger?.kind === 'timer'
+        ? describeDeviation(run, trigger, { before, after, expected: `${before} or a newer value` })
+        : [describeStoreChange(run, span.startEvent)]
+    yield fail({
+      reason: 'value-reverted',
+      message: `${node} went from ${before} back to ${after}. A replaced value must never return.`,
+      value: span.entryId,
+      expected: replacement?.value,
+      actual: span.value,
+      steps: [describeStoreChange(run, original.startEvent), ...deviation],
+    })
+  }
+  const deadline = findDeadline(run)
+  if (deadline) yield* findLostWrites(run, deadline)
+}
+
+function* findLostWrites(run: Run, deadline: number) {
+  const history = getStoreHistory(run)
+  for (const write of getWrites(run).filter(({ acknowledged }) => acknowledged)) {
+    const explain = (node: string) => [
+      describeWrite(write),
+      ...explainMissingWrite(run, write, node, deadline),
+    ]
+    const finalEntries = run.nodes.flatMap((node) => history.entryAt(node, write.key) ?? [])
+    // A key that is missing on only some nodes is left to the convergence check.
+    if (finalEntries.length === 0)
+      yield fail({
+        reason: 'key-lost',
+        message: `${write.node} acknowledged ${formatKeyValue(write)}, but no node had that key at the end of the run.`,
+        at: deadline,
+        value: write.entryId,
+        steps: explain(write.node),
+      })
+    const previous = history.entryAt(write.node, write.key, write.received.id)
+    const stale = finalEntries.find(({ entryId }) => entryId === previous?.entryId)
+    if (!previous || !stale || previous.entryId === write.entryId) continue
+    yield fail({
+      reason: 'overwritten-value-kept',
+      message: `${stale.startEvent.node} ended the run with ${formatKeyValue(stale)}, although a client had overwritten that value with ${format.value(write.value)} on ${write.node}.`,
+      at: deadline,
+      value: write.entryId,
+      expected: write.value,
+      actual: stale.value,
+      steps: [describeStoreChange(run, previous.startEvent), ...explain(stale.startEvent.node)],
+    })
+  }
+}
+
+const counters = {
+  total_writes: 'client writes it received',
+  total_gossip_msgs: 'messages it sent to other nodes, excluding replies',
+  keys_stored: 'keys it stores',
+}
+
+export type Counter = keyof typeof counters
+
+const getGossipByNode = memoizePerRun((run) =>
+  groupBy(run.forwards().filter(isToOtherNode), ({ event }) => event.src),
+)
+
+/** What each of a node's counters should include just before an event. */
+export function listCounted(run: Run, node: string, { id }: TracePoint) {
+  const history = getStoreHistory(run)
+  return {
+    total_writes: getWrites(run).filter((write) => write.node === node && write.received.id < id),
+    total_gossip_msgs: (getGossipByNode(run).get(node) ?? []).filter(({ event }) => event.id < id),
+    keys_stored: history.observedKeys.flatMap((key) => history.entryAt(node, key, id) ?? []),
+  }
+}
+
+/** A counter may have any value that it had between the request and the reply. `msgs_per_write` may be rounded. */
+export function* reportsExactCounts(run: Run) {
+  for (const { operation, node, reply, arrival, replyEvent } of run.exchanges('bench_report')) {
+    const blame = (field: string, expected: number, explanation: string, steps: Step[] = []) => {
+      const [reason, actual] = [`wrong-${field.replaceAll('_', '-')}`, reply[field]]
+      const message = `${node} reported ${field}: ${format.value(actual)}${typeof actual === 'string' ? ', which is a string' : ''}. Expected ${format.number(expected)}, ${explanation}.`
+      return failRequest(operation, { reason, message, expected, actual, steps })
+    }
+    const [before, after] = [listCounted(run, node, arrival), listCounted(run, node, replyEvent)]
+    // A write that is still in progress doesn't have to count yet.
+    const acked = before.total_writes.filter(
+      ({ acknowledged }) => acknowledged && acknowledged.id < arrival.id,
+    )
+    for (const field of Object.keys(counters) as Counter[]) {
+      const [min, count] = [(field === 'total_writes' ? acked : before[field]).length, Number(reply[field])]
+      if (Number.isInteger(reply[field]) && count >= min && count <= after[field].length) continue
+      yield blame(field, min, `the number of ${counters[field]}`, describeCounted(run, node, arrival, field))
+    }
+    const [writes, messages] = [Number(reply.total_writes), Number(reply.total_gossip_msgs)]
+    const ratio = writes === 0 ? 0 : messages / writes
+    const tolerance = writes === 0 ? 0 : Math.max(ratioTolerance.relative * ratio, ratioTolerance.absolute)
+    if (typeof reply.msgs_per_write === 'number' && Math.abs(reply.msgs_per_write - ratio) <= tolerance)
+      continue
+    yield blame(
+      'msgs_per_write',
+      ratio,
+      `for ${format.count(messages, 'message')} and ${format.count(writes, 'write')}`,
+    )
+  }
+}
+
+/** The last few events that the workbench counted, and a total for the rest. */
+function describeCounted(run: Run, node: string, until: TracePoint, field: Counter): Step[] {
+  const counted = listCounted(run, node, until)
+  const steps = {
+    total_writes: counted.total_writes.map((write) => describeWrite(write)),
+    total_gossip_msgs: counted.total_gossip_msgs.map((message) => step.sent(message)),
+    keys_stored: counted.keys_stored.map(({ startEvent }) => describeStoreChange(run, startEvent)),
+  }[field].sort((a, b) => a.at - b.at)
+  if (steps.length <= maxEventsShown) return steps
+  const byType = groupBy(counted.total_gossip_msgs, ({ event }) => event.body.type)
+  const types = [...byType].map(([type, { length }]) => `${length} × "${type}"`).join(', ')
+  const total = `For ${field}, the workbench counted ${field === 'total_gossip_msgs' ? types : steps.length}. The last ${maxEventsShown} are shown above.`
+  return [...steps.slice(-maxEventsShown), step.note(until.at, total, { node })]
+}
+
+/** The nearest-rank percentile, or the value `offset` ranks away from it. 0 if there are no times. */
+export function findPercentile(times: number[], percent: number, offset = 0): number {
+  const rank = Math.ceil((percent * times.length) / 100) + offset
+  return times.toSorted((a, b) => a - b)[Math.min(Math.max(rank, 1), times.length) - 1] ?? 0
+}
+
+/** `convergence_ms` must summarize the node's replication lag, as of either the request or the reply. */
+export function* reportsLag(run: Run) {
+  for (const { operation, node, reply, arrival, replyEvent } of run.exchanges('bench_report')) {
+    const summary = reply.convergence_ms
+    if (typeof summary !== 'object' || summary === null || Array.isArray(summary)) {
+      const message = `Expected convergence_ms to be an object with p50, p95 and max, but got ${format.value(summary)}.`
+      yield failRequest(operation, { reason: 'missing-lag-summary', message, actual: summary })
+      continue
+    }
+    const [before, after] = [measureLags(run, node, arrival), measureLags(run, node, replyEvent)]
+    for (const [field, percent] of Object.entries({ p50: 50, p95: 95, max: 100 })) {
+      const [expected, actual] = [findPercentile(before, percent), summary[field]]
+      if (isAccurate(actual, before, percent) || isAccurate(actual, after, percent)) continue
+      const message = `${node} reported convergence_ms.${field}: ${format.value(actual)}. It had stored ${format.count(before.length, 'write')} from other nodes, with a ${field} lag of ${format.time(expected)}.`
+      yield failRequest(operation, { reason: `wrong-lag-${field}`, message, expected, actual })
+    }
+  }
+}
+
+/** Definitions of percentiles vary, so all but the maximum may be off by one rank. */
+function isAccurate(actual: Json | undefined, lags: number[], percent: number): boolean {
+  const [min, max] = [findPercentile(lags, percent, percent < 100 ? -1 : 0), findPercentile(lags, percent, 1)]
+  return typeof actual === 'number' && actual >= min - lagToleranceMs && actual <= max + lagToleranceMs
+}
+
+/** How long each write to another node took to be stored on this one, for those stored before `until`. */
+export function measureLags(run: Run, node: string, until: TracePoint): number[] {
+  return [...groupWritesByEntry(run).values()].flatMap(([write]) => {
+    const stored = run.replicas.learned(write.entryId).get(node)
+    return write.node !== node && stored && stored.id < until.id ? stored.at - write.received.at : []
+  })
+}
