@@ -63,14 +63,17 @@ const mutations: Mutation[] = [
   ['4.1', 'type-coercion', 'solution.ts', 'of others)', 'of others.slice(0, -1))', 'fault-free'],
   ['4.1', 'merge-not-gossiped', 'solution.ts', 'node.every(', 'node.after(', 'fault-free write-burst lossy partition generated'],
   ['4.2', 'drops-early-tombstones', 'variants/one-map.ts', 'of remove_set', 'of remove_set.slice(0, 1)', 'script'],
-  ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'talk step-back'],
-  ['4.3', 'tie-keeps-local', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'pairs talk'],
-  ['4.3', 'ignores-seen', 'variants/versions.js', 'current.ts +', 'current.ts -', 'talk behind'],
   ['5.1', 'drop-not-refuted', 'variants/one-number.js', 'version <= table[id]', 'version <= table[id] && (version % 3 < 2 || id === node.id)', 'crash'],
   ['5.1', 'incarnation-not-raised', 'solution.ts', 'updates.forEach(apply)', '', 'stall'],
   ['5.1', 'dropped-is-final', 'solution.ts', 'entry.incarnation > current.incarnation', 'false', 'stall crash'],
   ['4.4', 'merge-drops-siblings', 'solution.ts', 'of entries', 'of entries.slice(0, 1)', 'race-vv'],
   ['4.4', 'merge-drops-siblings', 'variants/push-to-all.ts', 'of entries', 'of entries.slice(0, -1)', 'race-vv'],
+  ['4.3', 'lost-epsilon', 'variants/hybrid-clock.ts', 'if (ts > this.#last) ', '', 'script clock-jump'],
+  ['4.3', 'no-tie-breaker', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'merge-orders script'],
+  ['4.3', 'ignores-remote-timestamps', 'variants/versions.js', 'current.ts +', 'current.ts -', 'script slow-clock'],
+  ['4.3', 'no-tie-breaker', 'solution.ts', 'compare(entry, current) > 0', 'entry.ts > current.ts || (entry.ts === current.ts && entry.node > node.id)', 'script merge-orders'],
+  ['4.3', 'lost-epsilon', 'mistakes/wall-clock-only.ts', "'write_ok', ts }", "'write_ok', ts: store.get(key).ts }", 'clock-jump slow-clock generated'],
+  ['4.5', 'counts-replicated-writes', 'solution.ts', 'total_writes: writes', 'total_writes: messages', 'tied-writes'],
 ]
 
 it.each(mutations)(
@@ -96,9 +99,9 @@ async function diagnoseMutant(task: string, ...edit: [file: string, from: string
 // biome-ignore format: one row per line
 const races: [task: string, check: string, file: string, from: string, to: string, runs: string][] = [
   ['4.1', 'convergence', 'variants/deltas.js', 'for (const element of delta) elements.delete(element)', 'elements.clear()', 'in-flight'],
-  ['4.3', 'equal', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
-  ['4.5', 'converges', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
   ['5.4', 'no-overselling', 'solution.ts', 'Math.max(received.get(peer) ?? 0, totalGranted)', 'totalGranted', 'reordered-burst:1 reordered-burst:2 reordered-burst:3 reordered-burst:4 reordered-burst:5'],
+  ['4.3', 'convergence', 'variants/async-rpc.ts', 'if (entries.get(key) === sent) ', '', 'in-flight'],
+  ['4.5', 'convergence', 'variants/confirmed-log.ts', '#confirmed = length', '#confirmed = this.#log.length', 'in-flight'],
 ]
 
 it.each(races)(
@@ -122,6 +125,11 @@ const otherSpellings: Mutation[] = [
   ['4.1', 'merge-overwrites-set', 'variants/deltas.js', 'learn(elements, src)', "if (src[0] === 'n') state.clear(); learn(elements, src)", 'in-flight'],
   ['4.1', 'unnumbered-acks', 'mistakes/unnumbered-acks.ts', "{ type: 'ack' }", "{ type: 'ack', from: node.id }", 'stale-ack'],
   ['4.2', 'tombstones-not-replicated', 'solution.ts', 'remove_set: [...removed]', 'remove_set: []', 'in-flight partition'],
+  ['4.3', 'no-tie-breaker', 'solution.ts', 'compare(entry, current) > 0', 'entry.ts >= current.ts', 'script merge-orders'],
+  ['4.3', 'last-arrival-wins', 'solution.ts', 'mergeAll(reply.entries)', 'for (const pair of Object.entries(reply.entries)) store.set(...pair)', 'in-flight partition'],
+  ['4.3', 'wall-clock-only', 'mistakes/wall-clock-only.ts', 'merge(key, { value', 'store.set(key, { value', 'script clock-jump'],
+  ['4.5', 'counts-replicated-writes', 'solution.ts', 'return accepted', 'writes += accepted.length; return accepted', 'tied-writes'],
+  ['4.5', 'uncounted-retries', 'solution.ts', 'node.send(peer, body)', "node.send(peer, body); if (body.type === 'push') node.after(300, () => node.send(peer, body))", 'tied-writes'],
 ]
 
 it.each(otherSpellings)(
