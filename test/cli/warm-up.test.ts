@@ -31,17 +31,17 @@ describe.concurrent('the warm-up', () => {
 
   it('supports replay and reset', async () => {
     const cwd = await createDirWithWorkspace()
-    copyFileSync(programPath('0.1', 'mistakes/same-type.ts'), join(cwd, program))
+    copyFileSync(programPath('0.1', 'mistakes/missing-reply.ts'), join(cwd, program))
     const { code, report, runId } = await gradeAsJson('echo', { cwd })
     expect(code).toBe(1)
-    expect(report).toMatchObject({ task: '0.1', mistakes: [{ slug: 'same-type' }] })
+    expect(report).toMatchObject({ task: '0.1', mistakes: [{ slug: 'missing-reply' }] })
     expect((await runWorkbench(['replay', runId], { cwd })).code).toBe(1)
     await runWorkbench('reset echo', { cwd })
     expect(existsSync(join(cwd, `${program}.backup-1`))).toBe(true)
   })
 
   it('has known mistakes and an interview question', async () => {
-    expect(await runJson('mistakes last-request')).toMatchObject([{ task: '0.1' }])
+    expect(await runJson('mistakes drops-falsy-values')).toMatchObject([{ task: '0.1' }])
     expect((await runJson('interview --task echo'))[0].tasks).toContain('0.1')
   })
 })

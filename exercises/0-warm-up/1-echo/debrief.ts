@@ -1,14 +1,14 @@
 import type { DebriefSpec, Run } from '#checks'
 
-const labels = { 'one-client': 'one client', crowd: 'crowd at one node', 'five-nodes': 'five nodes' }
+const labels = { 'one-client': 'one client', 'ten-clients': 'ten clients', 'five-nodes': 'five nodes' }
 
 export const debrief: DebriefSpec = {
   scenarios: Object.keys(labels),
   measure({ getGradedRuns }) {
     const measure = (scenario: string) => summarize(getGradedRuns(scenario)[0])
-    const crowd = measure('crowd')
+    const concurrent = measure('ten-clients')
     return {
-      summary: `Your node answered ${crowd.requests} requests from ${crowd.clients} concurrent clients. Every reply named its request in \`in_reply_to\`, so no client had to rely on the order of messages.`,
+      summary: `Your node answered ${concurrent.requests} requests from ${concurrent.clients} concurrent clients. Every reply named its request in \`in_reply_to\`, so no client had to rely on the order of messages.`,
       table: {
         columns: [
           { heading: 'run' },
@@ -27,7 +27,8 @@ export const debrief: DebriefSpec = {
   },
 }
 
-function summarize({ index: { operations } }: Run) {
+function summarize(run: Run) {
+  const operations = run.requests()
   return {
     clients: new Set(operations.map(({ client }) => client)).size,
     requests: operations.length,

@@ -1,53 +1,25 @@
-import type { Check, Grader, Mistake, ReplySchemas } from '#checks'
-import { repliesCheck } from '../../shared-checks.ts'
-import { checkEchoedValues } from './checks/echo-replies.ts'
+import { check, defineGrader } from '#checks'
+import { repliesCheck } from '../../shared/checks.ts'
+import { echoesEachValue } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { handlerReturnsNothing } from './mistakes/answers-nothing.ts'
-import { falsyValuesLost } from './mistakes/empty-values.ts'
-import { sharedRequestVariable } from './mistakes/last-request.ts'
-import { noInReplyTo } from './mistakes/no-in-reply-to.ts'
-import { reusesRequestType } from './mistakes/same-type.ts'
-import { stringifiedValue } from './mistakes/value-as-text.ts'
-import { contract, problem, scenarios } from './scenarios.ts'
+import { mistakes } from './mistakes.ts'
+import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
-const replySchemas: ReplySchemas = { echo: { type: 'echo_ok', fields: { echo: 'any' } } }
-const allScenarios = scenarios.map(({ name }) => name)
-const concurrentScenarios = allScenarios.filter((name) => name !== 'one-client')
-
-const checks: Check[] = [
-  repliesCheck(allScenarios, replySchemas),
-  {
-    id: 'values',
-    name: 'Echoes any JSON value unchanged, including 0, false and null',
-    scenarios: ['one-client'],
-    evaluate: checkEchoedValues,
-  },
-  {
-    id: 'own-values',
-    name: 'Gives each concurrent client its own value back',
-    scenarios: concurrentScenarios,
-    evaluate: checkEchoedValues,
-  },
-]
-
-const mistakes: Mistake[] = [
-  noInReplyTo,
-  handlerReturnsNothing,
-  reusesRequestType,
-  stringifiedValue,
-  falsyValuesLost,
-  sharedRequestVariable,
-]
-
-const grader: Grader = {
+export default defineGrader({
   contract,
   replySchemas,
-  featuredScenario: 'five-nodes',
   scenarios,
-  checks,
+  featuredScenario: 'five-nodes',
+  checks: [
+    repliesCheck(replySchemas),
+    check('json-values', 'Echoes any JSON value unchanged, including 0, false and null', echoesEachValue, {
+      only: ['one-client'],
+    }),
+    check('concurrency', 'Gives each concurrent client its own value back', echoesEachValue, {
+      except: ['one-client'],
+    }),
+  ],
   mistakes,
   problem,
   debrief,
-}
-
-export default grader
+})

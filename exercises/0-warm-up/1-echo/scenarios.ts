@@ -1,8 +1,22 @@
-import { type CoverageGoal, fail, holds, type Problem, type Run, type Scenario, step } from '#checks'
-import { nodeIds, pickRandom, type Rng, toShuffled } from '#scenarios'
-import type { Contract, Json, PlanDraft, PlannedOperation } from '#trace'
+import { fail, type Problem, step } from '#checks'
+import {
+  type CoverageGoal,
+  definePlans,
+  nodeIds,
+  pickRandom,
+  type ReplySchemas,
+  type Rng,
+  type Scenario,
+  scriptSetup,
+  times,
+  toShuffled,
+} from '#scenarios'
+import type { Contract, Json } from '#trace'
 
 export const contract: Contract = { echo: { echo: 'any' } }
+export const replySchemas: ReplySchemas = { echo: { type: 'echo_ok', fields: { echo: 'any' } } }
+
+const plan = definePlans({ contract, latency: { kind: 'constant', ms: 10 } })
 
 /** Valid values that break programs that test truthiness, stringify the value or inspect it. */
 export const edgeCaseValues: Json[] = [
@@ -26,52 +40,22 @@ export const edgeCaseValues: Json[] = [
   'x'.repeat(5000),
 ]
 
-/** A repeated request still needs a reply. */
-const repeatedValues: Json[] = ['hello', 0, 'hello']
-
-/** Longer than the client timeout, so a missing reply is detected. */
-const msPerRequest = 6000
-
-/** Each client sends its requests sequentially, so the run must allow for every one of them timing out. */
-function buildPlan(nodes: string[], operations: PlannedOperation[]): PlanDraft {
-  const clients = new Set(operations.map(({ client }) => client)).size
-  return {
-    nodes,
-    latency: { kind: 'constant', ms: 10 },
-    faults: [],
-    operations,
-    until: Math.ceil(operations.length / clients) * msPerRequest,
-    contract,
-  }
-}
-
-function echoRequest(at: number, client: number, node: string, echo: Json): PlannedOperation {
-  return { at, client: `c${client}`, node, body: { type: 'echo', echo } }
-}
-
-/** In each round, all clients send a request at the same time, each to a random node. */
-function buildConcurrentRequests(
-  rng: Rng,
-  nodes: string[],
-  clients: number,
-  rounds: number,
-): PlannedOperation[] {
-  return Array.from({ length: clients * rounds }, (_, index): PlannedOperation => {
-    const client = (index % clients) + 1
-    const round = Math.floor(index / clients) + 1
-    return echoRequest(50 * round, client, pickRandom(rng, nodes), createUniqueValue(rng, client, round))
+/** In each round, all clients send a unique value at the same time, each to a random node. */
+function planConcurrentClients(rng: Rng, nodes: string[], clients: number, rounds: number) {
+  const requests = times(clients * rounds, (index) => {
+    const [client, round] = [(index % clients) + 1, Math.floor(index / clients) + 1]
+    const [node, text] = [pickRandom(rng, nodes), `c${client}, ${round}`]
+    const echo = pickRandom<Json>(rng, [text, [text], { client, round }, 100 * client + round])
+    return { at: 50 * round, client: `c${client}`, node, body: { type: 'echo', echo } }
   })
-}
-
-function createUniqueValue(rng: Rng, client: number, round: number): Json {
-  const text = `c${client}, ${round}`
-  return pickRandom(rng, [text, [text], { client, round }, 100 * client + round])
+  // A client waits for each reply, so allow for a 5 s timeout in every round.
+  return plan({ nodes, requests, until: 6000 * rounds })
 }
 
 const concurrencyGoal: CoverageGoal = {
   name: 'requests from two clients reach a node at the same time',
-  isMet: ({ index }: Run) => {
-    const arrivals = index.operations.map(({ node, sent }) => `${node} ${sent.deliveries[0]?.at}`)
+  isMet(run) {
+    const arrivals = run.requests().map(({ node, sent }) => `${node} ${sent.deliveries[0]?.at}`)
     return new Set(arrivals).size < arrivals.length
   },
 }
@@ -80,45 +64,46 @@ export const scenarios: Scenario[] = [
   {
     name: 'one-client',
     title: 'One node; one client sends values of every JSON type.',
-    seeds: 1,
     plan(rng) {
-      const values = [...toShuffled(rng, edgeCaseValues), ...repeatedValues]
-      const operations = values.map((value) => echoRequest(0, 1, 'n1', value))
-      return buildPlan(['n1'], operations)
+      // The last three are repeats, which still need a reply.
+      const values = [...toShuffled(rng, edgeCaseValues), 'hello', 0, 'hello']
+      return plan(scriptSetup(values.map((echo) => ({ request: { type: 'echo', echo } }))))
     },
   },
   {
-    name: 'crowd',
+    name: 'ten-clients',
     title: 'One node; 10 clients send concurrent requests.',
     seeds: 3,
-    plan: (rng) => buildPlan(['n1'], buildConcurrentRequests(rng, ['n1'], 10, 3)),
     coverageGoals: [concurrencyGoal],
+    plan: (rng) => planConcurrentClients(rng, ['n1'], 10, 3),
   },
   {
     name: 'five-nodes',
     title: 'Five nodes; 15 clients send requests to random nodes.',
     seeds: 3,
-    plan(rng) {
-      const nodes = nodeIds(5)
-      return buildPlan(nodes, buildConcurrentRequests(rng, nodes, 15, 4))
-    },
     coverageGoals: [concurrencyGoal],
+    plan: (rng) => planConcurrentClients(rng, nodeIds(5), 15, 4),
   },
 ]
 
 export const problem: Problem = {
   name: 'Every request gets a reply',
-  plan: () => buildPlan(['n1'], [echoRequest(100, 1, 'n1', 'hi')]),
-  evaluate({ index }) {
-    const [request] = index.operations
-    const message = index.sent.find(({ event }) => event.dest === 'c1')
-    if (request?.timedOutAt === undefined || message === undefined) return holds
-    return fail({
+  plan: () =>
+    plan({
+      nodes: ['n1'],
+      requests: [{ at: 100, node: 'n1', body: { type: 'echo', echo: 'hi' } }],
+      until: 6000,
+    }),
+  *evaluate(run) {
+    const [request] = run.requests()
+    const sent = run.events('send').find(({ dest }) => dest === 'c1')
+    if (request?.timedOutAt === undefined || sent === undefined) return
+    yield fail({
       reason: 'no-reply',
       message: 'n1 sent "hi" back without "in_reply_to", so c1 ignored the message and timed out.',
       steps: [
         step.requested(request),
-        step.cause(step.event(message.event, 'n1 sent "hi" to c1, without naming the request.')),
+        step.cause(step.event(sent, 'n1 sent "hi" to c1, without naming the request.')),
         step.note(request.timedOutAt, 'c1 timed out.'),
       ],
     })

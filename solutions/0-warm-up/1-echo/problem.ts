@@ -1,1 +1,1 @@
-export { default } from './mistakes/no-in-reply-to.ts'
+export { default } from './mistakes/missing-in-reply-to.ts'

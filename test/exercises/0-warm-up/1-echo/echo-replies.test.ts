@@ -1,21 +1,29 @@
 import { describe, expect, it } from 'vitest'
-import { checkEchoedValues, isJsonEqual } from '../../../../exercises/0-warm-up/1-echo/checks/echo-replies.ts'
+import { echoesEachValue, isJsonEqual } from '../../../../exercises/0-warm-up/1-echo/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { echoRequest, repliesWithLatest, replyWith, simulate } from './echoer.ts'
 
-describe('checkEchoedValues', () => {
+describe('echoesEachValue', () => {
   it('ignores the order of object keys', () => {
     const reversesKeys = replyWith((echo) =>
       Object.fromEntries(Object.entries(echo as { [name: string]: Json }).reverse()),
     )
-    expect(checkEchoedValues(simulate(reversesKeys, echoRequest({ a: 1, b: [{ c: null }] })))).toEqual({
+    expect(
+      applyRule(echoesEachValue, simulate(reversesKeys, echoRequest({ a: 1, b: [{ c: null }] }))),
+    ).toEqual({
       kind: 'holds',
     })
   })
 
   it('is skipped if no value is returned', () => {
-    expect(checkEchoedValues(simulate(() => {}, echoRequest(1))).kind).toBe('skipped')
+    expect(
+      applyRule(
+        echoesEachValue,
+        simulate(() => {}, echoRequest(1)),
+      ).kind,
+    ).toBe('skipped')
   })
 
   it.each<[string, (echo: Json) => unknown, Json, string]>([
@@ -24,13 +32,13 @@ describe('checkEchoedValues', () => {
     ['a reordered array', (echo) => (echo as Json[]).toReversed(), [1, 2], 'value-changed'],
     ['a truncated string', (echo) => String(echo).slice(0, 2), 'abc', 'value-changed'],
   ])('rejects %s', (_, transform, value, reason) => {
-    const finding = checkEchoedValues(simulate(replyWith(transform), echoRequest(value)))
+    const finding = applyRule(echoesEachValue, simulate(replyWith(transform), echoRequest(value)))
     expect(finding).toMatchObject({ reason, at: 100, expected: value, actual: transform(value) })
   })
 
   it("rejects another client's value and points to its request", () => {
     const run = simulate(repliesWithLatest, echoRequest('a'), echoRequest('b', 'c2', 101))
-    expect(checkEchoedValues(run)).toMatchObject({
+    expect(applyRule(echoesEachValue, run)).toMatchObject({
       reason: 'value-from-other-request',
       expected: 'a',
       actual: 'b',
@@ -46,7 +54,10 @@ describe('checkEchoedValues', () => {
         return { type: 'echo_ok', echo: cache.get(msg_id) }
       })
     }
-    const finding = checkEchoedValues(simulate(cachesByMsgId, echoRequest('a'), echoRequest('b', 'c2', 101)))
+    const finding = applyRule(
+      echoesEachValue,
+      simulate(cachesByMsgId, echoRequest('a'), echoRequest('b', 'c2', 101)),
+    )
     expect(finding).toMatchObject({ reason: 'msg-id-collision', expected: 'b', actual: 'a' })
   })
 })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { getJsonType } from '../../../../exercises/0-warm-up/1-echo/checks/echo-replies.ts'
+import { getJsonType } from '../../../../exercises/0-warm-up/1-echo/checks.ts'
 import grader from '../../../../exercises/0-warm-up/1-echo/grader.ts'
 import { edgeCaseValues } from '../../../../exercises/0-warm-up/1-echo/scenarios.ts'
 import solution from '../../../../solutions/0-warm-up/1-echo/solution.ts'
@@ -9,9 +9,11 @@ import { simulateProgram } from '../../../support/run.ts'
 import {
   buildScenarioPlan,
   diagnoseProgram,
+  findFailedChecks,
   loadBuggyPrograms,
   testScenarios,
 } from '../../../support/task-grading.ts'
+import { repliesWithLatest } from './echoer.ts'
 
 testScenarios(grader, {
   'the solution': solution,
@@ -24,9 +26,14 @@ describe('the one-client scenario', () => {
     const types = new Set(edgeCaseValues.map(getJsonType))
     expect(types).toEqual(new Set(['string', 'number', 'boolean', 'null', 'array', 'object']))
     const run = simulateProgram(solution, buildScenarioPlan(grader, 'one-client'))
-    const sent = run.index.operations.map(({ request }) => JSON.stringify(request.echo))
+    const sent = run.requests().map(({ request }) => JSON.stringify(request.echo))
     expect(sent).toEqual(expect.arrayContaining(edgeCaseValues.map((value) => JSON.stringify(value))))
   })
+})
+
+it('fails a program whose concurrent requests share a variable', () => {
+  const run = simulateProgram(repliesWithLatest, buildScenarioPlan(grader, 'ten-clients'))
+  expect(findFailedChecks(grader, run)).toEqual(['concurrency'])
 })
 
 // Stricter than `dev check`, which allows secondary diagnoses.

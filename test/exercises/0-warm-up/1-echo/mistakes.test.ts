@@ -3,7 +3,7 @@ import grader from '../../../../exercises/0-warm-up/1-echo/grader.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createEvidenceFinder } from '../../../support/task-grading.ts'
-import { echoRequest, omitsInReplyTo, repliesWithLatest, replyWith, simulate } from './echoer.ts'
+import { echoRequest, omitsInReplyTo, replyWith, simulate } from './echoer.ts'
 
 const evidence = createEvidenceFinder(grader)
 
@@ -11,19 +11,17 @@ const values: Json[] = ['hello', 0, '', 1, false, true, null, [[], 1, null], { a
 const sequential = values.map((value) => echoRequest(value))
 const concurrent = values.map((value, index) => echoRequest(value, `c${index + 1}`))
 
-const convertNonStrings = (convert: (echo: Json) => string) =>
-  replyWith((echo) => (typeof echo === 'string' ? echo : convert(echo)))
 const neverReplies: ProgramMain = (node) => node.on('echo', () => {})
 const ignoresFalsy: ProgramMain = (node) => {
   node.on('echo', ({ echo }) => (echo ? { type: 'echo_ok', echo } : undefined))
 }
-const repliesWithFirst: ProgramMain = (node) => {
-  let first: Json
-  node.on('echo', ({ echo }, message) => {
-    if (first === undefined) first = echo
-    node.after(5, () => node.reply(message, { type: 'echo_ok', echo: first }))
-  })
-}
+const hardcodesInReplyTo: ProgramMain = (node) =>
+  node.on('echo', ({ echo }, { src }) => node.send(src, { type: 'echo_ok', echo, in_reply_to: 1 }))
+const repliesLate: ProgramMain = (node) =>
+  node.on(
+    'echo',
+    ({ echo }, message) => void node.after(5500, () => node.reply(message, { type: 'echo_ok', echo })),
+  )
 const sendsExtra: ProgramMain = (node) =>
   node.on('echo', ({ echo }, { src }) => {
     node.send(src, { type: 'note' })
@@ -33,41 +31,21 @@ const sendsExtra: ProgramMain = (node) =>
 type Case = [slug: string, situation: string, main: ProgramMain, operations?: typeof sequential]
 
 it.each<Case>([
-  ['value-as-text', 'String', replyWith(String)],
-  ['value-as-text', 'JSON.stringify', convertNonStrings(JSON.stringify)],
-  ['value-as-text', 'indented JSON', convertNonStrings((echo) => JSON.stringify(echo, null, 2))],
-  ['empty-values', 'replaced falsy values', replyWith((echo) => echo || 'default')],
-  ['empty-values', 'unanswered falsy values', ignoresFalsy, concurrent],
-  ['last-request', 'a value that a concurrent request overwrote', repliesWithLatest, concurrent],
-  ['answers-nothing', 'a handler that never replies', neverReplies, concurrent],
-  ['no-in-reply-to', 'node.send in place of a reply', omitsInReplyTo],
-  ['same-type', 'a handler that returns the request', (node) => node.on('echo', (body) => body)],
+  ['drops-falsy-values', 'replaced falsy values', replyWith((echo) => echo || 'default')],
+  ['drops-falsy-values', 'unanswered falsy values', ignoresFalsy, concurrent],
+  ['missing-reply', 'a handler that never replies', neverReplies, concurrent],
+  ['missing-in-reply-to', 'node.send in place of a reply', omitsInReplyTo],
+  ['missing-in-reply-to', 'a constant in_reply_to', hardcodesInReplyTo],
 ])('detects %s for %s', (slug, _, main, operations = sequential) => {
   expect(evidence(slug, simulate(main, ...operations))).toBeDefined()
 })
 
 it.each<Case>([
-  ['value-as-text', 'strings change too', replyWith(JSON.stringify)],
-  [
-    'value-as-text',
-    'only numbers change',
-    replyWith((echo) => (typeof echo === 'number' ? `${echo}` : echo)),
-  ],
-  ['value-as-text', 'arrays become "list"', replyWith((echo) => (Array.isArray(echo) ? 'list' : `${echo}`))],
-  ['value-as-text', 'all non-strings become an unrelated string', convertNonStrings(() => 'unrelated')],
-  ['empty-values', 'some falsy values survive', replyWith((echo) => echo ?? 'default')],
-  ['empty-values', 'truthy values are lost too', replyWith(() => 'default')],
-  ['answers-nothing', 'only falsy values get no reply', ignoresFalsy, concurrent],
-  ['last-request', 'the value is from an earlier request', repliesWithFirst, concurrent],
-  ['last-request', 'the requests are sequential', repliesWithLatest],
-  [
-    'last-request',
-    'the value is from a later sequential request',
-    replyWith((echo) => (echo === 0 ? 1 : echo)),
-  ],
-  ['same-type', 'the reply is an error', () => {}],
-  ['no-in-reply-to', 'the reply is missing', neverReplies],
-  ['no-in-reply-to', 'an extra message accompanies the reply', sendsExtra],
+  ['drops-falsy-values', 'only null is lost', replyWith((echo) => echo ?? 'default')],
+  ['drops-falsy-values', 'truthy values are lost too', replyWith(() => 'default')],
+  ['missing-in-reply-to', 'the reply is missing', neverReplies],
+  ['missing-in-reply-to', 'the reply is late', repliesLate],
+  ['missing-in-reply-to', 'an extra message accompanies the reply', sendsExtra],
 ])('does not report %s if %s', (slug, _, main, operations = sequential) => {
   expect(evidence(slug, simulate(main, ...operations))).toBeUndefined()
 })
