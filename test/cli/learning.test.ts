@@ -43,7 +43,7 @@ describe.concurrent('hint', () => {
     const cwd = await createDirWithWorkspace()
     const nextHintLevel = async () => hintSchema.parse(await runJson('hint 1.1', { cwd })).level
     expect([await nextHintLevel(), await nextHintLevel()]).toEqual([1, 2])
-    copyFileSync(solutionPath('mistakes/forwards-to-all-nodes.ts'), join(cwd, learnerProgramPath))
+    copyFileSync(solutionPath('mistakes/ignores-topology.ts'), join(cwd, learnerProgramPath))
     await runWorkbench('grade 1.1', { cwd })
     const { stdout } = await runWorkbench('hint 1.1', { cwd })
     expect(stdout).toMatch(/^Hint \d .*\nFor ✗ Sends only to neighbors\n\n/)
@@ -52,7 +52,7 @@ describe.concurrent('hint', () => {
 
   it('numbers hints in the order that they were seen, like the terminal UI', async () => {
     const cwd = await createDirWithWorkspace()
-    copyFileSync(solutionPath('mistakes/forwards-to-all-nodes.ts'), join(cwd, learnerProgramPath))
+    copyFileSync(solutionPath('mistakes/ignores-topology.ts'), join(cwd, learnerProgramPath))
     await runWorkbench('grade 1.1', { cwd })
     const first = await runWorkbench('hint 1.1', { cwd })
     expect(first.stdout).toMatch(/^Hint 1 of .*\nFor ✗ Sends only to neighbors/)

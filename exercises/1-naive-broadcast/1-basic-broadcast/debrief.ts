@@ -1,11 +1,10 @@
-import { type DebriefSpec, formatMetric, formatPercent, type Run } from '#checks'
-import { isForward } from '#trace'
+import { type DebriefSpec, format, type Run } from '#checks'
 
 const networks = {
   'line-of-5': 'line of 5',
   'ring-of-6': 'ring of 6',
   'grid-5x5': '5×5 grid',
-  'complete-25': 'full mesh of 25',
+  'mesh-25': 'full mesh of 25',
 }
 
 export const debrief: DebriefSpec = {
@@ -14,7 +13,7 @@ export const debrief: DebriefSpec = {
     const measure = (scenario: string) => countForwards(getGradedRuns(scenario)[0])
     const grid = measure('grid-5x5')
     return {
-      summary: `On the 5×5 grid, you sent ${formatMetric(grid.sent)} forwards per value to reach ${grid.needed} other nodes, so ${formatPercent(grid.redundant)} of them were redundant. A flood pays for every edge, not for every node.`,
+      summary: `On the 5×5 grid, you sent ${format.metric(grid.sent)} forwards per value to reach ${grid.needed} other nodes, so ${format.percent(grid.redundant)} of them were redundant. A flood pays for every edge, not for every node.`,
       table: {
         columns: [
           { heading: 'network' },
@@ -34,8 +33,8 @@ export const debrief: DebriefSpec = {
 }
 
 /** Per value. A batching program can send fewer forwards than there are nodes to reach. */
-function countForwards({ trace, index }: Run) {
-  const needed = trace.plan.nodes.length - 1
-  const sent = index.serverMessages.filter(isForward).length / index.replicaState.size
+function countForwards(run: Run) {
+  const needed = run.nodes.length - 1
+  const sent = run.forwards().length / run.replicas.stored.size
   return { needed, sent, redundant: Math.max(0, 1 - needed / sent) }
 }

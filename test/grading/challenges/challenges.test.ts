@@ -137,7 +137,7 @@ describe('the difference from the original challenge', () => {
     ['node-ids', '1.5', 'partitioned-line', "getTargets = () => ['n0']"],
     ['neighbors-only', '1.1', 'line-of-5', 'getTargets = () => ids'],
     ['periodic-gossip', '1.1', 'line-of-5', 'gossipEvery(500, () => neighbors)'],
-    ['periodic-gossip', '1.1', 'complete-25', `${onlyGossips} gossipEvery(100, () => neighbors)`],
+    ['periodic-gossip', '1.1', 'mesh-25', `${onlyGossips} gossipEvery(100, () => neighbors)`],
     ['message-budget', '1.1', 'line-of-5', 'getTargets = () => [...neighbors, ...neighbors]'],
     [
       'one-way-acks',
@@ -211,7 +211,7 @@ describe('the difference from the original challenge', () => {
 
   it('is absent for a program that uses the node API', async () => {
     const options = await createOptions('1.1', '')
-    const file = join(solutionsFolder(options.task), 'mistakes', 'forwards-to-all-nodes.ts')
+    const file = join(solutionsFolder(options.task), 'mistakes', 'ignores-topology.ts')
     const runs = planRuns(options.grader, 1).slice(0, 2)
     const { report } = await gradeRuns({ ...options, file }, runs, { shouldShrink: false, shouldCite: false })
     expect(report.checks.map(({ reason }) => reason)).toContain('not-a-neighbor')

@@ -21,7 +21,7 @@ describe("nodes can't share state through", () => {
     const snippet = `const all = ${set}; all.add(message); for (const v of all) seen.add(v)`
     const { report } = await harness.grade(`const shared = new Set()\n${inHandler(snippet)}`)
     expect(report.verdict).toBe('violated')
-    expect(report.checks.find(({ id }) => id === 'nothing-lost')?.status).toBe('failed')
+    expect(report.checks.find(({ id }) => id === 'no-lost-values')?.status).toBe('failed')
   })
 
   it.each([

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkFloodBudget,
-  checkNoEchoBudget,
-} from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/checks/forwards.ts'
+  limitsForwards,
+  skipsSender,
+} from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import {
   fullMeshTopology,
   gridTopology,
@@ -15,7 +16,7 @@ import type { Topology } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import batchingProgram from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/variants/class-with-lists.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 import { allNeighbors, createForwardingProgram } from '../../../support/tree-programs.ts'
 
 const simulate = (main: ProgramMain, topology: Topology, operations = [broadcast(100, 'n1', 42)]) =>
@@ -34,17 +35,17 @@ const sendsTwice = floodWith((node, neighbor, message) => {
   node.send(neighbor, { type: 'broadcast', message })
 })
 
-describe('checkFloodBudget', () => {
+describe('limitsForwards', () => {
   it('accepts one forward to every neighbor', () => {
-    expect(checkFloodBudget(simulate(echoBySend, ringTopology(6)), workload)).toEqual({ kind: 'holds' })
+    expect(applyRule(limitsForwards, simulate(echoBySend, ringTopology(6)))).toEqual({ kind: 'holds' })
   })
 
   it('ignores replies', () => {
-    expect(checkFloodBudget(simulate(echoByRpc, ringTopology(6)), workload)).toEqual({ kind: 'holds' })
+    expect(applyRule(limitsForwards, simulate(echoByRpc, ringTopology(6)))).toEqual({ kind: 'holds' })
   })
 
   it('rejects duplicate sends and points to the first', () => {
-    expect(checkFloodBudget(simulate(sendsTwice, lineTopology(3)), workload)).toMatchObject({
+    expect(applyRule(limitsForwards, simulate(sendsTwice, lineTopology(3)))).toMatchObject({
       reason: 'too-many-forwards',
       at: 110,
       value: 42,
@@ -62,7 +63,7 @@ describe('checkFloodBudget', () => {
       echoBySend(node)
       if (node.id === 'n1') node.after(500, () => node.send('n2', { type: 'broadcast', message: 42 }))
     }
-    expect(checkFloodBudget(simulate(sendsOneExtra, ringTopology(6)), workload)).toMatchObject({
+    expect(applyRule(limitsForwards, simulate(sendsOneExtra, ringTopology(6)))).toMatchObject({
       at: 500,
       expected: 12,
       actual: 13,
@@ -70,13 +71,13 @@ describe('checkFloodBudget', () => {
   })
 
   it('accepts a run with no broadcasts', () => {
-    expect(checkFloodBudget(simulate(sendsTwice, lineTopology(3), []), workload)).toEqual({ kind: 'holds' })
+    expect(applyRule(limitsForwards, simulate(sendsTwice, lineTopology(3), []))).toEqual({ kind: 'holds' })
   })
 
   it('accepts batches within the total budget', () => {
     const operations = [broadcast(50, 'n1', 1, 'c1'), broadcast(50, 'n1', 2, 'c2')]
     const plan = { topology: lineTopology(3), operations, until: 2000 }
-    expect(checkFloodBudget(simulateProgram(batchingProgram, plan), workload)).toEqual({ kind: 'holds' })
+    expect(applyRule(limitsForwards, simulateProgram(batchingProgram, plan))).toEqual({ kind: 'holds' })
   })
 
   it('rejects batches over the total budget', () => {
@@ -84,34 +85,34 @@ describe('checkFloodBudget', () => {
       for (let copy = 0; copy < 3; copy++) node.send(neighbor, { type: 'broadcast', message, extra: 1 })
     })
     const operations = [broadcast(100, 'n1', 1), broadcast(300, 'n1', 2)]
-    const finding = checkFloodBudget(simulate(main, lineTopology(2), operations), workload)
+    const finding = applyRule(limitsForwards, simulate(main, lineTopology(2), operations))
     expect(finding).toMatchObject({ reason: 'too-many-forwards', value: undefined, expected: 4, actual: 12 })
   })
 })
 
-describe('checkNoEchoBudget', () => {
+describe('skipsSender', () => {
   it.each<[string, Topology, number]>([
     ['a line of 25', lineTopology(25), 24],
     ['a 5 × 5 grid', gridTopology(5), 56],
     ['a full mesh of 25', fullMeshTopology(25), 576],
   ])('accepts exactly 2E − (n − 1) forwards on %s', (_, topology, forwards) => {
     const run = simulate(solution, topology)
-    expect(run.index.serverMessages).toHaveLength(forwards)
-    expect(checkNoEchoBudget(run, workload)).toEqual({ kind: 'holds' })
+    expect(run.messages()).toHaveLength(forwards)
+    expect(applyRule(skipsSender, run)).toEqual({ kind: 'holds' })
   })
 
   it('allows one more forward per additional origin', () => {
     const operations = [broadcast(100, 'n1', 42, 'c1'), broadcast(100, 'n4', 42, 'c2')]
     const run = simulate(solution, ringTopology(6), operations)
-    expect(run.index.serverMessages).toHaveLength(2 * 6 - (6 - 2))
-    expect(checkNoEchoBudget(run, workload)).toEqual({ kind: 'holds' })
+    expect(run.messages()).toHaveLength(2 * 6 - (6 - 2))
+    expect(applyRule(skipsSender, run)).toEqual({ kind: 'holds' })
   })
 
   it.each([
     ['node.send', echoBySend],
     ['node.rpc', echoByRpc],
   ])('rejects an echo sent with %s and points to it', (_, main) => {
-    expect(checkNoEchoBudget(simulate(main, lineTopology(3)), workload)).toMatchObject({
+    expect(applyRule(skipsSender, simulate(main, lineTopology(3)))).toMatchObject({
       expected: 2,
       actual: 4,
       steps: [{ kind: 'deliver' }, { at: 110, link: { from: 'n2', to: 'n1' } }],

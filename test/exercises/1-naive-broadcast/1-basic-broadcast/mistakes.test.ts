@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
+import { missingReply } from '../../../../lib/grading/checks/mistakes/missing-reply.ts'
 import { fullMeshTopology, gridTopology, ringTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
@@ -7,9 +8,15 @@ import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers, storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, read, request, simulateProgram } from '../../../support/run.ts'
-import { createEvidenceFinder, loadBuggyPrograms } from '../../../support/task-grading.ts'
+import {
+  buildScenarioPlan,
+  createEvidenceFinder,
+  findFailedChecks,
+  loadBuggyPrograms,
+} from '../../../support/task-grading.ts'
 
-const evidence = createEvidenceFinder(grader)
+// 1.1 doesn't list missing-reply, but testing that detector takes a cluster, which 0.1 lacks.
+const evidence = createEvidenceFinder({ ...grader, mistakes: [...grader.mistakes, missingReply] })
 const buggyProgram = await loadBuggyPrograms('1-naive-broadcast/1-basic-broadcast')
 
 const ringPlan: Partial<Plan> = {
@@ -21,9 +28,11 @@ const ringPlan: Partial<Plan> = {
 const onePlan = { operations: [broadcast(100, 'n1', 42)] }
 const gridPlan = { ...onePlan, topology: gridTopology(5) }
 const singleNodePlan = { ...onePlan, topology: { n1: [] } }
-const repeatPlan = {
-  topology: ringTopology(6),
-  operations: [100, 1000, 9000].map((at) => broadcast(at, 'n1', 42)),
+
+/** Also sends each value in a loop, which can exhaust a cap. */
+const neverAcks = (node: Node) => {
+  storeOnlyProgram(node)
+  node.on('broadcast', ({ message }) => node.send('n2', { type: 'broadcast', message }))
 }
 
 const detect = (slug: string, main: ProgramMain, plan: Partial<Plan>) =>
@@ -38,12 +47,12 @@ const onBroadcast = (handle: (node: Node, message: Value, src: string) => void) 
   })
 }
 
-it('detects stringly-values if a number is read back as a string', () => {
+it('detects type-coercion if a number is read back as a string', () => {
   const main = (node: Node) => {
     const seen = installBroadcastHandlers(node)
     node.on('read', () => ({ type: 'read_ok', messages: [...seen].map(String) }))
   }
-  expect(detect('stringly-values', main, onePlan)).toBeDefined()
+  expect(detect('type-coercion', main, onePlan)).toBeDefined()
 })
 
 describe('diagnosis does not report', () => {
@@ -54,30 +63,25 @@ describe('diagnosis does not report', () => {
       'no write is acknowledged',
       { topology: ringTopology(6), operations: [read(100, 'n1')] },
     ],
-    ['forwards-to-all-nodes', 'the topology is a full mesh', { ...onePlan, topology: fullMeshTopology(12) }],
+    ['ignores-topology', 'the topology is a full mesh', { ...onePlan, topology: fullMeshTopology(12) }],
   ])('%s in its example program if %s', (slug, _, plan) => {
     expect(detect(slug, buggyProgram(slug), plan)).toBeUndefined()
   })
 
-  it('read-drops-own-writes if reads are malformed', () => {
+  it('ack-loop if an ack is acknowledged only once', () => {
     const main = (node: Node) => {
-      installBroadcastHandlers(node)
-      node.on('read', () => ({ type: 'read_ok' }))
-    }
-    expect(detect('read-drops-own-writes', main, singleNodePlan)).toBeUndefined()
-  })
-
-  it('acks-the-ack if an ack is acknowledged only once', () => {
-    const main = (node: Node) => {
-      installBroadcastHandlers(node, (message) => node.send('n2', { type: 'gossip', message }))
-      node.on('gossip', (_, { src }) => node.send(src, { type: 'ack', remaining: 1 }))
+      const seen = installBroadcastHandlers(node, (message) => node.send('n2', { type: 'gossip', message }))
+      node.on('gossip', ({ message }, { src }) => {
+        seen.add(message)
+        node.send(src, { type: 'ack', remaining: 1 })
+      })
       node.on('ack', ({ remaining }, { src }) => {
         if (remaining > 0) node.send(src, { type: 'ack', remaining: remaining - 1 })
       })
     }
     const run = simulateProgram(main, onePlan)
-    expect(run.index.serverMessages.map(({ event: { body } }) => body.type)).toEqual(['gossip', 'ack', 'ack'])
-    expect(evidence('acks-the-ack', run)).toBeUndefined()
+    expect(run.messages().map(({ event: { body } }) => body.type)).toEqual(['gossip', 'ack', 'ack'])
+    expect(evidence('ack-loop', run)).toBeUndefined()
   })
 
   it('no-dedup for retries from a timer', () => {
@@ -93,7 +97,7 @@ describe('diagnosis does not report', () => {
     expect(detect('no-dedup', main, { ...ringPlan, operations })).toBeUndefined()
   })
 
-  it('forwards-to-all-nodes for a miscalculated neighbor list', () => {
+  it('ignores-topology for a miscalculated neighbor list', () => {
     const main = (node: Node) => {
       const position = Number(node.id.slice(1))
       installBroadcastHandlers(node, (message) => {
@@ -101,26 +105,27 @@ describe('diagnosis does not report', () => {
           node.send(`n${to}`, { type: 'broadcast', message })
       })
     }
-    expect(detect('forwards-to-all-nodes', main, gridPlan)).toBeUndefined()
+    expect(detect('ignores-topology', main, gridPlan)).toBeUndefined()
   })
 
-  it('forgets-values if the program never deduplicates', () => {
-    const plan = { ...repeatPlan, caps: { messages: 500 } }
-    expect(detect('forgets-values', buggyProgram('no-dedup'), plan)).toBeUndefined()
+  it('evicts-seen-values if only client requests bypass deduplication', () => {
+    const main = (node: Node) => {
+      const forward = (message: Value) => {
+        for (const peer of ringTopology(6)[node.id] ?? []) node.send(peer, { type: 'broadcast', message })
+      }
+      installBroadcastHandlers(node, forward)
+      node.filter(({ src, body }) => {
+        if (body.type === 'broadcast' && src.startsWith('c')) forward(body.message)
+        return true
+      })
+    }
+    const run = simulateProgram(main, buildScenarioPlan(grader, 'late-duplicates'))
+    expect(findFailedChecks(grader, run)).toEqual(['forwards'])
+    expect(evidence('evicts-seen-values', run)).toBeUndefined()
   })
 
-  it('forgets-values if only client requests bypass deduplication', () => {
-    const hasForwarded = new Set<string>()
-    const main = onBroadcast((node, message, src) => {
-      if (hasForwarded.has(node.id) && !src.startsWith('c')) return
-      hasForwarded.add(node.id)
-      for (const peer of repeatPlan.topology[node.id] ?? []) node.send(peer, { type: 'broadcast', message })
-    })
-    expect(detect('forgets-values', main, repeatPlan)).toBeUndefined()
-  })
-
-  it('stringly-values for a lost value', () => {
-    expect(detect('stringly-values', buggyProgram('never-forwards'), ringPlan)).toBeUndefined()
+  it('type-coercion for a lost value', () => {
+    expect(detect('type-coercion', buggyProgram('never-forwards'), ringPlan)).toBeUndefined()
   })
 
   it.each<[string, Partial<Plan>]>([
@@ -128,18 +133,18 @@ describe('diagnosis does not report', () => {
     ['to a node that was down', { faults: [{ kind: 'crash', node: 'n1', at: 50 }] }],
     ['to a node that was paused', { faults: [{ kind: 'pause', node: 'n1', from: 50, to: 9000 }] }],
     ['in a run that hit the event limit', { caps: { events: 20 } }],
-  ])('reply-missing for a request %s', (_, overrides) => {
+  ])('missing-reply for a request %s', (_, overrides) => {
     const plan = { ...ringPlan, ...onePlan, ...overrides }
-    expect(detect('reply-missing', buggyProgram('reply-missing'), plan)).toBeUndefined()
+    expect(detect('missing-reply', neverAcks, plan)).toBeUndefined()
   })
 
-  it('reply-missing for a late reply', () => {
+  it('missing-reply for a late reply', () => {
     const main = (node: Node) => {
       storeOnlyProgram(node)
       node.on('broadcast', (_, message) => {
         node.after(6000, () => node.reply(message, { type: 'broadcast_ok' }))
       })
     }
-    expect(detect('reply-missing', main, onePlan)).toBeUndefined()
+    expect(detect('missing-reply', main, onePlan)).toBeUndefined()
   })
 })

@@ -1,0 +1,71 @@
+import { fail, format, groupBy, type Run, skip, step, sum } from '#checks'
+import { countEdges, describeMessageTypes } from '#gossip'
+import { findValuesInBody, findWrites, broadcastWorkload as workload } from '#sets'
+import type { SentMessage, Value } from '#trace'
+
+/** A value may cross each of the E edges once in each direction. */
+export function limitsForwards(run: Run) {
+  const edges = countEdges(run.plan)
+  return enforceBudget(run, () => 2 * edges, `2E for ${format.count(edges, 'edge')}`)
+}
+
+/** If nodes skip the sender, flooding takes 2E − (n − k) forwards, where k nodes got the value from a client. */
+export function skipsSender(run: Run) {
+  const [edges, nodes] = [countEdges(run.plan), run.nodes.length]
+  const budget = (value: Value) => {
+    const origins = [...run.replicas.learned(value).values()].filter(
+      (event) => run.triggerOf(event).kind === 'client',
+    )
+    return 2 * edges - (nodes - Math.max(1, origins.length))
+  }
+  const formula = `2E − (n − 1) for ${format.count(edges, 'edge')} and ${format.count(nodes, 'node')}`
+  return enforceBudget(run, budget, formula)
+}
+
+/** Applies the budget per value if every forward carries exactly one value, and to the total otherwise. */
+function* enforceBudget(run: Run, budget: (value: Value) => number, formula: string) {
+  const values = new Set(findWrites(run, workload).keys())
+  if (values.size === 0) return
+  if (run.forwards().length === 0) yield skip('the nodes exchanged no messages')
+  const bySoleValue = groupBy(run.forwards(), ({ event }) => {
+    const [value, another] = findValuesInBody(event.body, values)
+    return another === undefined ? value : undefined
+  })
+  for (const value of bySoleValue.has(undefined) ? [undefined] : values) {
+    const forwards = value === undefined ? run.forwards() : (bySoleValue.get(value) ?? [])
+    const limit = value === undefined ? sum([...values].map(budget)) : budget(value)
+    const excess = forwards[limit]
+    if (excess === undefined) continue
+    const subject = value === undefined ? format.count(values.size, 'value') : `Value ${format.value(value)}`
+    const explanation = explainRedundantForward(run, forwards, value) ?? [step.sent(excess, value)]
+    yield fail({
+      reason: 'too-many-forwards',
+      message: `${subject} took ${format.count(forwards.length, 'forward')}, but the limit is ${format.number(limit)} (per value, ${formula}).`,
+      at: excess.event.at,
+      value,
+      expected: limit,
+      actual: forwards.length,
+      steps: [...explanation, ...describeMessageTypes(forwards)],
+    })
+  }
+}
+
+/** Describes the first forward that repeats an earlier one or goes straight back to its sender. */
+function explainRedundantForward(run: Run, forwards: SentMessage[], value: Value | undefined) {
+  const seen = new Map<string, SentMessage>()
+  for (const forward of forwards) {
+    const { event } = forward
+    const { src, dest, body } = event
+    const payload = JSON.stringify({ ...body, msg_id: undefined })
+    const [previous, incoming] = [
+      seen.get(`${src}>${dest} ${payload}`),
+      seen.get(`${dest}>${src} ${payload}`),
+    ]
+    if (previous)
+      return [step.sent(previous, value), step.event(event, `${src} sent it to ${dest} again.`, value)]
+    if (incoming && incoming === run.triggerOf(event).message)
+      return [step.received(incoming, value), step.event(event, `${src} sent it back to ${dest}.`, value)]
+    seen.set(`${src}>${dest} ${payload}`, forward)
+  }
+  return undefined
+}

@@ -1,0 +1,74 @@
+import { cite, format, groupBy, type Mistake } from '#checks'
+import { neverForwards, noDedup, typeCoercion } from '#mistakes'
+import { broadcastWorkload as workload } from '#sets'
+import type { Value } from '#trace'
+
+export const mistakes: Mistake[] = [
+  {
+    slug: 'ack-loop',
+    title: 'Acks are acknowledged',
+    cause: 'The node replies to each ack with another ack, so two nodes exchange acks forever.',
+    fix: 'Never send a message in response to an ack. Send each ack as a reply to the request, and ignore any "broadcast_ok" that you receive.',
+    /** Looks for a ping-pong of same-type messages, while other types spread the values. */
+    *evidence(run) {
+      const triggers = run.events('learn').map((event) => run.triggerOf(event))
+      const spreadingTypes = new Set(triggers.flatMap(({ kind, body }) => (kind === 'node' ? body.type : [])))
+      if (spreadingTypes.size === 0) return
+      const bounces = run.messages().flatMap(({ event }) => {
+        const { from, body } = run.triggerOf(event)
+        return from === event.dest && body?.type === event.body.type && !spreadingTypes.has(body.type)
+          ? event
+          : []
+      })
+      const loops = groupBy(bounces, ({ src, dest, body }) => `${[src, dest].sort()} ${body.type}`)
+      for (const [, , third] of loops.values()) {
+        if (third === undefined) continue
+        const text = `By ${format.time(third.at)}, ${third.src} and ${third.dest} had exchanged "${third.body.type}" 3 times, each in response to the previous one.`
+        yield cite([third], text)
+      }
+    },
+  },
+  {
+    slug: 'evicts-seen-values',
+    title: 'Seen values are forgotten',
+    cause:
+      'The node forgets old values, either after a timeout or to make room for newer ones. When a copy of a forgotten value arrives, the node floods it as if it were new.',
+    fix: "Keep a set of seen values and never evict from it. Forward a value only if it's new to the set.",
+    // Without any deduplication, the flood wouldn't end, and an earlier check would fail.
+    reasons: ['too-many-forwards'],
+    *evidence(run, finding) {
+      if (finding?.value === undefined) return
+      const relays = run.forwards({ carrying: finding.value })
+      for (const [{ event: first }, ...rest] of groupBy(relays, ({ event }) => event.src).values()) {
+        const repeat = rest.find(
+          ({ event }) => event.at > first.at + 500 && run.triggerOf(event).kind === 'node',
+        )
+        if (repeat === undefined) continue
+        const text = `${first.src} forwarded ${format.value(finding.value)} at ${format.time(first.at)}, and again at ${format.time(repeat.event.at)} in response to a peer.`
+        yield cite([first, repeat], text)
+      }
+    },
+  },
+  noDedup,
+  neverForwards,
+  {
+    slug: 'ignores-topology',
+    title: 'The topology is ignored',
+    cause: 'The node sends to every node in the cluster instead of only its neighbors.',
+    fix: 'Save this node\'s own entry from the "topology" request, and send only to the nodes that it lists.',
+    *evidence(run) {
+      // In a smaller cluster, a miscalculated neighbor list could include every node by coincidence.
+      if (run.nodes.length < 10) return
+      for (const { request, node, client, invokedAt } of run.requests('broadcast')) {
+        const others = run.nodes.filter((other) => other !== node)
+        const neighbors = others.filter((other) => run.plan.topology?.[node]?.includes(other))
+        const sends = run.messages({ from: node, carrying: request.message as Value })
+        const recipients = new Set(sends.map(({ event }) => event.dest))
+        if (neighbors.length * 2 > others.length || !others.every((other) => recipients.has(other))) continue
+        const text = `${client} broadcast ${format.value(request.message)} at ${format.time(invokedAt)}, and ${node} sent it to all ${others.length} other nodes instead of just ${format.list(neighbors)}.`
+        yield cite([sends.find(({ event }) => !neighbors.includes(event.dest))], text)
+      }
+    },
+  },
+  typeCoercion(workload),
+]
