@@ -1,24 +1,28 @@
-import { type DebriefSpec, formatMetric, type Run } from '#checks'
+import { type DebriefSpec, maxBy, type Run } from '#checks'
 import { measureBroadcast } from '#demos'
-import { buildBroadcastPlan, gridTopology } from '#scenarios'
-import { isForward, type Plan, valueKey } from '#trace'
+import { broadcastDefaults, broadcastRequest, definePlans, gridTopology } from '#scenarios'
 
-const write = { at: 100, node: 'n1', message: 42 }
+const plan = definePlans({
+  ...broadcastDefaults,
+  topology: gridTopology(5),
+  requests: [broadcastRequest(100, 'n1', 42)],
+})
+
 /** Just before an RPC to the crashed node times out, which programs for this task don't have to handle. */
 const beforeTimeoutMs = 1090
 
-const buildPlan = (overrides: Partial<Plan>) => () => buildBroadcastPlan(gridTopology(5), [write], overrides)
+const summarize = (run: Run) => ({ forwards: run.forwards().length, latencyMs: measureBroadcast(run).maxMs })
+const countMissed = (run: Run) => run.replicas.nodesMissing(42).length
 
 export const debrief: DebriefSpec = {
   async measure({ run, runEarlier }) {
-    const healthy = buildPlan({ until: 4000 })
+    const healthy = () => plan({ until: 4000 })
     const [floodRun, treeRun] = await Promise.all([runEarlier('1.1', healthy), run(healthy)])
     const [flood, tree] = [summarize(floodRun.run), summarize(treeRun)]
-    const victim = findBusiestRelay(treeRun)
-    const crash = buildPlan({
-      faults: [{ kind: 'crash', node: victim, at: write.at / 2 }],
-      until: Math.max(beforeTimeoutMs, write.at + (tree.latencyMs ?? 0) + 1),
-    })
+    const relays = treeRun.nodes.filter((node) => node !== 'n1')
+    const victim = maxBy(relays, (node) => treeRun.messages({ from: node }).length) as string
+    const until = Math.max(beforeTimeoutMs, 101 + (tree.latencyMs ?? 0))
+    const crash = () => plan({ faults: [{ kind: 'crash', node: victim, at: 50 }], until })
     const [floodCrash, treeCrash] = await Promise.all([runEarlier('1.1', crash), run(crash)])
     const missed = countMissed(treeCrash)
     const outcome =
@@ -26,7 +30,7 @@ export const debrief: DebriefSpec = {
         ? `With ${victim} down, it still reached every live node.`
         : `That leaves no spare copies: with ${victim} down, ${missed} of the 24 live nodes missed the value.`
     return {
-      summary: `Your tree reached all 25 nodes of the grid with ${formatMetric(tree.forwards)} forwards, where ${floodRun.label} used ${formatMetric(flood.forwards)}. ${outcome}`,
+      summary: `Your tree reached all 25 nodes of the grid with ${tree.forwards} forwards, where ${floodRun.label} used ${flood.forwards}. ${outcome}`,
       table: {
         columns: [
           { heading: 'one value from a corner' },
@@ -43,24 +47,4 @@ export const debrief: DebriefSpec = {
         'a tree has one path to each node. Unless something repairs it, one lost message or crashed node cuts off the whole subtree behind it.',
     }
   },
-}
-
-function summarize(run: Run) {
-  return {
-    forwards: run.index.serverMessages.filter(isForward).length,
-    latencyMs: measureBroadcast(run).maxMs,
-  }
-}
-
-/** The node that sent the most messages, other than the value's origin. */
-function findBusiestRelay({ trace, index }: Run): string {
-  const countSent = (node: string) => index.serverMessages.filter(({ event }) => event.src === node).length
-  return trace.plan.nodes
-    .filter((node) => node !== write.node)
-    .reduce((busiest, node) => (countSent(node) > countSent(busiest) ? node : busiest))
-}
-
-function countMissed({ index }: Run): number {
-  const holders = index.replicaState.get(valueKey(write.message))?.holders
-  return [...index.liveNodes].filter((node) => !holders?.has(node)).length
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { checkHopCount } from '../../../../exercises/1-naive-broadcast/2-tree-topology/checks/hop-count.ts'
+import { limitsHops } from '../../../../exercises/1-naive-broadcast/2-tree-topology/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import {
   fullMeshTopology,
   gridTopology,
@@ -8,7 +9,7 @@ import {
 } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import solution from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
-import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 import { createForwardingProgram, lineNeighbors } from '../../../support/tree-programs.ts'
 
 const lineProgram = createForwardingProgram(lineNeighbors)
@@ -34,7 +35,7 @@ function encodingProgram(node: Node): void {
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))
 }
 
-describe('checkHopCount', () => {
+describe('limitsHops', () => {
   it.each([
     ['a grid', gridTopology(5), 'n1'],
     ['a full mesh', fullMeshTopology(25), 'n7'],
@@ -46,7 +47,7 @@ describe('checkHopCount', () => {
       operations: [broadcast(100, origin, 4242)],
       until: 2000,
     })
-    expect(checkHopCount(run, workload)).toEqual({ kind: 'holds' })
+    expect(applyRule(limitsHops, run)).toEqual({ kind: 'holds' })
   })
 
   const plan = { topology: ringTopology(6), operations: [broadcast(100, 'n1', 4242)], until: 2000 }
@@ -54,7 +55,7 @@ describe('checkHopCount', () => {
   const nodes = ['n1', 'n2', 'n3', 'n4']
 
   it('rejects a long path and reports it', () => {
-    expect(checkHopCount(simulateProgram(lineProgram, meshPlan), workload)).toMatchObject({
+    expect(applyRule(limitsHops, simulateProgram(lineProgram, meshPlan))).toMatchObject({
       reason: 'too-many-hops',
       at: 130,
       value: 4242,
@@ -64,11 +65,11 @@ describe('checkHopCount', () => {
   })
 
   it('finds the path even if values are encoded and stored late', () => {
-    const finding = checkHopCount(simulateProgram(encodingProgram, meshPlan), workload)
+    const finding = applyRule(limitsHops, simulateProgram(encodingProgram, meshPlan))
     expect(finding).toMatchObject({ actual: { path: nodes } })
   })
 
   it('accepts a deep tree that stays within the limit', () => {
-    expect(checkHopCount(simulateProgram(lineProgram, plan), workload)).toEqual({ kind: 'holds' })
+    expect(applyRule(limitsHops, simulateProgram(lineProgram, plan))).toEqual({ kind: 'holds' })
   })
 })

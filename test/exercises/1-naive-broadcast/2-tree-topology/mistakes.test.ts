@@ -12,6 +12,7 @@ import {
   buildScenarioPlan,
   createEvidenceFinder,
   detectMistakes,
+  findFailedChecks,
   loadBuggyPrograms,
 } from '../../../support/task-grading.ts'
 import { allNeighbors, createForwardingProgram } from '../../../support/tree-programs.ts'
@@ -31,7 +32,7 @@ describe('diagnosis', () => {
     expect(detectMistakes(grader, simulate(batchingProgram))).toEqual([])
   })
 
-  it.each(['plain-flooding', 'inconsistent-trees', 'echoes-to-parent', 'invented-edges'])(
+  it.each(['floods-instead-of-tree', 'inconsistent-trees', 'echoes-to-sender'])(
     'detects only %s in its example program',
     (slug) => {
       expect(detectMistakes(grader, simulate(buggyProgram(slug)))).toEqual([slug])
@@ -39,9 +40,8 @@ describe('diagnosis', () => {
   )
 
   it.each<[string, ProgramMain, Topology]>([
-    ['plain-flooding', buggyProgram('plain-flooding'), fullMeshTopology(3)],
-    ['echoes-to-parent', buggyProgram('echoes-to-parent'), lineTopology(2)],
-    ['invented-edges', buggyProgram('invented-edges'), lineTopology(3)],
+    ['floods-instead-of-tree', buggyProgram('floods-instead-of-tree'), fullMeshTopology(3)],
+    ['echoes-to-sender', buggyProgram('echoes-to-sender'), lineTopology(2)],
   ])('detects %s in a minimal cluster', (slug, main, topology) => {
     expect(evidence(slug, simulate(main, topology))).toBeDefined()
   })
@@ -55,14 +55,13 @@ it.each([
   const plan = buildScenarioPlan(grader, scenario, seed)
   // A node sends a client's value to all its tree neighbors, which reveals its view of the tree.
   const isTreeLink = (from: string, to: string) =>
-    simulateProgram(main, { ...plan, operations: [broadcast(100, from, 1)] }).index.serverMessages.some(
-      ({ event }) => event.src === from && event.dest === to,
-    )
+    simulateProgram(main, { ...plan, operations: [broadcast(100, from, 1)] }).messages({ from, to }).length >
+    0
   const run = simulateProgram(main, plan)
   const failures = evaluateRun(grader, run).findings.filter(
     ({ check, finding }) => !check.isStar && finding.kind === 'fails',
   )
-  expect(failures.map(({ check }) => check.id)).toEqual(['nothing-lost'])
+  expect(failures.map(({ check }) => check.id)).toEqual(['no-lost-values'])
   for (const { finding } of failures) {
     const { from = '', to = '' } = findCauseStep(expectFailure(finding).steps)?.link ?? {}
     // A value is lost where only the receiver uses the edge.
@@ -70,14 +69,20 @@ it.each([
   }
 })
 
+it('fails a tree that uses edges outside the topology', () => {
+  const star = createForwardingProgram((node) => (node.id === 'n1' ? [...node.peers] : ['n1']))
+  const run = simulateProgram(star, buildScenarioPlan(grader, 'grid-5x5'))
+  expect(findFailedChecks(grader, run)).toEqual(['neighbors-only'])
+})
+
 describe('diagnosis does not report', () => {
   const flood = createForwardingProgram(allNeighbors)
 
-  it('plain-flooding if the topology is already a tree', () => {
-    expect(evidence('plain-flooding', simulate(flood, lineTopology(5)))).toBeUndefined()
+  it('floods-instead-of-tree if the topology is already a tree', () => {
+    expect(evidence('floods-instead-of-tree', simulate(flood, lineTopology(5)))).toBeUndefined()
   })
 
-  it('inconsistent-trees if values only travel down the tree', () => {
+  it('inconsistent-trees if the topology is already a tree', () => {
     const main = createForwardingProgram((node, topology) => {
       const index = Object.keys(topology).indexOf(node.id)
       return allNeighbors(node, topology).filter((other) => Object.keys(topology).indexOf(other) > index)
@@ -99,7 +104,7 @@ describe('diagnosis does not report', () => {
     expect(evidence('inconsistent-trees', run)).toBeUndefined()
   })
 
-  it('echoes-to-parent for an ack that contains the value', () => {
+  it('echoes-to-sender for an ack that contains the value', () => {
     const run = simulate((node) => {
       flood(node)
       node.on('ack', () => {})
@@ -109,6 +114,6 @@ describe('diagnosis does not report', () => {
         return true
       })
     }, lineTopology(2))
-    expect(evidence('echoes-to-parent', run)).toBeUndefined()
+    expect(evidence('echoes-to-sender', run)).toBeUndefined()
   })
 })

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { checkTreeBudget } from '../../../../exercises/1-naive-broadcast/2-tree-topology/checks/spanning-tree.ts'
+import { limitsForwards } from '../../../../exercises/1-naive-broadcast/2-tree-topology/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { fullMeshTopology, gridTopology, lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { PlannedOperation, Topology } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
 import batchingProgram from '../../../../solutions/1-naive-broadcast/2-tree-topology/variants/kruskal-batches.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 import { allNeighbors, createForwardingProgram } from '../../../support/tree-programs.ts'
 
 const oneBroadcast = [broadcast(100, 'n1', 4242)]
@@ -28,19 +29,19 @@ describe.each<[string, Topology, number]>([
 
   it('the solution forwards each value n − 1 times', () => {
     const run = simulate(solution, topology)
-    expect(run.index.serverMessages).toHaveLength(forwards * values)
-    expect(checkTreeBudget(run, workload)).toEqual({ kind: 'holds' })
+    expect(run.messages()).toHaveLength(forwards * values)
+    expect(applyRule(limitsForwards, run)).toEqual({ kind: 'holds' })
   })
 
   it('a batching program passes', () => {
     const run = simulate(batchingProgram, topology)
-    expect(checkTreeBudget(run, workload)).toEqual({ kind: 'holds' })
+    expect(applyRule(limitsForwards, run)).toEqual({ kind: 'holds' })
   })
 })
 
-describe('checkTreeBudget', () => {
+describe('limitsForwards', () => {
   it('rejects copies from two senders and points to the second', () => {
-    expect(checkTreeBudget(simulate(flood, fullMeshTopology(3), oneBroadcast), workload)).toMatchObject({
+    expect(applyRule(limitsForwards, simulate(flood, fullMeshTopology(3), oneBroadcast))).toMatchObject({
       reason: 'too-many-forwards',
       at: 110,
       value: 4242,
@@ -57,7 +58,7 @@ describe('checkTreeBudget', () => {
     const main = createForwardingProgram(allNeighbors, (node, to, message) => {
       for (let copy = 0; copy < 2; copy++) node.send(to, { type: 'broadcast', message })
     })
-    expect(checkTreeBudget(simulate(main, lineTopology(2), oneBroadcast), workload)).toMatchObject({
+    expect(applyRule(limitsForwards, simulate(main, lineTopology(2), oneBroadcast))).toMatchObject({
       expected: 1,
       steps: [{ link: { from: 'n1', to: 'n2' } }, { link: { from: 'n1', to: 'n2' } }],
     })
@@ -73,7 +74,7 @@ describe('checkTreeBudget', () => {
         return true
       })
     }
-    expect(checkTreeBudget(simulate(main, lineTopology(3), oneBroadcast), workload)).toMatchObject({
+    expect(applyRule(limitsForwards, simulate(main, lineTopology(3), oneBroadcast))).toMatchObject({
       actual: 4,
       steps: [{ at: 100, node: 'n1' }, { at: 110, link: { from: 'n2', to: 'n1' } }, { kind: 'note' }],
     })
@@ -84,7 +85,7 @@ describe('checkTreeBudget', () => {
       solution(node)
       node.after(10, () => node.send(node.id === 'n1' ? 'n2' : 'n1', { type: 'hello' }))
     }
-    expect(checkTreeBudget(simulate(main, lineTopology(2), oneBroadcast), workload)).toMatchObject({
+    expect(applyRule(limitsForwards, simulate(main, lineTopology(2), oneBroadcast))).toMatchObject({
       reason: 'forwards-without-values',
       expected: 1,
       actual: 3,
@@ -101,7 +102,7 @@ describe('checkTreeBudget', () => {
         if (src === 'n1') send(node.id === 'n2' ? 'n3' : 'n2', { type: 'encoded', text })
       })
     }
-    const finding = checkTreeBudget(simulate(main, fullMeshTopology(3), oneBroadcast), workload)
+    const finding = applyRule(limitsForwards, simulate(main, fullMeshTopology(3), oneBroadcast))
     expect(finding).toMatchObject({ expected: 2, actual: 4 })
   })
 })

@@ -1,0 +1,85 @@
+import { fail, format, maxBy, type Run, step } from '#checks'
+import { describeMessageTypes, Forest, findCenters, findFirstArrivals, findValueForwards } from '#gossip'
+import { findWrites, broadcastWorkload as workload } from '#sets'
+import { type SentMessage, type Value, valueKey } from '#trace'
+
+/** Allows n − 1 forwards per value, one per tree edge. Fewer is fine, because values can share a message. */
+export function* limitsForwards(run: Run) {
+  const treeEdges = run.nodes.length - 1
+  const all = findValueForwards(run, workload)
+  const writes = findWrites(run, workload)
+  for (const [value, [write]] of writes) {
+    const forwards = all.flatMap(({ forward, values }) => (values.includes(value) ? forward : []))
+    const excess = forwards[treeEdges]
+    if (excess === undefined) continue
+    const explanation = explainSecondCopy(write ? [write.sent, ...forwards] : forwards, value)
+    yield fail({
+      reason: 'too-many-forwards',
+      message: `Value ${format.value(value)} took ${format.count(forwards.length, 'forward')}, but a spanning tree needs only n − 1 = ${treeEdges}, one per edge.`,
+      at: excess.event.at,
+      value,
+      expected: treeEdges,
+      actual: forwards.length,
+      steps: [...(explanation ?? [step.sent(excess, value)]), ...describeMessageTypes(forwards)],
+    })
+  }
+  const limit = writes.size * treeEdges
+  const excess = all[limit]
+  if (excess === undefined) return
+  const empty = all.filter(({ values }) => values.length === 0)
+  yield fail({
+    reason: 'forwards-without-values',
+    message: `${format.count(writes.size, 'value')} took ${format.count(all.length, 'forward')}, but the limit is ${format.number(limit)} (n − 1 per value). Every message that isn't a reply counts, including the ${format.number(empty.length)} that carried no value.`,
+    at: excess.forward.event.at,
+    expected: limit,
+    actual: all.length,
+    steps: [step.sent((empty[0] ?? excess).forward)],
+  })
+}
+
+/** Describes the first message to a node that had already been sent the value. */
+function explainSecondCopy(copies: SentMessage[], value: Value) {
+  for (const { event } of copies) {
+    const first = copies.find((copy) => copy.event.dest === event.dest) as SentMessage
+    if (first.event === event) continue
+    const text = `${event.src} sent ${event.dest} a second copy in ${format.type(event.body.type)}.`
+    return [step.sent(first, value), step.event(event, text, value)]
+  }
+  return undefined
+}
+
+/** Limits each path to twice the graph's radius: enough to reach a center, and any node from there. */
+export function* limitsHops(run: Run) {
+  const { radius, centers } = findCenters(run.plan.topology ?? {})
+  const tree = new Forest()
+  for (const { forward } of findValueForwards(run, workload)) tree.add(forward.event.src, forward.event.dest)
+  for (const [value, writes] of findWrites(run, workload)) {
+    const origins = writes.map(({ node }) => node)
+    const routes = [...run.replicas.learned(value)].map(([node, event]) => {
+      const [start = node, ...rest] = tracePath(run, value, [node])
+      // If the program encodes its values, the traced path stops short. Complete it along the tree in use.
+      const prefix = origins.includes(start) ? undefined : tree.findPath(origins[0] as string, start)
+      return { event, path: [...(prefix ?? [start]), ...rest] }
+    })
+    const longest = maxBy(routes, ({ path }) => path.length)
+    if (longest === undefined || longest.path.length - 1 <= 2 * radius) continue
+    const { event, path } = longest
+    yield fail({
+      reason: 'too-many-hops',
+      message: `Value ${format.value(value)} took ${format.count(path.length - 1, 'hop')}, but the limit is ${2 * radius}, twice the graph's radius. A shortest-path tree rooted at a center (here, ${format.list(centers)}) meets it.`,
+      value,
+      expected: { maxHops: 2 * radius, centers },
+      actual: { path },
+      steps: [step.event(event, `${event.node} received it via ${path.join(' → ')}.`)],
+    })
+  }
+}
+
+/** Extends a path toward the value's origin. If no message visibly had the value, follows what made a node store it. */
+function tracePath(run: Run, value: Value, path: [string, ...string[]]): string[] {
+  const learned = run.replicas.learned(value).get(path[0])
+  const trigger = learned && run.triggerOf(learned)
+  const arrival = findFirstArrivals(run).get(`${path[0]} ${valueKey(value)}`)
+  const from = arrival?.from ?? (trigger?.kind === 'node' ? trigger.from : undefined)
+  return from === undefined || path.includes(from) ? path : tracePath(run, value, [from, ...path])
+}

@@ -1,0 +1,58 @@
+import { cite, format, groupBy, type Mistake } from '#checks'
+import { countEdges, findFirstArrivals, findValueForwards } from '#gossip'
+import { echoesToSender } from '#mistakes'
+import { broadcastWorkload as workload } from '#sets'
+import { hasCycle } from './scenarios.ts'
+
+export const mistakes: Mistake[] = [
+  {
+    slug: 'floods-instead-of-tree',
+    title: 'Flooding instead of using a tree',
+    cause:
+      'Nodes forward values over every edge of the topology. If you do build a tree, look for two bugs: each node using itself as the root, and a traversal that visits a node twice and keeps both edges.',
+    fix: 'In the "topology" handler, build one spanning tree from the whole topology, with the same root on every node. Mark a node as visited when you first see it, so it gets one parent. Forward only to tree neighbors.',
+    *evidence(run) {
+      // Flooding is correct if the topology is already a tree.
+      if (!hasCycle(run)) return
+      for (const value of run.replicas.stored) {
+        const forwards = run.forwards({ carrying: value })
+        const links = new Set(forwards.map(({ event }) => `${event.src}>${event.dest}`))
+        const crossedEveryEdge = run.nodes.every((a) =>
+          run.plan.topology?.[a]?.every((b) => links.has(`${a}>${b}`) || links.has(`${b}>${a}`)),
+        )
+        const text = `${format.value(value)} crossed every edge of the topology: ${format.count(forwards.length, 'forward')} over ${format.count(countEdges(run.plan), 'edge')}. A tree needs ${run.nodes.length - 1}.`
+        if (crossedEveryEdge) yield cite(forwards, text)
+      }
+    },
+  },
+  {
+    slug: 'inconsistent-trees',
+    title: 'Nodes disagree about the tree',
+    cause:
+      'Only one endpoint of an edge treats it as part of the tree, so values miss nodes or arrive twice. Check whether each node uses itself as the root, chooses edges randomly, or records edges in just one direction.',
+    fix: 'Derive the tree from the topology alone: use the same root on every node (not node.id) and break ties by node ID. Record each edge in both directions, so a node sends to its parent and its children.',
+    /**
+     * Looks for an edge used in one direction: A sends to B, but B never sends to A, even with a value from elsewhere.
+     * B must relay to some other node, or the bug could be that it never forwards at all.
+     */
+    *evidence(run) {
+      if (!hasCycle(run)) return
+      const links = groupBy(
+        findValueForwards(run, workload),
+        ({ forward: { event } }) => `${event.src}>${event.dest}`,
+      )
+      const arrivals = [...findFirstArrivals(run).values()]
+      const relays = new Set(arrivals.filter(({ hops }) => hops > 1).map(({ from }) => from))
+      for (const [{ forward, values }] of links.values()) {
+        const { src: a, dest: b, at } = forward.event
+        if (links.has(`${b}>${a}`) || !relays.has(b)) continue
+        for (const { node, from, value, delivery } of arrivals) {
+          if (node !== b || from === a) continue
+          const text = `${a} sent ${format.value(values[0])} to ${b} at ${format.time(at)}. ${b} never sent a value to ${a}, even after receiving ${format.value(value)} from ${delivery.src} at ${format.time(delivery.at)}.`
+          yield cite([forward, delivery], text)
+        }
+      }
+    },
+  },
+  echoesToSender,
+]
