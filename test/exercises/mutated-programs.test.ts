@@ -54,7 +54,6 @@ type Mutation = [task: string, slug: string, file: string, from: string, to: str
 // biome-ignore format: one row per line
 const mutations: Mutation[] = [
   ['1.1', 'never-forwards', 'variants/class-with-lists.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
-  ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
   ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
   ['2.4', 'one-way-merge', 'variants/three-legs.ts', 'missing.length > 0', 'false', 'halves'],
   ['3.2', 'acks-missing', 'solution.ts', "{ type: 'broadcast_ack', message }", "{ type: 'broadcast_ack' }", 'no-faults'],
@@ -114,6 +113,9 @@ it.each(races)(
 
 // biome-ignore format: one row per line
 const otherSpellings: Mutation[] = [
+  ['1.2', 'inconsistent-trees', 'solution.ts', 'tree.get(node.id)?.parent === other || ', '', 'grid-5x5 random-30'],
+  ['1.4', 'stale-timer-handle', 'mistakes/stale-timer-handle.ts', 'maxDelayMs, flush)', 'maxDelayMs, () => { timer = undefined; flush() })', 'line-of-5'],
+  ['1.4', 'batch-skips-sender', 'mistakes/batch-skips-sender.ts', 'lastSender = src', 'if (buffer.length === 0) lastSender = src', 'line-of-5'],
   ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
 ]
 

@@ -1,16 +1,14 @@
-import { type DebriefSpec, formatDuration, formatMetric } from '#checks'
+import { type DebriefSpec, format } from '#checks'
 import { measureBroadcast } from '#demos'
 import { lineTopology } from '#scenarios'
-import { isForward } from '#trace'
-import { type BatchLimits, defaultLimits } from './checks/batch-limits.ts'
-import { buildSteadyPlan } from './scenarios.ts'
+import { type BatchLimits, defaultLimits } from './checks.ts'
+import { planSteadyLoad } from './scenarios.ts'
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {
     const measure = async (limits: BatchLimits) => {
-      const result = await run((rng) => buildSteadyPlan(rng, lineTopology(5), limits))
-      const { serverMessages, replicaState } = result.index
-      const forwards = serverMessages.filter(isForward).length / replicaState.size
+      const result = await run((rng) => planSteadyLoad(rng, lineTopology(5), limits))
+      const forwards = result.forwards().length / result.replicas.stored.size
       return { ...limits, forwards, latencyMs: measureBroadcast(result).medianMs }
     }
     const rows = await Promise.all([
@@ -22,9 +20,9 @@ export const debrief: DebriefSpec = {
     const latency =
       small.latencyMs === null || large.latencyMs === null
         ? ''
-        : `, and the median time to reach every node from ${formatDuration(small.latencyMs)} to ${formatDuration(large.latencyMs)}`
+        : `, and the median time to reach every node from ${format.duration(small.latencyMs)} to ${format.duration(large.latencyMs)}`
     return {
-      summary: `On a line of 5 at 200 values/s, raising the limits took your forwards per value from ${formatMetric(small.forwards)} to ${formatMetric(large.forwards)}${latency}. Batching buys fewer messages with latency, because a value can wait at every hop.`,
+      summary: `On a line of 5 at 200 values/s, raising the limits took your forwards per value from ${format.metric(small.forwards)} to ${format.metric(large.forwards)}${latency}. Batching buys fewer messages with latency, because a value can wait at every hop.`,
       table: {
         columns: [
           { heading: 'max_batch' },

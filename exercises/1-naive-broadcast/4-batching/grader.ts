@@ -1,118 +1,61 @@
-import type { Check, Grader, Mistake, ReplySchemas } from '#checks'
-import { broadcastReplySchemas, broadcastWorkload as workload } from '#scenarios'
+import { check, defineGrader, star } from '#checks'
+import { broadcastWorkload as workload } from '#sets'
 import {
   neighborsOnlyCheck,
   noLostValuesCheck,
   noPhantomValuesCheck,
   readYourWritesCheck,
   repliesCheck,
-} from '../../shared-checks.ts'
-import { checkBatchContents, checkValuesUseBatches } from './checks/batches.ts'
-import { checkDurability } from './checks/durability.ts'
-import { checkMessageSavings } from './checks/message-savings.ts'
-import { checkFlushDelay } from './checks/time-in-buffer.ts'
+} from '../../shared/checks.ts'
+import { beatsFloodingBy, flushesInTime, keepsAckedValues, sendsOnlyBatches } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { clearedBeforeAllSent } from './mistakes/cleared-before-all-sent.ts'
-import { emptyFlushes } from './mistakes/empty-flushes.ts'
-import { lostDuringAwait } from './mistakes/lost-while-waiting.ts'
-import { noBatching } from './mistakes/no-batching.ts'
-import { readMissesBuffer } from './mistakes/read-misses-buffer.ts'
-import { senderMissesBatch } from './mistakes/senders-left-out.ts'
-import { sizeOnlyFlush } from './mistakes/size-only-flush.ts'
-import { flushTimerNotRestarted } from './mistakes/timer-kept.ts'
-import { timerResetStarvation } from './mistakes/timer-reset-starvation.ts'
-import { contract, problem, scenarios } from './scenarios.ts'
+import { mistakes } from './mistakes.ts'
+import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
-const replySchemas: ReplySchemas = {
-  ...broadcastReplySchemas,
-  configure: { type: 'configure_ok', fields: {} },
-}
+const crashes = ['crash-after-ack', 'generated-crash']
+const faultFree = { except: crashes }
 
-/**
- * Values reach a node for about 1.1 s. With a 50 ms delay, it sends each neighbor at most 22 timed batches, plus 20 full
- * ones for the 200 values. On the full mesh, that's 5 × 4 × (22 + 20) = 840 forwards, under the limit of 3,200 / 3 = 1,066.
- */
-const savingsFactor = 3
-/**
- * A node that skips redundant relays sends only its clients' values, in at most 21 timed batches: 5 × 4 × 21 = 420
- * forwards. A full batch adds 4, but needs ten consecutive values at one node, with probability (1/5)⁹ < 10⁻⁶.
- * Exceeding the limit of 3,200 / 7 = 457 would take ten of those in one run.
- */
-const goldSavingsFactor = 7
-
-const crashScenarios = ['crash-after-ack', 'generated-crash']
-const faultFreeScenarios = scenarios.map(({ name }) => name).filter((name) => !crashScenarios.includes(name))
-
-const checks: Check[] = [
-  repliesCheck(faultFreeScenarios, replySchemas),
-  readYourWritesCheck(faultFreeScenarios, workload),
-  noPhantomValuesCheck(faultFreeScenarios, workload),
-  noLostValuesCheck(faultFreeScenarios, workload),
-  {
-    id: 'batches',
-    name: 'Forwards values only in batches of at most max_batch',
-    scenarios: faultFreeScenarios,
-    acceptsPartialRuns: true,
-    evaluate(run) {
-      const finding = checkBatchContents(run)
-      return finding.kind === 'fails' ? finding : checkValuesUseBatches(run)
-    },
-  },
-  {
-    id: 'in-time',
-    name: 'No value waits at a node longer than max_delay_ms',
-    needsExactTiming: true,
-    scenarios: faultFreeScenarios.filter((name) => name !== 'same-value-twice'),
-    evaluate: checkFlushDelay,
-  },
-  neighborsOnlyCheck(faultFreeScenarios),
-  {
-    id: 'forwards',
-    name: `At 200 values/s, sends at most 1/${savingsFactor} as many messages as a flood`,
-    scenarios: ['complete-5'],
-    // Tolerates extra lag in real-time runs, because a program that floods causes lag itself.
-    slackMs: 250,
-    acceptsPartialRuns: true,
-    evaluate: (run) => checkMessageSavings(run, workload, savingsFactor),
-  },
-  {
-    id: 'few-forwards',
-    name: `At 200 values/s, sends at most 1/${goldSavingsFactor} as many messages as a flood`,
-    isStar: true,
-    scenarios: ['complete-5'],
-    evaluate: (run) => checkMessageSavings(run, workload, goldSavingsFactor),
-  },
-  {
-    id: 'survives-crash',
-    name: 'Acknowledged values survive a crash',
-    isStar: true,
-    scenarios: crashScenarios,
-    evaluate: (run) => checkDurability(run, workload),
-  },
-]
-
-const mistakes: Mistake[] = [
-  clearedBeforeAllSent,
-  flushTimerNotRestarted,
-  lostDuringAwait,
-  senderMissesBatch,
-  sizeOnlyFlush,
-  noBatching,
-  timerResetStarvation,
-  readMissesBuffer,
-  emptyFlushes,
-]
-
-const grader: Grader = {
+export default defineGrader({
   contract,
   replySchemas,
-  featuredScenario: 'complete-5',
   writeType: 'broadcast',
   scenarios,
-  checks,
+  featuredScenario: 'mesh-5',
+  checks: [
+    repliesCheck(replySchemas, faultFree),
+    readYourWritesCheck(workload, faultFree),
+    noPhantomValuesCheck(workload, faultFree),
+    noLostValuesCheck(workload, faultFree),
+    check('batches', 'Forwards values only in batches of at most max_batch', sendsOnlyBatches, {
+      except: crashes,
+      modes: ['partial-runs'],
+    }),
+    check('flush-delay', 'No value waits at a node longer than max_delay_ms', flushesInTime, {
+      except: [...crashes, 'same-value-twice'],
+      modes: ['exact-timing'],
+    }),
+    neighborsOnlyCheck(faultFree),
+    // Values reach a node for about 1.1 s. With a 50 ms delay, it sends each neighbor at most 22 timed batches, plus 20
+    // full ones for the 200 values. That's 5 × 4 × (22 + 20) = 840 forwards, under the limit of 3,200 / 3 = 1,066.
+    check('forwards', 'At 200 values/s, sends at most 1/3 as many messages as a flood', beatsFloodingBy(3), {
+      only: ['mesh-5'],
+      // In real time, a program that floods causes lag itself.
+      modes: ['partial-runs', 'loose-timing'],
+    }),
+    // A node that skips redundant relays sends only its clients' values, in at most 21 timed batches: 5 × 4 × 21 = 420
+    // forwards. A full batch adds 4, but needs ten consecutive values at one node, with probability (1/5)⁹ < 10⁻⁶.
+    // Exceeding the limit of 3,200 / 7 = 457 would take ten of those in one run.
+    star(
+      'few-forwards',
+      'At 200 values/s, sends at most 1/7 as many messages as a flood',
+      beatsFloodingBy(7),
+      {
+        only: ['mesh-5'],
+      },
+    ),
+    star('durability', 'Acknowledged values survive a crash', keepsAckedValues, { only: crashes }),
+  ],
   mistakes,
   problem,
   debrief,
-}
-
-export default grader
+})

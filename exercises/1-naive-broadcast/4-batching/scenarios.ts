@@ -1,135 +1,200 @@
-import { type CoverageGoal, fail, formatTime, holds, type Problem, type Scenario, step } from '#checks'
+import { fail, format, groupBy, type Problem, pairwise, step } from '#checks'
 import {
-  type BroadcastWorkloadRequest,
   broadcastContract,
-  buildBroadcastPlan,
+  broadcastDefaults,
+  broadcastReplySchemas,
+  broadcastRequest,
+  type ClientRequest,
+  type CoverageGoal,
+  definePlans,
   drawLogUniform,
   drawRequestBursts,
-  type FaultSchedule,
   fullMeshTopology,
   generatedScenario,
   lineTopology,
   nodeIds,
   pickRandom,
+  type ReplySchemas,
   type Rng,
   randInt,
+  randomBroadcasts,
   randomDistinctValues,
+  type Scenario,
   starTopology,
+  times,
 } from '#scenarios'
-import {
-  type Contract,
-  isForward,
-  type Latency,
-  type Plan,
-  type PlanDraft,
-  type PlannedOperation,
-  type Topology,
-} from '#trace'
-import { type BatchLimits, defaultLimits } from './checks/batch-limits.ts'
+import type { Contract, Latency, Topology } from '#trace'
+import { type BatchLimits, defaultLimits } from './checks.ts'
 
 export const contract: Contract = {
   ...broadcastContract,
   configure: { max_batch: 'integer', max_delay_ms: 'integer' },
 }
 
-/** How long a run continues after its last broadcast. Exceeds the client timeout. */
-const lingerMs = 5100
-const settleMs = 1000
+export const replySchemas: ReplySchemas = {
+  ...broadcastReplySchemas,
+  configure: { type: 'configure_ok', fields: {} },
+}
+
 const latency: Latency = { kind: 'uniform', min: 5, max: 20 }
-/** Stops message storms. Flooding 200 values takes 3,200 messages, or 4,000 with echoes. */
-const caps = { messages: 20_000 }
+
+/**
+ * The cap stops message storms: flooding 200 values takes 3,200 messages, or 4,000 with echoes. A run ends 5.1 s after
+ * the last broadcast, just past the client timeout.
+ */
+const plan = definePlans({
+  ...broadcastDefaults,
+  contract,
+  latency,
+  caps: { messages: 20_000 },
+  lingerMs: 4100,
+})
+
+function configureAll(at: number, nodes: string[], getLimits: () => BatchLimits): ClientRequest[] {
+  return nodes.map((node) => {
+    const { maxBatch, maxDelayMs } = getLimits()
+    return { at, node, body: { type: 'configure', max_batch: maxBatch, max_delay_ms: maxDelayMs } }
+  })
+}
+
+/** Broadcasts a different random value in each slot. */
+function fillSlots(rng: Rng, slots: { at: number; node: string }[]): ClientRequest[] {
+  const values = randomDistinctValues(rng, slots.length)
+  return slots.map(({ at, node }, index) => broadcastRequest(at, node, values[index] as number))
+}
+
+/** A value every 5 ms for a second. */
+export function planSteadyLoad(rng: Rng, topology: Topology, limits?: BatchLimits) {
+  const nodes = Object.keys(topology)
+  const configure = limits ? configureAll(50, nodes, () => limits) : []
+  const writes = randomBroadcasts(rng, nodes, { count: 200, from: 100, everyMs: 5 })
+  return plan({ topology, requests: [...configure, ...writes] })
+}
+
+/**
+ * The node stays down. The run ends before an RPC sent at the crash can time out, because crash tolerance is optional
+ * and an unhandled timeout would fail the program.
+ */
+function planCrash(size: number, requests: ClientRequest[], { node, at }: { node: string; at: number }) {
+  return plan({
+    topology: fullMeshTopology(size),
+    requests,
+    faults: [{ kind: 'crash', node, at }],
+    readAt: 'never',
+    until: at + 900,
+  })
+}
 
 const batchingGoal: CoverageGoal = {
   name: 'a node receives a second value before it must flush the first',
-  isMet({ index }) {
-    const lastAt = new Map<string, number>()
-    return index.operations.some(({ node, request, invokedAt }) => {
-      if (request.type !== 'broadcast') return false
-      const previousAt = lastAt.get(node)
-      lastAt.set(node, invokedAt)
-      return previousAt !== undefined && invokedAt < previousAt + defaultLimits.maxDelayMs
-    })
-  },
+  isMet: (run) =>
+    [...groupBy(run.requests('broadcast'), ({ node }) => node).values()].some((writes) =>
+      pairwise(writes).some(([a, b]) => b.invokedAt < a.invokedAt + defaultLimits.maxDelayMs),
+    ),
 }
 
 export const scenarios: Scenario[] = [
   {
-    name: 'complete-5',
+    name: 'mesh-5',
     title: 'A full mesh of five nodes; 200 values in one second, at random nodes.',
     seeds: 3,
-    plan: (rng) => buildSteadyPlan(rng, fullMeshTopology(5)),
     coverageGoals: [batchingGoal],
+    plan: (rng) => planSteadyLoad(rng, fullMeshTopology(5)),
   },
   {
     name: 'line-of-5',
     title: 'Five nodes in a line; 200 values in one second, at random nodes.',
-    seeds: 1,
-    plan: (rng) => buildSteadyPlan(rng, lineTopology(5)),
     coverageGoals: [batchingGoal],
+    plan: (rng) => planSteadyLoad(rng, lineTopology(5)),
   },
   {
     name: 'single-value',
     title: 'A full mesh of three nodes; a single value.',
     seeds: 2,
-    plan: (rng) =>
-      buildPlan(
-        fullMeshTopology(3),
-        randomDistinctValues(rng, 1).map((message) => ({
-          at: 100,
-          node: pickRandom(rng, nodeIds(3)),
-          message,
-        })),
-      ),
+    plan(rng) {
+      const [value = 0] = randomDistinctValues(rng, 1)
+      const requests = [broadcastRequest(100, pickRandom(rng, nodeIds(3)), value)]
+      return plan({ topology: fullMeshTopology(3), requests })
+    },
   },
   {
-    name: 'steady-drip',
+    name: 'trickle',
     title: 'Five nodes in a line; one receives eight values less than 50 ms apart.',
     seeds: 3,
+    coverageGoals: [batchingGoal],
     plan(rng) {
       const node = pickRandom(rng, nodeIds(5))
       let at = 100
-      const requests = randomDistinctValues(rng, 8).map((message): BroadcastWorkloadRequest => {
+      const requests = randomDistinctValues(rng, 8).map((value) => {
         at += randInt(rng, 25, 45)
-        return { at, node, message }
+        return broadcastRequest(at, node, value)
       })
-      return buildPlan(lineTopology(5), requests)
+      return plan({ topology: lineTopology(5), requests })
     },
-    coverageGoals: [batchingGoal],
   },
   {
     name: 'configured',
     title:
       'Five nodes in a line with different limits; eight values at one end and one at the other. Then all nodes get new limits, and a burst fills a batch.',
     seeds: 3,
-    plan: buildConfiguredPlan,
+    // The first limits are below the defaults, and the second are above them.
+    plan(rng) {
+      const high = { maxBatch: randInt(rng, 12, 16), maxDelayMs: randInt(rng, 80, 200) }
+      const drawLow = () => ({ maxBatch: randInt(rng, 2, 5), maxDelayMs: randInt(rng, 10, 40) })
+      const configure = [
+        ...configureAll(50, nodeIds(5), drawLow),
+        ...configureAll(1000, nodeIds(5), () => high),
+      ]
+      const writes = fillSlots(rng, [
+        ...times(8, () => ({ at: 200, node: 'n1' })),
+        { at: 230, node: 'n5' },
+        ...times(high.maxBatch, () => ({ at: 1200, node: 'n2' })),
+        { at: 2000, node: 'n2' },
+      ])
+      return plan({ topology: lineTopology(5), requests: [...configure, ...writes] })
+    },
   },
   {
     name: 'same-value-twice',
     title: 'Five nodes in a line; the same value is broadcast twice at one node, and once at another.',
     seeds: 2,
     plan(rng) {
-      const [message = 0] = randomDistinctValues(rng, 1)
-      return buildPlan(lineTopology(5), [
-        { at: 100, node: 'n2', message },
-        { at: 100 + randInt(rng, 1, 40), node: 'n2', message },
-        { at: 100 + randInt(rng, 1, 40), node: 'n4', message },
-      ])
+      const [value = 0] = randomDistinctValues(rng, 1)
+      const repeats = ['n2', 'n4'].map((node) => broadcastRequest(100 + randInt(rng, 1, 40), node, value))
+      return plan({ topology: lineTopology(5), requests: [broadcastRequest(100, 'n2', value), ...repeats] })
     },
   },
   {
     name: 'crash-after-ack',
     title: 'A full mesh of five nodes; one crashes 1 ms after receiving a value.',
-    seeds: 1,
     plan(rng) {
-      const [message = 0] = randomDistinctValues(rng, 1)
+      const [value = 0] = randomDistinctValues(rng, 1)
       const node = pickRandom(rng, nodeIds(5))
-      return buildCrashPlan(5, [{ at: 100, node, message }], 101)
+      return planCrash(5, [broadcastRequest(100, node, value)], { node, at: 101 })
     },
   },
   generatedScenario({
     seeds: 6,
     faultModel: { nodes: { min: 2, max: 5 }, latency, startMs: { min: 200, max: 400 }, maxPhases: 1 },
-    workload: buildRandomPlan,
+    // Bursts and trickles at several nodes at once. In half of the runs, each node has its own limits.
+    workload(rng, schedule) {
+      const drawLimits = () => ({
+        maxBatch: randInt(rng, 1, 12),
+        maxDelayMs: drawLogUniform(rng, { min: 10, max: 500 }),
+      })
+      const configure = rng() < 0.5 ? [] : configureAll(50, schedule.nodes, drawLimits)
+      const slots = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
+        nodes.flatMap((node) => {
+          const everyMs = pickRandom(rng, [0, 0, 3, 30])
+          const count = drawLogUniform(rng, { min: 1, max: 24 })
+          return times(count, (index) => ({ at: 100 + at + everyMs * index, node }))
+        }),
+      )
+      slots.sort((a, b) => a.at - b.at)
+      const requests = [...configure, ...fillSlots(rng, slots)]
+      const shape = pickRandom(rng, [lineTopology, starTopology, fullMeshTopology])
+      return plan({ topology: shape(schedule.nodes.length), requests })
+    },
   }),
   generatedScenario({
     name: 'generated-crash',
@@ -145,132 +210,27 @@ export const scenarios: Scenario[] = [
     workload(rng, { nodes, phases: [phase] }) {
       const node = nodes.find((id) => !phase?.liveNodes.includes(id)) ?? 'n1'
       const at = phase?.from ?? 0
-      const values = randomDistinctValues(rng, Math.ceil((at - 100) / 10))
-      return buildCrashPlan(
-        nodes.length,
-        values.map((message, index) => ({ at: 100 + 10 * index, node, message })),
-        at,
-      )
+      const slots = times(Math.ceil((at - 100) / 10), (index) => ({ at: 100 + 10 * index, node }))
+      return planCrash(nodes.length, fillSlots(rng, slots), { node, at })
     },
   }),
 ]
-
-/** Bursts and trickles at several nodes at once. In half of the runs, each node has its own limits. */
-function buildRandomPlan(rng: Rng, schedule: FaultSchedule): PlanDraft {
-  const { nodes } = schedule
-  const drawLimits = () => ({
-    maxBatch: randInt(rng, 1, 12),
-    maxDelayMs: drawLogUniform(rng, { min: 10, max: 500 }),
-  })
-  const configure =
-    rng() < 0.5 ? [] : nodes.map((node, index) => configureAt(50, node, adminClientId(index), drawLimits()))
-  const writes = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
-    nodes.flatMap((node) => {
-      const everyMs = pickRandom(rng, [0, 0, 3, 30])
-      const length = drawLogUniform(rng, { min: 1, max: 24 })
-      return Array.from({ length }, (_, index) => ({ at: 100 + at + everyMs * index, node }))
-    }),
-  )
-  const values = randomDistinctValues(rng, writes.length)
-  const requests = writes
-    .sort((a, b) => a.at - b.at)
-    .map((write, index) => ({ ...write, message: values[index] as number }))
-  const topology = pickRandom(rng, [lineTopology, starTopology, fullMeshTopology])(nodes.length)
-  return buildPlan(topology, requests, { configure })
-}
-
-function buildPlan(
-  topology: Topology,
-  requests: BroadcastWorkloadRequest[],
-  { configure = [], ...overrides }: { configure?: PlannedOperation[] } & Partial<Plan> = {},
-): PlanDraft {
-  const until = Math.max(...requests.map(({ at }) => at)) + lingerMs
-  const plan = buildBroadcastPlan(topology, requests, {
-    settleMs,
-    until,
-    latency,
-    contract,
-    caps,
-    ...overrides,
-  })
-  return { ...plan, operations: [...configure, ...plan.operations] }
-}
-
-/** A value every 5 ms for a second. */
-export function buildSteadyPlan(rng: Rng, topology: Topology, limits?: BatchLimits): PlanDraft {
-  const nodes = Object.keys(topology)
-  const requests = randomDistinctValues(rng, 200).map(
-    (message, index): BroadcastWorkloadRequest => ({
-      at: 100 + 5 * index,
-      node: pickRandom(rng, nodes),
-      message,
-    }),
-  )
-  const configure = limits
-    ? nodes.map((node, index) => configureAt(50, node, adminClientId(index), limits))
-    : []
-  return buildPlan(topology, requests, { configure })
-}
-
-/** Starts with per-node limits below the defaults, then gives all nodes the same limits above the defaults. */
-function buildConfiguredPlan(rng: Rng): PlanDraft {
-  const topology = lineTopology(5)
-  const nodes = Object.keys(topology)
-  const highLimits: BatchLimits = { maxBatch: randInt(rng, 12, 16), maxDelayMs: randInt(rng, 80, 200) }
-  const initialConfig = nodes.map((node, index) =>
-    configureAt(50, node, adminClientId(index), {
-      maxBatch: randInt(rng, 2, 5),
-      maxDelayMs: randInt(rng, 10, 40),
-    }),
-  )
-  const laterConfig = nodes.map((node, index) => configureAt(1000, node, adminClientId(index), highLimits))
-  const values = randomDistinctValues(rng, 9 + highLimits.maxBatch + 1)
-  const requests = values.map((message, index): BroadcastWorkloadRequest => {
-    if (index < 8) return { at: 200, node: 'n1', message }
-    if (index === 8) return { at: 230, node: 'n5', message }
-    return { at: index < 9 + highLimits.maxBatch ? 1200 : 2000, node: 'n2', message }
-  })
-  return buildPlan(topology, requests, { configure: [...initialConfig, ...laterConfig] })
-}
-
-/**
- * The node stays down. The run ends before an RPC sent at the crash can time out, because crash tolerance is optional
- * and an unhandled timeout would fail the program.
- */
-function buildCrashPlan(size: number, requests: BroadcastWorkloadRequest[], at: number): PlanDraft {
-  const [{ node } = { node: '' }] = requests
-  const plan = buildPlan(fullMeshTopology(size), requests, { faults: [{ kind: 'crash', node, at }] })
-  const until = at + 900
-  return { ...plan, until, operations: plan.operations.filter((operation) => operation.at < at) }
-}
-
-/** A client ID that no broadcast uses. */
-function adminClientId(index: number): string {
-  return `c${901 + index}`
-}
-
-function configureAt(at: number, node: string, client: string, limits: BatchLimits): PlannedOperation {
-  const body = { type: 'configure', max_batch: limits.maxBatch, max_delay_ms: limits.maxDelayMs }
-  return { at, client, node, body }
-}
 
 export const problem: Problem = {
   task: '1.1',
   name: 'Sends values that arrive together in one message',
   plan: () =>
-    buildBroadcastPlan(
-      fullMeshTopology(4),
-      [1, 2, 3, 4, 5, 6].map((message) => ({ at: 95 + 5 * message, node: 'n1', message })),
-    ),
-  evaluate({ index }) {
-    const forwards = index.serverMessages.filter(isForward)
-    const onLink = forwards.filter(({ event }) => event.src === 'n1' && event.dest === 'n2')
-    const [first, last] = [onLink[0], onLink.at(-1)]
-    const values = index.replicaState.size
-    if (first === undefined || last === undefined || onLink.length < values) return holds
-    return fail({
+    definePlans(broadcastDefaults)({
+      topology: fullMeshTopology(4),
+      requests: times(6, (index) => broadcastRequest(100 + 5 * index, 'n1', index + 1)),
+    }),
+  *evaluate(run) {
+    const onLink = run.forwards({ from: 'n1', to: 'n2' })
+    const [first, last, values] = [onLink[0], onLink.at(-1), run.replicas.stored.size]
+    if (first === undefined || last === undefined || onLink.length < values) return
+    yield fail({
       reason: 'one-value-per-message',
-      message: `Four nodes sent ${forwards.length} messages for ${values} values. In ${formatTime(last.event.at - first.event.at)}, n1 sent n2 ${onLink.length} messages that could have been one.`,
+      message: `Four nodes sent ${run.forwards().length} messages for ${values} values. In ${format.time(last.event.at - first.event.at)}, n1 sent n2 ${onLink.length} messages that could have been one.`,
       steps: onLink.map((sent) => step.sent(sent)),
     })
   },

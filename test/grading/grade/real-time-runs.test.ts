@@ -33,5 +33,5 @@ it('reports only the faults that a task uses', () => {
 it('disables diagnoses that need exact timing', () => {
   const { mistakes } = toRealTimeGrader(grader)
   const disabled = grader.mistakes.filter((mistake) => !mistakes.includes(mistake))
-  expect(disabled.map(({ slug }) => slug)).toEqual(['empty-flushes'])
+  expect(disabled.map(({ slug }) => slug)).toEqual(['timer-reset-starvation'])
 })

@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import {
-  checkBatchContents,
-  checkValuesUseBatches,
-} from '../../../../exercises/1-naive-broadcast/4-batching/checks/batches.ts'
+import { sendsOnlyBatches } from '../../../../exercises/1-naive-broadcast/4-batching/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import correctProgram from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
@@ -26,7 +24,7 @@ const forwardAs = (type: string, field: string): ProgramMain => {
   return (node) => {
     const seen = installBroadcastHandlers(node, (message, src) => {
       const other = node.id === 'n1' ? 'n2' : 'n1'
-      if (src !== other) node.send(other, { type, [field]: [message] })
+      if (src !== other) node.send(other, { type, messages: [], [field]: [message] })
     })
     node.on(type, (body) => {
       for (const value of body[field]) seen.add(value)
@@ -34,15 +32,17 @@ const forwardAs = (type: string, field: string): ProgramMain => {
   }
 }
 
-describe('checkBatchContents', () => {
+describe('batch contents', () => {
   it('accepts max_batch values', () => {
-    expect(checkBatchContents(simulate(sendBatch([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])))).toEqual({
+    expect(applyRule(sendsOnlyBatches, simulate(sendBatch([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])))).toEqual({
       kind: 'holds',
     })
   })
 
   it('rejects more than max_batch values', () => {
-    expect(checkBatchContents(simulate(sendBatch([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])))).toMatchObject({
+    expect(
+      applyRule(sendsOnlyBatches, simulate(sendBatch([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]))),
+    ).toMatchObject({
       reason: 'batch-too-large',
       expected: 10,
       actual: 11,
@@ -54,27 +54,31 @@ describe('checkBatchContents', () => {
     const body = { type: 'configure', max_batch: 2, max_delay_ms: 5 }
     const operations = [{ at: 50, client: 'c2', node: 'n1', body }, broadcast(100, 'n1', 42)]
     const run = simulateProgram(sendBatch([1, 2, 3]), { operations, until: 1000 })
-    expect(checkBatchContents(run)).toMatchObject({ reason: 'batch-too-large', expected: 2, actual: 3 })
+    expect(applyRule(sendsOnlyBatches, run)).toMatchObject({
+      reason: 'batch-too-large',
+      expected: 2,
+      actual: 3,
+    })
   })
 
   it.each<[string, Json, object]>([
     ['a non-array', 42, { reason: 'malformed-batch', at: 100 }],
     ['an array of objects', [{ value: 42 }], { reason: 'malformed-batch', at: 100 }],
   ])('rejects %s', (_, messages, failure) => {
-    expect(checkBatchContents(simulate(sendBatch(messages)))).toMatchObject(failure)
+    expect(applyRule(sendsOnlyBatches, simulate(sendBatch(messages)))).toMatchObject(failure)
   })
 })
 
-describe('checkValuesUseBatches', () => {
+describe('the source of a value', () => {
   it('accepts values sent in a batch', () => {
-    expect(checkValuesUseBatches(simulate(forwardAs('batch', 'messages')))).toEqual({ kind: 'holds' })
+    expect(applyRule(sendsOnlyBatches, simulate(forwardAs('batch', 'messages')))).toEqual({ kind: 'holds' })
   })
 
   it.each([
     ['forward', 'messages'],
     ['batch', 'more'],
   ])('rejects values sent with type "%s" in field "%s"', (type, field) => {
-    expect(checkValuesUseBatches(simulate(forwardAs(type, field)))).toMatchObject({
+    expect(applyRule(sendsOnlyBatches, simulate(forwardAs(type, field)))).toMatchObject({
       reason: 'value-outside-batch',
       at: 110,
       actual: { type, [field]: [42] },
@@ -95,7 +99,7 @@ describe('checkValuesUseBatches', () => {
         for (const value of pending) stored.add(value)
       })
     }
-    expect(checkValuesUseBatches(simulate(main))).toEqual({ kind: 'holds' })
+    expect(applyRule(sendsOnlyBatches, simulate(main))).toEqual({ kind: 'holds' })
   })
 })
 
@@ -108,7 +112,7 @@ describe('a correct program', () => {
     until: 1000,
   })
 
-  it.each([checkBatchContents, checkValuesUseBatches])('passes %o', (check) => {
-    expect(check(run)).toEqual({ kind: 'holds' })
+  it('sends only valid batches', () => {
+    expect(applyRule(sendsOnlyBatches, run)).toEqual({ kind: 'holds' })
   })
 })

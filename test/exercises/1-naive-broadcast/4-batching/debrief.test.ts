@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/4-batching/grader.ts'
-import noBatching from '../../../../solutions/1-naive-broadcast/4-batching/mistakes/no-batching.ts'
 import ticker from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
+import { noBatching } from './unbatched.ts'
 
 it('measures the trade-off of the program that was graded', async () => {
   const [small, , large] = (await measureDebrief(grader, ticker)).table.rows

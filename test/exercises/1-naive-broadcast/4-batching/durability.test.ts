@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { checkDurability } from '../../../../exercises/1-naive-broadcast/4-batching/checks/durability.ts'
+import { keepsAckedValues } from '../../../../exercises/1-naive-broadcast/4-batching/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { sendOnceProgram, storeOnlyProgram } from '../../../support/programs.ts'
-import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 
 const crashPlan: Partial<Plan> = {
   topology: { n1: ['n2'], n2: ['n1'] },
@@ -14,13 +15,15 @@ const crashPlan: Partial<Plan> = {
   until: 1000,
 }
 
-describe('checkDurability', () => {
+describe('keepsAckedValues', () => {
   it('accepts a value that was forwarded before the crash', () => {
-    expect(checkDurability(simulateProgram(sendOnceProgram, crashPlan), workload)).toEqual({ kind: 'holds' })
+    expect(applyRule(keepsAckedValues, simulateProgram(sendOnceProgram, crashPlan))).toEqual({
+      kind: 'holds',
+    })
   })
 
   it('rejects an acknowledged value that was only stored locally', () => {
-    const failure = expectFailure(checkDurability(simulateProgram(storeOnlyProgram, crashPlan), workload))
+    const failure = expectFailure(applyRule(keepsAckedValues, simulateProgram(storeOnlyProgram, crashPlan)))
     expect(failure).toMatchObject({ reason: 'acked-value-lost', at: 101, value: 42 })
     expect(findCauseStep(failure.steps)).toMatchObject({ kind: 'missing', link: { from: 'n1', to: 'n2' } })
   })
@@ -30,6 +33,6 @@ describe('checkDurability', () => {
       storeOnlyProgram(node)
       node.on('broadcast', () => {})
     }
-    expect(checkDurability(simulateProgram(neverAcks, crashPlan), workload)).toEqual({ kind: 'holds' })
+    expect(applyRule(keepsAckedValues, simulateProgram(neverAcks, crashPlan))).toEqual({ kind: 'holds' })
   })
 })

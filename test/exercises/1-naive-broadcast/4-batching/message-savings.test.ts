@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { checkMessageSavings } from '../../../../exercises/1-naive-broadcast/4-batching/checks/message-savings.ts'
+import { beatsFloodingBy } from '../../../../exercises/1-naive-broadcast/4-batching/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
-import noBatching from '../../../../solutions/1-naive-broadcast/4-batching/mistakes/no-batching.ts'
 import correctProgram from '../../../../solutions/1-naive-broadcast/4-batching/variants/ticker.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
-import { broadcast, simulateProgram, workload } from '../../../support/run.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
+import { noBatching } from './unbatched.ts'
 
 const simulate = (main: ProgramMain, values: number) =>
   simulateProgram(main, {
@@ -16,13 +17,13 @@ const simulate = (main: ProgramMain, values: number) =>
     until: 3000,
   })
 
-describe('checkMessageSavings', () => {
+describe('beatsFloodingBy', () => {
   it('accepts a program that batches', () => {
-    expect(checkMessageSavings(simulate(correctProgram, 100), workload, 3)).toEqual({ kind: 'holds' })
+    expect(applyRule(beatsFloodingBy(3), simulate(correctProgram, 100))).toEqual({ kind: 'holds' })
   })
 
   it('rejects one value per batch', () => {
-    expect(checkMessageSavings(simulate(noBatching, 100), workload, 3)).toMatchObject({
+    expect(applyRule(beatsFloodingBy(3), simulate(noBatching, 100))).toMatchObject({
       reason: 'too-many-forwards',
       expected: 533,
       actual: 1600,
@@ -30,12 +31,12 @@ describe('checkMessageSavings', () => {
   })
 
   it('accepts exactly the cost of flooding if the factor is 1', () => {
-    expect(checkMessageSavings(simulate(noBatching, 100), workload, 1)).toEqual({ kind: 'holds' })
+    expect(applyRule(beatsFloodingBy(1), simulate(noBatching, 100))).toEqual({ kind: 'holds' })
   })
 
   it('applies only if there are enough values to fill a batch', () => {
-    expect(checkMessageSavings(simulate(noBatching, 9), workload, 3)).toEqual({ kind: 'holds' })
-    expect(checkMessageSavings(simulate(noBatching, 10), workload, 3).kind).toBe('fails')
+    expect(applyRule(beatsFloodingBy(3), simulate(noBatching, 9))).toEqual({ kind: 'holds' })
+    expect(applyRule(beatsFloodingBy(3), simulate(noBatching, 10)).kind).toBe('fails')
   })
 
   it('ignores replies', () => {
@@ -45,7 +46,7 @@ describe('checkMessageSavings', () => {
       })
       node.on('batch', () => ({ type: 'batch_ok' }))
     }
-    expect(checkMessageSavings(simulate(usesRpc, 10), workload, 4)).toEqual({ kind: 'holds' })
-    expect(checkMessageSavings(simulate(usesRpc, 10), workload, 5).kind).toBe('fails')
+    expect(applyRule(beatsFloodingBy(4), simulate(usesRpc, 10))).toEqual({ kind: 'holds' })
+    expect(applyRule(beatsFloodingBy(5), simulate(usesRpc, 10)).kind).toBe('fails')
   })
 })

@@ -36,12 +36,9 @@ const buggyProgram = await loadBuggyPrograms('1-naive-broadcast/4-batching')
 describe('diagnosis', () => {
   it.each([
     ['size-only-flush', tricklePlan],
-    ['cleared-before-all-sent', burstPlan],
-    ['timer-kept', tricklePlan],
-    ['no-batching', burstPlan],
+    ['drains-buffer-in-loop', burstPlan],
+    ['stale-timer-handle', tricklePlan],
     ['timer-reset-starvation', burstPlan],
-    ['read-misses-buffer', burstPlan],
-    ['empty-flushes', burstPlan],
   ])('detects only %s in its example program', (slug, plan) => {
     expect(detectMistakes(grader, simulateProgram(buggyProgram(slug), plan))).toEqual([slug])
   })
@@ -51,39 +48,7 @@ describe('diagnosis', () => {
   })
 })
 
-describe('lost-while-waiting', () => {
-  /** Clears the buffer on each ack, discarding the values that arrived in the meantime. */
-  const clearsOnAck: ProgramMain = (node) => {
-    let buffer: unknown[] = []
-    const seen = installBroadcastHandlers(node, (message) => {
-      buffer.push(message)
-      if (buffer.length > 1) return
-      void node.rpc('n2', { type: 'batch', messages: buffer })
-    })
-    node.on('batch', ({ messages: [value] }) => {
-      seen.add(value)
-      return { type: 'batch_ok' }
-    })
-    node.filter(({ body }) => {
-      if (body.type === 'batch_ok') buffer = []
-      return true
-    })
-  }
-  const times = [100, 110, 200, 210, 300, 310, 400]
-  const operations = times.map((at, index) => broadcast(at, 'n1', 1000 + index, `c${index + 1}`))
-  const plan = { topology: lineTopology(2), operations }
-
-  it('is detected if three values are lost and later ones are sent', () => {
-    expect(detect('lost-while-waiting', clearsOnAck, plan)).toBeDefined()
-  })
-
-  it('is not detected if only two are lost', () => {
-    const shortPlan = { ...plan, operations: operations.slice(0, 5) }
-    expect(detect('lost-while-waiting', clearsOnAck, shortPlan)).toBeUndefined()
-  })
-})
-
-describe('senders-left-out', () => {
+describe('batch-skips-sender', () => {
   const pairs = [0, 1, 2, 3].flatMap((round) => [
     broadcast(100 + 300 * round, 'n2', 1000 + round, `c${2 * round + 1}`),
     broadcast(55 + 300 * round, 'n1', 2000 + round, `c${2 * round + 2}`),
@@ -94,11 +59,11 @@ describe('senders-left-out', () => {
   const plan = { topology: lineTopology(3), operations: [...pairs, loneBroadcast], until: 3000 }
 
   it('is detected if batches skip only the sender', () => {
-    expect(detect('senders-left-out', buggyProgram('senders-left-out'), plan)).toBeDefined()
+    expect(detect('batch-skips-sender', buggyProgram('batch-skips-sender'), plan)).toBeDefined()
   })
 
   it('is not detected in a correct program', () => {
-    expect(detect('senders-left-out', correctProgram, plan)).toBeUndefined()
+    expect(detect('batch-skips-sender', correctProgram, plan)).toBeUndefined()
   })
 })
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { checkFlushDelay } from '../../../../exercises/1-naive-broadcast/4-batching/checks/time-in-buffer.ts'
+import { flushesInTime } from '../../../../exercises/1-naive-broadcast/4-batching/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { fullMeshTopology, lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import resetsTimer from '../../../../solutions/1-naive-broadcast/4-batching/mistakes/timer-reset-starvation.ts'
@@ -30,13 +31,13 @@ const flushAfter = (ms: number): ProgramMain => {
   }
 }
 
-describe('checkFlushDelay', () => {
+describe('flushesInTime', () => {
   it.each([1, 50, 51])('accepts a flush after %i ms', (ms) => {
-    expect(checkFlushDelay(simulate(flushAfter(ms), burst(1)))).toEqual({ kind: 'holds' })
+    expect(applyRule(flushesInTime, simulate(flushAfter(ms), burst(1)))).toEqual({ kind: 'holds' })
   })
 
   it('rejects a flush later than max_delay_ms plus the tolerance', () => {
-    expect(checkFlushDelay(simulate(flushAfter(52), burst(1)))).toMatchObject({
+    expect(applyRule(flushesInTime, simulate(flushAfter(52), burst(1)))).toMatchObject({
       reason: 'flush-too-late',
       at: 150,
       value: 0,
@@ -53,12 +54,12 @@ describe('checkFlushDelay', () => {
       flushAfter(50)(node)
       node.on('configure', () => ({ type: 'configure_ok' }))
     }
-    expect(checkFlushDelay(simulate(main, operations))).toMatchObject({ expected: 20, actual: 50 })
+    expect(applyRule(flushesInTime, simulate(main, operations))).toMatchObject({ expected: 20, actual: 50 })
   })
 
   it('points to the last arrival during the delay', () => {
     const operations = [broadcast(100, 'n1', 1, 'c1'), broadcast(140, 'n1', 2, 'c2')]
-    expect(checkFlushDelay(simulate(resetsTimer, operations))).toMatchObject({
+    expect(applyRule(flushesInTime, simulate(resetsTimer, operations))).toMatchObject({
       steps: [{ kind: 'learn' }, { kind: 'deliver', at: 140 }, { kind: 'send', at: 190 }],
     })
   })
@@ -69,6 +70,6 @@ describe('checkFlushDelay', () => {
       operations: burst(30),
       until: 5000,
     })
-    expect(checkFlushDelay(run)).toEqual({ kind: 'holds' })
+    expect(applyRule(flushesInTime, run)).toEqual({ kind: 'holds' })
   })
 })

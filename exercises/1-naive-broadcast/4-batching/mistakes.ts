@@ -1,0 +1,167 @@
+import { cite, format, groupBy, type Mistake, pairwise, type Run } from '#checks'
+import { type Value, valueKey } from '#trace'
+import { getBatches, getBufferEntries, getLimitsAt, slackMs } from './checks.ts'
+
+/** Simulated times are rounded to the microsecond. */
+const toleranceMs = 0.002
+
+export const mistakes: Mistake[] = [
+  {
+    slug: 'drains-buffer-in-loop',
+    title: 'The buffer is cleared inside the send loop',
+    cause:
+      'The loop over the neighbors empties the buffer or marks its values as sent, so only the first neighbor gets them.',
+    fix: 'Drain the buffer into an array first. Then send that array to every neighbor.',
+    /**
+     * No node sent a value to more than one neighbor. That can be correct in a tree, so this also requires an empty
+     * batch, in the same flush, to a neighbor that never got the value.
+     */
+    *evidence(run) {
+      const copies = getBatches(run).flatMap(({ sent, values }) =>
+        values.map((value) => ({ ...sent.event, value })),
+      )
+      for (const group of groupBy(copies, ({ src, value }) => `${src} ${valueKey(value)}`).values())
+        if (group.some(({ dest }) => dest !== group[0].dest)) return
+      const emptyBatches = getBatches(run).flatMap(({ sent, values }) =>
+        values.length === 0 ? sent.event : [],
+      )
+      for (const { node, value, flush, isFromClient } of getBufferEntries(run)) {
+        if (!isFromClient || flush === undefined) continue
+        const { id, at, cause, dest } = flush.event
+        const empty = emptyBatches.find(
+          (next) => next.cause === cause && next.id > id && lacks(run, next.dest, value),
+        )
+        if (empty === undefined) continue
+        const text = `At ${format.time(at)}, ${node} sent ${format.value(value)} to ${dest} and then an empty batch to ${empty.dest}, which never got the value.`
+        yield cite([flush, empty], text)
+      }
+    },
+  },
+  {
+    slug: 'stale-timer-handle',
+    title: 'The flush timer is never restarted',
+    cause:
+      'The node stops starting timers, so later values wait until the buffer fills. Usually a variable still holds the old timer, so the node assumes that a timer is running.',
+    fix: 'Set timer = undefined when the timer fires or is canceled. Start a new timer when a value enters an empty buffer.',
+    *evidence(run) {
+      const stuck = findOverdueValues(run).filter(({ lastTimerFlush }) => lastTimerFlush)
+      if (stuck.every(({ flush }) => flush)) return
+      for (const { node, value, learned, flush, lastTimerFlush } of stuck) {
+        const outcome = flush ? `waited until ${format.time(flush.event.at)}` : 'was never sent'
+        const text = `${node}'s timer flushed at ${format.time(lastTimerFlush?.at ?? 0)} and never again. ${format.value(value)} arrived at ${format.time(learned.at)} and ${outcome}.`
+        yield cite([learned, flush], text)
+      }
+    },
+    /** If a timer flushed after an overdue value arrived, the node was still starting timers. */
+    isRefutedBy: (run) =>
+      findOverdueValues(run).some(
+        ({ learned, lastTimerFlush }) => lastTimerFlush && lastTimerFlush.id > learned.id,
+      ),
+  },
+  {
+    slug: 'batch-skips-sender',
+    title: "One value's sender misses the whole batch",
+    cause:
+      'The node withholds a whole batch from a neighbor that supplied one of its values. That neighbor never gets the rest of the batch.',
+    fix: 'Record who sent each buffered value. Send each neighbor all the values except those that came from it. Skip empty batches.',
+    /** Flushes skipped only neighbors that had supplied one of the values, even when they lacked the others. */
+    *evidence(run) {
+      const skips = []
+      for (const [node, batches] of groupBy(getBatches(run), ({ sent }) => sent.event.src)) {
+        const peers = [...new Set(batches.map(({ sent }) => sent.event.dest))]
+        for (const flush of groupBy(batches, ({ sent, values }) => `${sent.event.at} ${values}`).values()) {
+          const [{ sent, values }] = flush
+          for (const peer of peers.filter((peer) => flush.every(({ sent }) => sent.event.dest !== peer))) {
+            const supplied = values.find((value) => findSender(run, node, value) === peer)
+            if (supplied === undefined) return
+            const missed = values.filter((value) => lacks(run, peer, value))
+            if (missed.length > 0) skips.push({ node, peer, sent, supplied, missed })
+          }
+        }
+      }
+      // One or two skips could have another cause.
+      if (skips.length < 3) return
+      for (const { node, peer, sent, supplied, missed } of skips) {
+        for (const value of missed) {
+          const text = `At ${format.time(sent.event.at)}, ${node} flushed ${format.value(value)} and ${format.value(supplied)} but skipped ${peer}, the sender of ${format.value(supplied)}. ${peer} never got ${format.value(value)}.`
+          yield cite([sent], text)
+        }
+      }
+    },
+  },
+  {
+    slug: 'size-only-flush',
+    title: 'No flush timer',
+    cause:
+      'The buffer is flushed only when a new value fills it. If no more values arrive, the remaining ones wait forever.',
+    fix: 'When a value enters an empty buffer, start a timer that flushes after max_delay_ms.',
+    *evidence(run) {
+      const flushesWhenFull = getBatches(run).some(
+        ({ sent: { event }, values }) => values.length === getLimitsAt(run, event.src, event).maxBatch,
+      )
+      if (!flushesWhenFull) return
+      const unsent = findOverdueValues(run).filter(
+        ({ node, value }) => run.messages({ from: node, carrying: value }).length === 0,
+      )
+      for (const { node, value, learned } of unsent) {
+        const text = `${node} stored ${format.value(value)} at ${format.time(learned.at)} and hadn't sent it by ${format.time(run.trace.end.at)}. Nodes sent full batches, but none from a timer, which left ${format.count(unsent.length, 'value')} unsent.`
+        yield cite([learned], text)
+      }
+    },
+    isRefutedBy: (run) => findTimerFlushes(run).length > 0,
+  },
+  {
+    slug: 'timer-reset-starvation',
+    title: 'Every value resets the flush timer',
+    cause:
+      'Each new value cancels and restarts the timer. Under steady traffic, the timer never fires, so the oldest value waits far longer than max_delay_ms.',
+    fix: "Start the timer only if it isn't already running. The delay applies to the oldest buffered value.",
+    needsExactTiming: true,
+    /**
+     * Every late flush from a timer came exactly `max_delay_ms` after the latest arrival. One value must have waited
+     * through several arrivals, to rule out a timer that is just too long or that started late.
+     */
+    *evidence(run) {
+      const entries = getBufferEntries(run)
+      const observations = []
+      for (const { node, value, learned, flush, maxDelayMs } of entries) {
+        if (!flush || run.triggerOf(flush).kind !== 'timer') continue
+        const [from, to] = [learned.at, flush.event.at]
+        if (to <= from + maxDelayMs + slackMs) continue
+        const arrivalTimes = new Set(
+          entries.flatMap((other) => (other.node === node ? other.learned.at : [])),
+        )
+        const resets = [...arrivalTimes].filter((at) => at > from && at < to)
+        const lastReset = resets.at(-1) ?? from
+        const couldHaveFired = pairwise([from, ...resets]).some(([a, b]) => b - a > maxDelayMs)
+        if (couldHaveFired || Math.abs(to - lastReset - maxDelayMs) >= toleranceMs) return
+        const text = `${node} buffered ${format.value(value)} from ${format.time(from)} to ${format.time(to)}. New values arrived ${format.times(resets.length)} meanwhile, and it flushed ${maxDelayMs} ms after the last one, which arrived at ${format.time(lastReset)}.`
+        if (resets.length > 1) observations.push(cite([learned, flush], text))
+      }
+      yield* observations
+    },
+  },
+]
+
+const lacks = (run: Run, node: string, value: Value) => run.replicas.nodesMissing(value).includes(node)
+
+function findSender(run: Run, node: string, value: Value): string | undefined {
+  const learned = run.replicas.learned(value).get(node)
+  return learned && run.triggerOf(learned).from
+}
+
+function findTimerFlushes(run: Run) {
+  return getBatches(run).flatMap(({ sent }) => (run.triggerOf(sent).kind === 'timer' ? sent.event : []))
+}
+
+/** The values that waited more than twice `max_delay_ms`. A relayed value counts only if a neighbor never got it. */
+function findOverdueValues(run: Run) {
+  const timerFlushes = groupBy(findTimerFlushes(run), ({ src }) => src)
+  return getBufferEntries(run).flatMap((entry) => {
+    const { node, value, learned, flush, isFromClient, maxDelayMs } = entry
+    const isOverdue = (flush?.event ?? run.trace.end).at - learned.at > 2 * maxDelayMs
+    const wasNeeded =
+      isFromClient || run.plan.topology?.[node]?.some((neighbor) => lacks(run, neighbor, value))
+    return isOverdue && wasNeeded ? { ...entry, lastTimerFlush: timerFlushes.get(node)?.at(-1) } : []
+  })
+}
