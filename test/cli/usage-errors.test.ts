@@ -48,7 +48,7 @@ const cases: [args: string, error: string | RegExp, detail?: string][] = [
   ['interview --practice', 'no-terminal'],
   ['interview --task 9.9', 'unknown-task'],
   ['mistakes no-dedupe', 'unknown-mistake', 'no-dedup?'],
-  ['mistakes awaits-each-peer --run', 'several-tasks', '1.3 or 2.3'],
+  ['mistakes sequential-rpcs --run', 'several-tasks', '1.3 or 2.3'],
 ]
 
 it.for(cases)('rejects %s', async ([args, error, detail]) => {

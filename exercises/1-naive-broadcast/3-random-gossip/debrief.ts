@@ -1,42 +1,37 @@
-import {
-  type DebriefSpec,
-  formatDuration,
-  formatList,
-  formatMetric,
-  formatPercent,
-  type Run,
-  sum,
-} from '#checks'
+import { type DebriefSpec, format, type Run, sum } from '#checks'
 import { measureBroadcast } from '#demos'
-import { buildBroadcastPlan, gridTopology } from '#scenarios'
-import { getIdleWindow, measureTraffic } from './checks/idle-traffic.ts'
-import { convergenceMs, idleScenarios } from './scenarios.ts'
+import { broadcastDefaults, broadcastRequest, definePlans, gridTopology } from '#scenarios'
+import { convergenceMs, measureIdleTraffic } from './checks.ts'
+import { idleScenarios } from './scenarios.ts'
 
-/** A fault-free run, because a tree has no latency to measure once it loses a message. */
-const buildReliablePlan = () =>
-  buildBroadcastPlan(gridTopology(5), [{ at: 300, node: 'n1', message: 42 }], { until: 400 + convergenceMs })
+/** A tree has no latency to measure once it loses a message. */
+const planFaultFree = () =>
+  definePlans(broadcastDefaults)({
+    topology: gridTopology(5),
+    requests: [broadcastRequest(300, 'n1', 42)],
+    until: 400 + convergenceMs,
+  })
 
 export const debrief: DebriefSpec = {
   scenarios: idleScenarios,
   async measure({ getGradedRuns, run, runEarlier }) {
     const [lossy] = getGradedRuns('grid-5x5')
-    const [reliable, treeLossy, treeReliable] = await Promise.all([
-      run(buildReliablePlan),
-      runEarlier('1.2', () => lossy.trace.plan),
-      runEarlier('1.2', buildReliablePlan),
+    const [faultFree, treeLossy, treeFaultFree] = await Promise.all([
+      run(planFaultFree),
+      runEarlier('1.2', () => lossy.plan),
+      runEarlier('1.2', planFaultFree),
     ])
-    // The same runs as the star, so that the two agree.
-    const idle = Math.max(...idleScenarios.flatMap(getGradedRuns).map(measureIdleRate))
-    const tree = { ...summarize(treeLossy.run, treeReliable.run), idle: measureIdleRate(treeLossy.run) }
-    const gossip = { ...summarize(lossy, reliable), idle }
+    const tree = summarize(treeLossy.run, treeFaultFree.run, [treeLossy.run])
+    // Idle traffic comes from the same runs as the star, so that the two agree.
+    const gossip = summarize(lossy, faultFree, idleScenarios.flatMap(getGradedRuns))
     const costs = [
-      `${formatMetric(gossip.messages)} messages per value (${lossy.index.replicaState.size} values in ${formatDuration(lossy.trace.plan.until)})`,
-      ...(idle > 0 ? [`up to ${formatMetric(idle)} messages/s from each idle node`] : []),
+      `${format.metric(gossip.messages)} messages per value (${lossy.replicas.stored.size} values in ${format.duration(lossy.plan.until)})`,
+      ...(gossip.idle > 0 ? [`up to ${format.metric(gossip.idle)} messages/s from each idle node`] : []),
     ]
     // If the learner's tree crashes under loss, ours stands in for it in that run.
-    const treeLabel = treeLossy.label === treeReliable.label ? `${treeLossy.label} tree` : 'a tree'
+    const treeLabel = treeLossy.label === treeFaultFree.label ? `${treeLossy.label} tree` : 'a tree'
     return {
-      summary: `On a 5×5 grid with 20% loss, your gossip brought every value to every node, while ${treeLabel} reached ${formatPercent(tree.reached)} of the nodes on average. Repetition repairs the losses, and you paid for it with ${formatList(costs)}.`,
+      summary: `On a 5×5 grid with 20% loss, your gossip brought every value to every node, while ${treeLabel} reached ${format.percent(tree.reached)} of the nodes on average. Repetition repairs the losses, and you paid for it with ${format.list(costs)}.`,
       table: {
         columns: [
           { heading: 'design' },
@@ -45,13 +40,9 @@ export const debrief: DebriefSpec = {
           { heading: 'idle messages/s' },
           { heading: 'latency, no loss', unit: 'ms' },
         ],
-        rows: Object.entries({ [treeLabel]: tree, 'your gossip': gossip }).map(([label, row]) => [
-          label,
-          row.reached,
-          row.messages,
-          row.idle,
-          row.latencyMs,
-        ]),
+        rows: Object.entries({ [treeLabel]: tree, 'your gossip': gossip }).map(
+          ([label, { reached, messages, idle, latencyMs }]) => [label, reached, messages, idle, latencyMs],
+        ),
       },
       limitation:
         "gossip can't promise when a value arrives. Until it does, a read at that node misses a write that another node has already acknowledged.",
@@ -59,15 +50,13 @@ export const debrief: DebriefSpec = {
   },
 }
 
-function summarize(lossy: Run, reliable: Run) {
-  const copies = [...lossy.index.replicaState.values()].map(({ holders }) => holders.size)
+function summarize(lossy: Run, faultFree: Run, idleRuns: Run[]) {
+  const { nodes, replicas } = lossy
+  const copies = sum(nodes.map((node) => replicas.valuesAt(node).length))
   return {
-    reached: sum(copies) / (copies.length * lossy.trace.plan.nodes.length),
+    reached: copies / (replicas.stored.size * nodes.length),
     messages: measureBroadcast(lossy).messagesPerValue,
-    latencyMs: measureBroadcast(reliable).maxMs,
+    idle: Math.max(...idleRuns.map((run) => measureIdleTraffic(run).rate)),
+    latencyMs: measureBroadcast(faultFree).maxMs,
   }
-}
-
-function measureIdleRate(run: Run): number {
-  return measureTraffic(run, ...getIdleWindow(run)).rate
 }

@@ -1,68 +1,51 @@
+import { format, type Problem } from '#checks'
 import {
-  checkNoLostValues,
-  findNodesMissingValue,
-  formatList,
-  type Problem,
-  pluralize,
-  type Scenario,
-} from '#checks'
-import {
-  type BroadcastWorkloadRequest,
-  broadcastWorkload,
-  buildBroadcastPlan,
+  broadcastDefaults,
+  broadcastRequest,
+  definePlans,
   drawRequestBursts,
   type FaultSchedule,
   fullMeshTopology,
   generatedScenario,
   gridTopology,
+  nodeIds,
   pickRandom,
   type Rng,
   randInt,
   randomDistinctValues,
   ringTopology,
+  type Scenario,
 } from '#scenarios'
-import { type Latency, type PlanDraft, type PlannedOperation, type Topology, valueKey } from '#trace'
-import { messageLossGoal } from '../../shared-scenarios.ts'
-import { quietAfterMs, quietForMs } from './checks/idle-traffic.ts'
+import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
+import type { Topology } from '#trace'
+import { messageLossGoal } from '../../shared/scenarios.ts'
+import { convergenceMs, idleTraffic } from './checks.ts'
 
-/** Measured from the last broadcast. */
-export const convergenceMs = 5000
 /** The scenarios that last long enough to measure idle traffic. */
-export const idleScenarios = ['grid-5x5', 'complete-25', 'restart']
+export const idleScenarios = ['grid-5x5', 'mesh-25', 'restart']
+const idleMs = idleTraffic.afterMs + idleTraffic.forMs
 
-const latency: Latency = { kind: 'uniform', min: 5, max: 20 }
-/** The per-node limit. Replies don't count. */
-export const forwardRateLimit = { maxForwards: 18, windowMs: 1000 }
-/** Stops message storms. 25 nodes at the maximum rate stay below this, even if every forward gets a reply. */
-const caps = { messages: 30_000 }
-const planDefaults = { latency, caps, settleMs: convergenceMs }
 const loss = 0.2
+const latency = { kind: 'uniform', min: 5, max: 20 } as const
 const faultModel = { latency, loss, startMs: { min: 3000, max: 9000 }, gapMs: { min: 300, max: 8000 } }
 
+/** Stops message storms. 25 nodes at the maximum rate stay below this, even if every forward gets a reply. */
+const caps = { messages: 30_000 }
+const plan = definePlans({ ...broadcastDefaults, latency, caps, settleMs: convergenceMs })
+
 /** Broadcasts at random nodes about every `everyMs`. The last two go to the same node, 20 ms apart. */
-function buildBroadcasts(
-  rng: Rng,
-  nodes: string[],
-  values: number[],
-  from: number,
-  everyMs = 200,
-): BroadcastWorkloadRequest[] {
-  const requests = values.map(
-    (message, index): BroadcastWorkloadRequest => ({
-      at: from + everyMs * index + randInt(rng, 1, 99),
-      node: pickRandom(rng, nodes),
-      message,
-    }),
+function broadcasts(rng: Rng, nodes: string[], values: number[], { from = 300, everyMs = 200 } = {}) {
+  const requests = values.map((value, index) =>
+    broadcastRequest(from + everyMs * index + randInt(rng, 1, 99), pickRandom(rng, nodes), value),
   )
   const [previous, last] = requests.slice(-2)
-  if (previous !== undefined && last !== undefined)
-    Object.assign(last, { at: previous.at + 20, node: previous.node })
+  if (previous && last) Object.assign(last, { at: previous.at + 20, node: previous.node })
   return requests
 }
 
-function buildLossyPlan(rng: Rng, topology: Topology, valueCount: number): PlanDraft {
-  const requests = buildBroadcasts(rng, Object.keys(topology), randomDistinctValues(rng, valueCount), 300)
-  return buildBroadcastPlan(topology, requests, { ...planDefaults, loss })
+function planLossyMesh(rng: Rng, size: number, valueCount: number) {
+  const requests = broadcasts(rng, nodeIds(size), randomDistinctValues(rng, valueCount))
+  return plan({ topology: fullMeshTopology(size), requests, loss })
 }
 
 export const scenarios: Scenario[] = [
@@ -70,98 +53,80 @@ export const scenarios: Scenario[] = [
     name: 'pair',
     title: 'Two nodes with 20% message loss; 12 values.',
     seeds: 2,
-    plan: (rng) => buildLossyPlan(rng, fullMeshTopology(2), 12),
+    plan: (rng) => planLossyMesh(rng, 2, 12),
   },
   {
-    name: 'complete-5',
+    name: 'mesh-5',
     title: 'A full mesh of five nodes with 20% message loss; two values in quick succession.',
     seeds: 4,
-    plan: (rng) => buildLossyPlan(rng, fullMeshTopology(5), 2),
+    plan: (rng) => planLossyMesh(rng, 5, 2),
   },
   {
     name: 'grid-5x5',
     title: 'A 5 × 5 grid with 20% message loss.',
     seeds: 3,
+    coverageGoals: [messageLossGoal],
     plan(rng) {
-      const topology = gridTopology(5)
-      const values = randomDistinctValues(rng, 6)
-      const [last = 0, ...others] = values
+      const [last = 0, ...others] = randomDistinctValues(rng, 6)
       const lastAt = 4301
       const requests = [
-        ...buildBroadcasts(rng, Object.keys(topology), others, 300),
+        ...broadcasts(rng, nodeIds(25), others),
         // The slowest correct program picks two peers every 200 ms and needs three messages per hop (digest, request,
         // values). From a single origin, it would miss the deadline about once in 20,000 runs. So the last value starts
         // at all four corners, and the others get an extra 3 s.
-        ...['n1', 'n5', 'n21', 'n25'].map((node) => ({ at: lastAt, node, message: last })),
+        ...['n1', 'n5', 'n21', 'n25'].map((node) => broadcastRequest(lastAt, node, last)),
       ]
-      const until = lastAt + quietAfterMs + quietForMs + 1
-      return buildBroadcastPlan(topology, requests, { ...planDefaults, loss, until })
+      return plan({ topology: gridTopology(5), requests, loss, until: lastAt + idleMs + 1 })
     },
-    coverageGoals: [messageLossGoal],
   },
   {
-    name: 'complete-25',
+    name: 'mesh-25',
     title: 'A full mesh of 25 nodes with 20% message loss.',
     seeds: 2,
-    plan(rng) {
-      const topology = fullMeshTopology(25)
-      const requests = buildBroadcasts(rng, Object.keys(topology), randomDistinctValues(rng, 7), 300)
-      const until = 1600 + quietAfterMs + quietForMs
-      return buildBroadcastPlan(topology, requests, { ...planDefaults, loss, until })
-    },
     coverageGoals: [messageLossGoal],
+    plan: (rng) => ({ ...planLossyMesh(rng, 25, 7), until: 1600 + idleMs }),
   },
   {
     name: 'restart',
     title: 'A 3 × 3 grid; after convergence, one node crashes and restarts with no state.',
-    seeds: 1,
-    plan(rng) {
-      const topology = gridTopology(3)
-      const nodes = Object.keys(topology)
-      const node = pickRandom(rng, nodes)
-      // Enough values that resending only the most recent ones can't restore the restarted node.
-      const [localValue = 0, ...others] = randomDistinctValues(rng, 40)
-      const requests = [
-        { at: 251, node, message: localValue },
-        ...buildBroadcasts(rng, nodes, others, 300, 100),
-      ]
-      const restartAt = 9801
-      const until = restartAt + quietAfterMs + quietForMs
-      return buildBroadcastPlan(topology, requests, {
-        ...planDefaults,
-        settleMs: restartAt + convergenceMs,
-        faults: [{ kind: 'crash', node, at: restartAt - 500, restartAt }],
-        until,
-      })
-    },
     coverageGoals: [
       {
         name: 'the restarted node had a value before it crashed',
-        isMet({ trace }) {
-          const crash = trace.events.find((event) => event.kind === 'crash')
-          return trace.events.some(
-            (event) => event.kind === 'learn' && event.node === crash?.node && event.id < crash.id,
-          )
-        },
+        isMet: (run) =>
+          run.events('crash').some(({ node, id }) => run.replicas.valuesAt(node, { id: id - 1 }).length > 0),
       },
     ],
+    plan(rng) {
+      const node = pickRandom(rng, nodeIds(9))
+      // Enough values that resending only the most recent ones can't restore the restarted node.
+      const [local = 0, ...others] = randomDistinctValues(rng, 40)
+      const restartAt = 9801
+      return plan({
+        topology: gridTopology(3),
+        requests: [
+          broadcastRequest(251, node, local),
+          ...broadcasts(rng, nodeIds(9), others, { everyMs: 100 }),
+        ],
+        faults: [{ kind: 'crash', node, at: restartAt - 500, restartAt }],
+        settleMs: restartAt + convergenceMs,
+        until: restartAt + idleMs,
+      })
+    },
   },
   {
     // Nodes that all walk through their neighbors in the same order can't cover 99 of them in time.
-    name: 'complete-100',
+    name: 'mesh-100',
     title: 'A full mesh of 100 nodes; one value.',
-    seeds: 1,
     plan(rng) {
-      const topology = fullMeshTopology(100)
-      const requests = buildBroadcasts(rng, Object.keys(topology), randomDistinctValues(rng, 1), 900)
-      return buildBroadcastPlan(topology, requests, { ...planDefaults, until: 1500 + convergenceMs })
+      const requests = broadcasts(rng, nodeIds(100), randomDistinctValues(rng, 1), { from: 900 })
+      return plan({ topology: fullMeshTopology(100), requests, until: 1500 + convergenceMs })
     },
   },
   generatedScenario({
     name: 'generated-crashes',
     seeds: 2,
     faultModel: { ...faultModel, nodes: { min: 6, max: 12 }, crashes: { maxCount: 3 } },
-    workload: (rng, schedule) => buildCrashPlan(rng, schedule, fullMeshTopology),
+    workload: (rng, schedule) => planCrashes(rng, schedule, fullMeshTopology),
   }),
   generatedScenario({
     name: 'generated-restarts',
@@ -173,37 +138,29 @@ export const scenarios: Scenario[] = [
       crashes: { maxCount: 3, downMs: { min: 500, max: 20_000 } },
     },
     workload: (rng, schedule) =>
-      buildCrashPlan(rng, schedule, pickRandom(rng, [fullMeshTopology, ringTopology])),
+      planCrashes(rng, schedule, pickRandom(rng, [fullMeshTopology, ringTopology])),
   }),
 ]
 
-/** Skips writes to a node in the 5 s before it crashes, because message loss could leave it with the only copy. */
-function buildCrashPlan(
-  rng: Rng,
-  schedule: FaultSchedule,
-  buildTopology: (size: number) => Topology,
-): PlanDraft {
+function planCrashes(rng: Rng, schedule: FaultSchedule, buildTopology: (size: number) => Topology) {
   const crashes = schedule.network.faults.filter((fault) => fault.kind === 'crash')
-  const writes = [
-    { at: 100, nodes: schedule.nodes },
-    ...drawRequestBursts(rng, schedule),
-    // A restarted node that numbers its values from zero again collides with its earlier values.
-    ...crashes.flatMap(({ node, restartAt }) =>
-      restartAt && rng() < 0.5 ? [{ at: restartAt + 50, nodes: [node] }] : [],
-    ),
-  ]
+  // Message loss could leave a node that is about to crash with the only copy of a value.
+  const crashesSoon = (node: string, at: number) =>
+    crashes.some((crash) => crash.node === node && crash.at > at && crash.at < at + convergenceMs)
+  const isDead = (node: string, at: number) =>
+    crashes.some((crash) => crash.node === node && crash.at <= at && crash.restartAt === undefined)
+  const bursts = [{ at: 100, nodes: schedule.nodes }, ...drawRequestBursts(rng, schedule)]
+  // A restarted node that numbers its values from zero again collides with its earlier values.
+  for (const { node, restartAt } of crashes)
+    if (restartAt && rng() < 0.5) bursts.push({ at: restartAt + 50, nodes: [node] })
+  const slots = bursts
     .flatMap(({ at, nodes }) => nodes.slice(0, 5).map((node) => ({ at, node })))
-    .filter(
-      ({ at, node }) =>
-        !crashes.some((crash) => crash.node === node && crash.at > at && crash.at < at + convergenceMs),
-    )
+    .filter(({ at, node }) => !crashesSoon(node, at))
     .sort((a, b) => a.at - b.at)
-  const values = randomDistinctValues(rng, writes.length)
-  const requests = writes.map((write, index) => ({ ...write, message: values[index] as number }))
-  const plan = buildBroadcastPlan(buildTopology(schedule.nodes.length), requests, planDefaults)
-  const isUp = ({ at, node }: PlannedOperation) =>
-    !crashes.some((crash) => crash.node === node && crash.at <= at && crash.restartAt === undefined)
-  return { ...plan, operations: plan.operations.filter(isUp) }
+  const values = randomDistinctValues(rng, slots.length)
+  const requests = slots.map(({ at, node }, index) => broadcastRequest(at, node, values[index] as number))
+  const draft = plan({ topology: buildTopology(schedule.nodes.length), requests })
+  return { ...draft, operations: draft.operations.filter(({ at, node }) => !isDead(node, at)) }
 }
 
 export const problem: Problem = {
@@ -213,16 +170,13 @@ export const problem: Problem = {
     const topology = gridTopology(3)
     // Any tree has to reach the center through one of its neighbors.
     const deliveryDelays = Object.fromEntries((topology.n5 ?? []).map((neighbor) => [`${neighbor}>n5#1`, []]))
-    return buildBroadcastPlan(topology, [{ at: 100, node: 'n1', message: 42 }], { deliveryDelays })
+    const requests = [broadcastRequest(100, 'n1', 42)]
+    return definePlans(broadcastDefaults)({ topology, requests, deliveryDelays })
   },
   evaluate(run) {
-    const finding = checkNoLostValues(run, broadcastWorkload)
-    if (finding.kind !== 'fails') return finding
-    const lost = run.index.serverMessages.filter(({ deliveries }) => deliveries.length === 0)
-    const missing = findNodesMissingValue(run, valueKey(42))
-    return {
-      ...finding,
-      message: `On a 3×3 grid, the network lost ${pluralize(lost.length, 'message')}, and ${formatList(missing, 8)} never got the value.`,
-    }
+    const finding = checkNoLostValues(run, workload)
+    const lost = run.messages().filter(({ deliveries }) => deliveries.length === 0)
+    const message = `On a 3×3 grid, the network lost ${format.count(lost.length, 'message')}, and ${format.list(run.replicas.nodesMissing(42), 8)} never got the value.`
+    return finding.kind === 'fails' ? { ...finding, message } : finding
   },
 }

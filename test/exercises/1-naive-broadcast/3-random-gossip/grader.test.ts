@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { convergenceMs } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks.ts'
 import grader from '../../../../exercises/1-naive-broadcast/3-random-gossip/grader.ts'
-import { convergenceMs } from '../../../../exercises/1-naive-broadcast/3-random-gossip/scenarios.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { checkConvergenceDeadline } from '../../../../lib/grading/checks/values/convergence-deadline.ts'
 import { randInt } from '../../../../lib/grading/scenarios/sampling.ts'
@@ -10,8 +10,8 @@ import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import type { Topology } from '../../../../lib/simulator/trace/plan.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import tree from '../../../../solutions/1-naive-broadcast/2-tree-topology/solution.ts'
-import fixedNeighbors from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/fixed-neighbours.ts'
-import oneShot from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/one-shot.ts'
+import fixedPeers from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/fixed-peers.ts'
+import gossipsOnce from '../../../../solutions/1-naive-broadcast/3-random-gossip/mistakes/gossips-once.ts'
 import { measureFailureRate } from '../../../support/failure-rate.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { runPlan, workload } from '../../../support/run.ts'
@@ -96,8 +96,8 @@ function estimateRejectionRates(protocol: Protocol): { [scenario: string]: numbe
   const earlierGridValues = 5 * (estimate('corner', gridTopology(5), ['n1'], rounds + 14)[rounds + 14] ?? 0)
   return {
     pair: countRuns('pair') * sumOverValues('pair', fullMeshTopology(2), 12),
-    'complete-5': countRuns('complete-5') * sumOverValues('complete-5', fullMeshTopology(5), 2),
-    'complete-25': countRuns('complete-25') * sumOverValues('complete-25', fullMeshTopology(25), 7),
+    'mesh-5': countRuns('mesh-5') * sumOverValues('mesh-5', fullMeshTopology(5), 2),
+    'mesh-25': countRuns('mesh-25') * sumOverValues('mesh-25', fullMeshTopology(25), 7),
     'grid-5x5': countRuns('grid-5x5') * (lastGridValue + earlierGridValues),
   }
 }
@@ -132,15 +132,15 @@ describe("detection rates on seeds that grading doesn't use", () => {
   const checkDeadline = (run: Run) => checkConvergenceDeadline(run, workload, convergenceMs)
 
   it.each([
-    ['fixed-neighbours', fixedNeighbors],
-    ['one-shot', oneShot],
+    ['fixed-peers', fixedPeers],
+    ['gossips-once', gossipsOnce],
   ])('catches %s in every 25-node run', (_, main) => {
-    expect(measureFailureRate(grader, main, 'complete-25', checkDeadline, 4)).toBe(1)
+    expect(measureFailureRate(grader, main, 'mesh-25', checkDeadline, 4)).toBe(1)
   })
 
   // Grading uses two of these runs, plus five larger ones with higher detection rates.
-  it('catches one-shot in most 2-node runs', () => {
-    expect(measureFailureRate(grader, oneShot, 'pair', checkDeadline, 20)).toBeGreaterThan(0.8)
+  it('catches gossips-once in most 2-node runs', () => {
+    expect(measureFailureRate(grader, gossipsOnce, 'pair', checkDeadline, 20)).toBeGreaterThan(0.8)
   })
 })
 
@@ -158,9 +158,9 @@ function roundRobin(node: Node) {
 }
 
 it.each([
-  ['a flood', flood, 'complete-25', 'rate'],
-  ['a tree', tree, 'grid-5x5', 'in-time'],
-  ['gossip without randomness', roundRobin, 'complete-100', 'in-time'],
+  ['a flood', flood, 'mesh-25', 'message-rate'],
+  ['a tree', tree, 'grid-5x5', 'convergence'],
+  ['gossip without randomness', roundRobin, 'mesh-100', 'convergence'],
 ])('rejects %s', (_, main, scenario, check) => {
   expect(findFailedChecks(grader, runPlan(main, buildScenarioPlan(grader, scenario)))).toEqual([check])
 })

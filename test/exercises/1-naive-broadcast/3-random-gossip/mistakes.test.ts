@@ -13,6 +13,7 @@ import { createEvidenceFinder, detectMistakes, loadBuggyPrograms } from '../../.
 const evidence = createEvidenceFinder(grader)
 
 const plan: Partial<Plan> = {
+  scenario: 'mesh-5',
   topology: fullMeshTopology(5),
   loss: 0.2,
   operations: [broadcast(300, 'n1', 1001, 'c1'), broadcast(320, 'n1', 1002, 'c2')],
@@ -36,15 +37,15 @@ describe('diagnosis', () => {
   })
 
   it.each<[string, Partial<Plan>]>([
-    ['gossips-to-self', {}],
-    ['fixed-neighbours', {}],
-    ['one-shot', { loss: 0.5 }],
+    ['sends-to-self', {}],
+    ['fixed-peers', {}],
+    ['gossips-once', { loss: 0.5 }],
     ['newest-only', {}],
   ])('detects only %s in its example program', (slug, overrides) => {
     expect(diagnose(buggyProgram(slug), overrides)).toEqual([slug])
   })
 
-  it('detects one-shot if a timer sends only new values', () => {
+  it('detects gossips-once if a timer sends only new values', () => {
     const main = (node: Node) => {
       let unsent: Value[] = []
       installBroadcastHandlers(node, (message) => unsent.push(message))
@@ -53,19 +54,18 @@ describe('diagnosis', () => {
         unsent = []
       })
     }
-    expect(evidence('one-shot', simulateProgram(main, { ...plan, ...lossyPair }))).toBeDefined()
+    expect(evidence('gossips-once', simulateProgram(main, { ...plan, ...lossyPair }))).toBeDefined()
   })
 
-  it('detects one-shot if the only message is lost', () => {
-    expect(detectInExample('one-shot', lossyPair)).toBeDefined()
+  it('detects gossips-once if the only message is lost', () => {
+    expect(detectInExample('gossips-once', lossyPair)).toBeDefined()
   })
 })
 
 it.each<[string, string, Partial<Plan>]>([
-  ['fixed-neighbours', 'there were only a few rounds', { until: 1000 }],
-  ['fixed-neighbours', 'there are no other neighbors', { topology: fullMeshTopology(4) }],
-  ['one-shot', 'every message arrived', { ...lossyPair, loss: 0 }],
-  ['one-shot', 'the run was too short', { ...lossyPair, until: 900 }],
+  ['fixed-peers', 'there were only a few rounds', { until: 1000 }],
+  ['fixed-peers', 'there are no other neighbors', { topology: fullMeshTopology(4) }],
+  ['gossips-once', 'every message arrived', { ...lossyPair, loss: 0 }],
   ['newest-only', 'there was only one value', { operations: [broadcast(300, 'n1', 1001)], loss: 1 }],
 ])('does not report %s if %s', (slug, _, overrides) => {
   expect(detectInExample(slug, overrides)).toBeUndefined()

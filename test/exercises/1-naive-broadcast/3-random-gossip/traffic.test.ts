@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { checkForwardRate } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/forward-rate.ts'
-import { checkIdleTraffic } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks/idle-traffic.ts'
+import {
+  limitsForwardRate,
+  limitsIdleTraffic,
+} from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { evenlySpacedTimes } from '../../../../lib/grading/scenarios/periodic.ts'
 import { fullMeshTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
@@ -32,8 +35,8 @@ const plan: Partial<Plan> = {
 }
 const range = (from: number, to: number, everyMs: number) => evenlySpacedTimes({ from, to, everyMs })
 
-describe('checkForwardRate', () => {
-  const check = (main: ProgramMain) => checkForwardRate(simulateProgram(main, plan), 18, 1000)
+describe('limitsForwardRate', () => {
+  const check = (main: ProgramMain) => applyRule(limitsForwardRate, simulateProgram(main, plan))
   const threePeers = ['n2', 'n3', 'n2']
 
   it('accepts six rounds of three in one second', () => {
@@ -64,24 +67,24 @@ describe('checkForwardRate', () => {
   })
 })
 
-describe('checkIdleTraffic', () => {
-  const check = (main: ProgramMain, from: number) =>
-    checkIdleTraffic(simulateProgram(main, plan), from, 2000, 1)
-  const chatty = gossipAt(range(100, 1900, 100), ['n2'])
+// The write is at 100 ms, so traffic is measured from 10.1 s to 15.1 s.
+describe('limitsIdleTraffic', () => {
+  const check = (times: number[]) =>
+    applyRule(limitsIdleTraffic, simulateProgram(gossipAt(times, ['n2']), { ...plan, until: 16_000 }))
 
   it('accepts an average below one message per node per second', () => {
-    expect(check(gossipAt([1000, 1500], ['n2']), 1000)).toEqual({ kind: 'holds' })
+    expect(check(range(10_000, 16_000, 500))).toEqual({ kind: 'holds' })
   })
 
   it('rejects 10 messages per second among three nodes', () => {
-    expect(check(chatty, 1000)).toMatchObject({
+    expect(check(range(10_000, 16_000, 100))).toMatchObject({
       reason: 'idle-traffic',
-      actual: 10 / 3,
-      steps: [{ at: 1000 }, { at: 1900, link: { from: 'n1', to: 'n2' } }],
+      actual: expect.closeTo(10 / 3),
+      steps: [{ at: 10_100 }, { at: 15_000, link: { from: 'n1', to: 'n2' } }],
     })
   })
 
   it('ignores messages before the window', () => {
-    expect(check(chatty, 1901)).toEqual({ kind: 'holds' })
+    expect(check(range(100, 10_000, 100))).toEqual({ kind: 'holds' })
   })
 })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { forwardRateLimit } from '../../../../exercises/1-naive-broadcast/3-random-gossip/scenarios.ts'
+import { forwardRateLimit } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks.ts'
 import { retryLimit } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
 import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
 import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'

@@ -1,0 +1,77 @@
+import { earliest, fail, format, groupBy, pairwise, type Run, step } from '#checks'
+import { describeBusiestLink } from '#gossip'
+import type { SentMessage } from '#trace'
+
+/** Measured from the last broadcast or restart. */
+export const convergenceMs = 5000
+
+/** Per node, in any sliding window. Replies don't count. */
+export const forwardRateLimit = { maxForwards: 18, windowMs: 1000 }
+
+/** Messages per node per second, replies included, for `forMs` from `afterMs` after the last broadcast or restart. */
+export const idleTraffic = { limit: 1, afterMs: 10_000, forMs: 5000 }
+
+export const limitsForwardRate = (run: Run) => earliest(findForwardBursts(run))
+
+/** Each node's first window with too many forwards. */
+function* findForwardBursts(run: Run) {
+  const { maxForwards, windowMs } = forwardRateLimit
+  for (const node of run.nodes) {
+    const forwards = run.forwards({ from: node })
+    for (const [index, first] of forwards.entries()) {
+      const overLimit = forwards[index + maxForwards]?.event
+      if (!overLimit || overLimit.at - first.event.at >= windowMs) continue
+      const burst = forwards.slice(index).filter(({ event }) => event.at < first.event.at + windowMs)
+      yield fail({
+        reason: 'forward-rate-exceeded',
+        message: `${node} sent ${format.count(burst.length, 'message')} besides replies within ${format.time(windowMs)}, but the limit is ${maxForwards}.`,
+        expected: maxForwards,
+        actual: burst.length,
+        steps: [
+          step.sent(first),
+          step.note(overLimit.at, `${node} sent ${describeBurst(run, burst)}.`, { node }),
+        ],
+      })
+      break
+    }
+  }
+}
+
+/** Shows where the excess comes from: "15 from timers, 6 from message handlers, in 7 rounds 20 ms to 200 ms apart". */
+function describeBurst(run: Run, burst: SentMessage[]): string {
+  const getOrigin = (sent: SentMessage) => {
+    if (run.triggerOf(sent).kind !== 'timer') return 'from message handlers'
+    return run.trace.events[sent.event.cause ?? -1]?.kind === 'timer' ? 'from timers' : 'at startup'
+  }
+  const origins = [...groupBy(burst, getOrigin)]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([origin, sends]) => `${sends.length} ${origin}`)
+    .join(', ')
+  const rounds = [...groupBy(burst, ({ event }) => event.cause).values()]
+  if (rounds.length === 1) return `${origins}, in one round`
+  const gaps = pairwise(rounds).map(([[a], [b]]) => b.event.at - a.event.at)
+  const [min, max] = [format.time(Math.min(...gaps)), format.time(Math.max(...gaps))]
+  return `${origins}, in ${rounds.length} rounds ${min === max ? min : `${min} to ${max}`} apart`
+}
+
+export function* limitsIdleTraffic(run: Run) {
+  const { from, to, messages, rate } = measureIdleTraffic(run)
+  if (rate < idleTraffic.limit) return
+  yield fail({
+    reason: 'idle-traffic',
+    message: `From ${format.time(from)} to ${format.time(to)}, long after the last new value, ${format.count(run.nodes.length, 'node')} sent ${format.count(messages.length, 'message')}. That's ${format.number(rate)}/s per node, and it should be below ${idleTraffic.limit}/s.`,
+    at: from,
+    expected: idleTraffic.limit,
+    actual: rate,
+    steps: [messages[0] && step.sent(messages[0]), describeBusiestLink(messages)],
+  })
+}
+
+export function measureIdleTraffic(run: Run) {
+  const lastWriteAt = run.requests('broadcast').at(-1)?.invokedAt ?? 0
+  const lastRestartAt = run.events('start').findLast(({ isRestart }) => isRestart)?.at ?? 0
+  const from = Math.max(lastWriteAt, lastRestartAt) + idleTraffic.afterMs
+  const to = from + idleTraffic.forMs
+  const messages = run.messages().filter(({ event }) => event.at >= from && event.at < to)
+  return { from, to, messages, rate: messages.length / run.nodes.length / (idleTraffic.forMs / 1000) }
+}

@@ -1,1 +1,0 @@
-export { sequentialRpcsMistake as awaitsEachPeer } from '#mistakes'
