@@ -1,17 +1,15 @@
-import { type DebriefSpec, formatPercent, type Run } from '#checks'
-import { sum } from '#statistics'
+import { type DebriefSpec, format, type Run, sum } from '#checks'
 import { computeReachDistribution } from '#theory'
-import { isForward } from '#trace'
-import { measureCoverage } from './checks/coverage.ts'
-import { buildCoveragePlan } from './scenarios.ts'
+import { measureCoverage } from './checks.ts'
+import { planCoverage } from './scenarios.ts'
 
 export const debrief: DebriefSpec = {
-  scenarios: ['many-waves'],
+  scenarios: ['many-values'],
   async measure({ getGradedRuns, run }) {
-    const graded = summarize(getGradedRuns('many-waves')[0])
-    const larger = await Promise.all([3, 5].map((fanout) => run((rng) => buildCoveragePlan(rng, 50, fanout))))
+    const graded = summarize(getGradedRuns('many-values')[0])
+    const larger = await Promise.all([3, 5].map((fanout) => run((rng) => planCoverage(rng, 50, fanout))))
     return {
-      summary: `With K = ${graded.fanout}, your gossip reached ${Math.round(graded.meanReach)} of ${graded.nodes} nodes on average, and all of them in ${formatPercent(graded.complete)} of broadcasts. That's expected: forwarding once is cheap, but it isn't reliable.`,
+      summary: `With K = ${graded.fanout}, your gossip reached ${Math.round(graded.meanReach)} of ${graded.nodes} nodes on average, and all of them in ${format.percent(graded.complete)} of broadcasts. That's expected: forwarding once is cheap, but it isn't reliable.`,
       table: {
         columns: [
           { heading: 'K' },
@@ -43,7 +41,7 @@ function summarize(run: Run) {
     nodes,
     fanout,
     values,
-    messages: run.index.serverMessages.filter(isForward).length / values,
+    messages: run.forwards().length / values,
     meanReach: sum(reached) / values,
     complete: reached.filter((count) => count === nodes).length / values,
     expected: computeReachDistribution({ nodes, fanout, excludesSource: true })[nodes] ?? 0,

@@ -1,9 +1,6 @@
 // `#statistics`, an entry point for exercises. It's separate from `#checks` so that other graders don't load mathjs.
 
 export { lgamma } from 'mathjs/number'
-export { sum } from '../collections.ts'
-export { biasedShuffleMistake, detectPositionBias, significanceLevel } from '../mistakes/biased-shuffle.ts'
-export { binomialCoefficient } from './arithmetic.ts'
 export { binomialBounds } from './binomial-bounds.ts'
 export { chernoffBound } from './chernoff-bound.ts'
 export { chiSquareCriticalValue } from './chi-square-critical-value.ts'

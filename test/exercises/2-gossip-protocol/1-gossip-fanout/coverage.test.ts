@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkCoverage,
   measureCoverage,
-} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/coverage.ts'
+  testCoverage,
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
 import { sum } from '../../../../lib/grading/checks/collections.ts'
 import { binomialBounds } from '../../../../lib/grading/checks/statistics/binomial-bounds.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import { computeReachDistribution } from '../../../../lib/theory/forward-once.ts'
-import { expectFailure } from '../../../support/finding.ts'
 import { broadcast, read, simulateProgram } from '../../../support/run.ts'
 import { buildMeshPlan, createForwarder, selectFirst } from './forwarder.ts'
 
@@ -16,7 +15,8 @@ const nodes = 25
 const correct = computeReachDistribution({ nodes, fanout: 2, excludesSource: true })
 const echoing = computeReachDistribution({ nodes, fanout: 2, excludesSource: false })
 
-const check = (reached: number[], rate = errorRate) => checkCoverage({ nodes, fanout: 2, reached }, rate)
+const check = (reached: number[], rate = errorRate) =>
+  [...testCoverage({ nodes, fanout: 2, reached, broadcasts: [] }, rate)][0]
 
 function sample(random: Rng, count: number, distribution: number[]): number[] {
   return Array.from({ length: count }, () => {
@@ -38,7 +38,7 @@ function measureRejectionRate(
 ) {
   const random = createRng(1, label)
   const findings = Array.from({ length: trials }, () => check(sample(random, count, distribution), rate))
-  return findings.filter(({ kind }) => kind === 'fails').length / trials
+  return findings.filter(Boolean).length / trials
 }
 
 describe('measureCoverage', () => {
@@ -56,16 +56,15 @@ describe('measureCoverage', () => {
       nodes: 4,
       fanout: 2,
       reached: [2, 1],
-      worstBroadcast: { node: 'n2' },
     })
   })
 })
 
-describe('checkCoverage', () => {
+describe('testCoverage', () => {
   const random = createRng(1, 'coverage')
 
   it('accepts a sample from the theoretical distribution', () => {
-    expect(check(sample(random, 2000, correct))).toEqual({ kind: 'holds' })
+    expect(check(sample(random, 2000, correct))).toBeUndefined()
   })
 
   it('rejects the lower mean caused by echoing to the source', () => {
@@ -94,7 +93,7 @@ describe('checkCoverage', () => {
   })
 })
 
-describe('checkCoverage error rates', () => {
+describe('testCoverage error rates', () => {
   it('stays below the requested false positive rate', () => {
     const rate = measureRejectionRate(400, correct, 100, 0.1, 'false alarm')
     expect(rate).toBeGreaterThan(0)
@@ -117,7 +116,7 @@ describe('checkCoverage error rates', () => {
     const sampleWithMean = (target: number) =>
       Array.from({ length: 2000 }, (_, index) => Math.floor(target) + Number(index < 2000 * (target % 1)))
     let bound = mean(correct)
-    while (expectFailure(check(sampleWithMean(bound))).reason !== 'wrong-mean-coverage') bound -= 0.01
+    while (check(sampleWithMean(bound))?.reason !== 'wrong-mean-coverage') bound -= 0.01
     expect((bound - mean(echoing)) / standardError).toBeGreaterThan(3.9)
   })
 })

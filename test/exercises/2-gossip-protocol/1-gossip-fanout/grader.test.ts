@@ -1,33 +1,40 @@
 import { describe, expect, it } from 'vitest'
-import { computeChiSquare } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/uniform-peers.ts'
-import { checkWaves } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-targets.ts'
+import {
+  forwardsOnce,
+  readsReceivedValues,
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
+import { pearsonChiSquare } from '../../../../lib/grading/checks/statistics/pearson.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { getCheck, measureFailureRate } from '../../../support/failure-rate.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { computeMoments } from '../../../support/moments.ts'
-import { simulateProgram } from '../../../support/run.ts'
+import { broadcast, read, simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, loadBuggyPrograms } from '../../../support/task-grading.ts'
+import { buildMeshPlan, createForwarder, type PeerSelector, selectFirst, selectRandom } from './forwarder.ts'
 
 const buggyProgram = await loadBuggyPrograms('2-gossip-protocol/1-gossip-fanout')
 
+const sampleAllPeers: PeerSelector = (node, _, value) => selectRandom(2)(node, '', value)
+
 describe('the five-node scenario', () => {
   it.each([
-    ['fixed-targets', 'draws'],
-    ['with-replacement', 'waves'],
-    ['sends-to-self', 'waves'],
-    ['echoes-to-source', 'waves'],
-    ['forwards-every-receipt', 'waves'],
-  ])('catches %s in every run', (slug, checkId) => {
+    ['fixed peers', createForwarder(selectFirst(2)), 'uniform-peers'],
+    ['sampling with replacement', buggyProgram('samples-with-replacement'), 'forward-once'],
+    ['echoes', createForwarder(sampleAllPeers), 'forward-once'],
+    ['missing deduplication', createForwarder(selectRandom(2), { forwardsDuplicates: true }), 'forward-once'],
+  ])('catches %s in every run', (_, main, checkId) => {
     const { evaluate } = getCheck(grader, checkId)
-    expect(measureFailureRate(grader, buggyProgram(slug), 'five-nodes', evaluate, 6)).toBe(1)
+    expect(measureFailureRate(grader, main, 'mesh-5', evaluate, 6)).toBe(1)
   })
 
-  it('highlights the link in the direction of the echo for echoes-to-source', () => {
-    const run = simulateProgram(buggyProgram('echoes-to-source'), buildScenarioPlan(grader, 'five-nodes'))
-    const { reason, steps, value } = expectFailure(checkWaves(run, 50))
+  it('highlights the link in the direction of an echo', () => {
+    const run = simulateProgram(createForwarder(sampleAllPeers), buildScenarioPlan(grader, 'mesh-5'))
+    const { reason, steps, value } = expectFailure(applyRule(forwardsOnce, run))
     const receipt = steps.find(({ kind }) => kind === 'deliver')?.link
     expect(reason).toBe('echo-to-source')
     expect(findCauseStep(steps)).toMatchObject({
@@ -39,6 +46,19 @@ describe('the five-node scenario', () => {
   })
 })
 
+it.each([
+  ['missing-value', []],
+  ['phantom-value', [42, 7]],
+  ['duplicate-value', [42, 42]],
+])('rejects a read with a %s', (reason, messages) => {
+  const main = (node: Node) => {
+    node.on('broadcast', () => ({ type: 'broadcast_ok' }))
+    node.on('read', () => ({ type: 'read_ok', messages }))
+  }
+  const run = simulateProgram(main, buildMeshPlan(1, [broadcast(100, 'n1', 42), read(200, 'n1')]))
+  expect(applyRule(readsReceivedValues, run)).toMatchObject({ reason })
+})
+
 // Models five nodes that each receive 80 values, a fifth of them from clients, and forward each to two eligible peers.
 describe('the false positive rate of the peer uniformity test', () => {
   const random = createRng(1, 'draws of waves')
@@ -47,7 +67,7 @@ describe('the false positive rate of the peer uniformity test', () => {
   const statistic = () => {
     let sum = 0
     for (let node = 0; node < 5; node++) {
-      const row = { node: '', peers: [], counts: [0, 0, 0, 0], expected: [0, 0, 0, 0] }
+      const row = { counts: [0, 0, 0, 0], expected: [0, 0, 0, 0] }
       for (let value = 0; value < 80; value++) {
         const source = Math.floor(random() * 5)
         const candidates = [0, 1, 2, 3].filter((peer) => peer !== source)
@@ -57,7 +77,7 @@ describe('the false positive rate of the peer uniformity test', () => {
           row.counts[peer] = (row.counts[peer] ?? 0) + 1
         }
       }
-      sum += computeChiSquare(row)
+      sum += pearsonChiSquare(row.counts, row.expected)
     }
     return sum
   }

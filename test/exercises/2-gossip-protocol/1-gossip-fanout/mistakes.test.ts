@@ -4,13 +4,12 @@ import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
-import { createEvidenceFinder, detectMistakes } from '../../../support/task-grading.ts'
+import { createEvidenceFinder, detectMistakes, diagnoseProgram } from '../../../support/task-grading.ts'
 import {
   buildMeshPlan,
   configure,
   createForwarder,
   type PeerSelector,
-  peersExcept,
   roundRobinBroadcasts,
   selectByRandomSort,
   selectFirst,
@@ -30,18 +29,13 @@ describe('mistake detection', () => {
     expect(detectMistakes(grader, runWith(uniform))).toEqual([])
   })
 
-  it('detects the first K peers as fixed-targets given enough waves', () => {
-    expect(evidence('fixed-targets', runWith(selectFirst(2)))).toBeDefined()
-    expect(evidence('fixed-targets', runWith(selectFirst(2), broadcasts.slice(0, 2)))).toBeUndefined()
+  it('detects the first K peers as fixed-peers given enough waves', () => {
+    expect(evidence('fixed-peers', runWith(selectFirst(2)))).toBeDefined()
+    expect(evidence('fixed-peers', runWith(selectFirst(2), broadcasts.slice(0, 2)))).toBeUndefined()
   })
 
-  it('detects fixed-targets when client values always go to the same peers', () => {
-    const fixed: PeerSelector = (node, src) =>
-      src.startsWith('c') ? { peers: ['n4', 'n2'] } : uniform(node, src, 0)
-    expect(evidence('fixed-targets', runWith(fixed))).toBeDefined()
-    expect(evidence('fixed-targets', runWith(fixed, broadcasts.slice(0, 3)))).toBeUndefined()
-    // With two peers there is nothing to choose.
-    expect(evidence('fixed-targets', runWith(selectFirst(2), broadcasts, 3))).toBeUndefined()
+  it('does not report fixed-peers when there is nothing to choose', () => {
+    expect(evidence('fixed-peers', runWith(selectFirst(2), broadcasts, 3))).toBeUndefined()
   })
 
   it('detects biased-shuffle when some list positions are favored', () => {
@@ -54,13 +48,13 @@ describe('mistake detection', () => {
     expect(evidence('biased-shuffle', runLarge(selectFirst(2)))).toBeUndefined()
   })
 
-  it('detects forwards-every-receipt when duplicates are forwarded', () => {
+  it('detects no-dedup when duplicates are forwarded', () => {
     const main = createForwarder(selectFirst(1), { forwardsDuplicates: true })
     const run = simulateProgram(main, { ...singlePlan, caps: { messages: 100 } })
-    expect(evidence('forwards-every-receipt', run)).toBeDefined()
+    expect(evidence('no-dedup', run)).toBeDefined()
   })
 
-  it('does not report forwards-every-receipt for sends triggered by an ack or a client', () => {
+  it('does not report no-dedup for sends triggered by an ack or a client', () => {
     const forwardsOnAck = (node: Node) => {
       const remaining = [...node.peers]
       const next = (message: unknown) => {
@@ -75,7 +69,7 @@ describe('mistake detection', () => {
         seen.add(message)
       })
     }
-    expect(evidence('forwards-every-receipt', simulateProgram(forwardsOnAck, singlePlan))).toBeUndefined()
+    expect(evidence('no-dedup', simulateProgram(forwardsOnAck, singlePlan))).toBeUndefined()
     const forwardsClientDuplicates = (node: Node) => {
       const seen = new Set<number>()
       const forward = (message: number) => {
@@ -92,68 +86,40 @@ describe('mistake detection', () => {
     }
     const twice = buildMeshPlan(4, [broadcast(100, 'n1', 42), broadcast(900, 'n1', 42, 'c2')])
     const run = simulateProgram(forwardsClientDuplicates, twice)
-    expect(evidence('forwards-every-receipt', run)).toBeUndefined()
+    expect(evidence('no-dedup', run)).toBeUndefined()
   })
 
-  it('detects with-replacement when a wave repeats a peer', () => {
+  it('detects samples-with-replacement when a wave repeats a peer', () => {
     const twice: PeerSelector = (node) => ({ peers: node.id === 'n1' ? ['n2', 'n2'] : [] })
-    expect(evidence('with-replacement', runWith(twice, broadcasts.slice(0, 3)))).toBeDefined()
+    expect(evidence('samples-with-replacement', runWith(twice, broadcasts.slice(0, 3)))).toBeDefined()
   })
 
-  it('detects echoes-to-source when a value is sent back', () => {
-    const echo: PeerSelector = (node, src) => ({ peers: node.id === 'n1' ? ['n2'] : [src] })
-    expect(evidence('echoes-to-source', runWith(echo, broadcasts.slice(0, 1)))).toBeDefined()
-  })
-
-  it('does not report echoes-to-source for an echo in a second wave', () => {
-    const known = new Set<string>()
-    const deduplicatesLate = (node: Node) => {
-      node.on('broadcast', ({ message }) => {
-        for (const peer of node.peers) node.send(peer, { type: 'gossip', message })
-        return { type: 'broadcast_ok' }
-      })
-      node.on('gossip', ({ message }, { src }) => {
-        const key = `${node.id} ${message}`
-        if (known.has(key)) return
-        node.after(15, () => {
-          known.add(key)
-          for (const peer of peersExcept(node, src)) node.send(peer, { type: 'gossip', message })
-        })
-      })
-    }
-    const plan = buildMeshPlan(3, [broadcast(100, 'n1', 42), broadcast(100, 'n2', 42, 'c2')])
-    const run = simulateProgram(deduplicatesLate, plan)
-    expect(run.index.serverMessages.length).toBeGreaterThan(6)
-    expect(evidence('echoes-to-source', run)).toBeUndefined()
-  })
-
-  it('does not report fixed-targets when senders are permanently removed from the peer list', () => {
+  it('does not report fixed-peers when senders are permanently removed from the peer list', () => {
     const remaining = new Map<string, string[]>()
     const shrinking: PeerSelector = (node, src) => {
       const peers = (remaining.get(node.id) ?? [...node.peers]).filter((peer) => peer !== src)
       remaining.set(node.id, peers)
       return { peers: toShuffled(() => node.random(), peers).slice(0, 2) }
     }
-    const plan = { ...buildMeshPlan(5, roundRobinBroadcasts(80, 5)), until: 10_000 }
-    expect(evidence('fixed-targets', simulateProgram(createForwarder(shrinking), plan))).toBeUndefined()
+    expect(diagnoseProgram(grader, ['mesh-5'], createForwarder(shrinking))).toEqual([])
   })
 
-  it('detects strikes-out-source only if short waves occur at the predicted rate', () => {
+  it('detects excludes-sender-after-sampling only if short waves occur at the predicted rate', () => {
     const removeSourceLast: PeerSelector = (node, src) => ({
       peers: toShuffled(() => node.random(), [...node.peers])
         .slice(0, 2)
         .filter((peer) => peer !== src),
     })
     const operations = roundRobinBroadcasts(32, 1)
-    expect(evidence('strikes-out-source', runWith(removeSourceLast, operations))).toBeDefined()
+    expect(evidence('excludes-sender-after-sampling', runWith(removeSourceLast, operations))).toBeDefined()
     const alwaysShort: PeerSelector = (node, src) => selectRandom(src.startsWith('c') ? 2 : 1)(node, src, 0)
-    expect(evidence('strikes-out-source', runWith(alwaysShort, operations))).toBeUndefined()
+    expect(evidence('excludes-sender-after-sampling', runWith(alwaysShort, operations))).toBeUndefined()
   })
 
   it.each([
     ['reports a crash only after the fanout exceeds the peer count', 43, true],
     ['ignores a crash with enough peers', 42, false],
-  ])('crashes-when-k-exceeds-peers %s', (_, fatalValue, isDetected) => {
+  ])('fanout-exceeds-peers %s', (_, fatalValue, isDetected) => {
     const throwing: PeerSelector = (node, src, value) => {
       if (value === fatalValue) throw new Error('oops')
       return selectFirst(1)(node, src, value)
@@ -166,6 +132,6 @@ describe('mistake detection', () => {
     ]
     const run = runWith(throwing, operations, 3)
     expect(run.trace.end.kind).toBe('threw')
-    expect(evidence('crashes-when-k-exceeds-peers', run) !== undefined).toBe(isDetected)
+    expect(evidence('fanout-exceeds-peers', run) !== undefined).toBe(isDetected)
   })
 })

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkUniformPairs,
   countPairSelections,
-} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/uniform-pairs.ts'
+  selectsPairsUniformly,
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
 import { sum } from '../../../../lib/grading/checks/collections.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
 import { pearsonChiSquare } from '../../../../lib/grading/checks/statistics/pearson.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { computeMoments } from '../../../support/moments.ts'
 import { type PeerSelector, peersExcept, runLoad, selectRandom } from './forwarder.ts'
 
-const errorRate = 1e-7
 /** Uniform over peers, but not over pairs. */
 const selectAdjacent: PeerSelector = (node, src) => {
   const list = peersExcept(node, src)
@@ -20,26 +20,27 @@ const selectAdjacent: PeerSelector = (node, src) => {
 
 const runWith = (select: PeerSelector, valueCount = 120) => runLoad(select, 6, valueCount, 20)
 
-describe('checkUniformPairs', () => {
+describe('selectsPairsUniformly', () => {
   const run = runWith(selectRandom(2))
 
   it('accepts uniform sampling', () => {
-    expect(checkUniformPairs(run, errorRate)).toEqual({ kind: 'holds' })
+    expect(applyRule(selectsPairsUniformly, run)).toEqual({ kind: 'holds' })
   })
 
   it('counts every pair, with a matching expected total', () => {
-    const { pairs, counts, expected } = countPairSelections(run)
-    expect(pairs.length).toBe(15)
-    expect(sum(counts)).toBe(run.index.serverMessages.length / 2)
-    expect(sum(expected)).toBeCloseTo(sum(counts), 9)
+    const cells = countPairSelections(run)
+    const waveCount = run.messages().length / 2
+    expect(cells.length).toBe(15)
+    expect(sum(cells.map(({ waves }) => waves.length))).toBe(waveCount)
+    expect(sum(cells.map(({ expected }) => expected))).toBeCloseTo(waveCount, 9)
   })
 
   it('passes when the sample is too small', () => {
-    expect(checkUniformPairs(runWith(selectAdjacent, 20), errorRate)).toEqual({ kind: 'holds' })
+    expect(applyRule(selectsPairsUniformly, runWith(selectAdjacent, 20))).toEqual({ kind: 'holds' })
   })
 
   it('rejects selecting adjacent peers', () => {
-    expect(checkUniformPairs(runWith(selectAdjacent), errorRate)).toMatchObject({
+    expect(applyRule(selectsPairsUniformly, runWith(selectAdjacent))).toMatchObject({
       reason: 'biased-pairs',
       actual: { unusedPairs: 0 },
       steps: [{ kind: 'send' }],
@@ -56,7 +57,7 @@ describe('checkUniformPairs', () => {
       const eligible = pairs.filter((pair) => !pair.includes(node.id) && !pair.includes(src))
       return { peers: eligible[Math.floor(node.random() * eligible.length)] ?? [] }
     }
-    expect(checkUniformPairs(runWith(selectFixedPair), errorRate)).toMatchObject({
+    expect(applyRule(selectsPairsUniformly, runWith(selectFixedPair))).toMatchObject({
       actual: { unusedPairs: 12 },
     })
   })

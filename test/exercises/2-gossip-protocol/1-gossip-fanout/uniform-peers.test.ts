@@ -1,18 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkUniformPeers,
   countPeerSelections,
-} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/uniform-peers.ts'
+  selectsPeersUniformly,
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
 import { sum } from '../../../../lib/grading/checks/collections.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { type PeerSelector, runLoad, selectByRandomSort, selectFirst, selectRandom } from './forwarder.ts'
 
-const errorRate = 1e-7
-
-describe('checkUniformPeers', () => {
+describe('selectsPeersUniformly', () => {
   const run = runLoad(selectRandom(2), 5, 80)
 
   it('accepts uniform sampling', () => {
-    expect(checkUniformPeers(run, errorRate)).toEqual({ kind: 'holds' })
+    expect(applyRule(selectsPeersUniformly, run)).toEqual({ kind: 'holds' })
   })
 
   it('counts every forward, with matching expected totals', () => {
@@ -32,21 +31,21 @@ describe('checkUniformPeers', () => {
   it('ignores waves with too many targets', () => {
     const oversized: PeerSelector = (node, src, value) =>
       selectRandom(Number(value) % 3 === 0 ? 5 : 2)(node, src, value)
-    expect(checkUniformPeers(runLoad(oversized, 8, 300), errorRate)).toEqual({ kind: 'holds' })
+    expect(applyRule(selectsPeersUniformly, runLoad(oversized, 8, 300))).toEqual({ kind: 'holds' })
   })
 
   it('passes when the sample is too small', () => {
-    expect(checkUniformPeers(runLoad(selectFirst(2), 5, 8), errorRate)).toEqual({ kind: 'holds' })
+    expect(applyRule(selectsPeersUniformly, runLoad(selectFirst(2), 5, 8))).toEqual({ kind: 'holds' })
   })
 
   it('rejects always selecting the first peers', () => {
-    expect(checkUniformPeers(runLoad(selectFirst(2), 5, 80), errorRate)).toMatchObject({
+    expect(applyRule(selectsPeersUniformly, runLoad(selectFirst(2), 5, 80))).toMatchObject({
       reason: 'biased-peers',
       steps: [{ node: expect.any(String) }],
     })
   })
 
   it('rejects sorting with a random comparator', () => {
-    expect(checkUniformPeers(runLoad(selectByRandomSort, 8, 300), errorRate).kind).toBe('fails')
+    expect(applyRule(selectsPeersUniformly, runLoad(selectByRandomSort, 8, 300)).kind).toBe('fails')
   })
 })

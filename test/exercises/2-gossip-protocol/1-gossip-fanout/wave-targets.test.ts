@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkOnlyGossip,
-  checkWaves,
-} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks/wave-targets.ts'
+  forwardsOnce,
+  sendsOnlyGossip,
+} from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
@@ -18,10 +19,10 @@ import {
 } from './forwarder.ts'
 
 const check = (select: PeerSelector, size = 4, operations = [broadcast(100, 'n1', 42)]) =>
-  checkWaves(simulateProgram(createForwarder(select), buildMeshPlan(size, operations)), 50)
+  applyRule(forwardsOnce, simulateProgram(createForwarder(select), buildMeshPlan(size, operations)))
 const selectAll: PeerSelector = (node, src) => ({ peers: peersExcept(node, src) })
 
-describe('checkWaves', () => {
+describe('forwardsOnce', () => {
   it('accepts forwarding once to `fanout` peers', () => {
     expect(check(selectFirst(2))).toEqual({ kind: 'holds' })
   })
@@ -68,14 +69,14 @@ describe('checkWaves', () => {
     const plan = { ...buildMeshPlan(5, [broadcast(100, 'n1', 42)]), caps: { messages: 300 } }
     const run = simulateProgram(createForwarder(selectFirst(2), { forwardsDuplicates: true }), plan)
     expect(run.trace.end.kind).toBe('capped')
-    expect(checkWaves(run, 50)).toMatchObject({ reason: 'duplicate-target' })
+    expect(applyRule(forwardsOnce, run)).toMatchObject({ reason: 'duplicate-target' })
   })
 
   it('shows the duplicate delivery that triggered a second wave', () => {
     const delayed: PeerSelector = (node, src, value) => ({ ...selectFirst(2)(node, src, value), afterMs: 5 })
     const plan = { ...buildMeshPlan(4, [broadcast(100, 'n1', 42)]), until: 140 }
     const run = simulateProgram(createForwarder(delayed, { forwardsDuplicates: true }), plan)
-    expect(expectFailure(checkWaves(run, 50)).steps).toMatchObject([
+    expect(expectFailure(applyRule(forwardsOnce, run)).steps).toMatchObject([
       { kind: 'deliver', at: 115, link: { from: 'n1', to: 'n2' } },
       { kind: 'deliver', at: 130, link: { from: 'n3', to: 'n2' } },
       { kind: 'send', at: 135, link: { from: 'n2', to: 'n1' } },
@@ -87,7 +88,7 @@ describe('checkWaves', () => {
       installBroadcastHandlers(node)
       node.after(200, () => node.send('n2', { type: 'gossip', message: 7 }))
     }
-    expect(checkWaves(simulateProgram(program, buildMeshPlan(2, [])), 50)).toMatchObject({
+    expect(applyRule(forwardsOnce, simulateProgram(program, buildMeshPlan(2, [])))).toMatchObject({
       reason: 'phantom-gossip',
       value: 7,
       at: 200,
@@ -95,20 +96,20 @@ describe('checkWaves', () => {
   })
 })
 
-describe('checkOnlyGossip', () => {
+describe('sendsOnlyGossip', () => {
   const plan = buildMeshPlan(2, [broadcast(100, 'n1', 42)])
   const runWith = (body: { type: string; message?: unknown }) =>
     simulateProgram((node) => void installBroadcastHandlers(node, () => node.send('n2', body)), plan)
 
   it('accepts gossip', () => {
-    expect(checkOnlyGossip(runWith({ type: 'gossip', message: 42 }))).toEqual({ kind: 'holds' })
+    expect(applyRule(sendsOnlyGossip, runWith({ type: 'gossip', message: 42 }))).toEqual({ kind: 'holds' })
   })
 
   it.each([
     ['unexpected-message-type', { type: 'other', message: 42 }],
     ['malformed-gossip', { type: 'gossip', message: [42] }],
   ])('reports %s', (reason, body) => {
-    expect(checkOnlyGossip(runWith(body))).toMatchObject({ reason, actual: body, at: 100 })
+    expect(applyRule(sendsOnlyGossip, runWith(body))).toMatchObject({ reason, actual: body, at: 100 })
   })
 
   it('accepts replies of any type', () => {
@@ -116,6 +117,6 @@ describe('checkOnlyGossip', () => {
       installBroadcastHandlers(node, () => void node.rpc('n2', { type: 'gossip', message: 42 }))
       node.on('gossip', () => ({ type: 'ack' }))
     }
-    expect(checkOnlyGossip(simulateProgram(program, plan))).toEqual({ kind: 'holds' })
+    expect(applyRule(sendsOnlyGossip, simulateProgram(program, plan))).toEqual({ kind: 'holds' })
   })
 })

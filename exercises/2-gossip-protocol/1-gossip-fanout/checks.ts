@@ -1,0 +1,331 @@
+import { fail, format, groupBy, maxBy, memoizePerRun, type Run, type Step, step, sum } from '#checks'
+import {
+  binomialBounds,
+  chernoffBound,
+  chiSquareCriticalValue,
+  chiSquareTail,
+  pearsonChiSquare,
+} from '#statistics'
+import { computeReachDistribution } from '#theory'
+import { isClient, type Json, type SentMessage, type TraceEvent, type Value, valueKey } from '#trace'
+
+const defaultFanout = 2
+
+/** The deadline for forwarding a new value. */
+const maxDelayMs = 50
+
+/** Allows for programs that round fractional times to whole milliseconds. */
+const slackMs = 1
+
+/** The probability that each statistical test rejects a correct program. */
+const errorRates = { coverage: 5e-7, uniformity: 1e-7 }
+
+/** The χ² approximation needs this expected count in every cell. Smaller samples aren't tested. */
+const minExpectedCount = { peer: 5, pair: 20 }
+
+const isValue = (json: Json | undefined) => typeof json === 'string' || typeof json === 'number'
+const isGossip = ({ event: { body } }: SentMessage) => body.type === 'gossip' && isValue(body.message)
+const getValue = ({ event }: SentMessage) => event.body.message as Value
+
+export type Wave = ReturnType<typeof getWaves>[number]
+
+/**
+ * A wave is a node's first receipt of a value, and the messages that it then sent to forward that value. It should go to
+ * `size` of the `candidates`. `from` is undefined if a client sent the value. Waves are in order of receipt.
+ */
+export const getWaves = memoizePerRun((run) => {
+  const toKey = (node: string, sent: SentMessage) => `${node} ${valueKey(getValue(sent))}`
+  const configurations = run.requests('configure')
+  const gossip = run.forwards().filter(isGossip)
+  const sendsByWave = groupBy(gossip, (sent) => toKey(sent.event.src, sent))
+  const arrivals = [...run.requests('broadcast').map(({ sent }) => sent), ...gossip]
+    .flatMap((sent) => sent.deliveries.map((receipt) => ({ sent, receipt })))
+    .sort((a, b) => a.receipt.id - b.receipt.id)
+  return [...groupBy(arrivals, ({ sent }) => toKey(sent.event.dest, sent))].map(([key, [first]]) => {
+    const { receipt } = first
+    const { dest: node, src, id } = receipt
+    const configured = configurations.findLast(({ sent }) =>
+      sent.deliveries.some((arrival) => arrival.dest === node && arrival.id < id),
+    )
+    const fanout = Number(configured?.request.fanout ?? defaultFanout)
+    const candidates = run.nodes.filter((other) => other !== node && other !== src)
+    const size = Math.min(fanout, candidates.length)
+    const sends = (sendsByWave.get(key) ?? []).filter(({ event }) => event.id > id)
+    const targets = sends.map(({ event }) => event.dest)
+    const from = isClient(src) ? undefined : src
+    return { node, value: getValue(first.sent), from, receipt, fanout, candidates, size, sends, targets }
+  })
+})
+
+/** Whether the wave went to the right number of distinct candidates. */
+export const isValidWave = ({ targets, candidates, size }: Wave) =>
+  targets.length === size && new Set(targets.filter((target) => candidates.includes(target))).size === size
+
+const describeReceipt = ({ node, value, receipt }: Wave) =>
+  step.event(receipt, `${node} first received ${format.value(value)}, from ${receipt.src}.`, value)
+
+/** A read must return exactly the values that the node has received, once each. */
+export function* readsReceivedValues(run: Run) {
+  for (const { operation, node, at, arrival, reply } of run.exchanges('read')) {
+    const { messages } = reply
+    if (!Array.isArray(messages)) continue
+    const blame = (reason: string, value: Json | undefined, message: string, receipt?: Step) =>
+      value !== undefined &&
+      fail({
+        reason,
+        message,
+        at,
+        value: isValue(value) ? value : undefined,
+        steps: [receipt, step.replied(operation)],
+      })
+    const waves = getWaves(run).filter((wave) => wave.node === node && wave.receipt.id < arrival.id)
+    const [received, returned] = [new Set<Json>(waves.map(({ value }) => value)), new Set(messages)]
+    const missing = waves.find(({ value }) => !returned.has(value))
+    yield blame(
+      'missing-value',
+      missing?.value,
+      `${node} received ${format.value(missing?.value)} but left it out of a later read.`,
+      missing && describeReceipt(missing),
+    )
+    const extra = messages.find((value) => !received.has(value))
+    yield blame(
+      'phantom-value',
+      extra,
+      `${node} returned ${format.value(extra)}, which it never received as the "message" of a "broadcast" or "gossip".`,
+    )
+    if (returned.size === messages.length) continue
+    const duplicate = messages.find((value, index) => messages.indexOf(value) < index)
+    yield blame(
+      'duplicate-value',
+      duplicate,
+      `${node} returned ${format.value(duplicate)} more than once. A read should list each value once.`,
+    )
+  }
+}
+
+export function* sendsOnlyGossip(run: Run) {
+  for (const sent of run.forwards().filter((sent) => !isGossip(sent))) {
+    const { src, body } = sent.event
+    const isMalformed = body.type === 'gossip'
+    yield fail({
+      reason: isMalformed ? 'malformed-gossip' : 'unexpected-message-type',
+      message: `${src} sent ${format.type(body.type)}${isMalformed ? ` whose "message" isn't a single value` : ''}. Nodes may send each other only {"type":"gossip","message":…}.`,
+      actual: body,
+      steps: [step.sent(sent)],
+    })
+  }
+}
+
+export function* forwardsOnce(run: Run) {
+  for (const wave of getWaves(run)) yield* checkWave(run, wave)
+  const inWaves = new Set(getWaves(run).flatMap(({ sends }) => sends))
+  for (const sent of run.forwards().filter((sent) => isGossip(sent) && !inWaves.has(sent))) {
+    const value = getValue(sent)
+    const message = `${sent.event.src} gossiped ${format.value(value)}, a value it had never received.`
+    yield fail({ reason: 'phantom-gossip', message, value, steps: [step.sent(sent, value)] })
+  }
+}
+
+function* checkWave(run: Run, wave: Wave) {
+  const { node, from, value, receipt, size, sends, targets } = wave
+  const deadline = receipt.at + maxDelayMs
+  const blame = (reason: string, problem: string, ...steps: (Step | undefined)[]) =>
+    fail({
+      reason,
+      message: `${node} sent ${format.value(value)} ${problem}. ${describeExpectedWave(wave)}`,
+      value,
+      expected: size,
+      actual: sends.length,
+      steps: [describeReceipt(wave), ...steps],
+    })
+  for (const [index, sent] of sends.entries()) {
+    const { dest, at } = sent.event
+    const blameSend = (reason: string, problem: string, earlier?: SentMessage) =>
+      blame(
+        reason,
+        problem,
+        earlier && step.sent(earlier, value),
+        describeRepeatedReceipt(run, wave, sent),
+        step.cause(step.sent(sent, value)),
+      )
+    const firstToDest = sends[targets.indexOf(dest)]
+    if (dest === node) yield blameSend('sent-to-self', 'to itself')
+    if (dest === from) yield blameSend('echo-to-source', `back to ${from}`)
+    if (firstToDest !== sent) yield blameSend('duplicate-target', `to ${dest} twice`, firstToDest)
+    if (index >= size) yield blameSend('too-many-targets', `to ${format.list(targets, 8)}`, sends[index - 1])
+    if (at > deadline + slackMs) yield blameSend('late-forward', `after the ${maxDelayMs} ms limit`)
+  }
+  // In a run that was stopped early, the missing forwards might still have come.
+  if (sends.length === size || run.trace.end.kind !== 'finished' || run.endsAt <= deadline + slackMs) return
+  const progress = `${node} had sent ${sends.length} of ${format.count(size, 'forward')}.`
+  const problem = sends.length === 0 ? 'to no peers' : `only to ${format.list(targets)}`
+  yield blame('too-few-targets', problem, step.missing(deadline, progress, { node, value }))
+}
+
+function describeExpectedWave({ fanout, from, candidates }: Wave): string {
+  if (candidates.length === 0) return 'It has no other peers, so it should send nothing.'
+  const sample = `${format.count(fanout, 'peer')}${from === undefined ? '' : ` other than ${from}`}`
+  return `With fanout ${fanout}, it should forward the value once to ${candidates.length <= fanout ? format.list(candidates, 8) : sample}.`
+}
+
+/** The duplicate of the value that triggered `sent`, directly or through timers, if there was one. */
+function describeRepeatedReceipt(run: Run, { node, receipt, value }: Wave, sent: SentMessage) {
+  const skipTimers = (event: TraceEvent): TraceEvent => {
+    const cause = run.trace.events[event.cause ?? -1]
+    return cause?.kind === 'timer' ? skipTimers(cause) : event
+  }
+  const { arrival, body } = run.triggerOf(skipTimers(sent.event))
+  if (!arrival || arrival.id === receipt.id || body.message !== value) return undefined
+  return step.event(arrival, `${node} received ${format.value(value)} again, from ${arrival.src}.`, value)
+}
+
+/**
+ * Pearson's χ² test over all nodes and peers. It's one-sided, so a more even strategy, such as cycling through a
+ * shuffled list, also passes. It's conservative, too: sampling k of a candidates without replacement scales the
+ * statistic's mean by (a − k) / (a − 1), which outweighs the error of the χ² approximation.
+ */
+export function* selectsPeersUniformly(run: Run) {
+  const rows = countPeerSelections(run)
+    .filter(({ peers, expected }) => peers.length > 1 && Math.min(...expected) >= minExpectedCount.peer)
+    .map((row) => ({ ...row, statistic: pearsonChiSquare(row.counts, row.expected) }))
+  const worst = maxBy(rows, ({ statistic }) => statistic)
+  const statistic = sum(rows.map(({ statistic }) => statistic))
+  const sample = format.count(sum(rows.flatMap(({ counts }) => counts)), 'forward')
+  const bias = worst && testChiSquare(statistic, sum(rows.map(({ peers }) => peers.length - 1)), sample)
+  if (!bias) return
+  const { node, peers, counts, expected } = worst
+  const maxCount = Math.max(...counts)
+  const favorites = peers.filter((_, index) => counts[index] === maxCount)
+  const unselected = peers.filter((_, index) => counts[index] === 0)
+  const omitted = unselected.length === 0 ? '' : `, and none to ${format.list(unselected)}`
+  const text = `${node} sent ${format.count(sum(counts), 'forward')}, so each peer should get about ${format.number(Math.min(...expected))} to ${format.number(Math.max(...expected))}. It sent ${format.number(maxCount)} to ${format.list(favorites)}${favorites.length > 1 ? ' each' : ''}${omitted}.`
+  const lastSend = run.messages({ from: node }).at(-1)
+  yield fail({
+    reason: 'biased-peers',
+    message: `Peer selection isn't uniform: ${bias.description}`,
+    expected: bias.limit,
+    actual: statistic,
+    steps: [lastSend && step.event(lastSend.event, text)],
+  })
+}
+
+/** How often each node selected each peer, in the valid waves that left it a choice, and the uniform expectation. */
+export function countPeerSelections(run: Run) {
+  const choices = getWaves(run).filter((wave) => wave.size < wave.candidates.length && isValidWave(wave))
+  return run.nodes.map((node) => {
+    const waves = choices.filter((wave) => wave.node === node)
+    const peers = run.nodes.filter((peer) => peer !== node)
+    const counts = peers.map((peer) => waves.filter(({ targets }) => targets.includes(peer)).length)
+    const expected = peers.map((peer) =>
+      sum(waves.map(({ from, size, candidates }) => (peer === from ? 0 : size / candidates.length))),
+    )
+    return { node, peers, counts, expected }
+  })
+}
+
+/** Catches taking a contiguous slice of the peer list, which is uniform over peers but not over pairs. */
+export function* selectsPairsUniformly(run: Run) {
+  const cells = countPairSelections(run)
+  const [counts, expected] = [cells.map(({ waves }) => waves.length), cells.map(({ expected }) => expected)]
+  if (cells.length < 2 || Math.min(...expected) < minExpectedCount.pair) return
+  const statistic = pearsonChiSquare(counts, expected)
+  const bias = testChiSquare(statistic, cells.length - 1, format.count(sum(counts), 'wave'))
+  const favorite = maxBy(cells, ({ waves }) => waves.length)
+  const lastSend = favorite?.waves.at(-1)?.sends[0]
+  if (!bias || !favorite || !lastSend) return
+  const unusedPairs = counts.filter((count) => count === 0).length
+  const omitted = ` ${unusedPairs} of ${format.count(cells.length, 'pair')} never occurred.`
+  const text = `${format.list(favorite.pair)} had been selected together in ${format.count(favorite.waves.length, 'wave')}, instead of about ${formatRounded(favorite.expected)}.${unusedPairs > 0 ? omitted : ''}`
+  yield fail({
+    reason: 'biased-pairs',
+    message: `Some pairs of peers are selected together too often: ${bias.description}`,
+    expected: bias.limit,
+    actual: { statistic, unusedPairs },
+    steps: [step.event(lastSend.event, text)],
+  })
+}
+
+/** For each pair of nodes, the valid waves that went to exactly that pair, and the uniform expectation. */
+export function countPairSelections(run: Run) {
+  const waves = getWaves(run).filter((wave) => wave.size === 2 && isValidWave(wave))
+  const byTargets = groupBy(waves, ({ targets }) => targets.toSorted().join())
+  const shares = [...groupBy(waves, ({ node, from }) => `${node} ${from}`).values()].map((group) => {
+    const { candidates } = group[0]
+    return { candidates, perPair: group.length / ((candidates.length * (candidates.length - 1)) / 2) }
+  })
+  const pairs = run.nodes.flatMap((b, index) => run.nodes.slice(0, index).map((a) => [a, b]))
+  return pairs.map((pair) => {
+    const eligible = shares.filter(({ candidates }) => pair.every((node) => candidates.includes(node)))
+    const expected = sum(eligible.map(({ perPair }) => perPair))
+    return { pair, waves: byTargets.get(pair.toSorted().join()) ?? [], expected }
+  })
+}
+
+/** Returns undefined if the statistic is plausible under uniform sampling. */
+function testChiSquare(statistic: number, degreesOfFreedom: number, sample: string) {
+  if (chiSquareTail(statistic, degreesOfFreedom) > errorRates.uniformity) return undefined
+  const limit = chiSquareCriticalValue(degreesOfFreedom, errorRates.uniformity)
+  const description = `χ² is ${formatRounded(statistic)} over ${sample}. Uniform sampling exceeds ${formatRounded(limit)} less than once in ${formatRounded(1 / errorRates.uniformity)} runs.`
+  return { limit, description }
+}
+
+export const matchesCoverageTheory = (run: Run) => testCoverage(measureCoverage(run), errorRates.coverage)
+
+/** `reached` has the number of nodes that returned each value. Assumes one read per node, and one fanout for all. */
+export function measureCoverage(run: Run) {
+  const broadcasts = run.requests('broadcast')
+  const reads = run.exchanges('read').map(({ reply }) => new Set([reply.messages].flat()))
+  const reached = broadcasts.map(({ request }) => reads.filter((read) => read.has(request.message)).length)
+  const fanout = getWaves(run)[0]?.fanout ?? defaultFanout
+  return { nodes: run.nodes.length, fanout, reached, broadcasts }
+}
+
+/**
+ * Compares how many nodes each value reached with the exact distribution. Three tests share `errorRate` equally, and
+ * all three bounds are rigorous.
+ *
+ * With 25 nodes, fanout 2 and 2,000 values, a rate of 5·10⁻⁷ lets the mean deviate by 1.15% of the nodes. Echoing to the
+ * source costs 2.0%, about 4 standard errors more, so that bug passes about once in 20,000 runs.
+ */
+export function* testCoverage(coverage: ReturnType<typeof measureCoverage>, errorRate: number) {
+  const { nodes, fanout, reached, broadcasts } = coverage
+  const pmf = computeReachDistribution({ nodes, fanout, excludesSource: true })
+  const [n, ratePerTest, minReach] = [reached.length, errorRate / 3, Math.min(...reached)]
+  const worst = broadcasts[reached.indexOf(minReach)]
+  const text = `The worst of ${format.count(n, 'broadcast')} started at ${worst?.node} and reached ${minReach} of ${nodes} nodes with fanout ${fanout}.`
+  const blame = (reason: string, deviation: string, expected: Json, actual: number) => {
+    const message = `${deviation} The odds of such a deviation are below 1 in ${formatRounded(1 / ratePerTest)}.`
+    return fail({ reason, message, expected, actual, steps: [worst && step.event(worst.sent.event, text)] })
+  }
+
+  const [mean, expectedMean] = [sum(reached) / n, sum(pmf.map((p, reach) => p * reach))]
+  // Doubled because the test is two-sided.
+  if (2 * chernoffBound(mean, n, pmf) < ratePerTest) {
+    const message = `Values reached ${formatShare(mean / nodes)} of the nodes on average, but theory predicts ${formatShare(expectedMean / nodes)}.`
+    yield blame('wrong-mean-coverage', message, expectedMean, mean)
+  }
+
+  const complete = reached.filter((reach) => reach === nodes).length
+  const { min, max } = binomialBounds(n, pmf[nodes] ?? 0, ratePerTest)
+  if (complete < min || complete > max) {
+    const message = `${format.count(complete, 'value')} reached every node, but theory predicts ${formatShare(pmf[nodes] ?? 0)}, or ${min} to ${max}.`
+    yield blame('wrong-full-coverage-rate', message, { min, max }, complete)
+  }
+
+  // A Kolmogorov–Smirnov test. For any distribution, P(gap between the CDFs > ε) ≤ 2·e^(−2nε²) (Massart, "The tight
+  // constant in the Dvoretzky–Kiefer–Wolfowitz inequality", 1990).
+  const maxGap = Math.sqrt(Math.log(2 / ratePerTest) / (2 * n))
+  const cdf = pmf.map((_, reach) => {
+    const actual = reached.filter((count) => count <= reach).length / n
+    const expected = sum(pmf.slice(0, reach + 1))
+    return { reach, actual, expected, gap: Math.abs(actual - expected) }
+  })
+  const widest = maxBy(cdf, ({ gap }) => gap)
+  if (widest && widest.gap > maxGap) {
+    const message = `${formatShare(widest.actual)} of the values reached at most ${widest.reach} nodes, but theory predicts ${formatShare(widest.expected)} ± ${formatShare(maxGap)}.`
+    yield blame('wrong-coverage-distribution', message, widest.expected, widest.actual)
+  }
+}
+
+const formatRounded = (value: number) => format.number(Math.round(value))
+const formatShare = (fraction: number) => `${(100 * fraction).toFixed(2)}%`

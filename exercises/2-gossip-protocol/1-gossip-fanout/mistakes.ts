@@ -1,0 +1,95 @@
+import { cite, format, type Mistake, sum } from '#checks'
+import { fixedPeers, noDedup, sendsToSelf } from '#mistakes'
+import { chiSquareTail, pearsonChiSquare } from '#statistics'
+import { countPeerSelections, getWaves, isValidWave, type Wave } from './checks.ts'
+
+const biased = ['biased-peers', 'biased-pairs']
+
+/** In a smaller sample, such as a shrunk run, the evidence could be a coincidence. */
+const minSample = { shortWaves: 20, forwards: 2000 }
+
+export const mistakes: Mistake[] = [
+  {
+    slug: 'fanout-exceeds-peers',
+    title: 'Crash when the fanout exceeds the peer count',
+    cause:
+      'The node tries to select `fanout` peers, even when fewer are available. It either picks from an empty array or loops forever looking for another distinct peer.',
+    fix: 'Select min(fanout, number of candidates) peers. For example, shuffle the candidates and call slice(0, fanout).',
+    explainsCrashes: true,
+    /** The program failed on a value for which it had too few peers, after relaying another one correctly. */
+    *evidence(run) {
+      const { end } = run.trace
+      if (end.kind !== 'threw' && end.kind !== 'stuck' && end.kind !== 'out-of-memory') return
+      const lastReceipt = run.events('deliver').findLast(({ dest }) => dest === end.node)
+      const wave = getWaves(run).find(({ receipt }) => receipt === lastReceipt)
+      const hasRelayed = getWaves(run).some((other) => other.from && other !== wave && isValidWave(other))
+      if (!wave || wave.size === wave.fanout || !hasRelayed) return
+      const { node, value, receipt, fanout, size } = wave
+      const text = `The program failed after ${node} received ${format.value(value)} at ${format.time(receipt.at)} with fanout ${fanout} and ${format.count(size, 'eligible peer')}.`
+      yield cite([receipt], text)
+    },
+  },
+  noDedup,
+  { ...sendsToSelf, reasons: ['sent-to-self'] },
+  {
+    slug: 'samples-with-replacement',
+    title: 'Sampling with replacement',
+    cause:
+      'Each peer is picked from the full candidate list, so the same peer can come up twice. With fanout 2, the value is then sent to only one node.',
+    fix: 'Sample without replacement: shuffle a copy of the list and take the first peers, or remove each pick from the copy.',
+    reasons: ['duplicate-target'],
+    *evidence(run) {
+      for (const { node, value, sends, targets } of getWaves(run))
+        if (new Set(targets).size < targets.length)
+          yield cite(sends, `${node} forwarded ${format.value(value)} to ${format.list(targets, 8)}.`)
+    },
+    /** More sends than the fanout suggest that nodes forward values twice instead. */
+    isRefutedBy: (run) => getWaves(run).some(({ sends, fanout }) => sends.length > fanout),
+  },
+  {
+    slug: 'excludes-sender-after-sampling',
+    title: 'Sender excluded after sampling',
+    cause:
+      'The node samples from all its peers and only then skips the sender, so the value goes to fewer peers than the fanout requires.',
+    fix: "Exclude the sender (src in the handler's second parameter) before sampling.",
+    reasons: ['too-few-targets'],
+    /** Relayed waves are one peer short about as often as the source would be sampled. All other waves are valid. */
+    *evidence(run) {
+      const peers = run.nodes.length - 1
+      const relayed = getWaves(run).filter(({ from }) => from !== undefined)
+      const short = getWaves(run).filter((wave) => !isValidWave(wave))
+      const isOneShort = (wave: Wave) => wave.from && isValidWave({ ...wave, size: wave.size - 1 })
+      if (short.length < minSample.shortWaves || !short.every(isOneShort)) return
+      // If the fanout covers all peers, removing the source still leaves a complete wave.
+      const expected = sum(relayed.map(({ fanout }) => (fanout < peers ? fanout / peers : 0)))
+      if (Math.abs(short.length - expected) > expected / 3) return
+      for (const { node, value, from, receipt, sends, fanout } of short) {
+        const text = `${node} forwarded ${format.value(value)} from ${from} to ${format.count(sends.length, 'peer')}, despite fanout ${fanout}. ${format.number(short.length)} of ${format.count(relayed.length, 'wave')} triggered by gossip were one peer short, and none triggered by a client.`
+        yield cite([receipt, ...sends], text)
+      }
+    },
+  },
+  { ...fixedPeers, reasons: biased },
+  {
+    slug: 'biased-shuffle',
+    title: 'Biased shuffle',
+    cause:
+      "Peer selection isn't uniform: every node picks the same array positions more often than others. Common causes are sorting with a random comparator, a shuffle that swaps each element with any index (or never with itself), and rounding a random number to the nearest index, which halves the probability of the first and last index.",
+    fix: 'Copy the array and take each peer out at a uniformly random index (round down), or use a Fisher–Yates shuffle: swap each element with itself or with one not yet visited.',
+    reasons: biased,
+    /** Every peer gets selected, but a χ² test shows that some positions in the candidate list are favored. */
+    *evidence(run) {
+      if (countPeerSelections(run).some(({ counts }) => counts.includes(0))) return
+      const relayed = getWaves(run).filter(({ from }) => from !== undefined)
+      const picks = relayed.flatMap(({ targets, candidates }) => targets.map((to) => candidates.indexOf(to)))
+      const counts = run.nodes.slice(2).map((_, position) => picks.filter((pick) => pick === position).length)
+      if (sum(counts) < minSample.forwards) return
+      const mean = sum(counts) / counts.length
+      const expected = counts.map(() => mean)
+      if (chiSquareTail(pearsonChiSquare(counts, expected), counts.length - 1) > 1e-6) return
+      const describe = (count: number) => `${format.number(count)} for position ${counts.indexOf(count) + 1}`
+      const text = `With ${format.number(sum(counts))} forwards, each of the ${counts.length} positions in the peer list should be picked about ${format.number(Math.round(mean))} times. The counts ranged from ${describe(Math.min(...counts))} to ${describe(Math.max(...counts))}.`
+      for (const { sends } of relayed) yield cite(sends, text)
+    },
+  },
+]
