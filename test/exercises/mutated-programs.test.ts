@@ -56,6 +56,7 @@ const mutations: Mutation[] = [
   ['1.1', 'never-forwards', 'variants/class-with-lists.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
   ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
   ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
+  ['2.1', 'samples-with-replacement', 'solution.ts', 'picked.push(peer as string)', 'picked.push(peer as string, peer as string)', 'pair few-peers'],
   ['2.4', 'one-way-merge', 'variants/three-legs.ts', 'missing.length > 0', 'false', 'halves'],
   ['3.2', 'acks-missing', 'solution.ts', "{ type: 'broadcast_ack', message }", "{ type: 'broadcast_ack' }", 'no-faults'],
   ['3.2', 'never-forgives', 'solution.ts', 'node.send(peer,', 'void (peer,', 'one-dies comes-back'],
@@ -114,6 +115,9 @@ it.each(races)(
 
 // biome-ignore format: one row per line
 const otherSpellings: Mutation[] = [
+  ['1.3', 'newest-only', 'variants/push-forever.ts', '[...seen] })\n', '[...seen].slice(-5) })\n', 'restart'],
+  ['2.1', 'fixed-peers', 'solution.ts', '* pool.length', '* (pool.length - 1)', 'mesh-5'],
+  ['2.2', 'cluster-wide-miss-probability', 'solution.ts', '(1 - fanout / (nodes - 1)) ** rounds', '1 - (1 - (1 - fanout / (nodes - 1)) ** rounds) ** nodes', 'random-cases'],
   ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
 ]
 

@@ -1,27 +1,27 @@
-import { type DebriefSpec, formatPercent } from '#checks'
-import { computeSingleSenderMiss, solveInfectForever } from '#theory'
-import { solveIndependent } from './checks/calculations.ts'
-import { computeSuccessProbability, poolSimulations } from './checks/simulations.ts'
-import { simulateRequest } from './scenarios/cases.ts'
-import { buildPlan, repeat } from './scenarios.ts'
+import { type DebriefSpec, format } from '#checks'
+import { computeSingleSenderMiss } from '#theory'
+import { independentModel, poolSimulations, solveGossip } from './checks.ts'
+import { planScript, simulate } from './scenarios.ts'
 
-const question = { nodes: 25, rounds: 5, target: 0.99 }
-const { nodes, rounds, target } = question
+const [nodes, rounds, target] = [25, 5, 0.99]
+
 /** The grader asks this question too, so every passing program gave this answer. */
-const bound = solveIndependent(question).fanout
+const bound = independentModel.findFanout({ nodes, rounds, target })
 
-const simulate = (fanout: number) => simulateRequest({ nodes, fanout, rounds, trials: 100 })
+const tryFanout = (fanout: number, repeats: number) =>
+  simulate({ nodes, fanout, rounds, trials: 100 }, repeats)
+
 /** K = 3 only just meets the target, so it takes many more trials to tell. */
-const requests = [...repeat(2, simulate(2)), ...repeat(25, simulate(3)), simulate(4), simulate(bound)]
+const requests = [tryFanout(2, 2), tryFanout(3, 25), tryFanout(4, 1), tryFanout(bound, 1)].flat()
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {
-    const pools = poolSimulations(await run(() => buildPlan(requests)))
+    const pools = poolSimulations(await run(() => planScript(requests)))
     const enough = pools.find(({ successes, trials }) => successes / trials >= target)?.params.fanout
     const answer =
       enough === undefined ? 'Your simulation never met the target.' : describeSimulatedFanout(enough)
     return {
-      summary: `For ${nodes} nodes, ${rounds} rounds and a ${formatPercent(target)} target, the one-sender bound says K = ${bound}. ${answer}`,
+      summary: `For ${nodes} nodes, ${rounds} rounds and a ${format.percent(target)} target, the one-sender bound says K = ${bound}. ${answer}`,
       table: {
         columns: [
           { heading: 'K' },
@@ -30,11 +30,11 @@ export const debrief: DebriefSpec = {
           { heading: 'theory', unit: 'fraction' },
           { heading: 'trials' },
         ],
-        rows: pools.map(({ params, successes, trials }) => [
+        rows: pools.map(({ params, successes, trials, theory }) => [
           params.fanout,
           1 - computeSingleSenderMiss(params, params.fanout),
           successes / trials,
-          computeSuccessProbability(params),
+          theory.pSuccess,
           trials,
         ]),
       },
@@ -44,7 +44,7 @@ export const debrief: DebriefSpec = {
 }
 
 function describeSimulatedFanout(fanout: number): string {
-  const senders = solveInfectForever({ nodes, fanout, loss: 0, crashed: 0 }, rounds - 1).map(({ missed }) =>
+  const senders = solveGossip({ nodes, fanout, rounds: rounds - 1 }).map(({ missed }) =>
     Math.round(nodes - missed),
   )
   return `Your simulation says that K = ${fanout} is enough. The bound answers a different question: reaching one given peer, not all ${nodes} nodes. It also ignores forwarding, which multiplies the senders each round (about ${senders.join(', ')}).`

@@ -1,21 +1,27 @@
-import { fail, formatList, holds, type Problem, type ReplySchemas, type Scenario, step } from '#checks'
+import { fail, format, type Problem, step } from '#checks'
 import {
   broadcastRequest,
-  buildPeriodicPlan,
-  buildScriptPlan,
+  definePlans,
   nodeIds,
+  periodicDefaults,
+  pickRandom,
+  type ReplySchemas,
   type Rng,
   randInt,
+  type Scenario,
+  scriptSetup,
+  times,
   toShuffled,
 } from '#scenarios'
-import { type Body, type Contract, valueKey } from '#trace'
-import { computeSuccessProbability } from './checks/simulations.ts'
+import type { Body, Contract } from '#trace'
 import {
-  calcRequest,
-  generateEpidemicCases,
-  generateTypicalCases,
-  simulateRequest,
-} from './scenarios/cases.ts'
+  type Calculation,
+  epidemicModel,
+  independentModel,
+  type Model,
+  predictTrial,
+  type Simulation,
+} from './checks.ts'
 
 export const contract: Contract = {
   calc_fanout: { nodes: 'number', target_prob: 'number', rounds: 'number', 'model?': 'string' },
@@ -30,124 +36,117 @@ export const replySchemas: ReplySchemas = {
   },
 }
 
-const standardExamples: Body[] = [
-  calcRequest({ nodes: 5, target: 0.99, rounds: 5 }),
-  calcRequest({ nodes: 25, target: 0.99, rounds: 5 }),
-  calcRequest({ nodes: 25, target: 0.99, rounds: 5 }, 'independent'),
-  calcRequest({ nodes: 10, target: 0.99, rounds: 5 }),
-  calcRequest({ nodes: 25, target: 0.99, rounds: 10 }),
-]
+export const planScript = (requests: Body[]) =>
+  definePlans({ contract })(scriptSetup(requests.map((request) => ({ request }))))
 
-/**
- * Repeats small requests so that slow programs don't time out. In the first two groups many trials fail, which exposes
- * an average that includes failures.
- */
-const repeatedSimulations: Body[] = [
-  ...repeat(40, simulateRequest({ nodes: 5, fanout: 1, rounds: 4, trials: 100 })),
-  ...repeat(6, simulateRequest({ nodes: 8, fanout: 1, rounds: 6, trials: 200 })),
-  ...repeat(3, simulateRequest({ nodes: 25, fanout: 2, rounds: 5, trials: 100 })),
-  ...repeat(3, simulateRequest({ nodes: 25, fanout: 3, rounds: 4, trials: 100 })),
-  ...repeat(2, simulateRequest({ nodes: 25, fanout: 3, rounds: 5, trials: 100 })),
-]
-
-/** The fanout covers every peer, so there's no randomness. */
-const deterministicSimulations: Body[] = [
-  simulateRequest({ nodes: 2, fanout: 1, rounds: 1, trials: 20 }),
-  simulateRequest({ nodes: 6, fanout: 5, rounds: 3, trials: 20 }),
-]
-
-export function buildPlan(requests: Body[]) {
-  return buildScriptPlan(
-    requests.map((request) => ({ request })),
-    { contract },
-  )
+function calculate({ nodes, target, rounds }: Calculation, model?: Model): Body {
+  return { type: 'calc_fanout', nodes, target_prob: target, rounds, ...(model && { model: model.name }) }
 }
 
-export function repeat(times: number, request: Body): Body[] {
-  return Array.from({ length: times }, () => request)
-}
+/** Many small requests instead of a large one, so that slow programs don't time out. */
+export const simulate = (params: Simulation, repeats = 1) =>
+  times(repeats, (): Body => ({ type: 'simulate_gossip', ...params }))
+
+const examples = [
+  calculate({ nodes: 5, target: 0.99, rounds: 5 }),
+  calculate({ nodes: 25, target: 0.99, rounds: 5 }),
+  calculate({ nodes: 25, target: 0.99, rounds: 5 }, independentModel),
+  calculate({ nodes: 10, target: 0.99, rounds: 5 }),
+  calculate({ nodes: 25, target: 0.99, rounds: 10 }),
+]
+
+const simulations = [
+  // Many of these trials fail, which exposes an average that includes failures.
+  simulate({ nodes: 5, fanout: 1, rounds: 4, trials: 100 }, 40),
+  simulate({ nodes: 8, fanout: 1, rounds: 6, trials: 200 }, 6),
+  simulate({ nodes: 25, fanout: 2, rounds: 5, trials: 100 }, 3),
+  simulate({ nodes: 25, fanout: 3, rounds: 4, trials: 100 }, 3),
+  simulate({ nodes: 25, fanout: 3, rounds: 5, trials: 100 }, 2),
+  // The fanout covers every peer, so there's no randomness.
+  simulate({ nodes: 2, fanout: 1, rounds: 1, trials: 20 }),
+  simulate({ nodes: 6, fanout: 5, rounds: 3, trials: 20 }),
+]
 
 /** Retries until success is likely enough for the average number of rounds to be defined. */
-function randomSimulation(rng: Rng): Body {
-  const params = {
-    nodes: randInt(rng, 4, 15),
-    fanout: randInt(rng, 1, 3),
-    rounds: randInt(rng, 2, 6),
-    trials: 100,
-  }
-  return computeSuccessProbability(params) > 0.3 ? simulateRequest(params) : randomSimulation(rng)
+function drawSimulation(rng: Rng): Body[] {
+  const [nodes, fanout, rounds] = [randInt(rng, 4, 15), randInt(rng, 1, 3), randInt(rng, 2, 6)]
+  const params = { nodes, fanout, rounds, trials: 100 }
+  return predictTrial(params).pSuccess > 0.3 ? simulate(params) : drawSimulation(rng)
+}
+
+/** Whether the miss probabilities are far enough from 1 − target that rounding can't decide the fanout. */
+function isUnambiguous(params: Calculation, model: Model): boolean {
+  const fanout = model.findFanout(params)
+  const isClear = (k: number) => k < 1 || Math.abs(model.computeMiss(params, k) - (1 - params.target)) > 2e-6
+  return isClear(fanout - 1) && isClear(fanout)
 }
 
 export const scenarios: Scenario[] = [
   {
-    name: 'known',
+    name: 'examples',
     title: 'One node computes fanouts for the standard examples.',
-    seeds: 1,
-    plan: () => buildPlan(standardExamples),
+    plan: () => planScript(examples),
   },
   {
-    name: 'many',
+    name: 'random-cases',
     title: 'One node computes the standard examples and 60 fanouts for clusters of various sizes.',
     seeds: 2,
-    plan: (rng) => {
-      const cases = generateTypicalCases(rng, 60)
-      return buildPlan([...standardExamples, ...cases.map((params) => calcRequest(params))])
+    plan(rng) {
+      const distinct = new Map<string, Body>()
+      while (distinct.size < 60) {
+        const scale = 10 ** randInt(rng, 1, 4)
+        const nodes = randInt(rng, 3, pickRandom(rng, [12, 60, 300]))
+        const params = { nodes, target: randInt(rng, 1, scale - 1) / scale, rounds: randInt(rng, 1, 12) }
+        if (isUnambiguous(params, independentModel)) distinct.set(JSON.stringify(params), calculate(params))
+      }
+      return planScript([...examples, ...distinct.values()])
     },
   },
   {
     name: 'simulations',
     title: 'One node runs repeated gossip simulations.',
-    seeds: 1,
-    plan(rng) {
-      const randomSimulations = Array.from({ length: 4 }, () => randomSimulation(rng))
-      return buildPlan(
-        toShuffled(rng, [...repeatedSimulations, ...deterministicSimulations, ...randomSimulations]),
-      )
-    },
+    plan: (rng) =>
+      planScript(toShuffled(rng, [...simulations, ...times(4, () => drawSimulation(rng))].flat())),
   },
   {
     name: 'epidemic',
     title: 'One node computes the fanout that an epidemic needs to reach every node.',
-    seeds: 1,
     plan(rng) {
-      const requests: Body[] = [
-        calcRequest({ nodes: 25, target: 0.99, rounds: 5 }, 'epidemic'),
-        calcRequest({ nodes: 25, target: 0.99, rounds: 10 }, 'epidemic'),
-        ...generateEpidemicCases(rng, 16).map((params) => calcRequest(params, 'epidemic')),
-      ]
-      return buildPlan(toShuffled(rng, requests))
+      const cases = [5, 10].map((rounds) => ({ nodes: 25, target: 0.99, rounds }))
+      while (cases.length < 18) {
+        const nodes = randInt(rng, 3, pickRandom(rng, [8, 14, 20]))
+        const target = pickRandom(rng, [0.5, 0.9, 0.95, 0.99, 0.999])
+        const params = { nodes, target, rounds: randInt(rng, 3, 8) }
+        if (isUnambiguous(params, epidemicModel)) cases.push(params)
+      }
+      return planScript(toShuffled(rng, cases).map((params) => calculate(params, epidemicModel)))
     },
   },
 ]
+
+const problemValues = [1, 2, 3, 4, 5]
 
 export const problem: Problem = {
   task: '2.1',
   name: 'Every value reaches every node',
   plan() {
-    const requests = [1, 2, 3, 4, 5].map((value) => broadcastRequest(200 * value, 'n1', value))
-    return buildPeriodicPlan(nodeIds(9), requests, { until: 2000 })
+    const requests = problemValues.map((value) => broadcastRequest(200 * value, 'n1', value))
+    return definePlans(periodicDefaults)({ nodes: nodeIds(9), requests, until: 2000 })
   },
-  evaluate({ trace, index }) {
-    const { nodes } = trace.plan
-    const misses = index.operations.flatMap((operation) => {
+  *evaluate(run) {
+    const incomplete = problemValues.filter((value) => run.replicas.nodesMissing(value).length > 0)
+    for (const operation of run.requests('broadcast')) {
       const value = operation.request.message as number
-      const missed = nodes.filter((node) => !index.replicaState.get(valueKey(value))?.learned.has(node))
-      return missed.length === 0 ? [] : [{ operation, value, missed }]
-    })
-    const [first] = misses
-    if (first === undefined) return holds
-    const { operation, value, missed } = first
-    return fail({
-      reason: 'value-missing',
-      message: `With K = 2, ${misses.length} of ${index.operations.length} values failed to reach all ${nodes.length} nodes.`,
-      value,
-      steps: [
-        step.requested(operation, value),
-        step.missing(trace.end.at, `No node picked ${formatList(missed)} when it forwarded ${value}.`, {
-          node: missed[0] as string,
-          value,
-        }),
-      ],
-    })
+      const missed = run.replicas.nodesMissing(value)
+      const [node] = missed
+      if (node === undefined) continue
+      const text = `No node picked ${format.list(missed)} when it forwarded ${value}.`
+      yield fail({
+        reason: 'value-missing',
+        message: `With K = 2, ${incomplete.length} of ${problemValues.length} values failed to reach all ${run.nodes.length} nodes.`,
+        value,
+        steps: [step.requested(operation, value), step.missing(run.trace.end.at, text, { node, value })],
+      })
+    }
   },
 }

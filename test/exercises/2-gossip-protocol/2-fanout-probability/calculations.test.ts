@@ -1,13 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkEpidemicFanouts,
-  checkIndependentFanouts,
-  computeEpidemicMiss,
-} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/calculations.ts'
+  epidemicModel,
+  findsMinFanout,
+  independentModel,
+} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { calc, runRequests } from './calculator.ts'
 
+const checkIndependentFanouts = (run: Run) => applyRule(() => findsMinFanout(run, independentModel), run)
+const checkEpidemicFanouts = (run: Run) => applyRule(() => findsMinFanout(run, epidemicModel), run)
 const replyWith = (fanout: number, miss: number) => () => ({ min_fanout: fanout, miss_prob: miss })
 
 describe('the independent model', () => {
@@ -49,7 +53,7 @@ describe('the epidemic model', () => {
     [25, 0.99, 5, 3, 0.005274],
     [25, 0.99, 10, 2, 0],
   ])('with %i nodes, target %f and %i rounds, accepts fanout %i', (nodes, target, rounds, fanout, miss) => {
-    const exact = miss || computeEpidemicMiss({ nodes, target, rounds }, fanout)
+    const exact = miss || epidemicModel.computeMiss({ nodes, target, rounds }, fanout)
     const run = runRequests([calc(nodes, target, rounds, 'epidemic')], replyWith(fanout, exact))
     expect(checkEpidemicFanouts(run)).toEqual({ kind: 'holds' })
   })

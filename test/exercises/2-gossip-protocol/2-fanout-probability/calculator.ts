@@ -1,6 +1,6 @@
-import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/fanout-requests.ts'
+import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
+import { planScript } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/scenarios.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
-import { buildScriptPlan } from '../../../../lib/grading/scenarios/script.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import { findSingleSenderFanout } from '../../../../lib/theory/independent-fanout.ts'
@@ -22,8 +22,7 @@ export function runRequests(requests: Body[], respond: Responder): Run {
     }
     node.on('read', () => ({ type: 'read_ok', messages: [] }))
   }
-  const script = requests.map((request) => ({ request }))
-  return simulateProgram(main, buildScriptPlan(script, { contract: {} }))
+  return simulateProgram(main, planScript(requests))
 }
 
 export function calc(nodes: number, target: number, rounds: number, model?: string): Body {

@@ -1,15 +1,16 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { computeEpidemicMiss } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/calculations.ts'
-import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/fanout-requests.ts'
+import {
+  type Calculation,
+  epidemicModel,
+} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader.ts'
-import { generateTypicalCases } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/scenarios/cases.ts'
-import { createRng } from '../../../../lib/simulator/random.ts'
 import { computeSingleSenderMiss } from '../../../../lib/theory/independent-fanout.ts'
-import averagesFailures from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/counts-failed-trials-in-average.ts'
+import averagesFailures from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/averages-failed-trials.ts'
 import forwardOnce from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
 import solution from '../../../../solutions/2-gossip-protocol/2-fanout-probability/solution.ts'
 import { getCheck, measureFailureRate } from '../../../support/failure-rate.ts'
+import { buildScenarioPlan } from '../../../support/task-grading.ts'
 import { findMinFanout } from './calculator.ts'
 
 const taskText = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/task.md', 'utf8')
@@ -17,7 +18,7 @@ const hints = readFileSync('exercises/2-gossip-protocol/2-fanout-probability/hin
 const unwrap = (text: string) => text.replace(/\s+/g, ' ')
 const example: Calculation = { nodes: 25, target: 0.99, rounds: 5 }
 
-const missInEpidemic = (fanout: number) => computeEpidemicMiss(example, fanout)
+const missInEpidemic = (fanout: number) => epidemicModel.computeMiss(example, fanout)
 
 const minFanoutFor99 = (miss: (fanout: number) => number) => findMinFanout(example, (k) => miss(k) <= 0.01)
 
@@ -37,25 +38,24 @@ describe('the numbers in task.md and hints.md', () => {
   })
 
   it('give the epidemic probabilities in the hints', () => {
-    const formatSuccess = (rounds: number) => (1 - computeEpidemicMiss({ ...example, rounds }, 3)).toFixed(4)
+    const formatSuccess = (rounds: number) =>
+      (1 - epidemicModel.computeMiss({ ...example, rounds }, 3)).toFixed(4)
     expect(unwrap(hints)).toContain(`${formatSuccess(4)} after 4 rounds and ${formatSuccess(5)} after 5`)
   })
 })
 
-describe('typical cases', () => {
-  it('differ between seeds', () => {
-    const firstCases = generateTypicalCases(createRng(1, 'many'), 60)
-    const secondCases = generateTypicalCases(createRng(2, 'many'), 60)
-    const toKey = (params: Calculation) => JSON.stringify(params)
-    const same = firstCases.filter((params) => secondCases.map(toKey).includes(toKey(params)))
-    expect(same.length).toBeLessThan(10)
-  })
+it('draws different random cases for each seed', () => {
+  const drawCases = (seed: number) =>
+    buildScenarioPlan(grader, 'random-cases', seed).operations.map(({ body }) => JSON.stringify(body))
+  const [first, second] = [drawCases(1), drawCases(2)]
+  // Five of them are the standard examples.
+  expect(first.filter((request) => second.includes(request)).length).toBeLessThan(15)
 })
 
 it.each([
   ['never rejects the solution', solution, 0],
   ['always catches simulates-forward-once', forwardOnce, 1],
-  ['always catches counts-failed-trials-in-average', averagesFailures, 1],
+  ['always catches averages-failed-trials', averagesFailures, 1],
 ])('the simulation check %s', (_, main, rate) => {
   const { evaluate } = getCheck(grader, 'simulations')
   expect(measureFailureRate(grader, main, 'simulations', evaluate, 4)).toBe(rate)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/fanout-requests.ts'
+import type { Calculation } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { computeSingleSenderMiss } from '../../../../lib/theory/independent-fanout.ts'
@@ -31,15 +31,15 @@ const programs: [string, (params: Calculation) => number, string[]][] = [
   [
     'uses the union bound over all peers',
     solveWith((params, k) => (params.nodes - 1) * computeSingleSenderMiss(params, k)),
-    ['per-node-for-all-nodes'],
+    ['cluster-wide-miss-probability'],
   ],
   [
     'uses the probability of missing any peer',
     solveWith((params, k) => 1 - (1 - computeSingleSenderMiss(params, k)) ** (params.nodes - 1)),
-    ['per-node-for-all-nodes'],
+    ['cluster-wide-miss-probability'],
   ],
-  ['overshoots by one', (params) => Math.min(params.nodes - 1, correctFanout(params) + 1), ['off-by-one-k']],
-  ['undershoots by one', (params) => Math.max(1, correctFanout(params) - 1), ['off-by-one-k']],
+  ['overshoots by one', (params) => Math.min(params.nodes - 1, correctFanout(params) + 1), []],
+  ['undershoots by one', (params) => Math.max(1, correctFanout(params) - 1), []],
   ['returns a constant', () => 2, []],
 ]
 

@@ -1,18 +1,17 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkResultsVary,
-  checkSimulations,
+  matchesTheory,
   poolSimulations,
-} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks/simulations.ts'
-import { countsFailedTrialsInAverage } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes/counts-failed-trials-in-average.ts'
-import { simulatesForwardOnce } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
+  variesResults,
+} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
+import { mistakes } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/mistakes.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { toShuffled } from '../../../../lib/grading/scenarios/sampling.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { runRequests, simulate } from './calculator.ts'
 
-const errorRate = 2e-8
 const baseRequest = simulate(5, 1, 4, 500)
 const requests = Array.from({ length: 8 }, () => baseRequest)
 const replyWith = (rate: number, average: number | null) => () => ({
@@ -49,16 +48,16 @@ function createSimulator({ forwardsOnce = false, averagesFailures = false } = {}
 }
 
 const check = (request: Body, rate: number, average: number | null) =>
-  checkSimulations(runRequests([request], replyWith(rate, average)), errorRate)
+  applyRule(matchesTheory, runRequests([request], replyWith(rate, average)))
 const detect = (run: Run) =>
-  [simulatesForwardOnce, countsFailedTrialsInAverage].filter(({ evidence }) => [...evidence(run)].length > 0)
+  mistakes.filter(({ evidence }) => [...evidence(run)].length > 0).map(({ slug }) => slug)
 
 describe('the simulation checks', () => {
   const run = runRequests(requests, createSimulator())
 
   it('accept a correct simulation', () => {
-    expect(checkSimulations(run, errorRate)).toEqual({ kind: 'holds' })
-    expect(checkResultsVary(run)).toEqual({ kind: 'holds' })
+    expect(applyRule(matchesTheory, run)).toEqual({ kind: 'holds' })
+    expect(applyRule(variesResults, run)).toEqual({ kind: 'holds' })
     expect(detect(run)).toEqual([])
   })
 
@@ -68,15 +67,15 @@ describe('the simulation checks', () => {
       runRequests([baseRequest, baseRequest], (_, index) => replyWith(0.5 + index / 4, 3 + index)()),
     )
     // 250 trials of 3 rounds and 375 of 4.
-    expect(pool).toMatchObject({ successes: 625, averageRounds: 3.6 })
+    expect(pool).toMatchObject({ successes: 625, average: 3.6 })
   })
 
   it.each([
-    [{ forwardsOnce: true }, 'unlikely-rate', expect.closeTo(0.7697, 4), simulatesForwardOnce],
-    [{ averagesFailures: true }, 'unlikely-mean', expect.closeTo(3.461, 3), countsFailedTrialsInAverage],
+    [{ forwardsOnce: true }, 'unlikely-rate', expect.closeTo(0.7697, 4), 'simulates-forward-once'],
+    [{ averagesFailures: true }, 'unlikely-mean', expect.closeTo(3.461, 3), 'averages-failed-trials'],
   ])('reject and diagnose %o', (bug, reason, expected, mistake) => {
     const run = runRequests(requests, createSimulator(bug))
-    expect(checkSimulations(run, errorRate)).toMatchObject({ reason, expected })
+    expect(applyRule(matchesTheory, run)).toMatchObject({ reason, expected })
     expect(detect(run)).toEqual([mistake])
   })
 
@@ -98,13 +97,13 @@ describe('the simulation checks', () => {
   ])('require the exact result when the outcome is deterministic: %o', (request, rate, average) => {
     expect(check(request, rate, average)).toEqual({ kind: 'holds' })
     const wrong = rate === 1 ? replyWith(1, Number(average) + 1) : replyWith(0.2, 2)
-    expect(checkSimulations(runRequests([request], wrong), errorRate).kind).toBe('fails')
+    expect(applyRule(matchesTheory, runRequests([request], wrong)).kind).toBe('fails')
   })
 
   it('reject identical results for repeated requests', () => {
     const run = runRequests(requests, replyWith(0.77, 3.46))
-    expect(checkSimulations(run, errorRate)).toEqual({ kind: 'holds' })
-    expect(checkResultsVary(run)).toMatchObject({ reason: 'identical-results', actual: 0.77 })
+    expect(applyRule(matchesTheory, run)).toEqual({ kind: 'holds' })
+    expect(applyRule(variesResults, run)).toMatchObject({ reason: 'identical-results', actual: 0.77 })
   })
 
   it.each([
@@ -112,7 +111,9 @@ describe('the simulation checks', () => {
     ['success is nearly certain', [simulate(9, 3, 6, 100), simulate(9, 3, 6, 100)], 1, 2.6],
     ['success is certain', requests.map(() => simulate(2, 1, 3, 500)), 1, 1],
   ])('accept identical results if %s', (_, repeated, rate, average) => {
-    expect(checkResultsVary(runRequests(repeated, replyWith(rate, average)))).toEqual({ kind: 'holds' })
+    expect(applyRule(variesResults, runRequests(repeated, replyWith(rate, average)))).toEqual({
+      kind: 'holds',
+    })
   })
 
   it('distinguish impossible results from unlikely ones', () => {
