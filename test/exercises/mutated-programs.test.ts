@@ -55,6 +55,7 @@ type Mutation = [task: string, slug: string, file: string, from: string, to: str
 const mutations: Mutation[] = [
   ['1.1', 'never-forwards', 'variants/class-with-lists.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
   ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
+  ['2.1', 'samples-with-replacement', 'solution.ts', 'picked.push(peer as string)', 'picked.push(peer as string, peer as string)', 'pair few-peers'],
   ['2.4', 'one-way-merge', 'variants/three-legs.ts', 'missing.length > 0', 'false', 'halves'],
   ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-way-block'],
   ['3.4', 'blocks-outgoing-only', 'solution.ts', 'blocked = new Set(body.blocked)', '', 'replaced-list'],
@@ -117,6 +118,9 @@ const otherSpellings: Mutation[] = [
   ['1.2', 'inconsistent-trees', 'solution.ts', 'tree.get(node.id)?.parent === other || ', '', 'grid-5x5 random-30'],
   ['1.4', 'stale-timer-handle', 'mistakes/stale-timer-handle.ts', 'maxDelayMs, flush)', 'maxDelayMs, () => { timer = undefined; flush() })', 'line-of-5'],
   ['1.4', 'batch-skips-sender', 'mistakes/batch-skips-sender.ts', 'lastSender = src', 'if (buffer.length === 0) lastSender = src', 'line-of-5'],
+  ['1.3', 'newest-only', 'variants/push-forever.ts', '[...seen] })\n', '[...seen].slice(-5) })\n', 'restart'],
+  ['2.1', 'fixed-peers', 'solution.ts', '* pool.length', '* (pool.length - 1)', 'mesh-5'],
+  ['2.2', 'cluster-wide-miss-probability', 'solution.ts', '(1 - fanout / (nodes - 1)) ** rounds', '1 - (1 - (1 - fanout / (nodes - 1)) ** rounds) ** nodes', 'random-cases'],
   ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
   ['3.1', 'echoes-to-sender', 'solution.ts', 'neighbor !== src', 'true', 'pair'],
   ['3.1', 'no-dedup', 'solution.ts', '!seen.has(message)', 'true', 'grid-25'],
