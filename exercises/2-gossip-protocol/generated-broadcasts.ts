@@ -1,15 +1,15 @@
 import {
   broadcastRequest,
+  type ClientRequest,
   drawRequestBursts,
   type FaultSchedule,
   type Rng,
   randomDistinctValues,
-  type TimedRequest,
 } from '#scenarios'
 import type { Value } from '#trace'
 
 /** Concurrent broadcasts around each fault. The last ones carry `edgeCases`, if any. */
-export function drawBroadcasts(rng: Rng, schedule: FaultSchedule, edgeCases: Value[] = []): TimedRequest[] {
+export function drawBroadcasts(rng: Rng, schedule: FaultSchedule, edgeCases: Value[] = []): ClientRequest[] {
   const slots = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
     nodes.map((node) => ({ at, node })),
   )

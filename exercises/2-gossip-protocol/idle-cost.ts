@@ -1,6 +1,6 @@
 import type { Run } from '#checks'
 import { measureBytesPerNodeSecond } from '#demos'
-import { buildPeriodicPlan, nodeIds, type Rng, randomBroadcasts } from '#scenarios'
+import { definePlans, nodeIds, periodicContract, type Rng, randomBroadcasts } from '#scenarios'
 import type { PlanDraft } from '#trace'
 
 // The debriefs of 2.3 and 2.4 measure the same runs, so that their figures are comparable.
@@ -10,16 +10,13 @@ const idle = { from: 6000, to: 10_000 }
 
 export const idleSetSizes = [10, 100, 1000]
 
+/** Only traffic is measured, so no observer reads the nodes after every event. */
+const plan = definePlans({ contract: periodicContract, until: idle.to, caps: { bytes: 64_000_000 } })
+
 /** Three nodes receive `count` values in the first 100 ms, and no requests after that. */
 export function buildIdlePlan(rng: Rng, count: number): PlanDraft {
   const nodes = nodeIds(3)
-  const requests = randomBroadcasts(rng, nodes, { count, from: 0, everyMs: 100 / count })
-  // Only traffic is measured, so there's no need to read the nodes after every event.
-  const { observe: _, ...plan } = buildPeriodicPlan(nodes, requests, {
-    until: idle.to,
-    caps: { bytes: 64_000_000 },
-  })
-  return plan
+  return plan({ nodes, requests: randomBroadcasts(rng, nodes, { count, from: 0, everyMs: 100 / count }) })
 }
 
 /** Bytes per node and second, once the nodes of an idle plan have converged. */

@@ -56,7 +56,7 @@ const mutations: Mutation[] = [
   ['1.1', 'never-forwards', 'variants/class-with-lists.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
   ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
   ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
-  ['2.4', 'one-way-merge', 'variants/three-legs.ts', 'missing.length > 0', 'false', 'halves'],
+  ['2.4', 'ambiguous-digest-encoding', 'variants/three-legs.ts', '+ fingerprint(message)', '+ (Number(message) || 0)', 'digests generated:1001 generated:1002 generated:1003 generated:1004 generated:1005 generated:1006'],
   ['3.2', 'acks-missing', 'solution.ts', "{ type: 'broadcast_ack', message }", "{ type: 'broadcast_ack' }", 'no-faults'],
   ['3.2', 'never-forgives', 'solution.ts', 'node.send(peer,', 'void (peer,', 'one-dies comes-back'],
   ['3.3', 'unnamed-tree', 'solution.ts', 'neighbor !== from', 'neighbor === from', 'three'],
@@ -115,6 +115,8 @@ it.each(races)(
 // biome-ignore format: one row per line
 const otherSpellings: Mutation[] = [
   ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
+  ['2.4', 'ambiguous-digest-encoding', 'solution.ts', 'JSON.stringify(value)', 'String(value)', 'digests'],
+  ['2.4', 'stale-digest', 'variants/three-legs.ts', 'learn(messages)', 'for (const value of messages) seen.add(value)', 'small-set:1001 small-set:1002'],
 ]
 
 it.each(otherSpellings)(

@@ -1,11 +1,10 @@
-import { type DebriefSpec, formatBytes, formatNumber, type Run } from '#checks'
+import { type DebriefSpec, format, type Run } from '#checks'
 import type { Rng } from '#scenarios'
 import { buildIdlePlan, idleSetSizes, measureIdleBytes } from '../idle-cost.ts'
-import { repairBudgetFraction } from './bounds.ts'
-import { measureRepair } from './checks/repair-cost.ts'
+import { measureRepair } from './checks.ts'
 
 export const debrief: DebriefSpec = {
-  scenarios: ['three-differ'],
+  scenarios: ['small-difference'],
   async measure({ getGradedRuns, run, runEarlier }) {
     const rows = await Promise.all(
       idleSetSizes.map(async (size) => {
@@ -21,7 +20,7 @@ export const debrief: DebriefSpec = {
     )
     const { size, label, before, after } = rows.at(-1) as (typeof rows)[number]
     return {
-      summary: `In sync with ${formatNumber(size)} values, each of your nodes sends ${formatBytes(after)}/s, and ${label} sends ${formatBytes(before)}/s. A digest is the same size for any set, so confirming that two nodes agree stays cheap as the set grows.`,
+      summary: `In sync with ${format.number(size)} values, each of your nodes sends ${format.bytes(after)}/s, and ${label} sends ${format.bytes(before)}/s. A digest is the same size for any set, so confirming that two nodes agree stays cheap as the set grows.`,
       table: {
         columns: [
           { heading: 'values stored' },
@@ -30,7 +29,7 @@ export const debrief: DebriefSpec = {
         ],
         rows: rows.map((row) => [row.size, row.before, row.after]),
       },
-      limitation: describeRepair(getGradedRuns('three-differ')[0]),
+      limitation: describeRepair(getGradedRuns('small-difference')[0]),
     }
   },
 }
@@ -38,9 +37,9 @@ export const debrief: DebriefSpec = {
 function describeRepair(run: Run): string {
   const repair = measureRepair(run)
   if (repair === undefined) return 'a lost value stays lost until the next exchange.'
-  const { bytes, fullStateBytes, description } = repair
-  const cost = `Repairing ${description} took ${formatBytes(bytes)}, counting every message in both directions. That set of long strings is ${formatBytes(fullStateBytes)}.`
-  return bytes > repairBudgetFraction * fullStateBytes
+  const { bytes, maxBytes, fullStateBytes, description } = repair
+  const cost = `Repairing ${description} took ${format.bytes(bytes)}, counting every message in both directions. That set of long strings is ${format.bytes(fullStateBytes)}.`
+  return bytes > maxBytes
     ? `one digest shows that two sets differ, but not where. ${cost}`
     : `digests save bytes only while writes are rare; under steady load, most of them differ. ${cost}`
 }

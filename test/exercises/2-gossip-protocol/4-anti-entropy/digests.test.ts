@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { checkDigests } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/checks/digests.ts'
-import { ambiguousDigestEncoding } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/ambiguous-digest-encoding.ts'
-import { countAsDigest } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/count-as-digest.ts'
-import { orderDependentDigest } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/mistakes/order-dependent-digest.ts'
+import { digestsMatchSets } from '../../../../exercises/2-gossip-protocol/4-anti-entropy/checks.ts'
+import grader from '../../../../exercises/2-gossip-protocol/4-anti-entropy/grader.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { isolateNode } from '../../../../lib/grading/scenarios/partitions.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import { broadcast, request, simulateProgram } from '../../../support/run.ts'
+import { detectMistakes } from '../../../support/task-grading.ts'
 import { createSyncer, exactDigest } from './syncer.ts'
 
 const sets: Value[][] = [[], [1, 2], [2, 1], ['1', '2'], ['1,2'], [12], [3, 4], [1, 2]]
@@ -44,9 +44,9 @@ const constantDigest = () => 'x'
 let calls = 0
 const unstableDigest = () => calls++
 
-describe('checkDigests', () => {
+describe('digestsMatchSets', () => {
   it('accepts digests that are equal exactly when the sets are', () => {
-    expect(checkDigests(runWithDigest(exactDigest))).toEqual({ kind: 'holds' })
+    expect(applyRule(digestsMatchSets, runWithDigest(exactDigest))).toEqual({ kind: 'holds' })
   })
 
   it.each<[string, (values: Value[]) => unknown, string, string]>([
@@ -54,13 +54,14 @@ describe('checkDigests', () => {
     ['unquoted strings', joinDigest, 'digest-collision', 'n4'],
     ['the count', countDigest, 'digest-collision', 'n4'],
   ])('rejects a digest based on %s', (_, digest, reason, node) => {
-    expect(checkDigests(runWithDigest(digest))).toMatchObject({ reason, steps: [{ node: 'n2' }, { node }] })
+    expect(applyRule(digestsMatchSets, runWithDigest(digest))).toMatchObject({
+      reason,
+      steps: [{ node: 'n2' }, { node }],
+    })
   })
 })
 
 describe('digest mistake detection', () => {
-  const mistakes = [orderDependentDigest, ambiguousDigestEncoding, countAsDigest]
-
   it.each<[string, (values: Value[]) => unknown, string[]]>([
     ['a correct digest', exactDigest, []],
     ['an unsorted digest', unsortedDigest, ['order-dependent-digest']],
@@ -70,9 +71,6 @@ describe('digest mistake detection', () => {
     ['a constant', constantDigest, []],
     ['a digest that changes on every call', unstableDigest, []],
   ])('classifies %s', (_, digest, slugs) => {
-    const run = runWithDigest(digest)
-    expect(mistakes.filter(({ evidence }) => [...evidence(run)].length > 0).map(({ slug }) => slug)).toEqual(
-      slugs,
-    )
+    expect(detectMistakes(grader, runWithDigest(digest))).toEqual(slugs)
   })
 })

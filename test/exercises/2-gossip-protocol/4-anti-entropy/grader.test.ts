@@ -1,10 +1,12 @@
+import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
 import grader from '../../../../exercises/2-gossip-protocol/4-anti-entropy/grader.ts'
+import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import threeWayExchange from '../../../../solutions/2-gossip-protocol/4-anti-entropy/variants/three-legs.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
-import { createSyncer } from './syncer.ts'
+import { createSyncer, exactDigest } from './syncer.ts'
 
 /**
  * Estimates P(one of ten nodes still lacks a value after `rounds` push-pull rounds). The event is rare, so this uses
@@ -43,14 +45,15 @@ it('fails to converge in eight rounds with probability below 10⁻⁷', () => {
 })
 
 // The scenarios with 2,000 values are too slow for a unit test.
-const fastScenarios = grader.scenarios.filter(({ name }) => !['many', 'three-differ'].includes(name))
+const fastScenarios = grader.scenarios.filter(({ name }) => !['large-set', 'small-difference'].includes(name))
 
 testScenarios(grader, { 'a three-message exchange': threeWayExchange }, { scenarios: fastScenarios })
 
 it('rejects a program that sends its set with every digest', () => {
+  const digest = (values: Value[]) => createHash('sha256').update(exactDigest(values)).digest('hex')
   const run = simulateProgram(
-    createSyncer({ sendsFullState: true, digest: (values) => values.length }),
-    buildScenarioPlan(grader, 'few'),
+    createSyncer({ sendsFullState: true, digest }),
+    buildScenarioPlan(grader, 'small-set'),
   )
-  expect(findFailedChecks(grader, run)).toContain('in-sync')
+  expect(findFailedChecks(grader, run)).toEqual(['idle-traffic'])
 })

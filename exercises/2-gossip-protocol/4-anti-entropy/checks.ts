@@ -1,0 +1,184 @@
+import { fail, format, groupBy, maxBy, memoizePerRun, pairwise, type Run, step, sum } from '#checks'
+import { findIdleIntervals } from '#gossip'
+import { type EventOf, envelopeBytes, type SentMessage, type TraceEvent, valueKey } from '#trace'
+
+/** The maximum time between the exchanges that a node initiates. */
+const intervalMs = 500
+
+/**
+ * The convergence deadline after the last write or heal. It allows eight rounds of push-pull exchanges (500 ms plus up
+ * to six 20 ms messages each), after which ten nodes still differ with probability below 10⁻⁷. See grader.test.ts.
+ */
+export const deadlineMs = 5000
+
+/** Each node's budget, averaged over `forMs`. It starts `afterMs` after convergence, so that exchanges can finish. */
+export const idle = { bytesPerSecond: 2000, afterMs: 1000, forMs: 10_000 }
+
+/** The budget for a repair, as a fraction of the full state's size. It includes `drainMs` after convergence. */
+export const repairBudget = { fraction: 0.2, drainMs: 500 }
+
+/** With this many exchanges that transfer values, a push-pull protocol will have used both directions. */
+const minExchanges = 12
+
+export function* digestsMatchSets(run: Run) {
+  for (const { isCollision, earlier, later } of findConflicts(getDigestSamples(run)))
+    yield fail({
+      reason: isCollision ? 'digest-collision' : 'unstable-digest',
+      message: isCollision
+        ? 'Two different sets have the same digest, so nodes would never reconcile them.'
+        : 'The same set produced two different digests. Equal sets must have equal digests.',
+      at: later.at,
+      steps: [earlier, later].map(({ replyEvent, text }) => step.event(replyEvent, text)),
+    })
+}
+
+/** Each reply to a `digest` request, with the node's values at the time, in insertion order. */
+export const getDigestSamples = memoizePerRun((run) =>
+  run.exchanges('digest').map((exchange) => {
+    const { node, arrival, reply } = exchange
+    const values = run.replicas.valuesAt(node, arrival)
+    const json = JSON.stringify(values)
+    const contents = json.length <= 60 ? json : format.count(values.length, 'value')
+    const text = `${node} had ${contents} and returned the digest ${format.value(reply.digest)}.`
+    const set = values.map(valueKey).sort().join()
+    return { ...exchange, values, set, digest: valueKey(reply.digest ?? null), text }
+  }),
+)
+
+export type DigestSample = ReturnType<typeof getDigestSamples>[number]
+
+/** Equal sets with different digests, and collisions: different sets with equal digests. */
+export function findConflicts(samples: DigestSample[]) {
+  return samples.flatMap((later) => {
+    const sameSet = samples.find(({ set }) => set === later.set) ?? later
+    const sameDigest = samples.find(({ digest }) => digest === later.digest) ?? later
+    return [
+      ...(sameSet.digest === later.digest ? [] : [{ isCollision: false, earlier: sameSet, later }]),
+      ...(sameDigest.set === later.set ? [] : [{ isCollision: true, earlier: sameDigest, later }]),
+    ]
+  })
+}
+
+export function* keepsInterval(run: Run) {
+  for (const node of run.nodes) {
+    const starts = run.forwards({ from: node }).filter((sent) => run.triggerOf(sent).kind === 'timer')
+    for (const [from, to] of pairwise([0, ...starts.map(({ event }) => event.at), run.endsAt])) {
+      // The extra millisecond allows for floating-point error.
+      if (to - from <= intervalMs + 1) continue
+      yield fail({
+        reason: to === run.endsAt ? 'missing-exchange' : 'late-exchange',
+        message: `${node} went ${format.time(to - from)} without initiating an exchange. Its timer should start one at least every ${intervalMs} ms.`,
+        expected: intervalMs,
+        actual: to - from,
+        steps: [
+          step.note(from, `${node} ${from === 0 ? 'started' : 'initiated an exchange'}.`, { node }),
+          step.missing(from + intervalMs, `${node} should have initiated an exchange by now.`, { node }),
+        ],
+      })
+    }
+  }
+}
+
+/** Fails if only initiators, or only responders, ever learned values from exchanges. */
+export function* repairsBothSides(run: Run) {
+  const transfers = run.events('learn').flatMap((learn) => {
+    const start = findExchangeStart(run, learn)
+    return start ? { learn, start, learner: learn.node === start.node ? 'initiator' : 'responder' } : []
+  })
+  const exchanges = groupBy(transfers, ({ start }) => start).size
+  const [first] = transfers
+  if (!first || exchanges < minExchanges || transfers.some(({ learner }) => learner !== first.learner)) return
+  const { learn, start, learner } = first
+  const count = transfers.filter((other) => other.learn.cause === learn.cause).length
+  const other = learner === 'responder' ? start.node : (run.triggerOf(learn).from ?? 'The responder')
+  yield fail({
+    reason: learner === 'responder' ? 'push-only' : 'pull-only',
+    message: `In all ${exchanges} exchanges that transferred values, only the ${learner} learned any. Both sides should get the values they lack.`,
+    steps: [
+      step.cause(step.event(start, `${start.node} initiated an exchange.`)),
+      step.event(
+        learn,
+        `${learn.node} learned ${format.count(count, 'value')} from it. ${other} learned nothing.`,
+      ),
+    ],
+  })
+}
+
+/** Follows causes back to the timer or startup that began the exchange. Undefined if a client began it. */
+function findExchangeStart(run: Run, effect: TraceEvent): EventOf<'timer' | 'start'> | undefined {
+  for (let event: TraceEvent | undefined = effect; event; event = run.trace.events[event.cause ?? -1]) {
+    const { kind, message } = run.triggerOf(event)
+    // A timer set while handling a peer's request is a delayed response. Any other timer starts a new exchange.
+    const isResponse = kind === 'node' && !message.isReply
+    if (event.kind === 'start' || (event.kind === 'timer' && !isResponse)) return event
+    if (kind === 'client') break
+  }
+  return undefined
+}
+
+/** Judges the first idle interval that is long enough. */
+export function* limitsIdleTraffic(run: Run) {
+  const { bytesPerSecond, afterMs, forMs } = idle
+  const from = findIdleIntervals(run, afterMs).find(({ from, to }) => to - from >= forMs)?.from
+  if (from === undefined) return
+  const seconds = forMs / 1000
+  for (const node of run.nodes) {
+    const sent = run.messages({ from: node }).filter(isSentBetween(from, from + forMs))
+    const bytes = sum(sent.map(sizeOf))
+    if (bytes <= bytesPerSecond * seconds) continue
+    yield fail({
+      reason: 'idle-traffic-too-high',
+      message: `After convergence, ${node} sent ${format.number(bytes)} bytes in ${format.time(forMs)}, or ${format.number(bytes / seconds)} bytes/s. The limit is ${format.number(bytesPerSecond)} bytes/s.`,
+      at: from,
+      expected: bytesPerSecond * seconds,
+      actual: bytes,
+      steps: [step.note(from, 'All nodes had the same values.'), describeLargest(sent)],
+    })
+  }
+}
+
+export function* limitsRepairCost(run: Run) {
+  const repair = measureRepair(run)
+  if (repair === undefined || repair.bytes <= repair.maxBytes) return
+  const { from, to, sent, bytes, maxBytes, fullStateBytes, description } = repair
+  yield fail({
+    reason: 'repair-too-expensive',
+    message: `Repairing ${description} took ${format.number(bytes)} bytes. The limit is ${format.number(maxBytes)}: ${format.percent(repairBudget.fraction)} of one ${format.number(fullStateBytes)}-byte message with all values.`,
+    at: from,
+    expected: maxBytes,
+    actual: bytes,
+    steps: [
+      step.note(from, `The partition healed. Traffic counts until ${format.time(to)}.`),
+      describeLargest(sent),
+    ],
+  })
+}
+
+/** The traffic from the heal until convergence, and the size of one full-state message. Undefined without a repair. */
+export function measureRepair(run: Run) {
+  const from = run.healedAt ?? Number.POSITIVE_INFINITY
+  const repairs = run.events('learn').filter(({ at }) => at >= from)
+  const last = repairs.at(-1)
+  if (last === undefined) return undefined
+  const to = last.at + repairBudget.drainMs
+  const sent = run.messages().filter(isSentBetween(from, to))
+  const values = [...run.replicas.stored]
+  const fullStateBytes = envelopeBytes('n1', 'n2', { type: 'sync', messages: values })
+  const maxBytes = Math.floor(repairBudget.fraction * fullStateBytes)
+  const description = `${new Set(repairs.map(({ value }) => value)).size} of ${format.count(values.length, 'value')}`
+  return { from, to, sent, bytes: sum(sent.map(sizeOf)), maxBytes, fullStateBytes, description }
+}
+
+export const sizeOf = ({ event }: SentMessage) => envelopeBytes(event.src, event.dest, event.body)
+
+function isSentBetween(from: number, to: number) {
+  return ({ event }: SentMessage) => event.at >= from && event.at < to
+}
+
+function describeLargest(messages: SentMessage[]) {
+  const largest = maxBy(messages, sizeOf)
+  if (largest === undefined) return undefined
+  const { src, dest, body } = largest.event
+  const text = `${src} sent ${dest} ${format.type(body.type)} of ${format.number(sizeOf(largest))} bytes, the largest of ${format.count(messages.length, 'message')}.`
+  return step.event(largest.event, text)
+}

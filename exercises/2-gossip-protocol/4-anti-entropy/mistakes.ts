@@ -1,0 +1,140 @@
+import { cite, format, groupBy, type Mistake, type Run } from '#checks'
+import { findGossipRounds, findIdleIntervals } from '#gossip'
+import { type DigestSample, findConflicts, getDigestSamples, idle } from './checks.ts'
+
+export const mistakes: Mistake[] = [
+  {
+    slug: 'order-dependent-digest',
+    title: 'Order-dependent digest',
+    cause:
+      'The digest depends on insertion order. Nodes receive values in different orders, so their digests may never match.',
+    fix: 'Before hashing, sort the values by JSON.stringify(value), because a plain sort() treats 1 and "1" as equal. Alternatively, hash each value and combine the hashes with XOR or integer (not floating-point) addition.',
+    reasons: ['unstable-digest'],
+    /** Digests match whenever the order does, even on different nodes, which rules out a dependence on the node. */
+    *evidence(run) {
+      const order = ({ values }: DigestSample) => JSON.stringify(values)
+      const samples = getDigestSamples(run).filter(
+        (sample) => sample.values.length > 1 && JSON.stringify(findBroadcasts(run, sample)) === order(sample),
+      )
+      if (groupBy(samples, order).size === samples.length || !determinesDigest(samples, order)) return
+      for (const conflict of findConflicts(samples)) if (!conflict.isCollision) yield citeConflict(conflict)
+    },
+  },
+  {
+    slug: 'count-as-digest',
+    title: 'The digest is only a count',
+    cause:
+      'The digest depends only on the number of values. Two nodes with different sets of the same size look identical and never sync.',
+    fix: 'Hash the values themselves: JSON.stringify each one, sort the strings, and hash the JSON of the sorted array, so that [1, 2] and [12] differ.',
+    reasons: ['digest-collision'],
+    *evidence(run) {
+      const samples = getDigestSamples(run)
+      const conflicts = findConflicts(samples)
+      const size = ({ values }: DigestSample) => values.length
+      // Fewer collisions could be a coincidence.
+      if (conflicts.length < 3 || !determinesDigest(samples, size)) return
+      if (conflicts.some(({ earlier, later }) => size(earlier) !== size(later))) return
+      for (const { text, events } of conflicts.map(citeConflict))
+        yield cite(events, `${text} Digests matched exactly when the sets had the same size.`)
+    },
+  },
+  {
+    slug: 'ambiguous-digest-encoding',
+    title: 'Ambiguous digest encoding',
+    cause:
+      'Values are hashed as plain strings, so 1 and "1" look the same, and two concatenated values can look like one.',
+    fix: 'Hash an unambiguous encoding. JSON.stringify on the sorted array preserves both quotes and element boundaries.',
+    reasons: ['digest-collision'],
+    *evidence(run) {
+      if (hashesPlainStrings(run)) yield* findCollisions(run).map(citeConflict)
+    },
+    // A run with only a few sets can fit by coincidence.
+    isRefutedBy: (run) => !hashesPlainStrings(run),
+  },
+  {
+    slug: 'stale-digest',
+    title: 'Stale digest',
+    cause: 'The cached digest is updated on broadcast, but not when values arrive from a peer.',
+    fix: 'Add all new values through one function that also updates or invalidates the digest.',
+    reasons: ['digest-collision', 'unstable-digest'],
+    /** A node with values only from peers still had the empty set's digest, although digests otherwise vary. */
+    *evidence(run) {
+      const samples = getDigestSamples(run)
+      const stale = findCollisions(run).find(
+        ({ earlier, later }) => earlier.values.length === 0 && findBroadcasts(run, later).length === 0,
+      )
+      if (stale === undefined || groupBy(samples, ({ digest }) => digest).size < 2) return
+      for (const { text, events } of findConflicts(samples).map(citeConflict))
+        yield cite(events, `${text} Values from peers didn't change ${stale.later.node}'s digest.`)
+    },
+  },
+  {
+    slug: 'duplicates-change-digest',
+    title: 'Duplicates change the digest',
+    cause:
+      'The node updates its digest even for a value it already has. An XOR-based digest then loses the value, while a sum-based digest counts it twice.',
+    fix: 'Check seen.has(value) first, and update the digest only for new values.',
+    reasons: ['unstable-digest'],
+    /** Equal sets had different digests only where a node received a value twice. */
+    *evidence(run) {
+      const conflicts = findConflicts(getDigestSamples(run))
+      const hadDuplicate = (sample: DigestSample) => findBroadcasts(run, sample).length > sample.values.length
+      if (conflicts.every(({ isCollision, later }) => !isCollision && hadDuplicate(later)))
+        yield* conflicts.map(citeConflict)
+    },
+  },
+  {
+    slug: 'always-full-state',
+    title: 'Full state in every exchange',
+    cause:
+      'The node sends all its values before comparing digests, so converged nodes keep sending their full state.',
+    fix: 'Send only the digest first. Send values only if the reply reports a mismatch.',
+    reasons: ['idle-traffic-too-high'],
+    /** Only timers count, because values sent in a response could be due to a wrong digest. */
+    *evidence(run) {
+      const total = run.replicas.stored.size
+      const intervals = findIdleIntervals(run, idle.afterMs)
+      const transfers = findGossipRounds(run).flatMap((round) => {
+        if (round.triggeredBy || !intervals.some(({ from, to }) => round.at >= from && round.at < to))
+          return []
+        const count = new Set(round.sends.flatMap(({ event }) => [...run.replicas.valuesIn(event.body)])).size
+        return count > total / 2 ? { ...round, count } : []
+      })
+      for (const { node, at, sends, count } of transfers) {
+        const text = `At ${format.time(at)}, after convergence, ${node} sent ${format.number(count)} of ${format.count(total, 'value')} that no peer had requested. Nodes did that ${format.times(transfers.length)}.`
+        yield cite(sends, text)
+      }
+    },
+  },
+]
+
+const findCollisions = (run: Run) =>
+  findConflicts(getDigestSamples(run)).filter(({ isCollision }) => isCollision)
+
+/** Whether, for some way of combining them, digests collide exactly when the values are equal as plain strings. */
+function hashesPlainStrings(run: Run): boolean {
+  const joins = [',', '', '\0'].map((separator) => (strings: string[]) => strings.join(separator))
+  return [...joins, JSON.stringify].some((combine) => {
+    const encode = ({ values }: DigestSample) => combine(values.map(String).sort())
+    const explainsAll = findCollisions(run).every(({ earlier, later }) => encode(earlier) === encode(later))
+    return explainsAll && determinesDigest(getDigestSamples(run), encode)
+  })
+}
+
+/** Whether samples with the same key always have the same digest. */
+function determinesDigest(samples: DigestSample[], getKey: (sample: DigestSample) => unknown): boolean {
+  const groups = [...groupBy(samples, getKey).values()]
+  return groups.every((group) => group.every(({ digest }) => digest === group[0].digest))
+}
+
+/** The values that clients had broadcast to the sample's node, including repeats. */
+function findBroadcasts(run: Run, { node, arrival }: DigestSample) {
+  const earlier = run
+    .exchanges('broadcast')
+    .filter((write) => write.node === node && write.arrival.id < arrival.id)
+  return earlier.map(({ request }) => request.message)
+}
+
+function citeConflict({ earlier, later }: { earlier: DigestSample; later: DigestSample }) {
+  return cite([earlier.operation, later.operation], `${earlier.text} ${later.text}`)
+}
