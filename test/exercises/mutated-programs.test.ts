@@ -57,6 +57,7 @@ const mutations: Mutation[] = [
   ['1.4', 'no-batching', 'variants/oldest-first.ts', "on('batch'", "on('typo'", 'steady-drip:1003 line-of-5'],
   ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
   ['2.4', 'ambiguous-digest-encoding', 'variants/three-legs.ts', '+ fingerprint(message)', '+ (Number(message) || 0)', 'digests generated:1001 generated:1002 generated:1003 generated:1004 generated:1005 generated:1006'],
+  ['2.5', 'excessive-hop-delay', 'solution.ts', 'of node.peers) send', 'of node.peers.slice(1)) send', 'load'],
   ['3.2', 'acks-missing', 'solution.ts', "{ type: 'broadcast_ack', message }", "{ type: 'broadcast_ack' }", 'no-faults'],
   ['3.2', 'never-forgives', 'solution.ts', 'node.send(peer,', 'void (peer,', 'one-dies comes-back'],
   ['3.3', 'unnamed-tree', 'solution.ts', 'neighbor !== from', 'neighbor === from', 'three'],
@@ -117,6 +118,8 @@ const otherSpellings: Mutation[] = [
   ['2.3', 'leaked-timers', 'solution.ts', 'timer.cancel()', '', 'reconfigured'],
   ['2.4', 'ambiguous-digest-encoding', 'solution.ts', 'JSON.stringify(value)', 'String(value)', 'digests'],
   ['2.4', 'stale-digest', 'variants/three-legs.ts', 'learn(messages)', 'for (const value of messages) seen.add(value)', 'small-set:1001 small-set:1002'],
+  ['2.5', 'excessive-hop-delay', 'solution.ts', 'batchDelayMs = 150', 'batchDelayMs = 600', 'load'],
+  ['2.5', 'fire-and-forget', 'solution.ts', 'node.every(1000, repair)', '', 'partition'],
 ]
 
 it.each(otherSpellings)(

@@ -172,8 +172,8 @@ describe('the difference from the original challenge', () => {
       'partitioned-at-startup',
       `${gossips}; on.broadcast = ({ message }, reply) => { store(message); setTimeout(reply, 1500) }`,
     ],
-    ['extra-requests', '2.5', 'few', ''],
-    ['extra-requests', '2.5', 'few', 'on.gossip_stats = () => {}'],
+    ['extra-requests', '2.5', 'mesh-5', ''],
+    ['extra-requests', '2.5', 'mesh-5', 'on.gossip_stats = () => {}'],
     [
       'read-field',
       '4.1',
@@ -190,7 +190,7 @@ describe('the difference from the original challenge', () => {
     [
       'crashes on a broadcast',
       '2.5',
-      'few',
+      'mesh-5',
       'on.broadcast = () => process.exit(1); on.gossip_stats = (body, reply) => reply()',
     ],
     [

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { measureCost } from '../../../../exercises/2-gossip-protocol/5-tuning/checks/load-cost.ts'
+import { measureCost } from '../../../../exercises/2-gossip-protocol/5-tuning/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
 import { formatMetric } from '../../../../lib/grading/checks/format.ts'
 import { planRuns } from '../../../../lib/grading/grade/planned-runs.ts'
@@ -7,7 +7,7 @@ import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import hub from '../../../../solutions/2-gossip-protocol/5-tuning/solution.ts'
 import tunedGossip from '../../../../solutions/2-gossip-protocol/5-tuning/variants/tuned-gossip.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
-import { runPlan, workload } from '../../../support/run.ts'
+import { runPlan } from '../../../support/run.ts'
 
 const load = planRuns(grader, 1).find(({ scenario }) => scenario.name === 'load')?.plan as Plan
 
@@ -19,7 +19,7 @@ it.each([
   'reports only the graded cost of %s, next to tuned gossip',
   async (_, main) => {
     const { summary, table } = await measureDebrief(grader, main, tunedGossip)
-    const perOp = measureCost(runPlan(main, load), workload)?.perOp ?? 0
+    const perOp = measureCost(runPlan(main, load)).perOp
     expect(summary).toContain(`costs ${formatMetric(perOp)} messages`)
     expect(table.rows[0]).toEqual(['this program', perOp, expect.any(Number), expect.any(Number), 'met'])
     // 25 nodes send 6 messages every 60 ms for 22 s, during 2,000 requests.

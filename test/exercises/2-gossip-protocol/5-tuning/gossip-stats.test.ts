@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { checkStats } from '../../../../exercises/2-gossip-protocol/5-tuning/checks/gossip-stats.ts'
-import { lossyUnderPartition } from '../../../../exercises/2-gossip-protocol/5-tuning/mistakes/lossy-under-partition.ts'
-import { detectDivisionByZero } from '../../../../lib/grading/checks/mistakes/division-by-zero.ts'
+import { reportsStats } from '../../../../exercises/2-gossip-protocol/5-tuning/checks.ts'
+import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createRetryingProgram, runPartitioned } from '../../../support/partitioned.ts'
 import { sendOnceProgram } from '../../../support/programs.ts'
 import { broadcast, request, simulateProgram } from '../../../support/run.ts'
+import { detectMistakes } from '../../../support/task-grading.ts'
 
 type Stats = { [field: string]: unknown }
 
@@ -56,7 +57,7 @@ const plan = {
   until: 1000,
 }
 
-describe('checkStats', () => {
+describe('reportsStats', () => {
   const roundRatio = (stats: Stats) => {
     stats.messages_per_op = Math.round(Number(stats.messages_per_op))
   }
@@ -66,7 +67,7 @@ describe('checkStats', () => {
     ['counters that exclude messages to the node itself', createProgram(undefined, { sendsToSelf: true })],
     ['a rounded ratio', createProgram(roundRatio)],
   ])('accepts %s', (_, program) => {
-    expect(checkStats(simulateProgram(program, plan))).toEqual({ kind: 'holds' })
+    expect(applyRule(reportsStats, simulateProgram(program, plan))).toEqual({ kind: 'holds' })
   })
 
   it.each([
@@ -78,7 +79,7 @@ describe('checkStats', () => {
     const program = createProgram((stats) => {
       if (stats.broadcasts_received !== 0) stats[field] = actual
     })
-    expect(checkStats(simulateProgram(program, plan))).toMatchObject({
+    expect(applyRule(reportsStats, simulateProgram(program, plan))).toMatchObject({
       reason: 'wrong-stats',
       expected: { [field]: expected },
       actual: { [field]: actual },
@@ -86,35 +87,33 @@ describe('checkStats', () => {
   })
 })
 
-const ratio = { requestType: 'gossip_stats', ratioField: 'messages_per_op', denominatorType: 'broadcast' }
-
-describe('detectDivisionByZero', () => {
+describe('division-by-zero', () => {
   it('detects a NaN that crashes the program', () => {
     const program = createProgram((stats) => {
       stats.messages_per_op = Number(stats.gossip_messages_sent) / Number(stats.broadcasts_received)
     })
-    expect([...detectDivisionByZero(simulateProgram(program, plan), ratio)]).not.toEqual([])
+    expect(detectMistakes(grader, simulateProgram(program, plan))).toContain('division-by-zero')
   })
 
   it('detects a null ratio', () => {
     const program = createProgram((stats) => {
       if (stats.broadcasts_received === 0) stats.messages_per_op = null
     })
-    expect([...detectDivisionByZero(simulateProgram(program, plan), ratio)]).not.toEqual([])
+    expect(detectMistakes(grader, simulateProgram(program, plan))).toContain('division-by-zero')
   })
 
   it('ignores unrelated errors and correct programs', () => {
     const program = createProgram(() => {
       throw new Error('something else')
     })
-    expect([...detectDivisionByZero(simulateProgram(program, plan), ratio)]).toEqual([])
-    expect([...detectDivisionByZero(simulateProgram(createProgram(), plan), ratio)]).toEqual([])
+    expect(detectMistakes(grader, simulateProgram(program, plan))).not.toContain('division-by-zero')
+    expect(detectMistakes(grader, simulateProgram(createProgram(), plan))).not.toContain('division-by-zero')
   })
 })
 
-describe('lossy-under-partition', () => {
+describe('fire-and-forget', () => {
   it('is detected when a dropped value is never resent', () => {
-    expect([...lossyUnderPartition.evidence(runPartitioned(sendOnceProgram))]).not.toEqual([])
+    expect(detectMistakes(grader, runPartitioned(sendOnceProgram))).toContain('fire-and-forget')
   })
 
   const sendsDigests: ProgramMain = (node) => {
@@ -130,6 +129,6 @@ describe('lossy-under-partition', () => {
     ['gives up after three attempts', createRetryingProgram(300, 3)],
     ['attempts anti-entropy', sendsDigests],
   ])('is not reported when the node %s', (_, program) => {
-    expect([...lossyUnderPartition.evidence(runPartitioned(program))]).toEqual([])
+    expect(detectMistakes(grader, runPartitioned(program))).not.toContain('fire-and-forget')
   })
 })

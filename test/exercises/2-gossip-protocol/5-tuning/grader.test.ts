@@ -1,19 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
-import { buildLoadPlan } from '../../../../exercises/2-gossip-protocol/5-tuning/scenarios.ts'
+import { planLoad } from '../../../../exercises/2-gossip-protocol/5-tuning/scenarios.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { computeMetrics } from '../../../../lib/simulator/trace/metrics.ts'
-import lossy from '../../../../solutions/2-gossip-protocol/5-tuning/mistakes/lossy-under-partition.ts'
 import flood from '../../../../solutions/2-gossip-protocol/5-tuning/references/flood.ts'
 import tree from '../../../../solutions/2-gossip-protocol/5-tuning/references/tree.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
-import { buildScenarioPlan, findFailedChecks } from '../../../support/task-grading.ts'
+import { buildScenarioPlan } from '../../../support/task-grading.ts'
 
 describe('the reference programs', () => {
   const measure = (main: ProgramMain) =>
     computeMetrics(
-      simulateProgram(main, buildLoadPlan(createRng(1, 'comparison'), { from: 1000, to: 4000 })).index,
+      simulateProgram(main, planLoad(createRng(1, 'comparison'), { from: 1000, to: 4000 })).index,
       'broadcast',
     )
 
@@ -41,17 +40,5 @@ describe('the load scenario', () => {
   it('differs from seed to seed', () => {
     expect(buildScenarioPlan(grader, 'load')).toEqual(plan)
     expect(buildScenarioPlan(grader, 'load', 2).operations).not.toEqual(plan.operations)
-  })
-})
-
-describe('a hub without repair', () => {
-  it.each([1, 2, 3])('fails under a partition (seed %i)', (seed) => {
-    expect(
-      findFailedChecks(grader, simulateProgram(lossy, buildScenarioPlan(grader, 'cut-5', seed))),
-    ).toEqual(['healed'])
-  })
-
-  it('passes without faults', () => {
-    expect(findFailedChecks(grader, simulateProgram(lossy, buildScenarioPlan(grader, 'few')))).toEqual([])
   })
 })

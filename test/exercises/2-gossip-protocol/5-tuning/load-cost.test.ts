@@ -1,18 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import {
-  checkLatency,
-  checkMessagesPerOp,
+  limitsCost,
+  limitsLatency,
   measureCost,
-} from '../../../../exercises/2-gossip-protocol/5-tuning/checks/load-cost.ts'
-import { unbatchedFlooding } from '../../../../exercises/2-gossip-protocol/5-tuning/mistakes/floods.ts'
-import { excessiveHopDelay } from '../../../../exercises/2-gossip-protocol/5-tuning/mistakes/too-lazy.ts'
+  measureLatency,
+} from '../../../../exercises/2-gossip-protocol/5-tuning/checks.ts'
+import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
+import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import type { Run } from '../../../../lib/grading/checks/run.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers, storeOnlyProgram } from '../../../support/programs.ts'
-import { broadcast, read, simulateProgram, workload } from '../../../support/run.ts'
+import { broadcast, read, simulateProgram } from '../../../support/run.ts'
+import { detectMistakes } from '../../../support/task-grading.ts'
 
 const nodes = ['n1', 'n2', 'n3', 'n4']
 /** Alternates between broadcasts to n1 and reads from n2, 10 ms apart. */
@@ -41,23 +44,18 @@ const createSender = (waitMs: number, extraDelayMs: (message: Value) => number =
 }
 const runSender = (waitMs: number, overrides: Partial<Plan> = {}) =>
   simulateProgram(createSender(waitMs), { ...load, ...overrides })
-const limits = { medianMs: 100, maxMs: 200 }
+const checkCost = (run: Run, limit: number) => applyRule(() => limitsCost(run, limit), run)
 
 describe('measureCost', () => {
   it('reports messages per operation and propagation latency', () => {
-    expect(measureCost(runSender(50), workload)).toEqual({
-      operations: 500,
-      messages: 750,
-      perOp: 1.5,
-      medianMs: 60,
-      maxMs: 60,
-    })
+    const run = runSender(50)
+    expect(measureCost(run)).toEqual({ requests: 500, messages: 750, perOp: 1.5 })
+    expect(measureLatency(run)).toMatchObject({ medianMs: 60, maxMs: 60 })
   })
 
-  it('returns undefined for fewer than 500 operations', () => {
+  it('is not judged for fewer than 500 operations', () => {
     const run = runSender(0, { operations: load.operations?.slice(0, 499) ?? [] })
-    expect(measureCost(run, workload)).toBeUndefined()
-    expect(checkMessagesPerOp(run, workload, 1)).toEqual({ kind: 'holds' })
+    expect(checkCost(run, 1)).toEqual({ kind: 'holds' })
   })
 
   it('excludes messages sent more than two seconds after the last operation', () => {
@@ -65,35 +63,40 @@ describe('measureCost', () => {
       createSender(0)(node)
       node.after(7000, () => node.send(node.peers[0] ?? '', { type: 'late' }))
     }
-    expect(measureCost(simulateProgram(chatty, load), workload)?.messages).toBe(750)
+    expect(measureCost(simulateProgram(chatty, load)).messages).toBe(750)
   })
 })
 
-describe('checkMessagesPerOp', () => {
+describe('limitsCost', () => {
   it('passes below the limit', () => {
-    expect(checkMessagesPerOp(runSender(0), workload, 1.51)).toEqual({ kind: 'holds' })
+    expect(checkCost(runSender(0), 1.51)).toEqual({ kind: 'holds' })
   })
 
   it('fails at the limit', () => {
-    const failure = expectFailure(checkMessagesPerOp(runSender(0), workload, 1.5))
+    const failure = expectFailure(checkCost(runSender(0), 1.5))
     expect(failure).toMatchObject({ reason: 'too-many-messages', actual: 1.5, steps: [{ node: 'n1' }] })
   })
 })
 
-describe('checkLatency', () => {
+describe('limitsLatency', () => {
   it('passes below both limits', () => {
-    expect(checkLatency(runSender(50), workload, limits)).toEqual({ kind: 'holds' })
+    expect(applyRule(limitsLatency, runSender(389))).toEqual({ kind: 'holds' })
   })
 
-  it.each([
-    [100, limits],
-    [50, { medianMs: 100, maxMs: 60 }],
-  ])('fails with a %i ms delay and limits %j', (waitMs, caseLimits) => {
-    expect(checkLatency(runSender(waitMs), workload, caseLimits)).toMatchObject({
+  it('fails when the median reaches its limit', () => {
+    expect(applyRule(limitsLatency, runSender(390))).toMatchObject({
       reason: 'latency-too-high',
-      actual: { medianMs: waitMs + 10, maxMs: waitMs + 10 },
-      steps: [{ value: 1000 }, { node: 'n1', at: 0 }, { link: { from: 'n1', to: 'n2' }, at: waitMs + 10 }],
+      actual: { medianMs: 400, maxMs: 400 },
+      steps: [{ value: 1000 }, { node: 'n1', at: 0 }, { link: { from: 'n1', to: 'n2' }, at: 400 }],
     })
+  })
+
+  it('fails when one value reaches the maximum', () => {
+    const run = simulateProgram(
+      createSender(50, (message) => (message === 1002 ? 540 : 0)),
+      load,
+    )
+    expect(applyRule(limitsLatency, run)).toMatchObject({ actual: { medianMs: 60, maxMs: 600 }, at: 20 })
   })
 
   it('measures from the request, even if all nodes reveal the value simultaneously', () => {
@@ -101,7 +104,7 @@ describe('checkLatency', () => {
       const visible = new Set<Value>()
       const revealAt = (message: Value, at: number) => node.after(at - node.now(), () => visible.add(message))
       node.on('broadcast', ({ message }) => {
-        const at = node.now() + 300
+        const at = node.now() + 500
         for (const peer of node.peers) node.send(peer, { type: 'gossip', message, at })
         revealAt(message, at)
         return { type: 'broadcast_ok' }
@@ -109,12 +112,12 @@ describe('checkLatency', () => {
       node.on('gossip', ({ message, at }) => void revealAt(message, at))
       node.on('read', () => ({ type: 'read_ok', messages: [...visible] }))
     }
-    const failure = expectFailure(checkLatency(simulateProgram(program, load), workload, limits))
-    expect(failure.actual).toEqual({ medianMs: 300, maxMs: 300 })
+    const failure = expectFailure(applyRule(limitsLatency, simulateProgram(program, load)))
+    expect(failure.actual).toEqual({ medianMs: 500, maxMs: 500 })
   })
 
   it('fails when a value never reaches a node', () => {
-    expect(checkLatency(simulateProgram(storeOnlyProgram, load), workload, limits)).toMatchObject({
+    expect(applyRule(limitsLatency, simulateProgram(storeOnlyProgram, load))).toMatchObject({
       reason: 'incomplete-propagation',
       steps: [{ value: 1000 }, { kind: 'missing', node: 'n2' }],
     })
@@ -122,27 +125,28 @@ describe('checkLatency', () => {
 })
 
 describe('mistake detection', () => {
+  const hopDelay = grader.mistakes.find(({ slug }) => slug === 'excessive-hop-delay')
   const findDelays = (run: ReturnType<typeof runSender>) => {
-    const finding = checkLatency(run, workload, { medianMs: 400, maxMs: 600 })
+    const finding = applyRule(limitsLatency, run)
     if (finding.kind !== 'fails') throw new Error('expected the latency check to fail')
-    return [...excessiveHopDelay.evidence(run, finding)]
+    return [...(hopDelay?.evidence(run, finding) ?? [])]
   }
 
-  it('detects too-lazy when a node holds the slowest value', () => {
+  it('detects excessive-hop-delay when a node holds the slowest value', () => {
     expect(findDelays(runSender(500))).toHaveLength(1)
   })
 
-  it('does not report too-lazy when the time is spent in the network', () => {
+  it('does not report excessive-hop-delay when the time is spent in the network', () => {
     expect(findDelays(runSender(0, { latency: { kind: 'constant', ms: 700 } }))).toEqual([])
   })
 
-  it('detects floods when every node forwards each value to all peers', () => {
+  it('detects unbatched-flooding when every node forwards each value to all peers', () => {
     const flooding: ProgramMain = (node) => {
       installBroadcastHandlers(node, (message) => {
         for (const peer of node.peers) node.send(peer, { type: 'broadcast', message })
       })
     }
-    expect([...unbatchedFlooding.evidence(simulateProgram(flooding, load))]).not.toEqual([])
-    expect([...unbatchedFlooding.evidence(runSender(0))]).toEqual([])
+    expect(detectMistakes(grader, simulateProgram(flooding, load))).toContain('unbatched-flooding')
+    expect(detectMistakes(grader, runSender(0))).toEqual([])
   })
 })

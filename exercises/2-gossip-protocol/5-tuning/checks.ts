@@ -1,0 +1,132 @@
+import { fail, failRequest, format, groupBy, maxBy, type Run, type Step, step } from '#checks'
+import { findWrites, broadcastWorkload as workload } from '#sets'
+import { isToOtherNode, type Value } from '#trace'
+
+/** `perOp` is messages between nodes, including replies, per client request. */
+export const limits = { perOp: 30, starPerOp: 5, medianMs: 400, maxMs: 600 }
+
+/** The convergence deadline, counted from the last heal or the value's ack, whichever is later. */
+export const healWithinMs = 5000
+
+/** Messages count from the first request until this long after the last. */
+export const drainMs = 2000
+
+const statsFields = [
+  { field: 'broadcasts_received', meaning: 'broadcasts received from clients' },
+  { field: 'gossip_messages_sent', meaning: 'messages sent to other nodes, excluding replies' },
+  { field: 'unique_messages', meaning: 'distinct values stored' },
+  { field: 'messages_per_op', meaning: 'messages sent per broadcast received' },
+] as const
+
+/** `gossip_stats` must match the trace, either when the request arrived or when the node replied. */
+export function* reportsStats(run: Run) {
+  for (const { operation, node, at, reply, arrival, replyEvent } of run.exchanges('gossip_stats')) {
+    const [before, after] = [countStats(run, node, arrival), countStats(run, node, replyEvent)]
+    for (const { field, meaning } of statsFields) {
+      const actual = reply[field]
+      const roundingError = field === 'messages_per_op' ? 0.01 : 0
+      const errors = [before, after].map((counts) => Math.abs(counts[field] - Number(actual)))
+      if (typeof actual === 'number' && Math.min(...errors) <= roundingError) continue
+      yield failRequest(operation, {
+        reason: 'wrong-stats',
+        message: `${node} reported ${field}: ${format.value(actual)}, expected ${format.number(before[field])} (${meaning}).`,
+        at,
+        expected: { [field]: before[field] },
+        actual: { [field]: actual ?? null },
+      })
+    }
+  }
+}
+
+function countStats(run: Run, node: string, { id }: { id: number }) {
+  const sent = run.forwards({ from: node }).filter((sent) => sent.event.id < id && isToOtherNode(sent)).length
+  const received = run
+    .requests('broadcast')
+    .filter((write) => write.node === node && (write.sent.deliveries[0]?.id ?? id) < id).length
+  return {
+    broadcasts_received: received,
+    gossip_messages_sent: sent,
+    unique_messages: run.replicas.valuesAt(node, { id }).length,
+    messages_per_op: received === 0 ? 0 : sent / received,
+  }
+}
+
+export function* limitsCost(run: Run, limit: number) {
+  const { requests, messages, perOp } = measureCost(run)
+  if (!isUnderLoad(run) || perOp < limit) return
+  const byType = [...groupBy(run.messages(), ({ event }) => event.body.type).values()]
+  const mostCommon = byType.sort((a, b) => b.length - a.length).slice(0, 3)
+  const { kind, at } = run.trace.end
+  yield fail({
+    reason: 'too-many-messages',
+    message:
+      kind === 'finished'
+        ? `${format.count(requests, 'request')} cost ${format.count(messages, 'message')}. That's ${format.number(perOp)} per request, and it should be under ${limit}.`
+        : `The nodes used up the budget for all ${format.count(requests, 'request')} (under ${limit} messages each) by ${format.time(at)}, so the run was stopped after ${format.count(messages, 'message')}.`,
+    at,
+    expected: limit,
+    actual: perOp,
+    steps: mostCommon.map((sends) => {
+      const { event } = sends.at(-1) ?? sends[0]
+      const total = format.count(sends.length, `"${event.body.type}" message`)
+      return step.event(event, `The nodes had sent ${total}.`)
+    }),
+  })
+}
+
+/** A load that was shrunk for another check doesn't give a meaningful rate. */
+const isUnderLoad = (run: Run) => run.plan.operations.length >= 500
+
+/** Counts all planned requests, even if the run was stopped early. */
+export function measureCost(run: Run) {
+  const times = run.plan.operations.map(({ at }) => at)
+  const [from, to] = [Math.min(...times), Math.max(...times) + drainMs]
+  const messages = run.messages().filter(({ event }) => event.at >= from && event.at < to).length
+  return { requests: times.length, messages, perOp: messages / times.length }
+}
+
+export function* limitsLatency(run: Run) {
+  const { medianMs, maxMs, isFast, slowest } = measureLatency(run)
+  if (!isUnderLoad(run) || isFast || slowest === undefined) return
+  const { value, requestedAt, lastNode: node } = slowest
+  const show = (ms: number) => (Number.isFinite(ms) ? format.time(ms) : 'infinite')
+  const isComplete = Number.isFinite(maxMs)
+  yield fail({
+    reason: isComplete ? 'latency-too-high' : 'incomplete-propagation',
+    message: `The median time from a request until every node had the value was ${show(medianMs)}, and the maximum was ${show(maxMs)}. They should be under ${show(limits.medianMs)} and ${show(limits.maxMs)}.`,
+    at: requestedAt,
+    expected: { medianMs: limits.medianMs, maxMs: limits.maxMs },
+    actual: isComplete ? { medianMs, maxMs } : undefined,
+    steps: [
+      step.note(requestedAt, `A client broadcast ${format.value(value)}, the slowest value.`, { value }),
+      ...describePath(run, value, node),
+      !isComplete && step.missing(run.trace.end.at, `${node} never stored it.`, { node, value }),
+    ],
+  })
+}
+
+/** An acknowledged value's latency is the time until the last node stored it, or infinite if a node never did. */
+export function measureLatency(run: Run) {
+  const spreads = [...findWrites(run, workload)].flatMap(([value, writes]) => {
+    if (!writes.some(({ reply }) => reply)) return []
+    const learned = run.replicas.learned(value)
+    const storedAt = (node: string) => learned.get(node)?.at ?? Number.POSITIVE_INFINITY
+    const lastNode = maxBy(run.nodes, storedAt) as string
+    // Start at the request. Otherwise nodes could cheat by hiding a value and revealing it simultaneously.
+    const requestedAt = Math.min(...writes.map(({ invokedAt }) => invokedAt))
+    return { value, requestedAt, lastNode, latencyMs: storedAt(lastNode) - requestedAt }
+  })
+  const latencies = spreads.map(({ latencyMs }) => latencyMs).sort((a, b) => a - b)
+  const [medianMs, maxMs] = [latencies[Math.floor(latencies.length / 2)] ?? 0, latencies.at(-1) ?? 0]
+  const isFast = medianMs < limits.medianMs && maxMs < limits.maxMs
+  return { medianMs, maxMs, isFast, slowest: maxBy(spreads, ({ latencyMs }) => latencyMs) }
+}
+
+/** How the value reached the node. A path has at most one hop per node. */
+function describePath(run: Run, value: Value, node: string, maxHops = run.nodes.length): Step[] {
+  const learn = run.replicas.learned(value).get(node)
+  if (learn === undefined || maxHops === 0) return []
+  const { from, message } = run.triggerOf(learn)
+  if (message === undefined) return [step.stateChanged(learn)]
+  return [...describePath(run, value, from, maxHops - 1), step.received(message, value)]
+}

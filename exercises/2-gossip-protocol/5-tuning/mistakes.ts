@@ -1,0 +1,57 @@
+import { cite, format, groupBy, type Mistake } from '#checks'
+import { divisionByZero, evictsPeers, fireAndForget } from '#mistakes'
+import { valueKey } from '#trace'
+
+/** Shorter waits matter less than the network latency. */
+const minWaitMs = 100
+
+const ratio = { requestType: 'gossip_stats', ratioField: 'messages_per_op', denominatorType: 'broadcast' }
+
+export const mistakes: Mistake[] = [
+  divisionByZero(ratio),
+  {
+    slug: 'unbatched-flooding',
+    title: 'Unbatched flooding',
+    cause:
+      'Each node immediately forwards every new value to all its neighbors. In a topology with cycles, most of those messages are duplicates, and acks double the cost.',
+    fix: 'Forward along a tree or through a few hubs, so that each node receives a value once. Batch values that arrive close together.',
+    reasons: ['too-many-messages'],
+    /** Values traveled one per message, over far more links than a spanning tree has. Retries on a link count once. */
+    *evidence(run) {
+      const forwards = run.forwards()
+      const singles = forwards.flatMap(({ event }) => {
+        const [value, ...others] = run.replicas.valuesIn(event.body)
+        if (value === undefined || others.length > 0) return []
+        return { event, key: `${event.src}>${event.dest} ${valueKey(value)}` }
+      })
+      const count = groupBy(singles, ({ key }) => key).size
+      const [values, treeEdges] = [run.replicas.stored.size, run.nodes.length - 1]
+      if (count < 0.9 * forwards.length || count < 1.5 * treeEdges * values) return
+      const text = `${format.count(values, 'value')} took ${format.count(count, 'single-value message')}. That's ${format.number(count / values)} per value, while a tree of ${run.nodes.length} nodes needs ${treeEdges}.`
+      for (const { event } of singles) yield cite([event], text)
+    },
+  },
+  {
+    slug: 'excessive-hop-delay',
+    title: 'Too much delay per hop',
+    cause:
+      'The value waits for a gossip timer or a batch at each hop. That wait adds to 100 ms of network latency per hop.',
+    fix: 'Shorten the wait or use fewer hops. For example, when a client broadcasts a value, send it to all peers immediately. Count those messages in your stats. Keep the periodic gossip to recover from message loss.',
+    reasons: ['latency-too-high'],
+    /** The slowest value waited at a hop. If most peers had been sent it by then, one was skipped rather than delayed. */
+    *evidence(run, finding) {
+      for (const { value, link } of finding?.steps ?? []) {
+        if (value === undefined || link === undefined) continue
+        const learn = run.replicas.learned(value).get(link.from)
+        const sends = run.messages({ from: link.from, carrying: value }).map(({ event }) => event)
+        const hop = sends.find(({ dest }) => dest === link.to)
+        if (!learn || !hop || hop.at - learn.at < minWaitMs) continue
+        const earlierPeers = new Set(sends.filter(({ at }) => at < hop.at).map(({ dest }) => dest))
+        const text = `${link.from} held ${format.value(value)} for ${format.time(hop.at - learn.at)} before sending it to ${link.to}.`
+        if (earlierPeers.size < run.nodes.length / 2) yield cite([learn, hop], text)
+      }
+    },
+  },
+  evictsPeers,
+  fireAndForget,
+]
