@@ -55,16 +55,16 @@ describe('workbench compare', () => {
   })
 
   it('counts 2E − (n − 1) messages for flooding and n − 1 for a tree', () => {
-    expect(findResult('spreading', 'calm', 'flood')?.messagesPerValue).toBe(2 * 40 - 24)
-    expect(findResult('spreading', 'calm', 'tree')?.messagesPerValue).toBe(24)
+    expect(findResult('spreading', 'fault-free', 'flood')?.messagesPerValue).toBe(2 * 40 - 24)
+    expect(findResult('spreading', 'fault-free', 'tree')?.messagesPerValue).toBe(24)
   })
 
   it('reaches the predicted 84.55% of 25 nodes when forwarding once with fanout 2', () => {
-    const missing = Number(findResult('forwarding', 'calm', 'once to 2')?.copiesMissing)
+    const missing = Number(findResult('forwarding', 'fault-free', 'once to 2')?.copiesMissing)
     const copies = 60 * 25
     // Coverage varies by about 2 nodes per broadcast, so the mean of 60 is within a few percent.
     expect(Math.abs(missing / copies - (1 - 0.8455))).toBeLessThan(0.04)
-    expect(findResult('forwarding', 'calm', 'forever')?.valuesLost).toBe(0)
+    expect(findResult('forwarding', 'fault-free', 'forever')?.valuesLost).toBe(0)
   })
 
   it('shows that only designs that retransmit survive a partition', () => {
@@ -79,20 +79,20 @@ describe('workbench compare', () => {
 
   it('shows that digests save bandwidth when replicas are in sync', () => {
     const idleBytes = (name: string) =>
-      Number(findResult('anti-entropy', 'few', name)?.idleBytesPerNodeSecond)
+      Number(findResult('anti-entropy', 'small-difference', name)?.idleBytesPerNodeSecond)
     expect(idleBytes('digest')).toBeLessThan(idleBytes('full state') / 4)
     expect(idleBytes('buckets')).toBeLessThan(idleBytes('full state') / 4)
   })
 
   it('shows how each CRDT set handles removals', () => {
-    const sequentialResult = (name: string) => findResult('crdt-sets', 'in-turn', name)
+    const sequentialResult = (name: string) => findResult('crdt-sets', 'sequential', name)
     expect(sequentialResult('G-Set')).toMatchObject({ stillThere: 5, gone: 0 })
     expect(sequentialResult('2P-Set')).toMatchObject({ stillThere: 0, gone: 5 })
     expect(sequentialResult('LWW-set')).toMatchObject({ stillThere: 0, gone: 0 })
     expect(sequentialResult('OR-set')).toMatchObject({ stillThere: 0, gone: 0 })
-    expect(findResult('crdt-sets', 'at-once', '2P-Set')?.gone).toBe(10)
-    expect(findResult('crdt-sets', 'at-once', 'LWW-set')?.gone).toBeGreaterThan(0)
-    expect(findResult('crdt-sets', 'at-once', 'OR-set')?.gone).toBe(0)
+    expect(findResult('crdt-sets', 'concurrent', '2P-Set')?.gone).toBe(10)
+    expect(findResult('crdt-sets', 'concurrent', 'LWW-set')?.gone).toBeGreaterThan(0)
+    expect(findResult('crdt-sets', 'concurrent', 'OR-set')?.gone).toBe(0)
   })
 
   it('shows that LWW loses writes while version vectors keep siblings', () => {

@@ -1,10 +1,11 @@
 import fc from 'fast-check'
 import type { Run } from '../../lib/grading/checks/run.ts'
 import type { MergeLawsSpec } from '../../lib/grading/checks/values/merge-laws.ts'
-import { buildIsolatedPlan } from '../../lib/grading/scenarios/isolated.ts'
+import { definePlans } from '../../lib/grading/scenarios/define-plans.ts'
+import { isolatedSetup } from '../../lib/grading/scenarios/isolated.ts'
 import type { Node } from '../../lib/simulator/node/api.ts'
 import type { Value } from '../../lib/simulator/protocol/message.ts'
-import type { ObserverConfig, Plan, PlanDraft } from '../../lib/simulator/trace/plan.ts'
+import type { PlanDraft } from '../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { simulateProgram } from './run.ts'
 
@@ -33,18 +34,17 @@ export const mergeLaws: MergeLawsSpec = {
   formatUpdate: ({ elements }) => `merge ${JSON.stringify(elements)}`,
 }
 
-const observe: ObserverConfig = { request: { type: 'read' }, reply: 'read_ok', field: 'elements' }
+const plan = definePlans({
+  contract: { merge: { elements: 'values' }, read: {} },
+  observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
+})
 
 /** `histories[i]` lists the states that replica `i` merges, in order. */
-export function buildMergePlan(histories: Value[][][], overrides: Partial<Plan> = {}): PlanDraft {
+export function buildMergePlan(histories: Value[][][]): PlanDraft {
   const requests = histories.map((history) =>
     history.map((elements) => ({ body: { type: 'merge', elements } })),
   )
-  return buildIsolatedPlan(
-    requests,
-    { contract: { merge: { elements: 'values' }, read: {} }, observe },
-    overrides,
-  )
+  return plan(isolatedSetup(requests))
 }
 
 export function runIsolated(main: ProgramMain, histories: Value[][][]): Run {

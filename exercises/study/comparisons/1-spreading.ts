@@ -1,13 +1,13 @@
 import { type Comparison, createHalvesFault, broadcastMetrics as metrics } from '#demos'
 import {
-  buildPeriodicPlan,
-  broadcastContract as contract,
+  broadcastDefaults,
   createRng,
+  definePlans,
   gridTopology,
+  type PlanSetup,
   pickRandom,
   randomBroadcasts,
 } from '#scenarios'
-import type { Fault, PlanDraft } from '#trace'
 
 const programDir = 'solutions/2-gossip-protocol/5-tuning/references'
 const topology = gridTopology(5)
@@ -20,25 +20,25 @@ const downtimeMs = 1000
 const settleMs = 2000
 /** Long enough for any design with a repair mechanism to converge. */
 const repairMs = 5000
-const lastWriteAt = writes.from + (valueCount - 1) * writes.everyMs
 const halfwayAt = writes.from + (valueCount / 2) * writes.everyMs
 
-/** Broadcasts at random nodes. The run ends `lingerMs` after the last write or fault. */
-function buildPlan(seed: number, lingerMs: number, faults: Fault[] = [], faultsEndAt = 0): PlanDraft {
-  const rng = createRng(seed, 'spreading')
-  const requests = randomBroadcasts(rng, nodes, { count: valueCount, ...writes })
-  return buildPeriodicPlan(nodes, requests, {
-    topology,
-    contract,
-    faults,
-    latency: { kind: 'constant', ms: latencyMs },
-    until: Math.max(lastWriteAt, faultsEndAt) + lingerMs,
-  })
+const plan = definePlans({
+  ...broadcastDefaults,
+  topology,
+  latency: { kind: 'constant', ms: latencyMs },
+  readAt: 'never',
+})
+
+/** Broadcasts at random nodes. */
+function buildPlan(seed: number, setup: PlanSetup) {
+  const requests = randomBroadcasts(createRng(seed, 'spreading'), nodes, { count: valueCount, ...writes })
+  return plan({ requests, lingerMs: repairMs, ...setup })
 }
 
 /** The programs' tree is rooted at n1, and n2 to n6 are interior nodes. */
-function pickInteriorNode(seed: number): string {
-  return pickRandom(createRng(seed, 'crash'), ['n2', 'n3', 'n4', 'n5', 'n6'])
+function crashInteriorNode(seed: number) {
+  const node = pickRandom(createRng(seed, 'crash'), ['n2', 'n3', 'n4', 'n5', 'n6'])
+  return { kind: 'crash', node, at: halfwayAt } as const
 }
 
 const comparison: Comparison = {
@@ -69,32 +69,29 @@ const comparison: Comparison = {
   ],
   trials: [
     {
-      name: 'calm',
+      name: 'fault-free',
       title: `No faults. Measured until ${settleMs / 1000} s after the last value.`,
-      plan: (seed) => buildPlan(seed, settleMs),
+      plan: (seed) => buildPlan(seed, { lingerMs: settleMs }),
       metrics: [metrics.messagesPerValue, metrics.bytesPerValue, metrics.medianLatency, metrics.maxLatency],
     },
     {
       name: 'crash',
       title: 'Halfway through the writes, an interior tree node crashes permanently.',
-      plan: (seed) =>
-        buildPlan(seed, repairMs, [{ kind: 'crash', node: pickInteriorNode(seed), at: halfwayAt }]),
+      plan: (seed) => buildPlan(seed, { faults: [crashInteriorNode(seed)] }),
       metrics: [metrics.lostValues, metrics.convergenceTime],
     },
     {
       name: 'restart',
       title: `The same node crashes and restarts ${downtimeMs / 1000} s later with empty state.`,
-      plan(seed) {
-        const restartAt = halfwayAt + downtimeMs
-        const crash: Fault = { kind: 'crash', node: pickInteriorNode(seed), at: halfwayAt, restartAt }
-        return buildPlan(seed, repairMs, [crash])
-      },
+      plan: (seed) =>
+        buildPlan(seed, { faults: [{ ...crashInteriorNode(seed), restartAt: halfwayAt + downtimeMs }] }),
       metrics: [metrics.lostValues, metrics.convergenceTime],
     },
     {
       name: 'partition',
       title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and both sides accept writes.`,
-      plan: (seed) => buildPlan(seed, repairMs, [createHalvesFault(nodes, partition)], partition.to),
+      plan: (seed) =>
+        buildPlan(seed, { faults: [createHalvesFault(nodes, partition)], until: partition.to + repairMs }),
       metrics: [metrics.lostValues, metrics.convergenceTime],
     },
   ],

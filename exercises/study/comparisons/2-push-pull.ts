@@ -1,6 +1,13 @@
 import { type Comparison, broadcastMetrics as metrics } from '#demos'
-import { buildPeriodicPlan, createRng, nodeIds, pickRandom, randomBroadcasts } from '#scenarios'
-import type { Plan, PlanDraft } from '#trace'
+import {
+  createRng,
+  definePlans,
+  nodeIds,
+  type PlanSetup,
+  periodicDefaults,
+  pickRandom,
+  randomBroadcasts,
+} from '#scenarios'
 
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
 const nodes = nodeIds(25)
@@ -12,14 +19,11 @@ const downtimeMs = 1000
 const loss = 0.3
 const lastWriteAt = 50 + (valueCount - 1) * everyMs
 
-function buildPlan(seed: number, lingerMs: number, overrides: Partial<Plan> = {}): PlanDraft {
+const plan = definePlans({ ...periodicDefaults, nodes, latency: { kind: 'constant', ms: latencyMs } })
+
+function buildPlan(seed: number, setup: PlanSetup) {
   const rng = createRng(seed, 'push-pull')
-  const requests = randomBroadcasts(rng, nodes, { count: valueCount, from: 50, everyMs })
-  return buildPeriodicPlan(nodes, requests, {
-    latency: { kind: 'constant', ms: latencyMs },
-    until: lastWriteAt + lingerMs,
-    ...overrides,
-  })
+  return plan({ requests: randomBroadcasts(rng, nodes, { count: valueCount, from: 50, everyMs }), ...setup })
 }
 
 const latencyMetrics = [metrics.halfCoverageTime, metrics.medianLatency, metrics.maxLatency]
@@ -39,15 +43,15 @@ const comparison: Comparison = {
   ],
   trials: [
     {
-      name: 'calm',
+      name: 'fault-free',
       title: `No faults. Measured until ${settleMs / 1000} s after the last value.`,
-      plan: (seed) => buildPlan(seed, settleMs),
+      plan: (seed) => buildPlan(seed, { lingerMs: settleMs }),
       metrics: [metrics.messagesPerValue, metrics.bytesPerValue, ...latencyMetrics],
     },
     {
       name: 'loss',
       title: `The network drops ${100 * loss}% of messages.`,
-      plan: (seed) => buildPlan(seed, 3000, { loss }),
+      plan: (seed) => buildPlan(seed, { loss, lingerMs: 3000 }),
       metrics: latencyMetrics,
     },
     {
@@ -56,7 +60,8 @@ const comparison: Comparison = {
       plan(seed) {
         const at = lastWriteAt + 1500
         const node = pickRandom(createRng(seed, 'crash'), nodes)
-        return buildPlan(seed, 5000, { faults: [{ kind: 'crash', node, at, restartAt: at + downtimeMs }] })
+        const crash = { kind: 'crash', node, at, restartAt: at + downtimeMs } as const
+        return buildPlan(seed, { faults: [crash], lingerMs: 5000 })
       },
       metrics: [metrics.lostValues, metrics.convergenceTime],
     },

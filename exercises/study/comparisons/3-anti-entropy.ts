@@ -7,15 +7,15 @@ import {
 } from '#demos'
 import {
   broadcastRequest,
-  buildPeriodicPlan,
   createRng,
+  definePlans,
   nodeIds,
+  periodicDefaults,
   pickRandom,
-  type Rng,
   randomDistinctValues,
-  type TimedRequest,
+  times,
 } from '#scenarios'
-import type { Fault, PlanDraft } from '#trace'
+import type { Fault } from '#trace'
 
 const taskDir = 'solutions/2-gossip-protocol/4-anti-entropy'
 const nodes = nodeIds(10)
@@ -24,25 +24,23 @@ const addedCount = { few: 3, many: 20 }
 /** The initial values have reached every node well before this time. */
 const settledAt = 5000
 const divergeAt = 7000
-const endAt = 13_000
 const partition = { from: settledAt, to: 7500 }
 
-/** Loads the initial values round-robin in the first 100 ms, then adds the trial's requests. */
-function buildPlan(
-  seed: number,
-  until: number,
-  buildRequests: (rng: Rng, values: number[]) => TimedRequest[],
-  faults: Fault[] = [],
-): PlanDraft {
+const plan = definePlans({ ...periodicDefaults, nodes, until: 13_000 })
+
+/** Loads the initial values round-robin in the first 100 ms, then adds one at a random node at each of `addedAt`. */
+function buildPlan(seed: number, addedAt: number[], faults: Fault[] = []) {
   const rng = createRng(seed, 'anti-entropy')
   const values = randomDistinctValues(rng, initialCount + addedCount.many)
-  const load = values
+  const initial = values
     .slice(0, initialCount)
-    .map((message, index) =>
-      broadcastRequest((100 * index) / initialCount, nodes[index % nodes.length] ?? 'n1', message),
+    .map((value, index) =>
+      broadcastRequest((100 * index) / initialCount, nodes[index % nodes.length] ?? 'n1', value),
     )
-  const requests = [...load, ...buildRequests(rng, values.slice(initialCount))]
-  return buildPeriodicPlan(nodes, requests, { faults, until })
+  const added = addedAt.map((at, index) =>
+    broadcastRequest(at, pickRandom(rng, nodes), values[initialCount + index] as number),
+  )
+  return plan({ requests: [...initial, ...added], faults })
 }
 
 const comparison: Comparison = {
@@ -68,14 +66,9 @@ const comparison: Comparison = {
   ],
   trials: [
     {
-      name: 'few',
+      name: 'small-difference',
       title: `The replicas are in sync for ${(divergeAt - settledAt) / 1000} s, then ${addedCount.few} new values arrive at once.`,
-      plan: (seed) =>
-        buildPlan(seed, endAt, (rng, added) =>
-          added
-            .slice(0, addedCount.few)
-            .map((message) => broadcastRequest(divergeAt, pickRandom(rng, nodes), message)),
-        ),
+      plan: (seed) => buildPlan(seed, Array(addedCount.few).fill(divergeAt)),
       metrics: [
         {
           id: 'idleBytesPerNodeSecond',
@@ -91,16 +84,10 @@ const comparison: Comparison = {
     {
       name: 'partition',
       title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and ${addedCount.many} new values arrive.`,
-      plan: (seed) =>
-        buildPlan(
-          seed,
-          endAt,
-          (rng, added) =>
-            added.map((message, index) =>
-              broadcastRequest(partition.from + 50 + 100 * index, pickRandom(rng, nodes), message),
-            ),
-          [createHalvesFault(nodes, partition)],
-        ),
+      plan(seed) {
+        const addedAt = times(addedCount.many, (index) => partition.from + 50 + 100 * index)
+        return buildPlan(seed, addedAt, [createHalvesFault(nodes, partition)])
+      },
       metrics: [createBytesToConvergeMetric(partition.to), metrics.convergenceTime],
     },
   ],

@@ -1,13 +1,14 @@
 import { type Comparison, type Contender, broadcastMetrics as metrics } from '#demos'
 import {
-  buildPeriodicPlan,
   createRng,
+  definePlans,
   nodeIds,
+  type PlanSetup,
   periodicContract,
+  periodicDefaults,
   randomBroadcasts,
-  type TimedRequest,
+  sendToAll,
 } from '#scenarios'
-import type { Plan, PlanDraft } from '#trace'
 
 const forwardOnce = 'solutions/2-gossip-protocol/1-gossip-fanout/solution.ts'
 const periodic = 'solutions/2-gossip-protocol/5-tuning/references/periodic.ts'
@@ -18,21 +19,20 @@ const lingerMs = 2000
 const loss = 0.2
 const fanouts: { [contender: string]: number } = { 'once to 2': 2, 'once to 5': 5 }
 
-function buildPlan(seed: number, { name: contender }: Contender, overrides: Partial<Plan> = {}): PlanDraft {
-  const rng = createRng(seed, 'forwarding')
-  const fanout = fanouts[contender]
-  const setup = fanout === undefined ? [] : nodes.map((node) => fanoutRequest(node, fanout))
-  const writes = randomBroadcasts(rng, nodes, { count: valueCount, from: 50, everyMs })
-  return buildPeriodicPlan(nodes, [...setup, ...writes], {
-    contract: { ...periodicContract, configure: { fanout: 'integer' } },
-    latency: { kind: 'constant', ms: 10 },
-    until: 50 + valueCount * everyMs + lingerMs,
-    ...overrides,
-  })
-}
+const plan = definePlans({
+  ...periodicDefaults,
+  nodes,
+  contract: { ...periodicContract, configure: { fanout: 'integer' } },
+  latency: { kind: 'constant', ms: 10 },
+  until: 50 + valueCount * everyMs + lingerMs,
+})
 
-function fanoutRequest(node: string, fanout: number): TimedRequest {
-  return { at: 0, node, body: { type: 'configure', fanout } }
+function buildPlan(seed: number, contender: Contender, setup: PlanSetup = {}) {
+  const rng = createRng(seed, 'forwarding')
+  const fanout = fanouts[contender.name]
+  const configure = fanout === undefined ? [] : sendToAll(0, nodes, { type: 'configure', fanout })
+  const writes = randomBroadcasts(rng, nodes, { count: valueCount, from: 50, everyMs })
+  return plan({ requests: [...configure, ...writes], ...setup })
 }
 
 const trialMetrics = [
@@ -54,7 +54,7 @@ const comparison: Comparison = {
   ],
   trials: [
     {
-      name: 'calm',
+      name: 'fault-free',
       title: `No message loss. Measured until ${lingerMs / 1000} s after the last value.`,
       plan: (seed, contender) => buildPlan(seed, contender),
       metrics: trialMetrics,

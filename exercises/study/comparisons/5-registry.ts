@@ -1,6 +1,12 @@
 import { type Comparison, createHalvesFault, broadcastMetrics as metrics } from '#demos'
-import { buildPeriodicPlan, createRng, nodeIds, randomBroadcasts } from '#scenarios'
-import type { Fault, Plan, PlanDraft } from '#trace'
+import {
+  createRng,
+  definePlans,
+  nodeIds,
+  type PlanSetup,
+  periodicDefaults,
+  randomBroadcasts,
+} from '#scenarios'
 
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
 const nodes = nodeIds(25)
@@ -11,15 +17,11 @@ const lingerMs = 2000
 const repairMs = 3000
 const partition = { from: 1000, to: 3000 }
 
-function buildPlan(seed: number, faults: Fault[] = [], overrides: Partial<Plan> = {}): PlanDraft {
+const plan = definePlans({ ...periodicDefaults, nodes, latency: { kind: 'constant', ms: 10 }, lingerMs })
+
+function buildPlan(seed: number, setup: PlanSetup = {}) {
   const rng = createRng(seed, 'registry')
-  const requests = randomBroadcasts(rng, nodes, { count: valueCount, from: 50, everyMs })
-  return buildPeriodicPlan(nodes, requests, {
-    latency: { kind: 'constant', ms: 10 },
-    faults,
-    until: lastWriteAt + lingerMs,
-    ...overrides,
-  })
+  return plan({ requests: randomBroadcasts(rng, nodes, { count: valueCount, from: 50, everyMs }), ...setup })
 }
 
 const comparison: Comparison = {
@@ -40,7 +42,7 @@ const comparison: Comparison = {
   ],
   trials: [
     {
-      name: 'calm',
+      name: 'fault-free',
       title: `No faults. Measured until ${lingerMs / 1000} s after the last value.`,
       plan: (seed) => buildPlan(seed),
       metrics: [metrics.messagesPerValue, metrics.bytesPerValue, metrics.medianLatency, metrics.maxLatency],
@@ -48,14 +50,14 @@ const comparison: Comparison = {
     {
       name: 'crash',
       title: 'Halfway through, n1 crashes permanently. Other nodes still acknowledge writes.',
-      plan: (seed) => buildPlan(seed, [{ kind: 'crash', node: 'n1', at: lastWriteAt / 2 }]),
+      plan: (seed) => buildPlan(seed, { faults: [{ kind: 'crash', node: 'n1', at: lastWriteAt / 2 }] }),
       metrics: [metrics.lostValues, metrics.convergenceTime],
     },
     {
       name: 'partition',
       title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and both sides accept writes.`,
       plan: (seed) =>
-        buildPlan(seed, [createHalvesFault(nodes, partition)], { until: partition.to + repairMs }),
+        buildPlan(seed, { faults: [createHalvesFault(nodes, partition)], until: partition.to + repairMs }),
       metrics: [metrics.lostValues, metrics.medianLatency, metrics.convergenceTime],
     },
   ],

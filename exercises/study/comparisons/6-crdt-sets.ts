@@ -7,16 +7,17 @@ import {
   missingElementsMetric,
 } from '#demos'
 import {
-  buildPeriodicPlan,
+  type ClientRequest,
   createRng,
+  definePlans,
+  elementsObserver,
   nodeIds,
   pickRandom,
   type Rng,
   randInt,
   randomDistinctValues,
-  type TimedRequest,
 } from '#scenarios'
-import type { Contract, Fault, PlanDraft } from '#trace'
+import type { Fault } from '#trace'
 
 const taskDir = 'solutions/4-epidemic-crdts/2-twopset'
 const nodes = nodeIds(5)
@@ -30,10 +31,14 @@ const maxSkewMs = 1000
 /** Start times. Each phase lasts one second, followed by one second for the replicas to converge. */
 const phases = { add: 100, remove: 2100, addAgain: 4100 }
 const phaseMs = 1000
-const endsAt = 7100
 const partition = createHalvesFault(nodes, { from: 2000, to: 4000 })
 
-const contract: Contract = { add: { element: 'value' }, remove: { element: 'value' }, read: {} }
+const plan = definePlans({
+  nodes,
+  contract: { add: { element: 'value' }, remove: { element: 'value' }, read: {} },
+  observe: elementsObserver,
+  until: 7100,
+})
 
 function buildPhase(
   rng: Rng,
@@ -41,7 +46,7 @@ function buildPhase(
   from: number,
   elements: readonly (number | string)[],
   targets: readonly string[] = nodes,
-): TimedRequest[] {
+): ClientRequest[] {
   return elements.map((element) => ({
     at: from + randInt(rng, 0, phaseMs),
     node: pickRandom(rng, targets),
@@ -51,9 +56,9 @@ function buildPhase(
 
 function buildPlan(
   seed: number,
-  buildRequests: (rng: Rng, values: number[]) => TimedRequest[],
+  buildRequests: (rng: Rng, values: number[]) => ClientRequest[],
   faults: Fault[] = [],
-): PlanDraft {
+) {
   const rng = createRng(seed, 'crdt-sets')
   const values = randomDistinctValues(rng, elementCount)
   const skew = Object.fromEntries(nodes.map((node) => [node, randInt(rng, 0, maxSkewMs)]))
@@ -61,13 +66,7 @@ function buildPlan(
     ...buildPhase(rng, 'add', phases.add, values),
     ...buildRequests(rng, values.slice(0, removeCount)),
   ]
-  return buildPeriodicPlan(nodes, requests, {
-    contract,
-    skew,
-    faults,
-    until: endsAt,
-    observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
-  })
+  return plan({ requests, skew, faults })
 }
 
 const comparison: Comparison = {
@@ -94,7 +93,7 @@ const comparison: Comparison = {
   ],
   trials: [
     {
-      name: 'in-turn',
+      name: 'sequential',
       title: `Clients remove ${removeCount} elements, then re-add ${reAddCount} of them. The replicas converge before each phase.`,
       plan: (seed) =>
         buildPlan(seed, (rng, values) => [
@@ -111,7 +110,7 @@ const comparison: Comparison = {
       ],
     },
     {
-      name: 'at-once',
+      name: 'concurrent',
       title: `During a partition, one side removes ${removeCount} elements while the other re-adds them. Then the partition heals.`,
       plan: (seed) =>
         buildPlan(

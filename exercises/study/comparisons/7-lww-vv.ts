@@ -1,4 +1,3 @@
-import type { ConflictMode } from '#checks'
 import {
   buildLostWritePlan,
   type Comparison,
@@ -9,6 +8,7 @@ import {
   type LostWriteParams,
   messageSizeMetric,
 } from '#demos'
+import type { ConflictMode } from '#stores'
 
 const program = 'solutions/4-epidemic-crdts/4-lww-data-loss/solution.ts'
 const replicas = 3

@@ -6,7 +6,9 @@ import type { Grader } from '../../grading/grade/grader.ts'
 import { loadGrader } from '../../grading/grade/load-grader.ts'
 import type { PassedPrograms } from '../../grading/lesson/lesson.ts'
 import { runProgram } from '../../grading/lesson/programs.ts'
-import { buildPeriodicPlan, randomBroadcasts } from '../../grading/scenarios/periodic.ts'
+import { broadcastObserver } from '../../grading/scenarios/broadcast.ts'
+import { definePlans } from '../../grading/scenarios/define-plans.ts'
+import { randomBroadcasts } from '../../grading/scenarios/periodic.ts'
 import { gridTopology } from '../../grading/scenarios/topologies.ts'
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
@@ -62,15 +64,14 @@ const nodes = Object.keys(topology)
 const writes = { count: ownWorkload.values, from: 100, everyMs: 100 }
 
 function buildPlan({ contract }: Grader, seed: number): Plan {
+  const plan = definePlans({
+    contract,
+    observe: broadcastObserver,
+    ...('topology' in contract && { topology }),
+  })
   const requests = randomBroadcasts(createRng(seed, 'mine'), nodes, writes)
   const latency = { kind: 'constant', ms: ownWorkload.latencyMs } as const
-  const overrides = {
-    contract,
-    latency,
-    until: ownWorkload.costMs,
-    ...('topology' in contract && { topology }),
-  }
-  return { scenario: 'mine', seed, ...buildPeriodicPlan(nodes, requests, overrides) }
+  return { scenario: 'mine', seed, ...plan({ nodes, requests, latency, until: ownWorkload.costMs }) }
 }
 
 async function measureProgram(
@@ -81,7 +82,7 @@ async function measureProgram(
   const bundled = await bundleProgram(file)
   const run = async (changes: Partial<Plan>) => {
     const result = await runProgram(bundled, { ...plan, ...changes }, sandbox)
-    return result?.trace.end.kind === 'finished' && result.index.replicaState.size > 0 ? result : undefined
+    return result?.trace.end.kind === 'finished' && result.replicas.stored.size > 0 ? result : undefined
   }
   const faultFree = await run({})
   if (faultFree === undefined) return null
@@ -108,7 +109,7 @@ async function measureProgram(
 }
 
 /** A fixed choice could be a leaf of the learner's tree, which any design survives. */
-function findBusiestNode({ index }: Run): string {
-  const countSent = (node: string) => index.serverMessages.filter(({ event }) => event.src === node).length
+function findBusiestNode(run: Run): string {
+  const countSent = (from: string) => run.messages({ from }).length
   return nodes.reduce((busiest, node) => (countSent(node) > countSent(busiest) ? node : busiest))
 }
