@@ -56,7 +56,6 @@ const mutations: Mutation[] = [
   ['1.1', 'never-forwards', 'variants/class-with-lists.ts', 'outbox.length === 0', 'outbox.length !== 0', 'line-of-5 ring-of-6'],
   ['1.5', 'fire-and-forget', 'variants/async-rpc.ts', 'of neighbors', 'of neighbors.slice(0, 1)', 'partitioned-line'],
   ['2.1', 'samples-with-replacement', 'solution.ts', 'picked.push(peer as string)', 'picked.push(peer as string, peer as string)', 'pair few-peers'],
-  ['2.4', 'one-way-merge', 'variants/three-legs.ts', 'missing.length > 0', 'false', 'halves'],
   ['3.4', 'no-merge-after-heal', 'variants/guarded-sends.ts', 'topology[node.id]', 'undefined', 'one-way-block'],
   ['3.4', 'blocks-outgoing-only', 'solution.ts', 'blocked = new Set(body.blocked)', '', 'replaced-list'],
   ['3.4', 'blocklist-not-replaced', 'solution.ts', '!blocked.has(src))', "src.startsWith('c'))", 'replaced-list'],
@@ -74,6 +73,8 @@ const mutations: Mutation[] = [
   ['4.3', 'no-tie-breaker', 'solution.ts', 'compare(entry, current) > 0', 'entry.ts > current.ts || (entry.ts === current.ts && entry.node > node.id)', 'script merge-orders'],
   ['4.3', 'lost-epsilon', 'mistakes/wall-clock-only.ts', "'write_ok', ts }", "'write_ok', ts: store.get(key).ts }", 'clock-jump slow-clock generated'],
   ['4.5', 'counts-replicated-writes', 'solution.ts', 'total_writes: writes', 'total_writes: messages', 'tied-writes'],
+  ['2.4', 'ambiguous-digest-encoding', 'variants/three-legs.ts', '+ fingerprint(message)', '+ (Number(message) || 0)', 'digests generated:1001 generated:1002 generated:1003 generated:1004 generated:1005 generated:1006'],
+  ['2.5', 'excessive-hop-delay', 'solution.ts', 'of node.peers) send', 'of node.peers.slice(1)) send', 'load'],
 ]
 
 it.each(mutations)(
@@ -136,6 +137,10 @@ const otherSpellings: Mutation[] = [
   ['4.3', 'wall-clock-only', 'mistakes/wall-clock-only.ts', 'merge(key, { value', 'store.set(key, { value', 'script clock-jump'],
   ['4.5', 'counts-replicated-writes', 'solution.ts', 'return accepted', 'writes += accepted.length; return accepted', 'tied-writes'],
   ['4.5', 'uncounted-retries', 'solution.ts', 'node.send(peer, body)', "node.send(peer, body); if (body.type === 'push') node.after(300, () => node.send(peer, body))", 'tied-writes'],
+  ['2.4', 'ambiguous-digest-encoding', 'solution.ts', 'JSON.stringify(value)', 'String(value)', 'digests'],
+  ['2.4', 'stale-digest', 'variants/three-legs.ts', 'learn(messages)', 'for (const value of messages) seen.add(value)', 'small-set:1001 small-set:1002'],
+  ['2.5', 'excessive-hop-delay', 'solution.ts', 'batchDelayMs = 150', 'batchDelayMs = 600', 'load'],
+  ['2.5', 'fire-and-forget', 'solution.ts', 'node.every(1000, repair)', '', 'partition'],
 ]
 
 it.each(otherSpellings)(
