@@ -125,10 +125,12 @@ export const mergeLawsCheck = (laws: MergeLawsSpec, options: CheckOptions) =>
     options,
   )
 
-/** The grader's `schedules` are searched instead of evaluating a rule. */
-export const everyScheduleStar = {
-  ...star('schedules', 'Passes in every order of events with 2 nodes, 2 requests and 1 fault', () => [], {
+/** This ID makes the workbench search the grader's `schedules`, so the star has no rule or scenarios. */
+export const everyScheduleStar = star(
+  'schedules',
+  'Passes in every order of events with 2 nodes, 2 requests and 1 fault',
+  () => [],
+  {
     only: [],
-  }),
-  usesScheduleSearch: true,
-}
+  },
+)

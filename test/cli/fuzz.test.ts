@@ -36,7 +36,7 @@ it('ends in a shrunk failure that replays', async () => {
   const failure = JSON.parse(stdout).report.checks.find(
     ({ status }: { status: string }) => status === 'failed',
   )
-  expect(failure).toMatchObject({ id: 'healed', scenario: 'generated' })
+  expect(failure).toMatchObject({ id: 'convergence', scenario: 'generated' })
   expect(failure.size.requests).toBeLessThan(failure.shrunkFrom.requests)
   expect((await runWorkbench(['replay', failure.replay, '--file', programPath('1.5', program)])).code).toBe(1)
 })

@@ -15,6 +15,7 @@ export const lostValuesCheck: Check = {
   id: 'nothing-lost',
   name: 'Nothing is lost',
   scenarios: ['small', 'large'],
+  modes: [],
   evaluate: (run) => checkNoLostValues(run, workload),
 }
 
@@ -22,7 +23,7 @@ const quiescenceCheck: Check = {
   id: 'silence',
   name: 'Reaches quiescence',
   scenarios: ['large'],
-  acceptsPartialRuns: true,
+  modes: ['partial-runs'],
   evaluate: (run) => checkQuiescence(run, 2000),
 }
 

@@ -17,7 +17,7 @@ import {
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
 import { limitsForwards, skipsSender } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { mistakes } from './mistakes.ts'
+import { challenge, mistakes } from './mistakes.ts'
 import { problem, scenarios, script } from './scenarios.ts'
 
 export default defineGrader({
@@ -42,6 +42,7 @@ export default defineGrader({
     star('no-echo', 'Never echoes a value to its sender', skipsSender, { except: ['one-node'] }),
   ],
   mistakes,
+  challenge,
   problem,
   debrief,
   schedules,

@@ -29,7 +29,7 @@ export const mistakes: Mistake[] = [
     slug: 'inconsistent-trees',
     title: 'Nodes disagree about the tree',
     cause:
-      'Only one endpoint of an edge treats it as part of the tree, so values miss nodes or arrive twice. Check whether each node uses itself as the root, chooses edges randomly, or records edges in just one direction.',
+      'Only one endpoint of an edge treats it as part of the tree, so values miss nodes or arrive twice. Check whether each node uses itself as the root, or chooses edges randomly.',
     fix: 'Derive the tree from the topology alone: use the same root on every node (not node.id) and break ties by node ID. Record each edge in both directions, so a node sends to its parent and its children.',
     /**
      * Looks for an edge used in one direction: A sends to B, but B never sends to A, even with a value from elsewhere.
@@ -53,6 +53,8 @@ export const mistakes: Mistake[] = [
         }
       }
     },
+    // Where the topology is a tree already, nodes can't disagree about it, so the forwarding must be wrong.
+    isRefutedBy: (run, hasFailed) => hasFailed && !hasCycle(run),
   },
   echoesToSender,
 ]

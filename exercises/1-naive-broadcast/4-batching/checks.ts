@@ -189,7 +189,7 @@ export function getLimitsAt(run: Run, node: string, event: { id: number }): Batc
 /** Every delivery of values in a `broadcast` or a `batch`, duplicates included. */
 function findArrivals(run: Run) {
   return run.events('deliver').flatMap((event) => {
-    const values = getCarriedValues((run.index.sent[event.message] as SentMessage).event.body)
+    const values = getCarriedValues(run.messageOf(event).event.body)
     return values.length > 0 ? { event, values } : []
   })
 }

@@ -14,7 +14,7 @@ import {
 } from '../../shared/checks.ts'
 import { healWithinMs, limitsPartitionTraffic, limitsRetryRate, replyWithinMs } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { mistakes } from './mistakes.ts'
+import { challenge, mistakes } from './mistakes.ts'
 import { problem, scenarios, schedules } from './scenarios.ts'
 
 export default defineGrader({
@@ -49,6 +49,7 @@ export default defineGrader({
     everyScheduleStar,
   ],
   mistakes,
+  challenge,
   problem,
   debrief,
   schedules,

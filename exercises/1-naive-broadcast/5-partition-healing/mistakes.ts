@@ -1,3 +1,4 @@
+import { broadcastDifferences, type Challenge, createDifference } from '#challenges'
 import { cite, format, groupBy, type Mistake, pairwise, type Run } from '#checks'
 import { fireAndForget } from '#mistakes'
 import type { Operation, Value } from '#trace'
@@ -105,4 +106,24 @@ function receivesInput(run: Run, node: string, from: number, to: number): boolea
     ({ event: { dest, body }, deliveries }) =>
       dest === node && body.type !== 'read' && deliveries.some(({ at }) => at >= from && at <= to),
   )
+}
+
+/** Why a node that was written for Maelstrom may fail this task. */
+export const challenge: Challenge = {
+  name: "Fly.io's challenge 3c",
+  testOptions: '-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition',
+  requests: ['topology', 'broadcast', 'read'],
+  differences: [
+    ...broadcastDifferences,
+    createDifference(
+      'retry-budget',
+      ['retry-rate-exceeded', 'probe-rate-exceeded'],
+      'The challenge allows any retry rate. This task allows 20 retries per second on a partitioned link.',
+    ),
+    createDifference(
+      'reply-deadline',
+      ['late-reply'],
+      'Maelstrom tolerates slow replies and timeouts. This task requires a prompt reply, even during a partition.',
+    ),
+  ],
 }

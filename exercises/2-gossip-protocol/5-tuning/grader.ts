@@ -3,7 +3,7 @@ import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
 import { noPhantomValuesCheck, repliesCheck, validReadsCheck } from '../../shared/checks.ts'
 import { healWithinMs, limits, limitsCost, limitsLatency, reportsStats } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { mistakes } from './mistakes.ts'
+import { challenge, mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const isCheap = (run: Run) => limitsCost(run, limits.perOp)
@@ -37,6 +37,7 @@ export default defineGrader({
     }),
   ],
   mistakes,
+  challenge,
   problem,
   debrief,
 })

@@ -1,3 +1,4 @@
+import { broadcastDifferences, type Challenge } from '#challenges'
 import { cite, format, groupBy, type Mistake } from '#checks'
 import { divisionByZero, evictsPeers, fireAndForget } from '#mistakes'
 import { valueKey } from '#trace'
@@ -55,3 +56,11 @@ export const mistakes: Mistake[] = [
   evictsPeers,
   fireAndForget,
 ]
+
+/** Why a node that was written for Maelstrom may fail this task. */
+export const challenge: Challenge = {
+  name: "Fly.io's challenges 3d and 3e",
+  testOptions: '-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100',
+  requests: ['topology', 'broadcast', 'read'],
+  differences: broadcastDifferences,
+}

@@ -168,7 +168,7 @@ function explainTreePath(run: Run, value: Value, missing: string[], write: Opera
   if (lastLearn === undefined || nextHop === undefined || wasDelivered(run, value, target))
     return explainMissingValue(run, value, missing, write)
   const { node: lastHolder, at } = lastLearn
-  const isLive = (node: string) => run.index.liveNodes.has(node)
+  const isLive = (node: string) => run.liveNodes.includes(node)
   const steps = [step.requested(write, value)]
   if (path.length > 2)
     steps.push(step.note(write.invokedAt, `The tree path to ${target} is ${path.join('–')}.`))

@@ -71,7 +71,7 @@ export function* treeBeatsGossip(run: Run) {
   if (firstByGossip === undefined || treeCount >= minTreeShare * arrivals.length) return
   const { node, from, value, type, delivery } = firstByGossip
   const [write] = findWrites(run, workload).get(value) ?? []
-  const send = run.index.sent[delivery.message]?.event ?? delivery
+  const send = run.messageOf(delivery).event
   const text = `${from} sent it to ${node} in ${format.type(type)}, which arrived before any tree message.`
   yield fail({
     reason: 'low-tree-share',

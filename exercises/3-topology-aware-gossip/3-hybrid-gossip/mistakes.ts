@@ -46,7 +46,7 @@ export const mistakes: Mistake[] = [
       'The node gossips only with its tree neighbors. When one of them crashes, neither the tree nor gossip can reach the nodes behind it.',
     fix: 'Pick gossip targets from node.peers, which lists all other nodes.',
     *evidence(run, finding) {
-      const down = run.nodes.filter((node) => !run.index.liveNodes.has(node))
+      const down = run.nodes.filter((node) => !run.liveNodes.includes(node))
       const hasTree = run.messages({ type: treeMessageType }).length > 0
       if (finding?.value === undefined || down.length === 0 || !hasTree || hasCycle(run)) return
       for (const [node, learn] of run.replicas.learned(finding.value)) {
@@ -74,7 +74,7 @@ export const mistakes: Mistake[] = [
       if (byGossip.length * 2 > arrivals.length) return
       for (const { node, value, delivery } of byGossip) {
         if (finding?.value !== undefined && value !== finding.value) continue
-        const sent = run.index.sent[delivery.message]
+        const sent = run.messageOf(delivery)
         const age = (sent?.event.at ?? 0) - (run.replicas.learned(value).get(delivery.src)?.at ?? 0)
         const treeCopies = run.messages({ type: treeMessageType, carrying: value }).map(({ event }) => event)
         const overtaken = treeCopies.find(({ dest }) => dest === node)

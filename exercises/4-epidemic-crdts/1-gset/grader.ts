@@ -12,7 +12,7 @@ import {
 } from '../../shared/checks.ts'
 import { contract, laws, neverShrinks, replySchemas, workload } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { mistakes } from './mistakes.ts'
+import { challenge, mistakes } from './mistakes.ts'
 import { problem, scenarios, schedules } from './scenarios.ts'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
@@ -38,6 +38,7 @@ export default defineGrader({
     everyScheduleStar,
   ],
   mistakes,
+  challenge,
   problem,
   debrief,
   schedules,

@@ -1,5 +1,6 @@
+import { type Challenge, extraRequests, nodeNumbering } from '#challenges'
 import { cite, format, groupBy, type Mistake, type Run } from '#checks'
-import { fireAndForget, neverForwards, noDedup, typeCoercion } from '#mistakes'
+import { fireAndForget, neverForwards, noDedup, noTimer, typeCoercion } from '#mistakes'
 import { findWrites } from '#sets'
 import { type SentMessage, type Value, withoutIds } from '#trace'
 import { workload } from './checks.ts'
@@ -23,8 +24,8 @@ export const mistakes: Mistake[] = [
     },
   },
   typeCoercion(workload),
-  // Only for a run that a message storm stopped, which has no reason code. A full state may repeat known elements.
-  { ...noDedup, reasons: [''] },
+  // Only for a run that a message storm stopped, because a full state may repeat known elements.
+  { ...noDedup, reasons: ['capped'] },
   {
     slug: 'merge-not-gossiped',
     title: 'Merged elements are not gossiped',
@@ -55,6 +56,7 @@ export const mistakes: Mistake[] = [
     isRefutedBy: (run, hasFailed) => hasFailed && [...findStaleAcks(run)].length === 0,
   },
   fireAndForget,
+  { ...noTimer, reasons: ['value-missing', 'value-late'] },
 ]
 
 /** The client merges and gossip messages from which a node learned an element. */
@@ -101,4 +103,23 @@ function isBareAck(run: Run, { event, isReply }: SentMessage): boolean {
   const { type, ...fields } = withoutIds(event.body)
   const isBare = Object.values(fields).every((field) => field === true || field === event.src)
   return isBare && !isReply && run.triggerOf(event).from === event.dest
+}
+
+/** Why a node that was written for Maelstrom may fail this task. */
+export const challenge: Challenge = {
+  name: "Maelstrom's g-set workload",
+  testOptions: '-w g-set --time-limit 20 --rate 10 --nemesis partition',
+  requests: ['add', 'read'],
+  differences: [
+    nodeNumbering,
+    extraRequests,
+    {
+      id: 'read-field',
+      explain: (run, finding) =>
+        finding?.reason === 'missing-field' &&
+        run.requests().some(({ reply }) => Array.isArray(reply?.body.value) && !reply.body.elements)
+          ? 'Maelstrom expects the set in the `value` field of "read_ok". This task expects it in `elements`.'
+          : undefined,
+    },
+  ],
 }

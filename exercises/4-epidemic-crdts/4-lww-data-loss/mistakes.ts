@@ -147,7 +147,7 @@ export const mistakes: Mistake[] = [
       findFinalReads(run).some(({ read }) => read.versions?.length === 0) ||
       findConflicts(run).some(({ trigger, isClientWrite, before, after, wrong }) => {
         if (isClientWrite) return wrong.length > 0
-        const body = trigger.kind === 'deliver' ? run.index.sent[trigger.message]?.event.body : undefined
+        const body = trigger.kind === 'deliver' ? run.messageOf(trigger).event.body : undefined
         const isLocalOnly = (write: Write) =>
           before.includes(write) && !containsValue(body, write.value as Value)
         return after.some(isLocalOnly) && after.some((write) => !before.includes(write))

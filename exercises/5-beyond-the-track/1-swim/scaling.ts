@@ -32,7 +32,7 @@ export const scaling: ScalingSpec = {
   detections: (run) =>
     run.events('crash').map((crash) => {
       const suspicions = findSuspicions(run, crash.node).filter(({ at }) => at >= crash.at)
-      const suspectedAt = [...run.index.liveNodes].map(
+      const suspectedAt = run.liveNodes.map(
         (node) => suspicions.find(({ observer }) => observer === node)?.at ?? Number.POSITIVE_INFINITY,
       )
       return { firstMs: Math.min(...suspectedAt) - crash.at, allMs: Math.max(...suspectedAt) - crash.at }

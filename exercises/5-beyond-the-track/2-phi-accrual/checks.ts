@@ -205,9 +205,7 @@ export function replay(run: Run, { isNewer, resetsGaps, usesWallClock, divisor }
     if (event.kind === 'clock' && usesWallClock) clockOffsets.set(event.node, event.stepMs)
     if (event.kind === 'deliver') {
       const at = event.at + (clockOffsets.get(event.dest) ?? 0)
-      for (const [peer, entry] of Object.entries(
-        parseTable(run.index.sent[event.message]?.event.body) ?? {},
-      )) {
+      for (const [peer, entry] of Object.entries(parseTable(run.messageOf(event).event.body) ?? {})) {
         const stored = tables.get(event.dest)?.get(peer)
         if (peer === event.dest || (stored && !isNewer(entry, stored.entry))) continue
         const isFirst = !stored || (resetsGaps && entry[0] > stored.entry[0])

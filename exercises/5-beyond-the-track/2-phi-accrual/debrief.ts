@@ -59,7 +59,7 @@ function measureFalseAlarms(run: Run, { suspects }: SuspicionRule): number {
 /** The mean time until a survivor suspects the crashed node for good, or null if one never does. */
 function measureDetectionMs(run: Run, { suspects }: SuspicionRule): number | null {
   const readings = getPeerReadings(run).filter(({ peer, at }) => peer === crash.node && at >= crash.at)
-  const delays = [...run.index.liveNodes].map((survivor) => {
+  const delays = run.liveNodes.map((survivor) => {
     const own = readings.filter(({ node }) => node === survivor)
     const detection = own[own.findLastIndex((reading) => !suspects(reading)) + 1]
     return (detection?.at ?? Number.POSITIVE_INFINITY) - crash.at

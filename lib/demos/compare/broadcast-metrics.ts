@@ -1,5 +1,6 @@
 import type { Run } from '../../grading/checks/run.ts'
-import { broadcastWorkload, getWritesByValue } from '../../grading/checks/values/set-workload.ts'
+import { broadcastWorkload, findWrites } from '../../grading/checks/values/set-workload.ts'
+import type { Value } from '../../simulator/protocol/message.ts'
 import { envelopeBytes } from '../../simulator/trace/metrics.ts'
 import type { ComparisonMetric } from './comparison.ts'
 
@@ -90,11 +91,11 @@ export function measureTimeToCoverage(
   fraction: number,
   statistic: 'median' | 'worst',
 ): number | undefined {
-  const { liveNodes, replicaState } = run.index
+  const { liveNodes } = run.index
   const targetCount = Math.ceil(fraction * liveNodes.size)
   const times = findAckedWrites(run)
-    .map(({ key }) => {
-      const arrivals = [...(replicaState.get(key)?.learned ?? [])]
+    .map(({ value }) => {
+      const arrivals = [...run.replicas.learned(value)]
         .map(([node, { at }]) => ({ node, at }))
         .sort((a, b) => a.at - b.at)
       const last = arrivals.filter(({ node }) => liveNodes.has(node))[targetCount - 1]
@@ -107,10 +108,7 @@ export function measureTimeToCoverage(
 
 /** For each acknowledged value, lists the live nodes that lack it at the end. */
 function findMissingCopies(run: Run): string[][] {
-  const { liveNodes, replicaState } = run.index
-  return findAckedWrites(run).map(({ key }) =>
-    [...liveNodes].filter((node) => !replicaState.get(key)?.holders.has(node)),
-  )
+  return findAckedWrites(run).map(({ value }) => run.replicas.nodesMissing(value))
 }
 
 /** Milliseconds from the last write, heal or restart to convergence. Undefined if the nodes never converge. */
@@ -127,9 +125,9 @@ function measureTimeToConverge(run: Run): number | undefined {
 /** The time after which every live node always holds every acknowledged value. */
 function findConvergenceTime(run: Run): number | undefined {
   const history = run.replicas
-  const arrivalTimes = findAckedWrites(run).flatMap(({ key }) =>
+  const arrivalTimes = findAckedWrites(run).flatMap(({ value }) =>
     [...run.index.liveNodes].map((node) => {
-      const last = history.spans(node, key).at(-1)
+      const last = history.spansOf(node, value).at(-1)
       return last === undefined || last.endEvent !== undefined ? Number.POSITIVE_INFINITY : last.startEvent.at
     }),
   )
@@ -137,10 +135,10 @@ function findConvergenceTime(run: Run): number | undefined {
   return Number.isFinite(latest) ? latest : undefined
 }
 
-function findAckedWrites(run: Run): { key: string; at: number }[] {
-  return [...getWritesByValue(run, broadcastWorkload)].flatMap(([key, operations]) => {
+function findAckedWrites(run: Run): { value: Value; at: number }[] {
+  return [...findWrites(run, broadcastWorkload)].flatMap(([value, operations]) => {
     const ack = operations.find((operation) => operation.reply?.body.type === 'broadcast_ok')?.reply
-    return ack === undefined ? [] : [{ key, at: ack.at }]
+    return ack === undefined ? [] : [{ value, at: ack.at }]
   })
 }
 

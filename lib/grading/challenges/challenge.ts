@@ -5,7 +5,7 @@ import type { Run } from '../checks/run.ts'
 export type Challenge = {
   /** A noun phrase, such as "Fly.io's challenge 3b". */
   name: string
-  /** The options for `maelstrom test`, without `--bin`. */
+  /** The options for `maelstrom test`, without `--bin`, from https://fly.io/dist-sys or Maelstrom's guide. */
   testOptions: string
   /** The request types that Maelstrom sends. */
   requests: string[]

@@ -2,7 +2,6 @@ import { valueKey } from '../../simulator/protocol/message.ts'
 import { isForward, type Operation } from '../../simulator/trace/trace-index.ts'
 import type { Violation } from '../checks/finding.ts'
 import { formatList, formatValue } from '../checks/format.ts'
-import { getSendTrigger } from '../checks/rounds/triggers.ts'
 import type { Run } from '../checks/run.ts'
 import type { Difference } from './challenge.ts'
 
@@ -35,7 +34,7 @@ export const extraRequests: Difference = {
   },
 }
 
-export const repeatedValues: Difference = {
+const repeatedValues: Difference = {
   id: 'repeated-values',
   explain(run, finding) {
     const writes = run.index.operations.filter(({ request }) => request.type === 'broadcast')
@@ -54,7 +53,7 @@ export const repeatedValues: Difference = {
   },
 }
 
-export const localReads: Difference = {
+const localReads: Difference = {
   id: 'local-reads',
   explain({ trace }, finding) {
     const event = trace.events.find((candidate) => candidate.kind === 'unreadable')
@@ -74,7 +73,7 @@ export const periodicGossip: Difference = {
     if (!hitCap && !hasReason(finding, 'traffic-after-deadline', 'message-storm')) return undefined
     // An echo loop also never stops, but it's a bug in any challenge, and no timer drives it.
     const forwards = run.index.serverMessages.filter(isForward)
-    const timed = forwards.filter((sent) => getSendTrigger(run, sent).kind === 'timer')
+    const timed = forwards.filter((sent) => run.triggerOf(sent).kind === 'timer')
     return timed.length >= forwards.length / 4
       ? 'The challenge allows periodic gossip. This task is about flooding, so traffic must stop. Grade a gossiping node on task 1.5 instead.'
       : undefined
@@ -98,7 +97,7 @@ export const oneWayAcks: Difference = {
 /** A value that reached a new node this recently was probably still spreading when the run ended. */
 const spreadingMs = 3000
 
-export const convergenceDeadline: Difference = {
+const convergenceDeadline: Difference = {
   id: 'convergence-deadline',
   explain({ trace, index }, finding) {
     const value = finding?.value
@@ -110,6 +109,15 @@ export const convergenceDeadline: Difference = {
       : undefined
   },
 }
+
+/** What all of our broadcast tasks add to Fly.io's challenges. */
+export const broadcastDifferences = [
+  nodeNumbering,
+  extraRequests,
+  repeatedValues,
+  localReads,
+  convergenceDeadline,
+]
 
 /** The request that a reply failure is about, or that the node was handling when it exited. */
 function findUnansweredRequest({ trace, index }: Run, finding: Violation | undefined): Operation | undefined {

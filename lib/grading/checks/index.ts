@@ -8,8 +8,6 @@ export { applyRule, earliest, fail, failRequest, type Rule, skip, type Violation
 export { format } from './format.ts'
 export { memoizePerRun } from './memoize-per-run.ts'
 export type { Mistake } from './mistakes/mistake.ts'
-// TRANSITION
-export * from './old.ts'
 export { checkAvailability } from './requests/availability.ts'
 export { checkReplies } from './requests/replies.ts'
 export { checkScript } from './requests/script.ts'

@@ -11,7 +11,7 @@ import {
   type SentMessage,
   type TraceIndex,
 } from '../../simulator/trace/trace-index.ts'
-import { findPartitionIntervals, type PartitionInterval } from './network/partitions.ts'
+import { findPartitionIntervals, findPartitionOnLink, type PartitionInterval } from './network/partitions.ts'
 import { ReplicaHistory } from './values/replica-history.ts'
 
 /** A client request that arrived at `at`, and got its `_ok` reply in time. */
@@ -59,6 +59,11 @@ export class Run {
     return this.plan.nodes
   }
 
+  /** The nodes that are up at the end. */
+  get liveNodes(): string[] {
+    return [...this.index.liveNodes]
+  }
+
   /** In simulated ms. A run that finishes early because it has no events left counts as lasting until its planned end. */
   get endsAt(): number {
     return this.trace.end.kind === 'finished' ? this.plan.until : this.trace.end.at
@@ -100,6 +105,10 @@ export class Run {
     return this.messages(filter).filter(isForward)
   }
 
+  messageOf({ message }: EventOf<'deliver' | 'drop'>): SentMessage {
+    return this.index.sent[message] as SentMessage
+  }
+
   triggerOf(effect: TraceEvent | SentMessage): Trigger {
     const { cause = -1 } = 'event' in effect ? effect.event : effect
     const arrival = this.trace.events[cause]
@@ -116,9 +125,8 @@ export class Run {
 
   /** The partition that is active at this time and, if `link` is given, blocks that direction. */
   partitionAt(at: number, link?: { src: string; dest: string }): PartitionInterval | undefined {
-    return this.partitions.find(
-      ({ from, to, links }) => from <= at && at < to && (!link || links.has(`${link.src}>${link.dest}`)),
-    )
+    if (link) return findPartitionOnLink(this.partitions, link.src, link.dest, at)
+    return this.partitions.find(({ from, to }) => from <= at && at < to)
   }
 
   /** When the last partition healed. Undefined if there were none, or if one never healed. */
@@ -133,9 +141,3 @@ export class Run {
     return this.#replicas
   }
 }
-
-// TRANSITION: delete after the rewrite.
-export const toRun = (trace: Trace) => new Run(trace)
-export const runEndTime = (run: Run) => run.endsAt
-export const findPartitions = (run: Run) => run.partitions
-export const getReplicaHistory = (run: Run) => run.replicas

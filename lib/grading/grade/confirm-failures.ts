@@ -11,6 +11,7 @@ export type RunPlansInRealTime = (plans: Plan[]) => Promise<TimedTrace[]>
 
 /** Scheduling lag above this could cause a failure. It's half the tightest reply deadline of any task. */
 const defaultSlackMs = 50
+const looseSlackMs = 250
 const maxAttempts = 4
 /** After this many inconclusive runs, assume that the machine is overloaded. */
 const maxUndecided = 3
@@ -90,7 +91,7 @@ function findConfirmedFailure(attempts: FailedAttempt[], grader: Grader): Failed
     if (failureCount < 2) return false
     const slacks = evaluation.findings
       .filter(isRequiredFailure)
-      .map(({ check }) => check.slackMs ?? defaultSlackMs)
+      .map(({ check }) => (check.modes.includes('loose-timing') ? looseSlackMs : defaultSlackMs))
     if (lateMs.max <= Math.min(...slacks)) return true
     const repliedOnTime = evaluation.run.index.operations.every(
       ({ invokedAt, reply }) => reply !== undefined && reply.at - invokedAt <= 2 * defaultSlackMs,

@@ -34,13 +34,6 @@ export function defineGrader(spec: Omit<Grader, 'checks'> & { checks: CheckSpec[
     ...rest,
     scenarios: only.filter((name) => !except.includes(name)),
     modes,
-    // TRANSITION
-    ...(modes.includes('partial-runs') && { acceptsPartialRuns: true }),
-    ...(modes.includes('exact-timing') && { needsExactTiming: true }),
-    ...(modes.includes('loose-timing') && { slackMs: 250 }),
-    ...(modes.includes('no-shrink') && { shrinkable: false }),
-    ...(modes.includes('string-values') && { needsStrings: 'for-types' as const }),
-    ...(modes.includes('long-strings') && { needsStrings: 'for-size' as const }),
   }))
   return { ...spec, checks }
 }

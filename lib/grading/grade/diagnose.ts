@@ -37,11 +37,14 @@ export function findEvidence(mistake: Mistake, failure: RunFailure): Evidence | 
   // A run that crashed or hung stops mid-handler, so a missing event in it proves nothing.
   const { kind } = run.trace.end
   if (kind !== 'finished' && kind !== 'capped' && mistake.explainsCrashes !== true) return undefined
-  if (mistake.reasons?.includes(finding?.reason ?? '') === false) return undefined
+  if (mistake.reasons?.includes(finding?.reason ?? kind) === false) return undefined
   return tryOr(undefined, () => {
     const isRelevant = relevanceTests.get(failure) ?? createRelevanceTest(run, finding)
     relevanceTests.set(failure, isRelevant)
-    for (const evidence of mistake.evidence(run, finding)) if (isRelevant(evidence)) return evidence
+    for (const evidence of mistake.evidence(run, finding))
+      if (isRelevant(evidence))
+        // A shrunk run can refute a mistake that the original runs didn't.
+        return mistake.isRefutedBy?.(run, true) ? undefined : evidence
     return undefined
   })
 }

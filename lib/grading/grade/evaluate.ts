@@ -5,7 +5,8 @@ import { afterMalformedReply } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
 import { step } from '../checks/steps.ts'
 import { toFailureDetails } from './failure-details.ts'
-import type { Check, Grader } from './grader.ts'
+import { type Check, type Grader, searchCheckId } from './grader.ts'
+import { explainNotApplicable } from './integer-grader.ts'
 import type { CheckResult } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
 
@@ -15,30 +16,20 @@ export type RunEvaluation = {
   findings: { check: Check; finding: Finding }[]
 }
 
-export function canEvaluate(
-  { scenarios, acceptsPartialRuns }: Check,
-  { trace: { plan, end } }: Run,
-): boolean {
+export function canEvaluate({ scenarios, modes }: Check, { trace: { plan, end } }: Run): boolean {
   return (
     scenarios.includes(plan.scenario) &&
-    (end.kind === 'finished' || (end.kind === 'capped' && acceptsPartialRuns === true))
+    (end.kind === 'finished' || (end.kind === 'capped' && modes.includes('partial-runs')))
   )
 }
 
 /** Runs the applicable checks in order. A failure that would make later checks misleading skips them. */
 export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
   const checks = grader.checks.filter((check) => canEvaluate(check, run))
-  const isUnreadable = run.trace.events.some(({ kind }) => kind === 'unreadable')
   let skipped: Finding | undefined
   const findings = checks.map((check) => {
     const finding = skipped ?? evaluateCheck(check, run)
-    if (finding.kind === 'fails') {
-      if (isUnreadable && check.validatesReads === true)
-        skipped = { kind: 'skipped', skipReason: "Not checked: a node's state couldn't be read." }
-      if (finding.skipsLaterChecks) skipped = skip(finding.skipsLaterChecks)
-      if (check.isPrerequisite)
-        skipped = { kind: 'skipped', skipReason: 'Not checked: it depends on a check that failed.' }
-    }
+    if (finding.kind === 'fails' && finding.skipsLaterChecks) skipped = skip(finding.skipsLaterChecks)
     return { check, finding }
   })
   return { run, findings }
@@ -64,10 +55,12 @@ export function tryOr<Result>(fallback: Result, interpret: () => Result): Result
 }
 
 /** Reports a missed coverage goal as a failure of the last required check that applies to the run. */
-export function findMissedGoal({ scenarios, checks }: Grader, run: Run): FailedCheck | undefined {
-  const scenario = scenarios.find(({ name }) => name === run.trace.plan.scenario)
+export function findMissedGoal(grader: Grader, run: Run): FailedCheck | undefined {
+  const scenario = grader.scenarios.find(({ name }) => name === run.trace.plan.scenario)
   const goal = scenario?.coverageGoals?.find(({ isMet }) => !tryOr(false, () => isMet(run)))
-  const check = checks.findLast((other) => !other.isStar && !other.skipReason && canEvaluate(other, run))
+  const check = grader.checks.findLast(
+    (other) => !other.isStar && !explainNotApplicable(grader, other) && canEvaluate(other, run),
+  )
   if (goal === undefined || check === undefined) return undefined
   const message = `This run can't count as a pass, because it never reached the situation that it tests: ${goal.name}. Make sure that your nodes communicate as the task describes.`
   return { check, failingRun: { run, finding: failWholeRun(run, 'coverage-goal-missed', message) } }
@@ -100,7 +93,7 @@ export function summarizeCheck(
   if (smallest !== undefined) return buildFailedResult(check, task, smallest)
   const skip = (message: string) => buildResult(check, 'skipped', message)
   if (evaluated < planned || evaluated === 0) {
-    if (check.usesScheduleSearch)
+    if (check.id === searchCheckId)
       return skip('Not checked: the schedule search needs a full, simulated grading run.')
     if (planned === 0) return skip('Not checked: it applies to other scenarios.')
     return skip('Not checked: the program stopped before all runs finished.')

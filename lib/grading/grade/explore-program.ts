@@ -8,6 +8,7 @@ import {
   type RequestedSearchSize,
 } from './explore-sizes.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
+import { searchCheckId } from './grader.ts'
 import { adaptGrader } from './integer-grader.ts'
 import { planRuns } from './planned-runs.ts'
 import type { Diagnosis } from './report.ts'
@@ -38,7 +39,7 @@ export async function exploreProgram(
   // Otherwise the search check would be listed as skipped, directly below the search's counterexample.
   const grader = {
     ...options.grader,
-    checks: options.grader.checks.filter(({ usesScheduleSearch }) => !usesScheduleSearch),
+    checks: options.grader.checks.filter(({ id }) => id !== searchCheckId),
   }
   const graded = await gradeRuns({ ...options, grader, bundled }, runs, { shouldShrink: false })
   const mistakes = await confirmDiagnoses(graded.report.mistakes, { ...options, bundled })

@@ -40,7 +40,7 @@ export async function gradeInRealTime(
       checks: report.checks.map((check) => ({
         ...omitReplayId(check),
         ...(options.grader.checks.every(
-          ({ id, needsExactTiming }) => id !== check.id || needsExactTiming,
+          ({ id, modes }) => id !== check.id || modes.includes('exact-timing'),
         ) && {
           message: 'Only checked in simulated time, because it needs exact timing.',
         }),

@@ -8,7 +8,6 @@ import { toIntegerPlan } from '../../simulator/trace/integer-values.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { findDifference } from '../challenges/challenge.ts'
-import { challenges } from '../challenges/challenges.ts'
 import { buildDebrief } from '../lesson/build-debrief.ts'
 import type { PassedPrograms } from '../lesson/lesson.ts'
 import { citeSources } from './cite-sources.ts'
@@ -198,8 +197,10 @@ async function gradeBundle(
   }
 }
 
-function explainDifference({ task, commandLine }: GradeOptions, failure: RunFailure | undefined) {
-  const challenge = challenges[task.number]
+function explainDifference(
+  { grader: { challenge }, commandLine }: GradeOptions,
+  failure: RunFailure | undefined,
+) {
   const difference =
     challenge && failure && tryOr(undefined, () => findDifference(challenge, failure.run, failure.finding))
   return difference && { ...difference, ...(commandLine && { commandLine }) }

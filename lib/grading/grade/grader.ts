@@ -3,11 +3,13 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { Latency, PlanDraft, Topology } from '../../simulator/trace/plan.ts'
+import type { Challenge } from '../challenges/challenge.ts'
 import type { Finding } from '../checks/finding.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
 import type { DebriefSpec, Problem } from '../lesson/lesson.ts'
+import type { ClientRequest } from '../scenarios/define-plans.ts'
 import type { FaultModel } from '../scenarios/fault-model.ts'
 
 /** Defines how a task is graded, using only data and pure functions. */
@@ -23,6 +25,7 @@ export type Grader = {
   checks: Check[]
   /** Only the first mistake with evidence is reported, so list the most specific ones first. */
   mistakes: Mistake[]
+  challenge?: Challenge
   problem?: Problem
   debrief?: DebriefSpec
   schedules?: ScheduleSpace
@@ -30,6 +33,8 @@ export type Grader = {
   playground?: PlaygroundSpec
   /** The ID of the check that the stub should fail. Omit it if the stub replies with a "Not written yet" error. */
   expectedStubFailure?: string
+  /** Set by `toIntegerGrader`. */
+  integersOnly?: boolean
   /** Rebases a request's timestamps for a real-time run that starts at `dateMs` (Unix time). */
   shiftTimestamps?(request: Body, dateMs: number): Body
 }
@@ -77,14 +82,11 @@ export type ScheduleSpace = {
   /** How many messages per link the search branches on. */
   maxMessagesPerLink: number
   /** Builds a plan that is fault-free after `faultFreeAt` and long enough for every check. */
-  plan(nodes: string[], requests: TimedRequest[], faultFreeAt: number): PlanDraft
+  plan(nodes: string[], requests: ClientRequest[], faultFreeAt: number): PlanDraft
   /** How long the cluster has to converge after the last fault. */
   settleMs: number
   replyWithinMs: number
 }
-
-/** Each request gets its own client. */
-type TimedRequest = { at: number; node: string; body: Body }
 
 /** What `workbench scale` measures: failure detection in clusters of increasing size. */
 export type ScalingSpec = {
@@ -130,34 +132,19 @@ export type CheckMode =
   | 'long-strings'
 
 export type Check = {
-  modes?: CheckMode[]
-  /** Entries with the same ID and name are parts of one rule, and are reported as one check. */
+  /** Entries with the same ID and name are parts of one requirement, and are reported as one check. */
   id: string
   /** Must match the check's name in the task description. */
   name: string
-  /** Unless it's set here, `loadGrader` takes it from the task description. */
+  /** The requirement in a sentence or two. Unless it's set here, `loadGrader` takes it from the task description. */
   rule?: string
   /** A star is optional. All other checks are required. */
   isStar?: boolean
   /** The names of the scenarios that it applies to. */
   scenarios: string[]
-  /** Also evaluates runs that a resource cap stopped early. */
-  acceptsPartialRuns?: boolean
-  /** Skips the check in real time, where exact times and event order can't be observed. */
-  needsExactTiming?: boolean
-  /** Why the check needs string values, which stdin/stdout nodes don't receive: to test value types, or to count bytes. */
-  needsStrings?: 'for-types' | 'for-size'
-  /** Set by `toIntegerGrader`. The check is reported as skipped, unless it's the only required check that fails. */
-  skipReason?: string
-  /** How much scheduling lag the check tolerates in real time. Defaults to 50 ms. */
-  slackMs?: number
-  /** Set to false if the check only makes sense under the full load, as with a cost budget. */
-  shrinkable?: boolean
-  /** If this check fails and a node's state was unreadable, the later checks are skipped for that run. */
-  validatesReads?: boolean
-  /** If this check fails, the later checks are skipped for that run. */
-  isPrerequisite?: boolean
-  /** The result comes from the schedule search instead of `evaluate`. */
-  usesScheduleSearch?: boolean
+  modes: CheckMode[]
   evaluate(run: Run): Finding
 }
+
+/** The result of the check with this ID comes from searching the grader's `schedules`, instead of from its rule. */
+export const searchCheckId = 'schedules'

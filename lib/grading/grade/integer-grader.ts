@@ -23,7 +23,11 @@ export function toIntegerGrader<Adapted extends Grader>(grader: Adapted): Adapte
       ...scenario,
       plan: (rng, seed) => toIntegerPlan(scenario.plan(rng, seed)),
     })),
-    checks: checks.map(toIntegerCheck),
+    integersOnly: true,
+    // The value-type script also tests replies and duplicates, so it still runs and can fail.
+    checks: checks.map((check) =>
+      check.modes.includes('long-strings') ? { ...check, evaluate: () => holds } : check,
+    ),
     ...(schedules && {
       schedules: {
         ...schedules,
@@ -34,14 +38,10 @@ export function toIntegerGrader<Adapted extends Grader>(grader: Adapted): Adapte
   } satisfies Grader
 }
 
-function toIntegerCheck(check: Check): Check {
+/** Why a check doesn't apply to this kind of program. It's reported as skipped, unless it's the only one that fails. */
+export function explainNotApplicable({ integersOnly }: Grader, { modes }: Check): string | undefined {
+  if (!integersOnly) return undefined
   const reason = 'stdin/stdout nodes receive only integers, as in Maelstrom'
-  if (check.needsStrings === 'for-size')
-    return {
-      ...check,
-      evaluate: () => holds,
-      skipReason: `Not checked: it needs long strings, but ${reason}.`,
-    }
-  // The value-type script also tests replies and duplicates, so it still runs and can fail.
-  return check.needsStrings === 'for-types' ? { ...check, skipReason: `Not checked: ${reason}.` } : check
+  if (modes.includes('long-strings')) return `Not checked: it needs long strings, but ${reason}.`
+  return modes.includes('string-values') ? `Not checked: ${reason}.` : undefined
 }

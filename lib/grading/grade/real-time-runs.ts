@@ -19,7 +19,9 @@ export function toRealTimeGrader(grader: Grader): Grader {
   return {
     ...grader,
     scenarios: grader.scenarios.map((scenario) => ({ ...scenario, coverageGoals: [] })),
-    checks: grader.checks.map((check) => (check.needsExactTiming ? { ...check, scenarios: [] } : check)),
+    checks: grader.checks.map((check) =>
+      check.modes.includes('exact-timing') ? { ...check, scenarios: [] } : check,
+    ),
     mistakes: grader.mistakes.filter(({ needsExactTiming }) => !needsExactTiming),
   }
 }

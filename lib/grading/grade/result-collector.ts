@@ -17,6 +17,7 @@ import {
   uniqueById,
 } from './evaluate.ts'
 import type { Check, Grader } from './grader.ts'
+import { explainNotApplicable } from './integer-grader.ts'
 import { isGeneratedPlan, type PlannedRun } from './planned-runs.ts'
 import type { CheckResult, Diagnosis } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
@@ -144,8 +145,9 @@ export class ResultCollector {
         return buildResult(check, 'skipped', 'Checked once all required checks pass.')
       // A replay of another scenario must still read as a partial result.
       if (this.#getTally(check).planned === 0) return result
-      return check.skipReason !== undefined && check !== this.#featuredFailure?.check
-        ? { ...buildResult(check, 'skipped', check.skipReason), notApplicable: true }
+      const skipReason = explainNotApplicable(this.#grader, check)
+      return skipReason !== undefined && check !== this.#featuredFailure?.check
+        ? { ...buildResult(check, 'skipped', skipReason), notApplicable: true }
         : result
     })
   }
@@ -159,7 +161,7 @@ export class ResultCollector {
     const failed = uniqueById(checks)
       .flatMap(({ id }) => checks.filter((part) => part.id === id))
       .filter((other) => !other.isStar && this.#getTally(other).failingRuns.length > 0)
-    const check = failed.find(({ skipReason }) => skipReason === undefined) ?? failed[0]
+    const check = failed.find((other) => !explainNotApplicable(this.#grader, other)) ?? failed[0]
     if (check === undefined) {
       // Not returned, because the shrinker can only reproduce a check's own failures.
       if (this.#missedGoal && !this.hasFailedRun) this.setFailure({ ...this.#missedGoal, mistake: undefined })

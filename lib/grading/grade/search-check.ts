@@ -8,6 +8,7 @@ import { buildFailedResult, buildResult, isRequiredFailure, type RunEvaluation }
 import { getExitReason } from './exit-reason.ts'
 import { canSearch, exploreSchedules, isExplorable } from './explore.ts'
 import { toFailureDetails } from './failure-details.ts'
+import { searchCheckId } from './grader.ts'
 import type { CheckResult } from './report.ts'
 import type { GradingContext } from './restrict-grader.ts'
 import type { SearchSize } from './schedule-plan.ts'
@@ -26,7 +27,7 @@ export async function runSearchCheck(
   { task, grader: taskGrader, sandbox }: GradingContext,
   program: Bundle,
 ): Promise<{ result: CheckResult; trace?: Trace } | undefined> {
-  const check = taskGrader.checks.find(({ usesScheduleSearch }) => usesScheduleSearch)
+  const check = taskGrader.checks.find(({ id }) => id === searchCheckId)
   if (check === undefined || !isExplorable(taskGrader) || !canSearch(sandbox)) return undefined
   const grader = {
     ...taskGrader,

@@ -41,7 +41,7 @@ const runOverhead = 500
  * and so on.
  */
 export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun> {
-  if (options.failingRun.run.trace.end.kind !== 'finished' || options.check.shrinkable === false)
+  if (options.failingRun.run.trace.end.kind !== 'finished' || options.check.modes.includes('no-shrink'))
     return options.failingRun
   options.onShrink(options.failingRun)
   const shrinker = new Shrinker(options)

@@ -30,7 +30,7 @@ export async function runProblem(
     const finding = evaluate(run)
     if (finding.kind !== 'fails')
       throw new HarnessFailure(`${file} doesn't show the problem of task ${task.number}.`)
-    const check = { id: 'problem', name, scenarios: [], evaluate }
+    const check = { id: 'problem', name, scenarios: [], modes: [], evaluate }
     const { replay: _, ...failure } = buildFailedResult(check, task.number, { run, finding })
     return { program, file, failure, trace: run.trace }
   }

@@ -1,12 +1,6 @@
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
-import type {
-  ObserverConfig,
-  Plan,
-  PlanDraft,
-  PlannedOperation,
-  Topology,
-} from '../../simulator/trace/plan.ts'
+import type { ObserverConfig } from '../../simulator/trace/plan.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { ScriptStep } from '../checks/requests/script.ts'
 import type { PlanSetup } from './define-plans.ts'
@@ -63,36 +57,3 @@ export const buildStorageScript = (duplicate: Value): ScriptStep[] => [
   broadcastStep(duplicate),
   readStep(edgeCaseValues),
 ]
-
-/** A broadcast, or a read if `message` is omitted. */
-export type BroadcastWorkloadRequest = { at: number; node: string; message?: Value }
-
-/** How long a run continues after the last request. Exceeds the client timeout, to expose missing replies. */
-const lingerMs = 6000
-
-/** Gives each request its own client so that none blocks, and reads every node `settleMs` after the last request. */
-export function buildBroadcastPlan(
-  topology: Topology,
-  requests: BroadcastWorkloadRequest[],
-  { settleMs = 1000, ...overrides }: { settleMs?: number } & Partial<Plan> = {},
-): PlanDraft {
-  const nodes = Object.keys(topology)
-  const finalAt = Math.max(...requests.map(({ at }) => at)) + settleMs
-  const finalReads = nodes.map((node): BroadcastWorkloadRequest => ({ at: finalAt, node }))
-  return {
-    nodes,
-    topology,
-    latency: { kind: 'constant', ms: 10 },
-    faults: [],
-    operations: [...requests, ...finalReads].map(toOperation),
-    until: finalAt + lingerMs,
-    observe: broadcastObserver,
-    contract: broadcastContract,
-    ...overrides,
-  }
-}
-
-function toOperation({ at, node, message }: BroadcastWorkloadRequest, index: number): PlannedOperation {
-  const body = message === undefined ? { type: 'read' } : { type: 'broadcast', message }
-  return { at, client: `c${index + 1}`, node, body }
-}

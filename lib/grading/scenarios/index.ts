@@ -19,8 +19,6 @@ export type { FaultModel } from './fault-model.ts'
 export type { FaultSchedule } from './fault-schedule.ts'
 export { drawRequestBursts, generatedScenario } from './generated.ts'
 export { type HistoryRequest, isolatedSetup, permutations, withDuplicates } from './isolated.ts'
-// TRANSITION
-export * from './old.ts'
 export {
   isolateAll,
   isolateNode,

@@ -1,7 +1,5 @@
-import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
-import type { ObserverConfig, Plan, PlanDraft, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { PlanSetup } from './define-plans.ts'
 import { isolateAll } from './partitions.ts'
 import { pickRandom, randInt } from './sampling.ts'
@@ -34,34 +32,6 @@ export function isolatedSetup(histories: HistoryRequest[][], until = 1000): Plan
   )
   const faults = [isolateAll(nodes, 0, until)]
   return { nodes, requests, faults, latency: { kind: 'constant', ms: 10 }, readAt: 'never', until }
-}
-
-/** Creates one replica and one client per history. Each client sends its requests in order. */
-export function buildIsolatedPlan(
-  histories: HistoryRequest[][],
-  protocol: { contract: Contract; observe: ObserverConfig },
-  overrides: Partial<Plan> = {},
-): PlanDraft {
-  const nodes = nodeIds(histories.length)
-  const until = overrides.until ?? 1000
-  const operations = histories.flatMap((history, replica) =>
-    history.map(({ body, copies, replicaIndex = replica, at }, index): PlannedOperation => {
-      const node = nodes[replicaIndex] as string
-      const request = { at: at ?? requestIntervalMs * (index + 1), client: `c${replica + 1}`, node, body }
-      return copies === undefined ? request : { ...request, copies }
-    }),
-  )
-  return {
-    nodes,
-    latency: { kind: 'constant', ms: 10 },
-    faults: [
-      { kind: 'partition', name: 'all isolated', from: 0, to: until, links: [{ from: nodes, to: nodes }] },
-    ],
-    operations,
-    until,
-    ...protocol,
-    ...overrides,
-  }
 }
 
 export function permutations<T>(items: readonly T[]): T[][] {

@@ -1,7 +1,6 @@
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
-import type { Plan, PlanDraft, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import { broadcastContract, broadcastObserver, broadcastReplySchemas } from './broadcast.ts'
 import type { ClientRequest } from './define-plans.ts'
@@ -25,17 +24,20 @@ export const periodicReplySchemas: ReplySchemas = {
 /** For `definePlans`: a fully connected cluster. */
 export const periodicDefaults = { contract: periodicContract, observe: broadcastObserver }
 
-export type TimedRequest = ClientRequest
-
 export function readRequest(at: number, node: string): ClientRequest {
   return { at, node, body: { type: 'read' } }
 }
 
-export function configureRequest(at: number, node: string, fanout: number, intervalMs: number): TimedRequest {
+export function configureRequest(
+  at: number,
+  node: string,
+  fanout: number,
+  intervalMs: number,
+): ClientRequest {
   return { at, node, body: { type: 'configure', fanout, gossip_interval_ms: intervalMs } }
 }
 
-export function broadcastRequest(at: number, node: string, message: Value): TimedRequest {
+export function broadcastRequest(at: number, node: string, message: Value): ClientRequest {
   return { at, node, body: { type: 'broadcast', message } }
 }
 
@@ -51,37 +53,12 @@ export function evenlySpacedTimes({
   return Array.from({ length: Math.floor((to - from) / everyMs) + 1 }, (_, index) => from + index * everyMs)
 }
 
-/** Sends every node a `read`, or another request type that has no fields. */
-export function readAllNodes(at: number, nodes: readonly string[], type = 'read'): TimedRequest[] {
-  return nodes.map((node) => ({ at, node, body: { type } }))
-}
-
 export function randomBroadcasts(
   rng: Rng,
   nodes: readonly string[],
   { count, from, everyMs }: { count: number; from: number; everyMs: number },
-): TimedRequest[] {
+): ClientRequest[] {
   return randomDistinctValues(rng, count).map((message, index) =>
     broadcastRequest(from + everyMs * index, pickRandom(rng, nodes), message),
   )
-}
-
-/** Builds a plan for a fully connected cluster. Each request has its own client so that none blocks. */
-export function buildPeriodicPlan(
-  nodes: string[],
-  requests: TimedRequest[],
-  overrides: Partial<Plan> & { until: number },
-): PlanDraft {
-  const operations = requests.map(
-    ({ at, node, body }, index): PlannedOperation => ({ at, client: `c${index + 1}`, node, body }),
-  )
-  return {
-    nodes,
-    latency: { kind: 'uniform', min: 5, max: 20 },
-    faults: [],
-    operations,
-    observe: broadcastObserver,
-    contract: periodicContract,
-    ...overrides,
-  }
 }

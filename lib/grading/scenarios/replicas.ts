@@ -1,6 +1,4 @@
-import type { Contract } from '../../simulator/protocol/contract.ts'
-import type { ObserverConfig, Plan, PlanDraft } from '../../simulator/trace/plan.ts'
-import { buildPeriodicPlan, readAllNodes, type TimedRequest } from './periodic.ts'
+import type { ObserverConfig } from '../../simulator/trace/plan.ts'
 import { nodeIds } from './topologies.ts'
 
 // Shared settings for the replicated-set tasks.
@@ -35,22 +33,4 @@ export const replicaDefaults = {
   caps: replicaCaps,
   settleMs: convergeWithinMs + 100,
   lingerMs: 400,
-}
-
-/** `lastUpdateAt` is the time of the last update or heal. */
-type ReplicaWorkload = { requests: TimedRequest[]; lastUpdateAt: number; nodes?: string[] } & Partial<Plan>
-
-/** Reads every replica after the convergence deadline, then ends the run. */
-export function buildReplicaPlan(
-  contract: Contract,
-  { requests, lastUpdateAt, nodes = replicaIds, ...overrides }: ReplicaWorkload,
-): PlanDraft {
-  const readAt = lastUpdateAt + convergeWithinMs + 100
-  return buildPeriodicPlan(nodes, [...requests, ...readAllNodes(readAt, nodes)], {
-    contract,
-    observe: elementsObserver,
-    caps: replicaCaps,
-    until: readAt + 400,
-    ...overrides,
-  })
 }

@@ -11,6 +11,7 @@ const check: Check = {
   id: 'quick',
   name: 'Quick',
   scenarios: [plan.scenario],
+  modes: [],
   evaluate: ({ trace }) =>
     trace.end.at > 100 ? fail({ reason: 'slow', message: 'It was slow.', steps: [] }) : holds,
 }
@@ -73,10 +74,9 @@ it('can still fail a program after an inconclusive run, but cannot pass it', asy
 })
 
 it("confirms a failure if the lag is within the check's slack", async () => {
-  const runWithSlack = (slackMs: number) =>
-    runAndConfirmFailures({ ...grader, checks: [{ ...check, slackMs }] }, [plan], async () => [
-      lagging,
-    ]).next()
-  expect((await runWithSlack(500)).value).toEqual(lagging.trace)
-  await expect(runWithSlack(300)).rejects.toMatchObject({ exitCode: 3 })
+  const late = createAttempt(300, 200)
+  const runWithModes = (modes: Check['modes']) =>
+    runAndConfirmFailures({ ...grader, checks: [{ ...check, modes }] }, [plan], async () => [late]).next()
+  expect((await runWithModes(['loose-timing'])).value).toEqual(late.trace)
+  await expect(runWithModes([])).rejects.toMatchObject({ exitCode: 3 })
 })

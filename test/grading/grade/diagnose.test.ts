@@ -1,9 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { type Citation, cite } from '../../../lib/grading/checks/evidence.ts'
 import { fail } from '../../../lib/grading/checks/finding.ts'
-import { detectMissingDeduplication } from '../../../lib/grading/checks/mistakes/missing-deduplication.ts'
+import { neverForwards, noDedup as noDedupMistake } from '../../../lib/grading/checks/mistakes/index.ts'
 import type { Mistake } from '../../../lib/grading/checks/mistakes/mistake.ts'
-import { detectNoForwarding } from '../../../lib/grading/checks/mistakes/no-forwarding.ts'
 import type { Run } from '../../../lib/grading/checks/run.ts'
 import { step } from '../../../lib/grading/checks/steps.ts'
 import { buildDiagnosis, findEvidence, findMistake } from '../../../lib/grading/grade/diagnose.ts'
@@ -22,7 +21,6 @@ const createMistake = (slug: string, evidence: Mistake['evidence']): Mistake => 
   fix: 'the fix',
 })
 
-const neverForwards = createMistake('never-forwards', (run) => detectNoForwarding(run, workload))
 const toFailure = (run: Run) => ({ run, finding: expectFailure(lostValuesCheck.evaluate(run)) })
 const small = toFailure(runSmallScenario(storeOnlyProgram))
 const large = toFailure(runLargeScenario(storeOnlyProgram))
@@ -63,9 +61,13 @@ describe('findEvidence', () => {
     expect(findEvidence(mistake, { run, finding })?.events).toEqual([failing?.sent.event])
   })
 
+  it('finds none in a run that refutes the mistake, as a shrunk run may', () => {
+    expect(findEvidence(neverForwards, small)).toBeDefined()
+    expect(findEvidence({ ...neverForwards, isRefutedBy: () => true }, small)).toBeUndefined()
+  })
+
   it('finds evidence in a run that hit a cap', () => {
-    const mistake = createMistake('no-dedup', (capped) => detectMissingDeduplication(capped, workload))
-    expect(findEvidence(mistake, { run: runLargeScenario(noDedup) })).toBeDefined()
+    expect(findEvidence(noDedupMistake, { run: runLargeScenario(noDedup) })).toBeDefined()
   })
 
   it('uses only mistakes with explainsCrashes if the program threw', () => {

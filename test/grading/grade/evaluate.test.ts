@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { fail } from '../../../lib/grading/checks/finding.ts'
+import { readValidator } from '../../../exercises/shared/checks.ts'
+import { applyRule, fail } from '../../../lib/grading/checks/finding.ts'
 import { afterMalformedReply } from '../../../lib/grading/checks/requests/replies.ts'
 import type { Run } from '../../../lib/grading/checks/run.ts'
 import { checkReadsArePure } from '../../../lib/grading/checks/values/reads.ts'
@@ -35,9 +36,9 @@ describe('a check that validates reads', () => {
   const readCheck: Check = {
     id: 'reads',
     name: 'Reading',
-    validatesReads: true,
     scenarios: ['small'],
-    evaluate: (run) => checkReadsArePure(run),
+    modes: [],
+    evaluate: (run) => applyRule(readValidator(checkReadsArePure), run),
   }
   const grader = { ...createTestGrader(), checks: [readCheck, ...createTestGrader().checks] }
   const verdicts = (main: ProgramMain) =>
@@ -70,6 +71,7 @@ it('skips the later checks after a malformed reply', () => {
     id: 'replies',
     name: 'Replies',
     scenarios: ['small'],
+    modes: [],
     evaluate: () =>
       fail({ reason: 'missing-field', message: '', steps: [], skipsLaterChecks: afterMalformedReply }),
   }

@@ -19,6 +19,7 @@ const sixNodesCheck: Check = {
   id: 'six-nodes',
   name: 'Six nodes are up',
   scenarios: ['small'],
+  modes: [],
   evaluate: ({ index }) =>
     index.liveNodes.size === 6 ? holds : fail({ reason: 'too-few-nodes', message: '', steps: [] }),
 }

@@ -1,27 +1,22 @@
 import { describe, expect, it } from 'vitest'
+import { broadcastDefaults, definePlans } from '../../../lib/grading/scenarios/index.ts'
 import {
-  buildIsolatedPlan,
   type HistoryRequest,
+  isolatedSetup,
   permutations,
   withDuplicates,
 } from '../../../lib/grading/scenarios/isolated.ts'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import { createRng } from '../../../lib/simulator/random.ts'
 import { installBroadcastHandlers, sendOnceProgram } from '../../support/programs.ts'
-import { simulateProgram, workload } from '../../support/run.ts'
+import { simulateProgram } from '../../support/run.ts'
 
-const protocol = {
-  contract: {},
-  observe: { request: { type: 'read' }, reply: 'read_ok', field: workload.valuesField },
-}
+const buildPlan = (histories: HistoryRequest[][]) => definePlans(broadcastDefaults)(isolatedSetup(histories))
 const write = (message: number): HistoryRequest => ({ body: { type: 'broadcast', message } })
 
-describe('buildIsolatedPlan', () => {
+describe('isolatedSetup', () => {
   it('drops every message between replicas', () => {
-    const { index } = simulateProgram(
-      sendOnceProgram,
-      buildIsolatedPlan([[write(1)], [write(2), write(3)]], protocol),
-    )
+    const { index } = simulateProgram(sendOnceProgram, buildPlan([[write(1)], [write(2), write(3)]]))
     expect(index.serverMessages.map(({ drops }) => drops[0]?.reason)).toEqual([
       'partition',
       'partition',
@@ -35,7 +30,7 @@ describe('buildIsolatedPlan', () => {
   })
 
   it('gives each replica one client that sends requests in order', () => {
-    const { operations } = buildIsolatedPlan([[write(1), write(2)], [write(3)]], protocol)
+    const { operations } = buildPlan([[write(1), write(2)], [write(3)]])
     expect(operations.map(({ at, client, node }) => [at, client, node])).toEqual([
       [10, 'c1', 'n1'],
       [20, 'c1', 'n1'],
@@ -55,7 +50,7 @@ describe('buildIsolatedPlan', () => {
       { body: { type: 'read' }, replicaIndex: 0, at: 100 },
       { body: { type: 'merge' }, copies: { messages: 'messages' }, at: 100 },
     ]
-    const { index } = simulateProgram(merger, buildIsolatedPlan([[write(1), write(2)], transfer], protocol))
+    const { index } = simulateProgram(merger, buildPlan([[write(1), write(2)], transfer]))
     expect([...index.replicaState.values()].map(({ holders }) => [...holders])).toEqual([
       ['n1', 'n2'],
       ['n1', 'n2'],

@@ -1,6 +1,5 @@
 // `#sets`, an entry point for tasks that replicate a set of values, as broadcast and the set CRDTs do.
 
-export { hadElement } from '../sets/element-histories.ts'
 export { checkSetConvergence, checkSetModel, checkSetReads } from '../sets/set-checks.ts'
 export { type ElementVerdict, judgeElements, type SetSpec } from '../sets/set-model.ts'
 export { describeReorderedRemoval } from '../spread-patterns/describe.ts'

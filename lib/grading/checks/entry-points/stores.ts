@@ -13,7 +13,6 @@ export {
   type EntrySpan,
   getStoreHistory,
   getWritesByEntry,
-  hasDiverged,
   type StoreEntry,
 } from '../store/history.ts'
 export { findUnreadableStore, isKeyNotFound } from '../store/replies.ts'

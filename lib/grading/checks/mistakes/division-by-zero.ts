@@ -1,42 +1,12 @@
 import { getHandlerLabel } from '../../../simulator/trace/event.ts'
-import { cite, type Evidence } from '../evidence.ts'
+import { cite } from '../evidence.ts'
 import { formatTime, formatType, formatValue } from '../format.ts'
-import type { Run } from '../run.ts'
 import type { Mistake } from './mistake.ts'
 
 /** The reply to `requestType` has a `ratioField`, whose denominator counts requests of `denominatorType`. */
 export type RatioSpec = { requestType: string; ratioField: string; denominatorType: string }
 
-/** Detects a ratio that came out as NaN or Infinity because its denominator was still zero. */
-export function* detectDivisionByZero(
-  { trace, index }: Run,
-  { requestType, ratioField: field, denominatorType }: RatioSpec,
-): Iterable<Evidence> {
-  const { end } = trace
-  for (const operation of index.operations) {
-    const { request, node, sent, reply } = operation
-    const [arrival] = sent.deliveries
-    if (request.type !== requestType || arrival === undefined) continue
-    const hasDenominator = index.operations.some(
-      (other) =>
-        other.node === node &&
-        other.request.type === denominatorType &&
-        (other.sent.deliveries[0]?.id ?? arrival.id) < arrival.id,
-    )
-    if (hasDenominator) continue
-    const context = `At ${formatTime(arrival.at)}, ${node} received ${formatType(requestType)} before its first "${denominatorType}".`
-    const handlerThrew =
-      end.kind === 'threw' && end.node === node && end.while === getHandlerLabel(requestType)
-    if (handlerThrew && /NaN|Infinity|finite|not a number/i.test(end.error)) {
-      yield cite([operation], `${context} Its handler threw: ${end.error}.`)
-    }
-    const ratio = reply?.body[field]
-    if (reply !== undefined && (ratio === null || /^(nan|-?infinity)$/i.test(String(ratio))))
-      yield cite([operation], `${context} Its ${field} was ${formatValue(ratio)}.`)
-  }
-}
-
-export const divisionByZero = (ratio: RatioSpec): Mistake => ({
+export const divisionByZero = ({ requestType, ratioField: field, denominatorType }: RatioSpec): Mistake => ({
   slug: 'division-by-zero',
   title: 'Division by zero in a metric',
   cause:
@@ -44,5 +14,29 @@ export const divisionByZero = (ratio: RatioSpec): Mistake => ({
   fix: 'Report 0 until the node has received a client write.',
   exampleTask: '2.5',
   explainsCrashes: true,
-  evidence: (run) => detectDivisionByZero(run, ratio),
+  /** Detects a ratio that came out as NaN or Infinity because its denominator was still zero. */
+  *evidence({ trace, index }) {
+    const { end } = trace
+    for (const operation of index.operations) {
+      const { request, node, sent, reply } = operation
+      const [arrival] = sent.deliveries
+      if (request.type !== requestType || arrival === undefined) continue
+      const hasDenominator = index.operations.some(
+        (other) =>
+          other.node === node &&
+          other.request.type === denominatorType &&
+          (other.sent.deliveries[0]?.id ?? arrival.id) < arrival.id,
+      )
+      if (hasDenominator) continue
+      const context = `At ${formatTime(arrival.at)}, ${node} received ${formatType(requestType)} before its first "${denominatorType}".`
+      const handlerThrew =
+        end.kind === 'threw' && end.node === node && end.while === getHandlerLabel(requestType)
+      if (handlerThrew && /NaN|Infinity|finite|not a number/i.test(end.error)) {
+        yield cite([operation], `${context} Its handler threw: ${end.error}.`)
+      }
+      const ratio = reply?.body[field]
+      if (reply !== undefined && (ratio === null || /^(nan|-?infinity)$/i.test(String(ratio))))
+        yield cite([operation], `${context} Its ${field} was ${formatValue(ratio)}.`)
+    }
+  },
 })

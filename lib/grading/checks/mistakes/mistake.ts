@@ -11,7 +11,7 @@ export type Mistake = {
   fix: string
   /** For a mistake that several tasks share, the task that has its example program. */
   exampleTask?: string
-  /** Limits the mistake to failed checks with one of these reason codes. Without it, any failure qualifies. */
+  /** Limits the mistake to failed checks with one of these reason codes. A run that hit a cap has the reason "capped". */
   reasons?: string[]
   /**
    * Yields each observation of this mistake in a failing run. The grader reports the first one that is about the failure

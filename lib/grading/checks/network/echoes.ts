@@ -5,7 +5,7 @@ import { formatValue, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { findValueForwards, type ValueForward } from '../values/forwarded-values.ts'
-import { getWritesByValue, type SetWorkload } from '../values/set-workload.ts'
+import { findWrites, type SetWorkload } from '../values/set-workload.ts'
 
 /** A value that a node sent back to the node it came from. */
 export type Echo = {
@@ -23,7 +23,7 @@ export function checkNoEchoes(run: Run, workload: SetWorkload): Finding {
   const { value, arrival, outgoing } = first
   const { src, dest } = outgoing
   const label = formatValue(value)
-  const [write] = getWritesByValue(run, workload).get(valueKey(value)) ?? []
+  const [write] = findWrites(run, workload).get(value) ?? []
   return fail({
     reason: 'echo',
     message: `${src} echoed ${label} to ${dest} (${pluralize(echoes.length, 'echo', 'echoes')} in this run). Never forward a value to its sender, which already has it.`,
@@ -58,8 +58,9 @@ function indexArrivals(
   forwards: ValueForward[],
 ): Map<string, EventOf<'deliver'>[]> {
   const entries: { key: string; deliveries: EventOf<'deliver'>[] }[] = []
-  for (const [key, writes] of getWritesByValue(run, workload)) {
-    for (const { node, sent } of writes) entries.push({ key: `${node} ${key}`, deliveries: sent.deliveries })
+  for (const [value, writes] of findWrites(run, workload)) {
+    for (const { node, sent } of writes)
+      entries.push({ key: `${node} ${valueKey(value)}`, deliveries: sent.deliveries })
   }
   for (const { forward, values } of forwards) {
     for (const value of values)

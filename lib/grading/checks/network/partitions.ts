@@ -18,13 +18,6 @@ export function findPartitionIntervals(events: TraceEvent[]): PartitionInterval[
   return partitions
 }
 
-export function activePartitionAt(
-  partitions: readonly PartitionInterval[],
-  at: number,
-): PartitionInterval | undefined {
-  return partitions.find(({ from, to }) => from <= at && at < to)
-}
-
 /** The partition that blocks messages from `src` to `dest` at time `at`. */
 export function findPartitionOnLink(
   partitions: readonly PartitionInterval[],
@@ -33,12 +26,6 @@ export function findPartitionOnLink(
   at: number,
 ): PartitionInterval | undefined {
   return partitions.find(({ from, to, links }) => from <= at && at < to && links.has(`${src}>${dest}`))
-}
-
-/** Undefined if there were no partitions, or if one never healed. */
-export function lastHealTime(partitions: readonly PartitionInterval[]): number | undefined {
-  const last = Math.max(...partitions.map(({ to }) => to))
-  return Number.isFinite(last) ? last : undefined
 }
 
 function toLinkKeys(links: PartitionLinks): Set<string> {

@@ -1,19 +1,17 @@
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatTime } from '../format.ts'
-import { activePartitionAt } from '../network/partitions.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { couldReply, describeError, findLateReply, hasExpectedType, type ReplySchemas } from './replies.ts'
 
 /** Requires a valid reply within `withinMs` to every request made during a partition. */
 export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: number): Finding {
-  const partitions = run.partitions
   const { end } = run.trace
   for (const operation of run.index.operations) {
     const { node, request, invokedAt, reply } = operation
     const schema = Object.hasOwn(schemas, request.type) ? schemas[request.type] : undefined
-    const partition = activePartitionAt(partitions, invokedAt)
+    const partition = run.partitionAt(invokedAt)
     if (schema === undefined || partition === undefined) continue
     const deadline = invokedAt + withinMs
     if (reply !== undefined && hasExpectedType(schema, reply.body) && reply.at <= deadline) continue
@@ -43,7 +41,7 @@ export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: num
 }
 
 /** The reply, even if it came after the client timed out. */
-export function findEventualReply(operation: Operation) {
+function findEventualReply(operation: Operation) {
   const reply = operation.reply ?? findLateReply(operation)?.event
   return reply === undefined ? undefined : { at: reply.at, body: reply.body }
 }

@@ -1,14 +1,9 @@
-import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
-import {
-  getRemovalsByValue,
-  getWritesByValue,
-  parseValueKey,
-  type SetWorkload,
-} from '../values/set-workload.ts'
+import { findRemovals, findWrites, type SetWorkload } from '../values/set-workload.ts'
 
 /** An add or remove of one element, from a client request that wasn't rejected. */
 export type SetUpdate = {
@@ -25,27 +20,26 @@ export type ElementHistory = { value: Value; updates: SetUpdate[]; changes: Even
 
 /** Splits a run by element, because updates to different elements never conflict. */
 export function findElementHistories(run: Run, workload: SetWorkload): ElementHistory[] {
-  const histories = new Map<string, ElementHistory>()
-  const getHistory = (key: string) => {
-    const history = histories.get(key) ?? { value: parseValueKey(key), updates: [], changes: [] }
-    histories.set(key, history)
+  const histories = new Map<Value, ElementHistory>()
+  const getHistory = (value: Value) => {
+    const history = histories.get(value) ?? { value, updates: [], changes: [] }
+    histories.set(value, history)
     return history
   }
-  const addUpdates = (kind: SetUpdate['kind'], operationsByKey: Map<string, Operation[]>) => {
-    for (const [key, operations] of operationsByKey) {
+  const addUpdates = (kind: SetUpdate['kind'], operationsByValue: Map<Value, Operation[]>) => {
+    for (const [value, operations] of operationsByValue) {
       for (const operation of new Set(operations)) {
         const { node, sent } = operation
         const [arrival] = sent.deliveries
         const ack = isAcknowledged(operation) ? sent.reply?.deliveries[0] : undefined
-        if (arrival !== undefined) getHistory(key).updates.push({ kind, node, operation, arrival, ack })
+        if (arrival !== undefined) getHistory(value).updates.push({ kind, node, operation, arrival, ack })
       }
     }
   }
-  addUpdates('add', getWritesByValue(run, workload))
-  addUpdates('remove', getRemovalsByValue(run, workload))
+  addUpdates('add', findWrites(run, workload))
+  addUpdates('remove', findRemovals(run, workload))
   for (const event of run.trace.events)
-    if (event.kind === 'learn' || event.kind === 'forget')
-      getHistory(valueKey(event.value)).changes.push(event)
+    if (event.kind === 'learn' || event.kind === 'forget') getHistory(event.value).changes.push(event)
   for (const { updates } of histories.values()) updates.sort((a, b) => a.arrival.id - b.arrival.id)
   return [...histories.values()]
 }

@@ -1,4 +1,4 @@
-import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { containsValue, type Operation, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
@@ -17,18 +17,16 @@ export function findReorderedRemoval(
   node: string,
 ): ReorderedRemoval | undefined {
   const { trace, index } = run
-  const key = valueKey(value)
-  const delivery = trace.events[index.replicaState.get(key)?.learned.get(node)?.cause ?? -1]
+  const delivery = trace.events[run.replicas.learned(value).get(node)?.cause ?? -1]
   const sent = delivery?.kind === 'deliver' ? index.sent[delivery.message] : undefined
   const [removeRequest] = removal.sent.deliveries
   if (delivery?.kind !== 'deliver' || sent === undefined || removeRequest === undefined) return undefined
   const history = run.replicas
-  const senderHadValue = ({ event }: SentMessage) =>
-    history.hadValue(event.src, key, findHandlerEnd(run, event))
+  const senderHadValue = ({ event }: SentMessage) => history.has(event.src, value, findHandlerEnd(run, event))
   if (!senderHadValue(sent)) return undefined
   const isRemoval = (message: SentMessage) =>
     !senderHadValue(message) &&
-    (history.spans(message.event.src, key).some(({ startEvent }) => startEvent.id < message.event.id) ||
+    (history.spansOf(message.event.src, value).some(({ startEvent }) => startEvent.id < message.event.id) ||
       (message.event.src === removal.node && message.event.id > removeRequest.id))
   for (const message of index.serverMessages) {
     const [arrival] = message.deliveries

@@ -1,6 +1,5 @@
 import type { Json, Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
-import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { StoreWrite } from '../../../simulator/trace/writes.ts'
 import { formatType, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
@@ -42,10 +41,6 @@ export function findSearchToken(value: Json): Value | undefined {
     .find((token) => token !== undefined)
 }
 
-export function findMessagesContaining({ index }: Run, token: Value, dest: string): SentMessage[] {
-  return index.serverMessages.filter(({ event }) => event.dest === dest && containsValue(event.body, token))
-}
-
 /** Explains why `node` lacks a write at the deadline: it was discarded, ignored, dropped or never sent. */
 export function explainMissingWrite(run: Run, write: StoreWrite, node: string, deadline: number): Step[] {
   const label = formatKeyValue(write)
@@ -59,7 +54,7 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
   const token = findSearchToken(write.value)
   if (token === undefined || node === write.node) return [notStored]
 
-  const messages = findMessagesContaining(run, token, node).filter(({ event }) => event.at <= deadline)
+  const messages = run.messages({ to: node, carrying: token }).filter(({ event }) => event.at <= deadline)
   const delivered = messages.find(({ deliveries }) => deliveries.some(({ at }) => at <= deadline))
   if (delivered !== undefined) {
     const describe = delivered.drops.length > 0 ? step.sent : step.received

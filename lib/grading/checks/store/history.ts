@@ -1,5 +1,5 @@
-import { isRecord, type Json } from '../../../simulator/protocol/message.ts'
-import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
+import { isRecord, type Json, type Value } from '../../../simulator/protocol/message.ts'
+import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { formatStoreEntry } from '../../../simulator/trace/writes.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
@@ -67,8 +67,8 @@ class StoreHistory {
 
 export const getStoreHistory = memoizePerRun((run) => new StoreHistory(run))
 
-/** Client writes, grouped by the `valueKey` of each entry's ID. A request has a `key` and a `value`, or `entries`. */
-export function getWritesByEntry({ index }: Run): Map<string, Operation[]> {
+/** Client writes, grouped by each entry's ID. A request has a `key` and a `value`, or `entries`. */
+export function getWritesByEntry({ index }: Run): Map<Value, Operation[]> {
   return groupByValue(index.operations, ({ key, value, entries }) => {
     if (typeof key === 'string' && value !== undefined) return [formatStoreEntry(key, value)]
     return Object.entries(isRecord(entries) ? entries : {}).flatMap(([name, entry]) =>
@@ -80,22 +80,4 @@ export function getWritesByEntry({ index }: Run): Map<string, Operation[]> {
 export function getEventEntry(event: EventOf<'learn' | 'forget'>): StoreEntry {
   const { key, value } = event.record as { key: string; value: Json }
   return { key, value, entryId: String(event.value) }
-}
-
-/** Whether the live replicas end the run with different values for the key. */
-export function hasDiverged(run: Run, key: string): boolean {
-  const states = [...run.index.liveNodes].map((node) =>
-    getStoreHistory(run)
-      .entriesAt(node, key)
-      .map(({ entryId }) => entryId)
-      .sort()
-      .join(),
-  )
-  return new Set(states).size > 1
-}
-
-/** The sender of the message that triggered an event, if a message did. */
-export function findTriggeringSender({ trace }: Run, event: TraceEvent): string | undefined {
-  const trigger = trace.events[event.cause ?? -1]
-  return trigger?.kind === 'deliver' ? trigger.src : undefined
 }

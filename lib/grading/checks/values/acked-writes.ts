@@ -5,13 +5,7 @@ import { type Finding, fail, holds } from '../finding.ts'
 import { formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
-import {
-  getUnremovedWrites,
-  getWritesByValue,
-  parseValueKey,
-  parseValueKeys,
-  type SetWorkload,
-} from './set-workload.ts'
+import { findUnremovedWrites, findWrites, type SetWorkload } from './set-workload.ts'
 
 /** `isVisible` says whether the node had the value when the ack arrived. If not, `visibleValues` is what it had. */
 export type AckedWrite = { value: Value; operation: Operation; isVisible: boolean; visibleValues: Value[] }
@@ -20,14 +14,14 @@ export type AckedWrite = { value: Value; operation: Operation; isVisible: boolea
 export function findAckedWrites(run: Run, workload: SetWorkload, { removed = false } = {}): AckedWrite[] {
   const history = run.replicas
   const deliveriesByBody = new Map(run.index.sent.map((sent) => [sent.event.body, sent.deliveries[0]]))
-  const writes = removed ? getWritesByValue(run, workload) : getUnremovedWrites(run, workload)
-  return [...writes].flatMap(([key, operations]) =>
+  const writes = removed ? findWrites(run, workload) : findUnremovedWrites(run, workload)
+  return [...writes].flatMap(([value, operations]) =>
     operations.filter(isAcknowledged).flatMap((operation): AckedWrite[] => {
       const ack = operation.reply && deliveriesByBody.get(operation.reply.body)
       if (ack === undefined) return []
-      const isVisible = history.hadValue(operation.node, key, ack)
-      const visibleValues = isVisible ? [] : parseValueKeys(history.keysAt(operation.node, ack))
-      return [{ value: parseValueKey(key), operation, isVisible, visibleValues }]
+      const isVisible = history.has(operation.node, value, ack)
+      const visibleValues = isVisible ? [] : history.valuesAt(operation.node, ack)
+      return [{ value, operation, isVisible, visibleValues }]
     }),
   )
 }

@@ -1,4 +1,4 @@
-import { isClient, valueKey } from '../../../simulator/protocol/message.ts'
+import { isClient, type Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { countPrefix } from '../../../simulator/trace/incremental.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
@@ -68,16 +68,16 @@ export const getHappensBefore = memoizePerRun(({ trace }: Run): HappensBefore =>
 
 /**
  * Information travels only in messages: one of a value's writes must happen before a node stores it. `writes` is grouped
- * by `valueKey`. Ignores values that no client wrote, and values that vanish early, which are ordinary bugs that other
+ * by value. Ignores values that no client wrote, and values that vanish early, which are ordinary bugs that other
  * checks explain.
  */
-export function checkCausalPaths(run: Run, writes: Map<string, Operation[]>): Finding {
+export function checkCausalPaths(run: Run, writes: Map<Value, Operation[]>): Finding {
   const { events } = run.trace
   const happensBefore = getHappensBefore(run)
   for (const event of events) {
     if (event.kind !== 'learn') continue
     const { node, value, observedAt } = event
-    const requests = writes.get(valueKey(value)) ?? []
+    const requests = writes.get(value) ?? []
     const hasPathBy = (eventId: number) =>
       requests.some(({ sent }) => sent.deliveries.some((arrival) => happensBefore(arrival, node, eventId)))
     if (requests.length === 0 || hasPathBy(event.id)) continue

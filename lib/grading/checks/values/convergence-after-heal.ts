@@ -7,7 +7,7 @@ import { formatList, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { explainLateValue } from './late-values.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
-import { checkNoLostValues, getUnremovedWrites, parseValueKey, type SetWorkload } from './set-workload.ts'
+import { checkNoLostValues, findUnremovedWrites, type SetWorkload } from './set-workload.ts'
 
 type OverdueValue = {
   value: Value
@@ -21,16 +21,15 @@ type OverdueValue = {
 export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withinMs: number): Finding {
   const healedAt = run.healedAt ?? 0
   const overdue: OverdueValue[] = []
-  for (const [key, operations] of getUnremovedWrites(run, workload)) {
+  for (const [value, operations] of findUnremovedWrites(run, workload)) {
     const write = operations.find(isAcknowledged)
     if (write?.reply === undefined) continue
-    const learned = run.index.replicaState.get(key)?.learned
+    const learned = run.replicas.learned(value)
     const deadline = Math.max(healedAt, write.reply.at, run.trace.plan.faultFreeAt ?? 0) + withinMs
-    const live = [...run.index.liveNodes]
-    const missing = run.trace.plan.until < deadline ? [] : live.filter((node) => !learned?.has(node))
-    const late = live.flatMap((node) => learned?.get(node) ?? []).filter(({ at }) => at > deadline)
-    if (missing.length + late.length > 0)
-      overdue.push({ value: parseValueKey(key), write, deadline, missing, late })
+    const live = run.liveNodes
+    const missing = run.trace.plan.until < deadline ? [] : live.filter((node) => !learned.has(node))
+    const late = live.flatMap((node) => learned.get(node) ?? []).filter(({ at }) => at > deadline)
+    if (missing.length + late.length > 0) overdue.push({ value, write, deadline, missing, late })
   }
   const first = overdue.find(({ missing }) => missing.length > 0) ?? overdue[0]
   if (first === undefined) return holds

@@ -6,43 +6,40 @@ import type { Run } from '../run.ts'
 import type { Step } from '../steps.ts'
 import { explainLateValue } from './late-values.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
-import { getWritesByValue, type SetWorkload } from './set-workload.ts'
+import { findWrites, type SetWorkload } from './set-workload.ts'
 
-type OverdueValue = { value: Value; key: string; write: Operation; nodes: string[]; deadline: number }
+type OverdueValue = { value: Value; write: Operation; nodes: string[]; deadline: number }
 
 /**
  * Requires every live node to have every acknowledged value at its deadline, which is `withinMs` after the run's last
  * ack or the node's last restart, whichever is later.
  */
 export function checkConvergenceDeadline(run: Run, workload: SetWorkload, withinMs: number): Finding {
-  const { index } = run
   const history = run.replicas
-  const acknowledged = [...getWritesByValue(run, workload)].flatMap(([key, operations]) => {
+  const acknowledged = [...findWrites(run, workload)].flatMap(([value, operations]) => {
     const write = operations.find(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
-    return write === undefined ? [] : [{ key, write }]
+    return write === undefined ? [] : [{ value, write }]
   })
   const lastAckAt = Math.max(...acknowledged.map(({ write }) => write.reply?.at ?? 0))
   const restartTimes = findLastRestartTimes(run)
   const getDeadline = (node: string) => Math.max(lastAckAt, restartTimes.get(node) ?? 0) + withinMs
-  const isLate = (node: string, key: string) => {
+  const isLate = (node: string, value: Value) => {
     const deadline = getDeadline(node)
     return !history
-      .spans(node, key)
+      .spansOf(node, value)
       .some(
         ({ startEvent, endEvent }) =>
           startEvent.at <= deadline && (endEvent === undefined || endEvent.at > deadline),
       )
   }
   const overdue: OverdueValue[] = []
-  for (const { key, write } of acknowledged) {
-    const nodes = [...index.liveNodes].filter((node) => isLate(node, key))
+  for (const { value, write } of acknowledged) {
+    const nodes = run.liveNodes.filter((node) => isLate(node, value))
     const [first] = nodes
     if (first === undefined) continue
     const deadline = getDeadline(first)
-    const value = write.request[workload.valueField] as Value
     overdue.push({
       value,
-      key,
       write,
       deadline,
       nodes: nodes.filter((node) => getDeadline(node) === deadline),
@@ -80,10 +77,10 @@ function wasUpInitially({ trace }: Run, node: string): boolean {
   return false
 }
 
-function explainOverdueValue(run: Run, { value, key, write, nodes, deadline }: OverdueValue): Step[] {
-  const missing = nodes.filter((node) => !run.index.replicaState.get(key)?.holders.has(node))
+function explainOverdueValue(run: Run, { value, write, nodes, deadline }: OverdueValue): Step[] {
+  const missing = nodes.filter((node) => run.replicas.nodesMissing(value).includes(node))
   if (missing.length > 0) return explainMissingValue(run, value, missing, write)
-  const spans = nodes.flatMap((node) => run.replicas.spans(node, key))
+  const spans = nodes.flatMap((node) => run.replicas.spansOf(node, value))
   const arrivals = spans.map(({ startEvent }) => startEvent).filter(({ at }) => at > deadline)
   return explainLateValue(run, write, arrivals, deadline)
 }

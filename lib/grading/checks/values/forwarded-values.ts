@@ -1,14 +1,14 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
-import { getWritesByValue, parseValueKey, type SetWorkload } from './set-workload.ts'
+import { findWrites, type SetWorkload } from './set-workload.ts'
 import { findPayloadValues } from './values-in-message.ts'
 
 /** A forward and the broadcast values that it carries. */
 export type ValueForward = { forward: SentMessage; values: Value[] }
 
 export function getWrittenValues(run: Run, workload: SetWorkload): Set<Value> {
-  return new Set([...getWritesByValue(run, workload).keys()].map(parseValueKey))
+  return new Set(findWrites(run, workload).keys())
 }
 
 /** A run's forwards in time order, excluding retries. */

@@ -4,7 +4,7 @@ import { formatNumber, formatValue, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { customEncodingNote, usesCustomEncoding } from './encoded-values.ts'
-import { describeArrival, findSendsTo } from './missing-values.ts'
+import { describeArrival } from './missing-values.ts'
 
 /** Explains the earliest of a value's late arrivals, since the later ones may only be its consequence. */
 export function explainLateValue(
@@ -16,7 +16,7 @@ export function explainLateValue(
   const [learn] = arrivals.toSorted((a, b) => a.id - b.id)
   if (learn === undefined) return [step.requested(write)]
   const { node, value } = learn
-  const attempts = findSendsTo(run, value, node).filter(({ event }) => event.at < deadline)
+  const attempts = run.messages({ to: node, carrying: value }).filter(({ event }) => event.at < deadline)
   const dropped = attempts.filter(({ deliveries }) => deliveries.length === 0).length
   const heal = run.trace.events.findLast(
     (event): event is EventOf<'heal'> =>

@@ -11,7 +11,7 @@ import { customEncodingNote, usesCustomEncoding } from './encoded-values.ts'
 
 /** Traces a value from the client's write to the point where it stopped spreading toward the `missing` nodes. */
 export function explainMissingValue(run: Run, value: Value, missing: string[], write: Operation): Step[] {
-  const learned = getLearnEvents(run, value)
+  const learned = run.replicas.learned(value)
   const { node: origin, invokedAt, reply } = write
   const steps = [step.requested(write, value)]
   const originAt = learned.get(origin)?.at ?? reply?.at ?? invokedAt
@@ -66,15 +66,6 @@ export function describeArrival({ trace, index }: Run, learn: EventOf<'learn'>):
   return message ? step.received(message, learn.value) : step.stateChanged(learn)
 }
 
-export function findSendsTo({ index }: Run, value: Value, node: string): SentMessage[] {
-  return index.serverMessages.filter(({ event }) => event.dest === node && containsValue(event.body, value))
-}
-
-/** The event in which each node first stored the value, in time order. */
-export function getLearnEvents({ index }: Run, value: Value): Map<string, EventOf<'learn'>> {
-  return index.replicaState.get(valueKey(value))?.learned ?? new Map()
-}
-
 /** The heal or restart after which a retry could have succeeded. */
 function findRecovery({ trace }: Run, { id, reason, by: partition, dest }: EventOf<'drop'>) {
   return trace.events.find(
@@ -86,7 +77,7 @@ function findRecovery({ trace }: Run, { id, reason, by: partition, dest }: Event
 }
 
 function findStalledLink(run: Run, value: Value, missing: string[]): StalledLink | undefined {
-  const learned = getLearnEvents(run, value)
+  const learned = run.replicas.learned(value)
   const topology = getTopologyInUse(run)
   const links = missing
     .filter((to) => !learned.has(to))
@@ -114,7 +105,7 @@ function getTopologyInUse({ trace, index }: Run): Topology | undefined {
 function explainLink(link: StalledLink, learnedAt: number): Step[] {
   const { run, value, from, to } = link
   if (usesCustomEncoding(run)) return [describeEncodedTraffic(link, learnedAt)]
-  const sends = findSendsTo(run, value, to).filter(({ event }) => event.src === from)
+  const sends = run.messages({ from, to, carrying: value })
   const last = sends.at(-1)
   const stall = explainStall(link)
   if (last === undefined) {
@@ -147,7 +138,7 @@ function explainLoss(run: Run, value: Value, node: string): Step[] {
   if (loss.kind === 'forget') return [step.cause(step.stateChanged(loss))]
   const crash = step.fault(loss)
   if (usesCustomEncoding(run)) return [crash, step.note(loss.at, customEncodingNote)]
-  const resends = findSendsTo(run, value, node).filter(({ event }) => event.at >= loss.at)
+  const resends = run.messages({ to: node, carrying: value }).filter(({ event }) => event.at >= loss.at)
   const last = resends.at(-1)
   if (last !== undefined) return [crash, ...describeDeliveryOutcome(run, last, value, resends.length)]
   const holders = run.index.replicaState.get(valueKey(value))?.holders
@@ -168,7 +159,7 @@ function summarizeSends(run: Run, value: Value, node: string, at: number): Step[
   const dests = new Set(sends.filter(({ body }) => containsValue(body, value)).map(({ dest }) => dest))
   if (dests.size === 0)
     return note(`${node} sent ${pluralize(sends.length, 'message')} to other nodes, but none with ${label}.`)
-  const cause = run.trace.events[getLearnEvents(run, value).get(node)?.cause ?? -1]
+  const cause = run.trace.events[run.replicas.learned(value).get(node)?.cause ?? -1]
   const isEcho = dests.size === 1 && cause?.kind === 'deliver' && dests.has(cause.src)
   return note(`${node} sent ${label} only ${isEcho ? 'back to' : 'to'} ${formatList([...dests])}.`)
 }

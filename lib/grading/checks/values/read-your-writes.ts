@@ -2,18 +2,17 @@ import { type Finding, fail, holds } from '../finding.ts'
 import { formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
-import { getWritesByValue, type SetWorkload } from './set-workload.ts'
+import { findWrites, type SetWorkload } from './set-workload.ts'
 
 /** Fails if a node acknowledges a value before its reads include it. */
 export function checkReadYourWrites(run: Run, workload: SetWorkload): Finding {
-  for (const [key, writes] of getWritesByValue(run, workload)) {
+  for (const [value, writes] of findWrites(run, workload)) {
     for (const write of writes) {
       const { node, reply } = write
-      const learned = run.index.replicaState.get(key)?.learned.get(node)
+      const learned = run.replicas.learned(value).get(node)
       // `checkNoLostValues` reports values that are never stored.
       if (learned === undefined || reply?.body.type !== `${workload.writeType}_ok`) continue
       if (learned.at <= reply.at) continue
-      const { value } = learned
       return fail({
         reason: 'ack-before-store',
         message: `${node} acknowledged ${formatValue(value)}, but its "${workload.readType}" didn't include it for another ${formatTime(learned.at - reply.at)}. A value must be readable once it's acknowledged.`,

@@ -4,15 +4,15 @@ import { type Finding, fail, holds } from '../finding.ts'
 import { formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
-import { getRemovalsByValue, type SetWorkload } from './set-workload.ts'
+import { findRemovals, type SetWorkload } from './set-workload.ts'
 
 export function checkReads(run: Run, workload: SetWorkload): Finding {
-  const finding = checkReadsArePure(run, getRemovalsByValue(run, workload))
+  const finding = checkReadsArePure(run, findRemovals(run, workload))
   return finding.kind === 'fails' ? finding : checkReadsMatchState(run, workload)
 }
 
 /** Requires reads to reply immediately with no side effects, and values to stay until a client removes them. */
-export function checkReadsArePure({ trace, index }: Run, removals?: Map<string, Operation[]>): Finding {
+export function checkReadsArePure({ trace, index }: Run, removals?: Map<Value, Operation[]>): Finding {
   for (const event of trace.events) {
     if (event.kind === 'unreadable') {
       return fail({
@@ -22,7 +22,7 @@ export function checkReadsArePure({ trace, index }: Run, removals?: Map<string, 
       })
     }
     if (event.kind === 'forget') {
-      const removeRequests = removals?.get(valueKey(event.value)) ?? []
+      const removeRequests = removals?.get(event.value) ?? []
       if (removeRequests.some(({ invokedAt }) => invokedAt <= event.at)) continue
       const learn = index.replicaState.get(valueKey(event.value))?.learned.get(event.node)
       return fail({

@@ -1,4 +1,4 @@
-import { type Body, isHeader, type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import { type Body, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { TraceIndex } from '../../../simulator/trace/trace-index.ts'
@@ -9,9 +9,8 @@ export type VisibilitySpan = { startEvent: EventOf<'learn'>; endEvent: TraceEven
 
 /** Each node's observed values over time. The trace records a handler's state changes after its sends. */
 export class ReplicaHistory {
-  /** By node, then by `valueKey`. */
-  readonly #spans = new Map<string, Map<string, VisibilitySpan[]>>()
-  readonly #values = new Map<string, Value>()
+  /** By node, then by value. */
+  readonly #spans = new Map<string, Map<Value, VisibilitySpan[]>>()
   readonly #index: TraceIndex
   /** Every value that any node ever stored, in order of appearance. */
   readonly stored = new Set<Value>()
@@ -21,22 +20,23 @@ export class ReplicaHistory {
     for (const node of trace.plan.nodes) this.#spans.set(node, new Map())
     for (const event of trace.events) {
       if (event.kind === 'learn') {
-        const key = valueKey(event.value)
-        this.#values.set(key, event.value)
         this.stored.add(event.value)
         const nodeSpans = this.#spans.get(event.node)
-        nodeSpans?.set(key, [...(nodeSpans.get(key) ?? []), { startEvent: event, endEvent: undefined }])
+        nodeSpans?.set(event.value, [
+          ...this.spansOf(event.node, event.value),
+          { startEvent: event, endEvent: undefined },
+        ])
       } else if (event.kind === 'forget') {
-        this.#close(event.node, valueKey(event.value), event)
+        this.#close(event.node, event.value, event)
       } else if (event.kind === 'crash') {
-        for (const key of this.#spans.get(event.node)?.keys() ?? []) this.#close(event.node, key, event)
+        for (const value of this.#spans.get(event.node)?.keys() ?? []) this.#close(event.node, value, event)
       }
     }
   }
 
   /** The intervals in which the node had the value. */
   spansOf(node: string, value: Value): readonly VisibilitySpan[] {
-    return this.#spans.get(node)?.get(valueKey(value)) ?? []
+    return this.#spans.get(node)?.get(value) ?? []
   }
 
   /** Whether the node had the value at the given event. */
@@ -48,10 +48,7 @@ export class ReplicaHistory {
 
   /** The node's values at the given event, or by default at the end, in the order in which it first stored them. */
   valuesAt(node: string, event = { id: Number.POSITIVE_INFINITY }): Value[] {
-    const values = [...(this.#spans.get(node)?.values() ?? [])].flatMap(
-      ([first]) => first?.startEvent.value ?? [],
-    )
-    return values.filter((value) => this.has(node, value, event))
+    return [...(this.#spans.get(node)?.keys() ?? [])].filter((value) => this.has(node, value, event))
   }
 
   /** The event in which each node first stored the value, in time order. */
@@ -70,44 +67,8 @@ export class ReplicaHistory {
     return findValuesInBody(body, this.stored)
   }
 
-  // TRANSITION: delete from here to #close after the rewrite.
-  get values(): ReadonlyMap<string, Value> {
-    return this.#values
-  }
-
-  spans(node: string, key: string): readonly VisibilitySpan[] {
-    return this.#spans.get(node)?.get(key) ?? []
-  }
-
-  /** Whether the node had the value at the given event. */
-  hadValue(node: string, key: string, { id }: { id: number }): boolean {
-    return this.spans(node, key).some(
-      ({ startEvent, endEvent }) => startEvent.id <= id && (endEvent === undefined || id < endEvent.id),
-    )
-  }
-
-  /** The keys of the node's values at the given event. */
-  keysAt(node: string, event: { id: number }): string[] {
-    return [...(this.#spans.get(node)?.keys() ?? [])].filter((key) => this.hadValue(node, key, event))
-  }
-
-  /** The keys of stored values that appear at any depth in a body. Ignores headers and substrings. */
-  keysInMessage(body: Body | undefined): Set<string> {
-    const found = new Set<string>()
-    const walk = (part: Json | Body | undefined): void => {
-      if (typeof part === 'object' && part !== null) {
-        for (const [field, inner] of Object.entries(part)) if (!isHeader(field)) walk(inner)
-      } else if (typeof part === 'number' || typeof part === 'string') {
-        const key = valueKey(part)
-        if (this.#values.has(key)) found.add(key)
-      }
-    }
-    walk(body)
-    return found
-  }
-
-  #close(node: string, key: string, event: TraceEvent): void {
-    const last = this.spans(node, key).at(-1)
+  #close(node: string, value: Value, event: TraceEvent): void {
+    const last = this.spansOf(node, value).at(-1)
     if (last !== undefined && last.endEvent === undefined) last.endEvent = event
   }
 }

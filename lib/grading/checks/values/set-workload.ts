@@ -1,4 +1,4 @@
-import { type Body, type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
+import type { Body, Json, Value } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
@@ -28,31 +28,28 @@ export const broadcastWorkload: SetWorkload = {
   valuesField: 'messages',
 }
 
-/** Client writes, grouped by `valueKey`. */
-export function getWritesByValue({ index }: Run, workload: SetWorkload): Map<string, Operation[]> {
+/** Client writes, grouped by value. */
+export function findWrites({ index }: Run, workload: SetWorkload): Map<Value, Operation[]> {
   return groupByValue(index.operations, (request) => getAddedValues(request, workload))
 }
 
-/** Client removals, grouped by `valueKey`. Excludes requests that were rejected with an error. */
-export function getRemovalsByValue({ index }: Run, workload: SetWorkload): Map<string, Operation[]> {
+/** Client removals, grouped by value. Excludes requests that were rejected with an error. */
+export function findRemovals({ index }: Run, workload: SetWorkload): Map<Value, Operation[]> {
   const accepted = index.operations.filter(({ reply }) => reply?.body.type !== 'error')
   return groupByValue(accepted, (request) => getRemovedValues(request, workload))
 }
 
 export function groupByValue(operations: Operation[], getValues: (request: Body) => Json[]) {
-  const groups = new Map<string, Operation[]>()
-  for (const operation of operations) {
-    for (const value of getValues(operation.request)) {
-      const key = valueKey(value)
-      groups.set(key, [...(groups.get(key) ?? []), operation])
-    }
-  }
+  const groups = new Map<Value, Operation[]>()
+  for (const operation of operations)
+    for (const value of getValues(operation.request) as Value[])
+      groups.set(value, [...(groups.get(value) ?? []), operation])
   return groups
 }
 
-export function getUnremovedWrites(run: Run, workload: SetWorkload): Map<string, Operation[]> {
-  const removals = getRemovalsByValue(run, workload)
-  return new Map([...getWritesByValue(run, workload)].filter(([key]) => !removals.has(key)))
+export function findUnremovedWrites(run: Run, workload: SetWorkload): Map<Value, Operation[]> {
+  const removals = findRemovals(run, workload)
+  return new Map([...findWrites(run, workload)].filter(([value]) => !removals.has(value)))
 }
 
 function getAddedValues(request: Body, { writeType, valueField, merge }: SetWorkload): Json[] {
@@ -70,37 +67,18 @@ function getArrayField(request: Body, field: string | undefined): Json[] {
   return Array.isArray(list) ? list : []
 }
 
-/** The inverse of `valueKey`. */
-export function parseValueKey(key: string): Value {
-  return JSON.parse(key)
-}
-
-/** Client writes, grouped by value. */
-export function findWrites(run: Run, workload: SetWorkload): Map<Value, Operation[]> {
-  return new Map([...getWritesByValue(run, workload)].map(([key, writes]) => [parseValueKey(key), writes]))
-}
-
-/** Client removals, grouped by value. Excludes requests that were rejected with an error. */
-export function findRemovals(run: Run, workload: SetWorkload): Map<Value, Operation[]> {
-  return new Map(
-    [...getRemovalsByValue(run, workload)].map(([key, removals]) => [parseValueKey(key), removals]),
-  )
-}
-
 /** Requires every live node to end up with every value that was acknowledged or stored anywhere. */
 export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
-  const { replicaState, liveNodes } = run.index
-  const writes = getUnremovedWrites(run, workload)
+  const writes = findUnremovedWrites(run, workload)
   let isCheckable = writes.size === 0
   const lost: { value: Value; missing: string[]; write: Operation }[] = []
-  for (const [key, operations] of writes) {
+  for (const [value, operations] of writes) {
     const acknowledged = operations.find(isAcknowledged)
-    const replicas = replicaState.get(key)
-    if (acknowledged === undefined && replicas === undefined) continue
+    if (acknowledged === undefined && !run.replicas.stored.has(value)) continue
     isCheckable = true
-    const missing = [...liveNodes].filter((node) => !replicas?.holders.has(node))
+    const missing = run.replicas.nodesMissing(value)
     const write = acknowledged ?? (operations[0] as Operation)
-    if (missing.length > 0) lost.push({ value: parseValueKey(key), missing, write })
+    if (missing.length > 0) lost.push({ value, missing, write })
   }
   const [first] = lost
   if (!isCheckable) {
@@ -122,11 +100,11 @@ export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
 
 /** Fails if a read contains a duplicate, a value that no client wrote, or one that no message could have delivered. */
 export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
-  const writes = getWritesByValue(run, workload)
+  const writes = findWrites(run, workload)
   for (const event of run.trace.events) {
     if (event.kind === 'repeat') {
       const { node, value } = event
-      const [write] = writes.get(valueKey(value)) ?? []
+      const [write] = writes.get(value) ?? []
       return fail({
         reason: 'duplicate-value',
         message: `${node}'s "${workload.readType}" returned ${formatValue(value)} more than once. Each value should appear only once.`,
@@ -138,10 +116,10 @@ export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
         ],
       })
     }
-    if (event.kind === 'learn' && !writes.has(valueKey(event.value))) {
+    if (event.kind === 'learn' && !writes.has(event.value)) {
       const { node, value } = event
       const coerced = coerceToOtherType(value)
-      const write = coerced === undefined ? undefined : writes.get(valueKey(coerced))?.[0]
+      const write = coerced === undefined ? undefined : writes.get(coerced)?.[0]
       const hint = write
         ? ` A client sent ${formatValue(coerced)}, but numbers and strings are different values.`
         : ''
@@ -165,14 +143,4 @@ function formatWriteTypes({ writeType, merge }: SetWorkload): string {
 export function coerceToOtherType(value: Value): Value | undefined {
   if (typeof value === 'number') return String(value)
   return value.trim() !== '' && Number.isFinite(Number(value)) ? Number(value) : undefined
-}
-
-/** The live nodes that don't have a value at the end of the run. Empty if no node ever stored it. */
-export function findNodesMissingValue({ index }: Run, key: string): string[] {
-  const replicas = index.replicaState.get(key)
-  return replicas === undefined ? [] : [...index.liveNodes].filter((node) => !replicas.holders.has(node))
-}
-
-export function parseValueKeys(keys: Iterable<string>): Value[] {
-  return [...keys].map(parseValueKey)
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import {
+  getPeriods,
   keepsInterval,
   sendsOnlyRounds,
 } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks.ts'
@@ -116,5 +117,35 @@ describe('sendsOnlyRounds', () => {
       actual: 1,
       steps: [{ link: { from: 'n1', to: 'n6' } }],
     })
+  })
+})
+
+const listPeriods = (plan: Partial<Plan>) =>
+  getPeriods(simulateProgram(createGossiper(), { ...baseGossipPlan, ...plan })).map(
+    ({ node, intervalMs, start, end }) => [node, intervalMs, start.at, end.at, start.kind === 'start'],
+  )
+
+describe('getPeriods', () => {
+  it('uses the defaults until a client changes them', () => {
+    expect(listPeriods({ operations: [configure(1000, 'n2', 3, 500)] })).toEqual([
+      ['n1', 200, 0, 5000, true],
+      ['n2', 200, 0, 1000, true],
+      ['n2', 500, 1000, 5000, false],
+      ['n3', 200, 0, 5000, true],
+    ])
+  })
+
+  it('resets to the defaults after a crash', () => {
+    expect(
+      listPeriods({
+        nodes: ['n1'],
+        operations: [configure(1000, 'n1', 3, 500)],
+        faults: [{ kind: 'crash', node: 'n1', at: 2000, restartAt: 3000 }],
+      }),
+    ).toEqual([
+      ['n1', 200, 0, 1000, true],
+      ['n1', 500, 1000, 2000, false],
+      ['n1', 200, 3000, 5000, true],
+    ])
   })
 })

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { detectSequentialRpcs } from '../../../../lib/grading/checks/mistakes/sequential-rpcs.ts'
+import { sequentialRpcs } from '../../../../lib/grading/checks/mistakes/sequential-rpcs.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
@@ -22,9 +22,9 @@ const createProgram = (isConcurrent: boolean) => (node: Node) => {
 const plan = { nodes: ['n1', 'n2', 'n3'], until: 2000 }
 
 it('detects a node that waits for one peer before contacting the next', () => {
-  expect([...detectSequentialRpcs(simulateProgram(createProgram(false), plan))]).not.toEqual([])
+  expect([...sequentialRpcs.evidence(simulateProgram(createProgram(false), plan))]).not.toEqual([])
 })
 
 it('ignores a node that contacts its peers concurrently', () => {
-  expect([...detectSequentialRpcs(simulateProgram(createProgram(true), plan))]).toEqual([])
+  expect([...sequentialRpcs.evidence(simulateProgram(createProgram(true), plan))]).toEqual([])
 })

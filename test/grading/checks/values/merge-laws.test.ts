@@ -139,6 +139,7 @@ describe('shrinking', () => {
     id: 'laws',
     name: 'Merge laws',
     scenarios: ['test'],
+    modes: [],
     evaluate: (run) => checkMergeLaws(run, mergeLaws),
   }
   const grader = createTestGrader([], { checks: [check] })

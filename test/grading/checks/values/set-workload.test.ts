@@ -3,7 +3,7 @@ import {
   checkNoLostValues,
   checkNoPhantoms,
   coerceToOtherType,
-  getWritesByValue,
+  findWrites,
 } from '../../../../lib/grading/checks/values/set-workload.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
@@ -129,12 +129,12 @@ describe('coerceToOtherType', () => {
   })
 })
 
-it('getWritesByValue keeps both requests when two clients write the same value', () => {
+it('findWrites keeps both requests when two clients write the same value', () => {
   const run = simulateProgram(sendOnceProgram, {
     operations: [broadcast(100, 'n1', 5, 'c1'), broadcast(100, 'n2', 5, 'c2')],
   })
   expect(
-    getWritesByValue(run, workload)
+    findWrites(run, workload)
       .get('5')
       ?.map(({ client }) => client),
   ).toEqual(['c1', 'c2'])

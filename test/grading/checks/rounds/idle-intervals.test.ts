@@ -1,39 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { findSettingsPeriods } from '../../../../lib/grading/checks/rounds/gossip-settings.ts'
 import { findIdleIntervals } from '../../../../lib/grading/checks/rounds/idle-intervals.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
-import { baseGossipPlan, configure, createGossiper, gossipDefaults } from '../../../support/gossiper.ts'
+import { baseGossipPlan, createGossiper } from '../../../support/gossiper.ts'
 import { broadcast, simulateProgram } from '../../../support/run.ts'
-
-const getPeriods = (plan: Partial<Plan>) =>
-  findSettingsPeriods(simulateProgram(createGossiper(), { ...baseGossipPlan, ...plan }), gossipDefaults).map(
-    ({ node, settings, start, end, isInitial }) => [node, settings.intervalMs, start.at, end.at, isInitial],
-  )
-
-describe('findSettingsPeriods', () => {
-  it('uses the defaults until a client changes them', () => {
-    expect(getPeriods({ operations: [configure(1000, 'n2', 3, 500)] })).toEqual([
-      ['n1', 200, 0, 5000, true],
-      ['n2', 200, 0, 1000, true],
-      ['n2', 500, 1000, 5000, false],
-      ['n3', 200, 0, 5000, true],
-    ])
-  })
-
-  it('resets to the defaults after a crash', () => {
-    expect(
-      getPeriods({
-        nodes: ['n1'],
-        operations: [configure(1000, 'n1', 3, 500)],
-        faults: [{ kind: 'crash', node: 'n1', at: 2000, restartAt: 3000 }],
-      }),
-    ).toEqual([
-      ['n1', 200, 0, 1000, true],
-      ['n1', 500, 1000, 2000, false],
-      ['n1', 200, 3000, 5000, true],
-    ])
-  })
-})
 
 describe('findIdleIntervals', () => {
   const getIntervals = (plan: Partial<Plan> = {}) =>

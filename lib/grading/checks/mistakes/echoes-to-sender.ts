@@ -1,0 +1,30 @@
+import { cite } from '../evidence.ts'
+import { formatTime, formatValue, pluralize } from '../format.ts'
+import { findEchoes } from '../network/echoes.ts'
+import { Forest } from '../network/graph.ts'
+import { findValueForwards } from '../values/forwarded-values.ts'
+import { broadcastWorkload } from '../values/set-workload.ts'
+import type { Mistake } from './mistake.ts'
+
+export const echoesToSender: Mistake = {
+  slug: 'echoes-to-sender',
+  title: 'Values are echoed to the sender',
+  cause: 'The node forwards a value to all its tree neighbors, including the one that sent it.',
+  fix: "Skip the sender, which is src in the handler's second parameter.",
+  exampleTask: '1.2',
+  /** Detects values that follow a single tree but are also sent back to the node they came from. */
+  *evidence(run) {
+    const forwards = findValueForwards(run, broadcastWorkload)
+    const forest = new Forest()
+    if (forwards.some(({ forward: { event } }) => forest.add(event.src, event.dest) !== undefined)) return
+    // An echo with a different message type is probably an ack.
+    const echoes = findEchoes(run, broadcastWorkload, forwards).filter(
+      ({ incoming, outgoing }) => incoming.body.type === outgoing.body.type,
+    )
+    for (const { value, arrival, outgoing } of echoes)
+      yield cite(
+        [arrival, outgoing],
+        `${outgoing.src} received ${formatValue(value)} from ${outgoing.dest} at ${formatTime(arrival.at)} and sent it back at ${formatTime(outgoing.at)}. Echoes made up ${echoes.length} of ${pluralize(forwards.length, 'forward')}.`,
+      )
+  },
+}

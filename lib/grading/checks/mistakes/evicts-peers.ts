@@ -1,0 +1,43 @@
+import { isForward } from '../../../simulator/trace/trace-index.ts'
+import { cite } from '../evidence.ts'
+import { formatTime, pluralize } from '../format.ts'
+import { treeMessageType } from '../values/first-arrivals.ts'
+import type { Mistake } from './mistake.ts'
+
+/** How long to wait after the heal before concluding that the nodes have stopped trying. */
+const gracePeriodMs = 5000
+
+export const evictsPeers: Mistake = {
+  slug: 'evicts-peers',
+  title: 'Unresponsive peers are evicted permanently',
+  cause:
+    'The node permanently stops contacting a peer that fails to reply. During a partition, each side evicts the other, so they never reconnect.',
+  fix: 'Keep retrying unresponsive peers. A retry costs one message, and the peer may be reachable again.',
+  exampleTask: '2.5',
+  reasons: ['value-missing'],
+  /** Detects peers that were evicted during a partition: after the heal, gossip continues only within each side. */
+  *evidence(run) {
+    const { partitions, healedAt } = run
+    if (healedAt === undefined || run.endsAt < healedAt + gracePeriodMs) return
+    const crossesPartition = ({ src, dest }: { src: string; dest: string }) =>
+      partitions.some(({ links }) => links.has(`${src}>${dest}`))
+    const gossip = run.index.serverMessages.filter(
+      (sent) => isForward(sent) && sent.event.body.type !== treeMessageType,
+    )
+    const crossing = gossip.filter(({ event }) => crossesPartition(event))
+    const lost = crossing.filter(({ drops }) => drops.some(({ reason }) => reason === 'partition'))
+    const sameSide = gossip.filter(
+      ({ event }) => event.at > healedAt + gracePeriodMs && !crossesPartition(event),
+    )
+    if (sameSide.length === 0) return
+    if (crossing.some(({ event }) => event.at >= healedAt)) return
+    const last = lost.at(-1)
+    if (last === undefined) return
+    // Cite each value's origin, because gossip may carry only digests.
+    for (const { learned } of run.index.replicaState.values())
+      yield cite(
+        [learned.values().next().value],
+        `The partition dropped ${pluralize(lost.length, 'gossip message')}, the last at ${formatTime(last.event.at)}. No gossip crossed after it healed at ${formatTime(healedAt)}, although nodes sent ${pluralize(sameSide.length, 'message')} within their own side after ${formatTime(healedAt + gracePeriodMs)}.`,
+      )
+  },
+}

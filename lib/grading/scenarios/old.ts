@@ -1,6 +1,0 @@
-export { broadcastWorkload } from '../checks/values/set-workload.ts'
-export { type BroadcastWorkloadRequest, buildBroadcastPlan } from './broadcast.ts'
-export { buildIsolatedPlan } from './isolated.ts'
-export { buildPeriodicPlan, readAllNodes, type TimedRequest } from './periodic.ts'
-export { buildReplicaPlan } from './replicas.ts'
-export { buildScriptPlan } from './script.ts'
