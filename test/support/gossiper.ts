@@ -3,7 +3,7 @@ import type { Value } from '../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from './in-process-program.ts'
 
-export const gossipDefaults = { fanout: 2, intervalMs: 200 }
+const gossipDefaults = { fanout: 2, intervalMs: 200 }
 
 /** Hooks and flags for injecting bugs. */
 export type GossiperOverrides = {

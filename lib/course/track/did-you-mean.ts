@@ -3,6 +3,6 @@ export function didYouMean(suggestions: string[], fallback: string): string {
 }
 
 /** "a, b, or c" */
-export function formatAlternatives(names: string[]): string {
+function formatAlternatives(names: string[]): string {
   return new Intl.ListFormat('en', { type: 'disjunction' }).format(names)
 }

@@ -74,12 +74,6 @@ export function formatOccurrences(count: number): string {
   return count === 1 ? 'once' : count === 2 ? 'twice' : pluralize(count, 'time')
 }
 
-/** "the one reply", "both replies", "all 12 replies" */
-export function formatAllOf(count: number, noun: string, plural = `${noun}s`): string {
-  if (count === 1) return `the one ${noun}`
-  return count === 2 ? `both ${plural}` : `all ${pluralize(count, noun, plural)}`
-}
-
 /** "a", "a and b", "a, b and c" */
 export function formatFullList(items: readonly string[]): string {
   return items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`

@@ -11,7 +11,7 @@ import noDedup from '../../../solutions/1-naive-broadcast/1-basic-broadcast/mist
 import { expectFailure } from '../../support/finding.ts'
 import { lostValuesCheck, runLargeScenario, runSmallScenario } from '../../support/grader.ts'
 import { sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
-import { broadcast, simulateProgram, workload } from '../../support/run.ts'
+import { broadcast, simulateProgram } from '../../support/run.ts'
 
 const createMistake = (slug: string, evidence: Mistake['evidence']): Mistake => ({
   slug,
@@ -82,7 +82,7 @@ describe('findEvidence', () => {
 
 describe('findMistake', () => {
   const onlyInLarge = createMistake('only-in-large', (run) =>
-    run.trace.plan.scenario === 'large' ? detectNoForwarding(run, workload) : [],
+    run.trace.plan.scenario === 'large' ? neverForwards.evidence(run) : [],
   )
 
   it('picks the first mistake with evidence, and the first failure that shows it', () => {

@@ -32,7 +32,7 @@ describe('a message budget', () => {
   const costCheck: Check = {
     ...otherCheck,
     id: 'cost',
-    acceptsPartialRuns: true,
+    modes: ['partial-runs'],
     evaluate: () => fail({ reason: 'too-many-messages', message: '', steps: [step.note(0, '')] }),
   }
   const collect = (checks: Check[]) => {
