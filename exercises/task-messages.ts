@@ -44,9 +44,9 @@ declare module 'gossip-workbench' {
     }
     /** Implement Gossip Fanout with Random Peer Selection */
     '2.1': {
-      configure: { request: { fanout: number }; reply: { type: 'configure_ok' } }
       broadcast: { request: { message: number | string }; reply: { type: 'broadcast_ok' } }
       read: { request: object; reply: { type: 'read_ok'; messages: (number | string)[] } }
+      configure: { request: { fanout: number }; reply: { type: 'configure_ok' } }
     }
     /** Calculate Minimum Fanout for Reliable Delivery */
     '2.2': {

@@ -13,7 +13,7 @@ const plan: Plan = {
   nodes: ['n1', 'n2'],
   topology: { n1: ['n2'], n2: ['n1'] },
   latency: { kind: 'constant', ms: 10 },
-  faults: [{ kind: 'partition', name: 'cut', from: 1, to: 1000, links: [{ from: ['n1'], to: ['n2'] }] }],
+  faults: [{ kind: 'partition', name: 'halves', from: 1, to: 1000, links: [{ from: ['n1'], to: ['n2'] }] }],
   operations: [{ at: 100, client: 'c1', node: 'n1', body: { type: 'broadcast', message: 7 } }],
   observe: { request: { type: 'read' }, reply: 'read_ok', field: 'messages' },
   contract: { broadcast: { message: 'value' } },
@@ -21,7 +21,7 @@ const plan: Plan = {
 }
 
 const cwd = createTempDir({
-  'cut.plan.json': serializePlanFile({ task: '1.1', plan }),
+  'partition.plan.json': serializePlanFile({ task: '1.1', plan }),
   'plans/short.plan.json': serializePlanFile({ task: '1.1', plan: { ...plan, until: 1500 } }),
   'copies.plan.json': serializePlanFile({
     task: '1.1',
@@ -74,15 +74,15 @@ describe.concurrent('a plan file', () => {
   })
 
   it('is drawn by trace', async () => {
-    const result = await runWorkbench(['trace', 'cut.plan.json', '--file', floods], { cwd })
+    const result = await runWorkbench(['trace', 'partition.plan.json', '--file', floods], { cwd })
     expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('Network: n1-n2') })
   })
 
   it('is rendered as HTML by report', async () => {
-    expect(await runWorkbench(['report', 'cut.plan.json', '--file', floods], { cwd })).toMatchObject({
+    expect(await runWorkbench(['report', 'partition.plan.json', '--file', floods], { cwd })).toMatchObject({
       code: 0,
     })
-    expect(readFileSync(join(cwd, 'cut.html'), 'utf8')).toContain('1.1')
+    expect(readFileSync(join(cwd, 'partition.html'), 'utf8')).toContain('1.1')
   })
 
   it.each(['replay', 'trace', 'report'])('is a usage error for %s if it is invalid', async (command) => {
@@ -93,7 +93,7 @@ describe.concurrent('a plan file', () => {
 
 it('completion offers plan files, and falls back to paths', () => {
   const complete = (word: string) => listCompletions(['replay', word], cwd).map((line) => line.split('\t')[0])
-  expect(complete('c')).toContain('cut.plan.json')
+  expect(complete('p')).toContain('partition.plan.json')
   expect(complete('plans/')).toContain('plans/short.plan.json')
   expect(complete('pla')).toEqual([':0'])
 })

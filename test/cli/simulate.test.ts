@@ -49,7 +49,7 @@ describe('workbench simulate', () => {
     for (const model of ['feedback-counter', 'feedback-coin', 'blind-counter', 'blind-coin']) {
       const result = await runJson(`--nodes 500 --model ${model} --k 2`)
       expect(result).toMatchObject({ nodes: 500, direction: 'push', k: 2 })
-      expect(`${result.when}-${result.stop}`).toBe(model)
+      expect(`${result.feedbackMode}-${result.stopRule}`).toBe(model)
       expect(result.spreading.at(-1)).toBe(0)
       expect(result.residue).toBeCloseTo(1 - result.informed.at(-1) / 500, 12)
     }

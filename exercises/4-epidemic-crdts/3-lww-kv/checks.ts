@@ -110,7 +110,7 @@ export function* readsMatchStore(run: Run) {
 /** Every stored value must come from a client request for that key, acknowledged or not. */
 export function storesOnlyWrittenValues(run: Run) {
   const writes = getWritesByEntry(run)
-  const phantom = getStoreHistory(run).allSpans.find(({ entryId }) => !writes.has(valueKey(entryId)))
+  const phantom = getStoreHistory(run).allSpans.find(({ entryId }) => !writes.has(entryId))
   if (phantom === undefined) return checkCausalPaths(run, writes)
   return fail({
     reason: 'phantom-value',

@@ -66,7 +66,7 @@ export function planRace(config: RaceConfig, mode: ConflictMode): PlannedRace {
     faults: [
       {
         kind: 'partition',
-        name: 'cut',
+        name: 'all isolated',
         from: raceTimeline.partitionAt,
         to: raceTimeline.healAt,
         links: isolateAll(nodes),

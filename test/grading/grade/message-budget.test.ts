@@ -28,7 +28,13 @@ describe('a message budget', () => {
   })
 
   const { trace } = runWith({ limit: 3, from: 0 })
-  const otherCheck: Check = { id: 'other', name: 'Other', scenarios: ['load'], evaluate: () => holds }
+  const otherCheck: Check = {
+    id: 'other',
+    name: 'Other',
+    scenarios: ['load'],
+    modes: [],
+    evaluate: () => holds,
+  }
   const costCheck: Check = {
     ...otherCheck,
     id: 'cost',

@@ -1,4 +1,4 @@
-import { chiSquareTail } from './chi-square-tail.ts'
+import { chiSquareTail } from './chi-square.ts'
 
 /** Inverts `chiSquareTail` by bisection. */
 export function chiSquareCriticalValue(degreesOfFreedom: number, probability: number): number {

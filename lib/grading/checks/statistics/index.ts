@@ -3,7 +3,6 @@
 export { lgamma } from 'mathjs/number'
 export { binomialBounds } from './binomial-bounds.ts'
 export { chernoffBound } from './chernoff-bound.ts'
+export { chiSquareTail, pearsonChiSquare } from './chi-square.ts'
 export { chiSquareCriticalValue } from './chi-square-critical-value.ts'
-export { chiSquareTail } from './chi-square-tail.ts'
 export { gammaTail } from './gamma-tail.ts'
-export { pearsonChiSquare } from './pearson.ts'

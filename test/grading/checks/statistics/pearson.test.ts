@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { pearsonChiSquare } from '../../../../lib/grading/checks/statistics/pearson.ts'
+import { pearsonChiSquare } from '../../../../lib/grading/checks/statistics/chi-square.ts'
 
 describe("Pearson's statistic", () => {
   it("matches the textbook result for Mendel's peas", () => {

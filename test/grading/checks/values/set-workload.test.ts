@@ -135,7 +135,7 @@ it('findWrites keeps both requests when two clients write the same value', () =>
   })
   expect(
     findWrites(run, workload)
-      .get('5')
+      .get(5)
       ?.map(({ client }) => client),
   ).toEqual(['c1', 'c2'])
 })
