@@ -44,9 +44,9 @@ declare module 'gossip-workbench' {
     }
     /** Implement Gossip Fanout with Random Peer Selection */
     '2.1': {
-      configure: { request: { fanout: number }; reply: { type: 'configure_ok' } }
       broadcast: { request: { message: number | string }; reply: { type: 'broadcast_ok' } }
       read: { request: object; reply: { type: 'read_ok'; messages: (number | string)[] } }
+      configure: { request: { fanout: number }; reply: { type: 'configure_ok' } }
     }
     /** Calculate Minimum Fanout for Reliable Delivery */
     '2.2': {
@@ -150,6 +150,11 @@ declare module 'gossip-workbench' {
       open: { request: { seats: number }; reply: { type: 'open_ok' } }
       buy: { request: object; reply: { type: 'buy_ok' } }
       left: { request: object; reply: { type: 'left_ok'; left: number } }
+    }
+    /** Implement a PN-Counter */
+    '5.5': {
+      add: { request: { delta: number }; reply: { type: 'add_ok' } }
+      read: { request: object; reply: { type: 'read_ok'; value: number } }
     }
   }
 }

@@ -75,6 +75,9 @@ const mutations: Mutation[] = [
   ['4.5', 'counts-replicated-writes', 'solution.ts', 'total_writes: writes', 'total_writes: messages', 'tied-writes'],
   ['2.4', 'ambiguous-digest-encoding', 'variants/three-legs.ts', '+ fingerprint(message)', '+ (Number(message) || 0)', 'digests generated:1001 generated:1002 generated:1003 generated:1004 generated:1005 generated:1006'],
   ['2.5', 'excessive-hop-delay', 'solution.ts', 'of node.peers) send', 'of node.peers.slice(1)) send', 'load'],
+  ['5.5', 'double-counting', 'solution.ts', 'sum(increments) - sum', 'sum(increments) + sum', 'up-and-down partition'],
+  ['5.5', 'merge-picks-one-total', 'variants/operation-log.ts', 'if (applied.has(id))', 'if (applied.size > 0)', 'increments'],
+  ['5.5', 'merge-drops-decrements', 'variants/versioned-totals.js', 'node.every(2000, publish)', '', 'partition'],
 ]
 
 it.each(mutations)(
@@ -141,6 +144,9 @@ const otherSpellings: Mutation[] = [
   ['2.4', 'stale-digest', 'variants/three-legs.ts', 'learn(messages)', 'for (const value of messages) seen.add(value)', 'small-set:1001 small-set:1002'],
   ['2.5', 'excessive-hop-delay', 'solution.ts', 'batchDelayMs = 150', 'batchDelayMs = 600', 'load'],
   ['2.5', 'fire-and-forget', 'solution.ts', 'node.every(1000, repair)', '', 'partition'],
+  ['5.5', 'double-counting', 'variants/operation-log.ts', 'if (applied.has(id)) return', '', 'increments'],
+  ['5.5', 'merge-picks-one-total', 'solution.ts', 'counter[node.id]', 'counter.shared', 'increments'],
+  ['5.5', 'merge-drops-decrements', 'solution.ts', 'merge(decrements, state.decrements)', '', 'up-and-down'],
 ]
 
 it.each(otherSpellings)(

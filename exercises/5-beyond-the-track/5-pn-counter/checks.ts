@@ -1,0 +1,87 @@
+import { fail, failRequest, format, memoizePerRun, type Run, step, sum } from '#checks'
+import { getStoreHistory } from '#stores'
+import { type Operation, type SentMessage, withoutIds } from '#trace'
+
+export const replyWithinMs = 1000
+
+/** Measured from the last fault or the last add, whichever is later. */
+export const convergeWithinMs = 5000
+
+export const getDelta = ({ request }: Operation) => request.delta as number
+export const sumDeltas = (adds: Operation[]) => sum(adds.map(getDelta))
+export const findAddsUntil = (run: Run, at: number) =>
+  run.requests('add').filter((add) => add.invokedAt <= at)
+
+/** Every change to a node's value, in time order. A node's first change is its value at startup. */
+export const getChanges = memoizePerRun((run) => {
+  const latest = new Map<string, number>()
+  return getStoreHistory(run).allSpans.map(({ value, startEvent: event, endEvent }) => {
+    const { node, at } = event
+    const [before, after] = [latest.get(node) ?? 0, value as number]
+    latest.set(node, after)
+    return { node, at, before, after, event, until: endEvent?.at ?? Infinity, trigger: run.triggerOf(event) }
+  })
+})
+type Change = ReturnType<typeof getChanges>[number]
+
+export function* readsAreIntegers(run: Run) {
+  for (const { operation, node, reply } of run.exchanges('read')) {
+    const message = `${node} should reply with an integer "value", but it sent ${format.value(reply.value)}.`
+    if (!Number.isInteger(reply.value)) yield failRequest(operation, { reason: 'not-an-integer', message })
+  }
+}
+
+export function* readsSumOfAdds(run: Run) {
+  const possibleSums = new Set([0])
+  let counted = 0
+  for (const change of getChanges(run)) {
+    const adds = findAddsUntil(run, change.at)
+    for (const add of adds.slice(counted))
+      for (const total of [...possibleSums]) possibleSums.add(total + getDelta(add))
+    counted = adds.length
+    if (possibleSums.has(change.after)) continue
+    yield fail({
+      reason: 'impossible-value',
+      message: `${change.node}'s value was ${change.after}, which isn't the sum of any of the adds so far (${listDeltas(adds)}).`,
+      steps: explainChange(adds, change),
+    })
+  }
+}
+
+export function* convergesToTotal(run: Run) {
+  const adds = run.requests('add')
+  const total = sumDeltas(adds)
+  const quietAt = Math.max(run.healedAt ?? 0, run.plan.faultFreeAt ?? 0, adds.at(-1)?.invokedAt ?? 0)
+  const deadline = quietAt + convergeWithinMs
+  for (const change of getChanges(run)) {
+    const { node, after, until } = change
+    if (after === total || until <= deadline) continue
+    const at = Math.max(deadline, change.at)
+    const sent = run.messages({ to: node }).filter(({ event }) => event.at > change.at && event.at < at)
+    const lastMessage = sent.findLast(hasPayload)
+    yield fail({
+      reason: 'wrong-total',
+      message: `${node}'s value was ${after} at ${format.time(at)}, but the adds (${listDeltas(adds)}) sum to ${total}.`,
+      expected: total,
+      actual: after,
+      steps: [
+        ...explainChange(adds, change),
+        ...run.events('partition', 'heal').slice(-2).map(step.fault),
+        lastMessage && step.sent(lastMessage),
+        step.missing(at, `${node}'s value should have been ${total} by now.`, { node }),
+      ],
+    })
+  }
+}
+
+const listDeltas = (adds: Operation[]) => adds.map(getDelta).join(', ') || 'none'
+const hasPayload = ({ event }: SentMessage) => Object.keys(withoutIds(event.body)).length > 1
+
+/** Shows only the last few adds, in case the run couldn't be shrunk. */
+function explainChange(adds: Operation[], { node, before, after, event, trigger }: Change) {
+  return [
+    ...adds.slice(-4).map((add) => step.requested(add)),
+    trigger.kind === 'node' && step.received(trigger.message),
+    before !== after && step.event(event, `${node}'s value changed from ${before} to ${after}.`),
+  ]
+}

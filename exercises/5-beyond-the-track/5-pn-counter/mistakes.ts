@@ -1,0 +1,58 @@
+import { cite, format, type Mistake, type Run, sum } from '#checks'
+import { missingReply } from '#mistakes'
+import { findAddsUntil, getChanges, getDelta, sumDeltas } from './checks.ts'
+
+/** The changes that a message from a peer caused. */
+const findMerges = (run: Run) =>
+  getChanges(run).flatMap(({ trigger, ...change }) =>
+    trigger.kind === 'node' ? { ...change, ...trigger } : [],
+  )
+
+export const mistakes: Mistake[] = [
+  missingReply,
+  {
+    slug: 'double-counting',
+    title: 'Adds are counted more than once',
+    cause: "The program adds a peer's total or delta to its own, even if it has already counted it.",
+    fix: "Make the merge idempotent. Keep one entry per node and take each entry's maximum, or give each add a unique ID and ignore IDs that you've seen.",
+    reasons: ['impossible-value', 'wrong-total'],
+    *evidence(run) {
+      for (const { node, at, after, from, message, event } of findMerges(run)) {
+        // Comparing magnitudes rules out a wrong sign as the explanation.
+        const limit = sum(findAddsUntil(run, at).map((add) => Math.abs(getDelta(add))))
+        const text = `At ${format.time(at)}, a message from ${from} changed ${node}'s value to ${after}. Even without their signs, the deltas so far sum to only ${limit}.`
+        if (Math.abs(after) > limit) yield cite([message, event], text)
+      }
+    },
+  },
+  {
+    slug: 'merge-picks-one-total',
+    title: "A merge replaces one node's adds with another's",
+    cause: "The merge keeps only one node's count, such as the larger total or the last one to arrive.",
+    fix: 'Keep one entry per node, and let each node add only to its own. Merge entry by entry, and read the sum.',
+    reasons: ['wrong-total'],
+    *evidence(run) {
+      for (const { node, at, before, after, from, message, event } of findMerges(run)) {
+        const sumAt = (id: string) => sumDeltas(findAddsUntil(run, at).filter((add) => add.node === id))
+        const text = `Clients added ${before} at ${node} and ${after} at ${from}. At ${format.time(at)}, a message from ${from} changed ${node}'s value to ${after} instead of ${before + after}.`
+        if (before > 0 && after > 0 && before === sumAt(node) && after === sumAt(from))
+          yield cite([message, event], text)
+      }
+    },
+  },
+  {
+    slug: 'merge-drops-decrements',
+    title: 'Merges ignore decrements',
+    cause: 'The merge takes the maximum of a number that can go down, or it skips the decrements.',
+    fix: 'A maximum keeps the copy from before a decrement, so count decrements in a second grow-only counter. Merge both counters, and subtract when you read.',
+    reasons: ['wrong-total'],
+    *evidence(run) {
+      if (findMerges(run).length === 0) return
+      for (const { node, at, before, after, event } of getChanges(run)) {
+        const text = `At ${format.time(at)}, ${node}'s value fell from ${before} to ${after}. Messages between nodes raised values in this run, but never lowered one.`
+        if (after < before) yield cite([event], text)
+      }
+    },
+    isRefutedBy: (run) => findMerges(run).some(({ before, after }) => after < before),
+  },
+]

@@ -1,0 +1,16 @@
+import type { Node } from 'gossip-workbench'
+
+// Each handler receives the message body as its first argument and the full message, which includes the
+// sender's ID in `src`, as its second.
+// The node API is documented in ../.workbench/types/gossip-workbench.d.ts.
+export default function (node: Node<'5.5'>) {
+  // The request's `delta` field is an integer, which may be negative or zero. Reply with { type: 'add_ok' }.
+  node.on('add', () => {
+    throw node.error(10, 'Not written yet: record the delta and make sure that every node counts it once.')
+  })
+
+  // Replace 0 with the sum of the adds that this node knows about.
+  node.on('read', () => {
+    return { type: 'read_ok', value: 0 }
+  })
+}

@@ -1,0 +1,21 @@
+/** Bug: keeps one total and merges by maximum, which loses concurrent adds. */
+import type { Node } from 'gossip-workbench'
+
+export default function (node: Node) {
+  let total = 0
+
+  node.on('add', ({ delta }) => {
+    total += delta
+    return { type: 'add_ok' }
+  })
+
+  node.on('read', () => ({ type: 'read_ok', value: total }))
+
+  node.on('gossip', (body) => {
+    total = Math.max(total, body.total)
+  })
+
+  node.every(500, () => {
+    for (const peer of node.peers) node.send(peer, { type: 'gossip', total })
+  })
+}
