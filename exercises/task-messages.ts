@@ -151,5 +151,10 @@ declare module 'gossip-workbench' {
       buy: { request: object; reply: { type: 'buy_ok' } }
       left: { request: object; reply: { type: 'left_ok'; left: number } }
     }
+    /** Implement a PN-Counter */
+    '5.5': {
+      add: { request: { delta: number }; reply: { type: 'add_ok' } }
+      read: { request: object; reply: { type: 'read_ok'; value: number } }
+    }
   }
 }
