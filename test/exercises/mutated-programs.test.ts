@@ -1,54 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import path from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
-import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { solutionsFolder } from '../../lib/course/track/solutions.ts'
-import { Run } from '../../lib/grading/checks/run.ts'
+import { describe, expect, it } from 'vitest'
 import { findMistake } from '../../lib/grading/grade/diagnose.ts'
-import { evaluateRun, isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
-import type { Grader } from '../../lib/grading/grade/grader.ts'
-import { bundleProgram } from '../../lib/runtime/sandbox/bundle.ts'
-import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import { isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
 import { defaultCaps } from '../../lib/simulator/trace/plan.ts'
-import type { Trace } from '../../lib/simulator/trace/trace.ts'
+import { setUpMutants } from '../support/mutants.ts'
 import { buildScenarioPlan } from '../support/task-grading.ts'
 
-const tasks = allTasks(loadTrack(findPackageRoot()))
-const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
-const folder = mkdtempSync(path.join(tmpdir(), 'mutations-'))
+const loadTask = setUpMutants()
 
-afterAll(async () => {
-  await sandbox.close()
-  rmSync(folder, { recursive: true })
-})
-
-async function loadTask(number: string) {
-  const task = tasks.find((candidate) => candidate.number === number)
-  if (task === undefined) throw new Error(`no task ${number}`)
-  const { default: grader } = (await import(path.join(task.folder, 'grader.ts'))) as { default: Grader }
-  /** Grades one of the task's programs after replacing `from` with `to` in its source. */
-  const gradeMutant = async (file: string, from: string, to: string, runs: string) => {
-    const source = readFileSync(path.join(solutionsFolder(task), file), 'utf8')
-    expect(source).toContain(from)
-    const edited = path.join(folder, path.basename(file))
-    writeFileSync(edited, source.replaceAll(from, to))
-    const bundled = await bundleProgram(edited)
-    if (bundled.kind !== 'built') throw new Error(bundled.problem.message)
-    const plans = runs.split(' ').map((run) => {
-      const [scenario = '', seed = 1001] = run.split(':')
-      return buildScenarioPlan(grader, scenario, Number(seed))
-    })
-    const traces: Trace[] = []
-    await sandbox.run(bundled.bundle, plans, (trace) => traces.push(trace))
-    expect(traces.map(({ end }) => end.kind)).toEqual(plans.map(() => 'finished'))
-    return traces.map((trace) => evaluateRun(grader, new Run(trace)))
-  }
-  return { grader, gradeMutant }
-}
-
-/** `runs` is a space-separated list of `scenario` or `scenario:seed`. The default seed is 1001. */
 type Mutation = [task: string, slug: string, file: string, from: string, to: string, runs: string]
 
 // biome-ignore format: one row per line

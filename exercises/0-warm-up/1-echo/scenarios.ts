@@ -14,7 +14,9 @@ import {
 import type { Contract, Json } from '#trace'
 
 export const contract: Contract = { echo: { echo: 'any' } }
-export const replySchemas: ReplySchemas = { echo: { type: 'echo_ok', fields: { echo: 'any' } } }
+export const replySchemas: ReplySchemas = {
+  echo: { type: 'echo_ok', fields: { echo: 'any' }, isStrict: true },
+}
 
 const plan = definePlans({ contract, latency: { kind: 'constant', ms: 10 } })
 

@@ -18,8 +18,8 @@ import { convergesToTotal, convergeWithinMs } from './checks.ts'
 export const contract: Contract = { add: { delta: 'integer' }, read: {} }
 
 export const replySchemas: ReplySchemas = {
-  add: { type: 'add_ok', fields: {} },
-  read: { type: 'read_ok', fields: { value: 'integer' } },
+  add: { type: 'add_ok', fields: {}, isStrict: true },
+  read: { type: 'read_ok', fields: { value: 'integer' }, isStrict: true },
 }
 
 const settleMs = convergeWithinMs + 500

@@ -12,9 +12,9 @@ export const broadcastContract: Contract = {
 }
 
 export const broadcastReplySchemas: ReplySchemas = {
-  topology: { type: 'topology_ok', fields: {} },
-  broadcast: { type: 'broadcast_ok', fields: {} },
-  read: { type: 'read_ok', fields: { messages: 'values' } },
+  topology: { type: 'topology_ok', fields: {}, isStrict: true },
+  broadcast: { type: 'broadcast_ok', fields: {}, isStrict: true },
+  read: { type: 'read_ok', fields: { messages: 'values' }, isStrict: true },
 }
 
 export const broadcastObserver: ObserverConfig = {

@@ -19,6 +19,8 @@ type ReplySchema = {
   items?: { [field: string]: string[] }
   /** Error codes that are also valid replies. */
   errors?: number[]
+  /** Rejects extra fields. Set it for the replies that Maelstrom validates. */
+  isStrict?: boolean
 }
 
 type SchemaError = { reason: string; problem: string; actual: Json | undefined }
@@ -143,12 +145,10 @@ function findMissingFields(object: object, documented: string[]): SchemaError | 
   return { reason: 'missing-field', problem: `is missing the ${formatFields(missing)}`, actual: missing }
 }
 
-/** Extra fields matter only in the replies that Maelstrom validates. */
-function findExtraFields(body: Body, { type, fields }: ReplySchema): SchemaError | undefined {
-  const isValidated = type === 'read_ok' ? 'messages' in fields : /^(echo|topology|broadcast)_ok$/.test(type)
+function findExtraFields(body: Body, { fields, isStrict }: ReplySchema): SchemaError | undefined {
   const isDocumented = (field: string) => [field, `${field}?`].some((name) => Object.hasOwn(fields, name))
   const extra = Object.keys(body).filter((field) => !isHeader(field) && !isDocumented(field))
-  if (!isValidated || extra.length === 0) return undefined
+  if (!isStrict || extra.length === 0) return undefined
   return {
     reason: 'extra-field',
     problem: `has the extra ${formatFields(extra)}, which Maelstrom would reject`,

@@ -15,6 +15,6 @@ export function findUnreadableStore({ trace }: Run): Violation | undefined {
   return fail({
     reason: 'unreadable-state',
     message: `Couldn't read ${event.node}'s state: ${event.problem}.`,
-    steps: [step.event(event, `The workbench tried to read ${event.node}'s store.`)],
+    steps: [step.event(event, `The workbench tried to read ${event.node}'s state.`)],
   })
 }

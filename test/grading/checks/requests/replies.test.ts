@@ -11,8 +11,8 @@ import { storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast, read, request, simulateProgram } from '../../../support/run.ts'
 
 const schemas: ReplySchemas = {
-  broadcast: { type: 'broadcast_ok', fields: {} },
-  read: { type: 'read_ok', fields: { messages: 'values' } },
+  broadcast: { type: 'broadcast_ok', fields: {}, isStrict: true },
+  read: { type: 'read_ok', fields: { messages: 'values' }, isStrict: true },
 }
 
 const check = (main: (node: Node) => void, plan: Partial<Plan> = {}) =>
@@ -39,7 +39,7 @@ describe('checkReplies passes', () => {
 
   it.each([{}, { since: 3 }])('with or without an optional field: %j', (fields) => {
     const optional: ReplySchemas = {
-      read: { type: 'read_ok', fields: { messages: 'values', 'since?': 'integer' } },
+      read: { type: 'read_ok', fields: { messages: 'values', 'since?': 'integer' }, isStrict: true },
     }
     const main = handleReads(() => ({ type: 'read_ok', messages: [], ...fields }))
     const run = simulateProgram(main, { operations: [read(100, 'n1', 'c1')] })
