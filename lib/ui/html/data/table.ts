@@ -4,7 +4,7 @@ import { getTableFailure, type RunViewerState } from '../../viewer/state.ts'
 import type { PageCell, PageTable, TimeSeries } from '../player/run-data.ts'
 import { appendChange, clip, downsample, sortTimes } from './sampling.ts'
 
-export const maxColumns = { value: 10, key: 10, member: 25 }
+export const maxColumns = { counter: 1, value: 10, key: 10, member: 25 }
 const maxRows = 50
 /** Limits the number of samples times the number of cells. */
 const maxEvaluations = 30_000

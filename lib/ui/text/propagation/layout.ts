@@ -77,8 +77,8 @@ function listCounters(
     { heading: 'sent', width: 6, align: 'right' },
     { heading: duplicatesHeading, width: duplicatesHeading.length + 2, align: 'right' },
   ]
-  // SWIM's probes are useful even when they carry no news.
-  return noun === 'member' ? counters.slice(0, 2) : counters
+  // SWIM's probes are useful even when they carry no news, and a counter's messages can't be matched with its values.
+  return noun === 'member' || noun === 'counter' ? counters.slice(0, 2) : counters
 }
 
 /** Drops the columns farthest from `focus` until the table fits. */

@@ -40,7 +40,7 @@ export type PropagationCell = {
 /** The propagation table at one instant. Cells are computed on demand, because a large run shows few of them. */
 export type PropagationModel = {
   /** What each column stands for. */
-  noun: 'value' | 'key' | 'member'
+  noun: 'value' | 'key' | 'counter' | 'member'
   /** The widths fit every `text` and `shortText` of the run, so only a failure can shift the table. */
   columns: { label: string; textWidth: number; shortTextWidth: number }[]
   /** The selected column, or else the one to keep in view. */

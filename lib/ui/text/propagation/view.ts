@@ -7,6 +7,7 @@ import { formatExactTime } from '../space-time/row.ts'
 import type { TableData } from '../table.ts'
 import { pluralize, truncate, wrap } from '../text.ts'
 import { renderLegend } from './cells.ts'
+import { buildCounterModel } from './counter-model.ts'
 import { listEventsUntil, renderHistory } from './history.ts'
 import { chooseLayout, listHiddenCounters } from './layout.ts'
 import { buildMemberModel } from './member-model.ts'
@@ -40,7 +41,8 @@ export function hasPropagation(network: NetworkView): boolean {
 export function buildPropagationModel(network: NetworkView, cursor: TableCursor): PropagationModel {
   const { chart, observe } = network.trace.plan
   if (chart?.kind === 'members') return buildMemberModel(network, cursor)
-  return observe && 'keys' in observe ? buildStoreModel(network, cursor) : buildValueModel(network, cursor)
+  if (!observe || !('keys' in observe)) return buildValueModel(network, cursor)
+  return observe.isSingle ? buildCounterModel(network, cursor) : buildStoreModel(network, cursor)
 }
 
 /** The summary, the header and the column totals. */
@@ -175,7 +177,7 @@ export function describePropagation(network: NetworkView, cursor: TableCursor): 
   return `${summary}. ${titles[noun]} ${columns[focusColumn]?.label} at ${node}: ${model.describeCell(node, focusColumn, 'to')}`
 }
 
-const titles = { value: 'Value', key: 'Key', member: 'Member' }
+const titles = { value: 'Value', key: 'Key', counter: 'Counter', member: 'Member' }
 
 /** Always the same height, so that the table doesn't move when the selection does. */
 function renderSelection(

@@ -122,3 +122,20 @@ it.each([
   for (const network of await simulateTask(folder))
     expect(renderFinalState(network, style).join('\n')).toMatch(expected)
 })
+
+it("shows each node's value of a counter, and never calls one stale", async () => {
+  const [, , network] = (await simulateTask('5-beyond-the-track/5-pn-counter')) as [
+    unknown,
+    unknown,
+    NetworkView,
+  ]
+  const listCells = (at: number) => {
+    const model = buildPropagationModel(network, { at, since: at })
+    return network.propagation.nodes.map((node) => [model.getCell(node, 0).text, model.isUpToDate(node, 0)])
+  }
+  const total = String(network.index.operations.at(-1)?.reply?.body.value)
+  expect(listCells(network.propagation.end)).toEqual(Array(5).fill([total, true]))
+  // During the partition, the larger side is the majority.
+  expect(listCells(11_000).map(([, agrees]) => agrees)).toEqual([false, false, true, true, true])
+  expect(new Set(listStates(network))).toEqual(new Set(['present']))
+})
