@@ -5,6 +5,7 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
+/** A node replies to `echo` with the value that it received. */
 export default defineGrader({
   contract,
   replySchemas,

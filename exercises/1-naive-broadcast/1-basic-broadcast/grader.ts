@@ -20,6 +20,7 @@ import { debrief } from './debrief.ts'
 import { challenge, mistakes } from './mistakes.ts'
 import { problem, scenarios, script } from './scenarios.ts'
 
+/** Flooding on a reliable network. A forward is any message between nodes other than a reply. */
 export default defineGrader({
   contract,
   replySchemas,

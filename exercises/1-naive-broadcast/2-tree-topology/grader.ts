@@ -18,6 +18,10 @@ import { problem, scenarios } from './scenarios.ts'
 /** An echo also exceeds the budget, but its finding is more specific. */
 const usesTree = (run: Run) => [checkNoEchoes(run, workload), applyRule(limitsForwards, run)]
 
+/**
+ * Broadcast over a spanning tree of the topology, on a reliable network. A forward is any message between nodes other
+ * than a reply. The radius is the hop count from the most central node to the one farthest from it.
+ */
 export default defineGrader({
   contract,
   replySchemas,

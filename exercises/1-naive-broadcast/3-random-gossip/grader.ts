@@ -18,11 +18,13 @@ import { idleScenarios, problem, scenarios } from './scenarios.ts'
 
 const restartScenarios = ['restart', 'generated-restarts']
 
+/** The deadline starts with the last write, or with a node's restart if that's later. */
 function* converges(run: Run) {
   yield checkConvergenceDeadline(run, workload, convergenceMs)
   yield checkNoLostValues(run, workload)
 }
 
+/** Periodic gossip to random neighbors, with 20% message loss. Nodes crash for good, or restart with no state. */
 export default defineGrader({
   contract,
   replySchemas,

@@ -15,6 +15,9 @@ import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 const crashes = ['crash-after-ack', 'generated-crash']
 const faultFree = { except: crashes }
 
+/**
+ * Flooding in batches. `configure` sets a node's `max_batch` and `max_delay_ms`. Only the last star involves faults.
+ */
 export default defineGrader({
   contract,
   replySchemas,

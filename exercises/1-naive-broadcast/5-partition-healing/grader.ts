@@ -17,6 +17,7 @@ import { debrief } from './debrief.ts'
 import { challenge, mistakes } from './mistakes.ts'
 import { problem, scenarios, schedules } from './scenarios.ts'
 
+/** Broadcast that survives message loss and partitions of up to a minute. Nodes never crash. */
 export default defineGrader({
   contract,
   replySchemas,

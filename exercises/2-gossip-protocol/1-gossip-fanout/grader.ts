@@ -16,6 +16,7 @@ import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 const uniformityCheck = (rule: Rule, options: CheckOptions) =>
   check('uniform-peers', 'Picks a new, uniformly random set of peers for each value', rule, options)
 
+/** Forward-once gossip on a reliable network. The fanout K starts at 2, and `configure` changes it. */
 export default defineGrader({
   contract,
   replySchemas,

@@ -5,10 +5,14 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
+/**
+ * A calculator on one node. In each round, a sender picks K distinct random peers. `calc_fanout` assumes that only the
+ * first node sends, so `miss_prob` is (1 − K/(nodes − 1))^rounds for a given peer. In `simulate_gossip` and in the
+ * epidemic model, every informed node sends, and the question is whether any node is missed.
+ */
 export default defineGrader({
   contract,
   replySchemas,
-  writeType: 'broadcast',
   scenarios,
   featuredScenario: 'examples',
   checks: [
@@ -24,6 +28,7 @@ export default defineGrader({
     check('independent-trials', 'simulate_gossip runs new random trials for every request', variesResults, {
       only: ['simulations'],
     }),
+    // Compares with the exact distribution. A correct program fails by chance less than once in a million runs.
     check(
       'simulations',
       'The simulated delivery rate and rounds are right, within sampling error',

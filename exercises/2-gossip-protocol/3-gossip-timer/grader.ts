@@ -16,6 +16,7 @@ const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, deadlin
 const catchesUp = (run: Run) => checkConvergenceDeadline(run, workload, deadlineMs)
 const convergesByPull = (run: Run) => checkAckedValuesAfterHeal(run, workload, pullDeadlineMs)
 
+/** Gossip on a timer. A round sends `gossip_sync` to K random peers. `configure` changes K and the interval. */
 export default defineGrader({
   contract,
   replySchemas,

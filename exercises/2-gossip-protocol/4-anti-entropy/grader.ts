@@ -15,6 +15,7 @@ import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, deadlineMs)
 
+/** Anti-entropy. In an exchange, two nodes compare digests of their sets and repair any difference. */
 export default defineGrader({
   contract,
   replySchemas,

@@ -10,6 +10,11 @@ const isCheap = (run: Run) => limitsCost(run, limits.perOp)
 const isCheaperAndFast = (run: Run) => [...limitsCost(run, limits.starPerOp), ...limitsLatency(run)]
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, healWithinMs)
 
+/**
+ * Broadcast within a budget. The `load` scenario has 25 nodes, 100 ms per hop and 100 requests/s, half of them reads.
+ * Cost is messages between nodes, replies included, per client request. A value's latency lasts until every node has
+ * it. `gossip_stats` reports a node's client broadcasts, its messages other than replies, their ratio, and its values.
+ */
 export default defineGrader({
   contract,
   replySchemas,

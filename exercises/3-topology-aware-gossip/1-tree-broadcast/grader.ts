@@ -15,6 +15,7 @@ import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 const inClusters: CheckOptions = { except: ['one-node'], modes: ['partial-runs'] }
 const oneCopy = 'Each node gets exactly one copy of a value, over a tree edge'
 
+/** Broadcast over a tree of the program's choice, which `tree_info` reports. The network is reliable. */
 export default defineGrader({
   contract,
   replySchemas,
@@ -32,6 +33,7 @@ export default defineGrader({
     ),
     check('degree', 'A node has at most 8 neighbors', (run) => checkMaxDegree(run, 8), inClusters),
     check('diameter', 'The diameter is at most 4 · ⌈log₂ n⌉ hops, for n nodes', checkDiameter, inClusters),
+    // Two rules, reported as one check. A copy is a message to a peer that carries the value.
     check('copies', oneCopy, sendsOneCopyPerNode, inClusters),
     check('copies', oneCopy, usesOnlyTreeEdges, inClusters),
     noLostValuesCheck(workload),

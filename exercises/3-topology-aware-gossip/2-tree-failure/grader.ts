@@ -7,6 +7,7 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
+/** 3.1's tree, plus acks and a fallback for nodes that crash, restart with no state, or pause. */
 export default defineGrader({
   contract,
   replySchemas,

@@ -9,6 +9,7 @@ import { problem, scenarios } from './scenarios.ts'
 const eachSideConverges = (run: Run) => converges(run, 'group')
 const clusterConverges = (run: Run) => converges(run, 'cluster')
 
+/** The program simulates the partition itself: `partition` replaces a node's blocklist, and `heal` clears it. */
 export default defineGrader({
   contract,
   replySchemas,

@@ -17,6 +17,7 @@ import { problem, scenarios, schedules } from './scenarios.ts'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
 
+/** A grow-only set, under loss, duplication, reordering and partitions. Clients send `add`, `merge` and `read`. */
 export default defineGrader({
   contract,
   replySchemas,

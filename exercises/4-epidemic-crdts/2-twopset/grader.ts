@@ -35,6 +35,7 @@ const hasValidReads = readValidator((run) => checkSetReads(run, twoPhaseSet))
 const matchesModel = (run: Run) => checkSetModel(run, twoPhaseSet)
 const addsConverge = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
 
+/** A two-phase set, under loss, duplication, reordering and partitions. Clients also `remove` elements, for good. */
 export default defineGrader({
   contract,
   replySchemas,

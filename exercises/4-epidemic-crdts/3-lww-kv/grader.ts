@@ -23,6 +23,7 @@ const isolated = ['script', 'clock-jump', 'merge-orders']
 const keepsWinner = 'Keeps the entry with the highest ts, then node ID (compared as strings)'
 const beatsSeenEntries = 'A write beats every entry that its node has seen for the key'
 
+/** A last-writer-wins store, under network faults and skewed clocks. An entry is a value, its `ts` and its writer. */
 export default defineGrader({
   contract,
   replySchemas,

@@ -25,6 +25,10 @@ import { problem, scenarios, schedules } from './scenarios.ts'
 const lwwScenarios = scenarios.map(({ name }) => name).filter((name) => name.endsWith('-lww'))
 const [inVvMode, inLwwMode] = [{ except: lwwScenarios }, { only: lwwScenarios }]
 
+/**
+ * A store that keeps concurrent writes as siblings (vv mode) or picks the last (lww mode). A value's version vector,
+ * `vc`, counts the writes per client that it builds on. A write's `context` is the vector that its client read.
+ */
 export default defineGrader({
   contract,
   replySchemas,

@@ -13,6 +13,10 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
+/**
+ * A last-writer-wins store, under loss and partitions. `bench_report` returns a node's counts of writes, messages and
+ * keys.
+ */
 export default defineGrader({
   contract,
   replySchemas,

@@ -14,9 +14,10 @@ import { mistakes } from './mistakes.ts'
 import { scaling } from './scaling.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
-/** Removing nodes changes the whole run, and the chart handles any cluster size. */
+/** Failures aren't shrunk, because a smaller cluster would behave differently throughout. */
 const modes: CheckOptions['modes'] = ['no-shrink']
 
+/** SWIM membership. Each node's list shows members as alive or suspect, and omits those that it has dropped. */
 export default defineGrader({
   contract,
   replySchemas,

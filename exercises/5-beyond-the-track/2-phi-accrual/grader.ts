@@ -15,6 +15,10 @@ import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 /** There are no requests to remove, and the first scenarios have only two or three nodes. */
 const modes: CheckOptions['modes'] = ['no-shrink']
 
+/**
+ * A phi accrual failure detector. Nodes gossip a table of heartbeat versions. A peer's φ is t / (m · ln 10), where t
+ * is the time since its last heartbeat, and m is the mean of its last 20 gaps.
+ */
 export default defineGrader({
   contract,
   replySchemas,

@@ -17,6 +17,10 @@ import { problem, scenarios } from './scenarios.ts'
 // Phantoms come first, because a number that comes back as a string would otherwise look like a lost element.
 const hasValidReads = readValidator((run) => [checkNoPhantoms(run, workload), checkSetReads(run, orSet)])
 
+/**
+ * An observed-remove set, under network faults and skewed clocks. A remove cancels only the adds that its node has
+ * seen.
+ */
 export default defineGrader({
   contract,
   replySchemas,

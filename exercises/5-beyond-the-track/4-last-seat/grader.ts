@@ -6,6 +6,7 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios, script } from './scenarios.ts'
 
+/** A bounded counter. Each node sells seats from its own balance, and nodes transfer seats over a faulty network. */
 export default defineGrader({
   contract,
   replySchemas,

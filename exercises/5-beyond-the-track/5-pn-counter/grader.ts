@@ -6,6 +6,7 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
+/** A counter that accepts positive and negative deltas, under loss, duplication, reordering and partitions. */
 export default defineGrader({
   contract,
   replySchemas,

@@ -5,6 +5,7 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
+/** Each node replies to `hello` with its own ID. Define here any term that the names of the checks rely on. */
 export default defineGrader({
   contract,
   replySchemas,
