@@ -2,7 +2,6 @@ import {
   applyRule,
   type CheckOptions,
   check,
-  checkAvailability,
   checkReplies,
   checkScript,
   format,
@@ -13,20 +12,20 @@ import { checkNeighborsOnly, checkQuiescence } from '#gossip'
 import type { ReplySchemas, ScriptStep } from '#scenarios'
 import {
   checkAckedWritesVisible,
-  checkMergeLaws,
   checkNoLostValues,
   checkNoPhantoms,
   checkReads,
   checkReadYourWrites,
-  type MergeLawsSpec,
   type SetWorkload,
 } from '#sets'
 
 // Checks that several tasks share, so that each has the same ID and name in every task.
 
 /** One part of "Follows the protocol", which every task has. See protocol.md for what it may cover. */
-export const protocolCheck = (rule: Rule, options?: CheckOptions) =>
-  check('protocol', 'Follows the protocol', rule, options)
+export const protocolCheck = (sentence: string, rule: Rule, options?: CheckOptions) => ({
+  ...check('protocol', 'Follows the protocol', rule, options),
+  rule: sentence,
+})
 
 /** Skips the run's later checks if this rule fails, because their findings would only be its consequences. */
 export const prerequisite =
@@ -47,55 +46,52 @@ export const readValidator =
     return { skipsLaterChecks: "a node's state couldn't be read", ...finding }
   }
 
-export const repliesCheck = (schemas: ReplySchemas, options?: CheckOptions) => ({
-  ...protocolCheck((run) => checkReplies(run, schemas), options),
-  rule: 'Reply to every client request within 5 s, with the documented type and fields.',
-})
+export const repliesAsDocumented = (schemas: ReplySchemas, options?: CheckOptions) =>
+  protocolCheck(
+    'Reply to every client request within 5 s, with the documented type and fields.',
+    (run) => checkReplies(run, schemas),
+    options,
+  )
 
-export const valueTypesCheck = (script: ScriptStep[]) => ({
-  ...protocolCheck((run) => checkScript(run, script), {
-    only: ['one-node'],
-    modes: ['no-shrink', 'string-values'],
-  }),
-  rule: 'A value is any JSON number or string, and 1 and "1" are different values.',
-})
+export const keepsNumbersAndStringsApart = (script: ScriptStep[]) =>
+  protocolCheck(
+    'A value is any JSON number or string, and 1 and "1" are different values.',
+    (run) => checkScript(run, script),
+    { only: ['one-node'], modes: ['no-shrink', 'string-values'] },
+  )
 
-export const validReadsCheck = (workload: SetWorkload, options?: CheckOptions) => ({
-  ...protocolCheck(
+const readsRule = "A read returns all of the node's values at once, from memory, without changing any state."
+
+export const readsFromMemory = (workload: SetWorkload, options?: CheckOptions) =>
+  protocolCheck(
+    readsRule,
     readValidator((run) => checkReads(run, workload)),
     options,
-  ),
-  rule: "A read returns all of the node's values at once, from memory, without changing any state.",
-})
+  )
 
 /** Also requires a node's reads to include a value as soon as the node acknowledges it. */
-export const readYourWritesCheck = (workload: SetWorkload, options?: CheckOptions) => ({
-  ...validReadsCheck(workload),
-  ...protocolCheck(
+export const readsOwnWritesFromMemory = (workload: SetWorkload, options?: CheckOptions) =>
+  protocolCheck(
+    readsRule,
     readValidator((run) => [checkReads(run, workload), checkReadYourWrites(run, workload)]),
     options,
-  ),
-})
+  )
 
-export const ackedWritesVisibleCheck = (workload: SetWorkload, options?: CheckOptions) => ({
-  ...protocolCheck((run) => checkAckedWritesVisible(run, workload), options),
-  rule: "A node's reads include every write that the node has acknowledged.",
-})
+export const readsOwnAckedWrites = (workload: SetWorkload, options?: CheckOptions) =>
+  protocolCheck(
+    "A node's reads include every write that the node has acknowledged.",
+    (run) => checkAckedWritesVisible(run, workload),
+    options,
+  )
 
-export const noPhantomValuesCheck = (workload: SetWorkload, options?: CheckOptions) => ({
-  ...protocolCheck((run) => checkNoPhantoms(run, workload), { ...options, modes: ['partial-runs'] }),
-  rule: 'A read returns each value once, and only values that a client wrote and that reached the node in messages.',
-})
-
-export const availabilityCheck = (schemas: ReplySchemas, withinMs: number, options?: CheckOptions) =>
-  check(
-    'available',
-    `Replies within ${format.time(withinMs)}, even during a partition`,
-    (run) => checkAvailability(run, schemas, withinMs),
+export const readsOnlyWrittenValues = (workload: SetWorkload, options?: CheckOptions) =>
+  protocolCheck(
+    'A read returns each value once, and only values that a client wrote and that reached the node in messages.',
+    (run) => checkNoPhantoms(run, workload),
     { ...options, modes: ['partial-runs'] },
   )
 
-export const noLostValuesCheck = (workload: SetWorkload, options?: CheckOptions) =>
+export const everyValueReachesEveryNode = (workload: SetWorkload, options?: CheckOptions) =>
   check(
     'no-lost-values',
     'Every value reaches every node',
@@ -103,27 +99,19 @@ export const noLostValuesCheck = (workload: SetWorkload, options?: CheckOptions)
     options,
   )
 
-export const quiescenceCheck = (quietAfterMs: number, options?: CheckOptions) =>
+export const trafficStopsAfterLastRequest = ({ withinMs }: { withinMs: number }) =>
   check(
     'quiescence',
-    `Traffic stops within ${format.time(quietAfterMs)} of the last request`,
-    (run) => checkQuiescence(run, quietAfterMs),
-    { ...options, modes: ['partial-runs'] },
+    `Traffic stops within ${format.time(withinMs)} of the last request`,
+    (run) => checkQuiescence(run, withinMs),
+    { modes: ['partial-runs'] },
   )
 
-export const neighborsOnlyCheck = (options?: CheckOptions) =>
+export const sendsOnlyToNeighbors = (options?: CheckOptions) =>
   check('neighbors-only', 'Sends only to neighbors', checkNeighborsOnly, {
     ...options,
     modes: ['partial-runs'],
   })
-
-export const mergeLawsCheck = (laws: MergeLawsSpec, options: CheckOptions) =>
-  check(
-    'merge-laws',
-    'Merging is commutative, associative and idempotent',
-    (run) => checkMergeLaws(run, laws),
-    options,
-  )
 
 /** This ID makes the workbench search the grader's `schedules`, so the star has no rule or scenarios. */
 export const everyScheduleStar = star(

@@ -79,7 +79,7 @@ function* repliesToRemoves(run: Run) {
   }
 }
 
-export const removeRepliesCheck = {
-  ...protocolCheck(repliesToRemoves),
-  rule: 'A remove replies remove_ok if the node has the element, and error 20 otherwise.',
-}
+export const rejectsRemovesOfAbsentElements = protocolCheck(
+  'A remove replies remove_ok if the node has the element, and error 20 otherwise.',
+  repliesToRemoves,
+)

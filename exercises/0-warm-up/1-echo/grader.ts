@@ -1,5 +1,5 @@
 import { check, defineGrader } from '#checks'
-import { repliesCheck } from '../../shared/checks.ts'
+import { repliesAsDocumented } from '../../shared/checks.ts'
 import { echoesEachValue } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -12,7 +12,7 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'five-nodes',
   checks: [
-    repliesCheck(replySchemas),
+    repliesAsDocumented(replySchemas),
     check('json-values', 'Echoes any JSON value unchanged, including 0, false and null', echoesEachValue, {
       only: ['one-client'],
     }),

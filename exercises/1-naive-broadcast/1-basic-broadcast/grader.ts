@@ -6,13 +6,13 @@ import {
 } from '#scenarios'
 import { broadcastWorkload as workload } from '#sets'
 import {
-  neighborsOnlyCheck,
-  noLostValuesCheck,
-  noPhantomValuesCheck,
-  quiescenceCheck,
-  repliesCheck,
-  validReadsCheck,
-  valueTypesCheck,
+  everyValueReachesEveryNode,
+  keepsNumbersAndStringsApart,
+  readsFromMemory,
+  readsOnlyWrittenValues,
+  repliesAsDocumented,
+  sendsOnlyToNeighbors,
+  trafficStopsAfterLastRequest,
 } from '../../shared/checks.ts'
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
 import { limitsForwards, skipsSender } from './checks.ts'
@@ -28,14 +28,14 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'grid-5x5',
   checks: [
-    repliesCheck(replySchemas),
-    valueTypesCheck(script),
-    validReadsCheck(workload),
-    noPhantomValuesCheck(workload),
-    noLostValuesCheck(workload),
+    repliesAsDocumented(replySchemas),
+    keepsNumbersAndStringsApart(script),
+    readsFromMemory(workload),
+    readsOnlyWrittenValues(workload),
+    everyValueReachesEveryNode(workload),
     // 2 s is far longer than the slowest flood in these scenarios, which takes 8 hops of 10 ms.
-    quiescenceCheck(2000),
-    neighborsOnlyCheck({ except: ['one-node'] }),
+    trafficStopsAfterLastRequest({ withinMs: 2000 }),
+    sendsOnlyToNeighbors({ except: ['one-node'] }),
     check('forwards', 'A value costs at most 2E forwards, for E edges', limitsForwards, {
       except: ['one-node'],
       modes: ['partial-runs'],

@@ -3,11 +3,11 @@ import { checkNoEchoes } from '#gossip'
 import { broadcastContract as contract, broadcastReplySchemas as replySchemas } from '#scenarios'
 import { broadcastWorkload as workload } from '#sets'
 import {
-  neighborsOnlyCheck,
-  noLostValuesCheck,
-  noPhantomValuesCheck,
-  readYourWritesCheck,
-  repliesCheck,
+  everyValueReachesEveryNode,
+  readsOnlyWrittenValues,
+  readsOwnWritesFromMemory,
+  repliesAsDocumented,
+  sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
 import { limitsForwards, limitsHops } from './checks.ts'
@@ -15,7 +15,7 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { problem, scenarios } from './scenarios.ts'
 
-/** An echo also exceeds the budget, but its finding is more specific. */
+/** An echo, a value sent back to its sender, also exceeds the budget, but its finding is more specific. */
 const usesTree = (run: Run) => [checkNoEchoes(run, workload), applyRule(limitsForwards, run)]
 
 /**
@@ -29,11 +29,11 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'grid-5x5',
   checks: [
-    repliesCheck(replySchemas),
-    readYourWritesCheck(workload),
-    noPhantomValuesCheck(workload),
-    noLostValuesCheck(workload),
-    neighborsOnlyCheck(),
+    repliesAsDocumented(replySchemas),
+    readsOwnWritesFromMemory(workload),
+    readsOnlyWrittenValues(workload),
+    everyValueReachesEveryNode(workload),
+    sendsOnlyToNeighbors(),
     check('forwards', 'A value costs at most n − 1 forwards, for n nodes', usesTree, {
       modes: ['partial-runs'],
     }),

@@ -6,10 +6,10 @@ import {
 } from '#scenarios'
 import { checkConvergenceDeadline, checkNoLostValues, broadcastWorkload as workload } from '#sets'
 import {
-  neighborsOnlyCheck,
-  noPhantomValuesCheck,
-  repliesCheck,
-  validReadsCheck,
+  readsFromMemory,
+  readsOnlyWrittenValues,
+  repliesAsDocumented,
+  sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
 import { convergenceMs, limitsForwardRate, limitsIdleTraffic } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -32,10 +32,10 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'grid-5x5',
   checks: [
-    repliesCheck(replySchemas),
-    validReadsCheck(workload),
-    noPhantomValuesCheck(workload),
-    neighborsOnlyCheck(),
+    repliesAsDocumented(replySchemas),
+    readsFromMemory(workload),
+    readsOnlyWrittenValues(workload),
+    sendsOnlyToNeighbors(),
     check('convergence', 'Converges within 5 s of the last write, despite loss and crashes', converges, {
       except: restartScenarios,
     }),

@@ -1,11 +1,11 @@
 import { check, defineGrader, star } from '#checks'
 import { broadcastWorkload as workload } from '#sets'
 import {
-  neighborsOnlyCheck,
-  noLostValuesCheck,
-  noPhantomValuesCheck,
-  readYourWritesCheck,
-  repliesCheck,
+  everyValueReachesEveryNode,
+  readsOnlyWrittenValues,
+  readsOwnWritesFromMemory,
+  repliesAsDocumented,
+  sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
 import { beatsFloodingBy, flushesInTime, keepsAckedValues, sendsOnlyBatches } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -25,10 +25,10 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'mesh-5',
   checks: [
-    repliesCheck(replySchemas, faultFree),
-    readYourWritesCheck(workload, faultFree),
-    noPhantomValuesCheck(workload, faultFree),
-    noLostValuesCheck(workload, faultFree),
+    repliesAsDocumented(replySchemas, faultFree),
+    readsOwnWritesFromMemory(workload, faultFree),
+    readsOnlyWrittenValues(workload, faultFree),
+    everyValueReachesEveryNode(workload, faultFree),
     check('batches', 'Forwards values only in batches of at most max_batch', sendsOnlyBatches, {
       except: crashes,
       modes: ['partial-runs'],
@@ -37,7 +37,7 @@ export default defineGrader({
       except: [...crashes, 'same-value-twice'],
       modes: ['exact-timing'],
     }),
-    neighborsOnlyCheck(faultFree),
+    sendsOnlyToNeighbors(faultFree),
     // Values reach a node for about 1.1 s. With a 50 ms delay, it sends each neighbor at most 22 timed batches, plus 20
     // full ones for the 200 values. That's 5 × 4 × (22 + 20) = 840 forwards, under the limit of 3,200 / 3 = 1,066.
     check('forwards', 'At 200 values/s, sends at most 1/3 as many messages as a flood', beatsFloodingBy(3), {

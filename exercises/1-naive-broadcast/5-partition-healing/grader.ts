@@ -1,4 +1,4 @@
-import { check, defineGrader, star } from '#checks'
+import { check, checkAvailability, defineGrader, type Run, star } from '#checks'
 import {
   broadcastContract as contract,
   lineTopology,
@@ -6,16 +6,17 @@ import {
 } from '#scenarios'
 import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
 import {
-  availabilityCheck,
   everyScheduleStar,
-  noPhantomValuesCheck,
-  repliesCheck,
-  validReadsCheck,
+  readsFromMemory,
+  readsOnlyWrittenValues,
+  repliesAsDocumented,
 } from '../../shared/checks.ts'
 import { healWithinMs, limitsPartitionTraffic, limitsRetryRate, replyWithinMs } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { challenge, mistakes } from './mistakes.ts'
 import { problem, scenarios, schedules } from './scenarios.ts'
+
+const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
 
 /** Broadcast that survives message loss and partitions of up to a minute. Nodes never crash. */
 export default defineGrader({
@@ -25,13 +26,15 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'partitioned-line',
   checks: [
-    availabilityCheck(replySchemas, replyWithinMs),
-    repliesCheck(replySchemas),
-    validReadsCheck(workload),
+    check('available', 'Replies within 1 s, even during a partition', repliesInTime, {
+      modes: ['partial-runs'],
+    }),
+    repliesAsDocumented(replySchemas),
+    readsFromMemory(workload),
     check('convergence', 'Converges within 5 s of healing', (run) =>
       checkConvergenceAfterHeal(run, workload, healWithinMs),
     ),
-    noPhantomValuesCheck(workload),
+    readsOnlyWrittenValues(workload),
     check(
       'retry-rate',
       'Resends a value or message at most 20 times/s on a partitioned link',
@@ -47,6 +50,7 @@ export default defineGrader({
         except: ['generated'],
       },
     ),
+    // A model checker tries every order of events with 2 nodes, 2 requests and 1 fault.
     everyScheduleStar,
   ],
   mistakes,

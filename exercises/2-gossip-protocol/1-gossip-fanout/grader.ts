@@ -1,6 +1,6 @@
 import { type CheckOptions, check, defineGrader, type Rule } from '#checks'
 import { broadcastWorkload as workload } from '#sets'
-import { protocolCheck, repliesCheck, validReadsCheck } from '../../shared/checks.ts'
+import { protocolCheck, readsFromMemory, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   forwardsOnce,
   matchesCoverageTheory,
@@ -24,9 +24,12 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'reconfigured',
   checks: [
-    repliesCheck(replySchemas),
-    validReadsCheck(workload, { except: ['many-values'] }),
-    protocolCheck(readsReceivedValues),
+    repliesAsDocumented(replySchemas),
+    readsFromMemory(workload, { except: ['many-values'] }),
+    protocolCheck(
+      'A read returns exactly the values that the node has received, once each.',
+      readsReceivedValues,
+    ),
     check('only-gossip', 'Sends peers only gossip messages, with one value each', sendsOnlyGossip, {
       modes: ['partial-runs'],
     }),

@@ -1,5 +1,5 @@
 import { check, checkReplies, defineGrader, star } from '#checks'
-import { repliesCheck } from '../../shared/checks.ts'
+import { repliesAsDocumented } from '../../shared/checks.ts'
 import { epidemicModel, findsMinFanout, independentModel, matchesTheory, variesResults } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -17,7 +17,7 @@ export default defineGrader({
   featuredScenario: 'examples',
   checks: [
     // A program that doesn't attempt the star may reject its requests.
-    repliesCheck(replySchemas, { except: ['epidemic'] }),
+    repliesAsDocumented(replySchemas, { except: ['epidemic'] }),
     check(
       'min-fanout',
       'calc_fanout finds the smallest K with miss_prob ≤ 1 − target_prob',

@@ -6,7 +6,7 @@ import {
   checkConvergenceDeadline,
   broadcastWorkload as workload,
 } from '#sets'
-import { noPhantomValuesCheck, repliesCheck, validReadsCheck } from '../../shared/checks.ts'
+import { readsFromMemory, readsOnlyWrittenValues, repliesAsDocumented } from '../../shared/checks.ts'
 import { deadlineMs, keepsInterval, pullDeadlineMs, sendsOnlyRounds } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -24,8 +24,8 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'lossy-25',
   checks: [
-    repliesCheck(replySchemas),
-    validReadsCheck(workload),
+    repliesAsDocumented(replySchemas),
+    readsFromMemory(workload),
     check(
       'idle-traffic',
       'After converging, sends only rounds to K distinct peers, and replies',
@@ -40,7 +40,7 @@ export default defineGrader({
       only: ['lossy-2', 'lossy-25', 'isolated', 'generated'],
     }),
     check('late-join', 'A node that starts late catches up within 5 s', catchesUp, { only: ['late-join'] }),
-    noPhantomValuesCheck(workload),
+    readsOnlyWrittenValues(workload),
     star('pull', 'Pulls too: converges within 16 s if only one node runs rounds', convergesByPull, {
       only: ['one-active'],
     }),

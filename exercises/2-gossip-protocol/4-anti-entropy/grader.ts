@@ -1,6 +1,6 @@
 import { check, defineGrader, type Run, star } from '#checks'
 import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
-import { noPhantomValuesCheck, repliesCheck, validReadsCheck } from '../../shared/checks.ts'
+import { readsFromMemory, readsOnlyWrittenValues, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   deadlineMs,
   digestsMatchSets,
@@ -23,8 +23,8 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'partition',
   checks: [
-    repliesCheck(replySchemas),
-    validReadsCheck(workload),
+    repliesAsDocumented(replySchemas),
+    readsFromMemory(workload),
     check('digests', 'Digests are equal exactly when the sets are; 1 and "1" differ', digestsMatchSets),
     // These two come before convergence, because missing or one-way exchanges would be the root cause.
     check('interval', 'Starts an exchange at least every 500 ms, even if no peer replies', keepsInterval, {
@@ -46,7 +46,7 @@ export default defineGrader({
       // A shrunk run would barely exceed the limit and understate the problem.
       { only: ['small-set', 'large-set'], modes: ['no-shrink'] },
     ),
-    noPhantomValuesCheck(workload, { except: ['digests'] }),
+    readsOnlyWrittenValues(workload, { except: ['digests'] }),
     star(
       'repair-cost',
       "Repairs a 3-value difference in 2,000 with 20% of the set's bytes",

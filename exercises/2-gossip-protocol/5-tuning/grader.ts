@@ -1,6 +1,6 @@
 import { check, defineGrader, type Run, star } from '#checks'
 import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
-import { noPhantomValuesCheck, repliesCheck, validReadsCheck } from '../../shared/checks.ts'
+import { readsFromMemory, readsOnlyWrittenValues, repliesAsDocumented } from '../../shared/checks.ts'
 import { healWithinMs, limits, limitsCost, limitsLatency, reportsStats } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { challenge, mistakes } from './mistakes.ts'
@@ -22,8 +22,8 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'load',
   checks: [
-    repliesCheck(replySchemas),
-    validReadsCheck(workload, { only: ['mesh-5', 'partition'] }),
+    repliesAsDocumented(replySchemas),
+    readsFromMemory(workload, { only: ['mesh-5', 'partition'] }),
     check('stats', 'gossip_stats matches what the node really received, sent and stored', reportsStats, {
       except: ['load'],
     }),
@@ -36,7 +36,7 @@ export default defineGrader({
       modes: ['no-shrink'],
     }),
     check('convergence', 'Converges within 5 s of a partition healing, with 3 to 25 nodes', converges),
-    noPhantomValuesCheck(workload),
+    readsOnlyWrittenValues(workload),
     star('low-cost', 'Costs under 5 messages per request, within the same latency limits', isCheaperAndFast, {
       only: ['load'],
     }),

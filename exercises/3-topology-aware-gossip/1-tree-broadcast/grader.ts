@@ -2,10 +2,10 @@ import { type CheckOptions, check, defineGrader } from '#checks'
 import { checkDiameter, checkMaxDegree, checkSpanningTree } from '#gossip'
 import { broadcastWorkload as workload } from '#sets'
 import {
-  noLostValuesCheck,
-  noPhantomValuesCheck,
-  readYourWritesCheck,
-  repliesCheck,
+  everyValueReachesEveryNode,
+  readsOnlyWrittenValues,
+  readsOwnWritesFromMemory,
+  repliesAsDocumented,
 } from '../../shared/checks.ts'
 import { sendsOneCopyPerNode, usesOnlyTreeEdges } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -23,8 +23,8 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'grid-25',
   checks: [
-    repliesCheck(replySchemas),
-    readYourWritesCheck(workload),
+    repliesAsDocumented(replySchemas),
+    readsOwnWritesFromMemory(workload),
     check(
       'spanning-tree',
       'The neighbors in tree_info form one fixed spanning tree',
@@ -33,11 +33,11 @@ export default defineGrader({
     ),
     check('degree', 'A node has at most 8 neighbors', (run) => checkMaxDegree(run, 8), inClusters),
     check('diameter', 'The diameter is at most 4 · ⌈log₂ n⌉ hops, for n nodes', checkDiameter, inClusters),
-    // Two rules, reported as one check. A copy is a message to a peer that carries the value.
+    // Two rules, reported as one check. A copy is a value in a message to a peer, except for a reply or a retry.
     check('copies', oneCopy, sendsOneCopyPerNode, inClusters),
     check('copies', oneCopy, usesOnlyTreeEdges, inClusters),
-    noLostValuesCheck(workload),
-    noPhantomValuesCheck(workload),
+    everyValueReachesEveryNode(workload),
+    readsOnlyWrittenValues(workload),
   ],
   mistakes,
   problem,

@@ -1,7 +1,7 @@
 import { check, defineGrader, star } from '#checks'
 import { checkBalancedTree } from '#gossip'
 import { broadcastWorkload as workload } from '#sets'
-import { noPhantomValuesCheck, readYourWritesCheck, repliesCheck } from '../../shared/checks.ts'
+import { readsOnlyWrittenValues, readsOwnWritesFromMemory, repliesAsDocumented } from '../../shared/checks.ts'
 import { acksInTime, avoidsResends, catchesUp, crossesEachEdgeOnce, reachesLiveNodes } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -15,8 +15,8 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'crash',
   checks: [
-    repliesCheck(replySchemas),
-    readYourWritesCheck(workload),
+    repliesAsDocumented(replySchemas),
+    readsOwnWritesFromMemory(workload),
     check('spanning-tree', 'Keeps one fixed tree, within the limits of 3.1', (run) =>
       checkBalancedTree(run, 8),
     ),
@@ -30,7 +30,7 @@ export default defineGrader({
       only: ['fault-free'],
     }),
     check('delivery', 'Every live node gets each new value within 2 s, despite failures', reachesLiveNodes),
-    noPhantomValuesCheck(workload),
+    readsOnlyWrittenValues(workload),
     star('no-resends', 'A crash causes no resends to nodes that already have the value', avoidsResends, {
       only: ['crash'],
       modes: ['exact-timing'],

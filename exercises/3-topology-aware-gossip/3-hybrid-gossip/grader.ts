@@ -1,7 +1,7 @@
 import { type CheckOptions, check, defineGrader, star } from '#checks'
 import { broadcastContract as contract, broadcastReplySchemas as replySchemas } from '#scenarios'
 import { broadcastWorkload as workload } from '#sets'
-import { noPhantomValuesCheck, readYourWritesCheck, repliesCheck } from '../../shared/checks.ts'
+import { readsOnlyWrittenValues, readsOwnWritesFromMemory, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   limitsAllMessages,
   limitsPayload,
@@ -29,8 +29,8 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'fault-free-25',
   checks: [
-    repliesCheck(replySchemas),
-    readYourWritesCheck(workload),
+    repliesAsDocumented(replySchemas),
+    readsOwnWritesFromMemory(workload),
     check(
       'latency',
       'Without faults, a value reaches every node in 4 · ⌈log₂ n⌉ × 25 ms',
@@ -46,7 +46,7 @@ export default defineGrader({
       except: faultFree,
       modes: ['loose-timing'],
     }),
-    noPhantomValuesCheck(workload),
+    readsOnlyWrittenValues(workload),
     star('payload', 'Sends at most 1.2 times the value bytes that the tree alone needs', limitsPayload, {
       only: ['long-values'],
       modes: ['long-strings'],

@@ -1,6 +1,6 @@
 import { check, defineGrader, type Run } from '#checks'
 import { broadcastWorkload as workload } from '#sets'
-import { noPhantomValuesCheck, repliesCheck, validReadsCheck } from '../../shared/checks.ts'
+import { readsFromMemory, readsOnlyWrittenValues, repliesAsDocumented } from '../../shared/checks.ts'
 import { blocksInbound, blocksOutbound, contract, converges, replySchemas, staysAvailable } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -18,8 +18,8 @@ export default defineGrader({
   featuredScenario: 'two-groups',
   checks: [
     check('available', 'Stays available during a partition', staysAvailable),
-    repliesCheck(replySchemas),
-    validReadsCheck(workload),
+    repliesAsDocumented(replySchemas),
+    readsFromMemory(workload),
     check('blocks-outbound', 'Sends nothing to a blocked peer, not even a reply', blocksOutbound, {
       modes: ['partial-runs'],
     }),
@@ -30,7 +30,7 @@ export default defineGrader({
       only: ['two-groups', 'generated'],
     }),
     check('convergence', 'Converges within 3 s of healing', clusterConverges),
-    noPhantomValuesCheck(workload),
+    readsOnlyWrittenValues(workload),
   ],
   mistakes,
   problem,

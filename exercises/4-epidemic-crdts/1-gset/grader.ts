@@ -1,14 +1,12 @@
-import { check, defineGrader, type Run } from '#checks'
+import { check, checkAvailability, defineGrader, type Run } from '#checks'
 import { convergeWithinMs, replyWithinMs } from '#scenarios'
-import { checkConvergenceAfterHeal } from '#sets'
+import { checkConvergenceAfterHeal, checkMergeLaws } from '#sets'
 import {
-  ackedWritesVisibleCheck,
-  availabilityCheck,
   everyScheduleStar,
-  mergeLawsCheck,
-  noPhantomValuesCheck,
-  repliesCheck,
-  validReadsCheck,
+  readsFromMemory,
+  readsOnlyWrittenValues,
+  readsOwnAckedWrites,
+  repliesAsDocumented,
 } from '../../shared/checks.ts'
 import { contract, laws, neverShrinks, replySchemas, workload } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -16,6 +14,8 @@ import { challenge, mistakes } from './mistakes.ts'
 import { problem, scenarios, schedules } from './scenarios.ts'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
+const obeysLaws = (run: Run) => checkMergeLaws(run, laws)
+const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
 
 /** A grow-only set, under loss, duplication, reordering and partitions. Clients send `add`, `merge` and `read`. */
 export default defineGrader({
@@ -27,15 +27,20 @@ export default defineGrader({
   checks: [
     // These two come first, because a wrong merge usually breaks the protocol too.
     check('grow-only', "A node's set never shrinks", neverShrinks),
-    mergeLawsCheck(laws, { only: ['permutations', 'merge-laws'] }),
-    repliesCheck(replySchemas),
-    validReadsCheck(workload),
-    noPhantomValuesCheck(workload),
-    ackedWritesVisibleCheck(workload),
-    availabilityCheck(replySchemas, replyWithinMs),
+    check('merge-laws', 'Merging is commutative, associative and idempotent', obeysLaws, {
+      only: ['permutations', 'merge-laws'],
+    }),
+    repliesAsDocumented(replySchemas),
+    readsFromMemory(workload),
+    readsOnlyWrittenValues(workload),
+    readsOwnAckedWrites(workload),
+    check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
+      modes: ['partial-runs'],
+    }),
     check('convergence', 'Converges within 5 s of a write or of healing', converges, {
       except: ['script', 'permutations', 'merge-laws'],
     }),
+    // A model checker tries every order of events with 2 nodes, 2 requests and 1 fault.
     everyScheduleStar,
   ],
   mistakes,

@@ -30,7 +30,7 @@ export const contract: Contract = {
 
 export const replySchemas: ReplySchemas = {
   add: { type: 'add_ok', fields: {} },
-  // `removeRepliesCheck` decides whether the error is justified.
+  // `rejectsRemovesOfAbsentElements` decides whether the error is justified.
   remove: { type: 'remove_ok', fields: {}, errors: [20] },
   merge: { type: 'merge_ok', fields: {} },
   read: { type: 'read_ok', fields: { elements: 'values' } },

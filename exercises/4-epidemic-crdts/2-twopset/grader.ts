@@ -1,18 +1,15 @@
-import { check, defineGrader, type Run } from '#checks'
+import { check, checkAvailability, defineGrader, type Run } from '#checks'
 import { convergeWithinMs, replyWithinMs } from '#scenarios'
-import { checkConvergenceAfterHeal, checkSetModel, checkSetReads } from '#sets'
+import { checkConvergenceAfterHeal, checkMergeLaws, checkSetModel, checkSetReads } from '#sets'
 import {
-  ackedWritesVisibleCheck,
-  availabilityCheck,
   everyScheduleStar,
-  mergeLawsCheck,
-  noPhantomValuesCheck,
   protocolCheck,
+  readsOnlyWrittenValues,
+  readsOwnAckedWrites,
   readValidator,
-  repliesCheck,
-  validReadsCheck,
+  repliesAsDocumented,
 } from '../../shared/checks.ts'
-import { removeRepliesCheck } from '../../shared/sets.ts'
+import { rejectsRemovesOfAbsentElements } from '../../shared/sets.ts'
 import {
   contract,
   laws,
@@ -34,6 +31,8 @@ const convergence = 'Converges within 5 s of a write or of healing'
 const hasValidReads = readValidator((run) => checkSetReads(run, twoPhaseSet))
 const matchesModel = (run: Run) => checkSetModel(run, twoPhaseSet)
 const addsConverge = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
+const obeysLaws = (run: Run) => checkMergeLaws(run, laws)
+const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
 
 /** A two-phase set, under loss, duplication, reordering and partitions. Clients also `remove` elements, for good. */
 export default defineGrader({
@@ -43,20 +42,28 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'partition',
   checks: [
-    repliesCheck(replySchemas),
+    repliesAsDocumented(replySchemas),
     // Before the other checks, in which a number that comes back as a string would look like a lost element.
-    noPhantomValuesCheck(workload),
-    removeRepliesCheck,
-    { ...validReadsCheck(workload), ...protocolCheck(hasValidReads) },
-    ackedWritesVisibleCheck(workload),
+    readsOnlyWrittenValues(workload),
+    rejectsRemovesOfAbsentElements,
+    protocolCheck(
+      'A read comes from memory, and an element stays in it until a client removes it.',
+      hasValidReads,
+    ),
+    readsOwnAckedWrites(workload),
     check('stays-removed', permanence, staysRemoved),
     check('stays-removed', permanence, matchesModel, {
       only: [...withoutGossip, 'generated', 'generated-long'],
     }),
-    mergeLawsCheck(laws, { only: ['permutations'] }),
-    availabilityCheck(replySchemas, replyWithinMs),
+    check('merge-laws', 'Merging is commutative, associative and idempotent', obeysLaws, {
+      only: ['permutations'],
+    }),
+    check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
+      modes: ['partial-runs'],
+    }),
     check('convergence', convergence, removalsConverge, { except: withoutGossip }),
     check('convergence', convergence, addsConverge, { except: withoutGossip }),
+    // A model checker tries every order of events with 2 nodes, 2 requests and 1 fault.
     everyScheduleStar,
   ],
   mistakes,

@@ -1,5 +1,5 @@
 import { check, defineGrader } from '#checks'
-import { prerequisite, protocolCheck, readValidator, repliesCheck } from '../../shared/checks.ts'
+import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   converges,
   findLosingWrite,
@@ -31,11 +31,22 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'partition',
   checks: [
-    repliesCheck(replySchemas),
-    protocolCheck(prerequisite(hasNumericTimestamps)),
-    protocolCheck(readValidator(readsMatchStore)),
-    protocolCheck(matchesModel(findWrongKeyStatus), { only: isolated }),
-    protocolCheck(storesOnlyWrittenValues, { except: isolated }),
+    repliesAsDocumented(replySchemas),
+    protocolCheck('The ts in a reply is a number.', prerequisite(hasNumericTimestamps)),
+    protocolCheck(
+      'A read returns the stored value and its original ts, without changing any state.',
+      readValidator(readsMatchStore),
+    ),
+    protocolCheck(
+      'A read returns error 20 exactly when the node has no entry for the key.',
+      matchesModel(findWrongKeyStatus),
+      { only: isolated },
+    ),
+    protocolCheck(
+      'Store only values that a client wrote and that reached the node in messages.',
+      storesOnlyWrittenValues,
+      { except: isolated },
+    ),
     check(
       'clock',
       "A write's ts is its node's clock, or higher if it has seen a later ts",

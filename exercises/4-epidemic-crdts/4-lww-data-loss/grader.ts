@@ -5,7 +5,7 @@ import {
   prerequisite,
   protocolCheck,
   readValidator,
-  repliesCheck,
+  repliesAsDocumented,
 } from '../../shared/checks.ts'
 import {
   assignsVectors,
@@ -26,8 +26,9 @@ const lwwScenarios = scenarios.map(({ name }) => name).filter((name) => name.end
 const [inVvMode, inLwwMode] = [{ except: lwwScenarios }, { only: lwwScenarios }]
 
 /**
- * A store that keeps concurrent writes as siblings (vv mode) or picks the last (lww mode). A value's version vector,
- * `vc`, counts the writes per client that it builds on. A write's `context` is the vector that its client read.
+ * A store that keeps concurrent writes as siblings (vv mode), or picks the latest by clock and then node ID (lww mode).
+ * A value's version vector, `vc`, has a count for each client, and dominates another if none of its counts is lower.
+ * A write's `context` is the vector that its client read. The network loses, duplicates, reorders and partitions.
  */
 export default defineGrader({
   contract,
@@ -36,15 +37,21 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'race-vv',
   checks: [
-    repliesCheck(replySchemas),
+    repliesAsDocumented(replySchemas),
     check(
       'vectors',
-      "A write's vc is its context, and counts all its client's writes to the key",
+      "A vc copies its context, but counts all its client's writes to the key",
       prerequisite(assignsVectors),
       inVvMode,
     ),
-    protocolCheck(readValidator(readsWrittenVersions)),
-    protocolCheck(readValidator(readsConsistently)),
+    protocolCheck(
+      'A read returns only versions that a client wrote, each once and with its original vector.',
+      readValidator(readsWrittenVersions),
+    ),
+    protocolCheck(
+      'A read returns what the node has stored, without changing any state.',
+      readValidator(readsConsistently),
+    ),
     ...[readsSiblings, dropsOnlyDominatedVersions, storesAckedWrites].map((rule) =>
       check('siblings', 'vv mode keeps every sibling, and drops every dominated value', rule, inVvMode),
     ),
@@ -60,6 +67,7 @@ export default defineGrader({
       except: ['script-vv', 'script-lww', 'slow-clock-lww'],
     }),
     star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext),
+    // A model checker tries every order of events with 2 nodes, 2 requests and 1 fault.
     everyScheduleStar,
   ],
   mistakes,

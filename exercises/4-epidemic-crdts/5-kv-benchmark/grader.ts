@@ -1,5 +1,5 @@
 import { check, defineGrader, star } from '#checks'
-import { prerequisite, protocolCheck, readValidator, repliesCheck } from '../../shared/checks.ts'
+import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   converges,
   neverReverts,
@@ -24,10 +24,19 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'replicas-5-loss',
   checks: [
-    repliesCheck(replySchemas),
-    protocolCheck(readValidator(readsMatchStore)),
-    protocolCheck(prerequisite(writesAreVisible)),
-    protocolCheck(storesOnlyWrittenValues),
+    repliesAsDocumented(replySchemas),
+    protocolCheck(
+      'A read returns the stored value, without changing any state.',
+      readValidator(readsMatchStore),
+    ),
+    protocolCheck(
+      "A node's reads include every write that the node has acknowledged.",
+      prerequisite(writesAreVisible),
+    ),
+    protocolCheck(
+      'Store only values that a client wrote and that reached the node in messages.',
+      storesOnlyWrittenValues,
+    ),
     check('convergence', 'Converges within 5 s of the last write or of healing', converges),
     check('no-reverts', 'An overwritten value never comes back', neverReverts),
     check('metrics', 'Reports exact metrics, including retries and lost messages', reportsExactCounts, {

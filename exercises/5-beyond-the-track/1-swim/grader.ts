@@ -1,5 +1,5 @@
 import { type CheckOptions, check, defineGrader, star } from '#checks'
-import { prerequisite, protocolCheck, repliesCheck } from '../../shared/checks.ts'
+import { prerequisite, protocolCheck, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   dropsCrashedNodes,
   hasValidLists,
@@ -24,11 +24,11 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'stall',
   checks: [
-    repliesCheck(replySchemas),
-    {
-      ...protocolCheck(prerequisite(hasValidLists)),
-      rule: 'Answer "members" from memory. Start with every node, and list each member once, as "alive" or "suspect".',
-    },
+    repliesAsDocumented(replySchemas),
+    protocolCheck(
+      'Answer "members" from memory. Start with every node, and list each member once, as "alive" or "suspect".',
+      prerequisite(hasValidLists),
+    ),
     check(
       'no-false-drops',
       'Never drops a live node, despite repeated 4 s stalls and 5% loss',

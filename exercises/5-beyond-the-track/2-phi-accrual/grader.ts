@@ -1,5 +1,5 @@
 import { type CheckOptions, check, defineGrader, star } from '#checks'
-import { prerequisite, repliesCheck } from '../../shared/checks.ts'
+import { prerequisite, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   hasValidEntries,
   hearsFromPeers,
@@ -25,7 +25,7 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'relayed',
   checks: [
-    repliesCheck(replySchemas, { except: ['normal-model'], modes }),
+    repliesAsDocumented(replySchemas, { except: ['normal-model'], modes }),
     check('heartbeat-rate', 'Each node sends one table per second', sendsEverySecond, {
       only: ['clock-jump', 'fault-free'],
       modes,

@@ -8,7 +8,7 @@ export const contract: Contract = { add: { element: 'value' }, remove: { element
 
 export const replySchemas: ReplySchemas = {
   add: { type: 'add_ok', fields: {} },
-  // `removeRepliesCheck` decides whether the error is justified.
+  // `rejectsRemovesOfAbsentElements` decides whether the error is justified.
   remove: { type: 'remove_ok', fields: {}, errors: [20] },
   read: { type: 'read_ok', fields: { elements: 'values' } },
 }

@@ -1,14 +1,8 @@
-import { check, defineGrader, star } from '#checks'
+import { check, checkAvailability, defineGrader, type Run, star } from '#checks'
 import { replyWithinMs } from '#scenarios'
 import { checkNoPhantoms, checkSetConvergence, checkSetReads } from '#sets'
-import {
-  availabilityCheck,
-  protocolCheck,
-  readValidator,
-  repliesCheck,
-  validReadsCheck,
-} from '../../shared/checks.ts'
-import { removeRepliesCheck } from '../../shared/sets.ts'
+import { protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
+import { rejectsRemovesOfAbsentElements } from '../../shared/sets.ts'
 import { contract, limitsMessageGrowth, orSet, replySchemas, workload } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -16,6 +10,7 @@ import { problem, scenarios } from './scenarios.ts'
 
 // Phantoms come first, because a number that comes back as a string would otherwise look like a lost element.
 const hasValidReads = readValidator((run) => [checkNoPhantoms(run, workload), checkSetReads(run, orSet)])
+const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
 
 /**
  * An observed-remove set, under network faults and skewed clocks. A remove cancels only the adds that its node has
@@ -28,10 +23,15 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'partition',
   checks: [
-    repliesCheck(replySchemas),
-    { ...validReadsCheck(workload), ...protocolCheck(hasValidReads) },
-    removeRepliesCheck,
-    availabilityCheck(replySchemas, replyWithinMs),
+    repliesAsDocumented(replySchemas),
+    protocolCheck(
+      'A read comes from memory, and has each added element once, until a client removes it.',
+      hasValidReads,
+    ),
+    rejectsRemovesOfAbsentElements,
+    check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
+      modes: ['partial-runs'],
+    }),
     check('convergence', 'Converges within 5 s of a write or of healing, and adds win', (run) =>
       checkSetConvergence(run, orSet),
     ),

@@ -1,6 +1,6 @@
 import { check, checkScript, defineGrader, star } from '#checks'
 import { findUnreadableStore } from '#stores'
-import { protocolCheck, readValidator, repliesCheck } from '../../shared/checks.ts'
+import { protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
 import { neverOversells, sellsOut, sellsOwnShares, sellsPooledShares, servesLoneBuyers } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -14,12 +14,17 @@ export default defineGrader({
   featuredScenario: 'partition-hot-nodes',
   checks: [
     // The burst checks only for overselling, so slow replies are allowed there.
-    repliesCheck(replySchemas, { except: ['reordered-burst'] }),
-    {
-      ...protocolCheck(readValidator(findUnreadableStore), { except: ['reordered-burst'] }),
-      rule: "`left` returns the node's balance at once, from memory, without changing any state.",
-    },
-    protocolCheck((run) => checkScript(run, script), { only: ['script'], modes: ['no-shrink'] }),
+    repliesAsDocumented(replySchemas, { except: ['reordered-burst'] }),
+    protocolCheck(
+      "`left` returns the node's balance at once, from memory, without changing any state.",
+      readValidator(findUnreadableStore),
+      { except: ['reordered-burst'] },
+    ),
+    protocolCheck(
+      'A single node replies to `open`, `buy` and `left` as documented.',
+      (run) => checkScript(run, script),
+      { only: ['script'], modes: ['no-shrink'] },
+    ),
     check('no-overselling', 'Never oversells, and no balance goes below zero', neverOversells, {
       except: ['script'],
     }),

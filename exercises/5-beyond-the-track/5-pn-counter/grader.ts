@@ -1,10 +1,12 @@
-import { check, defineGrader } from '#checks'
+import { check, checkAvailability, defineGrader, type Run } from '#checks'
 import { findUnreadableStore } from '#stores'
-import { availabilityCheck, prerequisite, protocolCheck, repliesCheck } from '../../shared/checks.ts'
+import { prerequisite, protocolCheck, repliesAsDocumented } from '../../shared/checks.ts'
 import { convergesToTotal, readsAreIntegers, readsSumOfAdds, replyWithinMs } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
+
+const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
 
 /** A counter that accepts positive and negative deltas, under loss, duplication, reordering and partitions. */
 export default defineGrader({
@@ -14,14 +16,16 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'partition',
   checks: [
-    availabilityCheck(replySchemas, replyWithinMs),
-    repliesCheck(replySchemas),
-    protocolCheck(prerequisite(findUnreadableStore)),
-    protocolCheck(prerequisite(readsAreIntegers)),
+    check('available', 'Replies within 1 s, even during a partition', repliesInTime, {
+      modes: ['partial-runs'],
+    }),
+    repliesAsDocumented(replySchemas),
+    protocolCheck('Reads come from memory and change nothing.', prerequisite(findUnreadableStore)),
+    protocolCheck('The value is an integer.', prerequisite(readsAreIntegers)),
     check('valid-reads', 'Every read is the sum of some of the adds so far', readsSumOfAdds, {
       modes: ['partial-runs'],
     }),
-    check('convergence', 'Converges to the sum of all adds within 5 s of healing', convergesToTotal),
+    check('convergence', 'Converges to the total within 5 s of an add or of healing', convergesToTotal),
   ],
   mistakes,
   problem,

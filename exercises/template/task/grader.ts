@@ -1,5 +1,5 @@
 import { check, defineGrader } from '#checks'
-import { repliesCheck } from '../../shared/checks.ts'
+import { repliesAsDocumented } from '../../shared/checks.ts'
 import { repliesWithOwnId } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -14,7 +14,7 @@ export default defineGrader({
   featuredScenario: 'two-nodes',
   checks: [
     // Reported as "Follows the protocol". See exercises/protocol.md for what else that check may cover.
-    repliesCheck(replySchemas),
+    repliesAsDocumented(replySchemas),
     check('own-id', 'Replies with its own node ID', repliesWithOwnId),
   ],
   mistakes,

@@ -6,7 +6,7 @@ import {
   workload,
 } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader.ts'
-import { removeRepliesCheck } from '../../../../exercises/shared/sets.ts'
+import { rejectsRemovesOfAbsentElements } from '../../../../exercises/shared/sets.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { checkSetModel } from '../../../../lib/grading/checks/sets/set-checks.ts'
@@ -62,7 +62,7 @@ describe('removal checks', () => {
   it('pass when both sets are gossiped', () => {
     const run = simulate()
     const findings = [
-      removeRepliesCheck.evaluate(run),
+      rejectsRemovesOfAbsentElements.evaluate(run),
       applyRule(staysRemoved, run),
       applyRule(removalsConverge, run),
       checkReads(run, workload),
@@ -73,9 +73,11 @@ describe('removal checks', () => {
   })
 
   it('require an error for an absent element', () => {
-    expect(removeRepliesCheck.evaluate(simulate({}, [request(10, 'remove', 1)]))).toEqual({ kind: 'holds' })
+    expect(rejectsRemovesOfAbsentElements.evaluate(simulate({}, [request(10, 'remove', 1)]))).toEqual({
+      kind: 'holds',
+    })
     const run = simulate({ rejectRemove: 'never' }, [request(10, 'remove', 1)])
-    expect(removeRepliesCheck.evaluate(run)).toMatchObject({
+    expect(rejectsRemovesOfAbsentElements.evaluate(run)).toMatchObject({
       reason: 'invalid-remove-accepted',
       at: 10,
       value: 1,
@@ -84,7 +86,7 @@ describe('removal checks', () => {
 
   it('require success for a present element', () => {
     const run = simulate({ rejectRemove: 'always' }, [request(10, 'add', 1), request(20, 'remove', 1)])
-    expect(removeRepliesCheck.evaluate(run)).toMatchObject({
+    expect(rejectsRemovesOfAbsentElements.evaluate(run)).toMatchObject({
       reason: 'valid-remove-rejected',
       at: 20,
       value: 1,
