@@ -62,7 +62,7 @@ export const keepsNumbersAndStringsApart = (script: ScriptStep[]) =>
 
 const readsRule = "A read returns all of the node's values at once, from memory, without changing any state."
 
-export const readsFromMemory = (workload: SetWorkload, options?: CheckOptions) =>
+export const readsAtOnceWithoutSideEffects = (workload: SetWorkload, options?: CheckOptions) =>
   protocolCheck(
     readsRule,
     readValidator((run) => checkReads(run, workload)),
@@ -70,7 +70,7 @@ export const readsFromMemory = (workload: SetWorkload, options?: CheckOptions) =
   )
 
 /** Also requires a node's reads to include a value as soon as the node acknowledges it. */
-export const readsOwnWritesFromMemory = (workload: SetWorkload, options?: CheckOptions) =>
+export const readsOwnWritesAtOnce = (workload: SetWorkload, options?: CheckOptions) =>
   protocolCheck(
     readsRule,
     readValidator((run) => [checkReads(run, workload), checkReadYourWrites(run, workload)]),

@@ -223,6 +223,7 @@ describe.concurrent('prerequisites', () => {
       'phi-accrual',
       'orset',
       'last-seat',
+      'pn-counter',
     ])
     const { prerequisites, tasks } = await loadJson('--task 4.4')
     expect(prerequisites.map(({ title }) => title)).toContain('Logical clocks')

@@ -8,7 +8,7 @@ import { broadcastWorkload as workload } from '#sets'
 import {
   everyValueReachesEveryNode,
   keepsNumbersAndStringsApart,
-  readsFromMemory,
+  readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
   repliesAsDocumented,
   sendsOnlyToNeighbors,
@@ -30,7 +30,7 @@ export default defineGrader({
   checks: [
     repliesAsDocumented(replySchemas),
     keepsNumbersAndStringsApart(script),
-    readsFromMemory(workload),
+    readsAtOnceWithoutSideEffects(workload),
     readsOnlyWrittenValues(workload),
     everyValueReachesEveryNode(workload),
     // 2 s is far longer than the slowest flood in these scenarios, which takes 8 hops of 10 ms.

@@ -5,7 +5,7 @@ import { broadcastWorkload as workload } from '#sets'
 import {
   everyValueReachesEveryNode,
   readsOnlyWrittenValues,
-  readsOwnWritesFromMemory,
+  readsOwnWritesAtOnce,
   repliesAsDocumented,
   sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
@@ -30,7 +30,7 @@ export default defineGrader({
   featuredScenario: 'grid-5x5',
   checks: [
     repliesAsDocumented(replySchemas),
-    readsOwnWritesFromMemory(workload),
+    readsOwnWritesAtOnce(workload),
     readsOnlyWrittenValues(workload),
     everyValueReachesEveryNode(workload),
     sendsOnlyToNeighbors(),

@@ -6,7 +6,7 @@ import {
 } from '#scenarios'
 import { checkConvergenceDeadline, checkNoLostValues, broadcastWorkload as workload } from '#sets'
 import {
-  readsFromMemory,
+  readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
   repliesAsDocumented,
   sendsOnlyToNeighbors,
@@ -33,7 +33,7 @@ export default defineGrader({
   featuredScenario: 'grid-5x5',
   checks: [
     repliesAsDocumented(replySchemas),
-    readsFromMemory(workload),
+    readsAtOnceWithoutSideEffects(workload),
     readsOnlyWrittenValues(workload),
     sendsOnlyToNeighbors(),
     check('convergence', 'Converges within 5 s of the last write, despite loss and crashes', converges, {

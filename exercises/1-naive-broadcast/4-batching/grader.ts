@@ -3,7 +3,7 @@ import { broadcastWorkload as workload } from '#sets'
 import {
   everyValueReachesEveryNode,
   readsOnlyWrittenValues,
-  readsOwnWritesFromMemory,
+  readsOwnWritesAtOnce,
   repliesAsDocumented,
   sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
@@ -26,7 +26,7 @@ export default defineGrader({
   featuredScenario: 'mesh-5',
   checks: [
     repliesAsDocumented(replySchemas, faultFree),
-    readsOwnWritesFromMemory(workload, faultFree),
+    readsOwnWritesAtOnce(workload, faultFree),
     readsOnlyWrittenValues(workload, faultFree),
     everyValueReachesEveryNode(workload, faultFree),
     check('batches', 'Forwards values only in batches of at most max_batch', sendsOnlyBatches, {

@@ -7,7 +7,7 @@ import {
 import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
 import {
   everyScheduleStar,
-  readsFromMemory,
+  readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
@@ -30,7 +30,7 @@ export default defineGrader({
       modes: ['partial-runs'],
     }),
     repliesAsDocumented(replySchemas),
-    readsFromMemory(workload),
+    readsAtOnceWithoutSideEffects(workload),
     check('convergence', 'Converges within 5 s of healing', (run) =>
       checkConvergenceAfterHeal(run, workload, healWithinMs),
     ),
@@ -50,7 +50,7 @@ export default defineGrader({
         except: ['generated'],
       },
     ),
-    // A model checker tries every order of events with 2 nodes, 2 requests and 1 fault.
+    // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.
     everyScheduleStar,
   ],
   mistakes,

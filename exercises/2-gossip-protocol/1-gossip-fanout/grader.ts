@@ -1,6 +1,6 @@
 import { type CheckOptions, check, defineGrader, type Rule } from '#checks'
 import { broadcastWorkload as workload } from '#sets'
-import { protocolCheck, readsFromMemory, repliesAsDocumented } from '../../shared/checks.ts'
+import { protocolCheck, readsAtOnceWithoutSideEffects, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   forwardsOnce,
   matchesCoverageTheory,
@@ -25,7 +25,7 @@ export default defineGrader({
   featuredScenario: 'reconfigured',
   checks: [
     repliesAsDocumented(replySchemas),
-    readsFromMemory(workload, { except: ['many-values'] }),
+    readsAtOnceWithoutSideEffects(workload, { except: ['many-values'] }),
     protocolCheck(
       'A read returns exactly the values that the node has received, once each.',
       readsReceivedValues,
@@ -39,6 +39,8 @@ export default defineGrader({
       forwardsOnce,
       { modes: ['exact-timing', 'partial-runs'] },
     ),
+    // Statistical tests of how often each peer and each pair is picked, and of how many nodes a value reaches.
+    // A correct program fails them by chance less than once in a million runs.
     uniformityCheck(selectsPeersUniformly, { only: ['mesh-5', 'many-values'] }),
     // Shrinking would reduce the sample size.
     uniformityCheck(selectsPairsUniformly, { only: ['many-values'], modes: ['no-shrink'] }),

@@ -6,7 +6,11 @@ import {
   checkConvergenceDeadline,
   broadcastWorkload as workload,
 } from '#sets'
-import { readsFromMemory, readsOnlyWrittenValues, repliesAsDocumented } from '../../shared/checks.ts'
+import {
+  readsAtOnceWithoutSideEffects,
+  readsOnlyWrittenValues,
+  repliesAsDocumented,
+} from '../../shared/checks.ts'
 import { deadlineMs, keepsInterval, pullDeadlineMs, sendsOnlyRounds } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -25,7 +29,7 @@ export default defineGrader({
   featuredScenario: 'lossy-25',
   checks: [
     repliesAsDocumented(replySchemas),
-    readsFromMemory(workload),
+    readsAtOnceWithoutSideEffects(workload),
     check(
       'idle-traffic',
       'After converging, sends only rounds to K distinct peers, and replies',

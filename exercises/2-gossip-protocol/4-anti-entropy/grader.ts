@@ -1,6 +1,10 @@
 import { check, defineGrader, type Run, star } from '#checks'
 import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
-import { readsFromMemory, readsOnlyWrittenValues, repliesAsDocumented } from '../../shared/checks.ts'
+import {
+  readsAtOnceWithoutSideEffects,
+  readsOnlyWrittenValues,
+  repliesAsDocumented,
+} from '../../shared/checks.ts'
 import {
   deadlineMs,
   digestsMatchSets,
@@ -24,7 +28,7 @@ export default defineGrader({
   featuredScenario: 'partition',
   checks: [
     repliesAsDocumented(replySchemas),
-    readsFromMemory(workload),
+    readsAtOnceWithoutSideEffects(workload),
     check('digests', 'Digests are equal exactly when the sets are; 1 and "1" differ', digestsMatchSets),
     // These two come before convergence, because missing or one-way exchanges would be the root cause.
     check('interval', 'Starts an exchange at least every 500 ms, even if no peer replies', keepsInterval, {

@@ -1,6 +1,10 @@
 import { check, defineGrader, type Run, star } from '#checks'
 import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
-import { readsFromMemory, readsOnlyWrittenValues, repliesAsDocumented } from '../../shared/checks.ts'
+import {
+  readsAtOnceWithoutSideEffects,
+  readsOnlyWrittenValues,
+  repliesAsDocumented,
+} from '../../shared/checks.ts'
 import { healWithinMs, limits, limitsCost, limitsLatency, reportsStats } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { challenge, mistakes } from './mistakes.ts'
@@ -23,7 +27,7 @@ export default defineGrader({
   featuredScenario: 'load',
   checks: [
     repliesAsDocumented(replySchemas),
-    readsFromMemory(workload, { only: ['mesh-5', 'partition'] }),
+    readsAtOnceWithoutSideEffects(workload, { only: ['mesh-5', 'partition'] }),
     check('stats', 'gossip_stats matches what the node really received, sent and stored', reportsStats, {
       except: ['load'],
     }),

@@ -4,7 +4,7 @@ import { broadcastWorkload as workload } from '#sets'
 import {
   everyValueReachesEveryNode,
   readsOnlyWrittenValues,
-  readsOwnWritesFromMemory,
+  readsOwnWritesAtOnce,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
 import { sendsOneCopyPerNode, usesOnlyTreeEdges } from './checks.ts'
@@ -24,7 +24,7 @@ export default defineGrader({
   featuredScenario: 'grid-25',
   checks: [
     repliesAsDocumented(replySchemas),
-    readsOwnWritesFromMemory(workload),
+    readsOwnWritesAtOnce(workload),
     check(
       'spanning-tree',
       'The neighbors in tree_info form one fixed spanning tree',

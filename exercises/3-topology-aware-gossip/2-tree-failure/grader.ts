@@ -1,7 +1,7 @@
 import { check, defineGrader, star } from '#checks'
 import { checkBalancedTree } from '#gossip'
 import { broadcastWorkload as workload } from '#sets'
-import { readsOnlyWrittenValues, readsOwnWritesFromMemory, repliesAsDocumented } from '../../shared/checks.ts'
+import { readsOnlyWrittenValues, readsOwnWritesAtOnce, repliesAsDocumented } from '../../shared/checks.ts'
 import { acksInTime, avoidsResends, catchesUp, crossesEachEdgeOnce, reachesLiveNodes } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -16,7 +16,8 @@ export default defineGrader({
   featuredScenario: 'crash',
   checks: [
     repliesAsDocumented(replySchemas),
-    readsOwnWritesFromMemory(workload),
+    readsOwnWritesAtOnce(workload),
+    // At most 8 neighbors per node, and a diameter of at most 4 · ⌈log₂ n⌉. The fallback's messages may use any link.
     check('spanning-tree', 'Keeps one fixed tree, within the limits of 3.1', (run) =>
       checkBalancedTree(run, 8),
     ),

@@ -1,7 +1,7 @@
 import { type CheckOptions, check, defineGrader, star } from '#checks'
 import { broadcastContract as contract, broadcastReplySchemas as replySchemas } from '#scenarios'
 import { broadcastWorkload as workload } from '#sets'
-import { readsOnlyWrittenValues, readsOwnWritesFromMemory, repliesAsDocumented } from '../../shared/checks.ts'
+import { readsOnlyWrittenValues, readsOwnWritesAtOnce, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   limitsAllMessages,
   limitsPayload,
@@ -30,7 +30,7 @@ export default defineGrader({
   featuredScenario: 'fault-free-25',
   checks: [
     repliesAsDocumented(replySchemas),
-    readsOwnWritesFromMemory(workload),
+    readsOwnWritesAtOnce(workload),
     check(
       'latency',
       'Without faults, a value reaches every node in 4 · ⌈log₂ n⌉ × 25 ms',

@@ -1,6 +1,10 @@
 import { check, defineGrader, type Run } from '#checks'
 import { broadcastWorkload as workload } from '#sets'
-import { readsFromMemory, readsOnlyWrittenValues, repliesAsDocumented } from '../../shared/checks.ts'
+import {
+  readsAtOnceWithoutSideEffects,
+  readsOnlyWrittenValues,
+  repliesAsDocumented,
+} from '../../shared/checks.ts'
 import { blocksInbound, blocksOutbound, contract, converges, replySchemas, staysAvailable } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -19,7 +23,7 @@ export default defineGrader({
   checks: [
     check('available', 'Stays available during a partition', staysAvailable),
     repliesAsDocumented(replySchemas),
-    readsFromMemory(workload),
+    readsAtOnceWithoutSideEffects(workload),
     check('blocks-outbound', 'Sends nothing to a blocked peer, not even a reply', blocksOutbound, {
       modes: ['partial-runs'],
     }),

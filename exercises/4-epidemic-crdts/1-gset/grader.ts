@@ -3,7 +3,7 @@ import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import { checkConvergenceAfterHeal, checkMergeLaws } from '#sets'
 import {
   everyScheduleStar,
-  readsFromMemory,
+  readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
   readsOwnAckedWrites,
   repliesAsDocumented,
@@ -31,7 +31,7 @@ export default defineGrader({
       only: ['permutations', 'merge-laws'],
     }),
     repliesAsDocumented(replySchemas),
-    readsFromMemory(workload),
+    readsAtOnceWithoutSideEffects(workload),
     readsOnlyWrittenValues(workload),
     readsOwnAckedWrites(workload),
     check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
@@ -40,7 +40,7 @@ export default defineGrader({
     check('convergence', 'Converges within 5 s of a write or of healing', converges, {
       except: ['script', 'permutations', 'merge-laws'],
     }),
-    // A model checker tries every order of events with 2 nodes, 2 requests and 1 fault.
+    // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.
     everyScheduleStar,
   ],
   mistakes,

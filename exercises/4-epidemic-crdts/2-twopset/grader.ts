@@ -63,7 +63,7 @@ export default defineGrader({
     }),
     check('convergence', convergence, removalsConverge, { except: withoutGossip }),
     check('convergence', convergence, addsConverge, { except: withoutGossip }),
-    // A model checker tries every order of events with 2 nodes, 2 requests and 1 fault.
+    // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.
     everyScheduleStar,
   ],
   mistakes,

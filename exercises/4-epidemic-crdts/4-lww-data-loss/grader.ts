@@ -67,7 +67,7 @@ export default defineGrader({
       except: ['script-vv', 'script-lww', 'slow-clock-lww'],
     }),
     star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext),
-    // A model checker tries every order of events with 2 nodes, 2 requests and 1 fault.
+    // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.
     everyScheduleStar,
   ],
   mistakes,

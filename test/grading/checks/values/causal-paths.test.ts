@@ -101,7 +101,7 @@ describe('a node that stores a value without a causal path', () => {
   })
 
   // 2.1 compares reads with the gossip that a node received, which is stricter. The others replicate no values.
-  const exempt = ['0.1', '2.1', '2.2', '5.1', '5.2', '5.4']
+  const exempt = ['0.1', '2.1', '2.2', '5.1', '5.2', '5.4', '5.5']
   const tasks = allTasks(loadTrack(findPackageRoot())).filter(({ number }) => !exempt.includes(number))
 
   it.each(tasks)('fails in task $number', async (task) => {
