@@ -1,0 +1,85 @@
+// Grades one-edit mutants of the solutions, and records those that pass in survivors.csv. Fails if one has no `why`.
+// Usage: npm run mutants -- [task…]
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import Papa from 'papaparse'
+import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
+import { solutionFile } from '../../lib/course/track/solutions.ts'
+import type { Task } from '../../lib/course/track/task.ts'
+import { Run } from '../../lib/grading/checks/run.ts'
+import { evaluateRun, findMissedGoal } from '../../lib/grading/grade/evaluate.ts'
+import type { Grader } from '../../lib/grading/grade/grader.ts'
+import { loadGrader } from '../../lib/grading/grade/load-grader.ts'
+import { planRuns } from '../../lib/grading/grade/planned-runs.ts'
+import { bundleProgram } from '../../lib/runtime/sandbox/bundle.ts'
+import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
+import type { Trace } from '../../lib/simulator/trace/trace.ts'
+import { listMutants } from './mutate.ts'
+
+/** `why` is a reviewer's reason that the mutant may pass. */
+type Survivor = { task: string; code: string; edit: string; why: string }
+
+const root = findPackageRoot()
+const listFile = path.join(root, 'test/mutants/survivors.csv')
+const folder = mkdtempSync(path.join(tmpdir(), 'mutants-'))
+const sandbox = new Sandbox(path.join(root, 'dist'), 1)
+try {
+  for (const task of selectTasks(process.argv.slice(2))) await audit(task)
+} finally {
+  sandbox.close()
+  rmSync(folder, { recursive: true })
+}
+
+function selectTasks(numbers: string[]): Task[] {
+  const tasks = allTasks(loadTrack(root))
+  const unknown = numbers.find((number) => !tasks.some((task) => task.number === number))
+  if (unknown !== undefined) throw new Error(`There is no task ${unknown}.`)
+  return tasks.filter(({ number }) => numbers.length === 0 || numbers.includes(number))
+}
+
+async function audit(task: Task) {
+  const grader = await loadGrader(root, task)
+  const solution = readFileSync(solutionFile(task), 'utf8')
+  if (!(await survives(grader, solution))) throw new Error(`The solution of ${task.number} must pass.`)
+  const mutants = await listMutants(solution)
+  const reviewed = readSurvivors().filter((row) => row.task === task.number)
+  const survivors: Survivor[] = []
+  for (const { code, edit, source } of mutants) {
+    if (!(await survives(grader, source))) continue
+    const why = reviewed.find((row) => row.code === code && row.edit === edit)?.why ?? ''
+    survivors.push({ task: task.number, code, edit, why })
+  }
+  const rows = [...readSurvivors().filter((row) => row.task !== task.number), ...survivors]
+  rows.sort((a, b) => a.task.localeCompare(b.task))
+  writeFileSync(listFile, `${Papa.unparse(rows, { newline: '\n' })}\n`)
+  const unreviewed = survivors.filter(({ why }) => why === '').length
+  if (unreviewed > 0) process.exitCode = 1
+  process.stdout.write(
+    `${task.number}: ${mutants.length} mutants, ${survivors.length} survived, ${unreviewed} to review\n`,
+  )
+}
+
+function readSurvivors(): Survivor[] {
+  return Papa.parse<Survivor>(readFileSync(listFile, 'utf8'), { header: true, skipEmptyLines: true }).data
+}
+
+/** Whether the program passes the runs of `grade --seed 1` with every star. The schedule search is left out. */
+async function survives(grader: Grader, source: string): Promise<boolean> {
+  const file = path.join(folder, 'mutant.ts')
+  writeFileSync(file, source)
+  const bundled = await bundleProgram(file)
+  if (bundled.kind !== 'built') return false
+  const plans = planRuns(grader, 1).map(({ plan }) => plan)
+  let isKilled = false
+  const onTrace = (trace: Trace) => {
+    const run = new Run(trace)
+    isKilled ||=
+      trace.end.kind !== 'finished' ||
+      evaluateRun(grader, run).findings.some(({ finding }) => finding.kind === 'fails') ||
+      findMissedGoal(grader, run) !== undefined
+  }
+  await sandbox.run(bundled.bundle, plans, onTrace, { getRunLimit: () => (isKilled ? 0 : plans.length) })
+  return !isKilled
+}
