@@ -89,15 +89,18 @@ export function* reachesLiveNodes(run: Run) {
     }
     return deadline
   }
-  for (const { value, write, deadline, missing } of findLateValues(run, getDeadline))
+  for (const { value, write, deadline, missing } of findLateValues(run, getDeadline)) {
+    const path = explainTreePath(run, value, missing, write)
+    const isNew = ({ eventId }: Step) => path.every((other) => other.eventId !== eventId)
     yield fail({
       reason: 'live-node-missed-value',
       message: `${format.list(missing)} didn't have ${format.value(value)} at ${format.time(deadline)}. It should reach every live node within ${format.time(deliveryDeadlineMs)} of the broadcast or of a later failure.`,
       at: deadline,
       value,
       actual: { missing },
-      steps: [...explainTreePath(run, value, missing, write), ...describeOutages(run, deadline)],
+      steps: [...path, ...describeOutages(run, deadline).filter(isNew)],
     })
+  }
 }
 
 export function* avoidsResends(run: Run) {

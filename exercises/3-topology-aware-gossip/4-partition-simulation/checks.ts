@@ -2,8 +2,9 @@ import { checkReplies, fail, format, groupBy, memoizePerRun, Run, type Step, ste
 import { broadcastContract, broadcastReplySchemas, type ReplySchemas } from '#scenarios'
 import {
   broadcastWorkload,
-  customEncodingNote,
   explainMissingValue,
+  explainStalledLink,
+  findStalledLink,
   findWrites,
   usesCustomEncoding,
 } from '#sets'
@@ -171,24 +172,20 @@ function findLateValues(run: Run, group: Group) {
 
 type LateValue = ReturnType<typeof findLateValues>[number]
 
-function explainLateValue(run: Run, { value, write, group, missing, since, deadline }: LateValue): Step[] {
+function explainLateValue(run: Run, { value, write, group, missing, deadline }: LateValue): Step[] {
   const learned = run.replicas.learned(value)
-  const holder = [...learned.keys()].find((node) => group.nodes.includes(node) && !missing.includes(node))
-  const [node] = missing
-  if (holder === undefined || node === undefined) return explainMissingValue(run, value, missing, write)
-  // Only sends within the group matter. Across a block, not sending is correct.
-  const lastSend = run
-    .messages({ to: node, carrying: value })
-    .findLast(({ event: { src, at } }) => group.nodes.includes(src) && at >= group.from && at <= deadline)
-  const steps = [step.requested(write, value)]
-  if (lastSend) steps.push(step.sent(lastSend, value))
-  else if (usesCustomEncoding(run)) steps.push(step.note(deadline, customEncodingNote, { node }))
-  else {
-    const text = `${holder} had ${format.value(value)}, but no reachable node sent it to ${node} before the deadline.`
-    steps.push(step.missing(since, text, { node: holder, link: { from: holder, to: node }, value }))
-  }
-  const delivery = lastSend?.deliveries.find(({ at }) => at <= deadline) ?? lastSend?.drops[0]
-  if (delivery) steps.push(step.cause({ ...step.event(delivery, `${node} didn't store it.`, value), node }))
-  const learn = learned.get(node)
+  // Only links within the group matter. Across a block, not sending is correct.
+  const holders = [...learned.values()].filter(({ node, at }) => group.nodes.includes(node) && at <= deadline)
+  const link = findStalledLink(run, value, holders, missing)
+  if (link === undefined) return explainMissingValue(run, value, missing, write)
+  const blocks = [[link.from, link.to] as const, [link.to, link.from] as const].flatMap(([node, peer]) => {
+    const block = getCommands(run).findLast(
+      (command) => command.node === node && command.blocked.includes(peer) && command.arrival.at < deadline,
+    )
+    return block ? step.requested(block.operation) : []
+  })
+  const stall = { value, until: deadline, reachableAt: group.from, isEncoded: usesCustomEncoding(run) }
+  const learn = learned.get(link.to)
+  const steps = [...blocks, step.requested(write, value), ...explainStalledLink(run, { ...link, ...stall })]
   return learn ? [...steps, step.stateChanged(learn)] : steps
 }

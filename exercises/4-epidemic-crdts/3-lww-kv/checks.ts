@@ -5,21 +5,19 @@ import {
   groupBy,
   memoizePerRun,
   pairwise,
-  Run,
+  type Run,
   type Step,
   skip,
   step,
   type Violation,
 } from '#checks'
 import { convergeWithinMs } from '#scenarios'
-import { customEncodingNote, usesCustomEncoding } from '#sets'
 import {
   checkCausalPaths,
   describeDeviation,
   describeStoreChange,
   describeWrite,
   explainMissingWrite,
-  explainStall,
   findSearchToken,
   findUnreadableStore,
   formatKeyValue,
@@ -27,16 +25,7 @@ import {
   getWritesByEntry,
   isKeyNotFound,
 } from '#stores'
-import {
-  canonicalJson,
-  createClockReader,
-  formatStoreEntry,
-  type Json,
-  type TraceEvent,
-  type Value,
-  type ValueReplicas,
-  valueKey,
-} from '#trace'
+import { canonicalJson, createClockReader, formatStoreEntry, type Json, type TraceEvent } from '#trace'
 import {
   compareEntries,
   type Entry,
@@ -343,34 +332,12 @@ function explainMissingWinner(run: Run, winner: Update, node: string, deadline: 
   const token = findSearchToken(winner.value)
   if (token === undefined) return steps
   const messages = run.messages({ to: node, carrying: token })
-  if (messages.length === 0 && node !== winner.node)
-    return [...steps, ...explainUnsent(run, winner, token, node, deadline)]
   const first = messages.find(({ deliveries }) => deliveries.length > 0)
   const delivery = first?.deliveries[0]
   if (!delivery || first.drops.length > 0 || getStoreHistory(run).everStored(node, winner)) return steps
   const before = storedUpdateAt(run, node, winner.key, delivery.id)?.entry
   const after = storedUpdateAt(run, node, winner.key, findNextInputId(run, node, delivery))?.entry
   return explainDeviation(run, delivery, winner.key, { before, after, expected: winner.entry })
-}
-
-/** Looks for a pattern in the messages that were sent to `node` instead of the winner. */
-function explainUnsent(run: Run, winner: Update, token: Value, node: string, deadline: number): Step[] {
-  // The broadcast diagnostics expect replica state to be indexed by the string or number that identifies each value.
-  const replicaState = new Map<string, ValueReplicas>()
-  for (const replicas of run.index.replicaState.values()) {
-    const value = findSearchToken(replicas.record?.value ?? null)
-    if (value !== undefined) replicaState.set(valueKey(value), { ...replicas, value, record: undefined })
-  }
-  const tokenRun = new Run(run.trace, { ...run.index, replicaState })
-  if (usesCustomEncoding(tokenRun)) return [step.note(deadline, customEncodingNote)]
-  const byToken = groupBy(getUpdates(run), ({ value }) => findSearchToken(value))
-  // The patterns depend on recognizing every value in a message.
-  if (byToken.has(undefined)) return []
-  const steps = run.nodes
-    .filter((from) => from !== node && storedUpdateAt(run, from, winner.key) === winner)
-    .map((from) => explainStall({ run: tokenRun, value: token, from, to: node }))
-    .find(({ length }) => length > 0)
-  return (steps ?? []).map((stall) => ({ ...stall, value: byToken.get(stall.value)?.[0].entryId }))
 }
 
 function findWinner(updates: Update[]): Update | undefined {

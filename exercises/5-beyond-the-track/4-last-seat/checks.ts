@@ -1,4 +1,15 @@
-import { fail, failRequest, format, groupBy, memoizePerRun, type Run, type Step, step, sum } from '#checks'
+import {
+  fail,
+  failRequest,
+  format,
+  groupBy,
+  maxBy,
+  memoizePerRun,
+  type Run,
+  type Step,
+  step,
+  sum,
+} from '#checks'
 import { isClient, type Operation, type TraceEvent } from '#trace'
 
 export const buyerTimeoutMs = 1000
@@ -53,7 +64,7 @@ export function* servesLoneBuyers(run: Run) {
         ...explainLostSeats(run, repliedAt),
         step.requested(buy),
         step.replied(buy),
-        step.note(repliedAt, `Seats left: ${formatCounts(run, getBalances(run, sent.reply?.event))}.`),
+        step.note(repliedAt, describeBalances(run, seats - sold, sent.reply?.event), { node }),
         lateGain && describeChange(lateGain),
       ],
     })
@@ -69,9 +80,6 @@ export function* sellsOut(run: Run) {
   const laterBuys = unserved.filter(({ invokedAt }) => invokedAt > at)
   const example = laterBuys[0] ?? unserved.at(-1)
   const areSeatsLost = sum(run.nodes.map(getBalances(run))) === 0
-  const summary = areSeatsLost
-    ? `No node had any seats left, so ${format.count(seats - sales.length, 'seat')} had disappeared.`
-    : `Seats left: ${formatCounts(run, getBalances(run))}.`
   yield fail({
     reason: areSeatsLost ? 'seats-lost' : 'seats-unsold',
     message: `The nodes sold only ${sales.length} of ${format.count(seats, 'seat')}, then turned away ${format.count(laterBuys.length, 'buyer')}.`,
@@ -83,7 +91,7 @@ export function* sellsOut(run: Run) {
       ...explainLostSeats(run, run.trace.end.at),
       lastSale && step.replied(lastSale),
       example && step.replied(example),
-      step.note(run.trace.end.at, summary),
+      step.note(run.trace.end.at, describeBalances(run, seats - sales.length)),
     ],
   })
 }
@@ -197,6 +205,13 @@ export function formatCounts(run: Run, countAt: (node: string) => number): strin
   return format.list(parts, parts.length)
 }
 
+function describeBalances(run: Run, unsold: number, asOf?: TraceEvent): string {
+  const getBalance = getBalances(run, asOf)
+  return run.nodes.every((node) => getBalance(node) === 0)
+    ? `Every node's balance was 0, so no node had the ${format.count(unsold, 'unsold seat')}.`
+    : `Seats left: ${formatCounts(run, getBalance)}.`
+}
+
 function describePartitionAt(run: Run, at: number): Step | undefined {
   const latest = run.events('partition', 'heal').findLast((event) => event.at <= at)
   return latest?.kind === 'partition' ? step.fault(latest) : undefined
@@ -266,8 +281,19 @@ function explainLostSeats(run: Run, until: number): Step[] {
     const hadEffect = gains.some(({ trigger }) => trigger.message === message)
     if (given - gained < -amount || hadEffect || (delivery?.at ?? 0) > until) continue
     const summary = `In total, ${node} gave up ${format.count(given, 'seat')} for ${dest}, but ${dest} gained ${gained} from it.`
-    const arrival = delivery ? [step.event(delivery, `${dest} received it and gained no seats.`)] : []
-    return [describeChange(grant), step.sent(message), ...arrival, step.note(until, summary)]
+    const steps = [describeChange(grant), step.note(until, summary)]
+    if (delivery === undefined) return [...steps, step.sent(message)]
+    // For contrast, show the most similar message that did add seats.
+    const fields = Object.entries(message.event.body)
+    const similar = gains
+      .filter(({ node, cause }) => node === dest && cause.id < delivery.id)
+      .filter(({ trigger }) => trigger.body?.type === message.event.body.type)
+    const closest = maxBy(
+      similar.toReversed(),
+      ({ trigger }) => fields.filter(([field, value]) => trigger.body?.[field] === value).length,
+    )
+    const arrival = step.event(delivery, `${step.received(message).text} It gained no seats.`)
+    return [...(closest ? [describeChange(closest)] : []), step.cause(arrival), ...steps]
   }
   return []
 }

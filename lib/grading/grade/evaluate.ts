@@ -1,5 +1,6 @@
 import { isStoppedAtBudget } from '../../simulator/trace/event.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
+import { addFaultSteps } from '../checks/fault-steps.ts'
 import { type Finding, fail, skip, type Violation } from '../checks/finding.ts'
 import { afterMalformedReply } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
@@ -38,7 +39,8 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
 /** A program can produce a trace that a check's author didn't foresee. That must not abort grading. */
 export function evaluateCheck(check: Check, run: Run): Finding {
   try {
-    return check.evaluate(run)
+    const finding = check.evaluate(run)
+    return finding.kind === 'fails' ? addFaultSteps(run, finding) : finding
   } catch (error) {
     const message = `The check couldn't interpret this run (${error}). Make sure that your messages have the documented fields. If they do, please report this as a bug in the workbench.`
     return { ...failWholeRun(run, 'uninterpretable-run', message), skipsLaterChecks: afterMalformedReply }

@@ -10,7 +10,12 @@ export { checkAckedValuesAfterHeal, checkConvergenceAfterHeal } from '../values/
 export { checkConvergenceDeadline } from '../values/convergence-deadline.ts'
 export { customEncodingNote, usesCustomEncoding } from '../values/encoded-values.ts'
 export { checkMergeLaws, type MergeLawsSpec } from '../values/merge-laws.ts'
-export { describeArrival, describeOtherValues, explainMissingValue } from '../values/missing-values.ts'
+export {
+  describeArrival,
+  describeOtherValues,
+  explainMissingValue,
+  findStalledLink,
+} from '../values/missing-values.ts'
 export { checkReadYourWrites } from '../values/read-your-writes.ts'
 export { checkReads } from '../values/reads.ts'
 export {
@@ -21,4 +26,5 @@ export {
   findWrites,
   type SetWorkload,
 } from '../values/set-workload.ts'
+export { explainStalledLink } from '../values/stalled-link.ts'
 export { findEmbeddedValues, findPayloadValues, findValuesInBody } from '../values/values-in-message.ts'

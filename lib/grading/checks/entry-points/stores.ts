@@ -1,7 +1,6 @@
 // `#stores`, an entry point for tasks that replicate a key-value store.
 
 export { describeDeviation } from '../deviation.ts'
-export { explainStall } from '../spread-patterns/describe.ts'
 export {
   describeStoreChange,
   describeWrite,

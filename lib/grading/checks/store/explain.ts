@@ -1,9 +1,13 @@
-import type { Json, Value } from '../../../simulator/protocol/message.ts'
+import { type Json, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
+import type { ValueReplicas } from '../../../simulator/trace/trace-index.ts'
 import type { StoreWrite } from '../../../simulator/trace/writes.ts'
 import { formatType, formatValue } from '../format.ts'
-import type { Run } from '../run.ts'
+import { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
+import { usesCustomEncoding } from '../values/encoded-values.ts'
+import { findStalledLink } from '../values/missing-values.ts'
+import { explainStalledLink } from '../values/stalled-link.ts'
 import { getEventEntry, getStoreHistory, type StoreEntry } from './history.ts'
 
 /** `"x" = 3` */
@@ -60,18 +64,24 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
     const describe = delivered.drops.length > 0 ? step.sent : step.received
     return [{ ...describe(delivered, token), value }, notStored]
   }
-  const last = messages.at(-1)
-  if (last === undefined) {
-    const link = { from: write.node, to: node }
-    return [
-      step.missing(deadline, `No message to ${node} had contained ${formatValue(token)}.`, {
-        node: write.node,
-        link,
-        value,
-      }),
-    ]
+  const holders = getStoreHistory(run)
+    .allSpans.filter((other) => other.entryId === value && other.startEvent.at <= deadline)
+    .filter(({ endEvent }) => endEvent === undefined || endEvent.at > deadline)
+    .map(({ startEvent }) => startEvent)
+  const link = findStalledLink(run, token, holders, [node])
+  if (link === undefined)
+    return [...messages.slice(-1).map((last) => ({ ...step.sent(last, token), value })), notStored]
+  const isEncoded = encodesTokens(run)
+  const steps = explainStalledLink(run, { ...link, value: token, until: deadline, isEncoded })
+  return steps.map((other) => (other.value === token ? { ...other, value } : other))
+}
+
+/** Whether messages may hide search tokens. `usesCustomEncoding` expects replica state to be indexed by such tokens. */
+function encodesTokens({ trace, index }: Run): boolean {
+  const replicaState = new Map<string, ValueReplicas>()
+  for (const replicas of index.replicaState.values()) {
+    const value = findSearchToken(replicas.record?.value ?? null)
+    if (value !== undefined) replicaState.set(valueKey(value), { ...replicas, value, record: undefined })
   }
-  const outcome =
-    last.drops.length === 0 ? 'The message was still in flight.' : `No node had resent it to ${node}.`
-  return [step.cause({ ...step.sent(last, token), value }), step.note(deadline, outcome)]
+  return usesCustomEncoding(new Run(trace, { ...index, replicaState }))
 }

@@ -9,6 +9,7 @@ import {
   writesWin,
 } from '../../../../exercises/4-epidemic-crdts/3-lww-kv/checks.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import { formatStoreEntry } from '../../../../lib/simulator/trace/writes.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import {
@@ -122,10 +123,10 @@ describe('converges', () => {
     const run = runLwwStore({ everyMs: Number.POSITIVE_INFINITY }, [write(50, 'n1', 1001)])
     const failure = expectFailure(applyRule(converges, run))
     expect(failure).toMatchObject({ reason: 'not-converged', at: 5050, actual: undefined })
-    expect(failure.steps.at(-1)).toMatchObject({ kind: 'missing', node: 'n1', link })
+    expect(findCauseStep(failure.steps)).toMatchObject({ kind: 'missing', node: 'n1', link })
   })
 
-  it('names the newer write that was sent instead', () => {
+  it('shows the message that was sent instead', () => {
     const overrides: LwwStoreOverrides = {
       everyMs: Number.POSITIVE_INFINITY,
       onClientUpdate: (node, entries) => {
@@ -135,15 +136,19 @@ describe('converges', () => {
     }
     const writes = [write(50, 'n1', 1001, 'y'), write(300, 'n1', 1002, 'x')]
     const { steps } = expectFailure(applyRule(converges, runLwwStore(overrides, writes)))
-    expect(steps).toContainEqual(
-      expect.objectContaining({ kind: 'note', link, value: formatStoreEntry('x', 1002) }),
-    )
+    expect(steps.slice(1)).toMatchObject([
+      { kind: 'deliver', at: 310, link },
+      { kind: 'missing', link, value: formatStoreEntry('y', 1001) },
+    ])
   })
 
   it('points at a lost message', () => {
     const run = runLwwStore(sendsOnce, [write(50, 'n1', 1001)], { loss: 1 })
     const { steps } = expectFailure(applyRule(converges, run))
-    expect(steps[1]).toMatchObject({ kind: 'send', at: 50, link, isCause: true })
+    expect(steps.slice(1)).toMatchObject([
+      { kind: 'send', at: 50, link },
+      { kind: 'missing', link },
+    ])
   })
 
   it('rejects replicas that agree on the losing entry', () => {

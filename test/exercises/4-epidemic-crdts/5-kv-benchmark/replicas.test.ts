@@ -7,6 +7,7 @@ import {
   writesAreVisible,
 } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { isolateN3, type KvStoreOverrides, readKey, runKvStore, write } from '../../../support/kv-store.ts'
 
@@ -32,7 +33,8 @@ describe('converges', () => {
   it('points at a dropped message that was never resent', () => {
     const failure = expectFailure(applyRule(converges, runKvStore({}, twoWrites, partitioned)))
     expect(failure).toMatchObject({ reason: 'not-converged', at: 7000, expected: 1002, actual: undefined })
-    expect(failure.steps[1]).toMatchObject({ at: 1100, link: { from: 'n2', to: 'n3' }, isCause: true })
+    expect(failure.steps[1]).toMatchObject({ at: 1100, link: { from: 'n2', to: 'n3' } })
+    expect(findCauseStep(failure.steps)).toMatchObject({ kind: 'missing', link: { from: 'n2', to: 'n3' } })
   })
 
   it('points at a node that received the write but kept its own value', () => {
@@ -52,7 +54,7 @@ describe('converges', () => {
     const overwrite = [write(1000, 'n1', 'x', 1001), write(1005, 'n1', 'x', 1002)]
     const failure = expectFailure(applyRule(converges, runKvStore(sendsFirstWrite, overwrite)))
     expect(failure).toMatchObject({ expected: 1002, actual: 1001 })
-    expect(failure.steps.at(-1)).toMatchObject({ kind: 'missing', link: { from: 'n1', to: 'n2' } })
+    expect(findCauseStep(failure.steps)).toMatchObject({ kind: 'missing', link: { from: 'n1', to: 'n2' } })
   })
 
   it('points at a node that discarded the value', () => {

@@ -41,6 +41,8 @@ describe('explainMissingValue explains', () => {
       node.send('n2', { type: 'gossip', json: JSON.stringify([message]) }),
     )
     expect(explain(main, { operations: [broadcast(100, 'n1', 424242)], loss: 1 })).toEqual([
+      '100 send n1 n1>n2',
+      '100 missing n1 n1>n2',
       '100 note n1 n1>n2',
     ])
   })
@@ -55,7 +57,7 @@ describe('explainMissingValue explains', () => {
   it('a skipped neighbor', () => {
     const topology = { n1: ['n2', 'n3'], n2: ['n1'], n3: ['n1'] }
     const main = onNewValue((node, message) => node.send('n2', { type: 'broadcast', message }))
-    expect(explain(main, { topology })).toEqual(['100 missing n1 n1>n3', '100 note n1 n1>n3'])
+    expect(explain(main, { topology })).toEqual(['100 missing n1 n1>n3', '100 note n1'])
   })
 
   it('a skipped value on the link that carried other values', () => {
@@ -67,8 +69,8 @@ describe('explainMissingValue explains', () => {
     const operations = [broadcast(100, 'n1', 42), broadcast(200, 'n1', 43, 'c2')]
     expect(explain(main, { topology, operations })).toEqual([
       '110 deliver n2 n1>n2',
-      '110 missing n2 n2>n3',
-      '210 note n2 n2>n3',
+      '220 deliver n3 n2>n3',
+      '220 missing n2 n2>n3',
     ])
   })
 
@@ -82,7 +84,7 @@ describe('explainMissingValue explains', () => {
 
   it('messages that omit the value', () => {
     const main = onNewValue((node) => node.send('n2', { type: 'note' }))
-    expect(explain(main)).toEqual(['100 missing n1 n1>n2', '100 note n1'])
+    expect(explain(main)).toEqual(['100 send n1 n1>n2', '100 missing n1 n1>n2', '100 note n1'])
   })
 
   it('a value that stopped at an intermediate node', () => {
@@ -115,6 +117,43 @@ describe('explainMissingValue explains', () => {
       node.every(100, () => node.send('n2', { type: 'broadcast', message }))
     })
     expect(explain(main, { loss: 1, until: 450 })).toEqual(['400 send n1 n1>n2', '400 missing n1 n1>n2'])
+  })
+
+  it('a stale ack that arrived after the lost message', () => {
+    const main = (node: Node) => {
+      sendOnceProgram(node)
+      node.on('ack', () => {})
+      if (node.id === 'n2') node.after(95, () => node.send('n1', { type: 'ack' }))
+    }
+    expect(explain(main, { faults: [partition] })).toEqual([
+      '100 send n1 n1>n2',
+      '105 deliver n1 n2>n1',
+      '200 heal undefined',
+      '200 missing n1 n1>n2',
+    ])
+  })
+
+  it('a request that was pending when the value arrived', () => {
+    const main = onNewValue((node, message) => {
+      if (node.id === 'n1' && message === 41) void node.rpc('n2', { type: 'broadcast', message })
+    })
+    const operations = [broadcast(95, 'n1', 41, 'c2'), broadcast(100, 'n1', 42)]
+    const run = simulateProgram(main, { operations, until: 1000 })
+    expect(expectFailure(checkNoLostValues(run, workload)).steps).toMatchObject([
+      { kind: 'send', at: 95, link: { from: 'n1', to: 'n2' } },
+      { kind: 'send', at: 100, value: 42 },
+      { kind: 'deliver', at: 115, link: { from: 'n2', to: 'n1' } },
+      { kind: 'missing', node: 'n1' },
+    ])
+  })
+
+  it('a sender that crashed, without expecting it to retry', () => {
+    const faults: Plan['faults'] = [partition, { kind: 'crash', node: 'n1', at: 150 }]
+    expect(explain(sendOnceProgram, { faults })).toEqual([
+      '100 send n1 n1>n2',
+      '150 crash n1',
+      '150 missing n2',
+    ])
   })
 
   it('a missing handler by blaming the receiver', () => {

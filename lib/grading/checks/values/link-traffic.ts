@@ -1,0 +1,148 @@
+import { type Value, withoutIds } from '../../../simulator/protocol/message.ts'
+import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
+import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { groupBy, pairwise } from '../collections.ts'
+import type { Run } from '../run.ts'
+import { findPayloadValues } from './values-in-message.ts'
+
+/** `from` had a value, and `to` didn't get it between the event `since` and the time `until`. */
+export type StalledLink = {
+  from: string
+  to: string
+  /** As it appears in messages. */
+  value: Value
+  since: TraceEvent
+  until: number
+  /** Before this time, `to` was right to ignore `from`. */
+  reachableAt?: number
+  /** Set if a message may carry the value without showing it. */
+  isEncoded: boolean
+}
+
+/** The number of timer-driven messages that shows that a node sends periodically. */
+const minRounds = 3
+const maxLostShown = 2
+
+export function findMessages(run: Run, from: string, to: string, until: number): SentMessage[] {
+  return run.messages({ from, to }).filter(({ event }) => event.at <= until)
+}
+
+/** The trace records a handler's state changes after its sends, so compare with the start of the handler. */
+export function isAfter({ id }: TraceEvent, since: TraceEvent): boolean {
+  return id > (since.kind === 'learn' ? (since.cause ?? since.id) : since.id)
+}
+
+export function hasArrived({ deliveries, drops }: SentMessage): boolean {
+  return deliveries.length > 0 && !drops.some(({ reason }) => reason === 'filter' || reason === 'unhandled')
+}
+
+export function isLost(message: SentMessage | undefined): boolean {
+  return message !== undefined && message.drops.length > 0 && !hasArrived(message)
+}
+
+/** The heal or restart after which a retry could have succeeded. */
+export function findRecovery(run: Run, { id, reason, by, dest }: EventOf<'drop'>, until: number) {
+  return run
+    .events('heal', 'start')
+    .filter((event) => event.id > id && event.at <= until)
+    .find((event) =>
+      event.kind === 'heal'
+        ? reason === 'partition' && event.name === by
+        : reason === 'crashed' && event.node === dest,
+    )
+}
+
+/**
+ * The dropped messages to or from the receiver that no later copy made up for. Excludes those with the value, and those
+ * that `knownPartition` dropped, since the story already shows that it blocked the link.
+ */
+export function findUnrepeatedDrops(
+  run: Run,
+  { to, value, until }: StalledLink,
+  knownPartition?: string,
+): SentMessage[] {
+  const messages = run
+    .messages()
+    .filter(({ event }) => (event.src === to || event.dest === to) && event.at <= until)
+  const types = new Set(messages.filter(isLost).map(({ event }) => event.body.type))
+  const copies = groupBy(
+    messages.filter(({ event }) => types.has(event.body.type) && !containsValue(event.body, value)),
+    ({ event }) => `${event.src} ${JSON.stringify(withoutIds(event.body))}`,
+  )
+  const isStillRepeating = (group: SentMessage[]) => {
+    const times = group.map(({ event }) => event.at)
+    return pairwise(times).some(([a, b]) => 2 * (b - a) >= until - (times.at(-1) ?? 0))
+  }
+  const lost = [...copies.values()]
+    .flatMap((group) => (isStillRepeating(group) ? [] : group.slice(-1).filter(isLost)))
+    .filter(({ drops }) => knownPartition === undefined || drops[0]?.by !== knownPartition)
+  // Among many drops, there's no telling which one mattered.
+  return lost.length > maxLostShown ? [] : lost.sort((a, b) => a.event.id - b.event.id)
+}
+
+/**
+ * What the sender heard next after an event, such as a stale ack, and then the first message that got through to the
+ * receiver, with its request or the next message back.
+ */
+export function findNextExchange(
+  run: Run,
+  link: StalledLink,
+  afterId: number,
+  hasTried: boolean,
+): SentMessage[] {
+  const { from, to, until, reachableAt = 0 } = link
+  const findArrivals = (src: string, dest: string) =>
+    findMessages(run, src, dest, until).filter(
+      (message) => message.event.at >= reachableAt && hasArrived(message),
+    )
+  const getArrivalId = ({ deliveries }: SentMessage) => deliveries[0]?.id ?? 0
+  const next = findArrivals(from, to).find(({ event }) => event.id > afterId)
+  const incoming = findArrivals(to, from).filter((message) => getArrivalId(message) > afterId)
+  const [heard] = incoming
+  const isUnanswered = heard?.event.body.msg_id !== undefined && heard.reply === undefined
+  const isRelevant = heard && (hasTried || isUnanswered) && getArrivalId(heard) < (next?.event.id ?? Infinity)
+  const before = isRelevant ? [heard] : []
+  if (next === undefined) return before
+  const trigger = run.triggerOf(next)
+  if (trigger.message && trigger.from === to) return [trigger.message, next]
+  const response = incoming.find((message) =>
+    next.reply ? message === next.reply : message.event.id > getArrivalId(next),
+  )
+  return response ? [...before, next, response] : [...before, next]
+}
+
+/** A request with other values that awaited its reply when the sender got this one. */
+export function findPendingRequest(
+  run: Run,
+  { from, to, since, until }: StalledLink,
+): SentMessage | undefined {
+  return findMessages(run, from, to, until).findLast(
+    ({ event, reply }) =>
+      !isAfter(event, since) &&
+      since.id < (reply?.deliveries[0]?.id ?? 0) &&
+      findPayloadValues(event.body, run.replicas.stored).length > 0,
+  )
+}
+
+/** The last message that one of the nodes initiated on the link, if it then failed or ended a series of rounds. */
+export function findSilence(
+  run: Run,
+  link: StalledLink,
+  attempt: SentMessage | undefined,
+): SentMessage | undefined {
+  const { from, to, since, until } = link
+  const findLast = (src: string, dest: string) => {
+    const initiated = findMessages(run, src, dest, until).filter(({ isReply }) => !isReply)
+    const last = initiated.at(-1)
+    if (last === undefined || last.drops[0]?.reason === 'unhandled') return undefined
+    if (isLost(last) || isLost(last.reply)) return last
+    const rounds = initiated.filter((message) => run.triggerOf(message).kind === 'timer').length
+    return rounds >= minRounds && !isAfter(last.event, since) ? last : undefined
+  }
+  if (attempt) return attempt.isReply ? findLast(to, from) : undefined
+  const isPushed = run
+    .forwards()
+    .some(({ event }) => findPayloadValues(event.body, run.replicas.stored).length > 0)
+  const pull = isPushed ? undefined : findLast(to, from)
+  return pull?.event.body.msg_id === undefined ? findLast(from, to) : pull
+}

@@ -1,0 +1,163 @@
+import type { Value } from '../../../simulator/protocol/message.ts'
+import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { formatList, formatTime, formatValue, pluralize } from '../format.ts'
+import type { Run } from '../run.ts'
+import { type Step, step } from '../steps.ts'
+import { customEncodingNote } from './encoded-values.ts'
+import {
+  findMessages,
+  findNextExchange,
+  findPendingRequest,
+  findRecovery,
+  findSilence,
+  findUnrepeatedDrops,
+  hasArrived,
+  isAfter,
+  isLost,
+  type StalledLink,
+} from './link-traffic.ts'
+import { findPayloadValues } from './values-in-message.ts'
+
+/**
+ * Tells what happened on the link: the last attempt to send the value, the other messages that were lost for good, and
+ * the next exchange between the two nodes. It quotes the program's messages, and doesn't guess what they mean.
+ */
+export function explainStalledLink(run: Run, link: StalledLink): Step[] {
+  const { from, to, value, since, until, reachableAt = 0 } = link
+  const attempts = findMessages(run, from, to, until).filter(
+    ({ event }) => isAfter(event, since) && containsValue(event.body, value),
+  )
+  const attempt = attempts.at(-1)
+  const lost = findUnrepeatedDrops(run, link, attempt?.drops[0]?.by)
+  const outcome = attempt && describeOutcome(run, link, attempt)
+  const steps = lost.map((message) => step.sent(message))
+  if (outcome) return [...steps, ...outcome]
+  if (attempt) steps.unshift(describeLastAttempt(attempts, value))
+
+  const subject = { node: from, link: { from, to }, value }
+  const label = formatValue(value)
+  const limit = until < run.endsAt ? ` by ${formatTime(until)}` : ''
+  const loss = run.replicas.spansOf(from, value).at(-1)?.endEvent
+  if (loss?.kind === 'forget' && loss.at <= until) return [...steps, step.cause(step.stateChanged(loss))]
+  if (loss?.kind === 'crash' && loss.at <= until) {
+    const text = `${to} didn't get ${label} from another node${limit}.`
+    return [...steps, step.fault(loss), step.missing(loss.at, text, { node: to, value })]
+  }
+
+  const drop = attempt?.drops[0]
+  const recovery = drop && findRecovery(run, drop, until)
+  const silence = findSilence(run, link, attempt)
+  const lastId = Math.max(attempt?.event.id ?? since.id, ...lost.map(({ event }) => event.id))
+  const exchange = findNextExchange(run, link, lastId, attempt !== undefined)
+  const pending = attempt ? undefined : findPendingRequest(run, link)
+  if (pending?.reply) steps.push(step.sent(pending), step.received(pending.reply))
+  const at = Math.max(reachableAt, (recovery ?? drop ?? attempt?.deliveries[0] ?? since).at)
+  if (attempt && !attempt.isReply && !link.isEncoded && lost.length + exchange.length === 0) {
+    const prefix = recovery ? `${step.fault(recovery).text} ` : ''
+    const hasRetried = run.messages({ from, to, carrying: value }).length > 1
+    const text = hasRetried ? `didn't send ${label} to ${to} again${limit}` : 'never retried'
+    return [...steps, step.missing(at, `${prefix}${from} ${text}.`, subject)]
+  }
+
+  if (recovery) steps.push(step.fault(recovery))
+  if (silence) {
+    const { src, dest, body, at: sentAt } = silence.event
+    const shown = [attempt, pending, ...lost]
+    const last = silence.reply && isLost(silence.reply) ? silence.reply : silence
+    if (!shown.includes(last)) steps.push(step.sent(last))
+    const text = `After ${formatTime(sentAt)}, ${src} didn't send ${dest} another "${body.type}"${limit}.`
+    const silentAt = Math.max(at, sentAt, silence.reply?.event.at ?? 0)
+    steps.push(step.cause(step.missing(silentAt, text, { node: src, link: { from: src, to: dest }, value })))
+  } else if (!pending) steps.push(...exchange.map((message) => step.received(message)))
+
+  const endAt = Math.max(at, ...steps.map((other) => other.at))
+  if (link.isEncoded) {
+    const sends = findMessages(run, from, to, until).filter(({ event }) => isAfter(event, since))
+    const text = `From ${formatTime(since.at)} on, ${from} sent ${to} ${pluralize(sends.length, 'message')}${limit}`
+    if (sends.length === 0) return [...steps, step.missing(endAt, `${text}.`, subject)]
+    const arrived = sends.filter(hasArrived).length
+    return [...steps, step.note(endAt, `${text}, and ${arrived} arrived. ${customEncodingNote}`, subject)]
+  }
+  // The sender may have had no reason to send, if the receiver's request was lost or if it didn't know of a restart.
+  const isSenderExcused =
+    since.kind === 'crash' || (silence ? [silence] : lost).some(({ event }) => event.src === to)
+  const sends = run.messages({ to, carrying: value }).filter(({ event }) => event.at <= until)
+  if (isSenderExcused && !sends.some(({ event }) => event.at > endAt)) {
+    const text = `No ${sends.length > 0 ? 'later ' : ''}message to ${to} carried ${label}${limit}.`
+    return [...steps, step.missing(endAt, text + describeBatches(run, link, lastId), { node: to, value })]
+  }
+  const when = `${attempt ? ' again' : since.kind === 'crash' ? ' after the crash' : ''}${limit}`
+  const text = `${from} ${when ? "didn't send" : 'never sent'} ${label} to ${to}${when}.`
+  const isUnused = !attempt && !silence && !pending && exchange.length === 0
+  return [
+    ...steps,
+    step.missing(endAt, `${text}${describeBatches(run, link, lastId)}`, subject),
+    ...(isUnused ? summarizeSends(run, value, from, endAt, until) : []),
+  ]
+}
+
+/** Lists where a node did send the value, for contrast with where it didn't. */
+export function summarizeSends(run: Run, value: Value, node: string, at: number, until = Infinity): Step[] {
+  const note = (text: string) => [step.note(at, text, { node, value })]
+  const sends = run.messages({ from: node }).map(({ event }) => event)
+  if (sends.length === 0) return note(`${node} sent nothing to any node during the run.`)
+  const label = formatValue(value)
+  const carriers = sends.filter(({ body }) => containsValue(body, value))
+  if (carriers.some((event) => event.at > until)) return []
+  const dests = new Set(carriers.map(({ dest }) => dest))
+  if (dests.size === 0)
+    return note(`${node} sent ${pluralize(sends.length, 'message')} to other nodes, but none with ${label}.`)
+  const learn = run.replicas.learned(value).get(node)
+  const isEcho = dests.size === 1 && learn && dests.has(run.triggerOf(learn).from ?? '')
+  const total = carriers.length > dests.size ? `, in ${pluralize(carriers.length, 'message')}` : ''
+  return note(`${node} sent ${label} only ${isEcho ? 'back to' : 'to'} ${formatList([...dests])}${total}.`)
+}
+
+/** Ends the story if the last attempt was still in flight, or if the receiver could have stored the value. */
+function describeOutcome(run: Run, link: StalledLink, message: SentMessage): Step[] | undefined {
+  const { from, to, value, until, reachableAt = 0 } = link
+  const { event, deliveries, drops, isReply, reply } = message
+  const sent = step.sent(message, value)
+  const [[drop], [delivery]] = [drops, deliveries]
+  if (drop?.reason === 'unhandled') return [step.cause({ ...sent, node: to })]
+  if (drop?.reason === 'filter' && reachableAt > 0 && drop.at > reachableAt)
+    return [step.cause({ ...sent, node: to })]
+  if (isLost(message) || (delivery && delivery.at < reachableAt)) return undefined
+  if (delivery === undefined || delivery.at > until) {
+    const subject = { node: from, link: { from, to }, value }
+    return [sent, step.note(Math.min(until, run.trace.end.at), 'The message was still in flight.', subject)]
+  }
+  if (reply?.event.body.type === 'error') {
+    const { code, text } = reply.event.body
+    const error = `${to} replied with error ${code}${text ? ` (${text})` : ''}.`
+    return [sent, step.cause(step.event(reply.event, error, value))]
+  }
+  const outcome =
+    event.body.in_reply_to !== undefined && !isReply
+      ? 'ran no handler: its "in_reply_to" marks it as a reply, and no request was pending'
+      : `didn't store ${formatValue(value)}`
+  const text = `${to} received the "${event.body.type}" but ${outcome}.`
+  return [sent, step.cause(step.event(delivery, text, value))]
+}
+
+function describeLastAttempt(attempts: SentMessage[], value: Value): Step {
+  const last = step.sent(attempts.at(-1) as SentMessage, value)
+  const [first] = attempts
+  if (first === undefined || attempts.length === 1 || !attempts.every(isLost)) return last
+  const earlier = pluralize(attempts.length - 1, 'earlier copy', 'earlier copies')
+  return {
+    ...last,
+    text: `${last.text} ${earlier}, sent from ${formatTime(first.event.at)} on, didn't get through either.`,
+  }
+}
+
+/** Quoted messages are truncated, which would hide a size limit. */
+function describeBatches(run: Run, { from, to, until }: StalledLink, afterId: number): string {
+  const sizes = findMessages(run, from, to, until)
+    .filter(({ event }) => event.id > afterId)
+    .map(({ event }) => findPayloadValues(event.body, run.replicas.stored).length)
+  const largest = sizes.reduce((a, b) => Math.max(a, b), 0)
+  return largest < 2 || sizes.length < 2
+    ? ''
+    : ` The largest of ${from}'s next ${sizes.length} messages to ${to} had ${largest} values.`
+}
