@@ -88,7 +88,7 @@ export function findNextExchange(
   run: Run,
   link: StalledLink,
   afterId: number,
-  hasTried: boolean,
+  attempt: SentMessage | undefined,
 ): SentMessage[] {
   const { from, to, until, reachableAt = 0 } = link
   const findArrivals = (src: string, dest: string) =>
@@ -96,11 +96,14 @@ export function findNextExchange(
       (message) => message.event.at >= reachableAt && hasArrived(message),
     )
   const getArrivalId = ({ deliveries }: SentMessage) => deliveries[0]?.id ?? 0
-  const next = findArrivals(from, to).find(({ event }) => event.id > afterId)
+  const outgoing = findArrivals(from, to).filter(({ event }) => event.id > afterId)
+  // If nodes pull, the sender's own requests say nothing about what it offered.
+  const isPulled = attempt?.isReply ?? !pushesValues(run)
+  const next = outgoing.find(({ isReply }) => isPulled && isReply) ?? outgoing[0]
   const incoming = findArrivals(to, from).filter((message) => getArrivalId(message) > afterId)
   const [heard] = incoming
   const isUnanswered = heard?.event.body.msg_id !== undefined && heard.reply === undefined
-  const isRelevant = heard && (hasTried || isUnanswered) && getArrivalId(heard) < (next?.event.id ?? Infinity)
+  const isRelevant = heard && (attempt || isUnanswered) && getArrivalId(heard) < (next?.event.id ?? Infinity)
   const before = isRelevant ? [heard] : []
   if (next === undefined) return before
   const trigger = run.triggerOf(next)
@@ -140,9 +143,10 @@ export function findSilence(
     return rounds >= minRounds && !isAfter(last.event, since) ? last : undefined
   }
   if (attempt) return attempt.isReply ? findLast(to, from) : undefined
-  const isPushed = run
-    .forwards()
-    .some(({ event }) => findPayloadValues(event.body, run.replicas.stored).length > 0)
-  const pull = isPushed ? undefined : findLast(to, from)
+  const pull = pushesValues(run) ? undefined : findLast(to, from)
   return pull?.event.body.msg_id === undefined ? findLast(from, to) : pull
+}
+
+function pushesValues(run: Run): boolean {
+  return run.forwards().some(({ event }) => findPayloadValues(event.body, run.replicas.stored).length > 0)
 }

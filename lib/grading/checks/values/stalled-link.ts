@@ -48,7 +48,7 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const recovery = drop && findRecovery(run, drop, until)
   const silence = findSilence(run, link, attempt)
   const lastId = Math.max(attempt?.event.id ?? since.id, ...lost.map(({ event }) => event.id))
-  const exchange = findNextExchange(run, link, lastId, attempt !== undefined)
+  const exchange = findNextExchange(run, link, lastId, attempt)
   const pending = attempt ? undefined : findPendingRequest(run, link)
   if (pending?.reply) steps.push(step.sent(pending), step.received(pending.reply))
   const at = Math.max(reachableAt, (recovery ?? drop ?? attempt?.deliveries[0] ?? since).at)
