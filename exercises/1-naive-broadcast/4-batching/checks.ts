@@ -143,16 +143,14 @@ export function* keepsAckedValues(run: Run) {
   })
   for (const { value, write, missing } of lost) {
     const crash = run.events('crash').find(({ node }) => node === write.node)
+    const path = explainMissingValue(run, value, missing, write)
+    const hasCrash = path.some(({ kind }) => kind === 'crash')
     yield fail({
       reason: 'acked-value-lost',
       message: `${write.node} acknowledged ${format.value(value)}, but ${format.list(missing)} ended the run without it. An acknowledged value must survive a crash.${describeOtherValues(lost.length)}`,
       at: crash?.at ?? write.reply?.at,
       value,
-      steps: [
-        ...explainMissingValue(run, value, missing, write),
-        step.replied(write),
-        crash && step.fault(crash),
-      ],
+      steps: [...path, step.replied(write), !hasCrash && crash && step.fault(crash)],
     })
   }
 }

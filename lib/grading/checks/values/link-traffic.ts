@@ -95,7 +95,7 @@ export function findNextExchange(
     findMessages(run, src, dest, until).filter(
       (message) => message.event.at >= reachableAt && hasArrived(message),
     )
-  const getArrivalId = ({ deliveries }: SentMessage) => deliveries[0]?.id ?? 0
+  const getArrivalId = ({ deliveries }: SentMessage) => deliveries.find(({ id }) => id > afterId)?.id ?? 0
   const outgoing = findArrivals(from, to).filter(({ event }) => event.id > afterId)
   // If nodes pull, the sender's own requests say nothing about what it offered.
   const isPulled = attempt?.isReply ?? !pushesValues(run)

@@ -40,6 +40,8 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const loss = run.replicas.spansOf(from, value).at(-1)?.endEvent
   if (loss?.kind === 'forget' && loss.at <= until) return [...steps, step.cause(step.stateChanged(loss))]
   if (loss?.kind === 'crash' && loss.at <= until) {
+    if (!attempt && !link.isEncoded && !limit)
+      return [...steps, step.neverSent(since.at, from, to, value), step.fault(loss)]
     const text = `${to} didn't get ${label} from another node${limit}.`
     return [...steps, step.fault(loss), step.missing(loss.at, text, { node: to, value })]
   }
@@ -65,10 +67,10 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
     const shown = [attempt, pending, ...lost]
     const last = silence.reply && isLost(silence.reply) ? silence.reply : silence
     if (!shown.includes(last)) steps.push(step.sent(last))
-    const text = `After ${formatTime(sentAt)}, ${src} didn't send ${dest} another "${body.type}"${limit}.`
+    const text = `${src} sent ${dest} no further "${body.type}" between ${formatTime(sentAt)} and ${formatTime(until)}.`
     const silentAt = Math.max(at, sentAt, silence.reply?.event.at ?? 0)
     steps.push(step.cause(step.missing(silentAt, text, { node: src, link: { from: src, to: dest }, value })))
-  } else if (!pending) steps.push(...exchange.map((message) => step.received(message)))
+  } else if (!pending) steps.push(...exchange.map((message) => describeReceipt(message, lastId)))
 
   const endAt = Math.max(at, ...steps.map((other) => other.at))
   if (link.isEncoded) {
@@ -140,6 +142,17 @@ function describeOutcome(run: Run, link: StalledLink, message: SentMessage): Ste
   return [sent, step.cause(step.event(delivery, text, value))]
 }
 
+/** Points at the duplicate if only that copy arrived after the event. */
+function describeReceipt(message: SentMessage, afterId: number): Step {
+  const received = step.received(message)
+  const copy = message.deliveries.find(({ id }) => id > afterId)
+  if (copy === undefined || copy.id === received.eventId) return received
+  return step.event(
+    copy,
+    `${received.text} It was a duplicate of one sent at ${formatTime(message.event.at)}.`,
+  )
+}
+
 function describeLastAttempt(attempts: SentMessage[], value: Value): Step {
   const last = step.sent(attempts.at(-1) as SentMessage, value)
   const [first] = attempts
@@ -147,7 +160,7 @@ function describeLastAttempt(attempts: SentMessage[], value: Value): Step {
   const earlier = pluralize(attempts.length - 1, 'earlier copy', 'earlier copies')
   return {
     ...last,
-    text: `${last.text} ${earlier}, sent from ${formatTime(first.event.at)} on, didn't get through either.`,
+    text: `${last.text} ${earlier}, ${attempts.length > 2 ? 'the first ' : ''}sent at ${formatTime(first.event.at)}, didn't get through either.`,
   }
 }
 

@@ -133,6 +133,16 @@ describe('explainMissingValue explains', () => {
     ])
   })
 
+  it('a duplicate of an earlier ack', () => {
+    const main = (node: Node) => {
+      sendOnceProgram(node)
+      node.on('ack', () => {})
+      if (node.id === 'n2') node.after(10, () => node.send('n1', { type: 'ack' }))
+    }
+    const deliveryDelays = { 'n1>n2#1': [], 'n2>n1#1': [10, 200] }
+    expect(explain(main, { deliveryDelays })).toContain('210 deliver n1 n2>n1')
+  })
+
   it('a request that was pending when the value arrived', () => {
     const main = onNewValue((node, message) => {
       if (node.id === 'n1' && message === 41) void node.rpc('n2', { type: 'broadcast', message })
