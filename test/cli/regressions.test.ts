@@ -49,6 +49,15 @@ it('shows that a node had the refutation before it dropped the member', async ()
   expect(kinds).toEqual(['learn', 'learn', 'forget'])
 })
 
+it('shows the tombstone that arrived and changed nothing', async () => {
+  const { failure } = await gradeProgram('4.2-early-tombstone-from-peer-dropped')
+  const ignored = failure?.steps?.find(({ effect }) => effect?.kind === 'unchanged')
+  expect(ignored?.effect).toMatchObject({
+    node: ignored?.link?.to,
+    lastLine: { file: 'program.ts', line: 35 },
+  })
+})
+
 it('keeps the "open" request of every node in a shrunk run', async () => {
   const cwd = await createDirWithWorkspace()
   const { failure } = await gradeProgram('5.4-answers-with-total-before', 1, cwd)

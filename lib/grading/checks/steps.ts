@@ -23,8 +23,20 @@ export type Step = {
    * The line that sent or handled the step's message, but not necessarily the bug's location. `file` is relative to the
    * graded file's folder. The grader adds this for the displayed failure; see `citeSources`.
    */
-  source?: { file: string; line: number }
+  source?: SourceLine
+  /** What the receiver's code did with the step's message. The grader adds this together with `source`. */
+  effect?: HandlerEffect
 }
+
+type SourceLine = { file: string; line: number }
+
+export type HandlerEffect =
+  /** `changes` has the most relevant ones, and `omitted` counts the others. */
+  | { kind: 'changed'; node: string; changes: StateChange[]; omitted: number }
+  | { kind: 'unchanged'; node: string; lastLine: SourceLine }
+
+/** Like `VariableChange`. With `isMember`, `path` names a set or an array that gained `to` or lost `from`. */
+export type StateChange = { path: string[]; from?: string; to?: string; isMember?: true }
 
 type Subject = Pick<Step, 'node' | 'link' | 'value'>
 

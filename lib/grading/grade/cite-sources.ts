@@ -4,7 +4,9 @@ import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { Run } from '../checks/run.ts'
 import type { Step } from '../checks/steps.ts'
+import { findHandlerEffects } from './handler-effects.ts'
 import type { CheckResult } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
 
@@ -14,7 +16,7 @@ const maxCodeLength = 50_000
 
 type CitedRun = { task: string; sandbox: ProgramRunner; bundle: Bundle; trace: Trace }
 
-/** Adds `source` to the steps of the checks that failed in this run. Reruns it, unless it's large. */
+/** Adds `source` and `effect` to the steps of the checks that failed in this run. Reruns it, unless it's large. */
 export async function citeSources(checks: CheckResult[], run: CitedRun): Promise<CheckResult[]> {
   const { task, sandbox, bundle, trace } = run
   const runId = runIdForPlan(task, trace.plan)
@@ -22,18 +24,29 @@ export async function citeSources(checks: CheckResult[], run: CitedRun): Promise
   const isSmall = trace.events.length <= maxEvents && bundle.code.length <= maxCodeLength
   if (!isSmall || sandbox.record === undefined || !checks.some(isCitable)) return checks
   const { recordCode } = await import('../../runtime/sandbox/recording/record-code.ts')
-  const recording = await recordCode(sandbox, bundle, trace, { variables: false })
+  const recording = await recordCode(sandbox, bundle, trace, { auditsWrites: true })
   if (recording.kind !== 'recorded') return checks
   const lines = mapEventsToLines(recording.steps, trace)
-  const cite = (step: Step): Step => {
-    const source = isAboutMessage(step) ? lines.get(step.eventId ?? -1) : undefined
-    if (source === undefined) return step
-    const file = path.relative(path.dirname(bundle.file), source.file).replaceAll(path.sep, '/')
-    return { ...step, source: { file, line: source.line } }
-  }
-  return checks.map((check) =>
-    isCitable(check) ? { ...check, steps: (check.steps ?? []).map(cite) } : check,
-  )
+  const toSource = ({ file, line }: CodeLine) => ({
+    file: path.relative(path.dirname(bundle.file), file).replaceAll(path.sep, '/'),
+    line,
+  })
+  return checks.map((check) => {
+    if (!isCitable(check)) return check
+    const effects = findHandlerEffects(check, new Run(trace), recording.steps)
+    const cite = (step: Step): Step => {
+      const source = isAboutMessage(step) ? lines.get(step.eventId ?? -1) : undefined
+      const effect = effects.get(step)
+      return {
+        ...step,
+        ...(source && { source: toSource(source) }),
+        ...(effect && {
+          effect: effect.kind === 'unchanged' ? { ...effect, lastLine: toSource(effect.lastLine) } : effect,
+        }),
+      }
+    }
+    return { ...check, steps: (check.steps ?? []).map(cite) }
+  })
 }
 
 function isAboutMessage({ kind }: Step): boolean {

@@ -1,6 +1,6 @@
 import { z } from 'zod'
 import { maxStars } from '../../course/workspace/journal-entry.ts'
-import type { Step } from '../checks/steps.ts'
+import type { StateChange, Step } from '../checks/steps.ts'
 import type { Debrief } from '../lesson/lesson.ts'
 import { maxMs } from '../scenarios/live-plan.ts'
 import type { CheckResult, Diagnosis, Report } from './report.ts'
@@ -18,6 +18,20 @@ const runSize = z.object({ nodes: count, requests: count, faults: count, message
 
 export const taskNumberSchema = string.regex(/^\d{1,3}\.\d{1,3}$/)
 
+const sourceLine = z.object({ file: string, line: count })
+
+const stateChange = z.object({
+  path: strings,
+  from: string.optional(),
+  to: string.optional(),
+  isMember: z.literal(true).optional(),
+} satisfies Fields<StateChange>)
+
+const effect = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('changed'), node: string, changes: z.array(stateChange), omitted: count }),
+  z.object({ kind: z.literal('unchanged'), node: string, lastLine: sourceLine }),
+])
+
 const step = z.object({
   kind: string,
   text: string,
@@ -27,7 +41,8 @@ const step = z.object({
   link: z.object({ from: string, to: string }).optional(),
   value: value.optional(),
   isCause: z.literal(true).optional(),
-  source: z.object({ file: string, line: count }).optional(),
+  source: sourceLine.optional(),
+  effect: effect.optional(),
 } satisfies Fields<Step>)
 
 const check = z.object({

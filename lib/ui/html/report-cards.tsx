@@ -2,6 +2,7 @@ import { localizeCommands } from '../../course/launcher.ts'
 import { formatStep } from '../../grading/grade/failure-details.ts'
 import type { CheckResult, Diagnosis, Report } from '../../grading/grade/report.ts'
 import type { DebriefFindings } from '../../grading/lesson/lesson.ts'
+import { describeOutcome } from '../text/explanation/outcome.ts'
 import { paintPlain } from '../text/paint.ts'
 import { describeRun, failedChecks, formatReplayCommand, getCheckBadge } from '../text/report/check-text.ts'
 import { formatDebriefTable } from '../text/report/debrief-text.ts'
@@ -116,7 +117,9 @@ export function Checks({ report, fileArg }: CardProps) {
                     <summary>Details</summary>
                     <ol>
                       {check.steps?.map((step, number) => (
-                        <li key={number}>{formatStep(step)}</li>
+                        <li key={number}>
+                          {`${formatStep(step)} ${describeOutcome(step, unicodeSymbols)}`.trimEnd()}
+                        </li>
                       ))}
                     </ol>
                     <CheckContext check={check} />

@@ -3,7 +3,9 @@ import { renderToString } from 'react-dom/server'
 import type { CheckResult, Report } from '../../grading/grade/report.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { describeOutcome } from '../text/explanation/outcome.ts'
 import { failedChecks } from '../text/report/check-text.ts'
+import { unicodeSymbols } from '../text/symbols.ts'
 import { crashCheckId, createCrashCheck } from '../viewer/crash-check.ts'
 import { createViewer } from '../viewer/state.ts'
 import { buildRunData } from './data/run.ts'
@@ -64,6 +66,7 @@ function buildReportRun(
   const steps = (viewer.explanation?.steps ?? []).map((step, index) => ({
     ...step,
     source: check?.steps?.[index]?.source,
+    outcome: check?.steps?.[index] && describeOutcome(check.steps[index], unicodeSymbols),
     // The page quotes the line below the step, so the text omits it.
     ...(crashSite && { text: check?.name ?? '', source: crashSite }),
   }))

@@ -198,7 +198,7 @@ describe('the sandbox', () => {
     const bundle = await harness.bundle(program)
     const plan = createOneNodePlan({ caps: { messages: 200, timers: 200, logLines: 10, logFlood: 200 } })
     const [trace] = (await runBundle(harness.sandbox, bundle, [plan])) as [Trace]
-    const attempt = await harness.sandbox.record(instrument(bundle, { variables: true }).code, plan)
+    const attempt = await harness.sandbox.record(instrument(bundle).code, plan)
     if (attempt.kind !== 'ended') throw new Error(attempt.kind)
     const getOutcome = (exit: object) => ('error' in exit ? exit.error : 'cap' in exit && exit.cap)
     expect(getOutcome(trace.end)).toBeTruthy()
@@ -208,7 +208,7 @@ describe('the sandbox', () => {
   it.runIf(runsAll).each(listAttacks('stuck', 'out-of-memory'))(
     'stops $name with instrumentation',
     async ({ program }) => {
-      const { code } = instrument(await harness.bundle(program), { variables: true })
+      const { code } = instrument(await harness.bundle(program))
       const { kind } = await harness.sandbox.record(code, createOneNodePlan({ until: 10_000 }))
       expect(['unresponsive', 'out-of-memory']).toContain(kind)
     },

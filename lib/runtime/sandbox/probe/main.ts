@@ -15,8 +15,8 @@ const maxCaughtPerStep = 100
 type Table<T> = { [index: number]: T }
 
 export function createProbe(host: ProbeHost): ProbeControl {
-  const { isProxy, onLine, onCaught } = host
-  const { variable, privateField, reportChanges } = createVariableTracker(host)
+  const { isProxy, onLine, onCaught, onEnd } = host
+  const tracker = createVariableTracker(host)
   const counts: Table<number> = create(null)
   const order: Table<number> = create(null)
   const recentSites: Table<number> = create(null)
@@ -26,11 +26,30 @@ export function createProbe(host: ProbeHost): ProbeControl {
   let passedCount = 0
   let caughtCount = 0
   let lastSite = -1
+  let hasTrackedWrite = false
+  let hasHiddenEffect = false
+  let wasChangedByObserver = false
+
+  function noteWrite(isTracked: boolean): void {
+    if (isTracked) hasTrackedWrite = true
+    else hasHiddenEffect = true
+  }
 
   const probe: Probe = {
     isStarting: true,
-    variable,
-    privateField,
+    variable: (name, read) => (probe.isStarting ? tracker.variable(name, read) : tracker.noteUntracked(name)),
+    privateField: tracker.privateField,
+    assigning: (name) => noteWrite(tracker.tracksVariable(name)),
+    writing(object) {
+      noteWrite(tracker.findTrackedKind(object) !== undefined)
+      return object
+    },
+    mutating(collection) {
+      // Other objects, such as a WeakMap, may keep their entries where the tracker can't see them.
+      noteWrite((tracker.findTrackedKind(collection) ?? 'object') !== 'object')
+      return collection
+    },
+    hiding: () => noteWrite(false),
     ran(site) {
       lastSite = site
       const count = counts[site] ?? 0
@@ -59,7 +78,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
       }
     },
     instance(name, object) {
-      if (probe.isStarting) variable(name, () => object)
+      if (probe.isStarting) tracker.variable(name, () => object)
       return object
     },
   }
@@ -72,6 +91,8 @@ export function createProbe(host: ProbeHost): ProbeControl {
       passedCount = 0
       caughtCount = 0
       lastSite = -1
+      wasChangedByObserver = hasTrackedWrite
+      hasHiddenEffect = false
     },
     endStep() {
       probe.isStarting = false
@@ -83,7 +104,13 @@ export function createProbe(host: ProbeHost): ProbeControl {
         const { site, error } = caught[index] as (typeof caught)[number]
         onCaught(site, formatValue(error, isProxy))
       }
-      return reportChanges()
+      const { inspected, isComplete } = tracker.reportChanges()
+      onEnd(
+        lastSite,
+        wasChangedByObserver ? 'mixed' : isComplete && !hasHiddenEffect ? 'complete' : 'partial',
+      )
+      hasTrackedWrite = false
+      return inspected
     },
     findMessageSite(type) {
       for (let index = passedCount - 1; index >= 0 && index >= passedCount - recentCount; index--) {

@@ -18,6 +18,9 @@ const { isView } = ArrayBuffer
 const { call, bind } = Function.prototype
 const MapConstructor = Map
 const uncurry = bind.bind(call) as <Method>(method: unknown) => Method
+const WeakMapConstructor = WeakMap
+const weakGet = uncurry<(map: object, key: unknown) => Entry | undefined>(WeakMap.prototype.get)
+const weakSet = uncurry<(map: object, key: unknown, entry: Entry) => void>(WeakMap.prototype.set)
 const mapGet = uncurry<(map: Children, key: unknown) => Entry | undefined>(Map.prototype.get)
 const mapSet = uncurry<(map: Children, key: unknown, entry: Entry) => void>(Map.prototype.set)
 const mapDelete = uncurry<(map: Children, key: unknown) => void>(Map.prototype.delete)
@@ -65,11 +68,14 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost) {
   const variables: { [index: number]: Variable } = create(null)
   const fields: { [index: number]: PrivateField } = create(null)
   const nameCounts: { [name: string]: number } = create(null)
+  const untrackedNames: { [name: string]: true } = create(null)
+  const entriesByObject = new WeakMapConstructor()
   const root = createEntry(undefined, '')
   let variableCount = 0
   let fieldCount = 0
   let scan = 0
   let inspected = 0
+  let hasUnreportedChange = false
 
   function visit(parent: Entry, key: unknown, value: unknown): void {
     if (++parent.found > maxChildren || ++inspected > maxInspected) return
@@ -85,7 +91,10 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost) {
     else if (entry.kind === 'leaf') return
     const text = describe(entry)
     if (text !== entry.text) onChange(`[${entry.path}]`, text)
+    // Two functions look the same, and so do two long strings with the same beginning.
+    else if (entry.kind === 'leaf') hasUnreportedChange = true
     entry.text = text
+    if (isReplaced && entry.kind !== 'leaf') weakSet(entriesByObject, value, entry)
     entry.found = 0
     if (entry.kind !== 'leaf' && entry.depth < maxDepth) visitChildren(entry, value as object)
     removeMissing(entry)
@@ -140,7 +149,7 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost) {
   }
 
   const variable: Probe['variable'] = (name, read) => {
-    if (variableCount === maxVariables) return
+    if (variableCount === maxVariables) return noteUntracked(name)
     const count = (nameCounts[name] ?? 0) + 1
     nameCounts[name] = count
     variables[variableCount++] = { name: count === 1 ? name : `${name} (${count})`, read }
@@ -150,9 +159,24 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost) {
     if (fieldCount < maxVariables) fields[fieldCount++] = { name, has, read }
   }
 
-  /** Returns how many values it inspected. */
-  function reportChanges(): number {
+  function noteUntracked(name: string): void {
+    untrackedNames[name] = true
+  }
+
+  function tracksVariable(name: string): boolean {
+    return !untrackedNames[name] && root.children !== undefined && mapGet(root.children, name) !== undefined
+  }
+
+  /** Undefined unless the last scan read all of this object's entries. */
+  function findTrackedKind(object: unknown): Kind | undefined {
+    const entry = weakGet(entriesByObject, object)
+    if (entry === undefined || entry.value !== object || entry.scan !== scan) return undefined
+    return entry.depth < maxDepth && entry.found < maxChildren ? entry.kind : undefined
+  }
+
+  function reportChanges(): { inspected: number; isComplete: boolean } {
     scan++
+    hasUnreportedChange = false
     inspected = 0
     root.found = 0
     for (let index = 0; index < variableCount; index++) {
@@ -168,10 +192,10 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost) {
         visit(root, name, value)
     }
     removeMissing(root)
-    return inspected
+    return { inspected, isComplete: !hasUnreportedChange && inspected <= maxInspected }
   }
 
-  return { variable, privateField, reportChanges }
+  return { variable, privateField, noteUntracked, tracksVariable, findTrackedKind, reportChanges }
 }
 
 function createEntry(parent: Entry | undefined, label: string): Entry {

@@ -18,13 +18,36 @@ export type CodeStep = {
   changes: VariableChange[]
   /** Exceptions that the program caught. `line` is where it caught them. */
   caught: { error: string; line: CodeLine }[]
+  /** The last line that ran, and how far `changes` can be trusted. Recorded only with `auditsWrites`. */
+  end?: { line: CodeLine; accuracy: ChangeAccuracy }
 }
+
+/**
+ * - `complete`: the step changed nothing else, and left nothing to finish later.
+ * - `partial`: it may also have set a timer, awaited, or written to state that the probe can't see.
+ * - `mixed`: some of the changes may come from the observer's reads before the step.
+ */
+export type ChangeAccuracy = 'complete' | 'partial' | 'mixed'
 
 /**
  * A variable or a part of one, such as `["pending", "n2", "7"]`. Values are for display. `from` is absent if the entry is
  * new, and `to` is absent if it was removed.
  */
 export type VariableChange = { path: string[]; from?: string; to?: string }
+
+/** Omits the parts of a value that was added or removed as a whole, and the new size of a container whose parts changed. */
+export function dropImpliedChanges(changes: VariableChange[]): VariableChange[] {
+  const getKind = ({ from, to }: VariableChange) =>
+    from === undefined ? 'added' : to === undefined ? 'removed' : 'updated'
+  const toKey = (...parts: string[]) => JSON.stringify(parts)
+  const changed = new Set(changes.map((change) => toKey(getKind(change), ...change.path)))
+  const parents = new Set(changes.map(({ path }) => toKey(...path.slice(0, -1))))
+  return changes.filter((change) =>
+    getKind(change) === 'updated'
+      ? !parents.has(toKey(...change.path))
+      : !changed.has(toKey(getKind(change), ...change.path.slice(0, -1))),
+  )
+}
 
 /** What the learner's code did in one run. */
 export type CodeRecording =

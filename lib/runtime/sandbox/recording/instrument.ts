@@ -5,13 +5,14 @@ import { full, fullAncestor } from 'acorn-walk'
 import { nodeJsHeader } from '../script.ts'
 import type { Bundle } from '../source-location.ts'
 import type { CodeLine } from './code-recording.ts'
+import { findEffect } from './effects.ts'
 import { probeName as probe } from './probe-api.ts'
 
 /** `sites` gives each probe's line. A line can have several entries, because each `ran` call has its own counter. */
 export type InstrumentedProgram = { code: string; sites: CodeLine[]; sources: { [file: string]: string } }
 
 /** Inserts calls to the `Probe` into the learner's own files. Packages and the bundler's helpers are left alone. */
-export function instrument(bundle: Bundle, { variables }: { variables: boolean }): InstrumentedProgram {
+export function instrument(bundle: Bundle, { auditsWrites = false } = {}): InstrumentedProgram {
   const header = bundle.code.startsWith(nodeJsHeader) ? nodeJsHeader : ''
   const code = bundle.code.slice(header.length)
   const { sites, sources, findSite, findName } = createSiteTable(bundle)
@@ -45,15 +46,22 @@ export function instrument(bundle: Bundle, { variables }: { variables: boolean }
         previousSite = site
       }
     }
+    const effect = auditsWrites ? findEffect(node, ancestors) : undefined
+    if (effect?.kind === 'writing' || effect?.kind === 'mutating')
+      wrap(effect.part, () => ` ${probe}.${effect.kind}((`, '))')
+    else if (effect !== undefined) {
+      const name = effect.kind === 'assigning' ? JSON.stringify(findName(effect.variable)) : ''
+      wrap(effect.part, () => `(${probe}.${effect.kind}(${name}),`, ')')
+    }
     switch (node.type) {
       case 'Program':
       case 'BlockStatement': {
         const first = node.body.find((statement) => !('directive' in statement))
         const isModule = ancestors.filter(({ type }) => type === 'BlockStatement').length <= (header ? 0 : 1)
-        const calls = (variables ? findStateVariables(node, isModule) : [])
+        const calls = findStateVariables(node, isModule)
           .filter((id) => findSite(id) !== undefined)
           .map((id) => `${probe}.variable(${JSON.stringify(findName(id))},()=>${id.name});`)
-        if (first && calls.length > 0) insert(first.start, `if(${probe}.isStarting){${calls.join('')}}`)
+        if (first && calls.length > 0) insert(first.start, calls.join(''))
         return markStatements(node.body)
       }
       case 'SwitchCase':
@@ -94,7 +102,7 @@ export function instrument(bundle: Bundle, { variables }: { variables: boolean }
         return insert(node.end, '}', -depth)
       }
       case 'PropertyDefinition':
-        if (variables && node.key.type === 'PrivateIdentifier' && findSite(node) !== undefined) {
+        if (node.key.type === 'PrivateIdentifier' && findSite(node) !== undefined) {
           const name = `#${node.key.name}`
           insert(node.start, `static{${probe}.privateField("${name}",o=>${name} in o,o=>o.${name})}`)
         }
@@ -103,12 +111,7 @@ export function instrument(bundle: Bundle, { variables }: { variables: boolean }
         const isUnnamed = /^(ExpressionStatement|Member|Arrow|Return|Unary)/.test(
           ancestors.at(-2)?.type ?? '',
         )
-        if (
-          variables &&
-          isUnnamed &&
-          node.callee.type === 'Identifier' &&
-          !(node.callee.name in globalThis)
-        ) {
+        if (isUnnamed && node.callee.type === 'Identifier' && !(node.callee.name in globalThis)) {
           const name = JSON.stringify(findName(node.callee))
           wrap(node, () => `${probe}.instance(${name},`, ')')
         }

@@ -1,3 +1,5 @@
+import type { ChangeAccuracy } from './code-recording.ts'
+
 /** The variable through which instrumented code reaches its `Probe`. */
 export const probeName = '__workbenchProbe'
 
@@ -13,6 +15,12 @@ export type Probe = {
   /** Wraps a promise's rejection handler. */
   catching(site: number, handler: unknown): unknown
   variable(name: string, read: () => unknown): void
+  /** Precede a write to a variable, to a property, and through a method such as `push`. */
+  assigning(name: string): void
+  writing<T>(object: T): T
+  mutating<T>(collection: T): T
+  /** Precedes an effect that no variable shows, such as an `await` or a new timer. */
+  hiding(): void
   /** Tracks an instance that no variable holds, as in `new Server(node).start()`. */
   instance<T>(name: string, object: T): T
   privateField(name: string, has: (object: object) => boolean, read: (object: object) => unknown): void
@@ -25,6 +33,7 @@ export type ProbeHost = {
   onCaught(site: number, error: string): void
   /** `path` is a JSON array. `value` is undefined if the entry was removed. */
   onChange(path: string, value: string | undefined): void
+  onEnd(lastSite: number, accuracy: ChangeAccuracy): void
 }
 
 /** The host's handle to one incarnation's probe. */
@@ -53,4 +62,5 @@ export type ProbedStep = {
   sends: [eventId: number, site: number][]
   changes: [path: string, value: string | null][]
   caught: [site: number, error: string][]
+  end?: { site: number; accuracy: ChangeAccuracy }
 }

@@ -10,13 +10,13 @@ import type { ProbedStep } from './probe-api.ts'
 
 /**
  * Reruns a trace's plan with instrumentation, and returns what the program's code did in each step. A run that threw or
- * exceeded a cap is recorded up to that point. Without `variables`, it's much faster and steps have no `changes`.
+ * exceeded a cap is recorded up to that point. `auditsWrites` adds `end` to the steps.
  */
 export async function recordCode(
   sandbox: ProgramRunner,
   bundle: Bundle,
   trace: Trace,
-  { variables = true } = {},
+  { auditsWrites = false } = {},
 ): Promise<CodeRecording> {
   if (sandbox.record === undefined || isGoProgram(bundle.code))
     return { kind: 'unavailable', reason: 'unsupported-language' }
@@ -25,7 +25,7 @@ export async function recordCode(
   // The parent cuts off a message storm, so the runner wouldn't stop at the same event.
   if (trace.end.kind === 'capped' && ['repeats', 'send-loop', 'trace-size'].includes(trace.end.cap))
     return { kind: 'unavailable', reason: 'too-large' }
-  const instrumented = tryInstrument(bundle, variables)
+  const instrumented = tryInstrument(bundle, auditsWrites)
   if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
   const { code, sites, sources } = instrumented
   const attempt = await sandbox.record(code, trace.plan)
@@ -37,13 +37,13 @@ export async function recordCode(
     events.length === trace.events.length &&
     trace.events.every((event, id) => isSameEvent(event, events[id] as TraceEvent))
   if (!isSameRun) return { kind: 'unavailable', reason: 'program-changed' }
-  return { kind: 'recorded', sources, steps: resolveSteps(attempt.codeSteps, sites) }
+  return { kind: 'recorded', sources, steps: resolveSteps(attempt.codeSteps, sites, auditsWrites) }
 }
 
 /** V8 accepts some programs that acorn doesn't, because their syntax is newer or nested too deeply. */
-function tryInstrument(bundle: Bundle, variables: boolean): InstrumentedProgram | undefined {
+function tryInstrument(bundle: Bundle, auditsWrites: boolean): InstrumentedProgram | undefined {
   try {
-    return instrument(bundle, { variables })
+    return instrument(bundle, { auditsWrites })
   } catch (error) {
     if (error instanceof SyntaxError || error instanceof RangeError) return undefined
     throw error
@@ -56,9 +56,9 @@ function isSameEvent(a: TraceEvent, b: TraceEvent): boolean {
   return a.node === b.node && a.at === b.at && a.text.split('\n', 1)[0] === b.text.split('\n', 1)[0]
 }
 
-function resolveSteps(steps: ProbedStep[], sites: CodeLine[]): CodeStep[] {
+function resolveSteps(steps: ProbedStep[], sites: CodeLine[], auditsWrites: boolean): CodeStep[] {
   const valuesByNode = new Map<string, Map<string, string>>()
-  return steps.map((step) => {
+  return steps.map(({ end, ...step }) => {
     const values = valuesByNode.get(step.node) ?? new Map<string, string>()
     valuesByNode.set(step.node, values)
     const lost = step.activity === startupLabel ? [...values.keys()].reverse() : []
@@ -69,8 +69,10 @@ function resolveSteps(steps: ProbedStep[], sites: CodeLine[]): CodeStep[] {
       const site = sites[step.lines[index] as number]
       if (site) counts.set(site, Math.max(counts.get(site) ?? 0, step.lines[index + 1] as number))
     }
+    const lastLine = auditsWrites && end && sites[end.site]
     return {
       ...step,
+      ...(lastLine && { end: { line: lastLine, accuracy: end.accuracy } }),
       lines: Array.from(counts, ([{ file, line }, count]) => ({ file, line, count })),
       sends: step.sends.map(([eventId, site]) =>
         sites[site] ? { eventId, line: sites[site] } : { eventId },

@@ -126,6 +126,10 @@ export class CodeRecorder implements Recorder {
       if (typeof site === 'number' && typeof error === 'string' && this.#reserve(error.length))
         this.#step?.caught.push([site, error])
     },
+    onEnd: (site, accuracy) => {
+      if (this.#step && typeof site === 'number' && typeof accuracy === 'string')
+        this.#step.end = { site, accuracy }
+    },
     onChange: (path, value) => {
       const text = typeof value === 'string' ? value : null
       if (typeof path === 'string' && this.#reserve(path.length + (text?.length ?? 0)))

@@ -9,7 +9,7 @@ export const Steps = memo(({ run: { steps, sources }, current, seek }: StepsProp
   <Panel name={steps.length > 10 ? 'steps long' : 'steps'} title="Steps">
     <Scroller label="Steps" current={current}>
       <ol>
-        {steps.map(({ at, text, source }, step) => {
+        {steps.map(({ at, text, source, outcome }, step) => {
           const excerpt = sources.find(({ file }) => file === source?.file)
           const code = source && excerpt?.lines[source.line - excerpt.firstLine]?.trim()
           return (
@@ -26,6 +26,7 @@ export const Steps = memo(({ run: { steps, sources }, current, seek }: StepsProp
                   {source && (
                     <code className="citation">{`${source.file}:${source.line}  ${code ?? ''}`}</code>
                   )}
+                  {outcome && <span className="outcome">{outcome}</span>}
                 </span>
               </button>
             </li>

@@ -48,6 +48,7 @@ export type PageStep = {
   node?: string | undefined
   focus?: FocusedLink | undefined
   source?: { file: string; line: number } | undefined
+  outcome?: string | undefined
 }
 
 /** Only messages have `sentAt`. */

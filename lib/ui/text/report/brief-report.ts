@@ -56,7 +56,7 @@ function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
   ]
   return [
     renderFinding(first, style),
-    renderSteps(first.steps ?? [], style.width),
+    renderSteps(first.steps ?? [], style.width, style.symbols),
     advice.map((line) => `  ${line}`),
     summary,
   ]

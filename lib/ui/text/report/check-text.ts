@@ -5,10 +5,11 @@ import type { Step } from '../../../grading/checks/steps.ts'
 import { formatStepTime } from '../../../grading/grade/failure-details.ts'
 import type { CheckResult, Report } from '../../../grading/grade/report.ts'
 import type { RunSize } from '../../../simulator/trace/plan.ts'
+import { describeOutcome } from '../explanation/outcome.ts'
 import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { renderSuggestedCommand } from '../suggested-command.ts'
-import type { Symbols } from '../symbols.ts'
+import { type Symbols, unicodeSymbols } from '../symbols.ts'
 import { padEnd, sanitize, wrap, wrapIndented } from '../text.ts'
 
 /** `fileArg` is the user's --file argument, which replay commands must repeat. */
@@ -63,19 +64,21 @@ function renderDetails(check: CheckResult, style: ReportRenderOptions): string[]
     return indentLines(check.message === '' ? [] : wrap(paint('quiet', sanitize(check.message)), innerWidth))
   const rule = check.rule === undefined ? [] : renderCheckRule(check.rule, { paint, width: innerWidth })
   const lines = [...rule, ...wrap(sanitize(check.message), innerWidth)]
-  const steps = renderSteps(check.steps ?? [], innerWidth)
+  const steps = renderSteps(check.steps ?? [], innerWidth, style.symbols)
   return indentLines([...lines, ...steps, ...renderReproduction(check, { ...style, width: innerWidth })])
 }
 
-export function renderSteps(steps: Step[], width: number): string[] {
+export function renderSteps(steps: Step[], width: number, symbols = unicodeSymbols): string[] {
   const times = formatStepTimes(steps)
-  return steps.flatMap(({ text, source }, index) =>
-    wrapIndented(
-      `${String(index + 1).padStart(3)}. ${times[index]}  `,
-      sanitize(source ? `${text} (${source.file}:${source.line})` : text),
-      width,
-    ),
-  )
+  return steps.flatMap((step, index) => {
+    const { text, source } = step
+    const label = `${String(index + 1).padStart(3)}. ${times[index]}  `
+    const outcome = describeOutcome(step, symbols)
+    return [
+      ...wrapIndented(label, sanitize(source ? `${text} (${source.file}:${source.line})` : text), width),
+      ...(outcome === '' ? [] : wrapIndented(' '.repeat(label.length), sanitize(outcome), width)),
+    ]
+  })
 }
 
 /** Pads the times to equal width so that they line up. */

@@ -1,4 +1,4 @@
-import type { VariableChange } from '../../../runtime/sandbox/recording/code-recording.ts'
+import { dropImpliedChanges, type VariableChange } from '../../../runtime/sandbox/recording/code-recording.ts'
 import { createMentionTest } from './mentions.ts'
 import type { CodeView } from './view.ts'
 
@@ -29,20 +29,6 @@ export function listVariables({ sources, steps, index }: CodeView): CodeVariable
     before: before.parts.get(name),
     changes: changes.filter(({ path }) => path[0] === name),
   }))
-}
-
-/** Omits the parts of a value that was added or removed as a whole, and the new size of a container whose parts changed. */
-function dropImpliedChanges(changes: VariableChange[]): VariableChange[] {
-  const getKind = ({ from, to }: VariableChange) =>
-    from === undefined ? 'added' : to === undefined ? 'removed' : 'updated'
-  const toKey = (...parts: string[]) => JSON.stringify(parts)
-  const changed = new Set(changes.map((change) => toKey(getKind(change), ...change.path)))
-  const parents = new Set(changes.map(({ path }) => toKey(...path.slice(0, -1))))
-  return changes.filter((change) =>
-    getKind(change) === 'updated'
-      ? !parents.has(toKey(...change.path))
-      : !changed.has(toKey(getKind(change), ...change.path.slice(0, -1))),
-  )
 }
 
 function applyChange(root: VariableTree, { path, to }: VariableChange): void {

@@ -2,6 +2,7 @@ import { Box, type DOMElement, Text } from 'ink'
 import { type Ref, useLayoutEffect, useRef, useState } from 'react'
 import { localizeCommands } from '../../../../course/launcher.ts'
 import type { CheckResult, Diagnosis } from '../../../../grading/grade/report.ts'
+import { describeOutcome } from '../../../text/explanation/outcome.ts'
 import { paintCodeSpans } from '../../../text/paint.ts'
 import { failedChecks, formatShrinkage, formatStepTimes } from '../../../text/report/check-text.ts'
 import { formatChallengeCommand } from '../../../text/report/difference-text.ts'
@@ -136,7 +137,9 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
   const times = formatStepTimes(steps, formatExactTime)
   return steps.map(({ text }, index) => {
     const isSelected = index === getStepIndex(viewer)
-    const source = viewer.explanation?.check.steps?.[index]?.source
+    const step = viewer.explanation?.check.steps?.[index]
+    const source = step?.source
+    const outcome = step && sanitize(describeOutcome(step, symbols))
     const citation = source ? ` ${paint('quiet', sanitize(`(${source.file}:${source.line})`))}` : ''
     const label = isSelected
       ? paint('title', `${symbols.pointer} ${index + 1}.`)
@@ -149,7 +152,9 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
         marginTop={index === 0 ? 1 : 0}
       >
         <Field label={`${label} ${paint('quiet', times[index] ?? '')} `}>
-          {(isSelected ? paint('strong', sanitize(text)) : sanitize(text)) + citation}
+          {(isSelected ? paint('strong', sanitize(text)) : sanitize(text)) +
+            citation +
+            (outcome ? `\n${paint('accent', outcome)}` : '')}
         </Field>
       </Box>
     )

@@ -1,0 +1,71 @@
+import type { AnyNode, CallExpression, Identifier } from 'acorn'
+import { full } from 'acorn-walk'
+
+/** `kind` is the method of `Probe` that must be told, and `part` is the expression to wrap. */
+type Effect =
+  | { kind: 'writing' | 'mutating' | 'hiding'; part: AnyNode }
+  | { kind: 'assigning'; part: AnyNode; variable: Identifier }
+
+/** The program's own functions are instrumented, so only built-ins and the node API need to be listed. */
+const mutators = /^(set|add|delete|clear|push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin)$/
+const hiddenEffects =
+  /^((set|clear)(Timeout|Interval|Immediate)|set[A-Z].*|write(U?Int|Float|Double|Big).*|after|rpc|then|cancel|abort|refresh|on|once|off|next|update|assign|defineProperty|deleteProperty)$/
+
+/** How an expression may change a node's state. A sync function's own variables aren't state. */
+export function findEffect(node: AnyNode, ancestors: AnyNode[]): Effect | undefined {
+  const hidden: Effect = { kind: 'hiding', part: node }
+  const findWrite = (target: AnyNode): Effect | undefined => {
+    if (target.type === 'Identifier')
+      return isLocal(target, ancestors) ? undefined : { kind: 'assigning', part: node, variable: target }
+    const isPlain = target.type === 'MemberExpression' && canWrap(target.object)
+    return isPlain ? { kind: 'writing', part: target.object } : hidden
+  }
+  switch (node.type) {
+    case 'AssignmentExpression':
+      return findWrite(node.left)
+    case 'UpdateExpression':
+      return findWrite(node.argument)
+    case 'UnaryExpression':
+      return node.operator === 'delete' ? findWrite(node.argument) : undefined
+    case 'AwaitExpression':
+    case 'YieldExpression':
+      return hidden
+    case 'CallExpression':
+      return findCallEffect(node, ancestors)
+    default:
+      return undefined
+  }
+}
+
+function findCallEffect(call: CallExpression, ancestors: AnyNode[]): Effect | undefined {
+  const { callee } = call
+  const id = callee.type === 'MemberExpression' ? callee.property : callee
+  const name = id.type === 'Identifier' ? id.name : ''
+  const receiver = callee.type === 'MemberExpression' && mutators.test(name) ? callee.object : undefined
+  if (receiver && canWrap(receiver)) return { kind: 'mutating', part: receiver }
+  // Unlike an array's `every`, the node's takes two arguments.
+  if (!receiver && !hiddenEffects.test(name) && !(name === 'every' && call.arguments.length === 2))
+    return undefined
+  const chain = canWrap(call) ? undefined : ancestors.findLast(({ type }) => type === 'ChainExpression')
+  return { kind: 'hiding', part: chain ?? call }
+}
+
+/** Parentheses around the start of an optional chain would stop it from short-circuiting. */
+function canWrap(node: AnyNode): boolean {
+  if (node.type === 'MemberExpression')
+    return !node.optional && (node.object.type === 'Super' || canWrap(node.object))
+  if (node.type === 'CallExpression') return !node.optional && canWrap(node.callee)
+  return node.type !== 'Super'
+}
+
+/** The bundler renames variables that shadow others, so a name is enough to find the declaration. */
+function isLocal({ name }: Identifier, ancestors: AnyNode[]): boolean {
+  const owner = ancestors.findLast(({ type }) => type.includes('Function'))
+  if (owner === undefined || !('params' in owner) || owner.async || owner.generator) return false
+  const isNamed = (pattern: AnyNode) => pattern.type === 'Identifier' && pattern.name === name
+  let isDeclared = owner.params.some(isNamed)
+  full(owner.body, (node) => {
+    if (node.type === 'VariableDeclarator' && isNamed(node.id)) isDeclared = true
+  })
+  return isDeclared
+}

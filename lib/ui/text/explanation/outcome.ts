@@ -1,0 +1,27 @@
+import { formatFullList, pluralize } from '../../../grading/checks/format.ts'
+import type { StateChange, Step } from '../../../grading/checks/steps.ts'
+import type { Symbols } from '../symbols.ts'
+import { truncate } from '../text.ts'
+
+const maxKeyWidth = 24
+const maxValueWidth = 40
+
+/** What the grader found out about a step by rerunning the failure. Empty for most steps. */
+export function describeOutcome({ effect, source }: Step, symbols: Symbols): string {
+  if (effect === undefined) return ''
+  if (effect.kind === 'unchanged') {
+    const { file, line } = effect.lastLine
+    const place = file === source?.file ? `line ${line}` : `${file}:${line}`
+    return `${effect.node} handled it, changed no variable, and finished at ${place}.`
+  }
+  const changes = formatFullList(effect.changes.map((change) => describeChange(change, symbols)))
+  return `${effect.node} ${changes}${effect.omitted > 0 ? ` (and ${pluralize(effect.omitted, 'more change')})` : ''}.`
+}
+
+function describeChange({ path, from, to, isMember }: StateChange, { arrows, ellipsis }: Symbols): string {
+  const name = path.map((key) => truncate(key, maxKeyWidth, ellipsis)).join('.')
+  const [before, after] = [from, to].map((text) => text && truncate(text, maxValueWidth, ellipsis))
+  if (after === undefined) return isMember ? `removed ${before} from ${name}` : `deleted ${name}`
+  if (before === undefined) return isMember ? `added ${after} to ${name}` : `set ${name} to ${after}`
+  return `changed ${name}: ${before} ${arrows.right} ${after}`
+}
