@@ -58,6 +58,14 @@ it('shows the tombstone that arrived and changed nothing', async () => {
   })
 })
 
+it('shows the message that made a node acknowledge past a gap', async () => {
+  const { failure } = await gradeProgram('2.5-ack-jumps-gap')
+  expect(failure?.steps?.find(({ passesIf }) => passesIf)).toMatchObject({
+    passesIf: 'lost',
+    effect: { changes: [{ path: ['streams', expect.any(String), 'got'] }] },
+  })
+})
+
 it('keeps the "open" request of every node in a shrunk run', async () => {
   const cwd = await createDirWithWorkspace()
   const { failure } = await gradeProgram('5.4-answers-with-total-before', 1, cwd)

@@ -26,6 +26,8 @@ export type Step = {
   source?: SourceLine
   /** What the receiver's code did with the step's message. The grader adds this together with `source`. */
   effect?: HandlerEffect
+  /** The run passes with this one change to the step's message or fault; see `addCounterfactual`. */
+  passesIf?: 'delivered' | 'lost' | 'removed'
 }
 
 type SourceLine = { file: string; line: number }

@@ -11,6 +11,7 @@ import { findDifference } from '../challenges/challenge.ts'
 import { buildDebrief } from '../lesson/build-debrief.ts'
 import type { PassedPrograms } from '../lesson/lesson.ts'
 import { citeSources } from './cite-sources.ts'
+import { addCounterfactual } from './counterfactuals.ts'
 import type { RunFailure } from './diagnose.ts'
 import { buildFailedResult, type FailingRun, tryOr, uniqueById } from './evaluate.ts'
 import { explainBuildError, explainExit } from './fatal-error.ts'
@@ -42,7 +43,7 @@ export type GradeOptions = {
   onEvent?: (event: GradeEvent) => void
   /** A previously failing plan to run first. Its result is emitted as a `rerun` event and doesn't affect the report. */
   rerunPlan?: Plan
-  /** Stops shrinking early and keeps the smallest counterexample found so far. */
+  /** Stops shrinking, and the reruns that follow it, and keeps the smallest counterexample found so far. */
   shrinkSignal?: AbortSignal
   /** If set, a pass gets a debrief, which may run these programs too. */
   passed?: PassedPrograms
@@ -131,8 +132,16 @@ async function gradeBundle(
     await sandbox.run(bundled.bundle, plans, onTrace, { getRunLimit })
     if (collector.fatalTrace === undefined && done >= scenarioCount) collector.cancelRuns(runs.slice(done))
     const failure = collector.selectFailure()
-    if (shouldShrink && failure !== undefined && collector.fatalTrace === undefined)
-      collector.setFailure({ ...failure, failingRun: await shrink(options, bundled.bundle, failure) })
+    if (failure !== undefined && collector.fatalTrace === undefined) {
+      const program = bundled.bundle
+      let failingRun = shouldShrink ? await shrink(options, program, failure) : failure.failingRun
+      // A replay must show the same steps as the report that suggested it.
+      if ((shouldShrink || isReplay) && failure.mistake === undefined) {
+        const signal = options.shrinkSignal
+        failingRun = await addCounterfactual({ ...failure, failingRun, grader, sandbox, program, signal })
+      }
+      collector.setFailure({ ...failure, failingRun })
+    }
   }
   const fatalError =
     bundled.kind === 'built'

@@ -23,7 +23,7 @@ export function findHandlerEffects(
 ): Map<Step, HandlerEffect> {
   const handlers = new Map(codeSteps.map((codeStep) => [codeStep.eventId, codeStep]))
   const cause = findCauseStep(steps)
-  const rank = (step: Step) => (step === cause ? 0 : step.link ? 1 : 2)
+  const rank = (step: Step) => (step === cause || step.passesIf ? 0 : step.link ? 1 : 2)
   const effects = new Map<Step, HandlerEffect>()
   for (const step of steps.toReversed().sort((a, b) => rank(a) - rank(b))) {
     const event = run.trace.events[step.eventId ?? -1]
@@ -36,7 +36,9 @@ export function findHandlerEffects(
     if (steps.slice(steps.indexOf(step) + 1).some(({ eventId }) => eventId === delivery.id)) continue
     const handler = handlers.get(delivery.id)
     const effect = handler && describeHandler(handler, message, listSubjects(step.value ?? value, run), run)
-    if (effect !== undefined) effects.set(step, effect)
+    // If the failure is about what a node sent, such as its timing, an idle receiver is beside the point.
+    const isAboutReceiver = event.kind === 'deliver' || steps.some(({ kind }) => kind === 'missing')
+    if (effect?.kind === 'changed' || (effect && isAboutReceiver)) effects.set(step, effect)
   }
   return effects
 }
@@ -64,67 +66,73 @@ function describeHandler(
     .map(({ eventId }) => trace.events[eventId])
     .map((sent) => sent?.kind === 'send' && sent.body)
   const isInMessage = (text = '') => [body, ...bodies].some((other) => containsValue(other, Number(text)))
-  const isAboutSubject = ({ path, from = '', to = '' }: StateChange) =>
-    [...path, from, to].some((text) => subjects.includes(text))
-  const isNoise = (change: StateChange) => {
-    const { path, from, to } = change
+  const isAboutSubject = ({ parts }: Summary) =>
+    parts.some(({ path, from = '', to = '' }) => [...path, from, to].some((text) => subjects.includes(text)))
+  const isNoise = (summary: Summary) => {
+    const { path, from, to } = summary.change
     // A step already says that a client wrote the value, so storing it is no news.
-    if (isClient(src) && from === undefined && isAboutSubject(change)) return true
+    if (isClient(src) && from === undefined && isAboutSubject(summary)) return true
     const isCounter = path.length === 1 && Number(to) === Number(from) + 1
     const isCurrentTime = Math.abs(Number(to) - at) < 1
     return (isCounter || isCurrentTime) && !isInMessage(to)
   }
-  const isUpdate = ({ from, to }: StateChange) => from !== undefined && to !== undefined
-  const score = (change: StateChange) => 2 * Number(isAboutSubject(change)) + Number(isUpdate(change))
+  const score = (summary: Summary) => 2 * Number(isAboutSubject(summary)) + Number(isUpdate(summary.change))
   const all = summarizeChanges(changes)
-  const relevant = all.filter((change) => !isNoise(change)).sort((a, b) => score(b) - score(a))
+  const relevant = all.filter((summary) => !isNoise(summary)).sort((a, b) => score(b) - score(a))
   // Among many changes, two arbitrary ones would suggest that they matter.
   const candidates = relevant.length > 2 * maxChanges ? relevant.filter(isAboutSubject) : relevant
-  const shown = candidates.slice(0, maxChanges)
+  const shown = candidates.slice(0, maxChanges).map(({ change }) => change)
   return shown.length === 0
     ? undefined
     : { kind: 'changed', node, changes: shown, omitted: all.length - shown.length }
 }
 
+/** `parts` are the recorded changes that `change` stands for. */
+type Summary = { change: StateChange; parts: VariableChange[] }
+
 /** One change for each value that was added, removed or updated. */
-function summarizeChanges(changes: VariableChange[]): StateChange[] {
-  const isWithin = (path: string[], outer: string[]) =>
-    path.length > outer.length && outer.every((key, depth) => path[depth] === key)
-  const listParts = (outer: string[]) =>
-    changes.filter(({ path }) => path.length === outer.length + 1 && isWithin(path, outer))
-  const resized = changes.filter(({ from, to }) => from !== undefined && /^(Set|Array)\(/.test(to ?? ''))
+function summarizeChanges(changes: VariableChange[]): Summary[] {
+  const resized = changes.filter((change) => isUpdate(change) && isList(change.to))
   // Removing an array's first element changes every index, so such an array is described by its length.
-  const shifted = resized.filter(({ path: outer }) =>
-    changes.some(({ path, from, to }) => from !== undefined && to !== undefined && isWithin(path, outer)),
+  const shifted = resized.filter((array) =>
+    changes.some((change) => isUpdate(change) && isWithin(change, array)),
   )
-  const others = dropImpliedChanges(changes).filter(
-    ({ path }) => !shifted.some((array) => isWithin(path, array.path)),
+  // A value that became an object, or stopped being one, is one change as well.
+  const replaced = changes.filter(
+    (change) => isUpdate(change) && (change.from === 'Object' || change.to === 'Object'),
   )
-  return [
-    ...shifted,
-    ...others.map((change): StateChange => {
-      const { path, from, to } = change
-      if (from !== undefined && to !== undefined) return change
-      const side = to === undefined ? 'from' : 'to'
-      const value = { [side]: formatWhole(change, listParts) }
-      const owner = resized.find(
-        (other) => other.path.length === path.length - 1 && isWithin(path, other.path),
-      )
-      return owner ? { path: owner.path, ...value, isMember: true } : { path, ...value }
-    }),
-  ]
+  const wholes = [...shifted, ...replaced]
+  const outermost = [...new Set([...wholes, ...dropImpliedChanges(changes)])].filter(
+    (change) => !wholes.some((whole) => isWithin(change, whole)),
+  )
+  return outermost.map((change) => {
+    const parts = changes.filter((part) => part === change || isWithin(part, change))
+    if (isUpdate(change)) return { change, parts }
+    const value = { [change.to === undefined ? 'from' : 'to']: formatWhole(change, parts) }
+    const owner = resized.find((list) => isChild(change, list))
+    return {
+      change: owner ? { path: owner.path, ...value, isMember: true } : { path: change.path, ...value },
+      parts,
+    }
+  })
 }
 
 /** A value that was added or removed together with its parts: `{seq: 1, values: [7]}`. */
-function formatWhole(
-  { path, from, to }: VariableChange,
-  listParts: (path: string[]) => VariableChange[],
-): string {
-  const text = to ?? from ?? ''
-  const isList = /^(Set|Array)\(/.test(text)
-  const parts = listParts(path).map(
-    (part) => (isList ? '' : `${part.path.at(-1)}: `) + formatWhole(part, listParts),
-  )
-  if (parts.length === 0) return text
-  return isList ? `[${parts.join(', ')}]` : `{${parts.join(', ')}}`
+function formatWhole(whole: VariableChange, parts: VariableChange[]): string {
+  const text = whole.to ?? whole.from ?? ''
+  const entries = parts
+    .filter((part) => isChild(part, whole))
+    .map((part) => (isList(text) ? '' : `${part.path.at(-1)}: `) + formatWhole(part, parts))
+  if (entries.length === 0) return text
+  return isList(text) ? `[${entries.join(', ')}]` : `{${entries.join(', ')}}`
 }
+
+const isUpdate = ({ from, to }: VariableChange) => from !== undefined && to !== undefined
+
+const isList = (text = '') => /^(Set|Array)\(/.test(text)
+
+const isWithin = ({ path }: VariableChange, outer: VariableChange) =>
+  path.length > outer.path.length && outer.path.every((key, depth) => path[depth] === key)
+
+const isChild = (change: VariableChange, outer: VariableChange) =>
+  change.path.length === outer.path.length + 1 && isWithin(change, outer)

@@ -43,6 +43,7 @@ const step = z.object({
   isCause: z.literal(true).optional(),
   source: sourceLine.optional(),
   effect: effect.optional(),
+  passesIf: z.enum(['delivered', 'lost', 'removed']).optional(),
 } satisfies Fields<Step>)
 
 const check = z.object({

@@ -31,7 +31,7 @@ export function branchFromTrace(trace: Trace, atMs: number): Plan {
 }
 
 /** Returns the node-to-node messages sent before `atMs`, by their ID in the trace. */
-function labelMessages({ plan, events }: Trace, atMs: number): Map<number, MessageInFlight> {
+export function labelMessages({ plan, events }: Trace, atMs: number): Map<number, MessageInFlight> {
   const nodes = new Set(plan.nodes)
   // A message that was lost in its sender's crash never reached the link, so it has no number.
   const unsent = new Set<number>()

@@ -80,7 +80,7 @@ async function findEffect(declarations: string, handler: string, overrides: Part
   const plan = createPlan({ operations: [broadcast(100, 'n1', 7)], ...overrides })
   const [trace] = (await runBundle(harness.sandbox, program, [plan])) as [Trace]
   expect(trace.end.kind).toBe('finished')
-  const steps = new Run(trace).index.serverMessages.map((message) => step.sent(message, 7))
+  const steps = new Run(trace).index.serverMessages.map((message) => step.received(message, 7))
   const replay = runIdForPlan('1.1', plan)
   const check: CheckResult = {
     id: '',
@@ -106,6 +106,7 @@ describe('the effect of a message', () => {
     ['const s = { n1: { got: 0 } }', 's.n1.got = 1', { path: ['s', 'n1', 'got'], from: '0', to: '1' }],
     ['const s = new Set()', 's.add(value)', { path: ['s'], to: '7', isMember: true }],
     ['const s = new Map()', "s.set('a', { log: [value] })", { path: ['s', 'a'], to: '{log: [7]}' }],
+    ['let s: any', 's = { id: value }', { path: ['s'], from: 'undefined', to: 'Object' }],
     ['const s = [1, 2, 3]', 's.shift()', { path: ['s'], from: 'Array(3)', to: 'Array(2)' }],
   ])('is one change after `%s; %s`', async (declarations, handler, change) => {
     expect(await findEffect(declarations, handler)).toEqual({

@@ -6,8 +6,18 @@ import { truncate } from '../text.ts'
 const maxKeyWidth = 24
 const maxValueWidth = 40
 
+const counterfactuals = {
+  delivered: 'If this message had arrived, the run would pass.',
+  lost: 'If this message had been lost, the run would pass.',
+  removed: 'Without this fault, the run would pass.',
+}
+
 /** What the grader found out about a step by rerunning the failure. Empty for most steps. */
-export function describeOutcome({ effect, source }: Step, symbols: Symbols): string {
+export function describeOutcome(step: Step, symbols: Symbols): string {
+  return `${describeEffect(step, symbols)} ${step.passesIf ? counterfactuals[step.passesIf] : ''}`.trim()
+}
+
+function describeEffect({ effect, source }: Step, symbols: Symbols): string {
   if (effect === undefined) return ''
   if (effect.kind === 'unchanged') {
     const { file, line } = effect.lastLine

@@ -36,3 +36,7 @@ it.each([
 ])('describes an effect below its step (%#)', (effect, text) => {
   expect(renderOutcome({ effect })).toBe(text)
 })
+
+it('says which change makes the run pass', () => {
+  expect(renderOutcome({ passesIf: 'delivered' })).toBe('If this message had arrived, the run would pass.')
+})
