@@ -36,7 +36,7 @@ it.each(programs)('$name has the same trace with instrumentation', async ({ task
   const bundle = await bundleOrThrow(file)
   const [trace] = (await runBundle(sandbox, bundle, [plan])) as [Trace]
   // `recordCode` compares the traces.
-  const recording = await recordCode(sandbox, bundle, trace)
+  const recording = await recordCode(sandbox, bundle, trace, { auditsWrites: true })
   if (recording.kind !== 'recorded') throw new Error(`${recording.reason}, after the end "${trace.end.kind}"`)
   const recordedSends = recording.steps.flatMap(({ sends }) => sends.map(({ eventId }) => eventId))
   const nodeSends = trace.events.filter((event) => event.kind === 'send' && plan.nodes.includes(event.src))
