@@ -49,13 +49,28 @@ it('shows that a node had the refutation before it dropped the member', async ()
   expect(kinds).toEqual(['learn', 'learn', 'forget'])
 })
 
-it('keeps the "open" request of every node in a shrunk run', async () => {
+async function readShrunkPlan(program: string) {
   const cwd = await createDirWithWorkspace()
-  const { failure } = await gradeProgram('5.4-answers-with-total-before', 1, cwd)
+  const { failure } = await gradeProgram(program, 1, cwd)
   const folder = join(cwd, 'gossip-workspace', '.workbench', 'runs')
   const file = readdirSync(folder).find((name) => name.startsWith(`${failure?.replay}.`)) ?? ''
   const { plan }: Trace = JSON.parse(readFileSync(join(folder, file), 'utf8'))
   expect(plan.shrunkFrom).toBeDefined()
+  return plan
+}
+
+it('shrinks to writes whose contexts a client could have read', async () => {
+  const { operations } = await readShrunkPlan('4.4-splices-while-iterating')
+  const writes = operations.filter(({ body }) => body.type === 'vv_write')
+  expect(writes.map(({ client, body }) => [client, body.context])).toEqual([
+    ['c1', {}],
+    ['c2', {}],
+    ['c2', { c1: 1 }],
+  ])
+})
+
+it('keeps the "open" request of every node in a shrunk run', async () => {
+  const plan = await readShrunkPlan('5.4-answers-with-total-before')
   const opened = plan.operations.filter(({ body }) => body.type === 'open').map(({ node }) => node)
   expect(opened).toEqual(plan.nodes)
 })

@@ -287,11 +287,11 @@ export const scenarios: Scenario[] = [
   }),
 ]
 
-/** For real-time runs. Low timestamps, such as 9 and 10, test numeric comparison and aren't dates, so they stay. */
+/** Low timestamps, such as 9 and 10, test numeric comparison and aren't dates, so they stay. */
 export function shiftTimestamps(request: Body, dateMs: number): Body {
   const seconds = Math.round((dateMs - epochMs) / 1000)
   return JSON.parse(JSON.stringify(request), (field, value) =>
-    field === 'ts' && typeof value === 'number' && value > 1e9 ? value + seconds : value,
+    field === 'ts' && typeof value === 'number' && value > 1e9 ? Number((value + seconds).toFixed(6)) : value,
   )
 }
 

@@ -1,5 +1,9 @@
 import { check, defineGrader, star } from '#checks'
-import { versionsContract as contract, versionsReplySchemas as replySchemas } from '#scenarios'
+import {
+  versionsContract as contract,
+  repairContexts,
+  versionsReplySchemas as replySchemas,
+} from '#scenarios'
 import {
   everyScheduleStar,
   prerequisite,
@@ -74,5 +78,6 @@ export default defineGrader({
   problem,
   debrief,
   schedules,
+  repairPlan: repairContexts,
   playground: { readBeforeWrite: { readType: 'vv_read', field: 'context' } },
 })

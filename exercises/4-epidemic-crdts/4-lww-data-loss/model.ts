@@ -17,8 +17,8 @@ import {
 import {
   canonicalJson,
   createClockReader,
-  epochMs,
   findStoreWrites,
+  getEpochMs,
   isClient,
   type StoreWrite,
   type TracePoint,
@@ -54,7 +54,7 @@ export const getWrites = memoizePerRun((run) => {
       const context = isVersionVector(request.context) ? request.context : {}
       const reportedVc = isVersionVector(reply?.body.vc) ? reply.body.vc : undefined
       const vc = isLww && reportedVc ? reportedVc : { ...context, [client]: counter }
-      const clock = Math.floor(readClock(write.node, write.received)) - epochMs
+      const clock = Math.floor(readClock(write.node, write.received)) - getEpochMs(run.plan)
       return { ...write, context, vc, reportedVc, clock }
     })
 })

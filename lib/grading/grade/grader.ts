@@ -2,7 +2,7 @@ import type { NetworkModel } from '../../simulator/model-checker/schedule.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
-import type { Latency, PlanDraft, Topology } from '../../simulator/trace/plan.ts'
+import type { Latency, Plan, PlanDraft, Topology } from '../../simulator/trace/plan.ts'
 import type { Challenge } from '../challenges/challenge.ts'
 import type { Finding } from '../checks/finding.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
@@ -35,8 +35,10 @@ export type Grader = {
   expectedStubFailure?: string
   /** Set by `toIntegerGrader`. */
   integersOnly?: boolean
-  /** Rebases a request's timestamps for a real-time run that starts at `dateMs` (Unix time). */
+  /** Rebases a request's timestamps for a real-time or shrunk run that starts at `dateMs` (Unix time). */
   shiftTimestamps?(request: Body, dateMs: number): Body
+  /** Makes a plan a possible history again after shrinking removed requests that later ones depend on. */
+  repairPlan?(plan: Plan): Plan
 }
 
 /** Overrides for `workbench play`, which otherwise derives its cluster from the featured scenario and the contract. */

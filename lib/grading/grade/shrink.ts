@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
@@ -8,6 +9,7 @@ import { findEvidence } from './diagnose.ts'
 import { canEvaluate, evaluateCheck, type FailingRun, getRunSize } from './evaluate.ts'
 import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
 import type { Check, Grader } from './grader.ts'
+import { listNameReductions, type Renaming } from './name-reductions.ts'
 import { nodeReduction, reductions, requestReduction, simplifyNetwork } from './plan-reductions.ts'
 import { isGeneratedPlan } from './planned-runs.ts'
 import type { PlanReduction } from './reduction.ts'
@@ -32,13 +34,15 @@ export type ShrinkOptions = {
 
 /** Counted in simulated events instead of seconds, so that shrinking is deterministic. */
 const eventBudget = 100_000
+/** Renaming has its own budget, so that it also happens after shrinking has used up the other one. */
+const renamingBudget = 20_000
 /** The fixed cost of a run, in events. */
 const runOverhead = 500
 
 /**
  * Shrinks a failing run while it still fails the same check with the same reason and diagnosis. Uses delta debugging
  * (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002): remove halves, then quarters,
- * and so on.
+ * and so on. Then shortens the IDs, values, keys and timestamps that are left.
  */
 export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun> {
   if (options.failingRun.run.trace.end.kind !== 'finished' || options.check.modes.includes('no-shrink'))
@@ -54,6 +58,7 @@ export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun>
       if (await shrinker.reduce(reduction)) improved = true
     if (await shrinker.simplifyNetwork()) improved = true
   }
+  await shrinker.simplifyNames()
   return shrinker.best
 }
 
@@ -62,7 +67,7 @@ class Shrinker {
   readonly #options: ShrinkOptions
   /** Generated runs are longer than hand-written ones, and their timing is arbitrary. */
   readonly isGenerated: boolean
-  readonly #eventBudget: number
+  #eventBudget: number
   readonly #shrunkFrom: RunSize
   #eventsUsed = 0
 
@@ -126,18 +131,42 @@ class Shrinker {
     return (await this.#tryPlans(simplifyNetwork(this.#plan))) !== undefined
   }
 
+  /** Names rarely matter, so this first tries changing all of them at once. */
+  async simplifyNames(): Promise<void> {
+    if (this.best.run.trace.events.length > renamingBudget) return
+    this.#eventBudget = this.#eventsUsed + renamingBudget
+    const reductions = listNameReductions(this.best.run, this.#options.grader)
+    if (await this.#tryRenaming((plan) => reductions.reduce((result, { rename }) => rename(result), plan)))
+      return
+    for (const { rename, fallbacks = [] } of reductions)
+      if (!(await this.#tryRenaming(rename)))
+        for (const fallback of fallbacks) await this.#tryRenaming(fallback)
+  }
+
+  async #tryRenaming(rename: Renaming): Promise<boolean> {
+    const plan = rename(this.#plan)
+    if (isDeepStrictEqual(plan, this.#plan)) return true
+    const outline = outlineFailure(this.best, this.#options.mistake)
+    const hasSameOutline = (failingRun: FailingRun) =>
+      isDeepStrictEqual(outlineFailure(failingRun, this.#options.mistake), outline)
+    return (await this.#tryPlans([plan], hasSameOutline)) !== undefined
+  }
+
   /** Accepts the first plan that reproduces the failure, and returns its index. */
-  async #tryPlans(plans: Plan[]): Promise<number | undefined> {
-    const { sandbox, program } = this.#options
+  async #tryPlans(plans: Plan[], isAcceptable = (_: FailingRun) => true): Promise<number | undefined> {
+    const { sandbox, program, grader } = this.#options
     if (this.#shouldStop) return undefined
-    const candidates = plans.map((plan) => ({ ...plan, shrunkFrom: this.#shrunkFrom }))
+    const candidates = plans.map((plan) => ({
+      ...(grader.repairPlan?.(plan) ?? plan),
+      shrunkFrom: this.#shrunkFrom,
+    }))
     const traces = await runBundle(sandbox, program, candidates)
     this.#eventsUsed += traces.reduce((sum, { events }) => sum + events.length + runOverhead, 0)
     // Give up after a storm, hang or crash: further attempts would be slow and no easier to read.
     if (traces.some(({ end }) => end.kind !== 'finished')) this.#eventsUsed = this.#eventBudget
     for (const [index, trace] of traces.entries()) {
       const failingRun = await this.#confirmFailure(trace)
-      if (failingRun === undefined) continue
+      if (failingRun === undefined || !isAcceptable(failingRun)) continue
       this.best = failingRun
       this.#options.onShrink(failingRun)
       return index
@@ -156,6 +185,21 @@ class Shrinker {
     if (referenceTrace?.end.kind !== 'finished') return undefined
     return check.evaluate(new Run(referenceTrace)).kind === 'holds' ? { run, finding } : undefined
   }
+}
+
+/**
+ * What happened when and where, with nodes identified by position. A renaming that changes this has either changed the
+ * program's behavior, or made a search for a value match the wrong messages.
+ */
+function outlineFailure({ run, finding }: FailingRun, mistake: Mistake | undefined) {
+  const steps = finding.steps.map(({ kind, at, node, link, isCause }) => ({
+    kind,
+    at,
+    isCause,
+    nodes: [node, link?.from, link?.to].map((id) => run.nodes.indexOf(id ?? '')),
+  }))
+  const evidence = mistake && findEvidence(mistake, { run, finding })?.events.map(({ at }) => at)
+  return { steps, evidence }
 }
 
 function areNodesIsolated({ index: { serverMessages } }: Run): boolean {

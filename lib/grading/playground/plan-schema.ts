@@ -123,6 +123,7 @@ function createPlanSchema(nodes: string[]) {
     seed: count,
     shrunkFrom: z.strictObject({ nodes: count, requests: count, faults: count, messages: count }).optional(),
     nodes: nodeIds,
+    rngIds: z.record(node, nodeId).optional(),
     topology: z.record(node, z.array(node).max(maxNodes)).optional(),
     latency,
     links: z.record(linkId, latency).optional(),
@@ -132,7 +133,8 @@ function createPlanSchema(nodes: string[]) {
     reorderMs: time.optional(),
     deliveryDelays: z.record(messageId, z.array(time).max(10)).optional(),
     faultFreeAt: time.optional(),
-    // A shrunk plan keeps the skew of the nodes that it dropped.
+    epochMs: count.optional(),
+    // A shrunk plan may keep the skew of the nodes that it dropped.
     skew: z.record(nodeId, offset).optional(),
     faults: z.array(createFaultSchema(node)).max(5000),
     operations: z.array(operation).max(100_000),

@@ -1,6 +1,6 @@
 import type { FieldKind } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
-import { epochMs } from '../../simulator/trace/clock.ts'
+import { getEpochMs } from '../../simulator/trace/clock.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Grader, RequestDefaultsContext } from '../grade/grader.ts'
 import { buildSeededPlan } from '../grade/planned-runs.ts'
@@ -34,7 +34,7 @@ export function createDefaultRequest(
       const { local, anywhere } = findExistingValues(grader, plan, node)
       return local ?? anywhere ?? freshValue
     },
-    clockMs: Math.floor(epochMs + plan.until + getClockOffset(plan, node, plan.until)),
+    clockMs: Math.floor(getEpochMs(plan) + plan.until + getClockOffset(plan, node, plan.until)),
   }
   const getDefault = (field: string, kind: FieldKind): Json => {
     if (field === 'key') return key

@@ -58,4 +58,10 @@ export {
   ringTopology,
   starTopology,
 } from './topologies.ts'
-export { observeVersions, VersionedWorkload, versionsContract, versionsReplySchemas } from './versions.ts'
+export {
+  observeVersions,
+  repairContexts,
+  VersionedWorkload,
+  versionsContract,
+  versionsReplySchemas,
+} from './versions.ts'

@@ -1,8 +1,14 @@
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
-import type { ObserverConfig, PlannedOperation } from '../../simulator/trace/plan.ts'
+import type { ObserverConfig, Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
-import { findMaximalVersions, mergeVectors, type VersionVector } from '../checks/versions/version-vector.ts'
+import {
+  areVectorsEqual,
+  dominates,
+  findMaximalVersions,
+  mergeVectors,
+  type VersionVector,
+} from '../checks/versions/version-vector.ts'
 import type { ConflictMode } from '../checks/versions/versions.ts'
 import type { PlanSetup } from './define-plans.ts'
 
@@ -32,6 +38,24 @@ export function observeVersions(keys: string[]): ObserverConfig {
     each: true,
     part: 'value',
   }
+}
+
+/** A client can only have read earlier writes to the key, so this lowers each context to a merge of their vectors. */
+export function repairContexts(plan: Plan): Plan {
+  const earlier: { key: unknown; client: string; vc: VersionVector }[] = []
+  const repaired = new Map<PlannedOperation, PlannedOperation>()
+  for (const operation of plan.operations.toSorted((a, b) => a.at - b.at)) {
+    const { client, body } = operation
+    if (body.type !== 'vv_write') continue
+    const claimed = body.context as VersionVector
+    const writes = earlier.filter(({ key }) => key === body.key)
+    const context = mergeVectors(writes.map(({ vc }) => vc).filter((vc) => dominates(claimed, vc)))
+    const count = writes.filter((write) => write.client === client).length + 1
+    earlier.push({ key: body.key, client, vc: { ...context, [client]: count } })
+    if (!areVectorsEqual(context, claimed))
+      repaired.set(operation, { ...operation, body: { ...body, context } })
+  }
+  return { ...plan, operations: plan.operations.map((operation) => repaired.get(operation) ?? operation) }
 }
 
 type RequestMeta = { at: number; client: string; node: string }

@@ -4,7 +4,7 @@ import { createMemoryRecorder, type NewEvent } from '../../simulator/cluster/rec
 import { Simulation } from '../../simulator/cluster/simulate.ts'
 import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
-import { epochMs } from '../../simulator/trace/clock.ts'
+import { getEpochMs } from '../../simulator/trace/clock.ts'
 import type { RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace } from '../../simulator/trace/trace.ts'
@@ -120,7 +120,7 @@ export class RealTimeRun {
     }, sampleMs)
     const stopMonitor = this.#monitorStarvation()
     this.#startedAt = this.#host.now()
-    this.#skew = this.#host.date() - epochMs
+    this.#skew = this.#host.date() - getEpochMs(this.#plan)
     this.#simulation.start()
     await new Promise<void>((resolve) => {
       let timer: NodeJS.Timeout | undefined

@@ -37,7 +37,7 @@ export class SimNetwork {
   }
 
   decideDelivery(src: string, dest: string): DeliveryOutcome {
-    const { deliveryDelays: deliveryOverrides, seed, loss = 0, duplicate } = this.#plan
+    const { deliveryDelays: deliveryOverrides, seed, rngIds, loss = 0, duplicate } = this.#plan
     const link = this.#getLink(src, dest)
     link.sentCount++
     if (link.partitions.length > 0)
@@ -45,7 +45,7 @@ export class SimNetwork {
     const planned = deliveryOverrides?.[`${link.name}#${link.sentCount}`]
     if (planned !== undefined)
       return planned.length === 0 ? lostOutcome : { kind: 'delivered', delays: planned.map(toMicros) }
-    link.rng ??= createRng(seed, `link ${link.name}`)
+    link.rng ??= createRng(seed, `link ${rngIds?.[src] ?? src}>${rngIds?.[dest] ?? dest}`)
     const { rng } = link
     const latency = this.#latencies.at(-1)?.latency ?? link.latency
     if (loss > 0 && rng() < loss) return lostOutcome

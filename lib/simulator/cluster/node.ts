@@ -1,7 +1,7 @@
 import { findContractViolation } from '../protocol/contract.ts'
 import { type Body, isClient, type Message, maxIdLength } from '../protocol/message.ts'
 import { createRng } from '../random.ts'
-import { epochMs } from '../trace/clock.ts'
+import { getEpochMs } from '../trace/clock.ts'
 import type { Plan } from '../trace/plan.ts'
 import type { EventCause } from './cause.ts'
 import { type Micros, toMicros, toMs } from './event-queue.ts'
@@ -63,9 +63,9 @@ export class SimNode {
 
   start(): void {
     this.#incarnation++
-    const { observe, seed } = this.#context.plan
+    const { observe, seed, rngIds } = this.#context.plan
     this.#observer = observe === undefined ? undefined : new StateObserver(observe)
-    const random = createRng(seed, `node ${this.id} life ${this.#incarnation}`)
+    const random = createRng(seed, `node ${rngIds?.[this.id] ?? this.id} life ${this.#incarnation}`)
     this.#instance = this.#context.program.create(this.#createHost(random))
     const problem = this.#instance.start()
     if (problem !== undefined) this.#context.onInvalidProgram(problem)
@@ -142,7 +142,7 @@ export class SimNode {
     const context = this.#context
     const incarnation = this.#incarnation
     const startedAt = context.now()
-    const clock = () => Math.floor(epochMs + toMs(context.now()) + this.#clockOffset)
+    const clock = () => Math.floor(getEpochMs(context.plan) + toMs(context.now()) + this.#clockOffset)
     return {
       id: this.id,
       nodeIds: context.plan.nodes,

@@ -108,7 +108,7 @@ export interface Node<
 
   /**
    * Returns this node's wall-clock time in milliseconds since the Unix epoch. Simulations start at
-   * 2026-01-01T00:00:00Z. Clocks may be skewed between nodes and may jump backward.
+   * 2026-01-01T00:00:00Z, or earlier in a shrunk run. Clocks may be skewed between nodes and may jump backward.
    */
   now(): number
 

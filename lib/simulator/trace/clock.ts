@@ -1,7 +1,12 @@
+import type { Plan } from './plan.ts'
 import type { Trace } from './trace.ts'
 
 /** Simulated time 0 on an unskewed clock: 2026-01-01T00:00:00Z. */
 export const epochMs = 1_767_225_600_000
+
+export function getEpochMs(plan: Plan): number {
+  return plan.epochMs ?? epochMs
+}
 
 /** Returns a function that gives a node's wall-clock time at an event, including skew and clock steps. */
 export function createClockReader({
@@ -11,7 +16,10 @@ export function createClockReader({
   const steps = events.filter((event) => event.kind === 'clock')
   return (node, { id, at }) => {
     const earlierSteps = steps.filter((step) => step.node === node && step.id < id)
-    return earlierSteps.reduce((ms, { stepMs }) => ms + stepMs, epochMs + at + (plan.skew?.[node] ?? 0))
+    return earlierSteps.reduce(
+      (ms, { stepMs }) => ms + stepMs,
+      getEpochMs(plan) + at + (plan.skew?.[node] ?? 0),
+    )
   }
 }
 

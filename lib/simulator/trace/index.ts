@@ -12,7 +12,7 @@ export {
   valueKey,
   withoutIds,
 } from '../protocol/message.ts'
-export { createClockReader, epochMs, roundToMicrosecond } from './clock.ts'
+export { createClockReader, epochMs, getEpochMs, roundToMicrosecond } from './clock.ts'
 export type { EventOf, PartitionLinks, TraceEvent } from './event.ts'
 export { envelopeBytes } from './metrics.ts'
 export type { Fault, Latency, ObserverConfig, Plan, PlanDraft, PlannedOperation, Topology } from './plan.ts'

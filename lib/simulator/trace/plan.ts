@@ -14,6 +14,8 @@ export type Plan = {
   shrunkFrom?: RunSize
   /** Node ids in order, `n1` first. */
   nodes: string[]
+  /** The original ID of each node that shrinking renumbered. It seeds the node's RNGs, so the run stays the same. */
+  rngIds?: { [node: string]: string }
   /** Sent to every node as a `topology` request before anything else, and again after a restart. */
   topology?: Topology
   latency: Latency
@@ -31,6 +33,8 @@ export type Plan = {
   deliveryDelays?: { [message: string]: number[] }
   /** When a generated or model-checked run stops injecting faults. Convergence deadlines start no earlier than this. */
   faultFreeAt?: number
+  /** Replaces the Unix time at which the run starts. Shrinking lowers it to shorten timestamps. */
+  epochMs?: number
   /** Each node's clock offset from true time. */
   skew?: { [node: string]: number }
   faults: Fault[]

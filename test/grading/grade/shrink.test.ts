@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { fail, holds, type Violation } from '../../../lib/grading/checks/finding.ts'
 import { Run } from '../../../lib/grading/checks/run.ts'
-import { step } from '../../../lib/grading/checks/steps.ts'
+import { type Step, step } from '../../../lib/grading/checks/steps.ts'
 import { findInvolvedRequests } from '../../../lib/grading/grade/failure-scope.ts'
 import type { Check } from '../../../lib/grading/grade/grader.ts'
 import { shrinkFailure } from '../../../lib/grading/grade/shrink.ts'
@@ -100,5 +100,43 @@ describe('findInvolvedRequests', () => {
   ])('identifies a request by %s', (_, fields) => {
     const finding = fail({ reason: 'lost', message: '', steps: [], ...fields })
     expect(findInvolvedRequests({ run: new Run(trace), finding })).toEqual([operations[1]])
+  })
+})
+
+describe('renaming', () => {
+  const failIf =
+    (isBroken: (candidate: Run) => boolean, listSteps = (_: Run): Step[] => []): Check['evaluate'] =>
+    (candidate) =>
+      candidate.messages().length === 0 && candidate.nodes.length > 1 && isBroken(candidate)
+        ? fail({ reason: 'lost', message: '', steps: listSteps(candidate) })
+        : holds
+  const listValues = ({ operations }: Plan) => operations.map(({ body }) => body.message)
+  const original = simulateProgram(storeOnlyProgram, {
+    scenario: 'large',
+    topology: { n7: ['n13'], n13: ['n7'] },
+    operations: [broadcast(100, 'n13', 1695092, 'c40'), broadcast(200, 'n7', 1060657, 'c52')],
+  })
+  const hasBoth = ({ plan }: Run) => plan.operations.length === 2
+
+  it('numbers nodes and clients from 1, and shortens values without reordering them', async () => {
+    expect((await shrink(failIf(hasBoth), original)).at(-1)).toMatchObject({
+      nodes: ['n1', 'n2'],
+      topology: { n1: ['n2'], n2: ['n1'] },
+      operations: [broadcast(100, 'n2', 2222, 'c1'), broadcast(200, 'n1', 1111, 'c2')],
+    })
+  })
+
+  it('keeps only the value that the failure depends on', async () => {
+    const check = failIf((candidate) => hasBoth(candidate) && listValues(candidate.plan).includes(1695092))
+    const plan = (await shrink(check, original)).at(-1) as Plan
+    expect([plan.nodes, listValues(plan)]).toEqual([
+      ['n1', 'n2'],
+      [1695092, 1111],
+    ])
+  })
+
+  it('rejects a value that changes the steps', async () => {
+    const check = failIf(hasBoth, ({ plan }) => (listValues(plan).includes(1111) ? [step.note(0, '')] : []))
+    expect(listValues((await shrink(check, original)).at(-1) as Plan)).toEqual([2222, 1060657])
   })
 })
