@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import lwwGrader from '../../../exercises/4-epidemic-crdts/3-lww-kv/grader.ts'
 import type { Run } from '../../../lib/grading/checks/run.ts'
+import { usesCustomEncoding } from '../../../lib/grading/checks/values/encoded-values.ts'
 import { listNameReductions } from '../../../lib/grading/grade/name-reductions.ts'
 import { planSchema } from '../../../lib/grading/playground/plan-schema.ts'
 import { versionsContract } from '../../../lib/grading/scenarios/versions.ts'
@@ -90,4 +91,18 @@ it('can keep the IDs of nodes outside the cluster, unless the cluster takes them
     { entries: { 'a b': { node: 'n4' } } },
     { entries: { x: { node: 'n10' } } },
   ])
+})
+
+it('picks values that are long enough to recognize inside a string', () => {
+  const program: ProgramMain = (node) => {
+    const values: unknown[] = []
+    node.on('broadcast', ({ message }) => {
+      values.push(message)
+      node.send('n2', { type: 'gossip', json: JSON.stringify(values) })
+      return { type: 'broadcast_ok' }
+    })
+    node.on('read', () => ({ type: 'read_ok', messages: values }))
+  }
+  const run = simulateProgram(program, { operations: [broadcast(100, 'n1', 824619)], loss: 1 })
+  expect(usesCustomEncoding(runPlan(program, renameAll(run)))).toBe(true)
 })

@@ -3,8 +3,8 @@ import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 import { findValuesInBody } from './values-in-message.ts'
 
-/** A shorter value could appear inside a string by coincidence. */
-const minSubstringLength = 5
+/** A shorter value could appear inside a string by coincidence. The values of a shrunk run are this short. */
+const minSubstringLength = 4
 
 /**
  * Whether nodes encode values, for example as a JSON string or as object keys. Most tasks allow this.
