@@ -1,6 +1,6 @@
 import { fail, format, groupBy, maxBy, memoizePerRun, pairwise, type Run, step, sum } from '#checks'
 import { findIdleIntervals } from '#gossip'
-import { type EventOf, envelopeBytes, type SentMessage, type TraceEvent, valueKey } from '#trace'
+import { type EventOf, envelopeBytes, type SentMessage, type TraceEvent, type Value, valueKey } from '#trace'
 
 /** The maximum time between the exchanges that a node initiates. */
 const intervalMs = 500
@@ -102,6 +102,38 @@ export function* repairsBothSides(run: Run) {
       ),
     ],
   })
+}
+
+/** Fails if an exchange repaired one node, and gave the other none of the values it lacked. */
+export function* repairsBothSidesEveryTime(run: Run) {
+  const learnsByStart = groupBy(run.events('learn'), (learn) => findExchangeStart(run, learn))
+  for (const [start, messages] of groupBy(run.messages(), ({ event }) => findExchangeStart(run, event))) {
+    // A timer that sends values may just be forwarding them, which needs to go only one way.
+    const opening = messages.find(({ event }) => run.replicas.valuesIn(event.body).size === 0)?.event
+    if (start === undefined || opening?.cause !== start.id) continue
+    // The second half may wait for a timer, so an exchange gets at least one interval, without a new partition.
+    const to = Math.max(start.at + intervalMs, ...messages.map((sent) => sent.deliveries[0]?.at ?? Infinity))
+    if (to > run.endsAt || run.partitions.some(({ from }) => from >= start.at && from <= to)) continue
+    const { src, dest } = opening
+    const [learn, ...others] =
+      learnsByStart.get(start)?.filter(({ node }) => node === src || node === dest) ?? []
+    if (learn === undefined || others.some(({ node }) => node !== learn.node)) continue
+    const [repaired, other] = learn.node === src ? [src, dest] : [dest, src]
+    const isLacking = (value: Value) => (run.replicas.learned(value).get(other)?.at ?? Infinity) > to
+    const value = run.replicas.valuesAt(repaired, start).find(isLacking)
+    if (value === undefined || run.triggerOf(learn).from !== other) continue
+    const shown = format.value(value)
+    yield fail({
+      reason: 'one-sided-exchange',
+      message: `An exchange repaired ${repaired}, but not ${other}. Both sides should get the values they lack.`,
+      value,
+      steps: [
+        step.event(opening, `${src} initiated an exchange with ${dest}. ${repaired} had ${shown}.`),
+        step.event(learn, `${repaired} learned ${format.count(others.length + 1, 'value')} from it.`),
+        step.missing(to, `${other} learned nothing from it, and still lacked ${shown}.`, { node: repaired }),
+      ],
+    })
+  }
 }
 
 /** Follows causes back to the timer or startup that began the exchange. Undefined if a client began it. */

@@ -12,11 +12,13 @@ import {
   limitsIdleTraffic,
   limitsRepairCost,
   repairsBothSides,
+  repairsBothSidesEveryTime,
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
+const pushPull = 'An exchange repairs both nodes, not just one'
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, deadlineMs)
 
 /** Anti-entropy. In an exchange, two nodes compare digests of their sets and repair any difference. */
@@ -35,11 +37,12 @@ export default defineGrader({
       except: ['digests'],
       modes: ['exact-timing'],
     }),
-    check('push-pull', 'An exchange repairs both nodes, not just one', repairsBothSides, {
+    check('push-pull', pushPull, repairsBothSides, {
       // It takes a dozen exchanges to tell. In a small cluster, a correct program's pulls can always beat its pushes.
       only: ['partition'],
       modes: ['exact-timing', 'no-shrink'],
     }),
+    check('push-pull', pushPull, repairsBothSidesEveryTime, { only: ['partition'], modes: ['exact-timing'] }),
     check('convergence', 'Converges within 5 s of a write, or of a partition healing', converges, {
       except: ['digests'],
     }),
