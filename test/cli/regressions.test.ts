@@ -19,6 +19,9 @@ async function gradeProgram(name: string, seed = 1, cwd = createTempDir()) {
 
 it.each([
   '1.5-unreachable-never-tried-again',
+  '2.4-pushes-back-only-if-larger',
+  '3.2-acks-after-first-copy',
+  '3.3-repaired-values-not-passed-on',
   '4.2-tombstones-expire',
   '4.3-node-ids-as-numbers',
   '4.3-watermark-without-node',

@@ -40,7 +40,7 @@ type Workload = { broadcasts: Broadcast[]; faults?: Fault[]; settleMs?: number }
 
 /** Sends every node `tree_info` at the start, and again with the final reads. */
 export function planFailure(rng: Rng, nodes: string[], workload: Workload) {
-  const { broadcasts, faults = [], settleMs = deliveryDeadlineMs + 600 } = workload
+  const { broadcasts, faults = [], settleMs = deliveryDeadlineMs + 200 } = workload
   const requests = broadcasts.map(([at, node = '', value = '']) => broadcastRequest(at, node, value))
   const readAt = Math.max(...requests.map(({ at }) => at)) + settleMs
   const topology = randomGraph(rng, nodes.length, randInt(rng, 0, nodes.length))
@@ -137,9 +137,9 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'crash-after-ack',
-    title: 'Ten nodes. One acks a value and crashes before sending anything else.',
-    seeds: 10,
-    plan: withVictim(10, (rng, others, victim) => {
+    title: 'Seven nodes. One acks a value and crashes before sending anything else.',
+    seeds: 7,
+    plan: withVictim(7, (rng, others, victim) => {
       const values = randomDistinctValues(rng, 3)
       const times = [1100, drawTime(rng, 2000, 2490), drawTime(rng, 3000, 3490)]
       return {
@@ -147,6 +147,19 @@ export const scenarios: Scenario[] = [
         faults: [{ kind: 'crash-after-sending', node: victim, type: 'broadcast_ack', from: 1900 }],
       }
     }),
+  },
+  {
+    name: 'crash-pairs',
+    title: 'Six nodes. One is down, and another crashes before it can time out on the first.',
+    // Every ordered pair crashes once, and every survivor broadcasts, so the shape of the tree doesn't matter.
+    seeds: 30,
+    plan(rng, seed) {
+      const origins = nodeIds(6)
+      const [first = '', second = ''] = [6, 5].flatMap((size) => origins.splice(seed % size, 1))
+      const broadcasts = randomDistinctValues(rng, 4).map((value, i): Broadcast => [1100, origins[i], value])
+      const crash = (node: string, at: number): Fault => ({ kind: 'crash', node, at })
+      return planFailure(rng, nodeIds(6), { broadcasts, faults: [crash(first, 1050), crash(second, 1185)] })
+    },
   },
   {
     name: 'pause',
@@ -181,7 +194,7 @@ export const scenarios: Scenario[] = [
   }),
   generatedScenario({
     name: 'generated-no-restarts',
-    seeds: 3,
+    seeds: 2,
     faultModel: { ...faultModel, crashes: { maxCount: 2 } },
     workload: planAroundFaults,
   }),

@@ -9,6 +9,7 @@ import {
   fullMeshTopology,
   generatedScenario,
   gridTopology,
+  isolateAll,
   lineTopology,
   nodeIds,
   partition,
@@ -62,7 +63,7 @@ const network = {
 } as const
 
 function planAroundFaults(rng: Rng, schedule: FaultSchedule) {
-  const { nodes, phases, endsAt } = schedule
+  const { nodes, endsAt } = schedule
   const down = schedule.network.faults.flatMap((fault) => (fault.kind === 'crash' ? fault.node : []))
   // A node that is partitioned and then crashes would take its values with it, so only survivors get writes.
   const survivorsOf = (group: string[]) => group.filter((node) => !down.includes(node))
@@ -70,20 +71,28 @@ function planAroundFaults(rng: Rng, schedule: FaultSchedule) {
     const targets = survivorsOf(burst.nodes).slice(0, 3)
     return targets.map((node) => ({ at: Math.max(burst.at, startAt), node }))
   })
-  // A backlog at one node exposes gossip that carries only the most recent values.
-  const [backlogNode, backlogAt] = [pickRandom(rng, survivorsOf(nodes)), pickRandom(rng, phases).from + 50]
-  const values = randomDistinctValues(rng, writers.length + 16)
-  const backlog = values.slice(nodes.length > 6 ? -1 : -16)
-  const writes = [
-    // One write in ten repeats the previous value, which may give that value two origins.
-    ...writers.map(({ at, node }, index) =>
-      broadcastRequest(at, node, values[index > 0 && rng() < 0.1 ? index - 1 : index] as Value),
-    ),
-    ...backlog.map((value, index) => broadcastRequest(backlogAt + 5 * index, backlogNode, value)),
-  ]
+  const values = randomDistinctValues(rng, writers.length)
+  // One write in ten repeats the previous value, which may give that value two origins.
+  const writes = writers.map(({ at, node }, index) =>
+    broadcastRequest(at, node, values[index > 0 && rng() < 0.1 ? index - 1 : index] as Value),
+  )
   const topology = shuffleNodeOrder(rng, lineTopology(nodes.length))
   const requests = [...writes, ...finalReads(survivorsOf(Object.keys(topology)), endsAt)]
   return plan({ topology, requests, readAt: 'never', faultFreeAt: endsAt })
+}
+
+type IsolatedWrites = { size: number; crashCount: number; writers: number; count: number }
+
+/** The worst case for gossip: whatever the tree's shape, each value starts with a single copy and no help from it. */
+function planIsolatedWrites(rng: Rng, { size, crashCount, writers, count }: IsolatedWrites) {
+  const [up, healAt] = [toShuffled(rng, nodeIds(size)), startAt + 500]
+  const faults = up.splice(0, crashCount).map((node): Fault => ({ kind: 'crash', node, at: startAt }))
+  faults.push(isolateAll(up, startAt, healAt), { kind: 'loss', from: 0, to: 4000, probability: network.loss })
+  const writes = randomDistinctValues(rng, count).map((value, index) =>
+    broadcastRequest(startAt + index, up[index % writers] as string, value),
+  )
+  const requests = [...writes, ...finalReads(up, healAt)]
+  return plan({ topology: lineTopology(size), requests, faults, readAt: 'never' })
 }
 
 export const scenarios: Scenario[] = [
@@ -142,6 +151,16 @@ export const scenarios: Scenario[] = [
       return plan({ topology: fullMeshTopology(7), requests, faults, readAt: 'never' })
     },
   },
+  {
+    name: 'all-faults-25',
+    title: '25 nodes with 10% message loss and two crashes. Eight get a write while all are isolated.',
+    plan: (rng) => planIsolatedWrites(rng, { size: 25, crashCount: 2, writers: 8, count: 8 }),
+  },
+  {
+    name: 'backlog',
+    title: 'Three nodes with 10% message loss. One gets 110 writes while all are isolated.',
+    plan: (rng) => planIsolatedWrites(rng, { size: 3, crashCount: 0, writers: 1, count: 110 }),
+  },
   generatedScenario({
     seeds: 4,
     faultModel: {
@@ -157,7 +176,7 @@ export const scenarios: Scenario[] = [
     seeds: 1,
     faultModel: {
       ...network,
-      nodes: { min: 7, max: 25 },
+      nodes: { min: 7, max: 15 },
       partitions: { durationMs: { min: 200, max: 4000 } },
       crashes: { maxCount: 2 },
     },
