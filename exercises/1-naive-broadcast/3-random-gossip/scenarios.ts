@@ -99,18 +99,26 @@ export const scenarios: Scenario[] = [
     plan(rng) {
       const node = pickRandom(rng, nodeIds(9))
       // Enough values that resending only the most recent ones can't restore the restarted node.
-      const [local = 0, ...others] = randomDistinctValues(rng, 40)
+      const [local = 0, ...others] = randomDistinctValues(rng, 110)
       const restartAt = 9801
       return plan({
         topology: gridTopology(3),
         requests: [
           broadcastRequest(251, node, local),
-          ...broadcasts(rng, nodeIds(9), others, { everyMs: 100 }),
+          ...broadcasts(rng, nodeIds(9), others, { everyMs: 35 }),
         ],
         faults: [{ kind: 'crash', node, at: restartAt - 500, restartAt }],
         settleMs: restartAt + convergenceMs,
         until: restartAt + idleMs,
       })
+    },
+  },
+  {
+    name: 'after-idle',
+    title: 'Three nodes in a ring; one value, and two more after 30 s without writes.',
+    plan(rng) {
+      const requests = broadcasts(rng, nodeIds(3), randomDistinctValues(rng, 3), { everyMs: 30_000 })
+      return plan({ topology: ringTopology(3), requests })
     },
   },
   {

@@ -133,11 +133,9 @@ export const scenarios: Scenario[] = [
   {
     name: 'partitioned-mesh',
     title: 'A full mesh of five nodes, partitioned for 10 s.',
-    seeds: 2,
     coverageGoals: [divergenceGoal],
     plan(rng) {
       const split = { ...drawInterval(rng), sides: splitAt(toShuffled(rng, nodeIds(5)), 2) }
-      // Enough writes to overflow a small fixed-size retry queue on each side.
       return planPartition(rng, {
         ...split,
         topology: fullMeshTopology(5),
@@ -152,7 +150,8 @@ export const scenarios: Scenario[] = [
     coverageGoals: [divergenceGoal],
     plan(rng) {
       const split = { from: 0, to: randInt(rng, 2000, 5999), sides: splitAt(nodeIds(5), randInt(rng, 1, 4)) }
-      return planPartition(rng, { ...split, topology: lineTopology(5), writes: 20 })
+      // Each side's backlog overflows a queue or a message that holds 100 values.
+      return planPartition(rng, { ...split, topology: lineTopology(5), writes: 220 })
     },
   },
   {

@@ -10,6 +10,7 @@ import {
   pickRandom,
   type Rng,
   randInt,
+  randomBroadcasts,
   randomDistinctValues,
   type Scenario,
   toShuffled,
@@ -44,10 +45,11 @@ export const scenarios: Scenario[] = [
   lossyScenario(nodeIds(25), 'Twenty-five nodes with 30% message loss.'),
   {
     name: 'isolated',
-    title: 'Five nodes, all isolated for one second while clients broadcast values.',
+    title: 'Five nodes, all isolated for one second while two of them receive 110 values.',
     plan(rng) {
       const nodes = nodeIds(5)
-      const requests = broadcasts(rng, nodes, 4, 350)
+      // Enough values to expose a round that carries only some of them.
+      const requests = randomBroadcasts(rng, nodes.slice(0, 2), { count: 110, from: 350, everyMs: 5 })
       return plan({ nodes, requests, faults: [isolateAll(nodes, 251, 1301)], readAt: afterDeadline(1301) })
     },
   },

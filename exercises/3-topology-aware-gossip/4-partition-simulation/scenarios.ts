@@ -59,11 +59,12 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'replaced-list',
-    title: 'One of three nodes blocks the other two, and then gets an empty blocklist.',
+    title: 'One of three nodes blocks the other two during 130 writes, and then gets an empty blocklist.',
     plan(rng) {
       const requests = [
         partitionRequest(500, 'n1', ['n2', 'n3']),
-        ...randomDistinctValues(rng, 2).map((value, index) => broadcastRequest(800, `n${index + 1}`, value)),
+        // The backlogs overflow a small queue or message, whether or not the sender knows about the block.
+        ...randomDistinctValues(rng, 130).map((value, i) => broadcastRequest(800, `n${1 + (i % 2)}`, value)),
         partitionRequest(2000, 'n1', []),
       ]
       return planMesh(3, requests, { readAt: 5200 })
@@ -131,13 +132,10 @@ export const scenarios: Scenario[] = [
     },
     faultsAreRequests: true,
     workload(rng, schedule) {
-      const { nodes, phases, endsAt } = schedule
+      const { nodes, endsAt } = schedule
       const slots = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
         nodes.slice(0, 2).map((node) => ({ at, node })),
       )
-      // A backlog at one node exposes gossip that carries only the most recent values.
-      const [backlogAt, backlogNode] = [pickRandom(rng, phases).from + 100, pickRandom(rng, nodes)]
-      for (let index = 0; index < 12; index++) slots.push({ at: backlogAt + 30 * index, node: backlogNode })
       const values = randomDistinctValues(rng, slots.length)
       const requests = [
         ...nodes.flatMap((node) => buildCommands(rng, schedule, node)),
