@@ -1,5 +1,4 @@
-import { type CoverageGoal, evenlySpacedTimes, replicaLossRate, type Scenario } from '#scenarios'
-import type { PlanDraft } from '#trace'
+import { type CoverageGoal, replicaLossRate } from '#scenarios'
 
 export const messageLossGoal: CoverageGoal = {
   name: 'a message between nodes is lost',
@@ -16,36 +15,5 @@ export const divergenceGoal: CoverageGoal = {
     return new Set(missingNodesPerValue.filter((nodes) => nodes !== '')).size > 1
   },
 }
-
-/** Values are unique. On n1's second write to a key, `replaces` is the value of the first. */
-type Write = { at: number; node: string; key: string; value: number; replaces?: number }
-
-/**
- * Exposes an ack that clears a newer, unsent write. Writes are less than a round trip apart for over a second, so some
- * land between a message and its ack at any gossip interval. n1 writes each key exactly twice, so no later write hides
- * the loss. n2 also writes, so the replicas see the writes in different orders.
- */
-export const inFlightWritesScenario = (
-  buildPlan: (workload: { nodes: string[]; writes: Write[]; keys: string[]; lastAt: number }) => PlanDraft,
-): Scenario => ({
-  name: 'in-flight',
-  title: 'Two replicas accept updates while their messages are in flight.',
-  plan() {
-    const everyMs = 37
-    const writes = evenlySpacedTimes({ from: 50, to: 1050, everyMs })
-      .flatMap((at, i): Write[] => {
-        const first = { at, node: 'n1', key: `k${i + 1}`, value: 71_001 + i }
-        return [
-          first,
-          { ...first, at: at + everyMs + 1, value: 72_001 + i, replaces: first.value },
-          { at: at + 18, node: 'n2', key: 'other', value: 73_001 + i },
-        ]
-      })
-      .sort((a, b) => a.at - b.at)
-    const keys = [...new Set(writes.map(({ key }) => key))]
-    const draft = buildPlan({ nodes: ['n1', 'n2'], writes, keys, lastAt: writes.at(-1)?.at ?? 0 })
-    return { ...draft, latency: { kind: 'constant', ms: 20 } }
-  },
-})
 
 export const lossyNetwork = { loss: replicaLossRate, duplicate: 0.1, reorder: 0.2, reorderMs: 200 }

@@ -3,6 +3,7 @@ import {
   isolatedSetup,
   type PlanSetup,
   permutations,
+  type ReplicaWrite,
   type Rng,
   replicaDefaults,
   scriptSetup,
@@ -25,6 +26,14 @@ export const baseWorkload: SetWorkload = {
 export const addRequest = (element: Value): Body => ({ type: 'add', element })
 export const removeRequest = (element: Value): Body => ({ type: 'remove', element })
 
+/** A write that replaces a value removes that element. */
+export const toSetRequests = (writes: ReplicaWrite[]) =>
+  writes.map(({ at, node, value, replaces }) => ({
+    at,
+    node,
+    body: replaces === undefined ? addRequest(value) : removeRequest(replaces),
+  }))
+
 /** Just after the convergence deadline that starts with an update or a heal at `at`. */
 export const afterDeadline = (at: number) => at + replicaDefaults.settleMs
 
@@ -32,10 +41,11 @@ export const afterDeadline = (at: number) => at + replicaDefaults.settleMs
 export const readAfterEach = (updates: Body[]): PlanSetup =>
   scriptSetup(updates.flatMap((request) => [{ request }, { request: { type: 'read' } }]))
 
-/** Two isolated replicas for each order of the updates. The second also receives a duplicate. */
+/** An isolated replica for each order of the updates. For every third order, another also receives a duplicate. */
 export function inEveryOrder(rng: Rng, updates: Body[]): PlanSetup {
   const orders = permutations(toShuffled(rng, updates).map((body) => ({ body })))
-  return isolatedSetup([...orders, ...orders.map((order) => withDuplicates(rng, order, 1))], 600)
+  const repeated = orders.filter((_, index) => index % 3 === 0).map((order) => withDuplicates(rng, order, 1))
+  return isolatedSetup([...orders, ...repeated], 600)
 }
 
 /** The first of the largest messages between nodes in this interval, if there were any. */

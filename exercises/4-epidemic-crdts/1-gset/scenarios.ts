@@ -16,14 +16,10 @@ import {
   replicaDefaults,
   type Scenario,
   toShuffled,
+  twoReplicaScenarios,
 } from '#scenarios'
 import type { Body, Value } from '#trace'
-import {
-  divergenceGoal,
-  inFlightWritesScenario,
-  lossyNetwork,
-  messageLossGoal,
-} from '../../shared/scenarios.ts'
+import { divergenceGoal, lossyNetwork, messageLossGoal } from '../../shared/scenarios.ts'
 import { replicaSchedules, searchScenario, staleAckScenario } from '../../shared/schedules.ts'
 import { addRequest as add, afterDeadline, inEveryOrder, readAfterEach } from '../../shared/sets.ts'
 import { contract } from './checks.ts'
@@ -82,7 +78,7 @@ export const scenarios: Scenario[] = [
   { name: 'script', title: 'One node and one client.', plan: () => plan(readAfterEach(script)) },
   {
     name: 'permutations',
-    title: 'Isolated replicas receive the same updates in every order, with and without duplicates.',
+    title: 'Isolated replicas receive the same updates in every order, some with duplicates.',
     plan: (rng) => plan(inEveryOrder(rng, [add('a'), merge([7]), merge([7, 'c']), merge([9, 'a'])])),
   },
   {
@@ -147,7 +143,7 @@ export const scenarios: Scenario[] = [
       return plan({ requests, faults, readAt: afterDeadline(to) })
     },
   },
-  inFlightWritesScenario(({ nodes, writes }) =>
+  ...twoReplicaScenarios('set', ({ nodes, writes }) =>
     plan({ nodes, requests: writes.map(({ at, node, value }) => ({ at, node, body: add(value) })) }),
   ),
   staleAckScenario(schedules, add),

@@ -52,9 +52,7 @@ export default defineGrader({
     ),
     readsOwnAckedWrites(workload),
     check('stays-removed', permanence, staysRemoved),
-    check('stays-removed', permanence, matchesModel, {
-      only: [...withoutGossip, 'generated', 'generated-long'],
-    }),
+    check('stays-removed', permanence, matchesModel),
     check('merge-laws', 'Merging is commutative, associative and idempotent', obeysLaws, {
       only: ['permutations'],
     }),

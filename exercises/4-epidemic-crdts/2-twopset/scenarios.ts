@@ -17,10 +17,10 @@ import {
   replyWithinMs,
   type Scenario,
   toShuffled,
+  twoReplicaScenarios,
 } from '#scenarios'
 import { findRemovals } from '#sets'
 import { type Body, isAcknowledged, type Value } from '#trace'
-import { inFlightWritesScenario } from '../../shared/scenarios.ts'
 import { replicaSchedules, searchScenario, staleAckScenario } from '../../shared/schedules.ts'
 import {
   addRequest as add,
@@ -28,6 +28,7 @@ import {
   inEveryOrder,
   readAfterEach,
   removeRequest as remove,
+  toSetRequests,
 } from '../../shared/sets.ts'
 import { contract, findResurrections, workload } from './checks.ts'
 
@@ -122,7 +123,7 @@ export const scenarios: Scenario[] = [
   { name: 'script', title: 'One node and one client.', plan: () => plan(readAfterEach(script)) },
   {
     name: 'permutations',
-    title: 'Isolated replicas receive the same updates in every order, with and without duplicates.',
+    title: 'Isolated replicas receive the same updates in every order, some with duplicates.',
     plan(rng) {
       const [a, b, c, d] = toShuffled(rng, sampleElements) as [Value, Value, Value, Value]
       return plan(inEveryOrder(rng, [add(a), merge([b, c], [a]), merge([c], [b]), merge([a, d], [d])]))
@@ -191,14 +192,7 @@ export const scenarios: Scenario[] = [
       return plan({ requests, faults, readAt: afterDeadline(to) })
     },
   },
-  inFlightWritesScenario(({ nodes, writes }) => {
-    const requests = writes.map(({ at, node, value, replaces }) => ({
-      at,
-      node,
-      body: replaces === undefined ? add(value) : remove(replaces),
-    }))
-    return plan({ nodes, requests })
-  }),
+  ...twoReplicaScenarios('set', ({ nodes, writes }) => plan({ nodes, requests: toSetRequests(writes) })),
   staleAckScenario(schedules, add),
   ...generatedSetScenarios({
     contract,

@@ -315,6 +315,7 @@ export function* converges(run: Run) {
   if (updates.length === 0) yield skip('no "write" or "kv_merge" was acknowledged')
   const deadlineId = run.trace.events.find(({ at }) => at > deadline)?.id
   for (const [key, keyUpdates] of groupBy(updates, ({ key }) => key)) {
+    if (!getStoreHistory(run).observedKeys.includes(key)) continue
     const winner = findWinner(keyUpdates) as Update
     for (const node of run.nodes) {
       const atDeadline = storedUpdateAt(run, node, key, deadlineId)

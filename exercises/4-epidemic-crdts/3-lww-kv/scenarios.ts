@@ -20,9 +20,9 @@ import {
   type Scenario,
   times,
   toShuffled,
+  twoReplicaScenarios,
 } from '#scenarios'
 import { type Body, type Contract, epochMs, type Json, type ObserverConfig } from '#trace'
-import { inFlightWritesScenario } from '../../shared/scenarios.ts'
 
 export const contract: Contract = {
   write: { key: 'string', value: 'any' },
@@ -265,12 +265,12 @@ export const scenarios: Scenario[] = [
       return planCluster({ nodes, requests, faults: [partition('halves', from, from + 5000, links)], skew })
     },
   },
-  inFlightWritesScenario(({ nodes, writes, keys }) => {
+  ...twoReplicaScenarios('store', ({ nodes, writes, keys }) => {
     const requests = writes.map(({ at, node, key, value }) => ({ at, node, ...write(key, value) }))
     return planCluster({ nodes, requests }, keys)
   }),
   generatedScenario({
-    seeds: 5,
+    seeds: 4,
     faultModel: {
       nodes: { min: 2, max: 5 },
       latency: { kind: 'uniform', min: 5, max: 20 },

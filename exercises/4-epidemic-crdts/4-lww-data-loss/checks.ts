@@ -139,6 +139,31 @@ export function* dropsOnlyDominatedVersions(run: Run) {
   }
 }
 
+/** A version must be gone once its node has stored one that dominates it, even if no client reads it then. */
+export function* dropsDominatedVersions(run: Run) {
+  const history = getStoreHistory(run)
+  for (const { key, entryId, startEvent, endEvent } of history.allSpans) {
+    const { node } = startEvent
+    const write = findOnlyWrite(run, entryId)
+    for (const other of history.spans(node, key)) {
+      const newer = findOnlyWrite(run, other.entryId)
+      const last = other.startEvent.id > startEvent.id ? other.startEvent : startEvent
+      if (!write || !newer || !findNewerVersion(write, [newer]) || (endEvent && endEvent.at <= last.at))
+        continue
+      yield fail({
+        reason: 'dominated-sibling',
+        message: `${node} returned ${formatVersion(write)} after storing ${formatVersion(newer)}, which dominates it.`,
+        at: last.at,
+        value: entryId,
+        steps: [
+          ...describeWrites(run, key, last, write),
+          ...[startEvent, other.startEvent].map((event) => describeStoreChange(run, event)),
+        ],
+      })
+    }
+  }
+}
+
 /** A write must be visible on its node once acknowledged, even if no client reads it. */
 export function* storesAckedWrites(run: Run) {
   for (const write of getWrites(run)) {

@@ -10,6 +10,7 @@ import {
 import {
   assignsVectors,
   converges,
+  dropsDominatedVersions,
   dropsOnlyDominatedVersions,
   readsConsistently,
   readsLastWrite,
@@ -52,7 +53,7 @@ export default defineGrader({
       'A read returns what the node has stored, without changing any state.',
       readValidator(readsConsistently),
     ),
-    ...[readsSiblings, dropsOnlyDominatedVersions, storesAckedWrites].map((rule) =>
+    ...[readsSiblings, dropsOnlyDominatedVersions, dropsDominatedVersions, storesAckedWrites].map((rule) =>
       check('siblings', 'vv mode keeps every sibling, and drops every dominated value', rule, inVvMode),
     ),
     ...[readsLastWrite, storesAckedWrites].map((rule) =>

@@ -10,6 +10,7 @@ import {
   generatedScenario,
   isolateNode,
   nodeIds,
+  observeVersions,
   partition,
   pickRandom,
   type Rng,
@@ -17,6 +18,7 @@ import {
   type Scenario,
   type ScheduleSpace,
   toShuffled,
+  twoReplicaScenarios,
   VersionedWorkload,
   versionsContract,
 } from '#scenarios'
@@ -29,7 +31,6 @@ import {
   type VersionVector,
 } from '#stores'
 import { findStoreWrites, type Json } from '#trace'
-import { inFlightWritesScenario } from '../../shared/scenarios.ts'
 import { faultyNetwork, searchScenario, searchScenarioName } from '../../shared/schedules.ts'
 
 const plan = definePlans({ contract: versionsContract, lingerMs: 100 })
@@ -206,7 +207,6 @@ export const scenarios: Scenario[] = [
     name: 'race-vv',
     title:
       'Three nodes in vv mode; two clients write a key concurrently, and one later resolves the conflict.',
-    seeds: 2,
     plan: (_, seed) => planRace('vv', seed),
   },
   {
@@ -220,13 +220,13 @@ export const scenarios: Scenario[] = [
     title: "Two nodes in lww mode; the one with the slower clock overwrites the other's write.",
     plan: (_, seed) => planSlowClock(createRng(seed, 'behind')),
   },
-  inFlightWritesScenario(({ nodes, writes, lastAt }) => {
+  ...twoReplicaScenarios('store', ({ nodes, writes, keys, lastAt }) => {
     const workload = new VersionedWorkload(nodes)
     workload.setMode('vv')
     for (const { at, node, key, value } of writes)
       workload.write({ at, ...via(node), key, value, context: workload.contextAt(node, key) })
-    workload.readAll(lastAt + readDelayMs)
-    return plan(workload.setup)
+    for (const key of keys) for (const node of nodes) workload.read(lastAt + readDelayMs, node, key)
+    return plan({ ...workload.setup, observe: observeVersions(keys) })
   }),
   ...modes.map((mode) =>
     generatedScenario({ name: `generated-${mode}`, seeds: 3, faultModel, workload: planBursts(mode) }),

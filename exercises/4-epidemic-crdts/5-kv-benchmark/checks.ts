@@ -207,6 +207,7 @@ export function* neverReverts(run: Run) {
 function* findLostWrites(run: Run, deadline: number) {
   const history = getStoreHistory(run)
   for (const write of getWrites(run).filter(({ acknowledged }) => acknowledged)) {
+    if (!history.observedKeys.includes(write.key)) continue
     const explain = (node: string) => [
       describeWrite(write),
       ...explainMissingWrite(run, write, node, deadline),

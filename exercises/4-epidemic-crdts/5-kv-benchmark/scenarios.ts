@@ -20,10 +20,10 @@ import {
   sendToAll,
   times,
   toShuffled,
+  twoReplicaScenarios,
 } from '#scenarios'
 import { describeWrite } from '#stores'
 import { type Contract, findStoreWrites, type Json } from '#trace'
-import { inFlightWritesScenario } from '../../shared/scenarios.ts'
 
 export const contract: Contract = {
   bench_write: { key: 'string', value: 'any' },
@@ -61,12 +61,18 @@ const reports = (at: number, nodes: string[]) => sendToAll(at, nodes, { type: 'b
 
 const plan = definePlans({ contract, lingerMs: 200 })
 
+const observeKeys = (keys: string[]) => ({
+  request: { type: 'bench_read' },
+  reply: 'bench_read_ok',
+  field: 'value',
+  keys,
+})
+
 /** Observes every key that the requests use. */
 function planStore(nodes: string[], requests: ClientRequest[], setup?: PlanSetup) {
   const keys = [...new Set(requests.flatMap(({ body }) => (body.key as string | undefined) ?? []))]
-  const observe = { request: { type: 'bench_read' }, reply: 'bench_read_ok', field: 'value', keys }
   const caps = { messages: 100_000, events: 800_000, bytes: 40_000_000 }
-  return plan({ nodes, requests, observe, caps, ...setup })
+  return plan({ nodes, requests, observe: observeKeys(keys), caps, ...setup })
 }
 
 /**
@@ -177,9 +183,9 @@ export const scenarios: Scenario[] = [
     title: 'Three replicas with several writes in the same millisecond.',
     plan: planTiedWrites,
   },
-  inFlightWritesScenario(({ nodes, writes }) => {
+  ...twoReplicaScenarios('store', ({ nodes, writes, keys }) => {
     const requests = writes.map(({ at, node, key, value }) => write(at, node, key, value))
-    return planStore(nodes, requests, { lingerMs: convergeWithinMs + 300 })
+    return planStore(nodes, requests, { observe: observeKeys(keys), lingerMs: convergeWithinMs + 300 })
   }),
   ...benchmarks,
   generatedScenario({

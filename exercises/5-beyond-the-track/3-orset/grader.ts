@@ -1,7 +1,12 @@
 import { check, checkAvailability, defineGrader, type Run, star } from '#checks'
 import { replyWithinMs } from '#scenarios'
 import { checkNoPhantoms, checkSetConvergence, checkSetReads } from '#sets'
-import { protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
+import {
+  protocolCheck,
+  readsOwnAckedWrites,
+  readValidator,
+  repliesAsDocumented,
+} from '../../shared/checks.ts'
 import { rejectsRemovesOfAbsentElements } from '../../shared/sets.ts'
 import { contract, limitsMessageGrowth, orSet, replySchemas, workload } from './checks.ts'
 import { debrief } from './debrief.ts'
@@ -29,6 +34,7 @@ export default defineGrader({
       hasValidReads,
     ),
     rejectsRemovesOfAbsentElements,
+    readsOwnAckedWrites(workload),
     check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
       modes: ['partial-runs'],
     }),

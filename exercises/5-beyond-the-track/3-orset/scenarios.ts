@@ -13,8 +13,14 @@ import {
   replicaDefaults,
   type Scenario,
   toShuffled,
+  twoReplicaScenarios,
 } from '#scenarios'
-import { addRequest as add, afterDeadline, removeRequest as remove } from '../../shared/sets.ts'
+import {
+  addRequest as add,
+  afterDeadline,
+  removeRequest as remove,
+  toSetRequests,
+} from '../../shared/sets.ts'
 import { contract } from './checks.ts'
 
 export const plan = definePlans({ ...replicaDefaults, contract })
@@ -72,19 +78,20 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'churn',
-    title: 'Five replicas, five elements; each is removed and immediately re-added twice a second.',
+    title: 'Three replicas, five elements; each is removed and immediately re-added twice a second.',
     plan(rng) {
-      const requests = randomDistinctValues(rng, nodes.length).flatMap((element, index) => {
-        const node = nodes[index] as string
+      const requests = randomDistinctValues(rng, 5).flatMap((element, index) => {
+        const node = nodes[index % 3] as string
         const cycles = evenlySpacedTimes({ from: 600, to: 24_100, everyMs: 500 }).flatMap((at) => [
           { at: at + 20 * index, node, body: remove(element) },
           { at: at + 20 * index + 1, node, body: add(element) },
         ])
         return [{ at: 100, node, body: add(element) }, ...cycles]
       })
-      return plan({ requests, readAt: afterDeadline(24_200) })
+      return plan({ nodes: nodes.slice(0, 3), requests, readAt: afterDeadline(24_200) })
     },
   },
+  ...twoReplicaScenarios('set', ({ nodes, writes }) => plan({ nodes, requests: toSetRequests(writes) })),
   ...generatedSetScenarios({
     contract,
     clockSkewMs: { min: 0, max: clockSkewMs },

@@ -1,5 +1,6 @@
 import type { Problem } from '#checks'
 import {
+  backlogScenario,
   definePlans,
   drawRequestBursts,
   generatedScenario,
@@ -60,14 +61,14 @@ export const scenarios: Scenario[] = [
     plan(rng) {
       const nodes = nodeIds(5)
       const healAt = randInt(rng, 12_000, 12_999)
-      const requests = [100, 4000].flatMap((at) => addToEach(rng, at, nodes, 1))
-      requests.push(...addToEach(rng, 7000, nodes, -1))
+      const requests = [100, 4000, 7000].flatMap((at) => addToEach(rng, at, nodes, at < 7000 ? 1 : -1))
       const faults = [partition('halves', healAt - 10_000, healAt, partitionInHalf(nodes))]
       return plan({ nodes, requests, faults, readAt: healAt + settleMs })
     },
   },
+  backlogScenario(({ nodes, writes }) => plan({ nodes, requests: writes.map((w) => add(w.at, w.node, 1)) })),
   generatedScenario({
-    seeds: 12,
+    seeds: 10,
     faultModel: {
       nodes: { min: 2, max: 5 },
       latency: { kind: 'uniform', min: 5, max: 20 },

@@ -59,3 +59,4 @@ export {
   starTopology,
 } from './topologies.ts'
 export { observeVersions, VersionedWorkload, versionsContract, versionsReplySchemas } from './versions.ts'
+export { backlogScenario, type ReplicaWrite, twoReplicaScenarios } from './writes.ts'

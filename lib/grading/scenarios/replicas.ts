@@ -23,7 +23,7 @@ export const replyWithinMs = 100
 
 export const replicaLossRate = 0.2
 
-/** Allows all-to-all gossip 20 times per second, even among 48 isolated nodes. */
+/** Allows all-to-all gossip 20 times per second, even among 32 isolated nodes. */
 export const replicaCaps = { messages: 40_000 }
 
 /** For `definePlans`: clients read every replica just after the convergence deadline, and then the run ends. */

@@ -26,15 +26,15 @@ const gradeScenario = (main: ProgramMain, name: string, seed = 1) =>
   findFailedChecks(grader, runScenario(main, name, seed))
 
 describe('the merge order scenario', () => {
-  it('covers all 24 orders, with and without a duplicate', () => {
+  it('covers all 24 orders, and a third of them with a duplicate', () => {
     const plan = buildScenarioPlan(grader, 'permutations')
     const histories = plan.nodes.map((node) =>
       plan.operations.filter((operation) => operation.node === node).map(({ body }) => JSON.stringify(body)),
     )
-    expect(histories).toHaveLength(48)
+    expect(histories).toHaveLength(32)
     const withoutDuplicates = histories.filter(({ length }) => length === 4).map((history) => history.join())
     expect(new Set(withoutDuplicates).size).toBe(24)
-    expect(histories.filter(({ length }) => length === 5)).toHaveLength(24)
+    expect(histories.filter(({ length }) => length === 5)).toHaveLength(8)
   })
 
   it.each([1, 2, 3])('catches a set capped at %i elements', (capacity) => {

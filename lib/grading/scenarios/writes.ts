@@ -1,0 +1,109 @@
+import type { Value } from '../../simulator/protocol/message.ts'
+import type { PlanDraft } from '../../simulator/trace/plan.ts'
+import { partition, partitionBetween } from './partitions.ts'
+import { evenlySpacedTimes } from './periodic.ts'
+import { times } from './sampling.ts'
+
+// Two-node scenarios for any replicated data type. Each task turns the writes into its own requests.
+
+/** Values are unique. On a node's second write to a key, `replaces` is the value of the first. */
+export type ReplicaWrite = { at: number; node: string; key: string; value: Value; replaces?: Value }
+
+/** `keys` are the ones to observe. */
+type BuildPlan = (workload: {
+  nodes: string[]
+  writes: ReplicaWrite[]
+  keys: string[]
+  lastAt: number
+}) => PlanDraft
+
+function planWrites(buildPlan: BuildPlan, unsorted: ReplicaWrite[], observedKeys?: string[]) {
+  const writes = unsorted.toSorted((a, b) => a.at - b.at)
+  const keys = observedKeys ?? [...new Set(writes.map(({ key }) => key))]
+  return buildPlan({ nodes: ['n1', 'n2'], writes, keys, lastAt: writes.at(-1)?.at ?? 0 })
+}
+
+/**
+ * Exposes an ack that clears a newer, unsent write. Writes are less than a round trip apart for over a second, so some
+ * land between a message and its ack at any gossip interval. n1 writes each key exactly twice, so no later write hides
+ * the loss. n2 also writes, so the replicas see the writes in different orders.
+ */
+const inFlightScenario = (buildPlan: BuildPlan) => ({
+  name: 'in-flight',
+  title: 'Two replicas accept updates while their messages are in flight.',
+  plan(): PlanDraft {
+    const everyMs = 37
+    const writes = evenlySpacedTimes({ from: 50, to: 1050, everyMs }).flatMap((at, i): ReplicaWrite[] => {
+      const first = { at, node: 'n1', key: `k${i + 1}`, value: 71_001 + i }
+      return [
+        first,
+        { ...first, at: at + everyMs + 1, value: 72_001 + i, replaces: first.value },
+        { at: at + 18, node: 'n2', key: 'other', value: 73_001 + i },
+      ]
+    })
+    return { ...planWrites(buildPlan, writes), latency: { kind: 'constant', ms: 20 } }
+  },
+})
+
+/** Partitions the two nodes while they accept the writes, so that only repair, and no eager push, can deliver them. */
+function planPartitionedWrites(draft: PlanDraft, from: number, lastAt: number): PlanDraft {
+  return { ...draft, faults: [partition('n1-n2', from, lastAt + 10, partitionBetween(['n1'], ['n2']))] }
+}
+
+/** n1's and n2's values, which a careless digest or comparison can't tell apart. */
+// biome-ignore format: one pair per line
+const lookalikes: [Value[], Value[]][] = [
+  [[1], ['1']], // Equal as strings.
+  [[0], ['']], // Falsy, and loosely equal.
+  [[0], []], // The same sum.
+  [[''], []], // Equal when joined.
+  [[4, 7], [5, 6]], // The same size, sum and XOR.
+  [['a', 'b,c'], ['a,b', 'c']], // Equal when joined with commas.
+  [[1, 23], [12, 3]], // Equal when concatenated.
+]
+
+/** Each pair gets its own run, because any other difference would make the nodes exchange their whole state. */
+const lookalikeScenario = (buildPlan: BuildPlan, pairs: typeof lookalikes) => ({
+  name: 'lookalikes',
+  title: 'Two partitioned replicas accept values that look alike, such as 1 and "1".',
+  seeds: pairs.length,
+  plan(_: unknown, seed: number) {
+    const at = 110
+    const writes = (pairs[seed % pairs.length] ?? []).flatMap((values, side) =>
+      values.map((value) => ({ at, node: `n${side + 1}`, key: 'x', value })),
+    )
+    return planPartitionedWrites(planWrites(buildPlan, writes), 0, at)
+  },
+})
+
+const quietMs = 30_000
+const backlogSize = 110
+
+/** Exposes gossip that slows down or stops for good when idle, and a limit on the size of a message or a queue. */
+export const backlogScenario = (buildPlan: BuildPlan, { withRemoves = false } = {}) => ({
+  name: 'backlog',
+  title: 'Two replicas are idle for 30 s, and then one accepts many updates during a partition.',
+  plan() {
+    const from = quietMs + 1000
+    const backlog = times(backlogSize, (i) => ({
+      at: from + i,
+      node: 'n1',
+      key: `k${i + 1}`,
+      value: 1001 + i,
+    }))
+    const removes = backlog
+      .filter((_, i) => withRemoves && i % 2 === 1)
+      .map((write) => ({ ...write, at: write.at + 200, value: write.value + 1000, replaces: write.value }))
+    const writes = [{ at: 100, node: 'n2', key: 'first', value: 1000 }, ...backlog, ...removes]
+    // Each observed key costs a read after every event. A limit cuts off the oldest or the newest updates.
+    const keys = ['k1', `k${backlogSize}`]
+    return planPartitionedWrites(planWrites(buildPlan, writes, keys), from, writes.at(-1)?.at ?? 0)
+  },
+})
+
+/** A store has one value per key and node, so only single values can look alike. */
+export const twoReplicaScenarios = (kind: 'set' | 'store', buildPlan: BuildPlan) => [
+  inFlightScenario(buildPlan),
+  lookalikeScenario(buildPlan, kind === 'set' ? lookalikes : lookalikes.slice(0, 2)),
+  backlogScenario(buildPlan, { withRemoves: kind === 'set' }),
+]

@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest'
+import { isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
+import { setUpMutants } from '../support/mutants.ts'
+
+const loadTask = setUpMutants()
+
+// biome-ignore format: one row per line
+it.each([
+  ['4.1', 'sends only its 50 newest elements', 'backlog', 'solution.ts', "'merge', elements: [...elements]", "'merge', elements: [...elements].slice(-50)"],
+  ['4.1', 'stops gossiping after 20 s', 'backlog', 'solution.ts', 'for (const peer', 'if (performance.now() < 20_000) for (const peer'],
+  ['4.2', 'sends only its 50 newest tombstones', 'backlog', 'solution.ts', '[...removed]', '[...removed].slice(-50)'],
+  ['4.3', 'sends only its first 50 entries', 'backlog', 'solution.ts', 'fromEntries(store)', 'fromEntries([...store].slice(0, 50))'],
+  ['4.4', 'sends only its first 50 keys', 'backlog', 'solution.ts', '[...store]', '[...store].slice(0, 50)'],
+  ['4.5', 'sends only its first 50 entries', 'backlog', 'variants/full-state.js', '[...store]', '[...store].slice(0, 50)'],
+  ['5.3', 'sends only its 100 newest tags', 'backlog', 'variants/tags.ts', 'added: [...added]', 'added: [...added].slice(-100)'],
+  ['5.5', 'skips all but 50 of the adds that a peer missed', 'backlog', 'variants/pull-logs.ts', 'log.slice(offset)', 'log.slice(offset).map((delta, i) => (i < 50 ? delta : 0))'],
+  ['4.1', 'compares the sums of its elements', 'lookalikes:4', 'variants/news-and-digests.ts', "[...byKey.keys()].sort().join(' ')", '[byKey.size, snapshot().reduce((sum, x) => sum + (Number(x) || x.length), 0)].join()'],
+  ['4.2', 'ignores falsy elements from peers', 'lookalikes:1', 'solution.ts', 'of add_set) added', 'of add_set) if (element) added'],
+  ['4.4', 'takes siblings that are equal as strings for duplicates', 'lookalikes:0', 'variants/plain.js', 'of lines) add', "of lines) if (![...writesOf(key).values()].some(({ value }) => value !== write.value && String(value) === String(write.value))) add"],
+  ['4.5', 'ignores falsy values from peers', 'lookalikes:1', 'variants/full-state.js', 'if ((store.get(key)', 'if (!entry.value || (store.get(key)'],
+  ['5.3', 'ignores falsy elements from peers', 'lookalikes:1', 'variants/tags.ts', 'of remote.added) added', 'of remote.added) if (element) added'],
+  ['4.4', 'keeps dominated versions from peers for a while', 'in-flight', 'solution.ts', ': pruneDominated(combined))', ': combined.filter((a, i) => combined.findIndex((b) => dominates(a.vc, b.vc) && dominates(b.vc, a.vc)) === i)); node.after(1, () => store.set(key, pruneDominated(store.get(key))))'],
+  ['5.3', 'acknowledges an add before it stores the element', 'lookalikes:0', 'variants/tags.ts', "on('add', ({ element }) => {\n    added", "on('add', ({ element }) => {\n    node.after(50, () => added.set(node.id + ++additions, element)); new Map()"],
+])('%s fails a program that %s', async (task, _, runs, file, from, to) => {
+  const { gradeMutant } = await loadTask(task)
+  const [result] = await gradeMutant(file, from, to, runs)
+  expect(result?.findings.some(isRequiredFailure)).toBe(true)
+})
