@@ -23,6 +23,7 @@ it.each([
   '4.3-node-ids-as-numbers',
   '4.3-watermark-without-node',
   '5.1-old-timer-drops-new-suspicion',
+  '5.1-piggybacks-only-latest-update',
   '5.3-keeps-only-greatest-dot',
   '5.3-keeps-what-both-sides-show',
 ])('%s fails', async (name) => {
@@ -31,7 +32,11 @@ it.each([
 
 it.each([
   ['1.5-one-cursor-for-all-peers', 'value-missing', 2],
+  ['4.1-accepts-delta-after-gap', 'value-missing', 1],
+  ['4.1-digest-by-join', 'value-missing', 1],
   ['4.4-compares-only-its-own-keys', 'missing-sibling', 1],
+  ['5.1-dropped-beats-any-incarnation', 'restarted-member-missing', 1],
+  ['5.1-late-probe-revives-dropped-node', 'crashed-member-reappeared', 1],
   ['5.3-delta-jumps-the-clock', 'value-disappeared', 1],
   ['5.3-keys-become-strings', 'coerced-value', 1],
   ['5.4-transfer-ids-collide', 'rejected-with-seats-left', 1],

@@ -1,4 +1,15 @@
-import { fail, format, maxBy, memoizePerRun, type Run, type Step, skip, step, type Violation } from '#checks'
+import {
+  applyRule,
+  fail,
+  format,
+  maxBy,
+  memoizePerRun,
+  type Run,
+  type Step,
+  skip,
+  step,
+  type Violation,
+} from '#checks'
 import { getMemberHistory, type MembershipEntry, membershipEntryAt, parseMembershipEntry } from '#gossip'
 import type { EventOf } from '#trace'
 
@@ -123,7 +134,36 @@ export function trustsReachableNodes(run: Run) {
   })
 }
 
-export const dropsCrashedNodes = (run: Run) => checkListsAfter(run, run.events('crash'), dropWithinMs)
+export function* dropsCrashedNodes(run: Run) {
+  yield* checkListsAfter(run, run.events('crash'), dropWithinMs)
+  // A node that never fully rejoined comes and goes after its next crash too, but the rejoin check explains why.
+  if (applyRule(relistsRestartedNodes, run).kind === 'fails') return
+  for (const crash of run.events('crash')) {
+    const [member, drops] = [crash.node, new Map<string, MembershipEntry>()]
+    for (const entry of getMemberHistory(run, member).filter(({ event }) => event.id > crash.id)) {
+      const { observer, state, incarnation, at } = entry
+      if (findLastFault(run, member, at) !== crash) break
+      const drop = drops.get(observer)
+      if (state === 'dropped') drops.set(observer, entry)
+      else drops.delete(observer)
+      // A refutation from before the crash may still be spreading, and a restarted observer lists every node.
+      if (!drop || incarnation > drop.incarnation || (findLastFault(run, observer, at)?.at ?? 0) > drop.at)
+        continue
+      yield fail({
+        reason: 'crashed-member-reappeared',
+        message: `${observer} dropped the crashed ${member}, and then listed it again without a higher incarnation. ${member} hadn't restarted.`,
+        value: member,
+        steps: [step.fault(crash), describeChange(run, drop), step.cause(describeChange(run, entry))],
+      })
+    }
+  }
+}
+
+const getStartsAndCrashes = memoizePerRun((run) => run.events('crash', 'start'))
+
+/** The node's latest crash or restart. */
+const findLastFault = (run: Run, node: string, at: number) =>
+  getStartsAndCrashes(run).findLast((fault) => fault.node === node && fault.at <= at && fault.at > 0)
 
 export function relistsRestartedNodes(run: Run) {
   const restarts = run.events('start').filter(({ isRestart }) => isRestart)
@@ -135,10 +175,15 @@ function* checkListsAfter(run: Run, faults: EventOf<'crash' | 'start'>[], within
   if (faults.length === 0) yield skip('no crashed node was dropped or restarted')
   for (const fault of faults) {
     const [member, isDown] = [fault.node, fault.kind === 'crash']
-    const next = run.events('crash', 'start').find(({ node, id }) => node === member && id > fault.id)
+    const next = getStartsAndCrashes(run).find(({ node, id }) => node === member && id > fault.id)
     const [from, to] = [fault.at + withinMs, next?.at ?? run.endsAt]
-    const isWrong = ({ observer, state }: MembershipEntry) =>
-      observer !== member && (state === 'dropped') !== isDown
+    // A node that is down has no list. When it restarts, it gets as long as the others had.
+    const isExcused = (observer: string, at: number) => {
+      const own = findLastFault(run, observer, at)
+      return own !== undefined && (own.kind === 'crash' || at < own.at + withinMs)
+    }
+    const isWrong = ({ observer, state, at }: MembershipEntry) =>
+      observer !== member && (state === 'dropped') !== isDown && !isExcused(observer, Math.max(from, at))
     const late = run.nodes.flatMap((observer) => entryAt(run, observer, member, from) ?? []).filter(isWrong)
     const first = late[0] ?? getMemberHistory(run, member).find((entry) => entry.at > from && isWrong(entry))
     const at = Math.max(from, first?.at ?? to)

@@ -56,16 +56,23 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'crash',
-    title: '20 nodes; one crashes and restarts 35 s later.',
+    title: '24 nodes; five crash at once and restart 33 s later. Then they crash and restart again.',
+    // Their updates compete for space in messages, and a node that misses one rarely hears from its subject in time.
     plan(rng) {
-      const at = randInt(rng, 2000, 6000)
-      const crash = { kind: 'crash', node: pickRandom(rng, nodeIds(20)), at, restartAt: at + 35_000 } as const
-      return plan({ nodes: nodeIds(20), faults: [crash], readAt: crash.restartAt + rejoinWithinMs })
+      const first = randInt(rng, 1000, 2000)
+      const second = first + dropWithinMs + 1000 + recoveryMs
+      const faults = toShuffled(rng, nodeIds(24))
+        .slice(0, 5)
+        .flatMap((node): Fault[] => [
+          { kind: 'crash', node, at: first, restartAt: second - recoveryMs },
+          { kind: 'crash', node, at: second, restartAt: second + recoveryMs },
+        ])
+      return plan({ nodes: nodeIds(24), faults, readAt: second + recoveryMs + rejoinWithinMs })
     },
   },
   generatedScenario({
     name: 'generated-stalls',
-    seeds: 8,
+    seeds: 5,
     faultModel: {
       nodes: { min: 4, max: 6 },
       latency,
@@ -74,12 +81,16 @@ export const scenarios: Scenario[] = [
       pauses: { durationMs: { min: 2500, max: stallMs } },
       // A node needs about 5 s between stalls to learn of a suspicion and spread its refutation.
       gapMs: { min: 5000, max: 8000 },
+      loss: 0.05,
     },
+    // A second node stalls at the same time.
+    extraFaults: (rng, { phases }) =>
+      phases.flatMap(({ fault, liveNodes }) => (fault ? { ...fault, node: pickRandom(rng, liveNodes) } : [])),
     workload: (_, { nodes, endsAt }) => plan({ nodes, readAt: endsAt + suspicionMs + 1000 }),
   }),
   generatedScenario({
     name: 'generated-crashes',
-    seeds: 4,
+    seeds: 3,
     faultModel: {
       nodes: { min: 4, max: 6 },
       latency,
