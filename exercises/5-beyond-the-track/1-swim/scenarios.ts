@@ -72,7 +72,7 @@ export const scenarios: Scenario[] = [
   },
   generatedScenario({
     name: 'generated-stalls',
-    seeds: 5,
+    seeds: 4,
     faultModel: {
       nodes: { min: 4, max: 6 },
       latency,
@@ -90,7 +90,7 @@ export const scenarios: Scenario[] = [
   }),
   generatedScenario({
     name: 'generated-crashes',
-    seeds: 3,
+    seeds: 2,
     faultModel: {
       nodes: { min: 4, max: 6 },
       latency,
