@@ -65,3 +65,4 @@ export {
   versionsContract,
   versionsReplySchemas,
 } from './versions.ts'
+export { backlogScenario, type ReplicaWrite, twoReplicaScenarios } from './writes.ts'
