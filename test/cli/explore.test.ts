@@ -101,14 +101,14 @@ describe('the model-checking star', () => {
       /node\.every\(gossipIntervalMs, \(\) => \{\s+for \(const peer of node\.peers\)/,
       `const greeted = new Set()
        node.on('hello', (_, { src }) => void greeted.add(src))
-       for (const peer of node.peers) node.send(peer, { type: 'hello' })
+       node.after(200, () => { for (const peer of node.peers) node.send(peer, { type: 'hello' }) })
        node.every(gossipIntervalMs, () => { for (const peer of greeted)`,
     )
     const star = await gradeStar(greetsOnce)
     expect(star).toMatchObject({ verdict: 'passed', stars: 0, status: 'failed' })
     expect(star.reason).toBe('schedule-fails-check')
     expect(star.steps).toContainEqual(
-      expect.objectContaining({ kind: 'send', at: 0, link: expect.anything() }),
+      expect.objectContaining({ kind: 'send', at: 200, link: expect.anything() }),
     )
     expect((await runWorkbench(['replay', `${star.replay}`, '--file', greetsOnce])).code).toBe(1)
   })

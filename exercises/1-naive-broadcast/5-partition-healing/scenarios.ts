@@ -40,10 +40,6 @@ const finalReadsMs = healWithinMs + 500
  */
 const aroundHealMs = { min: 15, max: 90 }
 
-/** Large enough that checks can't mistake a count, sequence number or timestamp for a value. */
-const drawValues = (rng: Rng, count: number) =>
-  randomDistinctValues(rng, count).map((value) => value + 1_000_000)
-
 /** A 10 s interval. The random start keeps a program's timers from lining up with the heal. */
 function drawInterval(rng: Rng) {
   const from = randInt(rng, 1000, 2999)
@@ -68,7 +64,7 @@ type PartitionedRun = {
  */
 function planPartition(rng: Rng, { topology, from, to, sides, writes, writesAroundHeal }: PartitionedRun) {
   const nodes = Object.keys(topology)
-  const [first = 0, beforeHeal = 0, afterHeal = 0, ...values] = drawValues(rng, 3 + writes)
+  const [first = 0, beforeHeal = 0, afterHeal = 0, ...values] = randomDistinctValues(rng, 3 + writes)
   const requests = [broadcastRequest(50, pickRandom(rng, nodes), first)]
   const intervalMs = Math.floor(((to - from) * 0.65) / writes)
   for (const [index, value] of values.entries()) {
@@ -195,7 +191,7 @@ export const scenarios: Scenario[] = [
         const node = pickRandom(rng, nodes)
         for (const sign of [-1, 1]) slots.push({ at: to + sign * drawLogUniform(rng, aroundHealMs), node })
       }
-      const values = drawValues(rng, slots.length)
+      const values = randomDistinctValues(rng, slots.length)
       const writes = slots.map(({ at, node }, index) => broadcastRequest(at, node, values[index] as number))
       const reads = phases.map(({ to }) => readRequest(to - 100, pickRandom(rng, nodes)))
       return plan({

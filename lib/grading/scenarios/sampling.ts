@@ -25,11 +25,19 @@ export function toShuffled<T>(rng: Rng, items: readonly T[]): T[] {
   return list
 }
 
-/** The values are large so that they can't be confused with other numbers in a message, such as hop counts. */
+const drawnValues = new WeakMap<Rng, Set<number>>()
+
+/**
+ * Values that this RNG hasn't drawn before, so they're distinct within a plan. They're short enough to read, but too large
+ * to be confused with a counter in a message. A large workload has larger counters, so it gets five digits instead of four.
+ */
 export function randomDistinctValues(rng: Rng, count: number): number[] {
-  const chosen = new Set<number>()
-  while (chosen.size < count) chosen.add(randInt(rng, 1000, 999_999))
-  return [...chosen]
+  const drawn = drawnValues.get(rng) ?? new Set()
+  drawnValues.set(rng, drawn)
+  const earlierCount = drawn.size
+  const min = earlierCount + count <= 50 ? 1000 : 10_000
+  while (drawn.size < earlierCount + count) drawn.add(randInt(rng, min, 10 * min - 1))
+  return [...drawn].slice(earlierCount)
 }
 
 /** Maps a quantile in [0, 1) to an integer in the range, so that each order of magnitude is equally likely. */

@@ -9,8 +9,8 @@ import type { TestSettings } from './settings.ts'
 /** For the trace and its index. The rest of the gigabyte is for garbage and the sandbox. */
 export const traceLimitMb = 350
 export const traceLimitBytes = traceLimitMb * 2 ** 20
-/** For the workbench and the sandbox together during the run. Checking the history needs additional memory. */
-export const maxTotalBytes = 850 * 2 ** 20
+/** What a run may add to the workbench's own memory, including the sandbox. Checking the history needs more. */
+export const maxRunBytes = 750 * 2 ** 20
 /** Each has its own Go runtime and heap. */
 export const maxSimulatedGoNodes = 50
 

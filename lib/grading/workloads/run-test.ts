@@ -12,7 +12,7 @@ import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
 import { createCutoffFinder } from './cutoff.ts'
-import { maxSimulatedGoNodes, maxTotalBytes } from './memory-budget.ts'
+import { maxRunBytes, maxSimulatedGoNodes } from './memory-budget.ts'
 
 type TestContext = {
   cwd: string
@@ -72,7 +72,7 @@ async function prepareSimulation(file: string, context: TestContext): Promise<Pl
     await sandbox.run(bundled.bundle, [plan], (trace) => traces.push(trace), {
       onProgress,
       findCutoff: createCutoffFinder(plan, { isRealTime: false }),
-      maxTotalBytes,
+      maxTotalBytes: process.memoryUsage.rss() + maxRunBytes,
     })
     return { trace: traces[0] as Trace, file }
   }
