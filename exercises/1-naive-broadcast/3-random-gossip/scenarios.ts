@@ -12,6 +12,7 @@ import {
   pickRandom,
   type Rng,
   randInt,
+  randomBroadcasts,
   randomDistinctValues,
   ringTopology,
   type Scenario,
@@ -115,9 +116,12 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'after-idle',
-    title: 'Three nodes in a ring; one value, and two more after 30 s without writes.',
+    title: 'Three nodes in a ring; a burst at one node, and two more values after 30 s without writes.',
     plan(rng) {
-      const requests = broadcasts(rng, nodeIds(3), randomDistinctValues(rng, 3), { everyMs: 30_000 })
+      const requests = [
+        ...randomBroadcasts(rng, ['n1'], { count: 20, from: 300, everyMs: 25 }),
+        ...broadcasts(rng, nodeIds(3), randomDistinctValues(rng, 2), { from: 31_000 }),
+      ]
       return plan({ topology: ringTopology(3), requests })
     },
   },

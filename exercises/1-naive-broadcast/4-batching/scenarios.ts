@@ -135,21 +135,22 @@ export const scenarios: Scenario[] = [
   {
     name: 'configured',
     title:
-      'Five nodes in a line with different limits; eight values at one end and one at the other. Then all nodes get new limits, and a burst fills a batch.',
+      'Five nodes in a line. Their limits are lowered, raised and lowered again, with writes in between.',
     seeds: 3,
-    // The first limits are below the defaults, and the second are above them.
     plan(rng) {
       const high = { maxBatch: randInt(rng, 12, 16), maxDelayMs: randInt(rng, 80, 200) }
       const drawLow = () => ({ maxBatch: randInt(rng, 2, 5), maxDelayMs: randInt(rng, 10, 40) })
       const configure = [
         ...configureAll(50, nodeIds(5), drawLow),
         ...configureAll(1000, nodeIds(5), () => high),
+        ...configureAll(3000, nodeIds(5), drawLow),
       ]
       const writes = fillSlots(rng, [
         ...times(8, () => ({ at: 200, node: 'n1' })),
         { at: 230, node: 'n5' },
         ...times(high.maxBatch, () => ({ at: 1200, node: 'n2' })),
         { at: 2000, node: 'n2' },
+        { at: 3001, node: 'n3' },
       ])
       return plan({ topology: lineTopology(5), requests: [...configure, ...writes] })
     },

@@ -145,8 +145,12 @@ export const scenarios: Scenario[] = [
     title: 'Five nodes in a line, partitioned from startup for 2 to 6 s.',
     coverageGoals: [divergenceGoal],
     plan(rng) {
-      const split = { from: 0, to: randInt(rng, 2000, 5999), sides: splitAt(nodeIds(5), randInt(rng, 1, 4)) }
-      // Each side's backlog overflows a queue or a message that holds 100 values.
+      const split = {
+        from: 0,
+        to: randInt(rng, 2000, 5999),
+        sides: splitAt(nodeIds(5), pickRandom(rng, [1, 4])),
+      }
+      // The lone node's backlog overflows a queue or a message that holds 100 values, and grows faster than the retry limit.
       return planPartition(rng, { ...split, topology: lineTopology(5), writes: 220 })
     },
   },

@@ -99,8 +99,8 @@ function planTiedWrites(rng: Rng) {
     write(1700, second, 'later', 4002),
     ...reports(1801, nodes),
     ...racingWrites,
-    write(2000, first, 'twice', 'first'),
-    write(2000, first, 'twice', 'second'),
+    // Enough writes that an eager push is unlikely to deliver the last one first.
+    ...times(12, (index) => write(2000, first, 'repeated', 5001 + index)),
     write(2000, second, 'three-way tie', 2),
     write(2000, first, 'three-way tie', 1),
     write(2000, third, 'three-way tie', 10),

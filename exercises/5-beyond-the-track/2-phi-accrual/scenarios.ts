@@ -38,12 +38,15 @@ function drawClockJump(rng: Rng, nodes: string[], from: number, to: number): Fau
 export const scenarios: Scenario[] = [
   {
     name: 'restart',
-    title: 'Two nodes; one crashes for 25 s.',
+    title: 'Two nodes with 30% message loss; one crashes for 25 s.',
     plan(rng) {
-      // 12 s is long enough to collect five gaps, both before the crash and after the restart.
-      const at = 12_000 + randInt(rng, 0, 3000)
+      // The window of 20 gaps overflows both before the crash and after the restart. Loss makes the gaps differ.
+      const at = 40_000 + randInt(rng, 0, 3000)
       const node = pickRandom(rng, nodeIds(2))
-      return planPolls(2, at + 37_000, [{ kind: 'crash', node, at, restartAt: at + 25_000 }])
+      return {
+        ...planPolls(2, at + 70_000, [{ kind: 'crash', node, at, restartAt: at + 25_000 }]),
+        loss: 0.3,
+      }
     },
   },
   {

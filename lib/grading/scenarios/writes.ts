@@ -45,9 +45,19 @@ const inFlightScenario = (buildPlan: BuildPlan) => ({
   },
 })
 
-/** Partitions the two nodes while they accept the writes, so that only repair, and no eager push, can deliver them. */
-function planPartitionedWrites(draft: PlanDraft, from: number, lastAt: number): PlanDraft {
-  return { ...draft, faults: [partition('n1-n2', from, lastAt + 10, partitionBetween(['n1'], ['n2']))] }
+/**
+ * Partitions the two nodes while they accept the writes, so that only repair, and no eager push, can deliver them.
+ * `delayMs` postpones the heal, the final reads and the end of the run.
+ */
+function planPartitionedWrites(draft: PlanDraft, from: number, lastAt: number, delayMs = 0): PlanDraft {
+  return {
+    ...draft,
+    operations: draft.operations.map((request) =>
+      request.at > lastAt ? { ...request, at: request.at + delayMs } : request,
+    ),
+    faults: [partition('n1-n2', from, lastAt + delayMs + 10, partitionBetween(['n1'], ['n2']))],
+    until: draft.until + delayMs,
+  }
 }
 
 /** n1's and n2's values, which a careless digest or comparison can't tell apart. */
@@ -79,10 +89,10 @@ const lookalikeScenario = (buildPlan: BuildPlan, pairs: typeof lookalikes) => ({
 const quietMs = 30_000
 const backlogSize = 110
 
-/** Exposes gossip that slows down or stops for good when idle, and a limit on the size of a message or a queue. */
+/** Exposes gossip that slows down or stops when nothing changes, and a limit on the size of a message or a queue. */
 export const backlogScenario = (buildPlan: BuildPlan, { withRemoves = false } = {}) => ({
   name: 'backlog',
-  title: 'Two replicas are idle for 30 s, and then one accepts many updates during a partition.',
+  title: 'Two replicas are idle for 30 s, and then one accepts many updates early in a 15 s partition.',
   plan() {
     const from = quietMs + 1000
     const backlog = times(backlogSize, (i) => ({
@@ -97,7 +107,7 @@ export const backlogScenario = (buildPlan: BuildPlan, { withRemoves = false } = 
     const writes = [{ at: 100, node: 'n2', key: 'first', value: 1000 }, ...backlog, ...removes]
     // Each observed key costs a read after every event. A limit cuts off the oldest or the newest updates.
     const keys = ['k1', `k${backlogSize}`]
-    return planPartitionedWrites(planWrites(buildPlan, writes, keys), from, writes.at(-1)?.at ?? 0)
+    return planPartitionedWrites(planWrites(buildPlan, writes, keys), from, writes.at(-1)?.at ?? 0, 15_000)
   },
 })
 
