@@ -7,7 +7,7 @@ import { hasCycle } from './scenarios.ts'
 export const mistakes: Mistake[] = [
   {
     slug: 'floods-instead-of-tree',
-    title: 'Flooding instead of using a tree',
+    title: "The edges in use don't form a tree",
     cause:
       'Nodes forward values over every edge of the topology. If you do build a tree, look for two bugs: each node using itself as the root, and a traversal that visits a node twice and keeps both edges.',
     fix: 'In the "topology" handler, build one spanning tree from the whole topology, with the same root on every node. Mark a node as visited when you first see it, so it gets one parent. Forward only to tree neighbors.',

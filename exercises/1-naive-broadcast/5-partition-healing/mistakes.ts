@@ -58,10 +58,10 @@ export const mistakes: Mistake[] = [
   },
   {
     slug: 'gives-up-retrying',
-    title: 'Retries end before the partition does',
+    title: 'Retries stop or become too rare',
     cause:
       'During a long partition, the node stops retrying unacknowledged values or retries them too rarely. Look for a retry limit, a deadline, a neighbor marked as dead, or uncapped exponential backoff.',
-    fix: 'Keep each value pending until the neighbor acks it, and retry at least once a second. To reduce traffic, back off to one retry per second, but never give up.',
+    fix: 'Keep each value pending until the neighbor acks it, and retry at least once a second. If you back off, cap the delay at one second.',
     /** A partition dropped every attempt. The node then stopped retrying, or its backoff delayed the next retry. */
     *evidence(run) {
       if (run.trace.end.kind !== 'finished') return

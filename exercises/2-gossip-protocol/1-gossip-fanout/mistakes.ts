@@ -72,7 +72,7 @@ export const mistakes: Mistake[] = [
   { ...fixedPeers, reasons: biased },
   {
     slug: 'biased-shuffle',
-    title: 'Biased shuffle',
+    title: 'Biased sampling',
     cause:
       "Peer selection isn't uniform: every node picks the same array positions more often than others. Common causes are sorting with a random comparator, a shuffle that swaps each element with any index (or never with itself), and rounding a random number to the nearest index, which halves the probability of the first and last index.",
     fix: 'Copy the array and take each peer out at a uniformly random index (round down), or use a Fisher–Yates shuffle: swap each element with itself or with one not yet visited.',

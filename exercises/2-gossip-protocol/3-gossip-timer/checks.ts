@@ -82,7 +82,7 @@ function* findMistimedRounds(run: Run) {
       const due = step.missing(from + max, `${node} should have started a round by now.`, { node })
       yield fail({
         reason: next ? 'late-round' : 'missing-round',
-        message: `${node} went ${format.time(gap)} without a round. With a ${intervalMs} ms interval, the limit is ${format.time(max)}.`,
+        message: `${node} started no round for ${format.time(gap)} after ${previous ? 'its last one' : `it ${action}`}. With a ${intervalMs} ms interval, the limit is ${format.time(max)}.`,
         at: due.at,
         expected: max,
         actual: gap,

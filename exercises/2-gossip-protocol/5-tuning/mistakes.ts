@@ -1,5 +1,5 @@
 import { broadcastDifferences, type Challenge } from '#challenges'
-import { cite, format, groupBy, type Mistake } from '#checks'
+import { cite, format, groupBy, type Mistake, maxBy } from '#checks'
 import { divisionByZero, evictsPeers, fireAndForget } from '#mistakes'
 import { valueKey } from '#trace'
 
@@ -37,20 +37,22 @@ export const mistakes: Mistake[] = [
     title: 'Too much delay per hop',
     cause:
       'The value waits for a gossip timer or a batch at each hop. That wait adds to 100 ms of network latency per hop.',
-    fix: 'Shorten the wait or use fewer hops. For example, when a client broadcasts a value, send it to all peers immediately. Count those messages in your stats. Keep the periodic gossip to recover from message loss.',
+    fix: "Shorten the wait or use fewer hops. For example, when a client broadcasts a value, send it to all peers immediately. Count those messages in your stats. Don't restart the flush timer when a value arrives.",
     reasons: ['latency-too-high'],
     /** The slowest value waited at a hop. If most peers had been sent it by then, one was skipped rather than delayed. */
     *evidence(run, finding) {
-      for (const { value, link } of finding?.steps ?? []) {
-        if (value === undefined || link === undefined) continue
+      const waits = (finding?.steps ?? []).flatMap(({ value, link }) => {
+        if (value === undefined || link === undefined) return []
         const learn = run.replicas.learned(value).get(link.from)
         const sends = run.messages({ from: link.from, carrying: value }).map(({ event }) => event)
         const hop = sends.find(({ dest }) => dest === link.to)
-        if (!learn || !hop || hop.at - learn.at < minWaitMs) continue
+        if (!learn || !hop || hop.at - learn.at < minWaitMs) return []
         const earlierPeers = new Set(sends.filter(({ at }) => at < hop.at).map(({ dest }) => dest))
         const text = `${link.from} held ${format.value(value)} for ${format.time(hop.at - learn.at)} before sending it to ${link.to}.`
-        if (earlierPeers.size < run.nodes.length / 2) yield cite([learn, hop], text)
-      }
+        return earlierPeers.size < run.nodes.length / 2 ? { learn, hop, text } : []
+      })
+      const longest = maxBy(waits, ({ learn, hop }) => hop.at - learn.at)
+      if (longest) yield cite([longest.learn, longest.hop], longest.text)
     },
   },
   evictsPeers,

@@ -26,7 +26,7 @@ export const mistakes: Mistake[] = [
         for (const peer of blocked) {
           if (latest.blocked.includes(peer) || messagesSince(node, peer).length > 0) continue
           if (!messagesSince(peer, node).some((sent) => wasIgnored(run, sent))) continue
-          const text = `${node}'s blocklist became ${format.value(latest.blocked)} at ${format.time(latest.arrival.at)}, but it still ignored ${peer}, which was on an earlier list, and sent it nothing.`
+          const text = `${node} was sent the blocklist ${format.value(latest.blocked)} at ${format.time(latest.arrival.at)}, but it still ignored ${peer}, which was on an earlier list.`
           yield cite([findOrigin(run, finding.value)], text)
         }
       }

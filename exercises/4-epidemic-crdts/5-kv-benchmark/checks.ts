@@ -290,7 +290,7 @@ export function* reportsExactCounts(run: Run) {
   }
 }
 
-/** The last few events that the workbench counted, and a total for the rest. */
+/** A few of the events that the workbench counted, with one message of each type, and the total. */
 function describeCounted(run: Run, node: string, until: TracePoint, field: Counter): Step[] {
   const counted = listCounted(run, node, until)
   const steps = {
@@ -301,8 +301,10 @@ function describeCounted(run: Run, node: string, until: TracePoint, field: Count
   if (steps.length <= maxEventsShown) return steps
   const byType = groupBy(counted.total_gossip_msgs, ({ event }) => event.body.type)
   const types = [...byType].map(([type, { length }]) => `${length} × "${type}"`).join(', ')
-  const total = `For ${field}, the workbench counted ${field === 'total_gossip_msgs' ? types : steps.length}. The last ${maxEventsShown} are shown above.`
-  return [...steps.slice(-maxEventsShown), step.note(until.at, total, { node })]
+  const total = `For ${field}, the workbench counted ${field === 'total_gossip_msgs' ? types : steps.length}. Some are shown above.`
+  const examples =
+    field === 'total_gossip_msgs' ? [...byType.values()].map(([first]) => step.sent(first)) : steps
+  return [...examples.slice(-maxEventsShown), step.note(until.at, total, { node })]
 }
 
 /** The nearest-rank percentile, or the value `offset` ranks away from it. 0 if there are no times. */

@@ -93,7 +93,7 @@ export const mistakes: Mistake[] = [
     title: "A restarted node doesn't refute being dropped",
     cause:
       'The node restarts at incarnation 0, so its "dropped" status still takes precedence. The node never learns that it was dropped, ignores the update, or fails to raise its incarnation above the one in the update.',
-    fix: 'Reply to pings even from dropped nodes. In every message, tell the receiver its status in your table. Refute "dropped" just as you refute "suspect".',
+    fix: 'Reply to pings even from dropped nodes. In every message, tell the receiver its status in your table. Refute "dropped" just as you refute "suspect", with an incarnation above the one in the update.',
     reasons: ['restarted-member-missing'],
     isRefutedBy: dropsLiveNode,
     *evidence(run, finding: Violation) {

@@ -124,7 +124,7 @@ function failReading({ node, peer, at, peerState, reply, expected, actual }: Phi
       peerState &&
         step.event(
           peerState.delivery,
-          `${node} received ${format.value(peerState.entry)} for ${peer} from ${peerState.delivery.src}. Its window then had ${format.count(gaps.length, 'gap')} from this generation, ${summary}.`,
+          `${node} received ${format.value(peerState.entry)} for ${peer} from ${peerState.delivery.src}. Its window should then have had ${format.count(gaps.length, 'gap')} from this generation, ${summary}.`,
         ),
       step.cause(step.event(reply, `${node} reported ${reported} for ${peer}${silence}.`)),
     ],

@@ -15,6 +15,14 @@ import { isClient, type Operation, type TraceEvent } from '#trace'
 export const buyerTimeoutMs = 1000
 
 export function* neverOversells(run: Run) {
+  // A negative balance comes first, because it shows where a node gave away seats that it didn't own.
+  for (const transfer of findTransfers(run).filter(({ balance }) => balance < 0))
+    yield fail({
+      reason: 'negative-balance',
+      message: `${transfer.node} had ${transfer.balance} seats left. The count must never be negative.`,
+      actual: transfer.balance,
+      steps: [describeChange(transfer)],
+    })
   const [seats, sales] = [countSeats(run), findSales(run)]
   const [validSales, excessSale] = [sales.slice(0, seats), sales[seats]]
   if (excessSale) {
@@ -34,14 +42,6 @@ export function* neverOversells(run: Run) {
       ],
     })
   }
-  // A negative balance means that a node sold or transferred seats that it doesn't own.
-  for (const transfer of findTransfers(run).filter(({ balance }) => balance < 0))
-    yield fail({
-      reason: 'negative-balance',
-      message: `${transfer.node} had ${transfer.balance} seats left. The count must never be negative.`,
-      actual: transfer.balance,
-      steps: [describeChange(transfer)],
-    })
 }
 
 export function* servesLoneBuyers(run: Run) {
@@ -208,7 +208,7 @@ export function formatCounts(run: Run, countAt: (node: string) => number): strin
 function describeBalances(run: Run, unsold: number, asOf?: TraceEvent): string {
   const getBalance = getBalances(run, asOf)
   return run.nodes.every((node) => getBalance(node) === 0)
-    ? `Every node's balance was 0, so no node had the ${format.count(unsold, 'unsold seat')}.`
+    ? `Every node's balance was 0, with ${format.count(unsold, 'seat')} unsold.`
     : `Seats left: ${formatCounts(run, getBalance)}.`
 }
 

@@ -4,6 +4,7 @@ import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { groupBy } from '../checks/collections.ts'
 import { Run } from '../checks/run.ts'
 import type { Step } from '../checks/steps.ts'
 import { findHandlerEffects } from './handler-effects.ts'
@@ -26,14 +27,15 @@ export async function citeSources(checks: CheckResult[], run: CitedRun): Promise
   const { recordCode } = await import('../../runtime/sandbox/recording/record-code.ts')
   const recording = await recordCode(sandbox, bundle, trace, { auditsWrites: true })
   if (recording.kind !== 'recorded') return checks
-  const lines = mapEventsToLines(recording.steps, trace)
+  const failedRun = new Run(trace)
+  const lines = mapEventsToLines(recording.steps, failedRun)
   const toSource = ({ file, line }: CodeLine) => ({
     file: path.relative(path.dirname(bundle.file), file).replaceAll(path.sep, '/'),
     line,
   })
   return checks.map((check) => {
     if (!isCitable(check)) return check
-    const effects = findHandlerEffects(check, new Run(trace), recording.steps)
+    const effects = findHandlerEffects(check, failedRun, recording.steps)
     const cite = (step: Step): Step => {
       const source = isAboutMessage(step) ? lines.get(step.eventId ?? -1) : undefined
       const effect = effects.get(step)
@@ -53,19 +55,24 @@ function isAboutMessage({ kind }: Step): boolean {
   return kind === 'send' || kind === 'deliver'
 }
 
-/** A node's send gets the line that sent it. A delivery, and a client's send, get the first line that handled it. */
-function mapEventsToLines(steps: CodeStep[], { events }: Trace): Map<number, CodeLine> {
-  const lines = new Map<number, CodeLine>()
-  for (const {
-    eventId = -1,
-    sends,
-    lines: [first],
-  } of steps) {
-    for (const send of sends) if (send.line !== undefined) lines.set(send.eventId, send.line)
-    const event = events[eventId]
-    if (event?.kind !== 'deliver' || first === undefined) continue
-    lines.set(eventId, first)
-    if (event.cause !== undefined && isClient(event.src)) lines.set(event.cause, first)
+/** A node's send gets the line that sent it. A delivery, and a client's send, get the first line of its handler. */
+function mapEventsToLines(steps: CodeStep[], run: Run): Map<number, CodeLine> {
+  const cited = new Map<number, CodeLine>()
+  for (const { eventId, line } of steps.flatMap(({ sends }) => sends)) if (line) cited.set(eventId, line)
+  const handlers = steps.flatMap(({ eventId = -1, lines }) => {
+    const event = run.trace.events[eventId]
+    return event?.kind === 'deliver' && lines.length > 0 ? { event, lines } : []
+  })
+  for (const group of groupBy(handlers, ({ event }) => isClient(event.src)).values()) {
+    // A line that runs for every message is a filter or a dispatcher, unless all the messages are handled alike.
+    const isShared = ({ file, line }: CodeLine) =>
+      group.every(({ lines }) => lines.some((other) => other.file === file && other.line === line))
+    const types = new Set(group.map(({ event }) => run.messageOf(event).event.body.type))
+    for (const { event, lines } of group) {
+      const first = ((types.size > 1 && lines.find((line) => !isShared(line))) || lines[0]) as CodeLine
+      cited.set(event.id, first)
+      if (event.cause !== undefined && isClient(event.src)) cited.set(event.cause, first)
+    }
   }
-  return lines
+  return cited
 }

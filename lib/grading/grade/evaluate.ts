@@ -1,6 +1,6 @@
 import { isStoppedAtBudget } from '../../simulator/trace/event.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
-import { addFaultSteps } from '../checks/fault-steps.ts'
+import { addContextSteps } from '../checks/context-steps.ts'
 import { type Finding, fail, skip, type Violation } from '../checks/finding.ts'
 import { afterMalformedReply } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
@@ -40,7 +40,7 @@ export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
 export function evaluateCheck(check: Check, run: Run): Finding {
   try {
     const finding = check.evaluate(run)
-    return finding.kind === 'fails' ? addFaultSteps(run, finding) : finding
+    return finding.kind === 'fails' ? addContextSteps(run, finding) : finding
   } catch (error) {
     const message = `The check couldn't interpret this run (${error}). Make sure that your messages have the documented fields. If they do, please report this as a bug in the workbench.`
     return { ...failWholeRun(run, 'uninterpretable-run', message), skipsLaterChecks: afterMalformedReply }

@@ -24,6 +24,14 @@ export function findHandlerEffects(
   const handlers = new Map(codeSteps.map((codeStep) => [codeStep.eventId, codeStep]))
   const cause = findCauseStep(steps)
   const rank = (step: Step) => (step === cause || step.passesIf ? 0 : step.link ? 1 : 2)
+  const isRelevant = ({ kind }: HandlerEffect, step: Step, { event }: SentMessage) => {
+    // If the failure is about what a node sent, such as its timing, the receiver is beside the point.
+    if (step.link && step.kind === 'send' && !steps.some((other) => other.kind === 'missing')) return false
+    if (step === cause || step.passesIf) return true
+    if (isClient(event.src)) return step.kind === 'deliver'
+    // It's no news that a message about something else changed nothing.
+    return kind === 'changed' || step.value !== undefined
+  }
   const effects = new Map<Step, HandlerEffect>()
   for (const step of steps.toReversed().sort((a, b) => rank(a) - rank(b))) {
     const event = run.trace.events[step.eventId ?? -1]
@@ -36,9 +44,7 @@ export function findHandlerEffects(
     if (steps.slice(steps.indexOf(step) + 1).some(({ eventId }) => eventId === delivery.id)) continue
     const handler = handlers.get(delivery.id)
     const effect = handler && describeHandler(handler, message, listSubjects(step.value ?? value, run), run)
-    // If the failure is about what a node sent, such as its timing, an idle receiver is beside the point.
-    const isAboutReceiver = event.kind === 'deliver' || steps.some(({ kind }) => kind === 'missing')
-    if (effect?.kind === 'changed' || (effect && isAboutReceiver)) effects.set(step, effect)
+    if (effect && isRelevant(effect, step, message)) effects.set(step, effect)
   }
   return effects
 }

@@ -97,9 +97,15 @@ export function findNextExchange(
     )
   const getArrivalId = ({ deliveries }: SentMessage) => deliveries.find(({ id }) => id > afterId)?.id ?? 0
   const outgoing = findArrivals(from, to).filter(({ event }) => event.id > afterId)
-  // If nodes pull, the sender's own requests say nothing about what it offered.
+  // Prefer a message that had room for the value. If nodes pull, the sender's own requests say nothing about what it offered.
   const isPulled = attempt?.isReply ?? !pushesValues(run)
-  const next = outgoing.find(({ isReply }) => isPulled && isReply) ?? outgoing[0]
+  const next =
+    outgoing.find((message) => carriesValues(run, message)) ??
+    outgoing.find(({ event }) =>
+      Object.values(event.body).some((field) => Array.isArray(field) && !field.length),
+    ) ??
+    outgoing.find(({ isReply }) => isPulled && isReply) ??
+    outgoing[0]
   const incoming = findArrivals(to, from).filter((message) => getArrivalId(message) > afterId)
   const [heard] = incoming
   const isUnanswered = heard?.event.body.msg_id !== undefined && heard.reply === undefined
@@ -114,16 +120,13 @@ export function findNextExchange(
   return response ? [...before, next, response] : [...before, next]
 }
 
-/** A request with other values that awaited its reply when the sender got this one. */
+/** A request that awaited its reply when the sender got the value. The reply may have been taken as an ack for it. */
 export function findPendingRequest(
   run: Run,
   { from, to, since, until }: StalledLink,
 ): SentMessage | undefined {
   return findMessages(run, from, to, until).findLast(
-    ({ event, reply }) =>
-      !isAfter(event, since) &&
-      since.id < (reply?.deliveries[0]?.id ?? 0) &&
-      findPayloadValues(event.body, run.replicas.stored).length > 0,
+    ({ event, reply }) => !isAfter(event, since) && since.id < (reply?.deliveries[0]?.id ?? 0),
   )
 }
 
@@ -148,5 +151,9 @@ export function findSilence(
 }
 
 function pushesValues(run: Run): boolean {
-  return run.forwards().some(({ event }) => findPayloadValues(event.body, run.replicas.stored).length > 0)
+  return run.forwards().some((message) => carriesValues(run, message))
+}
+
+export function carriesValues(run: Run, { event }: SentMessage): boolean {
+  return findPayloadValues(event.body, run.replicas.stored).length > 0
 }

@@ -5,6 +5,7 @@ import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { customEncodingNote } from './encoded-values.ts'
 import {
+  carriesValues,
   findMessages,
   findNextExchange,
   findPendingRequest,
@@ -27,7 +28,9 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const attempts = findMessages(run, from, to, until).filter(
     ({ event }) => isAfter(event, since) && containsValue(event.body, value),
   )
-  const attempt = attempts.at(-1)
+  // If a copy arrived, the receiver's first chance to store it says more than the sender's last try.
+  const attempt =
+    attempts.find((other) => hasArrived(other) && other.event.at >= reachableAt) ?? attempts.at(-1)
   const lost = findUnrepeatedDrops(run, link, attempt?.drops[0]?.by)
   const outcome = attempt && describeOutcome(run, link, attempt)
   const steps = lost.map((message) => step.sent(message))
@@ -56,7 +59,10 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   const at = Math.max(reachableAt, (recovery ?? drop ?? attempt?.deliveries[0] ?? since).at)
   if (attempt && !attempt.isReply && !link.isEncoded && lost.length + exchange.length === 0) {
     const prefix = recovery ? `${step.fault(recovery).text} ` : ''
-    const hasRetried = run.messages({ from, to, carrying: value }).length > 1
+    const hasRetried =
+      run
+        .messages({ from, carrying: value })
+        .filter(({ event }) => event.dest === to || event.at > attempt.event.at).length > 1
     const text = hasRetried ? `didn't send ${label} to ${to} again${limit}` : 'never retried'
     return [...steps, step.missing(at, `${prefix}${from} ${text}.`, subject)]
   }
@@ -70,7 +76,8 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
     const text = `${src} sent ${dest} no further "${body.type}" between ${formatTime(sentAt)} and ${formatTime(until)}.`
     const silentAt = Math.max(at, sentAt, silence.reply?.event.at ?? 0)
     steps.push(step.cause(step.missing(silentAt, text, { node: src, link: { from: src, to: dest }, value })))
-  } else if (!pending) steps.push(...exchange.map((message) => describeReceipt(message, lastId)))
+  } else if (!pending || !carriesValues(run, pending))
+    steps.push(...exchange.map((message) => describeReceipt(message, lastId)))
 
   const endAt = Math.max(at, ...steps.map((other) => other.at))
   if (link.isEncoded) {

@@ -1,3 +1,4 @@
+import { formatNumber } from '../../../grading/checks/format.ts'
 import type { CheckResult, Diagnosis, Report } from '../../../grading/grade/report.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { renderSuggestedCommand } from '../suggested-command.ts'
@@ -95,7 +96,7 @@ function describeShrinking({ shrunkFrom, size }: CheckResult): string {
   if (shrunkFrom === undefined || size === undefined) return ''
   if (size.nodes < shrunkFrom.nodes) return `Shrunk from ${shrunkFrom.nodes} nodes to ${size.nodes}.`
   if (size.requests < shrunkFrom.requests)
-    return `Shrunk from ${pluralize(shrunkFrom.requests, 'request')} to ${size.requests}.`
+    return `Shrunk from ${pluralize(shrunkFrom.requests, 'request')} to ${formatNumber(size.requests)}.`
   return ''
 }
 

@@ -1,4 +1,5 @@
 import type { EventOf } from '../../simulator/trace/event.ts'
+import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { Violation } from './finding.ts'
 import { formatTime, pluralize } from './format.ts'
 import type { Run } from './run.ts'
@@ -6,9 +7,10 @@ import { findCauseStep, type Step, step } from './steps.ts'
 
 const maxSteps = 8
 const maxMessagesShown = 2
+const maxRequestsShown = 3
 
-/** Shrinking removes the faults that a failure doesn't need, so any that remain belong in its steps. */
-export function addFaultSteps(run: Run, violation: Violation): Violation {
+/** Shrinking removes the faults and requests that a failure doesn't need, so any that remain belong in its steps. */
+export function addContextSteps(run: Run, violation: Violation): Violation {
   const { steps, at } = violation
   if (run.plan.shrunkFrom === undefined) return violation
   const cause = findCauseStep(steps)
@@ -28,7 +30,9 @@ export function addFaultSteps(run: Run, violation: Violation): Violation {
     if (event.kind === 'partition') {
       const isCausedBy = ({ by }: EventOf<'drop'>) => by === event.name
       // Some scenarios isolate their replicas for the whole run, which isn't a fault.
-      if ((event.at === 0 && !end) || shownDrops.some(isCausedBy) || !drops.some(isCausedBy)) return []
+      if ((event.at === 0 && !end) || !drops.some(isCausedBy)) return []
+      // "The partition dropped the message" needs no introduction, unless there were several.
+      if (shownDrops.some(isCausedBy) && run.partitions.length === 1) return []
     }
     const fault = step.fault(event)
     if (end === undefined || shownIds.has(end.id)) return fault
@@ -44,12 +48,27 @@ export function addFaultSteps(run: Run, violation: Violation): Violation {
       : [
           step.note(
             losses[0]?.at ?? 0,
-            `The network lost ${pluralize(losses.length, 'message')} between now and ${formatTime(losses.at(-1)?.at ?? 0)}.`,
+            `The network lost ${pluralize(losses.length, 'message')}, the last one at ${formatTime(losses.at(-1)?.at ?? 0)}.`,
           ),
         ]
 
-  const added = [...faults, ...lossSteps].slice(0, Math.max(0, maxSteps - steps.length))
+  const requests = findOtherRequests(run, shownMessages, until).map((request) => step.requested(request))
+  const added = [...faults, ...requests, ...lossSteps].slice(0, Math.max(0, maxSteps - steps.length))
   return { ...violation, steps: [...added, ...steps].sort((a, b) => a.at - b.at) }
+}
+
+/** The planned requests that no step mentions, unless there are too many to all matter. Reads change nothing. */
+function findOtherRequests({ plan, index }: Run, shown: SentMessage[], until: number): Operation[] {
+  const isPlanned = ({ client, request }: Operation) =>
+    plan.operations.some(
+      (other) => !other.isSetup && other.client === client && other.body.type === request.type,
+    )
+  if (plan.operations.length > 100) return []
+  const others = index.operations
+    .filter(isPlanned)
+    .filter(({ request, invokedAt }) => invokedAt <= until && request.type !== plan.observe?.request.type)
+    .filter(({ sent }) => !shown.includes(sent))
+  return others.length > maxRequestsShown ? [] : others
 }
 
 function findEnd(run: Run, fault: EventOf<'crash' | 'pause' | 'clock' | 'partition'>) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { addFaultSteps } from '../../../lib/grading/checks/fault-steps.ts'
+import { addContextSteps } from '../../../lib/grading/checks/context-steps.ts'
 import { findCauseStep } from '../../../lib/grading/checks/steps.ts'
 import { checkNoLostValues } from '../../../lib/grading/checks/values/set-workload.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
@@ -15,7 +15,7 @@ const pause: Fault = { kind: 'pause', node: 'n2', from: 20, to: 300 }
 function listAddedSteps(plan: Partial<Plan>) {
   const run = simulateProgram(sendOnceProgram, { operations: [broadcast(100, 'n1', 42)], ...plan })
   const failure = expectFailure(checkNoLostValues(run, workload))
-  const { steps } = addFaultSteps(run, failure)
+  const { steps } = addContextSteps(run, failure)
   expect(findCauseStep(steps)).toBe(findCauseStep(failure.steps))
   return steps.filter((step) => !failure.steps.includes(step))
 }
