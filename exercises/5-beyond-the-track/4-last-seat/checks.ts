@@ -181,7 +181,8 @@ const findBalanceChanges = memoizePerRun((run) => {
     totalSold += sold
     const [amount, claimed] = [balance - before + sold, totalSold + sum([...balances.values()])]
     const trigger = run.triggerOf(events[0])
-    return amount === 0 ? [] : { node, at: cause.at, cause, trigger, before, balance, sold, amount, claimed }
+    const isPlainSale = amount === 0 && balance >= 0
+    return isPlainSale ? [] : { node, at: cause.at, cause, trigger, before, balance, sold, amount, claimed }
   })
 })
 
