@@ -18,6 +18,9 @@ async function gradeProgram(name: string, seed = 1, cwd = createTempDir()) {
 }
 
 it.each([
+  '1.3-gossips-on-every-write',
+  '1.4-tick-outlives-configure',
+  '1.5-resends-backlog-on-every-write',
   '1.5-unreachable-never-tried-again',
   '2.4-pushes-back-only-if-larger',
   '3.2-acks-after-first-copy',
@@ -25,10 +28,13 @@ it.each([
   '4.2-tombstones-expire',
   '4.3-node-ids-as-numbers',
   '4.3-watermark-without-node',
+  '4.5-same-millisecond-writes-tie',
   '5.1-old-timer-drops-new-suspicion',
   '5.1-piggybacks-only-latest-update',
+  '5.2-ring-slot-survives-restart',
   '5.3-keeps-only-greatest-dot',
   '5.3-keeps-what-both-sides-show',
+  '5.5-stops-gossiping-when-idle',
 ])('%s fails', async (name) => {
   expect((await gradeProgram(name)).report.verdict).toBe('violated')
 })
@@ -47,6 +53,11 @@ it.each([
 ])('%s fails with %s, and matches no known mistake', async (name, reason, seed) => {
   const { report, failure } = await gradeProgram(name, seed)
   expect({ reason: failure?.reason, mistakes: report.mistakes }).toEqual({ reason, mistakes: [] })
+})
+
+it('recognizes a second value that overwrites the pending one', async () => {
+  const { report } = await gradeProgram('3.2-one-pending-per-neighbor')
+  expect(report.mistakes).toMatchObject([{ slug: 'one-pending-per-neighbor' }])
 })
 
 it('shows that a node had the refutation before it dropped the member', async () => {

@@ -19,6 +19,7 @@ import {
   randInt,
   randomBroadcasts,
   randomDistinctValues,
+  ringTopology,
   type Scenario,
   starTopology,
   times,
@@ -109,12 +110,11 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'single-value',
-    title: 'A full mesh of three nodes; a single value.',
+    title: 'A single value, in a ring of four nodes or at a node with no neighbors.',
     seeds: 2,
-    plan(rng) {
-      const [value = 0] = randomDistinctValues(rng, 1)
-      const requests = [broadcastRequest(100, pickRandom(rng, nodeIds(3)), value)]
-      return plan({ topology: fullMeshTopology(3), requests })
+    plan(rng, seed) {
+      const topology = seed % 2 === 1 ? ringTopology(4) : lineTopology(1)
+      return plan({ topology, requests: fillSlots(rng, [{ at: 100, node: 'n1' }]) })
     },
   },
   {
@@ -139,7 +139,7 @@ export const scenarios: Scenario[] = [
     seeds: 3,
     plan(rng) {
       const high = { maxBatch: randInt(rng, 12, 16), maxDelayMs: randInt(rng, 80, 200) }
-      const drawLow = () => ({ maxBatch: randInt(rng, 2, 5), maxDelayMs: randInt(rng, 10, 40) })
+      const drawLow = () => ({ maxBatch: randInt(rng, 1, 5), maxDelayMs: randInt(rng, 10, 40) })
       const configure = [
         ...configureAll(50, nodeIds(5), drawLow),
         ...configureAll(1000, nodeIds(5), () => high),
@@ -157,12 +157,15 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'same-value-twice',
-    title: 'Five nodes in a line; the same value is broadcast twice at one node, and once at another.',
+    title: 'Five nodes in a line; the same value is broadcast at two nodes, and again after it has spread.',
     seeds: 2,
     plan(rng) {
       const [value = 0] = randomDistinctValues(rng, 1)
       const repeats = ['n2', 'n4'].map((node) => broadcastRequest(100 + randInt(rng, 1, 40), node, value))
-      return plan({ topology: lineTopology(5), requests: [broadcastRequest(100, 'n2', value), ...repeats] })
+      return plan({
+        topology: lineTopology(5),
+        requests: [...[100, 1000].map((at) => broadcastRequest(at, 'n2', value)), ...repeats],
+      })
     },
   },
   {

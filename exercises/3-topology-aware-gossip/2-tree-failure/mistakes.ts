@@ -4,6 +4,36 @@ import { findAck, findDirectSends, findSends, findTreePath, listReceivers, wasDe
 
 export const mistakes: Mistake[] = [
   {
+    slug: 'one-pending-per-neighbor',
+    title: 'Only one pending value per neighbor',
+    cause:
+      "A second value overwrites the record of the first, so the node ignores the first value's ack, and never acks or repairs that value.",
+    fix: 'Track pending acks by neighbor and value, not by neighbor alone.',
+    reasons: ['missing-ack', 'late-ack', 'off-tree-edge', 'too-many-messages'],
+    /** A node had every ack for a value, but acked only the later value that it sent on the same link. */
+    *evidence(run, finding) {
+      const value = finding?.value
+      if (value === undefined) return
+      const sends = findSends(run, value).map(({ event }) => event)
+      const ackOf = ({ dest }: (typeof sends)[number]) => findAck(run, dest, value)?.deliveries[0]
+      for (const first of sends) {
+        const { src, dest } = first
+        const isRelay = sends.some((other) => other.dest === src)
+        const hasEveryAck = sends.every((other) => other.src !== src || ackOf(other)?.dest === src)
+        if (!isRelay || !hasEveryAck || findAck(run, src, value)) continue
+        for (const later of run.replicas.stored) {
+          const next = findSends(run, later).find(
+            ({ event }) => event.src === src && event.dest === dest,
+          )?.event
+          if (!next || next.id <= first.id || next.id > (ackOf(first)?.id ?? 0)) continue
+          const text = `${src} sent ${format.value(later)} to ${dest} before ${dest} had acked ${format.value(value)}. That ack arrived, but ${src} never acked ${format.value(value)} itself.`
+          if (findAck(run, src, later) || !findSends(run, later).some(({ event }) => event.dest === src))
+            yield cite([first, next], text)
+        }
+      }
+    },
+  },
+  {
     slug: 'no-fallback',
     title: 'The fallback never runs',
     cause:

@@ -153,7 +153,7 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   if (received.length > 0 && usesCustomEncoding(run))
     return [notRemoved, step.note(deadline, customEncodingNote)]
   const reordered = findReorderedRemoval(run, value, removal, node)
-  if (reordered) return describeReorderedRemoval(node, reordered)
+  if (reordered) return describeReorderedRemoval(node, value, reordered)
   const mentions = received.filter(({ event }) => containsValue(event.body, value))
   const lastMention = mentions.findLast(({ event }) => event.at < deadline) ?? mentions[0]
   if (lastMention) return [step.received(lastMention), notRemoved]

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import { type Body, isClient, isHeader, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
@@ -195,10 +196,15 @@ function describeFault(event: FaultEvent): string {
     case 'clock':
       return `${event.node}'s clock jumped ${event.stepMs < 0 ? 'back' : 'forward'} ${formatTime(Math.abs(event.stepMs))}.`
     case 'partition': {
-      const [{ from, to } = { from: [], to: [] }, reverse] = event.links
-      return reverse === undefined
-        ? `A one-way partition blocked messages from ${formatList(from)} to ${formatList(to)}.`
-        : `A partition separated ${formatList(from)} from ${formatList(to)}.`
+      const [{ from, to } = { from: [], to: [] }, ...others] = event.links
+      const [senders, receivers] = [formatList(from), formatList(to)]
+      if (isDeepStrictEqual(others, [{ from: to, to: from }]))
+        return `A partition separated ${senders} from ${receivers}.`
+      if (others.length > 0)
+        return `A partition blocked several links, including those from ${senders} to ${receivers}.`
+      return isDeepStrictEqual(from, to)
+        ? `A partition isolated ${senders} from each other.`
+        : `A one-way partition blocked messages from ${senders} to ${receivers}.`
     }
     case 'heal':
       return 'The partition healed.'

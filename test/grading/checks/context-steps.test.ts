@@ -34,3 +34,12 @@ it("doesn't repeat a fault whose effect a step shows", () => {
 it("adds nothing to a run that wasn't shrunk, since its faults may be irrelevant", () => {
   expect(listAddedSteps({ faults: [partition, pause] })).toEqual([])
 })
+
+it('adds the other request that survived shrinking, but not one of many', () => {
+  const writeAt = (times: number[]) => times.map((at) => broadcast(at, 'n1', at))
+  const plan = { shrunkFrom, faults: [partition] }
+  expect(listAddedSteps({ ...plan, operations: writeAt([10, 100]) })).toMatchObject([
+    { kind: 'send', at: 10 },
+  ])
+  expect(listAddedSteps({ ...plan, operations: writeAt([10, 11, 12, 13, 100]) })).toEqual([])
+})

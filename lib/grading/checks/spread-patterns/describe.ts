@@ -1,3 +1,4 @@
+import type { Value } from '../../../simulator/protocol/message.ts'
 import { formatType } from '../format.ts'
 import { type Step, step } from '../steps.ts'
 import type { DeliveredMessage, ReorderedRemoval } from './reordered-removal.ts'
@@ -18,10 +19,14 @@ function formatWaitChain({ nodes, end }: WaitChain): string {
   return end === 'no-reply' ? `${text} ${nodes.at(-1)} never replied.` : text
 }
 
-export function describeReorderedRemoval(node: string, { removed, added }: ReorderedRemoval): Step[] {
+export function describeReorderedRemoval(
+  node: string,
+  value: Value,
+  { removed, added }: ReorderedRemoval,
+): Step[] {
   const source = ({ sent: { event } }: DeliveredMessage) => `${formatType(event.body.type)} from ${event.src}`
   return [
-    step.event(removed.delivery, `${node} received the removal first, in ${source(removed)}.`),
+    step.event(removed.delivery, `${node} received the removal first, in ${source(removed)}.`, value),
     step.cause(
       step.event(added.delivery, `${node} then received the element in ${source(added)} and stored it.`),
     ),
