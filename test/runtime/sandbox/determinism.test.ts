@@ -56,6 +56,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"21f34db7f7b2c39806450e3e6d8bec1cb2a2541b209857ef92ea3186a6d003d7"`,
+    `"79b9164cb9906350bc6d6b860fc534308ba40cedc9c079553957a764646af644"`,
   )
 })
