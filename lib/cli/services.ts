@@ -25,7 +25,7 @@ import { runRace } from '../demos/lww/demo.ts'
 import { getReferenceStore } from '../demos/lww/stores.ts'
 import type { ProblemRun } from '../grading/lesson/run-problem.ts'
 import { defaultSeed, gradeSubmission, recordGrading } from '../grading/submission/grade-submission.ts'
-import { loadLastResult, loadLastRun } from '../grading/submission/load-runs.ts'
+import { loadLastResult } from '../grading/submission/load-runs.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { TuiServices } from '../ui/terminal/services.ts'
 import type { CliContext } from './context.ts'
@@ -130,7 +130,6 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       return recordCode(getSandbox(), bundled.bundle, trace)
     },
     lastResult: ({ number }) => loadLastResult(number, workspace),
-    lastRun: () => loadLastRun(allTasks(track), workspace),
     async isCurrent({ file, programHash }) {
       const { bundleProgram, hashBundle } = await import('../runtime/sandbox/bundle.ts')
       return hashBundle(await bundleProgram(file)) === programHash

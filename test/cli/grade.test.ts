@@ -2,7 +2,7 @@ import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
+import { expectUsageError, runJson, runWorkbench } from './in-process.ts'
 import {
   type CommandResult,
   collapseWhitespace,
@@ -85,11 +85,6 @@ describe.concurrent('a correct program', () => {
     expect((await runJson('list', { cwd }))[0]).toMatchObject({ task: '1.1', status: 'passed', stars: 1 })
     const journal = readFileSync(join(cwd, 'gossip-workspace', '.workbench', 'attempts.jsonl'), 'utf8')
     expect(journal.match(/"kind":"attempt"/g)).toHaveLength(2)
-  })
-
-  it('saves a run for the `order` quiz', async () => {
-    const stdout = await expectSuccess(['order'], { cwd })
-    expect(stdout).toMatch(/seed 1001\n.*\?\n\n\S/s)
   })
 
   it('unlocks the reference solution', async () => {

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import { saveRun } from '../../lib/course/workspace/runs.ts'
 import { statePath, type Workspace } from '../../lib/course/workspace/workspace.ts'
+import { loadLastResult } from '../../lib/grading/submission/load-runs.ts'
 import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, learnerProgramPath, solutionPath } from './workbench.ts'
 
@@ -53,7 +54,7 @@ it.each<[string, () => void]>([
   restore()
   damage()
   expect(await runWorkbench('report', { cwd })).toMatchObject({ code: 0 })
-  expect(await runWorkbench('order', { cwd })).toMatchObject({ errorCode: 'no-run' })
+  expect(loadLastResult('1.1', workspace)).toMatchObject({ featuredRun: undefined })
 })
 
 it('rebuilds a discarded run from its ID', async () => {

@@ -43,18 +43,6 @@ export const studyCommands: CliCommand[] = [
     load: () => import('../commands/mistakes.ts'),
   },
   {
-    name: 'order',
-    summary: 'quiz yourself on happens-before',
-    examples: {
-      order: 'two events from your last run',
-      'order --seed 7': 'a different pair',
-    },
-    description:
-      'Draws part of your last graded run and asks whether event A happened before B, after B, or neither. The answer depends on causality, not on clock time. Task 4.4 builds on this. Without a terminal, it prints the answer immediately.',
-    options: ['seed'],
-    load: () => import('../commands/order.ts'),
-  },
-  {
     name: 'reading',
     summary: 'list recommended reading',
     examples: {

@@ -65,12 +65,6 @@ export function findLastGradedTask(tasks: Task[], workspace: Workspace): string 
   return graded.sort((a, b) => b.at - a.at)[0]?.number
 }
 
-/** Loads the featured run of the most recently graded task. */
-export function loadLastRun(tasks: Task[], workspace: Workspace): Trace | undefined {
-  const task = findLastGradedTask(tasks, workspace)
-  return task === undefined ? undefined : loadLastResult(task, workspace)?.featuredRun
-}
-
 function loadRun(workspace: Workspace, key: string): SavedRun | undefined {
   return validate(savedRunSchema, readRun(workspace, key)) as SavedRun | undefined
 }

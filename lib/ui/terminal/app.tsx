@@ -12,7 +12,6 @@ import { useWindowSize } from './hooks/use-window-size.ts'
 import { getKeymap } from './keys/current-keymap.ts'
 import { listKeyHints } from './keys/keymap.ts'
 import { LwwScreen } from './lww/screen.tsx'
-import { OrderScreen } from './order/screen.tsx'
 import { PlayScreen } from './play/screen.tsx'
 import { RunScreen } from './run/screen.tsx'
 import type { TuiSession } from './session.ts'
@@ -30,7 +29,6 @@ const screens = {
   explore: ExploreScreen,
   fanout: FanoutScreen,
   lww: LwwScreen,
-  order: OrderScreen,
   study: StudyScreen,
 } satisfies Record<AppState['screen'], unknown>
 

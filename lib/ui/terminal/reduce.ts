@@ -1,14 +1,11 @@
 import type { Task } from '../../course/track/task.ts'
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
-import { type CausalOrder, getCausalOrder } from '../../simulator/trace/causality.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
 import type { TrackEntry } from '../text/track-text.ts'
 import type { CompareState } from './compare/state.ts'
 import type { ExploreState } from './explore/search.ts'
 import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
 import { listHints } from './hints/state.ts'
 import { type LwwAction, openLww, pauseLww, reduceLww } from './lww/state.ts'
-import { openOrder } from './order/state.ts'
 import { type PlayAction, reducePlay } from './play/reduce.ts'
 import { openPlayground, type PlaygroundSetup } from './play/state.ts'
 import { type RunAction, reduceRun, startProblemRun, startRun } from './run/reduce.ts'
@@ -31,7 +28,7 @@ export type AppAction =
   | { kind: 'cycle-page'; by: 1 | -1 }
   | { kind: 'problem-loaded'; problem: ProblemState }
   | { kind: 'show-problem' }
-  | { kind: 'back' | 'show-run' | 'explore-start' | 'explore-open' | 'fanout' | 'lww' | 'order-next' }
+  | { kind: 'back' | 'show-run' | 'explore-start' | 'explore-open' | 'fanout' | 'lww' }
   | { kind: 'progress'; entries: TrackEntry[]; task: TaskProgressSummary | undefined }
   /** Shows a result that was graded earlier or in another terminal. */
   | { kind: 'result'; result: LastGradingResult; at: number }
@@ -42,9 +39,6 @@ export type AppAction =
   | { kind: 'compare-update'; compare: CompareState }
   | FanoutAction
   | LwwAction
-  /** Starts the happens-before quiz. */
-  | { kind: 'order'; trace: Trace }
-  | { kind: 'order-answer'; answer: CausalOrder }
   | { kind: 'study'; texts: StudyTexts; seed: number }
   | StudyAction
   | RunAction
@@ -52,7 +46,7 @@ export type AppAction =
   | PlayAction
 
 export function reduce(state: AppState, action: AppAction): AppState {
-  const { track, task, run, fanout, lww, order, study, play } = state
+  const { track, task, run, fanout, lww, study, play } = state
   if (isFor('track', action)) return { ...state, track: reduceTrack(track, action) }
   if (isFor('fanout', action)) return { ...state, fanout: fanout && reduceFanout(fanout, action) }
   if (isFor('lww', action)) return { ...state, lww: lww && reduceLww(lww, action) }
@@ -100,7 +94,6 @@ export function reduce(state: AppState, action: AppAction): AppState {
     }
     case 'back':
       if (state.screen === 'play') return { ...state, screen: play?.from ?? 'track', play: undefined }
-      if (state.screen === 'order') return { ...state, screen: order?.from ?? 'track' }
       // If a task is open, these screens were opened from its result.
       if (['study', 'compare'].includes(state.screen) && task !== undefined)
         return { ...state, screen: 'run' }
@@ -121,19 +114,6 @@ export function reduce(state: AppState, action: AppAction): AppState {
       return { ...state, screen: 'fanout', fanout: fanout ?? openFanout() }
     case 'lww':
       return { ...state, screen: 'lww', lww: openLww(lww) }
-    case 'order': {
-      // A shrunk run is often too short for a question, so fall back to a full one.
-      let quiz = openOrder(action.trace)
-      for (const { trace } of run?.completed ?? []) quiz ??= trace && openOrder(trace)
-      if (!quiz) return { ...state, notice: 'This run has too few messages for a happens-before quiz.' }
-      return { ...state, screen: 'order', order: { ...quiz, from: state.screen, score: 0 } }
-    }
-    case 'order-answer': {
-      const points = order && action.answer === getCausalOrder(order.question) ? 1 : 0
-      return { ...state, order: order && { ...order, answer: action.answer, score: order.score + points } }
-    }
-    case 'order-next':
-      return { ...state, order: order && { ...order, ...openOrder(order.trace, order.seed + 1) } }
     case 'tick':
       return { ...state, run: run && reduceRun(run, action), lww: lww && reduceLww(lww, action) }
     case 'study':

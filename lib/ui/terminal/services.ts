@@ -59,8 +59,6 @@ export type TuiServices = {
   revealSolution(task: Task): SolutionSources
   /** The task's saved result, which may come from another terminal. */
   lastResult(task: Pick<Task, 'number'>): LastGradingResult | undefined
-  /** The featured run of the most recently graded task. */
-  lastRun(): Trace | undefined
   /** Whether the program is unchanged since it was graded. */
   isCurrent(report: Report): Promise<boolean>
   /** Calls `onChange` when any process records a result. Returns a function that unsubscribes. */

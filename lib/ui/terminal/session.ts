@@ -144,12 +144,6 @@ export function createSession(
     if (wasProblem) attempt(() => loadSavedResult(services, store))
   }
 
-  function startOrderQuiz(): void {
-    const trace = state.run?.viewer?.network.trace ?? services.lastRun()
-    if (trace === undefined) notify('The quiz uses your last run. Grade a program first.')
-    else dispatch({ kind: 'order', trace })
-  }
-
   function openNextTask() {
     const next = allTasks(services.track).find(({ number }) => number === getDebrief(state.run)?.next?.number)
     if (next === undefined) return
@@ -190,8 +184,6 @@ export function createSession(
         return void showStudy(services, store)
       case 'read-about':
         return void showStudy(services, store, intent.tab)
-      case 'order':
-        return attempt(startOrderQuiz)
       case 'solution': {
         const sources = attempt(() => state.task && services.revealSolution(state.task.task))
         return sources && dispatch({ kind: 'run-overlay', overlay: { kind: 'solution', sources } })

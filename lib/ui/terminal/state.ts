@@ -4,7 +4,6 @@ import type { CompareState } from './compare/state.ts'
 import type { ExploreState } from './explore/search.ts'
 import type { FanoutState } from './fanout/state.ts'
 import type { LwwState } from './lww/state.ts'
-import type { OrderState } from './order/state.ts'
 import type { PlayState } from './play/state.ts'
 import type { RunState } from './run/state.ts'
 import type { StudyState } from './study/state.ts'
@@ -13,7 +12,7 @@ import type { TrackState } from './track/state.ts'
 
 export type AppState = {
   size: TerminalSize
-  screen: 'track' | 'task' | 'run' | 'play' | 'compare' | 'explore' | 'fanout' | 'lww' | 'order' | 'study'
+  screen: 'track' | 'task' | 'run' | 'play' | 'compare' | 'explore' | 'fanout' | 'lww' | 'study'
   isHelpOpen: boolean
   /** The hint that is open over the task or run screen. */
   hintLevel?: number | undefined
@@ -28,8 +27,6 @@ export type AppState = {
   explore: ExploreState
   fanout?: FanoutState | undefined
   lww?: LwwState | undefined
-  /** The happens-before quiz, and the screen to return to. */
-  order?: (OrderState & { from: AppState['screen']; score: number }) | undefined
   study?: StudyState | undefined
   /** Explains why no editor is available, if none is. */
   editorError: string | undefined

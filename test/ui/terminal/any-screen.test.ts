@@ -14,7 +14,6 @@ const screens = [
   { screen: 'study', keys: ['s'], title: 'Study', text: /Why flood\?/ },
   { screen: 'fanout', keys: ['f'], title: 'Fanout calculator', text: /Nodes \(N\)/ },
   { screen: 'lost write', keys: ['l'], title: 'The lost write', text: /n1 has nothing/ },
-  { screen: 'order quiz', keys: ['o'], title: /^(A before B|Happens-before quiz)/, text: /110 ms/ },
   { screen: 'help', keys: ['?'], title: 'Keys', text: /Open the task/ },
 ]
 

@@ -51,7 +51,6 @@ export function fakeServices(
     recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }),
     revealSolution: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
     lastResult: () => undefined,
-    lastRun: () => ringTrace(),
     isCurrent: async () => true,
     watchRecord: () => () => {},
     recordHint(_task, level) {

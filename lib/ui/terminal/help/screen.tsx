@@ -10,7 +10,6 @@ import { listHelpSections } from './sections.ts'
 const screenNames: Record<string, string> = {
   track: 'task list',
   lww: 'lost write',
-  order: 'quiz',
   play: 'playground',
 }
 

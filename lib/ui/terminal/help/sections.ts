@@ -45,7 +45,7 @@ const intentsBySection: Record<string, Intent['kind'][]> = {
     'cycle-run',
     'cycle-failure',
   ],
-  Learn: ['read-about', 'study', 'order', 'fanout', 'lww'],
+  Learn: ['read-about', 'study', 'fanout', 'lww'],
   General: ['back', 'help', 'quit'],
 }
 

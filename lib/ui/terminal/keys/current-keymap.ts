@@ -3,7 +3,6 @@ import { exploreKeys } from '../explore/keys.ts'
 import { fanoutKeys } from '../fanout/keys.ts'
 import { hintKeys } from '../hints/keys.ts'
 import { lwwKeys } from '../lww/keys.ts'
-import { orderKeys } from '../order/keys.ts'
 import { getPlayKeymap } from '../play/keys.ts'
 import { getRunKeymap } from '../run/keys.ts'
 import type { AppState } from '../state.ts'
@@ -28,7 +27,6 @@ const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
   compare: () => compareKeys,
   explore: () => exploreKeys,
   lww: () => lwwKeys,
-  order: () => orderKeys,
   study: getStudyKeymap,
 }
 

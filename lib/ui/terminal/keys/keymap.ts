@@ -16,8 +16,6 @@ type SessionCommand =
   | { kind: 'open' | 'back' | 'quit' | 'grade' | 'explore' | 'hint' | 'hint-reveal' | 'edit' | 'watch' }
   /** Replaces an untouched stub with the learner's code for an earlier task. */
   | { kind: 'start-from' }
-  /** Starts the happens-before quiz on the displayed run, or else the last saved one. */
-  | { kind: 'order' }
   | { kind: 'lww-play' | 'study' | 'study-task' | 'next-task' | 'solution' | 'compare' }
   | { kind: 'playground' }
   | { kind: 'playground-save'; format: PlaygroundFormat }

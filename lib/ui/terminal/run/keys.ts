@@ -2,7 +2,6 @@ import { hasRounds } from '../../text/propagation/rounds.ts'
 import { compare } from '../compare/keys.ts'
 import { bind, bindPair, type KeyBinding, type Keymap, type StepKind } from '../keys/keymap.ts'
 import { appKeys, back, playbackDisabledReason, scrolling } from '../keys/shared-bindings.ts'
-import { orderQuiz } from '../order/keys.ts'
 import type { AppState } from '../state.ts'
 import { edit, grade, hint, playground, restart, watch } from '../task/keys.ts'
 import { codeKeys, showMessageCode, showStepCode } from './code-keys.ts'
@@ -189,7 +188,6 @@ function listGradingKeys(state: AppState): KeyBinding[] {
     selectFailure,
     // The debrief doesn't show a run.
     ...(tab === 'Debrief' ? [] : [...viewerKeys, selectRun]),
-    { ...orderQuiz, enabled: hasViewer },
     ...ifTask(nextTask, compare, hint, ...studyKeys, restart, watch),
   ]
 }

@@ -1,6 +1,5 @@
 import { bind, bindPair, type Keymap } from '../keys/keymap.ts'
 import { back, help, interrupt, quit, scrolling } from '../keys/shared-bindings.ts'
-import { orderQuiz } from '../order/keys.ts'
 import { getCodeLine } from '../run/code.ts'
 import { getReport } from '../run/state.ts'
 import { getAdjacentPage, isWide } from './state.ts'
@@ -66,5 +65,5 @@ const startFrom = bind('s', 'start-from', 'Start from your code for an earlier t
 const primary = [turnPage, playProblem, edit, startFrom, grade, result, hint, back]
 
 export const taskKeys: Keymap = {
-  bindings: [...primary, playground, watch, restart, orderQuiz, quit, help, ...scrolling, interrupt],
+  bindings: [...primary, playground, watch, restart, quit, help, ...scrolling, interrupt],
 }

@@ -1,7 +1,6 @@
 import { compare } from '../compare/keys.ts'
 import { bind, type Keymap } from '../keys/keymap.ts'
 import { appKeys, bindSelection, interrupt } from '../keys/shared-bindings.ts'
-import { orderQuiz } from '../order/keys.ts'
 import { getSelectedEntry } from './state.ts'
 
 const open = bind('enter', 'open', 'Open the task', {
@@ -18,7 +17,6 @@ export const trackKeys: Keymap = {
     bind('f', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
     bind('l', 'lww', 'See how last-writer-wins loses a write', { label: 'lost write' }),
     bind('s', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
-    orderQuiz,
     bind('esc', 'track-search-end', 'Clear the search', {
       label: 'clear',
       enabled: ({ track }) => track.query !== '' || 'There is no search to clear.',

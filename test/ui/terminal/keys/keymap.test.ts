@@ -31,7 +31,6 @@ const keymaps: { [name: string]: Keymap } = {
   compare: getKeymap({ ...state, screen: 'compare' }),
   lww: getKeymap({ ...state, screen: 'lww' }),
   guess: getKeymap({ ...state, screen: 'fanout', fanout: quiz }),
-  order: getKeymap({ ...state, screen: 'order' }),
   study: getKeymap({ ...state, screen: 'study' }),
   help: getKeymap({ ...state, isHelpOpen: true }),
   hints: getKeymap({ ...state, hintLevel: 1 }),
@@ -61,19 +60,13 @@ describe.each(Object.entries(keymaps))('the keys of %s', (_, { bindings }) => {
 })
 
 describe('every screen but the search', () => {
-  it.each(['track', 'task', 'run', 'fanout', 'guess', 'lww', 'order', 'study', 'help'])(
-    '%s quits on q',
-    (name) => {
-      expect(findBinding(keymaps[name] as Keymap, 'q')?.intent).toEqual({ kind: 'quit' })
-    },
-  )
+  it.each(['track', 'task', 'run', 'fanout', 'guess', 'lww', 'study', 'help'])('%s quits on q', (name) => {
+    expect(findBinding(keymaps[name] as Keymap, 'q')?.intent).toEqual({ kind: 'quit' })
+  })
 
-  it.each(['track', 'task', 'run', 'fanout', 'guess', 'lww', 'order', 'study'])(
-    '%s shows its keys with ?',
-    (name) => {
-      expect(findBinding(keymaps[name] as Keymap, '?')?.intent).toEqual({ kind: 'help', open: true })
-    },
-  )
+  it.each(['track', 'task', 'run', 'fanout', 'guess', 'lww', 'study'])('%s shows its keys with ?', (name) => {
+    expect(findBinding(keymaps[name] as Keymap, '?')?.intent).toEqual({ kind: 'help', open: true })
+  })
 })
 
 describe('a disabled key', () => {
