@@ -176,12 +176,20 @@ describe.concurrent('grading in a workspace', () => {
     expect((await runJson('list', { cwd }))[0]).toMatchObject({ status: 'new', stars: 0 })
   })
 
-  it('fails the stub, records the attempt and saves the failing run', async () => {
+  it('calls the stub not started, and records no attempt', async () => {
     const cwd = await createDirWithWorkspace()
+    const { code, stdout } = await runWorkbench('grade 1.1', { cwd })
+    expect(code).toBe(1)
+    expect(stdout).toMatch(/^1\.1 Not started.*workbench show 1\.1\n$/s)
+    expect((await runJson('list', { cwd }))[0]).toMatchObject({ status: 'new' })
+  })
+
+  it('records a failed attempt and saves the failing run', async () => {
+    const cwd = await createDirWithWorkspace()
+    copyFileSync(solutionPath('mistakes/never-forwards.ts'), join(cwd, learnerProgramPath))
     // The workspace is found from the file's path, not from the working directory.
     const { code, stdout } = await runWorkbench(['grade', '1.1', '--file', join(cwd, learnerProgramPath)])
     expect(code).toBe(1)
-    expect(collapseWhitespace(stdout)).toContain('Not written yet')
     expect((await runJson('list', { cwd }))[0]).toMatchObject({ status: 'started', stars: 0 })
     const [, run = ''] = /workbench replay (\S+)/.exec(stdout) ?? []
     const savedRun = join(cwd, 'gossip-workspace', '.workbench', 'runs', `${run}.json`)

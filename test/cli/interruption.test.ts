@@ -29,6 +29,7 @@ describe.skipIf(isWindows).concurrent('grade --watch', () => {
   it('regrades on save, starting with the failed run, and records each attempt', async () => {
     const cwd = await createDirWithWorkspace()
     const file = join(cwd, learnerProgramPath)
+    writeFileSync(file, readFileSync(solutionPath('mistakes/never-forwards.ts')))
     const child = startWorkbench(['grade', '1.1', '--watch'], { cwd })
     const exited = waitForExit(child)
     await waitForOutput(child.stdout, /✗ 1\.1/)

@@ -43,9 +43,9 @@ describe('workbench lww-demo', () => {
     const { race } = await runDemo('--clients 4 --replicas 4 --writes 1 --skew 0 --seed 3')
     expect(listLostWrites(race.lww)).toHaveLength(3)
     expect(listLostWrites(race.vv)).toEqual([])
-    expect(Object.values(race.vv.settledValues)).toEqual(Array(4).fill(['a1', 'b1', 'd1', 'e1']))
+    expect(Object.values(race.vv.settledValues)).toEqual(Array(4).fill(['bread', 'eggs', 'jam', 'milk']))
     expect(race.vv.resolution).toMatchObject({
-      write: { name: 'a1+b1+d1+e1' },
+      write: { name: 'bread+eggs+jam+milk' },
       convergedAt: expect.any(Number),
     })
   })

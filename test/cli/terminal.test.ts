@@ -136,11 +136,23 @@ describe.concurrent('in a terminal', () => {
     expect(terminal.screen().join('\n')).toMatch(/^✓ 1\.1 .*\n.*changed.*npx workbench grade 1\.1$/m)
   })
 
+  it('grade --watch shows only the latest result, with its verdict at the bottom, and quits on q', async () => {
+    const cwd = await createDirWithWorkspace()
+    const args = [executable, 'grade', '1.1', '--watch']
+    const terminal = startInTerminal(process.execPath, args, { columns: 80, rows: 24 }, createCleanEnv(), cwd)
+    await terminal.waitForText(/Not started[^\n]*\nWatching/)
+    copyFileSync(solutionPath('solution.ts'), join(cwd, learnerProgramPath))
+    await terminal.waitForText(/1\.1 Passed[^\n]*\nWatching/)
+    expect(terminal.screen().join('\n')).not.toContain('Not started')
+    terminal.press('q')
+    expect(await terminal.exited).toMatchObject({ exitCode: 0 })
+  })
+
   it('l in the task list opens the lost-write demo', async () => {
     const inputs = [
       { after: /lost write/, keys: 'l' },
       { after: /will write "cart"/, keys: '\u001b[F' },
-      { after: /a2 .*LOST/, keys: 'q' },
+      { after: /milk .*LOST/, keys: 'q' },
     ]
     const { code, text } = await runInTerminal([], { inputs })
     expect(code).toBe(0)

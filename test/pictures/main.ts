@@ -103,7 +103,7 @@ async function captureOtherScreens(): Promise<void> {
   terminal.press('l')
   await terminal.waitForText('Step 1/')
   terminal.press(keys.right.repeat(7))
-  await saveScreenshot('lost-write', 'a2 lost')
+  await saveScreenshot('lost-write', 'milk lost')
 }
 
 function saveProgram(program: string): void {

@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import { loadTrack, type Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import type { Task } from '../../course/track/task.ts'
@@ -16,6 +17,7 @@ import {
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { renderVerdict } from '../../ui/text/report/report-text.ts'
 import { renderRerunResult } from '../../ui/text/report/rerun-text.ts'
 import { renderResultLine, renderResultTotals } from '../../ui/text/report/result-lines.ts'
 import type { Invocation } from '../command.ts'
@@ -111,7 +113,10 @@ function tryToRecord(...args: Parameters<typeof recordGrading>): unknown {
 /** Starting the next tasks early keeps all cores busy during a task's slowest run. */
 const taskLookahead = 2
 
-/** Regrades on every save until interrupted or stdout closes. A UserError doesn't stop it, since the next save may fix it. */
+/**
+ * Regrades on every save until the user quits or stdout closes. A UserError doesn't stop it, since the next save may
+ * fix it.
+ */
 async function watchAndGrade(
   sandbox: ProgramRunner,
   submission: TaskSubmission,
@@ -120,38 +125,61 @@ async function watchAndGrade(
 ): Promise<number> {
   const { context } = invocation
   const progress = await showProgress(context)
+  const quit = listenForQuit(context)
   let passed = false
-  let isFirstRun = true
   /** The most recent failing run, which is rerun first after a save. */
   let failingPlan: Plan | undefined
   const onEvent = (event: GradeEvent) => {
+    if (quit.aborted) return
     progress(event)
     if (event.kind === 'rerun') context.print(...renderRerunResult(event, context.style))
   }
-  for await (const _ of watchChanges(submission.file)) {
-    context.notify(
-      isFirstRun ? `Watching ${submission.file}. Save to regrade, or press Ctrl-C to quit.` : '\nRegrading.',
-    )
-    isFirstRun = false
+
+  async function gradeOnce(): Promise<void> {
+    resolveSubmission(submission.task, submission.file, context)
+    const result = await gradeSubmission(sandbox, submission, context, {
+      seed,
+      onEvent,
+      ...(failingPlan && { rerunPlan: failingPlan }),
+    })
+    context.signal.throwIfAborted()
+    quit.throwIfAborted()
+    const recordError = tryToRecord(submission, result, seed, context)
+    const { report, featuredRun } = result
+    await printResult(submission, result, sandbox, invocation)
+    // A long report scrolls its first line off the screen.
+    if (context.interactive) context.print('', ...renderVerdict(report, context.style))
+    passed = isPassed(report)
+    failingPlan = passed ? undefined : (featuredRun?.plan ?? failingPlan)
+    if (recordError !== undefined) throw recordError
+  }
+
+  const hasQuit = once(quit, 'abort')
+  if (!context.interactive)
+    context.notify(`Watching ${submission.file}. Save to regrade, or press Ctrl-C to quit.`)
+  for await (const _ of watchChanges(submission.file, quit)) {
+    if (context.interactive) console.clear()
     try {
-      resolveSubmission(submission.task, submission.file, context)
-      const result = await gradeSubmission(sandbox, submission, context, {
-        seed,
-        onEvent,
-        ...(failingPlan && { rerunPlan: failingPlan }),
-      })
-      context.signal.throwIfAborted()
-      const recordError = tryToRecord(submission, result, seed, context)
-      const { report, featuredRun } = result
-      await printResult(submission, result, sandbox, invocation)
-      passed = isPassed(report)
-      failingPlan = passed ? undefined : (featuredRun?.plan ?? failingPlan)
-      if (recordError !== undefined) throw recordError
+      await Promise.race([gradeOnce(), hasQuit])
     } catch (error) {
       if (!(error instanceof UserError)) throw error
       context.notify(error.message)
     }
-    if (context.isStdoutClosed()) break
+    if (quit.aborted || context.isStdoutClosed()) break
+    context.notify(context.interactive ? 'Watching. Save to regrade, or press q to quit.' : '')
   }
   return passed ? 0 : 1
+}
+
+/** Aborts when the user presses q. Without a terminal, it never aborts. */
+function listenForQuit({ interactive, onExit }: CliContext): AbortSignal {
+  const controller = new AbortController()
+  if (!interactive) return controller.signal
+  process.stdin.setRawMode(true).on('data', (keys) => {
+    // Raw mode turns Ctrl-C into an ordinary key.
+    if (keys.includes('\x03')) process.emit('SIGINT', 'SIGINT')
+    else if (keys.includes('q')) controller.abort()
+  })
+  onExit(() => process.stdin.setRawMode(false).pause())
+  return controller.signal
 }

@@ -1,8 +1,16 @@
 import type { Hint } from './task-text.ts'
 
+const minSpoilerLines = 10
+
+/** A hint gives the solution away if it has a long listing, or code that isn't about a specific check. */
+export function isSpoiler({ text, checks }: Hint): boolean {
+  const listings = Array.from(text.matchAll(/^```ts\n(.*?)\n```/gms), ([, code = '']) => code)
+  return listings.some((code) => checks.length === 0 || code.split('\n').length >= minSpoilerLines)
+}
+
 /**
- * Picks the first unseen hint, preferring hints about failed checks. Once all are seen, repeats the last one.
- * `failed` is ordered most important first.
+ * Picks the first unseen hint, preferring hints about failed checks. Spoilers come after all other hints. Once all are
+ * seen, repeats the last one. `failed` is ordered most important first.
  */
 export function pickNextHint(
   hints: readonly Hint[],
@@ -10,9 +18,11 @@ export function pickNextHint(
   failed: readonly { id: string }[],
 ): Hint | undefined {
   const unseen = hints.filter(({ level }) => !seen.includes(level))
+  const gentle = unseen.filter((hint) => !isSpoiler(hint))
+  const choices = gentle.length > 0 ? gentle : unseen
   const filterRelevant = (candidates: readonly Hint[]) =>
     failed.flatMap(({ id }) => candidates.filter(({ checks }) => checks.includes(id)))
-  return filterRelevant(unseen)[0] ?? unseen[0] ?? filterRelevant(hints).at(-1) ?? hints.at(-1)
+  return filterRelevant(choices)[0] ?? choices[0] ?? filterRelevant(hints).at(-1) ?? hints.at(-1)
 }
 
 /** Seen hints in the order they were shown, then the rest in the order they would be shown. This order numbers them. */

@@ -36,23 +36,25 @@ function getFingerprint(path: string): string {
   }
 }
 
-/** Yields once immediately, then after each change. Changes made while the consumer is busy are coalesced. */
-export async function* watchChanges(file: string): AsyncGenerator<void> {
+/** Yields at once, then after each change, until `signal` aborts. Changes made while the consumer is busy are coalesced. */
+export async function* watchChanges(file: string, signal: AbortSignal): AsyncGenerator<void> {
   let changed = true
   let wake = () => {}
   const stop = startWatching(file, () => {
     changed = true
     wake()
   })
+  signal.addEventListener('abort', () => wake())
   try {
-    for (;;) {
-      if (!changed) {
+    while (!signal.aborted) {
+      if (changed) {
+        changed = false
+        yield
+      } else {
         await new Promise<void>((resolve) => {
           wake = resolve
         })
       }
-      changed = false
-      yield
     }
   } finally {
     stop()

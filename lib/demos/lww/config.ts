@@ -27,7 +27,7 @@ export function planWrites(
   const slotMs = (writesTo - writesFrom) / writes
   const planned = Array.from({ length: clients }, (_, client) =>
     Array.from({ length: writes }, (_, write) => ({
-      name: formatWriteName(client, write),
+      name: nameGrocery((writes - 1 - write) * clients + client),
       client: `c${client + 1}`,
       node: replicaForClient(client, replicas),
       at: Math.round(writesFrom + pickPosition(write) * slotMs),
@@ -36,13 +36,13 @@ export function planWrites(
   return planned.flat().sort((a, b) => a.at - b.at)
 }
 
-/** The first client writes a1, a2 and so on; the second writes b1, b2. */
-function formatWriteName(client: number, write: number): string {
-  return `${letters.charAt(client)}${write + 1}`
-}
+/** The clients' last writes decide the outcome, so they get the first names. */
+const groceries = 'milk bread eggs jam tea rice figs salt oats ham nuts corn soup kale tofu limes'.split(' ')
 
-/** Skips c and n, which would look like client and node IDs. */
-const letters = 'abdefghijklmopqrstuvwxyz'
+function nameGrocery(index: number): string {
+  const round = Math.floor(index / groceries.length)
+  return `${groceries[index % groceries.length]}${round === 0 ? '' : round + 1}`
+}
 
 /** The last replica that receives writes. Skew on a replica without writes would have no effect. */
 export function fastClockNode({ clients, replicas }: Pick<RaceConfig, 'clients' | 'replicas'>): string {

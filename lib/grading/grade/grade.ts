@@ -31,6 +31,8 @@ export type GradeOptions = {
   grader: Grader
   /** Absolute path of the program. */
   file: string
+  /** Whether `file` is the unedited stub. */
+  isStub?: boolean
   /** A prebuilt bundle to use instead of building `file`. */
   bundled?: BundleResult
   /** The program and its arguments as the user typed them, if it runs as real processes. */
@@ -172,6 +174,7 @@ async function gradeBundle(
     slug: task.slug,
     file,
     programHash: hashBundle(bundled),
+    ...(options.isStub && { isStub: true }),
     verdict: checks.some(isFailed) ? 'violated' : 'passed',
     problem: '',
     ...fatalError,

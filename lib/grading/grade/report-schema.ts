@@ -117,6 +117,7 @@ export const reportSchema = z.object({
   endedIn: z.object({ ...run, replay: string.optional(), circumstances: strings }).optional(),
   stars: count.max(maxStars),
   isReplay: z.literal(true).optional(),
+  isStub: z.literal(true).optional(),
   explorable: z.literal(true).optional(),
   durationMs: time,
   realTime: z.object({ scenarios: count, of: count, uninjectedFaults }).optional(),

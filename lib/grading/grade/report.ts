@@ -26,6 +26,8 @@ export type Report = {
   stars: number
   /** Set if only one run was graded, so that a pass says nothing about the task. */
   isReplay?: true
+  /** Set if the file is the unedited stub, so that its failures mean only that the task isn't started. */
+  isStub?: true
   /** Set after a pass if the task supports `workbench explore`. */
   explorable?: true
   /** 0 if timing was omitted to keep the report reproducible. */

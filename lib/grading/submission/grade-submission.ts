@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { findPackageRoot } from '../../course/track/root.ts'
+import { isUntouchedStub } from '../../course/track/stubs.ts'
 import type { UserSession } from '../../course/workspace/learner.ts'
 import { recordAttempt } from '../../course/workspace/record.ts'
 import type { TaskSubmission } from '../../course/workspace/submission.ts'
@@ -27,10 +29,11 @@ export async function gradeSubmission(
   ])
   const grader = await loadGrader(findPackageRoot(), task)
   const debrief = options.skipDebrief ? {} : { passed: listPassedPrograms(workspace) }
-  return grade({ task, grader, file, sandbox, now, ...options, ...debrief })
+  const isStub = isUntouchedStub(readFileSync(file, 'utf8'))
+  return grade({ task, grader, file, isStub, sandbox, now, ...options, ...debrief })
 }
 
-/** Saves the failing runs and, for a workspace file, records the attempt. Throws a UserError if recording fails. */
+/** Saves the failing runs and, for an edited workspace file, records the attempt. Throws a UserError if recording fails. */
 export function recordGrading(
   submission: TaskSubmission,
   result: GradeResult,
@@ -44,6 +47,7 @@ export function recordGrading(
   const { date, notify } = session
   const { task, verdict, stars } = report
   tryRefreshTypes(workspace)
+  if (report.isStub) return
   const { notice } = recordAttempt(workspace, { task, at: date(), verdict, stars, seed })
   if (notice !== undefined) notify(notice)
 }

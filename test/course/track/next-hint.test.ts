@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { pickNextHint } from '../../../lib/course/track/next-hint.ts'
+import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
+import { isSpoiler, orderHints, pickNextHint } from '../../../lib/course/track/next-hint.ts'
+import { readTaskHints } from '../../../lib/course/track/task-text.ts'
 
 const hints = [
   { level: 1, checks: [], text: '' },
@@ -25,6 +27,15 @@ describe('pickNextHint', () => {
     expect(pickLevel([4], 'edges', 'reads')).toBe(2)
     expect(pickLevel([4, 2], 'edges', 'reads')).toBe(3)
     expect(pickLevel([4, 2, 3], 'edges', 'reads')).toBe(1)
+  })
+
+  it.each(allTasks(loadTrack()))('keeps the solution of $number for last, whichever check failed', (task) => {
+    const taskHints = readTaskHints(task)
+    for (const id of taskHints.flatMap(({ checks }) => checks)) {
+      const spoilers = orderHints(taskHints, [], [{ id }]).map(isSpoiler)
+      expect(spoilers[0]).toBe(false)
+      expect(spoilers).toEqual(spoilers.toSorted())
+    }
   })
 
   it('repeats the last relevant hint once all have been seen', () => {

@@ -20,16 +20,16 @@ describe('buildRaceSteps', () => {
   it('lists the values that each replica receives by gossip', () => {
     expect(
       gossipSteps(buildRaceSteps(runRaceInProcess())).map(({ node, newValues }) => `${node} ${newValues}`),
-    ).toEqual(['n1 b2', 'n2 a2', 'n1 a2+b2'])
+    ).toEqual(['n1 bread', 'n2 milk', 'n1 bread+milk'])
   })
 
   it("includes each write's timestamp and version vector", () => {
     const writes = buildRaceSteps(runRaceInProcess()).filter((step) => step.kind === 'write')
     expect(writes.map(({ write: { lww, vv } }) => [vv.name, lww.localTime - lww.receivedAt, vv.vc])).toEqual([
-      ['b1', 500, { c2: 1 }],
-      ['a1', 0, { c1: 1 }],
-      ['b2', 500, { c2: 2 }],
-      ['a2', 0, { c1: 2 }],
+      ['jam', 500, { c2: 1 }],
+      ['eggs', 0, { c1: 1 }],
+      ['bread', 500, { c2: 2 }],
+      ['milk', 0, { c1: 2 }],
     ])
   })
 

@@ -37,9 +37,11 @@ it('screen-reader mode reads the lost write as sentences, and steps only on requ
   terminal.press('p')
   await terminal.waitForText(/Step 1\/13.*Playback is off for screen readers/s)
   terminal.press(right.repeat(7))
-  await terminal.waitForText(/Last writer wins.*n1 has b2.*a2 lost.*Version vectors.*n1 has a2 \{c1:2\}/s)
+  await terminal.waitForText(
+    /Last writer wins.*n1 has bread.*milk lost.*Version vectors.*n1 has bread \{c2:2\}/s,
+  )
   terminal.press(end)
-  await terminal.waitForText(/a2, [^\n]*c1 at n1[^\n]*LOST/)
+  await terminal.waitForText(/milk, [^\n]*c1 at n1[^\n]*LOST/)
   expect(terminal.output()).not.toMatch(/Timeline|[─│╭◆]/)
 })
 
@@ -48,7 +50,7 @@ it('draws the lost write in ASCII outside a UTF-8 locale', async () => {
   terminal.press('l')
   await terminal.waitForText('Step 1/13')
   terminal.press(right.repeat(7))
-  await terminal.waitForText(/Timeline.*x a2 lost/s)
+  await terminal.waitForText(/Timeline.*x milk lost/s)
   terminal.press(end)
   await terminal.waitForText('LOST')
   expect(terminal.frames.flatMap(({ lines }) => lines).filter((line) => /[^ -~]/.test(line))).toEqual([])

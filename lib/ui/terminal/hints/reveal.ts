@@ -1,7 +1,8 @@
+import { isSpoiler } from '../../../course/track/next-hint.ts'
 import { formatError } from '../format-error.ts'
 import type { TuiServices } from '../services.ts'
 import type { AppStore } from '../store.ts'
-import { chooseHint, isHintRevealed, isSpoiler } from './state.ts'
+import { chooseHint, isHintRevealed } from './state.ts'
 
 export function showHint(services: TuiServices, store: AppStore): void {
   const hint = chooseHint(store.getState())

@@ -1,4 +1,5 @@
 import { Box, Text } from 'ink'
+import { isSpoiler } from '../../../course/track/next-hint.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import { formatStepTime } from '../../../grading/grade/failure-details.ts'
 import type { CheckResult } from '../../../grading/grade/report.ts'
@@ -14,7 +15,7 @@ import { listFailedChecks } from '../run/failures.ts'
 import { getReport } from '../run/state.ts'
 import type { AppState } from '../state.ts'
 import { CheckList } from '../task/checks.tsx'
-import { isHintRevealed, isSpoiler, listHints } from './state.ts'
+import { isHintRevealed, listHints } from './state.ts'
 
 /** Opens over the task or run screen. */
 export function HintsScreen({ state }: { state: AppState }) {

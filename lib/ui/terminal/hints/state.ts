@@ -3,14 +3,6 @@ import type { Hint } from '../../../course/track/task-text.ts'
 import { listFailedChecks } from '../run/failures.ts'
 import type { AppState } from '../state.ts'
 
-const minSpoilerLines = 10
-
-/** A hint gives the solution away if it has a long listing, or code that isn't about a specific check. */
-export function isSpoiler({ text, checks }: Hint): boolean {
-  const listings = Array.from(text.matchAll(/^```ts\n(.*?)\n```/gms), ([, code = '']) => code)
-  return listings.some((code) => checks.length === 0 || code.split('\n').length >= minSpoilerLines)
-}
-
 export function isHintRevealed({ task, hintLevel }: AppState): boolean {
   return task?.progress.hints.some((level) => level === hintLevel) ?? false
 }

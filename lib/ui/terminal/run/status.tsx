@@ -22,7 +22,8 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
     const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]
     return paint('accent', `${spinner} ${isShrinking(run) ? 'shrinking (any key skips)' : 'grading'}`)
   }
-  const { verdict, stars, checks } = outcome.report
+  const { verdict, stars, checks, isStub } = outcome.report
+  if (isStub) return paint('strong', 'not started')
   if (verdict === 'passed')
     return `${paint('fresh', `${symbols.passed} passed`)} ${paint('star', symbols.star.repeat(stars))}`.trim()
   const label =

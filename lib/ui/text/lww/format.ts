@@ -15,7 +15,7 @@ export function findWriteByName({ writes, resolution }: RaceOutcome, name: strin
   )
 }
 
-/** A version with its timestamp or vector: "a2 (2.464 s)" or "a2 {c1:2}". */
+/** A version with its timestamp or vector: "milk (2.464 s)" or "milk {c1:2}". */
 export function formatVersion(name: string, mode: ConflictMode, outcome: RaceOutcome): string {
   const write = findWriteByName(outcome, name)
   if (write === undefined) return name

@@ -42,8 +42,8 @@ export function describeRaceStep(step: RaceStep, demo: LwwDemo): RaceStepDescrip
     case 'read':
       return { event: `clients read at ${quantifier} replicas`, ...describeRead(step, demo) }
     case 'resolve': {
-      const { client, name, node } = step.write
-      return { event: `${client} writes ${name} at ${node}: ok`, ...describeResolution(step, demo) }
+      const { client, node } = step.write
+      return { event: `${client} merges them at ${node}`, ...describeResolution(step, demo) }
     }
     case 'end':
       return { event: 'the outcome of each write', lww: '', vv: '' }

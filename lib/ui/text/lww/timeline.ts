@@ -5,13 +5,13 @@ import type { RaceStep } from '../../../demos/lww/steps.ts'
 import type { Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
 import type { Symbols } from '../symbols.ts'
-import { makeNonBreaking, wrap } from '../text.ts'
+import { makeNonBreaking, truncate, wrap } from '../text.ts'
 import { findDroppedWrites } from './replicas.ts'
 
 type Cell = { text: string; tone?: Tone; fill?: string }
 
 const labelWidth = 9
-const minColumnWidth = 6
+const minColumnWidth = 7
 
 /** A lane and a clock for each of two replicas. Every event gets a column, since some are only milliseconds apart. */
 export function renderRaceTimeline(
@@ -28,7 +28,8 @@ export function renderRaceTimeline(
 
   const renderRow = (label: string, getCell: (step: RaceStep) => Cell) => {
     const cells = events.slice(first, first + columns).map((step, column) => {
-      const { text, tone, fill = ' ' } = getCell(step)
+      const { text: fullText, tone, fill = ' ' } = getCell(step)
+      const text = truncate(fullText, columnWidth, symbols.ellipsis)
       const padding = fill.repeat(Math.max(0, columnWidth - text.length))
       // The first step previews the whole race, so nothing is dimmed.
       if (position >= 0 && first + column > position) return paint('quiet', text + padding)
@@ -81,7 +82,7 @@ function getLaneCell(step: RaceStep, node: string, lost: string[], symbols: Symb
   const write = getWrite(step)
   if (write?.node === node) {
     return lost.includes(write.name)
-      ? { text: `${symbols.failed} ${write.name} `, tone: 'bad' }
+      ? { text: `${symbols.failed} ${write.name}`, tone: 'bad' }
       : { text: symbols.network.origin + write.name, tone: 'title' }
   }
   if (step.kind === 'gossip' && step.node === node) return { text: step.newValues.join(',') }

@@ -23,6 +23,7 @@ export function renderBriefReport(report: Report, style: ReportRenderOptions & {
       report.debrief,
       style,
     )
+  if (report.isStub) return [...renderHeader(report, style), '', ...renderNextStep(report, style)]
   const sections = report.verdict === 'passed' ? [renderTally(report, style)] : renderFailure(report, style)
   return [
     ...renderHeader(report, style),
@@ -30,7 +31,8 @@ export function renderBriefReport(report: Report, style: ReportRenderOptions & {
   ]
 }
 
-export function renderNextStep({ task, verdict }: Report, style: RenderOptions): string[] {
+export function renderNextStep({ task, verdict, isStub }: Report, style: RenderOptions): string[] {
+  if (isStub) return renderSuggestedCommand('Read the task:', `npx workbench show ${task}`, style)
   return verdict === 'passed'
     ? renderSuggestedCommand('See the reference solution:', `npx workbench solution ${task}`, style)
     : renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}`, style)

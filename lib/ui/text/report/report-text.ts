@@ -89,6 +89,7 @@ function dedupeSkipMessages(checks: CheckResult[]): CheckResult[] {
 }
 
 export function renderVerdict(report: Report, { width, paint, symbols }: RenderOptions): string[] {
+  if (report.isStub) return wrapIndented(`${report.task} `, paint('strong', describeVerdict(report)), width)
   const passed = report.verdict === 'passed'
   const tone: Tone = passed ? 'good' : 'bad'
   const prefix = `${passed ? symbols.passed : symbols.failed} ${report.task} `
@@ -102,7 +103,9 @@ export function describeVerdict({
   durationMs,
   realTime,
   isReplay,
-}: Pick<Report, 'verdict' | 'checks' | 'durationMs' | 'realTime' | 'isReplay'>): string {
+  isStub,
+}: Pick<Report, 'verdict' | 'checks' | 'durationMs' | 'realTime' | 'isReplay' | 'isStub'>): string {
+  if (isStub) return 'Not started: the file is still the stub.'
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required && !check.notApplicable)
   switch (verdict) {

@@ -12,6 +12,7 @@ export function renderResultLine(
   report: Report,
   { width, paint, symbols }: RenderOptions,
 ): string {
+  if (report.isStub) return justify(`  ${number} ${title}`, 'not started', width, symbols.ellipsis)
   const { verdict, stars } = report
   const glyph = verdict === 'passed' ? paint('good', symbols.passed) : paint('bad', symbols.failed)
   const outcome =
@@ -27,12 +28,16 @@ export function renderResultTotals(reports: Report[], style: RenderOptions): str
   const sum = (count: (report: Report) => number) =>
     reports.reduce((total, report) => total + count(report), 0)
   const totals = `${reports.length - failed.length} of ${reports.length} tasks passed, with ${sum(({ stars }) => stars)} of ${sum(countStars)} stars.`
-  return [
-    ...wrap(style.paint('strong', totals), style.width),
-    ...(failed[0] === undefined
-      ? renderSuggestedCommand('See what you built, and where to go next:', 'npx workbench status', style)
-      : renderSuggestedCommand('See the first failure:', `npx workbench grade ${failed[0].task}`, style)),
-  ]
+  return [...wrap(style.paint('strong', totals), style.width), ...renderNextCommand(failed, style)]
+}
+
+function renderNextCommand(unfinished: Report[], style: RenderOptions): string[] {
+  const next = unfinished.find(({ isStub }) => !isStub) ?? unfinished[0]
+  if (next === undefined)
+    return renderSuggestedCommand('See what you built, and where to go next:', 'npx workbench status', style)
+  return next.isStub
+    ? renderSuggestedCommand('Read the next task:', `npx workbench show ${next.task}`, style)
+    : renderSuggestedCommand('See the first failure:', `npx workbench grade ${next.task}`, style)
 }
 
 const countStars = ({ checks }: Report) => checks.filter(({ required }) => !required).length

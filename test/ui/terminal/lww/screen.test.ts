@@ -11,22 +11,22 @@ const createRaceSpy = () => vi.fn(async (config: RaceConfig) => runRaceInProcess
 describe('lost write screen', () => {
   it('draws both clocks and the partition, and marks the write once it is lost', async () => {
     const { press } = await renderApp(fakeServices())
-    expect(await press('l')).toMatch(/n1 clock 0\.500.*◆a2.*╌ partition ╌.*◆b2.*n2 clock 1\.000/s)
+    expect(await press('l')).toMatch(/n1 clock 0\.500.*◆milk.*╌ partition ╌.*◆bread.*n2 clock 1\.000/s)
     const text = await press(...stepsToLoss)
-    expect(text).toMatch(/◆a1─+✗ a2/)
-    expect(text).toMatch(/✗ a2 lost.*n1 has a2 \{c1:2\} \| b2 \{c2:2\}/)
+    expect(text).toMatch(/◆eggs─+✗ milk/)
+    expect(text).toMatch(/✗ milk lost.*n1 has bread \{c2:2\} \| milk \{c1:2\}/)
   })
 
   it('scrolls to the second store in a small window', async () => {
     const { press } = await renderApp(fakeServices(), { columns: 40, rows: 12 })
-    expect(await press('l', ...stepsToLoss)).toMatch(/a2 lost.*↓ \d+ more/s)
+    expect(await press('l', ...stepsToLoss)).toMatch(/milk lost.*↓ \d+ more/s)
     expect(await press('page-down', 'page-down')).toContain('Version vectors')
   })
 
   it('loses the other write with less skew', async () => {
     const { press } = await renderApp(fakeServices())
-    expect(await press('l', 'end')).toMatch(/one was lost: a2.*a2 +c1 at n1[^\n]*LOST/s)
-    expect(await press('-', '-', '-')).toMatch(/b2 +c2 at n2.*LOST/)
+    expect(await press('l', 'end')).toMatch(/one was lost: milk.*milk +c1 at n1[^\n]*LOST/s)
+    expect(await press('-', '-', '-')).toMatch(/bread +c2 at n2.*LOST/)
   })
 
   it('accepts keys while loading, and skips outdated configs', async () => {

@@ -20,55 +20,59 @@ describe('describeRaceStep', () => {
     expect(describeSteps().map(({ event }) => event)).toEqual([
       'c1 and c2 will write "cart"',
       'the network splits',
-      'c2 writes b1 at n2: ok',
-      'c1 writes a1 at n1: ok',
-      'c2 writes b2 at n2: ok',
-      'c1 writes a2 at n1: ok',
+      'c2 writes jam at n2: ok',
+      'c1 writes eggs at n1: ok',
+      'c2 writes bread at n2: ok',
+      'c1 writes milk at n1: ok',
       'the partition heals',
-      'n1 receives b2',
-      'n2 receives a2',
+      'n1 receives bread',
+      'n2 receives milk',
       'clients read at both replicas',
-      'c2 writes a2+b2 at n2: ok',
-      'n1 receives a2+b2',
+      'c2 merges them at n2',
+      'n1 receives bread+milk',
       'the outcome of each write',
     ])
   })
 
   it('explains that clock skew drops the later write', () => {
     expect(describeSteps()[7]?.lww).toBe(
-      "n1 drops a2: b2 is stamped 2.700 s, later than a2's 2.464 s. Yet a2 was written 264 ms after b2: n2's clock is 500 ms ahead. c1 got an ack and is never notified.",
+      "n1 drops milk: bread is stamped 2.700 s, later than milk's 2.464 s. Yet milk was written 264 ms after bread: n2's clock is 500 ms ahead. c1 got an ack and is never notified.",
     )
   })
 
   it('reports a lost write even without clock skew', () => {
     const [first, second] = describeSteps({ skewMs: 0 }).slice(7, 9)
-    expect(first?.lww).toBe("n1 keeps a2, and not b2: a2 is stamped 2.464 s, later than b2's 2.200 s.")
+    expect(first?.lww).toBe(
+      "n1 keeps milk, and not bread: milk is stamped 2.464 s, later than bread's 2.200 s.",
+    )
     expect(second?.lww).toBe(
-      "n2 drops b2: a2 is stamped 2.464 s, later than b2's 2.200 s. c2 got an ack and is never notified.",
+      "n2 drops bread: milk is stamped 2.464 s, later than bread's 2.200 s. c2 got an ack and is never notified.",
     )
   })
 
   it('explains the tie-breaker', () => {
     expect(describeSteps({ skewMs: 264 })[7]?.lww).toBe(
-      "n1 drops a2: both are stamped 2.464 s, and the larger node ID wins the tie. Yet a2 was written 264 ms after b2: n2's clock is 264 ms ahead. c1 got an ack and is never notified.",
+      "n1 drops milk: both are stamped 2.464 s, and the larger node ID wins the tie. Yet milk was written 264 ms after bread: n2's clock is 264 ms ahead. c1 got an ack and is never notified.",
     )
   })
 
   it('reports no change if the losing write is already gone', () => {
-    expect(describeSteps()[8]?.lww).toBe('Nothing changes at n2: no replica holds a2 any more.')
+    expect(describeSteps()[8]?.lww).toBe('Nothing changes at n2: no replica holds milk any more.')
   })
 
   it('explains when vectors keep siblings and when they drop versions', () => {
     const steps = describeSteps()
     expect(steps[2]?.vv).toBe(
-      'No clock is used. b1 gets the vector {c2:1}: it includes only this write by c2.',
+      'No clock is used. jam gets the vector {c2:1}: it includes only this write by c2.',
     )
-    expect(steps[5]?.vv).toBe('c1 had read a1, so a2 gets {c1:2}, which dominates {c1:1}: a1 can be dropped.')
+    expect(steps[5]?.vv).toBe(
+      'c1 had read eggs, so milk gets {c1:2}, which dominates {c1:1}: eggs can be dropped.',
+    )
     expect(steps[7]?.vv).toBe(
-      "n1 keeps a2 {c1:2} and b2 {c2:2} as siblings: neither vector dominates, because neither client had read the other's write.",
+      "n1 keeps bread {c2:2} and milk {c1:2} as siblings: neither vector dominates, because neither client had read the other's write.",
     )
     expect(steps[10]?.vv).toBe(
-      'c2 had read a2 and b2, so a2+b2 gets {c1:2, c2:3}, which dominates {c1:2} and {c2:2}: a2 and b2 can be dropped.',
+      'c2 had read bread and milk, so bread+milk gets {c1:2, c2:3}, which dominates {c2:2} and {c1:2}: bread and milk can be dropped.',
     )
   })
 
@@ -90,24 +94,24 @@ describe('race summary', () => {
 
   it('names the lost write and the winner, and notes that the loss was silent', () => {
     const text = renderRaceSummary(demo, style).join(' ')
-    expect(text).toContain('of 4 acknowledged writes, one was lost: a2.')
-    expect(text).toContain('although it was written 264 ms after b2')
+    expect(text).toContain('of 4 acknowledged writes, one was lost: milk.')
+    expect(text).toContain('although it was written 264 ms after bread')
     expect(text).toContain('the loss was silent')
   })
 
   it('names the siblings and the write that resolves them', () => {
     const text = renderRaceSummary(demo, style).join(' ')
     expect(text).toContain('of the same 4 writes, none was lost.')
-    expect(text).toMatch(/a2 \{c1:2\} and b2 \{c2:2\} are concurrent/)
-    expect(text).toMatch(/c2, having read them, wrote a2\+b2 \{c1:2, c2:3\}/)
+    expect(text).toMatch(/bread \{c2:2\} and milk \{c1:2\} are concurrent/)
+    expect(text).toMatch(/c2, having read them, wrote bread\+milk \{c1:2, c2:3\}/)
   })
 
   it('lists the outcome of every write, as a table and as sentences', () => {
     expect(renderWriteOutcomeTable(demo, style).join('\n')).toMatch(
-      /^ +a2 +c1 at n1 +2\.464 s +2\.464 s +LOST +sibling of b2$/m,
+      /^ +milk +c1 at n1 +2\.464 s +2\.464 s +LOST +sibling of bread$/m,
     )
     expect(describeWriteOutcomes(demo)).toContain(
-      'a2, by c1 at n1: last writer wins: LOST; version vectors: sibling of b2.',
+      'milk, by c1 at n1: last writer wins: LOST; version vectors: sibling of bread.',
     )
   })
 })
