@@ -50,14 +50,14 @@ export async function benchPlayground(root: string): Promise<void> {
     // The table's divider comes from the trace, so this includes the simulation.
     const actions: number[] = []
     for (let round = 0; round < 5; round++) {
-      actions.push(await timeKey('p\r', /partitioned since/))
-      actions.push(await timeKey('h', /^(?!.*partitioned since).*Propagation table/s))
+      actions.push(await timeKey('b\r', /partitioned since/))
+      actions.push(await timeKey('b', /^(?!.*partitioned since).*Propagation table/s))
     }
     report('action, median of 10', quantile(actions, 0.5), 150)
     await timeKey(' ', /paused at/)
-    report('rewind', await timeKey('[[', /Rewound/), 1000)
-    await timeKey('[[[[[[[[', /paused at 5\d\./)
-    report('branch', await timeKey('p\r', /partitioned since.*Branched/s), 1000)
+    report('rewind', await timeKey('rr', /Rewound/), 1000)
+    await timeKey('rrrrrrrr', /paused at 5\d\./)
+    report('branch', await timeKey('b\r', /partitioned since.*Branched/s), 1000)
     report('reload', await time(() => appendFileSync(file, '\n'), /Replayed/), 1000)
     clearInterval(sampler)
     print(

@@ -46,7 +46,7 @@ export async function benchScreens(root: string): Promise<void> {
 export async function benchMemory(root: string): Promise<void> {
   const { terminal, task, workspace, save, close } = await openTask(root, '1.1')
   const programs = [...listPrograms(task, 'mistakes'), solutionFile(task)]
-  terminal.press('w')
+  terminal.press(':watch\r')
   await terminal.waitForText('Watch mode is on')
   const samples = { UI: [] as number[], 'UI and runners': [] as number[] }
   for (let index = 0; index < gradingCount; index++) {
@@ -131,7 +131,7 @@ async function benchKeyLatency(terminal: Terminal, number: string): Promise<void
 /** Keys are handled in order, so any backlog of arrows delays the key that follows them. */
 async function benchBacklog(terminal: Terminal, number: string): Promise<void> {
   // The debrief has no clock to step.
-  terminal.press(keys.tab, keys.home)
+  terminal.press(keys.tab, ':start\r')
   for (let index = 0; index < keyCount; index++) {
     // Alternate directions, so that the clock never stops at the end of a short run.
     terminal.press(index % 10 < 5 ? keys.right : keys.left)

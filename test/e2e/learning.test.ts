@@ -41,9 +41,9 @@ describe('in a terminal', () => {
       terminal.press('e')
       // Returning from the editor grades the changed file.
       await terminal.waitForText(/✗ \d+ of \d+ (required )?checks failed/)
-      terminal.press('1')
+      terminal.press(':step 1\r')
       await expectAtEverySize(terminal, task, /▸ 1\. /)
-      terminal.press('b')
+      terminal.press(':violation\r')
       await expectAtEverySize(terminal, task, /│ ✗ \w/)
       // The run number and the check's name identify the selected failure.
       const getStatus = (lines: string[]) =>
@@ -58,14 +58,12 @@ describe('in a terminal', () => {
       const first = getStatus(terminal.frames.at(-1)?.lines ?? [])
       terminal.press(']')
       await terminal.waitForFrame(({ lines }) => getStatus(lines) !== first)
-      terminal.press('[')
-      await terminal.waitForFrame(({ lines }) => getStatus(lines) === first)
       write(programPath(task, 'solution.ts'))
       terminal.press('e')
       await terminal.waitForText('✓ passed')
       await expectAtEverySize(terminal, task, /✓ passed.*\[Debrief\]/s)
       terminal.resize({ columns: 160, rows: 40 })
-      terminal.press('d')
+      terminal.press(':rerun\r')
       await terminal.waitForText(/✓ The last failing run is fixed.*Before your edit.*After/s)
       terminal.press('n')
       await expectAtEverySize(terminal, next)

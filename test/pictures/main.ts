@@ -58,13 +58,13 @@ async function recordDemo(): Promise<void> {
   await saveScreenshot('failure', 'Likely cause')
 
   // Leaving the shrunk run and coming back selects the original, which has a larger table.
-  terminal.press('}{', keys.tab, keys.home, ' ')
+  terminal.press(':next run\r:previous run\r', keys.tab, ':start\r', ' ')
   await terminal.waitForText(/\[Table\].*space pause/s)
   setCaption('Watch the values spread. The partition drops some, and this program never retries')
   await play(4500, 'space play')
   await hold(750, 'space play')
 
-  terminal.press('w')
+  terminal.press(':watch\r')
   setCaption('Add retries and save. Watch mode grades again')
   await hold(1500, 'Watch mode is on')
   saveProgram('solution.ts')
@@ -86,7 +86,7 @@ async function recordDemo(): Promise<void> {
 
 /** Pauses the passing run during the partition. */
 async function captureTable(): Promise<void> {
-  terminal.press('w', keys.home, keys.right.repeat(20))
+  terminal.press(':watch\r:start\r', keys.right.repeat(20))
   await saveScreenshot('table', 'partitioned')
   terminal.press(keys.esc)
   await terminal.waitForText('enter result')

@@ -1,4 +1,5 @@
 import { Box, Text } from 'ink'
+import { ActionListScreen } from './actions/screen.tsx'
 import { CompareScreen } from './compare/screen.tsx'
 import { Footer } from './components/footer.tsx'
 import { ExploreScreen } from './explore/screen.tsx'
@@ -34,8 +35,9 @@ const screens = {
 
 const minSize = { columns: 40, rows: 12 }
 
-function pickScreen({ isHelpOpen, hintLevel, screen }: AppState) {
+function pickScreen({ isHelpOpen, actionList, hintLevel, screen }: AppState) {
   if (isHelpOpen) return HelpScreen
+  if (actionList) return ActionListScreen
   return hintLevel === undefined ? screens[screen] : HintsScreen
 }
 
@@ -63,7 +65,7 @@ export function App({ session, theme }: { session: TuiSession; theme: Theme }) {
                   <Text>{theme.paint('warn', state.notice)}</Text>
                 </Box>
               )}
-              <Footer hints={listKeyHints(getKeymap(state), state, theme.symbols)} />
+              <Footer hints={listKeyHints(getKeymap(state), state)} />
             </>
           )}
         </Box>

@@ -21,6 +21,7 @@ export type AppAction =
   | { kind: 'resize'; size: TerminalSize }
   | { kind: 'notice'; text: string }
   | { kind: 'help'; open: boolean }
+  | { kind: 'actions'; list: AppState['actionList'] }
   | { kind: 'hint-select'; level: number | undefined }
   | { kind: 'hint-step'; by: 1 | -1 }
   | TrackAction
@@ -42,7 +43,7 @@ export type AppAction =
   | { kind: 'study'; texts: StudyTexts; seed: number }
   | StudyAction
   | RunAction
-  | { kind: 'playground-open'; setup: PlaygroundSetup }
+  | { kind: 'playground-open'; setup: PlaygroundSetup; from?: AppState['screen'] }
   | PlayAction
 
 export function reduce(state: AppState, action: AppAction): AppState {
@@ -59,6 +60,8 @@ export function reduce(state: AppState, action: AppAction): AppState {
       return { ...state, notice: action.text }
     case 'help':
       return { ...state, isHelpOpen: action.open }
+    case 'actions':
+      return { ...state, actionList: action.list }
     case 'hint-select':
       return { ...state, hintLevel: action.level }
     case 'hint-step': {
@@ -87,10 +90,9 @@ export function reduce(state: AppState, action: AppAction): AppState {
       return { ...state, screen: 'run', run: problemRun }
     }
     case 'playground-open': {
-      const from = state.screen === 'task' || state.screen === 'run' ? state.screen : undefined
       const setup = { ...action.setup, isPlaying: action.setup.isPlaying && !state.isScreenReader }
       const pausedRun = run?.viewer ? { ...run, viewer: { ...run.viewer, isPlaying: false } } : run
-      return { ...state, screen: 'play', play: openPlayground(setup, from), run: pausedRun }
+      return { ...state, screen: 'play', play: openPlayground(setup, action.from), run: pausedRun }
     }
     case 'back':
       if (state.screen === 'play') return { ...state, screen: play?.from ?? 'track', play: undefined }

@@ -2,16 +2,18 @@ import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { TrackEntry } from '../text/track-text.ts'
+import { listActions } from './actions/list.ts'
 import { startComparison } from './compare/loader.ts'
 import { startSearch } from './explore/search.ts'
 import { formatError } from './format-error.ts'
 import { revealHint, showHint } from './hints/reveal.ts'
-import { getKeymap } from './keys/current-keymap.ts'
+import { getKeymap, getScreenKeymap } from './keys/current-keymap.ts'
+import type { KeyName } from './keys/key-table.ts'
 import {
   findBinding,
   getDisabledReason,
   type Intent,
-  type KeyName,
+  type KeyBinding,
   type ScrollCommand,
 } from './keys/keymap.ts'
 import { createRaceLoader } from './lww/loader.ts'
@@ -134,6 +136,11 @@ export function createSession(
     void loadProblem(services, store)
   }
 
+  function openSelectedTask(): void {
+    const entry = getSelectedEntry(state.track)
+    if (entry) open(entry.task)
+  }
+
   function back() {
     const wasProblem = isProblemRun(state.run)
     if (state.screen === 'run' && grading.stop()) notify('Grading stopped.')
@@ -159,6 +166,7 @@ export function createSession(
       dispatch({ kind: 'play-clock', isPlaying: false })
       return onLeave({ kind: 'edit', file: play.ownFile, ...getErrorLine(play) })
     }
+    if (state.screen === 'track') openSelectedTask()
     const line = getReport(state.run)?.line
     if (state.task !== undefined)
       onLeave({ kind: 'edit', file: state.task.file, ...(line && { line }), ...getCodeLine(state) })
@@ -174,10 +182,8 @@ export function createSession(
     switch (intent.kind) {
       case 'scroll':
         return void events.emit('scroll', intent)
-      case 'open': {
-        const entry = getSelectedEntry(state.track)
-        return entry && open(entry.task)
-      }
+      case 'open':
+        return openSelectedTask()
       case 'lww-play':
         return dispatch({ kind: 'lww-play', now: services.clock.now() })
       case 'study':
@@ -205,9 +211,11 @@ export function createSession(
         return void playDriver.open()
       case 'playground-save':
         return void playDriver.save(intent.format)
-      case 'playground-menu':
-        dispatch({ kind: 'play-picker', picker: undefined })
-        return press(intent.key)
+      case 'run-action': {
+        const action = listActions(getScreenKeymap(state), state)[state.actionList?.index ?? 0]
+        dispatch({ kind: 'actions', list: undefined })
+        return action && trigger(action, 'enter')
+      }
       case 'hint':
         return showHint(services, store)
       case 'hint-reveal':
@@ -228,6 +236,12 @@ export function createSession(
     }
   }
 
+  function trigger(binding: KeyBinding, key: KeyName): unknown {
+    const reason = getDisabledReason(binding, state)
+    if (reason !== undefined) return notify(reason)
+    return handleIntent(typeof binding.intent === 'function' ? binding.intent(key) : binding.intent)
+  }
+
   function press(key: KeyName) {
     savedScroll.clear()
     events.emit('input')
@@ -236,11 +250,7 @@ export function createSession(
     const keymap = getKeymap(state)
     const binding = findBinding(keymap, key)
     if (state.notice !== '') notify('')
-    if (binding !== undefined) {
-      const reason = getDisabledReason(binding, state)
-      if (reason !== undefined) return notify(reason)
-      return handleIntent(typeof binding.intent === 'function' ? binding.intent(key) : binding.intent)
-    }
+    if (binding !== undefined) return trigger(binding, key)
     const character = key === 'space' ? ' ' : key
     if ([...character].length === 1 && keymap.typed !== undefined) handleIntent(keymap.typed(character))
   }

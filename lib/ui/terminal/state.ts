@@ -1,5 +1,6 @@
 import type { Subtrack } from '../../course/track/task.ts'
 import { excludeOptionalTasks, type TrackEntry } from '../text/track-text.ts'
+import type { ActionListState } from './actions/list.ts'
 import type { CompareState } from './compare/state.ts'
 import type { ExploreState } from './explore/search.ts'
 import type { FanoutState } from './fanout/state.ts'
@@ -14,6 +15,7 @@ export type AppState = {
   size: TerminalSize
   screen: 'track' | 'task' | 'run' | 'play' | 'compare' | 'explore' | 'fanout' | 'lww' | 'study'
   isHelpOpen: boolean
+  actionList?: ActionListState | undefined
   /** The hint that is open over the task or run screen. */
   hintLevel?: number | undefined
   /** Shown above the footer until the next key press. */

@@ -19,11 +19,7 @@ export type ClusterStatus = {
 /** A viewer for a run that is still in progress. */
 export function createLiveViewer(trace: Trace, at: number): RunViewerState {
   const node = trace.plan.nodes[0] ?? ''
-  return showRun(
-    { isPlaying: false, speed: 1, node, showsAllMessages: true },
-    buildLiveNetworkView(trace),
-    at,
-  )
+  return showRun({ isPlaying: false, node, showsAllMessages: true }, buildLiveNetworkView(trace), at)
 }
 
 /**
@@ -38,13 +34,12 @@ export function updateLiveViewer(viewer: RunViewerState, trace: Trace, at: numbe
     : next
 }
 
-type Selection = Pick<RunViewerState, 'isPlaying' | 'speed' | 'node' | 'showsAllMessages'> &
-  Partial<RunViewerState>
+type Selection = Pick<RunViewerState, 'isPlaying' | 'node' | 'showsAllMessages'> & Partial<RunViewerState>
 
 const getDiagramEvents = memoizeFold(({ trace }) => foldDiagramEvents(trace.plan))
 
 function showRun(selection: Selection, network: NetworkView, at: number): RunViewerState {
-  const { isPlaying, speed, showsAllMessages } = selection
+  const { isPlaying, showsAllMessages } = selection
   const { nodes } = network.propagation
   const picked = selection.isFollowing === false ? selection : undefined
   const subject = nodes.find((node) => node === picked?.chart?.subject)
@@ -59,7 +54,6 @@ function showRun(selection: Selection, network: NetworkView, at: number): RunVie
       chart,
       at,
       isPlaying,
-      speed,
       node: nodes.includes(selection.node) ? selection.node : (nodes[0] ?? ''),
       step: undefined,
       isFollowing: (subject ?? value) === undefined,

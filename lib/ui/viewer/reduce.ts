@@ -13,7 +13,7 @@ import {
 
 export type RunViewerAction =
   | { kind: 'play' | 'go-to-violation' | 'all-messages' }
-  | { kind: 'step' | 'value' | 'node' | 'message' | 'speed'; by: 1 | -1 }
+  | { kind: 'step' | 'value' | 'node' | 'message'; by: 1 | -1 }
   | { kind: 'clock'; to: 'first' | 'last' }
   | { kind: 'go-to-step'; step: number }
 
@@ -46,17 +46,15 @@ export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): R
       return stepMessage(viewer, action.by)
     case 'all-messages':
       return rebuildDiagram({ ...viewer, showsAllMessages: !viewer.showsAllMessages })
-    case 'speed':
-      return { ...viewer, speed: Math.max(1 / 8, Math.min(8, viewer.speed * 2 ** action.by)) }
   }
 }
 
-/** Advances by `elapsedMs` of real time. At normal speed, a run plays for 2 to 10 seconds. */
+/** Advances by `elapsedMs` of real time. A run plays for 2 to 10 seconds. */
 export function advancePlayback(viewer: RunViewerState, elapsedMs: number): RunViewerState {
-  const { isPlaying, timeline, at, speed } = viewer
+  const { isPlaying, timeline, at } = viewer
   if (!isPlaying) return viewer
   const durationMs = Math.max(2000, Math.min(10_000, timeline.length * 250))
-  const position = Math.min(1, timeToPosition(timeline, at) + (elapsedMs * speed) / durationMs)
+  const position = Math.min(1, timeToPosition(timeline, at) + elapsedMs / durationMs)
   return { ...viewer, at: positionToTime(timeline, position), isPlaying: position < 1 }
 }
 

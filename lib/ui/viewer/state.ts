@@ -40,7 +40,6 @@ export type RunViewerState = {
   /** The clock, in simulated ms. */
   at: number
   isPlaying: boolean
-  speed: number
   node: string
   /** The selected explanation step. If undefined, the selection follows the clock. */
   step: number | undefined
@@ -83,7 +82,6 @@ export function createViewer(
       chart,
       at: 0,
       isPlaying: autoplay && !explanation,
-      speed: 1,
       node:
         findUnreachedNode(explanation) ??
         explanation?.violation.node ??

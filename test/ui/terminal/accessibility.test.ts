@@ -34,7 +34,7 @@ it('screen-reader mode reads the lost write as sentences, and steps only on requ
   const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
   terminal.press('l')
   await terminal.waitForText('Step 1/13')
-  terminal.press('p')
+  terminal.press(' ')
   await terminal.waitForText(/Step 1\/13.*Playback is off for screen readers/s)
   terminal.press(right.repeat(7))
   await terminal.waitForText(
@@ -59,6 +59,6 @@ it('draws the lost write in ASCII outside a UTF-8 locale', async () => {
 it('screen-reader mode reads the whole help without scrolling', async () => {
   const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
   terminal.press('?')
-  await terminal.waitForText('ctrl-c: Quit immediately')
-  expect(terminal.output()).toContain(': Open the task')
+  await terminal.waitForText('q: Quit')
+  expect(terminal.output()).toContain('enter: Open or confirm')
 })

@@ -14,7 +14,7 @@ const screens = [
   { screen: 'study', keys: ['s'], title: 'Study', text: /Why flood\?/ },
   { screen: 'fanout', keys: ['f'], title: 'Fanout calculator', text: /Nodes \(N\)/ },
   { screen: 'lost write', keys: ['l'], title: 'The lost write', text: /n1 has nothing/ },
-  { screen: 'help', keys: ['?'], title: 'Keys', text: /Open the task/ },
+  { screen: 'help', keys: ['?'], title: 'Keys', text: /Open or confirm/ },
 ]
 
 async function open({ keys, text }: (typeof screens)[number]): Promise<Terminal> {

@@ -8,7 +8,7 @@ import { renderApp } from './render.tsx'
 
 beforeAll(preloadMarkdown)
 
-const anyKey = fc.constantFrom('enter', 'esc', 'tab', 'down', 'right', 'end', ...'ghos/?')
+const anyKey = fc.constantFrom('enter', 'esc', 'tab', 'down', 'right', 'end', ...'ghs/?:')
 
 it.each(sizes)('stays within $columns × $rows after random keys', async (size) => {
   const { press } = await renderApp(fakeServices(), size)
@@ -19,15 +19,26 @@ it.each(sizes)('stays within $columns × $rows after random keys', async (size) 
   }
 })
 
-it('explains disabled keys in the help', async () => {
+it.each([[[]], [['enter']], [['enter', 'g']]])('fits the help on one screen after %j', async (keys) => {
   const { press } = await renderApp(fakeServices())
-  expect(await press('enter', '?', 'end')).toContain('Show the last result. No result yet.')
+  const help = await press(...keys, '?')
+  expect(help).toMatch(/Star earned.*q +Quit/s)
+  expect(help).not.toMatch(/\d+ more/)
 })
 
-it('scrolls the help, and names the keys for that', async () => {
+it.each(['esc', 'q'])('closes the help on %s', async (key) => {
   const { press } = await renderApp(fakeServices())
-  expect(await press('?')).toMatch(/Actions.*↓ \d+ more.*↑ ↓ scroll/s)
-  expect(await press('end')).toMatch(/Symbols.*↑ \d+ more/s)
+  const before = await press()
+  expect(await press('?', key)).toBe(before)
+})
+
+it('filters the action list, and explains an unavailable action', async () => {
+  const { press } = await renderApp(fakeServices())
+  expect(await press('enter', ':')).toMatch(/watch mode.*g +Grade your program/s)
+  const filtered = await press(...'last res')
+  expect(filtered).toContain('Show the last result (unavailable)')
+  expect(filtered).not.toContain('Grade your program')
+  expect(await press('enter')).toContain('No result yet.')
 })
 
 it('wraps a long notice, and keeps the help key in a narrow footer', async () => {

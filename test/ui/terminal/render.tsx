@@ -8,6 +8,7 @@ import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
 import { createSession } from '../../../lib/ui/terminal/session.ts'
 import { paintPlain } from '../../../lib/ui/text/paint.ts'
 import { unicodeSymbols } from '../../../lib/ui/text/symbols.ts'
+import { toKeys } from './start-session.ts'
 
 const defaultSize = { columns: 80, rows: 24 }
 
@@ -31,7 +32,7 @@ export async function renderAt(element: ReactElement, { columns, rows } = defaul
   return { ...ink, text: () => stripVTControlCharacters(ink.lastFrame() ?? '') }
 }
 
-/** Renders the whole UI. `press` takes key names, and resolves to the frame that shows the latest state. */
+/** Renders the whole UI. `press` takes key names or actions (see `toKeys`), and resolves to the frame that shows the latest state. */
 export async function renderApp(services: TuiServices, size = defaultSize) {
   const session = createSession(services, { size, isScreenReader: false, onLeave() {} })
   onTestFinished(session.close)
@@ -40,7 +41,7 @@ export async function renderApp(services: TuiServices, size = defaultSize) {
     size,
   )
   const press = async (...keys: string[]) => {
-    for (const key of keys) await settle(() => session.press(key))
+    for (const key of keys.flatMap(toKeys)) await settle(() => session.press(key))
     await settle(() => session.events.emit('input'))
     return ink.text()
   }

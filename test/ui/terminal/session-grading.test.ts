@@ -34,7 +34,7 @@ describe('grading', () => {
       message: 'Internal error: no more processes',
       isInternal: true,
     })
-    press('r')
+    press('g')
     await flushPromises()
     expect(getOutcome(session)).toBe('graded')
   })
@@ -86,7 +86,7 @@ describe('grading', () => {
       },
     })
     const shown = session.state.run?.viewer?.network.trace.plan.seed
-    press('r')
+    press('g')
     await flushPromises()
     expect(plans).toEqual([undefined, shown])
   })
@@ -110,13 +110,10 @@ describe('grading', () => {
     expect(receivedSignal?.aborted).toBe(true)
   })
 
-  it('ignores g while running, and restarts on r', async () => {
+  it('restarts on g while running', async () => {
     const { gradings, grade } = deferGrading()
     const { session, press } = startSession({ grade })
     press('enter', 'g', 'g')
-    expect(gradings).toHaveLength(1)
-    expect(session.state.notice).toContain('Grading is in progress')
-    press('r')
     expect(gradings).toHaveLength(2)
     expect(gradings.map(({ signal }) => signal.aborted)).toEqual([true, false])
     gradings[0]?.fail(new Error('aborted'))
@@ -169,19 +166,19 @@ describe('after a result', () => {
     expect(session.state).toMatchObject({ screen: 'track', track: { selected: '1.3' } })
     const failing = await startGraded({ grade: violated })
     failing.press('n')
-    expect(failing.session.state.notice).toContain('Pass this task first')
+    expect(failing.session.state.screen).toBe('run')
   })
 
   it('opens the detected mistake, then returns to the result', async () => {
     const { session, press } = await startGraded({ grade: violated })
-    press('x')
+    press('s')
     await flushPromises()
     const { study } = session.state
     expect(study?.selected.mistakes).toMatchObject({ slug: 'no-dedup' })
     expect(session.state).toMatchObject({ screen: 'study', study: { tab: 'mistakes', task: '1.1' } })
     press('esc')
     expect(session.state.screen).toBe('run')
-    press('i')
+    press(':interview')
     expect(session.state.study).toMatchObject({ tab: 'interview' })
   })
 })

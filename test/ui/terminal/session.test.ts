@@ -18,6 +18,13 @@ describe('opening a task', () => {
     expect(session.state).toMatchObject({ screen: 'task', task: { task: { number: '4.5' } } })
   })
 
+  it('opens the selected task in the editor on e', () => {
+    const { session, press, leaveRequests } = startSession({ getFile: ({ number }) => `${number}.ts` })
+    press('down', 'e')
+    expect(leaveRequests).toEqual([{ kind: 'edit', file: '1.2.ts' }])
+    expect(session.state).toMatchObject({ screen: 'task', task: { task: { number: '1.2' } } })
+  })
+
   it('stays on the track if nothing is selected', () => {
     const { session, press } = startSession()
     press('/', 'z', 'z', 'enter', 'enter')
@@ -129,12 +136,12 @@ describe('watching', () => {
         return stop
       },
     })
-    press('enter', 'w')
+    press('enter', ':watch')
     expect(session.state.task?.watching).toBe(true)
     change()
     change()
     expect(gradings.map(({ signal }) => signal.aborted)).toEqual([true, false])
-    press('w')
+    press(':watch')
     expect(stop).toHaveBeenCalledOnce()
     expect(session.state.task?.watching).toBe(false)
   })
@@ -142,7 +149,7 @@ describe('watching', () => {
   it('ends when the task is left', () => {
     const stop = vi.fn()
     const { session, press } = startSession({ watch: () => stop })
-    press('enter', 'w', 'esc')
+    press('enter', ':watch', 'esc')
     expect(stop).toHaveBeenCalledOnce()
     expect(session.state).toMatchObject({ screen: 'track', notice: 'Watch mode is off.' })
   })

@@ -4,6 +4,9 @@ import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
 import { createSession, type LeaveRequest, type TuiSession } from '../../../lib/ui/terminal/session.ts'
 import { fakeServices } from './fakes.ts'
 
+/** Expands ":undo" to the keys that search the action list for "undo" and run the first match. */
+export const toKeys = (key: string) => (/^:./.test(key) ? [...key, 'enter'] : [key])
+
 export function startSession(changes: Partial<TuiServices> = {}, { isScreenReader = false } = {}) {
   const leaveRequests: LeaveRequest[] = []
   const services = fakeServices(changes)
@@ -13,7 +16,7 @@ export function startSession(changes: Partial<TuiServices> = {}, { isScreenReade
     onLeave: (request) => leaveRequests.push(request),
   })
   const press = (...keys: string[]) => {
-    for (const key of keys) session.press(key)
+    for (const key of keys.flatMap(toKeys)) session.press(key)
   }
   return { session, services, leaveRequests, press }
 }

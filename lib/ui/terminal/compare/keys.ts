@@ -9,7 +9,7 @@ export function showsEnding({ task, run }: AppState): boolean {
   return task === undefined || getDebrief(run)?.completesTrack === true
 }
 
-export const compare = bind('C', 'compare', "Compare the programs that you've built", {
+export const compare = bind('compare', 'compare', "Compare the programs that you've built", {
   label: (state) => (showsEnding(state) ? 'what you built' : 'compare'),
   enabled: ({ task, run, track }) => {
     const debrief = getDebrief(run)

@@ -1,20 +1,28 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { useTheme } from '../hooks/use-theme.ts'
-import type { KeyHint } from '../keys/keymap.ts'
+import { formatKeys, getKeys, type KeyHint } from '../keys/keymap.ts'
 
-/** The available keys, most important first. Those that don't fit are hidden, except the last, which opens help. */
-export function Footer({ hints, pinsLast = true }: { hints: KeyHint[]; pinsLast?: boolean }) {
-  const { paint } = useTheme()
-  const labels = hints.map(({ keys, label }) => `${paint('title', keys)} ${label}`)
-  if (useIsScreenReaderEnabled()) return <Text>Keys: {labels.join(', ')}</Text>
+const isPinned = ({ binding }: KeyHint) => binding.meaning === 'actions' || binding.meaning === 'help'
+
+/** The available keys, most important first. Those that don't fit are hidden, except the two that list the rest. */
+export function Footer({ hints }: { hints: KeyHint[] }) {
+  const { paint, symbols } = useTheme()
+  const format = ({ binding, label }: KeyHint) => {
+    if (binding.meaning === undefined) return paint('title', `:${label}`)
+    const keys = getKeys(binding).filter((key) => key !== 'shift-tab')
+    return `${paint('title', formatKeys(keys, symbols))} ${label}`
+  }
+  const labels = hints.filter((hint) => !isPinned(hint)).map(format)
+  const pinned = hints.filter(isPinned).map(format)
+  if (useIsScreenReaderEnabled()) return <Text>Keys: {[...labels, ...pinned].join(', ')}</Text>
   return (
     <Box height={1} flexShrink={0} paddingX={1} columnGap={2} overflowY="hidden">
       <Box flexGrow={1} flexBasis={0} flexWrap="wrap" columnGap={2}>
-        {(pinsLast ? labels.slice(0, -1) : labels).map((label) => (
+        {labels.map((label) => (
           <Text key={label}>{label}</Text>
         ))}
       </Box>
-      {pinsLast && <Text>{labels.at(-1)}</Text>}
+      <Text>{pinned.join('  ')}</Text>
     </Box>
   )
 }

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from 'node:util'
-import { Box, Text } from 'ink'
+import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import type { RenderOptions } from '../../text/render-options.ts'
 import { padEnd, truncate } from '../../text/text.ts'
 import { useTheme } from '../hooks/use-theme.ts'
@@ -16,12 +16,20 @@ export function SelectList({ items, selected }: { items: string[]; selected: num
   return <ScrollText render={render} focusRow={selected} isActive={false} />
 }
 
-export function SearchField({ query, isFocused }: { query: string; isFocused: boolean }) {
+/** A `SelectList` that announces only its selection to a screen reader. */
+export function ChoiceList({ items, selected }: { items: string[]; selected: number }) {
+  if (!useIsScreenReaderEnabled()) return <SelectList items={items} selected={selected} />
+  return <Text>{`${selected + 1} of ${items.length}: ${items[selected]?.trim()}`}</Text>
+}
+
+type SearchFieldProps = { prompt?: string; query: string; isFocused: boolean }
+
+export function SearchField({ prompt = '/', query, isFocused }: SearchFieldProps) {
   const { paint } = useTheme()
   return (
     <Box flexShrink={0} aria-label={`Search: ${query}`}>
       <Text wrap="truncate-start">
-        {paint('title', '/')} {query}
+        {paint('title', prompt)} {query}
         {isFocused && paint('selected', ' ')}
         {query === '' && paint('quiet', ' type to filter')}
       </Text>

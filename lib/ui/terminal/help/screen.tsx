@@ -1,31 +1,32 @@
-import { Text } from 'ink'
-import { describeHelpSection, renderHelp } from '../../text/help-text.ts'
-import { Pane } from '../components/pane.tsx'
+import { Box, Text } from 'ink'
+import { listRunGlyphs, listStatusGlyphs, renderHelp } from '../../text/help-text.ts'
 import { Screen } from '../components/screen.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
+import { getScreenKeymap } from '../keys/current-keymap.ts'
+import { keyTable } from '../keys/key-table.ts'
+import { formatKeys } from '../keys/keymap.ts'
 import type { AppState } from '../state.ts'
-import { listHelpSections } from './sections.ts'
-
-const screenNames: Record<string, string> = {
-  track: 'task list',
-  lww: 'lost write',
-  play: 'playground',
-}
 
 export function HelpScreen({ state }: { state: AppState }) {
-  const name = state.hintLevel === undefined ? (screenNames[state.screen] ?? state.screen) : 'hints'
-  const sections = listHelpSections(state, useTheme())
-  const insidePane = { width: state.size.columns - 4, height: state.size.rows - 5 }
+  const theme = useTheme()
+  const { bindings } = getScreenKeymap(state)
+  const keys = Object.entries(keyTable)
+    .filter(([name]) => bindings.some(({ meaning }) => meaning === name))
+    .map(([, { keys, help }]) => ({
+      label: theme.paint('title', formatKeys(keys, theme.symbols)),
+      text: help,
+    }))
+  const showsRun = ['run', 'play'].includes(state.screen) && state.hintLevel === undefined
+  const glyphs = [...listStatusGlyphs(theme), ...(showsRun ? listRunGlyphs(theme) : [])]
   return (
-    <Screen title={`Keys for the ${name} screen`}>
+    <Screen title="Keys and symbols">
       {state.isScreenReader ? (
-        // A screen reader gets every row at once.
-        <Text>{sections.flatMap(describeHelpSection).join('\n')}</Text>
+        <Text>{keys.map(({ label, text }) => `${label}: ${text}`).join('\n')}</Text>
       ) : (
-        <Pane isFocused>
-          <ScrollText estimatedSize={insidePane} render={(style) => renderHelp(sections, style)} />
-        </Pane>
+        <Box flexGrow={1} flexBasis={0} paddingX={1}>
+          <ScrollText render={({ width }) => renderHelp(keys, glyphs, width)} />
+        </Box>
       )}
     </Screen>
   )

@@ -1,30 +1,26 @@
 import { bind, bindPair, type Keymap } from '../keys/keymap.ts'
-import { help, interrupt, quit, scrolling } from '../keys/shared-bindings.ts'
+import { appKeys, scrolling } from '../keys/shared-bindings.ts'
 import { edit, grade } from '../task/keys.ts'
 import { isHintRevealed } from './state.ts'
 
 export const hintKeys: Keymap = {
   bindings: [
-    bind('enter y', 'hint-reveal', 'Reveal this hint', {
+    bind('open', 'hint-reveal', 'Reveal this hint', {
       label: 'show it',
       enabled: (state) => !isHintRevealed(state) || 'This hint is already revealed.',
     }),
-    bind('h', 'hint', 'Show another hint (hints for failed checks come first)', {
+    bind('hint', 'hint', 'Show another hint (hints for failed checks come first)', {
       label: 'next hint',
       enabled: (state) => {
         if (!isHintRevealed(state)) return 'Press enter to reveal this hint.'
         return state.task?.progress.hints.length !== state.task?.hints.length || "You've seen every hint."
       },
     }),
-    bind('esc', { kind: 'hint-select', level: undefined }, 'Close the hints', { label: 'close' }),
-    bindPair('left right', 'hint-step', 'Browse hints (unread hints stay hidden)', {
-      label: 'browse',
-    }),
+    bind('back', { kind: 'hint-select', level: undefined }, 'Close the hints', { label: 'close' }),
+    bindPair('step', 'hint-step', { label: 'browse' }),
     edit,
     grade,
-    quit,
-    help,
     ...scrolling,
-    interrupt,
+    ...appKeys,
   ],
 }

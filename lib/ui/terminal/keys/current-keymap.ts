@@ -1,3 +1,4 @@
+import { getActionListKeymap, listActions } from '../actions/list.ts'
 import { compareKeys } from '../compare/keys.ts'
 import { exploreKeys } from '../explore/keys.ts'
 import { fanoutKeys } from '../fanout/keys.ts'
@@ -7,20 +8,17 @@ import { getPlayKeymap } from '../play/keys.ts'
 import { getRunKeymap } from '../run/keys.ts'
 import type { AppState } from '../state.ts'
 import { getStudyKeymap } from '../study/keys.ts'
-import { taskKeys } from '../task/keys.ts'
+import { getTaskKeymap } from '../task/keys.ts'
 import { searchKeys, trackKeys } from '../track/keys.ts'
 import { bind, type Keymap } from './keymap.ts'
-import { interrupt, quit, scrolling } from './shared-bindings.ts'
+import { scrolling } from './shared-bindings.ts'
 
-const closeHelp = bind('esc ? enter', { kind: 'help', open: false }, 'Close this list', { label: 'close' })
-const scrollHelp = scrolling.map((binding) =>
-  binding.keys.includes('up') ? { ...binding, label: 'scroll', footerKeys: ['up', 'down'] } : binding,
-)
-const helpKeys: Keymap = { bindings: [closeHelp, ...scrollHelp, quit, interrupt] }
+const closeHelp = bind('back', { kind: 'help', open: false }, 'Close the help', { label: 'close' })
+const helpKeys: Keymap = { bindings: [closeHelp, { ...closeHelp, meaning: 'quit' }, ...scrolling] }
 
 const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
   track: ({ track }) => (track.searching ? searchKeys : trackKeys),
-  task: () => taskKeys,
+  task: getTaskKeymap,
   run: getRunKeymap,
   play: getPlayKeymap,
   fanout: ({ fanout }) => fanoutKeys[fanout?.view ?? 'calculator'],
@@ -31,10 +29,12 @@ const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
 }
 
 export function getKeymap(state: AppState): Keymap {
-  return state.isHelpOpen ? helpKeys : getScreenKeymap(state)
+  if (state.isHelpOpen) return helpKeys
+  const keymap = getScreenKeymap(state)
+  return state.actionList ? getActionListKeymap(state.actionList, listActions(keymap, state).length) : keymap
 }
 
-/** Ignores the help overlay, which lists these keys. */
+/** Ignores the help and the action list, which show these bindings. */
 export function getScreenKeymap(state: AppState): Keymap {
   return state.hintLevel === undefined ? screenKeymaps[state.screen](state) : hintKeys
 }

@@ -1,5 +1,5 @@
 import type { Key } from 'ink'
-import type { KeyName } from './keymap.ts'
+import type { KeyName } from './key-table.ts'
 
 /** One Ink input event can hold several keys, if they were typed quickly. */
 export function parseKeys(input: string, key: Key): KeyName[] {

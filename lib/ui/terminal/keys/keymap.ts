@@ -2,9 +2,7 @@ import type { Symbols } from '../../text/symbols.ts'
 import type { PlaygroundFormat } from '../play/services.ts'
 import type { AppAction } from '../reduce.ts'
 import type { AppState } from '../state.ts'
-
-/** A key by name: "up", "enter", "esc", "space", "ctrl-c", or the character itself. */
-export type KeyName = string
+import { type KeyMeaning, type KeyName, keyTable } from './key-table.ts'
 
 /** Either a plain reducer action, or a command that needs the session's services. */
 export type Intent = SessionCommand | Exclude<AppAction, { kind: SessionCommand['kind'] }>
@@ -19,24 +17,25 @@ type SessionCommand =
   | { kind: 'lww-play' | 'study' | 'study-task' | 'next-task' | 'solution' | 'compare' }
   | { kind: 'playground' }
   | { kind: 'playground-save'; format: PlaygroundFormat }
-  /** Closes the playground's menu, then presses the key. */
-  | { kind: 'playground-menu'; key: KeyName }
+  /** Closes the action list and runs its selection. */
+  | { kind: 'run-action' }
   /** Opens the study material for the current task. */
   | { kind: 'read-about'; tab: 'interview' | 'mistakes' | 'concepts' }
 
 export type KeyBinding = {
-  keys: KeyName[]
-  /** The footer label. Bindings without one appear only in the help. */
+  /** A binding without a meaning has no key, and is reached through the action list. */
+  meaning?: KeyMeaning | undefined
+  /** The footer label. Without a key, it's what to type in the action list, so it must match `description`. */
   label?: string | ((state: AppState) => string)
-  /** The keys to show in the footer. Defaults to the first of `keys`. */
-  footerKeys?: KeyName[]
-  /** The description in the help, without a final period. */
-  help: string
+  /** The row in the action list, without a final period. */
+  description?: string
   /** Use a function if the intent depends on which key was pressed. */
   intent: Intent | ((key: KeyName) => Intent)
-  /** Returns true, or the reason that the key is disabled. An empty reason ignores the key silently. */
+  /** Returns true, or the reason that the binding is disabled. An empty reason ignores the key silently. */
   enabled?(state: AppState): true | string
 }
+
+type BindingOptions = Pick<KeyBinding, 'label' | 'enabled'>
 
 /** `typed` handles unbound characters, for text fields. */
 export type Keymap = { bindings: KeyBinding[]; typed?(character: string): Intent }
@@ -45,23 +44,37 @@ export type Keymap = { bindings: KeyBinding[]; typed?(character: string): Intent
 type BareKind<T = Intent> = T extends Intent ? (keyof T extends 'kind' ? T['kind'] : never) : never
 type IntentSpec = BareKind | KeyBinding['intent']
 
-/** `keys` is a space-separated list of key names. */
-export function bind(keys: string, spec: IntentSpec, help: string, rest?: Partial<KeyBinding>): KeyBinding {
+export function bind(meaning: KeyMeaning, spec: IntentSpec, description: string, options?: BindingOptions) {
+  return { ...bindAction(spec, description, options), meaning }
+}
+
+/** Adds a row to the action list, without a key. */
+export function bindAction(spec: IntentSpec, description: string, options?: BindingOptions): KeyBinding {
   const intent = typeof spec === 'string' ? ({ kind: spec } as Intent) : spec
-  return { keys: keys.split(' '), intent, help, ...rest }
+  return { intent, description, ...options }
 }
 
 export type StepKind = Extract<Intent, { by: number }>['kind']
 
-/** The keys alternate between one step backward and one forward, as in "left right h l". */
-export function bindPair(keys: string, kind: StepKind, help: string, rest?: Partial<KeyBinding>) {
-  const names = keys.split(' ')
-  const intent = (key: KeyName) => ({ kind, by: names.indexOf(key) % 2 === 0 ? -1 : 1 }) as Intent
-  return bind(keys, intent, help, { footerKeys: names.slice(0, 2), ...rest })
+/** Binds a pair of keys to a step backward and a step forward. `toIntent` gets -1 or 1. */
+export function bindPair(
+  meaning: 'tab' | 'move' | 'step' | 'page' | 'ends',
+  toIntent: StepKind | ((by: 1 | -1) => Intent),
+  options?: BindingOptions,
+): KeyBinding {
+  const intent = (key: KeyName) => {
+    const by = key === keyTable[meaning].keys[0] ? -1 : 1
+    return typeof toIntent === 'function' ? toIntent(by) : ({ kind: toIntent, by } as Intent)
+  }
+  return { meaning, intent, ...options }
 }
 
+export const withoutKey = (binding: KeyBinding): KeyBinding => ({ ...binding, meaning: undefined, label: '' })
+
+export const getKeys = ({ meaning }: KeyBinding): KeyName[] => (meaning ? keyTable[meaning].keys : [])
+
 export function findBinding({ bindings }: Keymap, key: KeyName): KeyBinding | undefined {
-  return bindings.find(({ keys }) => keys.includes(key))
+  return bindings.find((binding) => getKeys(binding).includes(key))
 }
 
 export function getDisabledReason({ enabled }: KeyBinding, state: AppState): string | undefined {
@@ -69,21 +82,14 @@ export function getDisabledReason({ enabled }: KeyBinding, state: AppState): str
   return result === true ? undefined : result
 }
 
-export type KeyHint = { keys: string; label: string }
+export type KeyHint = { binding: KeyBinding; label: string }
 
-/** The labeled keys that work in this state, in keymap order, with the help key last. */
-export function listKeyHints({ bindings }: Keymap, state: AppState, symbols: Symbols): KeyHint[] {
-  return bindings
-    .toSorted((a, b) => Number(isHelp(a)) - Number(isHelp(b)))
-    .flatMap((binding) => {
-      const label = typeof binding.label === 'function' ? binding.label(state) : binding.label
-      if (!label || getDisabledReason(binding, state) !== undefined) return []
-      return { keys: formatKeys(binding.footerKeys ?? binding.keys.slice(0, 1), symbols), label }
-    })
-}
-
-function isHelp({ intent }: KeyBinding): boolean {
-  return typeof intent !== 'function' && intent.kind === 'help'
+/** The labeled bindings that work in this state, in keymap order. */
+export function listKeyHints({ bindings }: Keymap, state: AppState): KeyHint[] {
+  return bindings.flatMap((binding) => {
+    const label = typeof binding.label === 'function' ? binding.label(state) : binding.label
+    return label && getDisabledReason(binding, state) === undefined ? { binding, label } : []
+  })
 }
 
 const keyLabels = { 'page-up': 'PgUp', 'page-down': 'PgDn', home: 'Home', end: 'End' }

@@ -18,10 +18,9 @@ export type LwwAction =
   | { kind: 'lww-loaded'; demo: LwwDemo }
   | { kind: 'lww-failed'; error: string }
   | { kind: 'lww-play'; now: number }
-  | { kind: 'lww-step' | 'lww-skew' | 'lww-seed'; by: number }
-
-/** Closely spaced in the range where the winning write changes. */
-const skewsMs = [0, 50, 100, 150, 200, 250, 300, 400, 500, 750, 1000, 2000]
+  | { kind: 'lww-step'; by: number }
+  | { kind: 'lww-skew'; skewMs: number }
+  | { kind: 'lww-seed' }
 
 /** Long enough to read both explanations. */
 export const stepDurationMs = 6000
@@ -50,12 +49,10 @@ export function reduceLww(state: LwwState, action: LwwAction | { kind: 'tick'; n
       const next = goToStep(state, stepIndex + 1)
       return { ...next, shownSince: isAtEnd(next) ? undefined : action.now }
     }
-    case 'lww-skew': {
-      const skewMs = skewsMs[skewsMs.indexOf(config.skewMs) + action.by] ?? config.skewMs
-      return { ...state, config: { ...config, skewMs }, error: undefined }
-    }
+    case 'lww-skew':
+      return { ...state, config: { ...config, skewMs: action.skewMs }, error: undefined }
     case 'lww-seed':
-      return { ...state, config: { ...config, seed: Math.max(1, config.seed + action.by) }, error: undefined }
+      return { ...state, config: { ...config, seed: config.seed + 1 }, error: undefined }
   }
 }
 

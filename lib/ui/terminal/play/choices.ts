@@ -3,15 +3,13 @@ import { formatDuration } from '../../../grading/checks/format.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
 import { describeAction, formatBody, formatLatency, formatPercent } from '../../text/actions.ts'
-import { sanitize } from '../../text/text.ts'
 import type { Intent } from '../keys/keymap.ts'
 import { listMessages } from './clock.ts'
-import { type LinkDirection, type ListPicker, openEditor } from './picker.ts'
+import { type ListPicker, openEditor } from './picker.ts'
 import { listDefaultRequests } from './reduce.ts'
 import { getSelectedNode, type PlayState } from './state.ts'
 
-/** Enter runs `intent`. Some pickers have a second key, which runs `alternative`. */
-export type PickerChoice = { label: string; intent: Intent; alternative?: Intent }
+type PickerChoice = { label: string; intent: Intent }
 
 export type PickerContent = { title: string; caption?: string; choices: PickerChoice[] }
 
@@ -24,13 +22,10 @@ const latencies: Latency[] = [
 
 export const toIntent = (action: LiveAction): Intent => ({ kind: 'play-act', action })
 
-/** The menu's choices are key bindings, so `listMenuBindings` supplies them. */
 export function getPickerContent(play: PlayState, picker: ListPicker): PickerContent {
   const node = getSelectedNode(play)
   const { nodes } = play.plan
   switch (picker.kind) {
-    case 'menu':
-      return { title: `Actions (${node} is selected)`, choices: [] }
     case 'stub':
       return {
         title: "You haven't started this task",
@@ -49,51 +44,68 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
         caption: "Your actions aren't saved.",
         choices: [
           { label: 'Leave', intent: { kind: 'back' } },
-          { label: 'Save the plan first', intent: { kind: 'playground-menu', key: 'w' } },
+          { label: 'Save the plan first', intent: { kind: 'playground-save', format: 'plan' } },
         ],
       }
-    case 'request':
+    case 'request': {
+      const bodies = listDefaultRequests(play)
       return {
         title: `Send a request to ${node}`,
-        choices: listDefaultRequests(play).map((body) => ({
-          label: sanitize(formatBody(body)),
-          intent: { kind: 'play-send', body },
-          alternative: { kind: 'play-picker', picker: openEditor(body) },
-        })),
+        choices: [
+          ...bodies.map(
+            (body): PickerChoice => ({
+              label: `Send ${formatBody(body)}`,
+              intent: { kind: 'play-send', body },
+            }),
+          ),
+          ...bodies.map(
+            (body): PickerChoice => ({
+              label: `Edit the JSON of ${body.type}`,
+              intent: { kind: 'play-picker', picker: openEditor(body) },
+            }),
+          ),
+        ],
       }
+    }
     case 'message':
       return {
         title: 'Messages in flight',
-        choices: listMessages(play).map(({ message, src, dest, body }) => ({
-          label: sanitize(`${src} to ${dest}  ${formatBody(body)}`),
-          intent: toIntent({ kind: 'drop-message', message }),
-          alternative: toIntent({ kind: 'duplicate-message', message }),
-        })),
+        choices: listMessages(play).flatMap(({ message, src, dest, body }) => {
+          const text = `${src} to ${dest}  ${formatBody(body)}`
+          return [
+            { label: `Drop       ${text}`, intent: toIntent({ kind: 'drop-message', message }) },
+            { label: `Duplicate  ${text}`, intent: toIntent({ kind: 'duplicate-message', message }) },
+          ]
+        }),
       }
     case 'link': {
       const neighbors = play.plan.topology?.[node] ?? []
       const others = nodes.filter((other) => other !== node && !neighbors.includes(other))
       return {
         title: `Cut a link of ${node}`,
-        choices: [...neighbors, ...others].map((other) => {
-          const action = createPartition([node], [other], picker.direction)
-          const label = describeAction(action, nodes) + (neighbors.includes(other) ? ' (neighbor)' : '')
-          return { label, intent: toIntent(action) }
-        }),
+        choices: [...neighbors, ...others].flatMap((other) =>
+          listPartitions([node], [other], nodes).map(({ label, intent }) => ({
+            label: label + (neighbors.includes(other) ? ' (neighbor)' : ''),
+            intent,
+          })),
+        ),
       }
     }
     case 'partition': {
       const side = nodes.filter((other) => picker.side.includes(other))
       const rest = nodes.filter((other) => !side.includes(other))
-      const action = createPartition(side, rest, picker.direction)
+      const toggles = nodes.map((other): PickerChoice => {
+        const isInside = side.includes(other)
+        const toggled = isInside ? side.filter((member) => member !== other) : [...side, other]
+        return {
+          label: `[${isInside ? 'x' : ' '}] ${other}`,
+          intent: { kind: 'play-picker', picker: { ...picker, side: toggled } },
+        }
+      })
       return {
-        title: 'Choose one side of the partition',
-        caption: describeAction(action, nodes),
-        choices: nodes.map((other) => ({
-          label: `[${side.includes(other) ? 'x' : ' '}] ${other}`,
-          intent: toIntent(action),
-          alternative: { kind: 'play-toggle-side', node: other },
-        })),
+        title: 'Partition the network',
+        caption: 'Choosing a node moves it to the other side.',
+        choices: [...listPartitions(side, rest, nodes), ...toggles],
       }
     }
     case 'loss':
@@ -131,7 +143,12 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
   }
 }
 
-function createPartition(side: string[], other: string[], direction: LinkDirection): LiveAction {
-  const [from, to] = direction === 'incoming' ? [other, side] : [side, other]
-  return { kind: 'partition', from, to, isOneWay: direction !== 'both' }
+/** Both ways first, then each single direction. */
+function listPartitions(side: string[], other: string[], nodes: string[]): PickerChoice[] {
+  const actions: LiveAction[] = [
+    { kind: 'partition', from: side, to: other, isOneWay: false },
+    { kind: 'partition', from: side, to: other, isOneWay: true },
+    { kind: 'partition', from: other, to: side, isOneWay: true },
+  ]
+  return actions.map((action) => ({ label: describeAction(action, nodes), intent: toIntent(action) }))
 }

@@ -5,6 +5,7 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import { formatError } from '../format-error.ts'
 import type { TuiServices } from '../services.ts'
 import type { AppStore } from '../store.ts'
+import { getSelectedEntry } from '../track/state.ts'
 import type { PlaygroundFormat } from './services.ts'
 import { getProgramFile, isClockRunning, isTraceCurrent, type PlayState } from './state.ts'
 
@@ -20,12 +21,12 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
   let stopTicking: (() => void) | undefined
 
   function sync(): void {
-    const { play, isScreenReader, isHelpOpen } = store.getState()
+    const { play, isScreenReader, isHelpOpen, actionList } = store.getState()
     if (!play) {
       close()
       return
     }
-    setTicking(isClockRunning(play) && !isScreenReader && !isHelpOpen)
+    setTicking(isClockRunning(play) && !isScreenReader && !isHelpOpen && !actionList)
     session ??= { revision: -1, isBusy: false, unwatch: watch(play) }
     if (!session.isBusy && !play.problem && !isTraceCurrent(play)) void simulate(session, play)
   }
@@ -34,7 +35,7 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
     if (ownFile === undefined) return () => {}
     return services.watch(ownFile, () => {
       if (store.getState().play?.isReference)
-        store.notify('Your file changed, but the reference solution is running. Press R to run yours.')
+        store.notify('Your file changed, but the reference solution is running. Type :switch to run yours.')
       else store.dispatch({ kind: 'play-reload' })
     })
   }
@@ -83,17 +84,18 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
     session = undefined
   }
 
-  /** Opens the current task, at the point on screen if the run screen shows a run. */
+  /** Opens the selected task, at the point on screen if the run screen shows a run. */
   async function open(): Promise<void> {
-    const { task, run, screen } = store.getState()
-    if (!task || (screen !== 'task' && screen !== 'run')) return
+    const { track, task, run, screen } = store.getState()
+    const selected = screen === 'track' ? getSelectedEntry(track) : task
+    if (!selected) return
     const viewer = screen === 'run' ? run?.viewer : undefined
     try {
       const setup = await services.playground.load(
-        task.task,
+        selected.task,
         viewer && { plan: trimIdleTime(viewer.network.trace), at: viewer.at },
       )
-      if (store.getState().screen === screen) store.dispatch({ kind: 'playground-open', setup })
+      if (store.getState().screen === screen) store.dispatch({ kind: 'playground-open', setup, from: screen })
     } catch (error) {
       store.notify(formatError(error))
     }

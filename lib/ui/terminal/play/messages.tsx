@@ -55,9 +55,9 @@ function describeError(play: PlayState) {
     return {
       title: 'The run reached its size limit',
       message: `A run can have at most ${formatMetric(end.limit)} ${end.cap}. If it was short, look for a message or timer storm.`,
-      advice: 'Press [ or Home to rewind and try something else, or w to save the plan.',
+      advice: 'Press r to rewind and try something else, or type :save to save the plan.',
     }
-  const advice = `Your actions are kept. Press [ to rewind${play.isReference ? '' : ', or fix the file and save it'}.`
+  const advice = `Your actions are kept. Press r to rewind${play.isReference ? '' : ', or fix the file and save it'}.`
   return { title: 'The program stopped', message, advice }
 }
 
@@ -86,15 +86,15 @@ export function Feedback({ play, isScreenReader }: { play: PlayState; isScreenRe
 function describeFeedback(feedback: PlayFeedback, nodes: string[]): string {
   switch (feedback.kind) {
     case 'branched':
-      return `Branched at ${formatExactTime(feedback.at)} and discarded the next ${formatDuration(feedback.discardedMs)}. Press u to undo.`
+      return `Branched at ${formatExactTime(feedback.at)} and discarded the next ${formatDuration(feedback.discardedMs)}. Type :undo to restore it.`
     case 'acted':
       return `Done: ${describeAction(feedback.action, nodes)}.`
     case 'undone':
       return 'Undid the last action. Press space to run.'
     case 'nothing-in-flight':
-      return 'No node sends a message in the next 2 s. Press s to send a request first.'
+      return 'No node sends a message in the next 2 s. Press enter to send a request first.'
     case 'stopped':
-      return 'The run stopped here. Press [ to rewind first.'
+      return 'The run stopped here. Press r to rewind first.'
     case 'rejected':
       return feedback.message
     case 'saved':
@@ -120,21 +120,21 @@ function suggestNextStep(play: PlayState, isScreenReader: boolean): string {
   const { plan, hasTraffic, reached } = play
   const node = getSelectedNode(play)
   const isQuiet = !hasTraffic && plan.chart?.kind !== 'members'
-  if (isScreenReader) return 'Press ] to advance 1 s, or enter to list every action.'
+  if (isScreenReader) return 'Press space to advance 1 s, or : to list every action.'
   if (getClock(play) < reached - 1)
-    return 'Rewound. Space replays, End returns to the present, and an action branches.'
+    return 'Rewound. Space replays, :present skips ahead, and a new action branches.'
   if (!isClockRunning(play)) return 'The clock is paused. Press space to run it.'
   const { nodeStates, partitions } = getFaults(play)
-  if (nodeStates[node] === 'crashed') return `Press c to restart ${node}. It will have lost its state.`
-  if (nodeStates[node] === 'paused') return `Press z to resume ${node}.`
+  if (nodeStates[node] === 'crashed') return `Press x to restart ${node}. It will have lost its state.`
+  if (nodeStates[node] === 'paused') return `Type :resume to resume ${node}.`
   if (partitions.length > 0)
     return isQuiet
-      ? 'Select a node on each side and press s to send it a request. Then h heals.'
-      : 'Watch which nodes fall behind, then press h to heal the network.'
+      ? 'Press enter to send a request to a node on each side. Then b heals.'
+      : 'Watch which nodes fall behind, then press b to heal the network.'
   const actions = listUserActions(play)
   if (isQuiet && actions.length === 0)
-    return `Try it: press s to send a request to ${node}, or t for steady traffic.`
+    return `Try it: press enter to send a request to ${node}, or t for steady traffic.`
   if (plan.nodes.length > 1 && !plan.faults.some(({ kind }) => kind === 'partition'))
-    return `Try it: press p, then enter, to cut ${node} off from the other nodes.`
-  return 'Press [ to rewind and try something else, or enter to list every action.'
+    return `Try it: press b, then enter, to cut ${node} off from the other nodes.`
+  return 'Press r to rewind and try something else, or : to list every action.'
 }

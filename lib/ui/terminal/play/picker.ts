@@ -1,12 +1,8 @@
 import type { Body } from '../../../simulator/protocol/message.ts'
 
-const linkDirections = ['both', 'outgoing', 'incoming'] as const
-export type LinkDirection = (typeof linkDirections)[number]
-
 export type ListPicker = { index: number } & (
-  | { kind: 'menu' | 'stub' | 'leave' | 'request' | 'message' | 'loss' | 'latency' | 'skew' }
-  | { kind: 'link'; direction: LinkDirection }
-  | { kind: 'partition'; direction: LinkDirection; side: string[] }
+  | { kind: 'stub' | 'leave' | 'request' | 'message' | 'loss' | 'latency' | 'skew' | 'link' }
+  | { kind: 'partition'; side: string[] }
 )
 
 /** `cursor` is an index into `characters`. */
@@ -14,28 +10,10 @@ export type RequestEditor = { kind: 'editor'; characters: string[]; cursor: numb
 
 export type Picker = ListPicker | RequestEditor
 
-export type PickerAction =
-  /** `count` is the number of choices. */
-  | { kind: 'play-select'; by: number; count: number }
-  | { kind: 'play-direction' | 'play-cursor'; by: number }
-  | { kind: 'play-toggle-side'; node: string }
+export type EditorAction =
+  | { kind: 'play-cursor'; by: number }
   | { kind: 'play-type'; character: string }
   | { kind: 'play-erase' }
-
-export function reducePicker(picker: Picker, action: PickerAction): Picker {
-  if (picker.kind === 'editor') return reduceEditor(picker, action)
-  if (action.kind === 'play-select')
-    return { ...picker, index: clamp(picker.index + action.by, action.count - 1) }
-  if (action.kind === 'play-direction' && 'direction' in picker) {
-    const index = (linkDirections.indexOf(picker.direction) + action.by) % linkDirections.length
-    return { ...picker, direction: linkDirections.at(index) ?? 'both' }
-  }
-  if (action.kind === 'play-toggle-side' && picker.kind === 'partition') {
-    const others = picker.side.filter((node) => node !== action.node)
-    return { ...picker, side: others.length < picker.side.length ? others : [...others, action.node] }
-  }
-  return picker
-}
 
 /** The cursor starts before the closing brace, where the last value ends. */
 export function openEditor(body: Body): RequestEditor {
@@ -53,15 +31,13 @@ export function parseRequest({ characters }: RequestEditor): Body | undefined {
   }
 }
 
-function reduceEditor(editor: RequestEditor, action: PickerAction): RequestEditor {
+export function reduceEditor(editor: RequestEditor, action: EditorAction): RequestEditor {
   const { characters, cursor } = editor
   if (action.kind === 'play-cursor')
-    return { ...editor, cursor: clamp(cursor + action.by, characters.length) }
+    return { ...editor, cursor: Math.max(0, Math.min(characters.length, cursor + action.by)) }
   if (action.kind === 'play-type')
     return { ...editor, characters: characters.toSpliced(cursor, 0, action.character), cursor: cursor + 1 }
   if (action.kind === 'play-erase' && cursor > 0)
     return { ...editor, characters: characters.toSpliced(cursor - 1, 1), cursor: cursor - 1 }
   return editor
 }
-
-const clamp = (value: number, max: number) => Math.max(0, Math.min(max, value))

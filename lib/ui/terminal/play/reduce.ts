@@ -10,7 +10,7 @@ import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../view
 import { cycle, reduceViewer } from '../../viewer/reduce.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import { moveClock, stepBack, stepForward, tickPlayground } from './clock.ts'
-import { type Picker, type PickerAction, reducePicker } from './picker.ts'
+import { type EditorAction, type Picker, reduceEditor } from './picker.ts'
 import {
   getActionTime,
   getClock,
@@ -28,15 +28,14 @@ export type PlayAction =
   | { kind: 'play-problem'; problem: PlayState['problem'] }
   | { kind: 'play-feedback'; feedback: PlayFeedback }
   | { kind: 'play-act'; action: LiveAction }
-  /** Sends the task's main request if `body` is omitted. */
-  | { kind: 'play-send'; body?: Body }
+  | { kind: 'play-send'; body: Body }
   | { kind: 'play-picker'; picker: Picker | undefined }
   | { kind: 'play-program'; isReference: boolean }
   | { kind: 'play-clock'; isPlaying: boolean }
   | { kind: 'play-seek'; to: 'start' | 'end' }
   | { kind: 'play-traffic' | 'play-undo' | 'play-reload' | 'play-pick-message' }
   | { kind: 'play-step' | 'play-skip' | 'play-speed' | 'play-node' | 'play-value' | 'play-tab'; by: 1 | -1 }
-  | PickerAction
+  | EditorAction
 
 const skipMs = 1000
 const maxUndoSteps = 100
@@ -62,7 +61,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'play-problem':
       return { ...paused, problem: action.problem }
     case 'play-feedback':
-      return { ...play, feedback: action.feedback }
+      return { ...play, feedback: action.feedback, picker: undefined }
     case 'play-act': {
       const next = act(play, (plan) => applyAction(plan, action.action))
       const showsActions = play.tab === 'Cluster' || play.tab === 'Actions'
@@ -70,11 +69,8 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
         ? next
         : { ...next, feedback: { kind: 'acted', action: action.action } }
     }
-    case 'play-send': {
-      const body = action.body ?? listDefaultRequests(play)[0]
-      const node = getSelectedNode(play)
-      return body ? act(play, (plan) => sendRequest(play.grader, plan, node, body)) : play
-    }
+    case 'play-send':
+      return act(play, (plan) => sendRequest(play.grader, plan, getSelectedNode(play), action.body))
     case 'play-picker':
       return { ...play, picker: action.picker, now: 0, feedback: undefined }
     case 'play-pick-message':
@@ -110,7 +106,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'play-tab':
       return { ...play, tab: cycle(playTabs, play.tab, action.by) ?? play.tab }
     default:
-      return { ...play, picker: picker && reducePicker(picker, action) }
+      return { ...play, picker: picker?.kind === 'editor' ? reduceEditor(picker, action) : picker }
   }
 }
 

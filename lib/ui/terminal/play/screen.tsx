@@ -54,9 +54,7 @@ export function PlayScreen({ state }: { state: AppState }) {
       )}
       {viewer && isRoomy && <TimeAxis viewer={{ ...viewer, timeline: buildTimeline([0, play.reached]) }} />}
       {state.notice === '' && <Feedback play={play} isScreenReader={isScreenReader} />}
-      {!picker && rows >= 16 && (
-        <Footer hints={listKeyHints({ bindings: clusterKeys }, state, symbols)} pinsLast={false} />
-      )}
+      {!picker && rows >= 16 && <Footer hints={listKeyHints({ bindings: clusterKeys }, state)} />}
     </Screen>
   )
 }

@@ -1,7 +1,7 @@
 import { isClient } from '../../../simulator/protocol/message.ts'
 import { type CodeView, findLastChange, getTriggerEvent } from '../../viewer/code/view.ts'
 import { getSelectedRow, type RunViewerState } from '../../viewer/state.ts'
-import { bind, bindPair, type KeyBinding } from '../keys/keymap.ts'
+import { bind, bindAction, bindPair, type KeyBinding } from '../keys/keymap.ts'
 import type { AppState } from '../state.ts'
 import { getCodeView, getRecording } from './code.ts'
 
@@ -16,30 +16,25 @@ function requireCode(check: (view: CodeView, viewer: RunViewerState) => true | s
 }
 
 export const codeKeys: KeyBinding[] = [
-  bindPair('left right', 'code-step', "Go to the node's previous or next step", {
-    label: 'step',
-    enabled: requireCode(),
-  }),
-  bindPair('V v', 'code-variable', 'Select the previous or next variable', {
+  bindPair('step', 'code-step', { label: 'step', enabled: requireCode() }),
+  bind('nextValue', { kind: 'code-variable', by: 1 }, 'Select the next variable', {
     label: 'variable',
-    footerKeys: ['v'],
     enabled: requireCode(),
   }),
-  bind('enter', 'code-last-change', "Go to the selected variable's last change", {
+  bind('open', 'code-last-change', "Go to the selected variable's last change", {
     label: 'last change',
     enabled: requireCode((view, { variable }) => {
       if (variable === undefined) return 'Press v to select a variable.'
       return findLastChange(view, variable) !== -1 || "That variable didn't change before this step."
     }),
   }),
-  bindPair('P p', 'node', 'Select the previous or next node', {
-    label: 'node',
-    footerKeys: ['p'],
+  bindAction({ kind: 'node', by: 1 }, "Show the next node's code", {
+    label: 'next node',
     enabled: requireCode(
       (_, { network }) => network.propagation.nodes.length > 1 || 'This run has only one node.',
     ),
   }),
-  bind('l', 'code-sender', 'Go to the line that sent the message being handled', {
+  bindAction('code-sender', 'Go to the sender of the message being handled', {
     label: 'sender',
     enabled: requireCode((view, viewer) => {
       const event = getTriggerEvent(viewer, view)
@@ -49,27 +44,21 @@ export const codeKeys: KeyBinding[] = [
       )
     }),
   }),
-  bindPair('up down k j', 'code-line', 'Move the cursor through the whole source', {
-    label: 'line',
-    enabled: requireCode(),
-  }),
+  bindPair('move', 'code-line', { label: 'line', enabled: requireCode() }),
 ]
 
-export const showStepCode = bind(
-  'l',
+export const showStepCode = bindAction(
   { kind: 'show-code', of: 'step' },
   'Show the code of the selected step',
   {
-    label: 'code',
     enabled: ({ run }) =>
       Boolean(run?.viewer?.explanation?.steps.length) || 'This run has no steps to explain.',
   },
 )
 
-export const showMessageCode = bind(
-  'l',
+export const showMessageCode = bindAction(
   { kind: 'show-code', of: 'message' },
-  'Show the line that sent the selected message',
+  'Show the code that sent the selected message',
   {
     label: 'code',
     enabled: ({ run }) => (run?.viewer && getSelectedRow(run.viewer) !== -1) || 'No message has arrived yet.',

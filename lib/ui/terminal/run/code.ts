@@ -31,7 +31,7 @@ const unavailableMessages: Record<Extract<CodeRecording, { kind: 'unavailable' }
   'program-changed':
     'Your program has changed and no longer produces this run. Grade it again to step through the new code.',
   'too-large':
-    'This run is too large to record. Select a smaller run with { or }, or add console.log calls and read the Logs tab.',
+    'This run is too large to record. Type :next run to find a smaller one, or add console.log calls and read the Logs tab.',
   'did-not-finish':
     "This run can't be recorded, because the program ran out of time or memory. If it's stuck in a loop, the Why tab shows where.",
 }

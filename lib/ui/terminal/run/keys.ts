@@ -1,22 +1,21 @@
 import { hasRounds } from '../../text/propagation/rounds.ts'
 import { compare } from '../compare/keys.ts'
-import { bind, bindPair, type KeyBinding, type Keymap, type StepKind } from '../keys/keymap.ts'
-import { appKeys, back, playbackDisabledReason, scrolling } from '../keys/shared-bindings.ts'
+import { bind, bindAction, bindPair, type KeyBinding, type Keymap, withoutKey } from '../keys/keymap.ts'
+import {
+  appKeys,
+  back,
+  playbackDisabledReason,
+  scrolling,
+  scrollPages,
+  scrollRows,
+} from '../keys/shared-bindings.ts'
 import type { AppState } from '../state.ts'
-import { edit, grade, hint, playground, restart, watch } from '../task/keys.ts'
+import { edit, grade, hint, playground, watch } from '../task/keys.ts'
 import { codeKeys, showMessageCode, showStepCode } from './code-keys.ts'
 import { listFindings } from './failures.ts'
-import {
-  getActiveTab,
-  getDebrief,
-  getReport,
-  isProblemRun,
-  minSplitColumns,
-  type RunState,
-  type RunTab,
-} from './state.ts'
+import { getActiveTab, getDebrief, getReport, isProblemRun, type RunState, type RunTab } from './state.ts'
 
-const nextTask = bind('n', 'next-task', 'Open the next task', {
+const nextTask = bind('nextTask', 'next-task', 'Open the next task', {
   label: 'next task',
   enabled: (state) => {
     const debrief = getDebrief(state.run)
@@ -28,12 +27,12 @@ const nextTask = bind('n', 'next-task', 'Open the next task', {
   },
 })
 
-const showSolution = bind('s', 'solution', 'Compare your program with the reference solution', {
+const showSolution = bindAction('solution', 'Compare your program with the reference solution', {
   label: 'solution',
   enabled: hasPassed,
 })
 
-const explore = bind('X', 'explore', 'Explore every schedule of a small cluster', {
+const explore = bindAction('explore', 'Explore every schedule of a small cluster', {
   label: 'explore',
   enabled: (state) =>
     getReport(state.run)?.explorable ??
@@ -42,126 +41,124 @@ const explore = bind('X', 'explore', 'Explore every schedule of a small cluster'
 
 const playFromHere = {
   ...playground,
-  help: 'Open this run in the playground, at this time',
+  description: 'Open this run in the playground, at this time',
   enabled: hasViewer,
 }
 
-const explain = bind('x', { kind: 'read-about', tab: 'mistakes' }, 'Read about the likely cause', {
+const explain = bind('study', { kind: 'read-about', tab: 'mistakes' }, 'Read about the likely cause', {
   label: 'explain',
   enabled: ({ run }) => Boolean(getReport(run)?.mistakes.length) || 'No known mistake was detected.',
 })
 
-const studyKeys: KeyBinding[] = [
-  bind('i', { kind: 'read-about', tab: 'interview' }, 'Answer an interview question about this task', {
-    label: 'question',
-    enabled: isFinished,
-  }),
-  bind('c', { kind: 'read-about', tab: 'concepts' }, "Look up this task's concepts", { enabled: isFinished }),
-]
-
-const switchTab = bindViewerPair('shift-tab tab', 'cycle-tab', 'Open the previous or next tab', {
-  label: 'view',
-  footerKeys: ['tab'],
+const question = bind('study', { kind: 'read-about', tab: 'interview' }, 'Answer an interview question', {
+  label: 'question',
+  enabled: isFinished,
 })
-const stepClock = bindViewerPair('left right', 'step', 'Step backward or forward in time', { label: 'step' })
-const selectNode = bindViewerPair('up down', 'node', 'Select the previous or next node', {
+const concepts = bindAction({ kind: 'read-about', tab: 'concepts' }, "Look up this task's concepts", {
+  enabled: isFinished,
+})
+
+const switchTab = bindPair('tab', 'cycle-tab', { label: 'view', enabled: hasViewer })
+const stepClock = bindPair('step', 'step', { label: 'step', enabled: hasViewer })
+const selectMessage = bindPair('move', 'message', { label: 'message', enabled: hasViewer })
+const selectNode = bindPair('move', 'node', {
   label: 'node',
   enabled: ({ run }) => {
     const network = run?.viewer?.network
     if (!network || network.propagation.nodes.length === 1) return 'This run has only one node.'
     const showsRounds = getActiveTab(run) === 'Table' && run.tableMode === 'rounds' && hasRounds(network)
-    return !showsRounds || 'Press t to show the nodes.'
+    return !showsRounds || 'Type :nodes to show the nodes.'
   },
 })
-const selectMessage = bindViewerPair('up down k j', 'message', 'Select the previous or next message', {
-  label: 'message',
-})
-const selectValue = bindViewerPair('V v', 'value', 'Select another value, or another node in a chart', {
+const nextValue = bind('nextValue', { kind: 'value', by: 1 }, 'Select the next value, or member in a chart', {
   label: 'value',
-  footerKeys: ['v'],
+  enabled: hasViewer,
 })
-const selectFailure = bindViewerPair('[ ]', 'cycle-failure', 'Select another failure or missed star', {
-  label: (state) => (hasPassed(state) === true ? 'missed star' : 'failure'),
-  footerKeys: [']'],
-  enabled: hasOtherFindings,
-})
+const nextFailure = bind(
+  'nextFailure',
+  { kind: 'cycle-failure', by: 1 },
+  'Show the next failure or missed star',
+  {
+    label: (state) => (hasPassed(state) === true ? 'missed star' : 'failure'),
+    enabled: hasOtherFindings,
+  },
+)
 
-const play = bind('space', 'play', 'Play or pause the run', {
+const play = bind('play', 'play', 'Play or pause the run', {
   label: ({ run }) => (run?.viewer?.isPlaying ? 'pause' : 'play'),
   enabled: (state) => (state.isScreenReader ? playbackDisabledReason : hasViewer(state)),
 })
 const openDetails = bind(
-  'enter',
+  'open',
   { kind: 'run-overlay', overlay: { kind: 'details' } },
-  'Show node state and full message bodies',
+  "Show the node's state and full message bodies",
   { label: 'details', enabled: hasViewer },
 )
-const closeOverlay = bind('esc enter', { kind: 'run-overlay', overlay: undefined }, 'Return to the run', {
+const closeOverlay = bind('back', { kind: 'run-overlay', overlay: undefined }, 'Return to the run', {
   label: 'close',
 })
-const toggleFilter = bind('a', 'all-messages', 'Show all messages, or only those with the selected value', {
-  label: ({ run }) => (run?.viewer?.showsAllMessages ? 'filter' : 'all'),
+const toggleFilter = bindAction('all-messages', 'Show all messages, or filter them by the selected value', {
+  label: ({ run }) => (run?.viewer?.showsAllMessages ? 'filter' : 'all messages'),
   enabled: ({ run }) => run?.viewer?.flow.value !== undefined || 'This run has no value to filter by.',
 })
 
-const toggleRounds = bind('t', 'table-mode', 'Switch the table between nodes and gossip rounds', {
+const toggleRounds = bindAction('table-mode', 'Switch the table between nodes and gossip rounds', {
   label: ({ run }) => (run?.tableMode === 'rounds' ? 'nodes' : 'rounds'),
   enabled: ({ run }) => (run?.viewer && hasRounds(run.viewer.network)) || 'This run has no gossip rounds.',
 })
 
-const showRerun = bind('d', 'show-rerun', 'Show how your edit changed the failing run', {
-  label: ({ size }) => (size.columns >= minSplitColumns ? 'before/after' : 'rerun'),
+const showRerun = bindAction('show-rerun', 'Show the rerun: how your edit changed the failing run', {
+  label: 'rerun',
   enabled: ({ run }) =>
     run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',
 })
 
-const explanationKeys: KeyBinding[] = [
-  {
-    keys: [...'123456789'],
-    help: 'Go to a step of the explanation',
-    intent: (key) => ({ kind: 'go-to-step', step: Number(key) - 1 }),
-    enabled: showsFailure,
-  },
-  bind('b', 'go-to-violation', 'Go to the violation', { enabled: showsFailure }),
-  bind('m', { kind: 'show-tab', tab: 'Messages' }, 'Open the Messages tab'),
-  bindViewerPair('< >', 'speed', 'Halve or double the playback speed'),
-]
+function listSeekActions(run: RunState | undefined): KeyBinding[] {
+  const steps = run?.viewer?.explanation?.steps ?? []
+  return [
+    bindAction({ kind: 'clock', to: 'first' }, 'Go to the start of the run', { enabled: hasViewer }),
+    bindAction({ kind: 'clock', to: 'last' }, 'Go to the end of the run', { enabled: hasViewer }),
+    bindAction('go-to-violation', 'Go to the violation', { enabled: showsFailure }),
+    ...steps.map((_, step) => bindAction({ kind: 'go-to-step', step }, `Go to step ${step + 1}`)),
+  ]
+}
 
-const selectRun = bindViewerPair('{ }', 'cycle-run', 'Select the previous or next run')
-const viewerKeys = [stepClock, play, openDetails, selectValue, ...explanationKeys]
-
-const seekKeys: KeyBinding[] = [
-  bind('home', { kind: 'clock', to: 'first' }, 'Go to the start of the run'),
-  bind('end', { kind: 'clock', to: 'last' }, 'Go to the end of the run'),
+const runActions = [
+  bindAction({ kind: 'cycle-run', by: 1 }, 'Show the next run', { enabled: hasViewer }),
+  bindAction({ kind: 'cycle-run', by: -1 }, 'Show the previous run', { enabled: hasViewer }),
 ]
 
 const tabKeys: Record<RunTab, KeyBinding[]> = {
-  Debrief: [selectFailure],
-  Why: [stepClock, selectFailure, explain, showStepCode, play, ...seekKeys],
-  Table: [toggleRounds, play, explore, selectNode, selectValue, ...seekKeys],
-  Network: [stepClock, play, selectNode, selectValue, ...seekKeys],
-  Messages: [stepClock, openDetails, showMessageCode, toggleFilter, selectMessage],
-  Code: [...codeKeys, play, ...seekKeys],
-  Logs: [stepClock, play],
-  Checks: [selectFailure],
+  Debrief: scrolling,
+  Why: [stepClock, play, openDetails, showStepCode, scrollRows, scrollPages],
+  Table: [play, selectNode, nextValue, toggleRounds, stepClock, openDetails, scrollPages],
+  Network: [stepClock, play, selectNode, nextValue, openDetails, scrollPages],
+  Messages: [
+    selectMessage,
+    openDetails,
+    toggleFilter,
+    showMessageCode,
+    stepClock,
+    play,
+    nextValue,
+    scrollPages,
+  ],
+  Code: [...codeKeys, play, scrollPages],
+  Logs: [stepClock, play, openDetails, scrollRows, scrollPages],
+  Checks: scrolling,
 }
 
-/** Bindings are in footer order: the keys that all tabs share, then those of the active tab. */
+/** Bindings are in footer order. */
 export function getRunKeymap(state: AppState): Keymap {
   const bindings = state.run && isProblemRun(state.run) ? listProblemKeys(state.run) : listGradingKeys(state)
-  return { bindings: removeShadowed([...bindings, ...scrolling, ...appKeys]) }
+  return { bindings: [...bindings, ...appKeys] }
 }
 
 /** The problem isn't a run of this task's program, so there's no code, diagnosis or other run to go to. */
 function listProblemKeys(run: RunState): KeyBinding[] {
-  if (run.overlay) return [closeOverlay, stepClock]
-  const excluded = [showStepCode, showMessageCode, selectFailure, explain, explore]
-  return [
-    back,
-    switchTab,
-    ...tabKeys[getActiveTab(run)].filter((key) => !excluded.includes(key)),
-    ...viewerKeys,
-  ]
+  if (run.overlay) return [closeOverlay, stepClock, ...scrolling]
+  const own = tabKeys[getActiveTab(run)].filter((key) => key !== showStepCode && key !== showMessageCode)
+  return [back, switchTab, ...own, ...listSeekActions(run)]
 }
 
 function listGradingKeys(state: AppState): KeyBinding[] {
@@ -172,36 +169,38 @@ function listGradingKeys(state: AppState): KeyBinding[] {
     return [
       closeOverlay,
       ...(run.overlay.kind === 'details' ? [stepClock, ...ifTask(playFromHere)] : []),
-      ...ifTask(nextTask, edit, restart),
+      ...ifTask(nextTask, edit, grade),
+      ...scrolling,
     ]
-  const tab = run && getActiveTab(run)
-  // The Code tab's own keys need the space in an 80-column footer.
-  const isCode = run?.viewer !== undefined && tab === 'Code'
-  const nextActions = hasPassed(state) === true ? [nextTask, showSolution] : [edit, hint]
+  const tab = run ? getActiveTab(run) : 'Why'
+  const isPassed = hasPassed(state) === true
+  // A screen has at most 20 keys, so those that are about the result are bound only on the tabs that show it.
+  const showsResult = tab === 'Debrief' || tab === 'Why' || tab === 'Checks'
+  const keyIf = (hasKey: boolean, binding: KeyBinding) => (hasKey ? binding : withoutKey(binding))
+  const hasEnding = getDebrief(run)?.completesTrack === true
+  const comparison = keyIf(tab === 'Debrief', compare)
   return [
-    ...(getDebrief(run)?.completesTrack ? ifTask(compare) : []),
-    ...(isCode ? ifTask({ ...edit, label: 'edit' }) : ifTask(...nextActions)),
+    ...(hasEnding ? ifTask(comparison) : []),
+    ...(isPassed ? ifTask(nextTask, showSolution) : ifTask(edit, hint)),
     switchTab,
-    ...(isCode ? ifTask(back) : ifTask(back, showRerun)),
-    ...(run?.viewer && tab ? tabKeys[tab] : []),
-    ...ifTask(...nextActions, playFromHere, showRerun, explain, explore, showSolution, grade, edit),
-    selectFailure,
+    ...ifTask(showRerun),
+    keyIf(showsResult || !isPassed, showsResult ? nextFailure : { ...nextFailure, label: '' }),
+    ...tabKeys[tab],
+    ...ifTask(
+      keyIf(showsResult && !isPassed, explain),
+      keyIf(tab === 'Debrief', question),
+      ...(hasEnding ? [] : [comparison]),
+      back,
+      ...(isPassed ? [edit, hint] : [showSolution]),
+      grade,
+      playFromHere,
+      explore,
+      concepts,
+      watch,
+    ),
     // The debrief doesn't show a run.
-    ...(tab === 'Debrief' ? [] : [...viewerKeys, selectRun]),
-    ...ifTask(nextTask, compare, hint, ...studyKeys, restart, watch),
+    ...(tab === 'Debrief' ? [] : [...listSeekActions(run), ...runActions]),
   ]
-}
-
-/** Keeps only the first binding of each key. */
-function removeShadowed(bindings: KeyBinding[]): KeyBinding[] {
-  return bindings.filter(
-    ({ keys }, index) =>
-      bindings.findIndex((other) => other.keys.some((key) => keys.includes(key))) === index,
-  )
-}
-
-function bindViewerPair(keys: string, kind: StepKind, help: string, options?: Partial<KeyBinding>) {
-  return bindPair(keys, kind, help, { enabled: hasViewer, ...options })
 }
 
 function hasViewer({ run }: AppState): true | string {

@@ -12,11 +12,11 @@ import { useWindowSize } from '../hooks/use-window-size.ts'
 /** The clock that all tabs share, with the run's name and as much of the legend as fits. */
 export function PlaybackBar({ viewer }: { viewer: RunViewerState }) {
   const { paint, symbols } = useTheme()
-  const { timeline, network, at, isPlaying, speed } = viewer
+  const { timeline, network, at, isPlaying } = viewer
   const { scenario, seed, nodes, shrunkFrom } = network.trace.plan
   const markers = listTimelineMarkers(viewer, symbols)
   const legend = new Set(markers.map(({ glyph, tone, label }) => `${paint(tone, glyph)} ${label}`))
-  const clock = `${isPlaying ? symbols.play : 'at'} ${formatExactTime(at)}${isPlaying || speed !== 1 ? ` ${speed}x` : ''}`
+  const clock = `${isPlaying ? symbols.play : 'at'} ${formatExactTime(at)}`
   const shrunk =
     shrunkFrom?.nodes === nodes.length ? 'shrunk' : `shrunk to ${pluralize(nodes.length, 'node')}`
   const name = `${scenario}, ${shrunkFrom ? shrunk : `seed ${seed}`}`

@@ -13,13 +13,12 @@ import { createRerunViewer, createViewer, type RunViewerState } from '../../view
 import type { ProblemState } from '../task/state.ts'
 import { getCodeView } from './code.ts'
 import { findRequired, isSameRun, listFailures, listFindings } from './failures.ts'
-import { type CodeRecordingState, getActiveTab, listTabs, type RunState, type RunTab } from './state.ts'
+import { type CodeRecordingState, getActiveTab, listTabs, type RunState } from './state.ts'
 
 export type RunAction =
   | { kind: 'event'; event: GradeEvent; autoplay: boolean }
   | { kind: 'ended'; outcome: Exclude<RunState['outcome'], { kind: 'running' }> }
   | { kind: 'tick'; now: number }
-  | { kind: 'show-tab'; tab: RunTab }
   | { kind: 'run-overlay'; overlay: RunState['overlay'] }
   | { kind: 'table-mode' | 'show-rerun' }
   | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
@@ -75,8 +74,6 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
       const elapsedMs = Math.min(action.now - run.now, maxTickMs)
       return { ...run, now: action.now, viewer: viewer && advancePlayback(viewer, elapsedMs) }
     }
-    case 'show-tab':
-      return { ...run, tab: action.tab, overlay: undefined }
     case 'cycle-tab':
       return { ...run, tab: cycle(listTabs(run), getActiveTab(run), action.by), overlay: undefined }
     case 'run-overlay':

@@ -51,7 +51,7 @@ export function StudyScreen({ state: { study, size, isScreenReader } }: { state:
               <SearchField query={query} isFocused={focus === 'search'} />
             )}
             {!item && (
-              <Text>No matches. Press {query ? 'esc to clear the search' : 't to include all tasks'}.</Text>
+              <Text>No matches. Press {query ? 'esc to clear the search' : ': to include all tasks'}.</Text>
             )}
             {!isScreenReader && (
               <SelectList items={items.map((other) => ` ${getTitle(other)}`)} selected={index} />

@@ -1,26 +1,29 @@
 import { compare } from '../compare/keys.ts'
 import { bind, type Keymap } from '../keys/keymap.ts'
-import { appKeys, bindSelection, interrupt } from '../keys/shared-bindings.ts'
+import { appKeys, bindSelection } from '../keys/shared-bindings.ts'
+import type { AppState } from '../state.ts'
+import { edit, playground } from '../task/keys.ts'
 import { getSelectedEntry } from './state.ts'
 
-const open = bind('enter', 'open', 'Open the task', {
-  label: 'open',
-  enabled: ({ track }) => getSelectedEntry(track) !== undefined || 'No task is selected.',
-})
+const hasSelection = ({ track }: AppState) => getSelectedEntry(track) !== undefined || 'No task is selected.'
+
+const open = bind('open', 'open', 'Open the task', { label: 'open', enabled: hasSelection })
 
 export const trackKeys: Keymap = {
   bindings: [
     open,
     compare,
-    ...bindSelection('track-select'),
-    bind('/', 'track-search', 'Search the tasks', { label: 'search' }),
-    bind('f', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
-    bind('l', 'lww', 'See how last-writer-wins loses a write', { label: 'lost write' }),
-    bind('s', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
-    bind('esc', 'track-search-end', 'Clear the search', {
+    { ...edit, label: 'edit', enabled: (state) => state.editorError ?? hasSelection(state) },
+    bind('study', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
+    { ...playground, enabled: hasSelection },
+    bind('fanout', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
+    bind('lostWrite', 'lww', 'See a lost write under last-writer-wins', { label: 'lost write' }),
+    bind('search', 'track-search', 'Search the tasks', { label: 'search' }),
+    bind('back', 'track-search-end', 'Clear the search', {
       label: 'clear',
       enabled: ({ track }) => track.query !== '' || 'There is no search to clear.',
     }),
+    ...bindSelection('track-select'),
     ...appKeys,
   ],
 }
@@ -28,10 +31,9 @@ export const trackKeys: Keymap = {
 export const searchKeys: Keymap = {
   bindings: [
     open,
-    bind('esc', 'track-search-end', 'Clear the search', { label: 'clear search' }),
-    ...bindSelection('track-select', { isTyping: true }),
-    bind('backspace', 'track-search-erase', 'Delete the last character'),
-    interrupt,
+    bind('back', 'track-search-end', 'Clear the search', { label: 'clear search' }),
+    ...bindSelection('track-select'),
+    bind('erase', 'track-search-erase', 'Delete the last character'),
   ],
   typed: (text) => ({ kind: 'track-search-type', text }),
 }

@@ -13,7 +13,7 @@ async function startExploring(explore: TuiServices['explore']) {
   const app = await renderApp(
     fakeServices({ grade: async () => ({ ...passedReport, explorable: true }), explore }),
   )
-  await app.press('enter', 'g', 'X')
+  await app.press('enter', 'g', ':explore')
   return app
 }
 

@@ -22,18 +22,18 @@ describe('fanout screen', () => {
 
   it('resamples the simulated run', async () => {
     const { press } = await renderApp(fakeServices())
-    expect(await press('f', 'r')).toContain('Run 2: 1, 4,')
+    expect(await press('f', ':another')).toContain('Run 2: 1, 4,')
   })
 
   it('opens and closes the formulas', async () => {
     const { press } = await renderApp(fakeServices())
-    expect(await press('f', 'f')).toContain('mean field')
+    expect(await press('f', ':formulas')).toContain('mean field')
     expect(await press('esc')).toContain('Inputs')
   })
 
   it('reveals the larger clusters only after a guess', async () => {
     const { press } = await renderApp(fakeServices())
-    const question = await press('f', 'g')
+    const question = await press('f', ':quiz')
     expect(question).toMatch(/K = 7 .*K = 12 .*K = 44 .*K = 280/)
     expect(question).not.toContain('100 nodes')
     expect(await press('4')).toMatch(/Not 280.*100 nodes/s)

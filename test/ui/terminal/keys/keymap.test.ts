@@ -1,114 +1,143 @@
-import { describe, expect, it } from 'vitest'
-import { openFanout, reduceFanout } from '../../../../lib/ui/terminal/fanout/state.ts'
+import { beforeAll, expect, it } from 'vitest'
+import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
+import type { Report } from '../../../../lib/grading/grade/report.ts'
+import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.ts'
+import { listActions } from '../../../../lib/ui/terminal/actions/list.ts'
 import { getKeymap } from '../../../../lib/ui/terminal/keys/current-keymap.ts'
+import { keyTable } from '../../../../lib/ui/terminal/keys/key-table.ts'
 import {
-  findBinding,
-  formatKeys,
   getDisabledReason,
-  type KeyBinding,
-  type Keymap,
+  getKeys,
+  type Intent,
   listKeyHints,
 } from '../../../../lib/ui/terminal/keys/keymap.ts'
-import { type AppState, initialState } from '../../../../lib/ui/terminal/state.ts'
-import { asciiSymbols, unicodeSymbols } from '../../../../lib/ui/text/symbols.ts'
-import { track } from '../track.ts'
+import type { PlaygroundServices } from '../../../../lib/ui/terminal/play/services.ts'
+import { getActiveTab } from '../../../../lib/ui/terminal/run/state.ts'
+import type { AppState } from '../../../../lib/ui/terminal/state.ts'
+import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
+import { runPlan } from '../../../support/run.ts'
+import { violatedReport } from '../../text/report/reports.ts'
+import { debriefedReport, gradeEvents } from '../fakes.ts'
+import { flushPromises, startSession, toKeys } from '../start-session.ts'
 
-const entries = track.tasks.map((task) => ({ task, status: 'new' as const, stars: 0 }))
-const state = initialState(
-  { size: { columns: 80, rows: 24 }, editorError: undefined, isScreenReader: false, baseFolder: '/' },
-  track.subtracks,
-  entries,
-)
-
-const quiz = reduceFanout(openFanout(), { kind: 'fanout-view', view: 'quiz' })
-
-const keymaps: { [name: string]: Keymap } = {
-  track: getKeymap(state),
-  search: getKeymap({ ...state, track: { ...state.track, searching: true } }),
-  task: getKeymap({ ...state, screen: 'task' }),
-  run: getKeymap({ ...state, screen: 'run' }),
-  fanout: getKeymap({ ...state, screen: 'fanout' }),
-  compare: getKeymap({ ...state, screen: 'compare' }),
-  lww: getKeymap({ ...state, screen: 'lww' }),
-  guess: getKeymap({ ...state, screen: 'fanout', fanout: quiz }),
-  study: getKeymap({ ...state, screen: 'study' }),
-  help: getKeymap({ ...state, isHelpOpen: true }),
-  hints: getKeymap({ ...state, hintLevel: 1 }),
+const playground: PlaygroundServices = {
+  load: async (task) => ({
+    task,
+    grader,
+    plan: createPlaygroundPlan(grader, { seed: 1 }),
+    at: 1,
+    ownFile: 'own.ts',
+    referenceFile: 'reference.ts',
+    isReference: false,
+    isStub: false,
+    isPlaying: false,
+    hasTraffic: false,
+  }),
+  build: async () => ({ run: { runTo: async (plan) => runPlan(flood, plan).trace, close() {} } }),
+  save: async () => ({ file: 'saved', command: undefined }),
 }
 
-const binding = (keys: string[], label: string, enabled?: KeyBinding['enabled']): KeyBinding => ({
-  keys,
-  label,
-  help: label,
-  intent: { kind: 'grade' },
-  ...(enabled && { enabled }),
+/** States with the same name are explored only once. */
+function nameState(state: AppState): string {
+  const { screen, run, play, study, isHelpOpen, actionList } = state
+  if (isHelpOpen || actionList) return isHelpOpen ? 'help' : 'actions'
+  return [
+    screen,
+    screen === 'run' && run && `${getActiveTab(run)} ${run.outcome.kind} ${run.overlay?.kind ?? ''}`,
+    play?.picker?.kind,
+    screen === 'study' && study?.tab,
+    ...getKeymap(state).bindings.map(({ meaning }) => meaning),
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+/** Tries every key and action in every state that they lead to, starting at the task list. */
+async function walk(report: Report): Promise<AppState[]> {
+  const events = gradeEvents(report)
+  const replay = async (path: string[]) => {
+    const { session } = startSession({
+      playground,
+      async grade(_task, onEvent) {
+        for (const event of events) onEvent(event)
+        return report
+      },
+    })
+    for (const step of path) {
+      for (const key of toKeys(step)) session.press(key)
+      await flushPromises()
+    }
+    await session.close()
+    return session.state
+  }
+  const states = new Map<string, AppState>()
+  const paths: string[][] = [[]]
+  for (const path of paths) {
+    const state = await replay(path)
+    if (states.has(nameState(state))) continue
+    states.set(nameState(state), state)
+    for (const binding of getKeymap(state).bindings) {
+      if (getDisabledReason(binding, state) !== undefined) continue
+      const steps = binding.meaning ? getKeys(binding) : [`:${binding.description}`]
+      paths.push(...steps.map((step) => [...path, step]))
+    }
+  }
+  return [...states.values()]
+}
+
+let states: AppState[] = []
+beforeAll(async () => {
+  states = [...(await walk(violatedReport)), ...(await walk({ ...debriefedReport, explorable: true }))]
+}, 120_000)
+
+const listKeys = (state: AppState) => getKeymap(state).bindings.flatMap(getKeys)
+const findRepeated = (keys: string[]) => keys.filter((key, index) => keys.indexOf(key) !== index)
+
+it('reaches every screen, and the tabs of a run', () => {
+  const screens = ['track', 'task', 'run', 'play', 'compare', 'explore', 'fanout', 'lww', 'study']
+  expect(new Set(states.map(({ screen }) => screen))).toEqual(new Set(screens))
+  const tabs = states.map(({ run }) => run && getActiveTab(run))
+  expect(tabs).toEqual(expect.arrayContaining(['Debrief', 'Why', 'Table', 'Messages', 'Code', 'Checks']))
 })
 
-describe.each(Object.entries(keymaps))('the keys of %s', (_, { bindings }) => {
-  it('are unique', () => {
-    const keys = bindings.flatMap((entry) => entry.keys)
-    expect(keys).toEqual([...new Set(keys)])
-  })
+it('lists each key under one meaning', () => {
+  expect(findRepeated(Object.values(keyTable).flatMap(({ keys }) => keys))).toEqual([])
+})
 
-  it('have help text', () => {
-    for (const { help } of bindings) expect(help).toMatch(/^[A-Z].*[^.]$/)
-  })
+it('binds at most 20 keys on a screen, and none twice', () => {
+  for (const state of states) {
+    expect(listKeys(state).length, nameState(state)).toBeLessThanOrEqual(20)
+    expect(findRepeated(listKeys(state)), nameState(state)).toEqual([])
+  }
+})
 
-  it('include quit', () => {
-    expect(bindings.map(({ intent }) => intent)).toContainEqual({ kind: 'quit' })
+it('runs the same command for a character key on every screen', () => {
+  const commands: Record<string, Set<Intent['kind']>> = {}
+  for (const binding of states.flatMap((state) => getKeymap(state).bindings))
+    for (const key of getKeys(binding).filter(({ length }) => length === 1)) {
+      commands[key] ??= new Set()
+      commands[key].add((typeof binding.intent === 'function' ? binding.intent(key) : binding.intent).kind)
+    }
+  // These screens keep separate state, so one meaning takes several commands.
+  expect(Object.fromEntries(Object.entries(commands).filter(([, kinds]) => kinds.size > 1))).toEqual({
+    '/': new Set(['track-search', 'study-focus']),
+    q: new Set(['quit', 'help']),
+    s: new Set(['study', 'read-about']),
+    v: new Set(['value', 'play-value', 'code-variable']),
   })
 })
 
-describe('every screen but the search', () => {
-  it.each(['track', 'task', 'run', 'fanout', 'guess', 'lww', 'study', 'help'])('%s quits on q', (name) => {
-    expect(findBinding(keymaps[name] as Keymap, 'q')?.intent).toEqual({ kind: 'quit' })
-  })
-
-  it.each(['track', 'task', 'run', 'fanout', 'guess', 'lww', 'study'])('%s shows its keys with ?', (name) => {
-    expect(findBinding(keymaps[name] as Keymap, '?')?.intent).toEqual({ kind: 'help', open: true })
-  })
+it('offers the action list and the help everywhere but in a text field', () => {
+  for (const state of states.filter((other) => !other.isHelpOpen && !getKeymap(other).typed))
+    expect(listKeys(state), nameState(state)).toEqual(expect.arrayContaining([':', '?', 'q']))
 })
 
-describe('a disabled key', () => {
-  const withEditor = (editorError: string | undefined): AppState => ({
-    ...state,
-    editorError,
-    screen: 'task',
-  })
-  const getReason = (key: string, current: AppState) =>
-    getDisabledReason(findBinding(getKeymap(current), key) as KeyBinding, current)
-
-  it('gives a reason', () => {
-    expect(getReason('e', withEditor('Set $EDITOR.'))).toBe('Set $EDITOR.')
-    expect(getReason('e', withEditor(undefined))).toBeUndefined()
-  })
-
-  it('enter is disabled if the search has no matches', () => {
-    expect(getReason('enter', state)).toBeUndefined()
-    expect(getReason('enter', { ...state, track: { ...state.track, query: 'zz' } })).toBe(
-      'No task is selected.',
-    )
-  })
-
-  it('space is disabled without a result', () => {
-    expect(getReason('space', { ...state, screen: 'run' })).toBe('This result has no run to show.')
-  })
-
-  it('space is disabled in screen-reader mode', () => {
-    expect(getReason('space', { ...state, screen: 'run', isScreenReader: true })).toContain('arrows')
-  })
-})
-
-describe('the footer', () => {
-  const help: KeyBinding = { keys: ['?'], label: 'all keys', help: 'x', intent: { kind: 'help', open: true } }
-
-  it('lists the enabled keys, with help last', () => {
-    const keymap = { bindings: [help, binding(['g'], 'grade'), binding(['h'], 'hint', () => 'None.')] }
-    expect(listKeyHints(keymap, state, unicodeSymbols).map(({ keys }) => keys)).toEqual(['g', '?'])
-  })
-
-  it('formats key names', () => {
-    expect(formatKeys(['down', 'j', 'page-up'], unicodeSymbols)).toBe('↓ j PgUp')
-    expect(formatKeys(['down'], asciiSymbols)).toBe('v')
-  })
+it('selects an action when you type its footer label', () => {
+  for (const state of states) {
+    const keymap = getKeymap(state)
+    for (const { binding, label } of listKeyHints(keymap, state).filter((hint) => !hint.binding.meaning))
+      expect(listActions(keymap, { ...state, actionList: { query: label, index: 0 } })[0], label).toBe(
+        binding,
+      )
+  }
 })

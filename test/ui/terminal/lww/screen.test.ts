@@ -4,6 +4,7 @@ import { stepDurationMs } from '../../../../lib/ui/terminal/lww/state.ts'
 import { runRaceInProcess } from '../../../support/race.ts'
 import { fakeServices, manualClock } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
+import { toKeys } from '../start-session.ts'
 
 const stepsToLoss = Array<string>(7).fill('right')
 const createRaceSpy = () => vi.fn(async (config: RaceConfig) => runRaceInProcess(config))
@@ -26,17 +27,17 @@ describe('lost write screen', () => {
   it('loses the other write with less skew', async () => {
     const { press } = await renderApp(fakeServices())
     expect(await press('l', 'end')).toMatch(/one was lost: milk.*milk +c1 at n1[^\n]*LOST/s)
-    expect(await press('-', '-', '-')).toMatch(/bread +c2 at n2.*LOST/)
+    expect(await press(':skew 250')).toMatch(/bread +c2 at n2.*LOST/)
   })
 
   it('accepts keys while loading, and skips outdated configs', async () => {
     const race = createRaceSpy()
     const { session, press } = await renderApp(fakeServices({ race }))
-    for (const key of ['l', '+', '+', '-', 'r', 'end']) session.press(key)
+    for (const key of ['l', ':skew 100', ':skew 300', ':seed', 'end'].flatMap(toKeys)) session.press(key)
     expect(await press('right')).toContain('Outcome')
     expect(race.mock.calls.flat()).toMatchObject([
       { skewMs: 500, seed: 1 },
-      { skewMs: 750, seed: 2 },
+      { skewMs: 300, seed: 2 },
     ])
   })
 

@@ -13,6 +13,8 @@ import { killAllTerminals, startInTerminal } from '../harness/terminal.ts'
 
 afterAll(killAllTerminals)
 
+const advance = (seconds: number) => ':advance\r'.repeat(seconds)
+
 /** Starts with the clock paused at a known time, so that nothing depends on the machine's speed. */
 async function startPaused(args: string[], cwd = createTempDir()) {
   const size = { columns: 80, rows: 24 }
@@ -28,8 +30,8 @@ async function startPaused(args: string[], cwd = createTempDir()) {
     await terminal.waitForText(expected)
   }
   await terminal.waitForText('No faults')
-  await press(keys.home, 'paused at 0 ms')
-  await press(']', 'paused at 1.000 s')
+  await press(':start\r', 'paused at 0 ms')
+  await press(advance(1), 'paused at 1.000 s')
   return { terminal, press }
 }
 
@@ -39,9 +41,9 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
     const file = join(cwd, 'a.ts')
     copyFileSync(programPath('1.1', 'solution.ts'), file)
     const { terminal, press } = await startPaused(['1.1', '--file', 'a.ts', '--nodes', '2'], cwd)
-    await press('l\r', 'Cut the link between n1 and n2')
-    await press('s]', 'broadcast_ok')
-    await press('h]]]]]', /paused at 7\.00.*No faults .*replicas differ/s)
+    await press(':link\r\r', 'Cut the link between n1 and n2')
+    await press(`\r\r${advance(1)}`, 'broadcast_ok')
+    await press(`b${advance(5)}`, /paused at 7\.00.*No faults .*replicas differ/s)
 
     writeFileSync(
       file,
@@ -51,33 +53,33 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
     copyFileSync(programPath('1.5', 'solution.ts'), file)
     await terminal.waitForText(/paused at 7\.00.*No faults .*replicas agree/s)
 
-    await press('w', 'Wrote play-1.1-2.plan.json')
+    await press(':save\r', 'Wrote play-1.1-2.plan.json')
     expect(readFileSync(join(cwd, 'play-1.1-1.plan.json'), 'utf8')).toBe('mine')
-    await press('x', 'npx vitest run play-1.1-3.test.ts')
-    await press('H', /Wrote play-1\.1-\d\.html/)
+    await press(':vitest\r', 'npx vitest run play-1.1-3.test.ts')
+    await press(':html\r', /Wrote play-1\.1-\d\.html/)
     terminal.press('q')
     expect((await terminal.exited).exitCode).toBe(0)
 
     const reopened = await startPaused(['play-1.1-2.plan.json', '--file', 'a.ts'], cwd)
-    await reopened.press(keys.end, /paused at 7\.00.*Heal the partition.*replicas agree/s)
+    await reopened.press(':present\r', /paused at 7\.00.*Heal the partition.*replicas agree/s)
   })
 
   it('loses the later write in 4.3 when a clock is skewed', async () => {
     const { press } = await startPaused(['4.3', '--reference'])
     const write = (value: string) =>
-      `re${keys.end}${'\b'.repeat(80)}{"type":"write","key":"x","value":"${value}"}\r`
-    await press('k\r', 'n1 clock +60 s')
-    await press('p\r', 'cut n1')
-    await press(`${write('old')}]`, /"old".*write_ok/)
+      `\r${keys.down}${keys.down}\r${keys.end}${'\b'.repeat(80)}{"type":"write","key":"x","value":"${value}"}\r`
+    await press(':skew\r\r', 'n1 clock +60 s')
+    await press('b\r', 'cut n1')
+    await press(`${write('old')}${advance(1)}`, /"old".*write_ok/)
     await press(keys.down, /↓ n2/)
-    await press(`${write('new')}]`, /"new".*write_ok/)
-    await press('h]]]]]', /Lost write: x = "new".*n5 +● "old".*replicas agree/s)
+    await press(`${write('new')}${advance(1)}`, /"new".*write_ok/)
+    await press(`b${advance(5)}`, /Lost write: x = "new".*n5 +● "old".*replicas agree/s)
   })
 
   it('opens a running cluster without a workspace, and exits with 130 on Ctrl-C', async () => {
     const { terminal, press } = await startPaused([])
-    await press('p\r]]]]]', /Propagation table.*Network.*replicas differ/s)
-    await press('th]]]]]', /No faults .*replicas agree/)
+    await press(`b\r${advance(5)}`, /Propagation table.*Network.*replicas differ/s)
+    await press(`tb${advance(5)}`, /No faults .*replicas agree/)
     terminal.resize({ columns: 30, rows: 8 })
     await terminal.waitForText('too small')
     terminal.press(keys.ctrlC)

@@ -19,7 +19,7 @@ import retry from '../../../../solutions/1-naive-broadcast/5-partition-healing/s
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { runPlan } from '../../../support/run.ts'
 import { manualClock } from '../fakes.ts'
-import { flushPromises, startSession } from '../start-session.ts'
+import { flushPromises, startSession, toKeys } from '../start-session.ts'
 
 const throwOnBroadcast: ProgramMain = (node) => {
   node.on('topology', () => ({ type: 'topology_ok' }))
@@ -80,7 +80,7 @@ async function startPlayground(
   }
   const { session, leaveRequests } = startSession({ playground, clock, watch })
   const press = async (...keys: string[]) => {
-    for (const key of keys) {
+    for (const key of keys.flatMap(toKeys)) {
       session.press(key)
       await flushPromises()
     }
@@ -115,12 +115,19 @@ describe('the clock', () => {
     const { press, play, tick } = await startPlayground()
     await tick(3)
     expect(play().at).toBe(201)
-    await press('>', 'p')
+    await press(':faster', 'b')
     await tick(5)
     expect(play().at).toBe(201)
     await press('esc')
     await tick(2)
     expect(play().at).toBe(401)
+  })
+
+  it('waits while the action list is open', async () => {
+    const { press, play, tick } = await startPlayground()
+    await press(':')
+    await tick(5)
+    expect(play().at).toBe(1)
   })
 
   it('slows down instead of queueing simulations', async () => {
@@ -141,11 +148,11 @@ describe('the clock', () => {
 
   it('steps past the end of the plan, and an action there is not a branch', async () => {
     const { press, play } = await startPlayground()
-    await press(']', 's', 'right')
+    await press(':advance', 'enter', 'enter', 'right')
     const { at, viewer } = play()
     expect(viewer?.network.trace.events.some((event) => event.at === at)).toBe(true)
     expect(at).toBeGreaterThan(1002)
-    await press('c')
+    await press('x')
     expect(play().feedback).toBeUndefined()
     expect(play().plan.until).toBe(Math.floor(at) + 2)
   })
@@ -153,19 +160,23 @@ describe('the clock', () => {
 
 describe('actions', () => {
   it.each([
-    ['p down space enter', { kind: 'partition', from: ['n1', 'n2'], to: ['n3', 'n4', 'n5'] }],
-    ['l left enter', { kind: 'partition', from: ['n2'], to: ['n1'], isOneWay: true }],
-    ['down c', { kind: 'crash', node: 'n2' }],
-    ['c c', { kind: 'restart', node: 'n1' }],
-    ['z', { kind: 'pause', node: 'n1' }],
-    ['k down enter', { kind: 'clock-step', node: 'n1', stepMs: 10_000 }],
-    ['o enter', { kind: 'loss', probability: 0.1 }],
-    ['d enter', { kind: 'latency', latency: { kind: 'constant', ms: 1000 } }],
-    ['r e backspace 4 2 enter', { kind: 'request', body: { type: 'broadcast', message: 42 } }],
-    ['] s m enter', { kind: 'drop-message', message: 'n1>n2#1' }],
-    ['] s m d', { kind: 'duplicate-message', message: 'n1>n2#1' }],
+    [
+      'b down down down down enter home enter',
+      { kind: 'partition', from: ['n1', 'n2'], to: ['n3', 'n4', 'n5'] },
+    ],
+    ['b enter b', { kind: 'heal' }],
+    [':link down down enter', { kind: 'partition', from: ['n2'], to: ['n1'], isOneWay: true }],
+    ['down x', { kind: 'crash', node: 'n2' }],
+    ['x x', { kind: 'restart', node: 'n1' }],
+    [':gc', { kind: 'pause', node: 'n1' }],
+    [':skew down enter', { kind: 'clock-step', node: 'n1', stepMs: 10_000 }],
+    [':loss enter', { kind: 'loss', probability: 0.1 }],
+    [':latency enter', { kind: 'latency', latency: { kind: 'constant', ms: 1000 } }],
+    ['enter down enter backspace 4 2 enter', { kind: 'request', body: { type: 'broadcast', message: 42 } }],
+    [':advance enter enter :drop enter', { kind: 'drop-message', message: 'n1>n2#1' }],
+    [':advance enter enter :drop down enter', { kind: 'duplicate-message', message: 'n1>n2#1' }],
     ['enter enter', { kind: 'request', node: 'n1' }],
-    ['enter c', { kind: 'crash', node: 'n1' }],
+    [':crash', { kind: 'crash', node: 'n1' }],
   ])('%s', async (keys, action) => {
     const { press, actions, play } = await startPlayground()
     await press(...keys.split(' '))
@@ -174,8 +185,8 @@ describe('actions', () => {
   })
 
   it.each([
-    ['an empty side', 'p space enter', 'partition'],
-    ['malformed JSON', 'r e end backspace enter', 'editor'],
+    ['an empty side', 'b down down down enter home enter', 'partition'],
+    ['malformed JSON', 'enter down enter end backspace enter', 'editor'],
   ])('keeps the picker open for %s', async (_name, keys, kind) => {
     const { press, actions, play } = await startPlayground()
     await press(...keys.split(' '))
@@ -184,15 +195,15 @@ describe('actions', () => {
 
   it('branches in the past, and undo restores the discarded future', async () => {
     const { press, play, actions } = await startPlayground()
-    await press(']', ']', 'p', 'enter', ']')
+    await press(':advance', ':advance', 'b', 'enter', ':advance')
     const { plan } = play()
-    await press('[', '[')
+    await press('r', 'r')
     expect(play().plan).toBe(plan)
     expect(getFaults(play()).partitions).toEqual([])
-    await press('c')
+    await press('x')
     expect(play().feedback?.kind).toBe('branched')
     expect(actions()).toEqual([{ kind: 'crash', node: 'n1' }])
-    await press('u')
+    await press(':undo')
     expect(play().viewer?.network.trace.plan).toBe(plan)
   })
 })
@@ -200,7 +211,18 @@ describe('actions', () => {
 describe('the program', () => {
   it('replays the plan after a save, and keeps it through a build error', async () => {
     const { press, play, saveFile, agreement, world } = await startPlayground()
-    await press(']', 'p', 'enter', 's', ']', 'h', ']', ']', ']')
+    await press(
+      ':advance',
+      'b',
+      'enter',
+      'enter',
+      'enter',
+      ':advance',
+      'b',
+      ':advance',
+      ':advance',
+      ':advance',
+    )
     const { plan } = play()
     expect(agreement().kind).toBe('differ')
     await saveFile(flood)
@@ -222,16 +244,16 @@ describe('the program', () => {
 
   it('stops at a throw, and recovers by rewinding or by a fix', async () => {
     const { press, play, saveFile, actions } = await startPlayground()
-    await press(']', ']', 's', ']')
+    await press(':advance', ':advance', 'enter', 'enter', ':advance')
     await saveFile(throwOnBroadcast)
     expect(isAtAbnormalEnd(play())).toBe(true)
     expect(getClock(play())).toBeLessThan(2200)
-    await press('c')
+    await press('x')
     expect(actions()).toHaveLength(1)
     await saveFile(flood)
     expect(getClock(play())).toBe(3002)
     await saveFile(throwOnBroadcast)
-    await press('[', 'z', ']', ']')
+    await press('r', ':gc', ':advance', ':advance')
     expect(isAtAbnormalEnd(play())).toBe(false)
   })
 
@@ -240,14 +262,14 @@ describe('the program', () => {
     await press('enter', 'e')
     expect(world.built.at(-1)).toBe('reference.ts')
     expect(leaveRequests).toEqual([])
-    await press('R', 'e')
+    await press(':switch', 'e')
     expect(leaveRequests).toEqual([{ kind: 'edit', file: 'own.ts' }])
   })
 })
 
 it('asks before esc discards actions', async () => {
   const { press, session } = await startPlayground()
-  await press('c', 'esc', 'esc', 'esc')
+  await press('x', 'esc', 'esc', 'esc')
   expect(session.state.play?.picker?.kind).toBe('leave')
   await press('enter')
   expect(session.state.screen).toBe('task')
@@ -256,7 +278,7 @@ it('asks before esc discards actions', async () => {
 it('pauses at the size limit', async () => {
   const plan = { ...createPlaygroundPlan(grader, { seed: 1 }), caps: { messages: 40 } }
   const { press, play, tick } = await startPlayground({ plan, hasTraffic: true })
-  await press('>', '>', '>')
+  await press(':faster', ':faster', ':faster')
   await tick(20)
   expect(play().viewer?.network.trace.end).toMatchObject({ kind: 'capped', cap: 'messages' })
   expect([play().isPlaying, isAtAbnormalEnd(play())]).toEqual([false, true])
@@ -264,16 +286,24 @@ it('pauses at the size limit', async () => {
 
 it('confirms an action only on the tabs that hide the action log', async () => {
   const { press, play } = await startPlayground()
-  await press('z')
+  await press(':gc')
   expect(play().feedback).toBeUndefined()
-  await press('tab', 'c')
+  await press('tab', 'x')
   expect(play().feedback).toEqual({ kind: 'acted', action: { kind: 'crash', node: 'n1' } })
+})
+
+it('opens for the selected task on the task list, and returns there', async () => {
+  const { press, play, session } = await startPlayground()
+  await press('esc', 'esc', 'down', 'p')
+  expect(play().task.number).toBe('1.2')
+  await press('esc')
+  expect(session.state).toMatchObject({ screen: 'track', task: undefined })
 })
 
 it('keeps the plan if saving fails', async () => {
   const save = () => Promise.reject(new UserError('disk-full', 'full'))
   const { press, play, actions } = await startPlayground({}, { save })
-  await press('c', 'w')
+  await press('x', ':save')
   expect(play().feedback).toEqual({ kind: 'rejected', message: 'full' })
   expect(actions()).toHaveLength(1)
 })
@@ -287,7 +317,7 @@ it('releases its resources on esc, and opens a graded run at the time on screen'
     undefined,
     0,
   ])
-  await press('g', 'home', 'right', 'p')
+  await press('g', ':start', 'right', 'p')
   const viewer = session.state.run?.viewer
   const { plan, end } = (viewer as RunViewerState).network.trace
   expect(play()).toMatchObject({ at: viewer?.at, plan: { ...plan, until: end.at + 1 }, isPlaying: false })
@@ -297,7 +327,7 @@ it('releases its resources on esc, and opens a graded run at the time on screen'
 
 it("opens from a run's detail pane", async () => {
   const { session, press } = await startPlayground()
-  await press('esc', 'g', 'end', 'm', 'enter')
+  await press('esc', 'g', 'enter')
   expect(session.state.run?.overlay).toEqual({ kind: 'details' })
   await press('p')
   expect(session.state.screen).toBe('play')

@@ -58,7 +58,7 @@ it('opens the question that it asks', async () => {
     { question: 'Why both?' },
     { studyTexts: async () => ({ ...studyTexts, interview }) },
   )
-  expect(await press('i')).toMatch(/▸ +1\.1 Why both\?/)
+  expect(await press('s')).toMatch(/▸ +1\.1 Why both\?/)
   expect(await press('esc')).toContain('[Debrief]')
 })
 
@@ -69,11 +69,11 @@ describe('the comparison', () => {
   })
 
   it('is one key from the debrief of a broadcast task', async () => {
-    const frame = await (await renderPass({}, { compare })).press('C')
+    const frame = await (await renderPass({}, { compare })).press('c')
     expect(frame).toContain('1.1 basic-broadcast')
     expect(frame).not.toContain('You passed')
     const other = await renderPass({ isComparable: false })
-    expect(await other.press('C')).not.toContain('Compare')
+    expect(await other.press('c')).not.toContain('Compare')
   })
 
   it('is canceled by esc', async () => {
@@ -87,7 +87,7 @@ describe('the comparison', () => {
         },
       },
     )
-    expect(await press('C')).toContain('Running your broadcast programs')
+    expect(await press('c')).toContain('Running your broadcast programs')
     expect(await press('esc')).toContain('[Debrief]')
     expect(signal?.aborted).toBe(true)
   })
@@ -95,16 +95,16 @@ describe('the comparison', () => {
   it('follows the ending after the last pass', async () => {
     const { press } = await renderPass({ isComparable: false, completesTrack: true }, { compare })
     expect(await press()).toContain('completes the track')
-    expect(await press('C')).toContain('You passed all 19 tasks, with 0 of 19 stars.')
+    expect(await press('c')).toContain('You passed all 19 tasks, with 0 of 19 stars.')
     expect(await press('end')).toContain('1.1 basic-broadcast')
   })
 
   it('opens with the ending from the track, once every task is passed', async () => {
-    expect(await (await renderApp(fakeServices())).press('C')).toContain('Pass all 19 tasks first.')
+    expect(await (await renderApp(fakeServices())).press('c')).toContain('Pass all 19 tasks first.')
     const { press } = await renderApp(
       fakeServices({ compare, getProgress: () => ({ status: 'passed', stars: 0, attempts: 1, hints: [] }) }),
     )
-    expect(await press('C')).toContain('You passed all 19 tasks')
+    expect(await press('c')).toContain('You passed all 19 tasks')
     expect(await press('esc')).toContain('19 of 19 passed')
   })
 })

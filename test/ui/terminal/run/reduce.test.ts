@@ -48,8 +48,7 @@ it('shows the end of a pass if autoplay is off', () => {
   })
 })
 
-it('follows the playback speed, and does not jump after a stall', () => {
-  expect(viewAfter(...passing, { kind: 'speed', by: 1 }, ...tick(5))?.at).toBeCloseTo(115)
+it('does not jump after a stall', () => {
   expect(viewAfter(...passing, { kind: 'tick', now: 60_000 })?.at).toBeLessThan(105)
 })
 

@@ -45,18 +45,18 @@ describe('a failure', () => {
 
   it('shares one clock between the tabs, with Why alongside in a wide window', async () => {
     const { press } = await renderGraded([failing], wide)
-    expect(await press('2', 'tab', 'tab')).toMatch(/\[Network].*at 10 ms.*▸ 2/s)
+    expect(await press(':step 2', 'tab', 'tab')).toMatch(/\[Network].*at 10 ms.*▸ 2/s)
     expect(await press('right', 'shift-tab')).toMatch(/\[Table].*▸ 3.*at 10 ms/s)
   })
 
   it('scrolls the selected step into view', async () => {
     const { press } = await renderGraded([failing], { columns: 40, rows: 12 })
-    expect(await press('2')).toContain('▸ 2')
+    expect(await press(':step 2')).toContain('▸ 2')
   })
 
   it('shows full message bodies until esc closes them', async () => {
     const { press } = await renderGraded([failing])
-    expect(await press('end', 'm', 'enter')).toContain("{ type: 'broadcast', message: 42")
+    expect(await press(':end', 'tab', 'tab', 'tab', 'enter')).toContain("{ type: 'broadcast', message: 42")
     expect(await press('esc')).toContain('Messages about 42')
   })
 
@@ -93,9 +93,9 @@ describe('a passing program', () => {
 
   it('unlocks the reference solution', async () => {
     const { press } = await renderGraded([passing], wide)
-    expect(await press('s')).toMatch(/mine = 1.*ours = 2/)
+    expect(await press(':solution')).toMatch(/mine = 1.*ours = 2/)
     expect(await press('esc')).toContain('[Table]')
-    expect(await (await renderGraded([failing])).press('s')).toContain('Pass this task first.')
+    expect(await (await renderGraded([failing])).press(':solution')).toContain('Pass this task first.')
   })
 })
 
@@ -114,7 +114,7 @@ describe('after a save', () => {
 
   it('compares the runs side by side only in a wide window', async () => {
     const attempts = [failing, [rerun([]), ...passing]]
-    expect(await (await renderGraded(attempts, wide)).press('d')).toMatch(/Before your edit.*After/)
-    expect(await (await renderGraded(attempts)).press('d')).not.toContain('Before')
+    expect(await (await renderGraded(attempts, wide)).press(':rerun')).toMatch(/Before your edit.*After/)
+    expect(await (await renderGraded(attempts)).press(':rerun')).not.toContain('Before')
   })
 })

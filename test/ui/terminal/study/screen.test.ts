@@ -29,9 +29,9 @@ it('previews every section, and remembers its selection', async () => {
 
 it('filters by the selected task', async () => {
   const { press } = await renderApp(fakeServices())
-  expect(await press('s', 't')).toMatch(/task 1\.1 only.*Question 1 of 1/s)
-  expect(await press('tab', 'tab', 'tab', 'r', 'down')).toContain('No matches.')
-  expect(await press('t')).toContain('Epidemics')
+  expect(await press('s', ':all tasks')).toMatch(/task 1\.1 only.*Question 1 of 1/s)
+  expect(await press('tab', 'tab', 'tab', ':random', 'down')).toContain('No matches.')
+  expect(await press(':all tasks')).toContain('Epidemics')
 })
 
 it('searches titles and keywords', async () => {
@@ -47,7 +47,7 @@ it('can pick any item at random', async () => {
   const { press } = await renderApp(fakeServices())
   await press('s')
   const frames = new Set<string>()
-  for (let draw = 0; draw < 12; draw++) frames.add(await press('r'))
+  for (let draw = 0; draw < 12; draw++) frames.add(await press(':random'))
   expect(frames.size).toBe(3)
 })
 

@@ -15,10 +15,10 @@ function openUntouchedTask() {
   return { ...started, startFrom, edit }
 }
 
-it('copies the offered code on s, and withdraws the offer', () => {
+it('copies the offered code, and withdraws the offer', () => {
   const { session, press, startFrom } = openUntouchedTask()
   expect(session.state.task?.startingPoint).toBe(earlier)
-  press('s')
+  press(':start from')
   expect(startFrom).toHaveBeenCalledExactlyOnceWith(basicBroadcast, earlier)
   expect(session.state.task?.startingPoint).toBeUndefined()
 })
@@ -26,6 +26,6 @@ it('copies the offered code on s, and withdraws the offer', () => {
 it('keeps a file that was edited after the offer appeared', () => {
   const { press, startFrom, edit } = openUntouchedTask()
   edit()
-  press('s')
+  press(':start from')
   expect(startFrom).not.toHaveBeenCalled()
 })

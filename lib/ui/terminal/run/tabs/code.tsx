@@ -100,7 +100,7 @@ function VariablesPane({ viewer: { variable }, view }: CodeProps) {
           <ScrollText
             render={() => rows}
             isActive={isFocused}
-            scrollKeys={{ up: 'V', down: 'v' }}
+            scrollKeys={{ up: 'v', down: 'v' }}
             focusRow={cursorRow === undefined ? undefined : cursorRow + Math.floor((height - 1) / 2)}
           />
         )}

@@ -63,12 +63,12 @@ function renderNextSteps(
 ) {
   const renderStep = (key: string, label: string, text: string) =>
     wrapIndented(`${paint('title', key)}  ${paint('strong', padEnd(label, 11))}`, sanitize(text), width)
-  const ending = renderStep('C', 'Finish', 'That completes the track. See what you built.')
+  const ending = renderStep('c', 'Finish', 'That completes the track. See what you built.')
   const comparison = isComparable
-    ? renderStep('C', 'Compare', 'All your broadcast programs on the same workload')
+    ? renderStep('c', 'Compare', 'All your broadcast programs on the same workload')
     : []
   return [
-    ...(question === '' ? [] : renderStep('i', 'Interview', question)),
+    ...(question === '' ? [] : renderStep('s', 'Interview', question)),
     ...(completesTrack ? ending : comparison),
     ...(next ? renderStep('n', 'Next', `${next.number} ${next.title}`) : []),
   ]
