@@ -14,7 +14,7 @@ import { bind, type Keymap } from './keymap.ts'
 import { scrolling } from './shared-bindings.ts'
 
 const closeHelp = bind('back', { kind: 'help', open: false }, 'Close the help', { label: 'close' })
-const helpKeys: Keymap = { bindings: [closeHelp, { ...closeHelp, meaning: 'quit' }, ...scrolling] }
+const helpKeys: Keymap = { bindings: [closeHelp, { ...closeHelp, meaning: 'quit', label: '' }, ...scrolling] }
 
 const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
   track: ({ track }) => (track.searching ? searchKeys : trackKeys),

@@ -22,7 +22,7 @@ export const codeKeys: KeyBinding[] = [
     enabled: requireCode(),
   }),
   bind('open', 'code-last-change', "Go to the selected variable's last change", {
-    label: 'last change',
+    label: 'change',
     enabled: requireCode((view, { variable }) => {
       if (variable === undefined) return 'Press v to select a variable.'
       return findLastChange(view, variable) !== -1 || "That variable didn't change before this step."

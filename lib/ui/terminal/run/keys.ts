@@ -131,7 +131,7 @@ const runActions = [
 const tabKeys: Record<RunTab, KeyBinding[]> = {
   Debrief: scrolling,
   Why: [stepClock, play, openDetails, showStepCode, scrollRows, scrollPages],
-  Table: [play, selectNode, nextValue, toggleRounds, stepClock, openDetails, scrollPages],
+  Table: [play, toggleRounds, selectNode, nextValue, stepClock, openDetails, scrollPages],
   Network: [stepClock, play, selectNode, nextValue, openDetails, scrollPages],
   Messages: [
     selectMessage,
@@ -179,18 +179,22 @@ function listGradingKeys(state: AppState): KeyBinding[] {
   const keyIf = (hasKey: boolean, binding: KeyBinding) => (hasKey ? binding : withoutKey(binding))
   const hasEnding = getDebrief(run)?.completesTrack === true
   const comparison = keyIf(tab === 'Debrief', compare)
+  const failure = keyIf(showsResult || !isPassed, nextFailure)
+  const primary = isPassed ? [nextTask, showSolution] : [edit, hint, keyIf(showsResult, explain)]
+  // The other tabs need an 80-column footer for their own keys.
+  const leading = showsResult ? primary : primary.slice(0, 1)
   return [
     ...(hasEnding ? ifTask(comparison) : []),
-    ...(isPassed ? ifTask(nextTask, showSolution) : ifTask(edit, hint)),
+    ...ifTask(...leading),
     switchTab,
-    ...ifTask(showRerun),
-    keyIf(showsResult || !isPassed, showsResult ? nextFailure : { ...nextFailure, label: '' }),
-    ...tabKeys[tab],
+    ...(showsResult
+      ? [...ifTask(showRerun), failure, ...tabKeys[tab]]
+      : [...tabKeys[tab], ...ifTask(showRerun), failure]),
     ...ifTask(
-      keyIf(showsResult && !isPassed, explain),
+      back,
+      ...primary.slice(leading.length),
       keyIf(tab === 'Debrief', question),
       ...(hasEnding ? [] : [comparison]),
-      back,
       ...(isPassed ? [edit, hint] : [showSolution]),
       grade,
       playFromHere,

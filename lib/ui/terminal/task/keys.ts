@@ -17,7 +17,8 @@ export const hint = bind('hint', 'hint', 'Show hints, failed checks first', {
 
 export const edit = bind('edit', 'edit', 'Edit your program, then grade any changes', {
   label: (state) => {
-    const line = getCodeLine(state)?.line ?? getReport(state.run)?.line
+    // In the Code tab, the editor opens at the cursor instead.
+    const line = getCodeLine(state) ? undefined : getReport(state.run)?.line
     return line === undefined ? 'edit' : `edit line ${line}`
   },
   enabled: ({ editorError }) => editorError ?? true,

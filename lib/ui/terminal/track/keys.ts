@@ -13,11 +13,11 @@ export const trackKeys: Keymap = {
   bindings: [
     open,
     compare,
-    { ...edit, label: 'edit', enabled: (state) => state.editorError ?? hasSelection(state) },
     bind('study', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
     { ...playground, enabled: hasSelection },
     bind('fanout', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
     bind('lostWrite', 'lww', 'See a lost write under last-writer-wins', { label: 'lost write' }),
+    { ...edit, label: 'edit', enabled: (state) => state.editorError ?? hasSelection(state) },
     bind('search', 'track-search', 'Search the tasks', { label: 'search' }),
     bind('back', 'track-search-end', 'Clear the search', {
       label: 'clear',

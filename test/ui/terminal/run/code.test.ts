@@ -162,7 +162,7 @@ describe('the Code tab', () => {
 
   it('names the variable keys and the step of the last change in 80 columns', async () => {
     const frame = await (await render({ columns: 80, rows: 24 })).press(':code', 'v')
-    expect(frame).toMatch(/its change in step 3, at.*v variable +enter last change/s)
+    expect(frame).toMatch(/its change in step 3, at.*v variable +enter change/s)
   })
 
   it('names the key that reveals more variables', async () => {
