@@ -101,7 +101,7 @@ describe.concurrent('in a terminal', () => {
   })
 
   it('the UI opens by default and quits on q', async () => {
-    const { code, text } = await runInTerminal([], { inputs: [{ after: /quit/, keys: 'q' }] })
+    const { code, text } = await runInTerminal([], { inputs: [{ after: /actions/, keys: 'q' }] })
     expect(code).toBe(0)
     expect(text).toContain('Created a workspace')
     expect(text).toContain('\u001b[?1049h')
@@ -111,7 +111,7 @@ describe.concurrent('in a terminal', () => {
   it('the UI has no color, even in its borders, when NO_COLOR is set', async () => {
     const { text } = await runInTerminal([], {
       env: { NO_COLOR: '1' },
-      inputs: [{ after: /quit/, keys: 'q' }],
+      inputs: [{ after: /actions/, keys: 'q' }],
     })
     expect(text).toContain('╭')
     expect(text).not.toMatch(/\[[\d;]+m/)

@@ -1,12 +1,17 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
 import { formatKeys, getKeys, type KeyHint } from '../keys/keymap.ts'
 
-const isPinned = ({ binding }: KeyHint) => binding.meaning === 'actions' || binding.meaning === 'help'
+/** A narrower footer has room to pin only the help, which names the action list's key. */
+const minActionsColumns = 60
 
-/** The available keys, most important first. Those that don't fit are hidden, except the two that list the rest. */
+/** The available keys, most important first. Those that don't fit are hidden, except those that list the rest. */
 export function Footer({ hints }: { hints: KeyHint[] }) {
   const { paint, symbols } = useTheme()
+  const { columns } = useWindowSize()
+  const isPinned = ({ binding: { meaning } }: KeyHint) =>
+    meaning === 'help' || (meaning === 'actions' && columns >= minActionsColumns)
   const format = ({ binding, label }: KeyHint) => {
     if (binding.meaning === undefined) return paint('title', `:${label}`)
     const keys = getKeys(binding).filter((key) => key !== 'shift-tab')

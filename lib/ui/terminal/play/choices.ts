@@ -47,26 +47,14 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
           { label: 'Save the plan first', intent: { kind: 'playground-save', format: 'plan' } },
         ],
       }
-    case 'request': {
-      const bodies = listDefaultRequests(play)
+    case 'request':
       return {
         title: `Send a request to ${node}`,
-        choices: [
-          ...bodies.map(
-            (body): PickerChoice => ({
-              label: `Send ${formatBody(body)}`,
-              intent: { kind: 'play-send', body },
-            }),
-          ),
-          ...bodies.map(
-            (body): PickerChoice => ({
-              label: `Edit the JSON of ${body.type}`,
-              intent: { kind: 'play-picker', picker: openEditor(body) },
-            }),
-          ),
-        ],
+        choices: listDefaultRequests(play).flatMap((body): PickerChoice[] => [
+          { label: `Send ${formatBody(body)}`, intent: { kind: 'play-send', body } },
+          { label: '  Edit its JSON first', intent: { kind: 'play-picker', picker: openEditor(body) } },
+        ]),
       }
-    }
     case 'message':
       return {
         title: 'Messages in flight',

@@ -12,8 +12,7 @@ export function fitsWindow({ size, lines }: Frame, title: string | RegExp): bool
   const [header = '', footer = ''] = [lines[0]?.replace(/^\W+/, ''), lines.at(-2)?.trimEnd()]
   return (
     (typeof title === 'string' ? header.startsWith(title) : title.test(header)) &&
-    /(\? help|esc close)$/.test(footer) &&
-    footer.length === size.columns - 1 &&
+    (footer.endsWith('? help') ? footer.length === size.columns - 1 : footer.endsWith('esc close')) &&
     lines.at(-1) === ''
   )
 }

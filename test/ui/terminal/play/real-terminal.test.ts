@@ -67,7 +67,7 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
   it('loses the later write in 4.3 when a clock is skewed', async () => {
     const { press } = await startPaused(['4.3', '--reference'])
     const write = (value: string) =>
-      `\r${keys.down}${keys.down}\r${keys.end}${'\b'.repeat(80)}{"type":"write","key":"x","value":"${value}"}\r`
+      `\r${keys.down}\r${keys.end}${'\b'.repeat(80)}{"type":"write","key":"x","value":"${value}"}\r`
     await press(':skew\r\r', 'n1 clock +60 s')
     await press('b\r', 'cut n1')
     await press(`${write('old')}${advance(1)}`, /"old".*write_ok/)

@@ -172,10 +172,7 @@ describe('actions', () => {
     [':skew down enter', { kind: 'clock-step', node: 'n1', stepMs: 10_000 }],
     [':loss enter', { kind: 'loss', probability: 0.1 }],
     [':latency enter', { kind: 'latency', latency: { kind: 'constant', ms: 1000 } }],
-    [
-      'enter down down enter backspace 4 2 enter',
-      { kind: 'request', body: { type: 'broadcast', message: 42 } },
-    ],
+    ['enter down enter backspace 4 2 enter', { kind: 'request', body: { type: 'broadcast', message: 42 } }],
     [':advance enter enter :drop enter', { kind: 'drop-message', message: 'n1>n2#1' }],
     [':advance enter enter :drop down enter', { kind: 'duplicate-message', message: 'n1>n2#1' }],
     ['enter enter', { kind: 'request', node: 'n1' }],
@@ -189,7 +186,7 @@ describe('actions', () => {
 
   it.each([
     ['an empty side', 'b down down down enter home enter', 'partition'],
-    ['malformed JSON', 'enter end enter end backspace enter', 'editor'],
+    ['malformed JSON', 'enter down enter end backspace enter', 'editor'],
   ])('keeps the picker open for %s', async (_name, keys, kind) => {
     const { press, actions, play } = await startPlayground()
     await press(...keys.split(' '))
