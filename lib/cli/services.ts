@@ -111,16 +111,6 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       runCancelable(signal, async (runner) =>
         (await import('./load-ending.ts')).loadEnding(workspace, runner),
       ),
-    async explore(task, onProgress, signal) {
-      const { exploreSubmission } = await import('../grading/submission/explore-submission.ts')
-      return exploreSubmission(
-        getSandbox(),
-        getWorkspaceSubmission(task, workspace),
-        { ...context, signal },
-        {},
-        onProgress,
-      )
-    },
     async recordCode(file, trace) {
       const { bundleProgram } = await import('../runtime/sandbox/bundle.ts')
       const { recordCode } = await import('../runtime/sandbox/recording/record-code.ts')

@@ -180,7 +180,6 @@ async function gradeBundle(
     ...fatalError,
     stars: 0,
     ...(isReplay && { isReplay }),
-    ...(shouldSearch && hasPassed && grader.schedules && { explorable: true }),
     durationMs: Math.round(now() - startedAt),
     checks,
     mistakes: diagnosis ? [diagnosis] : [],

@@ -118,7 +118,6 @@ export const reportSchema = z.object({
   stars: count.max(maxStars),
   isReplay: z.literal(true).optional(),
   isStub: z.literal(true).optional(),
-  explorable: z.literal(true).optional(),
   durationMs: time,
   realTime: z.object({ scenarios: count, of: count, uninjectedFaults }).optional(),
   checks: z.array(check),

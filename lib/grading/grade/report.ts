@@ -28,8 +28,6 @@ export type Report = {
   isReplay?: true
   /** Set if the file is the unedited stub, so that its failures mean only that the task isn't started. */
   isStub?: true
-  /** Set after a pass if the task supports `workbench explore`. */
-  explorable?: true
   /** 0 if timing was omitted to keep the report reproducible. */
   durationMs: number
   /** Set for real-time grading: how many of the task's scenarios ran. These runs can't be replayed. */

@@ -2,7 +2,6 @@ import { Box, Text } from 'ink'
 import { ActionListScreen } from './actions/screen.tsx'
 import { CompareScreen } from './compare/screen.tsx'
 import { Footer } from './components/footer.tsx'
-import { ExploreScreen } from './explore/screen.tsx'
 import { FanoutScreen } from './fanout/screen.tsx'
 import { HelpScreen } from './help/screen.tsx'
 import { HintsScreen } from './hints/screen.tsx'
@@ -27,7 +26,6 @@ const screens = {
   run: RunScreen,
   play: PlayScreen,
   compare: CompareScreen,
-  explore: ExploreScreen,
   fanout: FanoutScreen,
   lww: LwwScreen,
   study: StudyScreen,

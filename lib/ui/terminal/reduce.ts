@@ -2,7 +2,6 @@ import type { Task } from '../../course/track/task.ts'
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
 import type { TrackEntry } from '../text/track-text.ts'
 import type { CompareState } from './compare/state.ts'
-import type { ExploreState } from './explore/search.ts'
 import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
 import { listHints } from './hints/state.ts'
 import { type LwwAction, openLww, pauseLww, reduceLww } from './lww/state.ts'
@@ -29,14 +28,13 @@ export type AppAction =
   | { kind: 'cycle-page'; by: 1 | -1 }
   | { kind: 'problem-loaded'; problem: ProblemState }
   | { kind: 'show-problem' }
-  | { kind: 'back' | 'show-run' | 'explore-start' | 'explore-open' | 'fanout' | 'lww' }
+  | { kind: 'back' | 'show-run' | 'fanout' | 'lww' }
   | { kind: 'progress'; entries: TrackEntry[]; task: TaskProgressSummary | undefined }
   /** Shows a result that was graded earlier or in another terminal. */
   | { kind: 'result'; result: LastGradingResult; at: number }
   | { kind: 'watching'; on: boolean }
   | { kind: 'starting-point'; from: Task | undefined }
   | { kind: 'grade'; at: number }
-  | { kind: 'explore-update'; changes: ExploreState }
   | { kind: 'compare-update'; compare: CompareState }
   | FanoutAction
   | LwwAction
@@ -104,14 +102,6 @@ export function reduce(state: AppState, action: AppAction): AppState {
         : { ...state, screen: 'track', task: undefined, lww: lww && pauseLww(lww) }
     case 'compare-update':
       return { ...state, screen: 'compare', compare: action.compare }
-    case 'explore-start':
-      return { ...state, screen: 'explore', explore: {} }
-    case 'explore-update':
-      return { ...state, explore: { ...state.explore, ...action.changes } }
-    case 'explore-open': {
-      const result = state.explore.gradeResult
-      return result ? reduce({ ...state, screen: 'run' }, { kind: 'result', result, at: 0 }) : state
-    }
     case 'fanout':
       return { ...state, screen: 'fanout', fanout: fanout ?? openFanout() }
     case 'lww':

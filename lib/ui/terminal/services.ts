@@ -4,8 +4,6 @@ import type { TaskSections } from '../../course/track/task-sections.ts'
 import type { Hint } from '../../course/track/task-text.ts'
 import type { RaceConfig } from '../../demos/lww/config.ts'
 import type { LwwDemo } from '../../demos/lww/demo.ts'
-import type { ProgramExploration } from '../../grading/grade/explore-program.ts'
-import type { ExplorationProgress } from '../../grading/grade/explore-sizes.ts'
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
 import type { Report } from '../../grading/grade/report.ts'
 import type { ProblemRun } from '../../grading/lesson/run-problem.ts'
@@ -47,12 +45,6 @@ export type TuiServices = {
   ): Promise<Report>
   /** Runs all of the learner's broadcast programs, and sums up their progress. Rejects soon after `signal` aborts. */
   compare(signal: AbortSignal): Promise<Ending>
-  /** Model-checks the learner's program for a few seconds. Rejects soon after `signal` aborts. */
-  explore(
-    task: Task,
-    onProgress: (progress: ExplorationProgress) => void,
-    signal: AbortSignal,
-  ): Promise<ProgramExploration>
   /** Repeats a run of the program in `file` with instrumentation, for the Code tab. */
   recordCode(file: string, trace: Trace): Promise<CodeRecording>
   /** Returns the learner's code and the model solution, and records that the solution was viewed. */

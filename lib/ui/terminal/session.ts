@@ -4,7 +4,6 @@ import type { Task } from '../../course/track/task.ts'
 import type { TrackEntry } from '../text/track-text.ts'
 import { listActions } from './actions/list.ts'
 import { startComparison } from './compare/loader.ts'
-import { startSearch } from './explore/search.ts'
 import { formatError } from './format-error.ts'
 import { revealHint, showHint } from './hints/reveal.ts'
 import { getKeymap, getScreenKeymap } from './keys/current-keymap.ts'
@@ -58,7 +57,7 @@ export function createSession(
   const environment = { size, isScreenReader, editorError: services.editorError, baseFolder: services.base }
   let state = initialState(environment, services.track.subtracks, [])
   let unwatch: (() => void) | undefined
-  /** Cancels the work of the explore or compare screen. */
+  /** Cancels the work of the compare screen. */
   let cancelJob: (() => void) | undefined
   let stopTicking: (() => void) | undefined
   const dispatch = (...actions: AppAction[]) => {
@@ -69,7 +68,7 @@ export function createSession(
     playDriver.sync()
     void loadRace()
     void loadCode(services, store)
-    if (state.screen !== 'explore' && state.screen !== 'compare') cancelJob?.()
+    if (state.screen !== 'compare') cancelJob?.()
   }
   const notify = (text: string) => dispatch({ kind: 'notice', text })
   const store = { dispatch, notify, getState: () => state }
@@ -200,10 +199,6 @@ export function createSession(
         return dispatch({ kind: 'study-task', task: state.track.selected })
       case 'grade':
         return grade()
-      case 'explore':
-        cancelJob?.()
-        cancelJob = state.task && startSearch(services, state.task.task, dispatch)
-        return
       case 'compare':
         cancelJob = startComparison(services, store)
         return

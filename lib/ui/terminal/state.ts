@@ -2,7 +2,6 @@ import type { Subtrack } from '../../course/track/task.ts'
 import { excludeOptionalTasks, type TrackEntry } from '../text/track-text.ts'
 import type { ActionListState } from './actions/list.ts'
 import type { CompareState } from './compare/state.ts'
-import type { ExploreState } from './explore/search.ts'
 import type { FanoutState } from './fanout/state.ts'
 import type { LwwState } from './lww/state.ts'
 import type { PlayState } from './play/state.ts'
@@ -13,7 +12,7 @@ import type { TrackState } from './track/state.ts'
 
 export type AppState = {
   size: TerminalSize
-  screen: 'track' | 'task' | 'run' | 'play' | 'compare' | 'explore' | 'fanout' | 'lww' | 'study'
+  screen: 'track' | 'task' | 'run' | 'play' | 'compare' | 'fanout' | 'lww' | 'study'
   isHelpOpen: boolean
   actionList?: ActionListState | undefined
   /** The hint that is open over the task or run screen. */
@@ -26,7 +25,6 @@ export type AppState = {
   run?: RunState | undefined
   play?: PlayState | undefined
   compare?: CompareState
-  explore: ExploreState
   fanout?: FanoutState | undefined
   lww?: LwwState | undefined
   study?: StudyState | undefined
@@ -55,6 +53,5 @@ export function initialState(
     isHelpOpen: false,
     notice: '',
     track: { subtracks, entries, selected: first?.task.number ?? '', query: '', searching: false },
-    explore: {},
   }
 }

@@ -1,10 +1,8 @@
 import { formatDuration, formatFullList, formatSearchSize, pluralize } from '../../grading/checks/format.ts'
-import type { ProgramExploration } from '../../grading/grade/explore-program.ts'
 import type { CompletedSearch, Exploration, ExplorationProgress } from '../../grading/grade/explore-sizes.ts'
 import type { SearchSize } from '../../grading/grade/schedule-plan.ts'
-import { paintCodeSpans } from './paint.ts'
 import type { RenderOptions } from './render-options.ts'
-import { hardWrap, sanitize, wrap, wrapIndented } from './text.ts'
+import { sanitize, wrap, wrapIndented } from './text.ts'
 
 /** The model checker's result. Only sizes that were searched exhaustively are reported as verified. */
 export function renderExploration(
@@ -84,41 +82,9 @@ function describeModel({ network, maxMessagesPerLink }: Exploration['model']): s
   return `Schedules differ in the order in which events reach a node. Each value is one client request. A message takes ${formatDuration(latencyMs)}, timers are on time, and random numbers come from one seed. ${faultText} The search covers the first ${pluralize(maxMessagesPerLink, 'message')} on a link; later ones are fault-free.`
 }
 
-/** The explore screen's text, in titled sections. While the search runs, it only explains the method. */
-export function renderSearchDetails(
-  task: string,
-  { exploration, gradeResult }: ProgramExploration,
-  style: RenderOptions,
-): string[] {
-  const { width, paint, symbols } = style
-  const { end, model } = exploration ?? {}
-  const mistake = gradeResult?.report.mistakes[0]
-  const check = gradeResult?.report.checks.find(({ status }) => status === 'failed')
-  const paragraph = (text: string) =>
-    wrap(sanitize(text), width).flatMap((line) => hardWrap(paintCodeSpans(line, paint), width))
-  const sections = {
-    'Failed check': check && wrapIndented(paint('bad', `${symbols.failed} `), check.name, width),
-    Schedule: end?.kind === 'counterexample' && renderSchedule(end.steps, '', width),
-    'Likely cause': mistake && paragraph(mistake.title),
-    Fix: mistake && paragraph(mistake.fix),
-    Error: end?.kind === 'error' && paragraph(`In one schedule, ${end.problem}.`),
-    'Not proved':
-      end?.kind === 'timeout' &&
-      paragraph(`${describeTimeout(end.size)} For more, run npx workbench explore ${task} with --seconds.`),
-    Assumptions: model && paragraph(describeModel(model)),
-    'How it works': paragraph(methodExplanation),
-  }
-  return Object.entries(sections)
-    .flatMap(([title, lines]) => (lines ? ['', paint('title', title), ...lines] : []))
-    .slice(1)
-}
-
 function renderSchedule(steps: string[], indent: string, width: number): string[] {
   return [
     ...steps.flatMap((step, index) => wrapIndented(`${indent}${index + 1}. `, sanitize(step), width)),
     ...wrapIndented(indent, 'Every other message arrives on time.', width),
   ]
 }
-
-const methodExplanation =
-  'Grading samples random runs. The model checker tries every schedule of a small cluster: each order of events, with each placement of faults.\n\nIt starts with the smallest size, so the first counterexample is easy to read.'

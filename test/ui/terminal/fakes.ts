@@ -47,7 +47,6 @@ export function fakeServices(
     base: '/home/ada',
     grade: async (_task, onEvent) => gradeImmediately(passedReport, onEvent),
     compare: async () => ({ entries: [], comparison: { seed: 1, rows: [] } }),
-    explore: async () => ({}),
     recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }),
     revealSolution: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
     lastResult: () => undefined,

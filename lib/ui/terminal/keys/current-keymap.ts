@@ -1,6 +1,5 @@
 import { getActionListKeymap, listActions } from '../actions/list.ts'
 import { compareKeys } from '../compare/keys.ts'
-import { exploreKeys } from '../explore/keys.ts'
 import { fanoutKeys } from '../fanout/keys.ts'
 import { hintKeys } from '../hints/keys.ts'
 import { lwwKeys } from '../lww/keys.ts'
@@ -23,7 +22,6 @@ const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
   play: getPlayKeymap,
   fanout: ({ fanout }) => fanoutKeys[fanout?.view ?? 'calculator'],
   compare: () => compareKeys,
-  explore: () => exploreKeys,
   lww: () => lwwKeys,
   study: getStudyKeymap,
 }

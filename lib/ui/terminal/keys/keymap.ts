@@ -11,7 +11,7 @@ export type ScrollCommand = { kind: 'scroll'; rows?: number; pages?: number }
 
 type SessionCommand =
   | ScrollCommand
-  | { kind: 'open' | 'back' | 'quit' | 'grade' | 'explore' | 'hint' | 'hint-reveal' | 'edit' | 'watch' }
+  | { kind: 'open' | 'back' | 'quit' | 'grade' | 'hint' | 'hint-reveal' | 'edit' | 'watch' }
   /** Replaces an untouched stub with the learner's code for an earlier task. */
   | { kind: 'start-from' }
   | { kind: 'lww-play' | 'study' | 'study-task' | 'next-task' | 'solution' | 'compare' }

@@ -32,13 +32,6 @@ const showSolution = bindAction('solution', 'Compare your program with the refer
   enabled: hasPassed,
 })
 
-const explore = bindAction('explore', 'Explore every schedule of a small cluster', {
-  label: 'explore',
-  enabled: (state) =>
-    getReport(state.run)?.explorable ??
-    (hasPassed(state) === true ? "This task doesn't support exploration." : hasPassed(state)),
-})
-
 const playFromHere = {
   ...playground,
   description: 'Open this run in the playground, at this time',
@@ -198,7 +191,6 @@ function listGradingKeys(state: AppState): KeyBinding[] {
       ...(isPassed ? [edit, hint] : [showSolution]),
       grade,
       playFromHere,
-      explore,
       concepts,
       watch,
     ),
