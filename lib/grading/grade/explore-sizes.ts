@@ -31,7 +31,6 @@ export type RequestedSearchSize = { [Dimension in keyof SearchSize]?: SearchSize
 export type ExplorationProgress = {
   finished: CompletedSearch[]
   size: SearchSize
-  pending: SearchSize[]
   runs: number
   histories: number
 }
@@ -77,7 +76,6 @@ export async function exploreSizes(
       onProgress({
         finished: [...finished],
         size,
-        pending: sizes.slice(finished.length + 1),
         runs,
         histories,
       })

@@ -18,7 +18,7 @@ export function renderExploration(
   switch (end.kind) {
     case 'counterexample': {
       const headline = `A schedule with ${formatSearchSize(end.size)} breaks this program for ${task}.`
-      return [...renderError(headline), ...renderSchedule(end.steps, '  ', width)]
+      return [...renderError(headline), ...renderSchedule(end.steps, width)]
     }
     case 'complete':
       return [...verified, ...assumptions]
@@ -82,9 +82,9 @@ function describeModel({ network, maxMessagesPerLink }: Exploration['model']): s
   return `Schedules differ in the order in which events reach a node. Each value is one client request. A message takes ${formatDuration(latencyMs)}, timers are on time, and random numbers come from one seed. ${faultText} The search covers the first ${pluralize(maxMessagesPerLink, 'message')} on a link; later ones are fault-free.`
 }
 
-function renderSchedule(steps: string[], indent: string, width: number): string[] {
+function renderSchedule(steps: string[], width: number): string[] {
   return [
-    ...steps.flatMap((step, index) => wrapIndented(`${indent}${index + 1}. `, sanitize(step), width)),
-    ...wrapIndented(indent, 'Every other message arrives on time.', width),
+    ...steps.flatMap((step, index) => wrapIndented(`  ${index + 1}. `, sanitize(step), width)),
+    ...wrapIndented('  ', 'Every other message arrives on time.', width),
   ]
 }
