@@ -6,7 +6,7 @@ import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
 import { listHints } from './hints/state.ts'
 import { type LwwAction, openLww, pauseLww, reduceLww } from './lww/state.ts'
 import { type PlayAction, reducePlay } from './play/reduce.ts'
-import { openPlayground, type PlaygroundSetup } from './play/state.ts'
+import { openPlayground, type PlaygroundSetup, type PlayState } from './play/state.ts'
 import { type RunAction, reduceRun, startProblemRun, startRun } from './run/reduce.ts'
 import { getGrading } from './run/state.ts'
 import type { LastGradingResult, TaskProgressSummary } from './services.ts'
@@ -41,7 +41,7 @@ export type AppAction =
   | { kind: 'study'; texts: StudyTexts; seed: number }
   | StudyAction
   | RunAction
-  | { kind: 'playground-open'; setup: PlaygroundSetup; from?: AppState['screen'] }
+  | { kind: 'playground-open'; setup: PlaygroundSetup; from?: PlayState['from'] }
   | PlayAction
 
 export function reduce(state: AppState, action: AppAction): AppState {

@@ -1,6 +1,5 @@
 import type { Subtrack } from '../../course/track/task.ts'
 import { excludeOptionalTasks, type TrackEntry } from '../text/track-text.ts'
-import type { ActionListState } from './actions/list.ts'
 import type { CompareState } from './compare/state.ts'
 import type { FanoutState } from './fanout/state.ts'
 import type { LwwState } from './lww/state.ts'
@@ -35,6 +34,8 @@ export type AppState = {
   /** Paths are shown relative to this folder. */
   baseFolder: string
 }
+
+export type ActionListState = { query: string; index: number }
 
 export type TerminalSize = { columns: number; rows: number }
 

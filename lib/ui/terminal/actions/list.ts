@@ -1,8 +1,6 @@
 import { bind, getDisabledReason, type Intent, type KeyBinding, type Keymap } from '../keys/keymap.ts'
 import { bindSelection } from '../keys/shared-bindings.ts'
-import type { AppState } from '../state.ts'
-
-export type ActionListState = { query: string; index: number }
+import type { ActionListState, AppState } from '../state.ts'
 
 /** Each word of the query must start a word of the action. Available actions come first, led by those without a key. */
 export function listActions({ bindings }: Keymap, state: AppState): KeyBinding[] {

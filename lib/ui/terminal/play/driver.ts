@@ -88,7 +88,7 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
   async function open(): Promise<void> {
     const { track, task, run, screen } = store.getState()
     const selected = screen === 'track' ? getSelectedEntry(track) : task
-    if (!selected) return
+    if (!selected || (screen !== 'track' && screen !== 'task' && screen !== 'run')) return
     const viewer = screen === 'run' ? run?.viewer : undefined
     try {
       const setup = await services.playground.load(

@@ -6,7 +6,6 @@ import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { ClusterStatus } from '../../viewer/live.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
-import type { AppState } from '../state.ts'
 import type { Picker } from './picker.ts'
 
 export const playTabs = ['Cluster', 'Table', 'Network', 'Messages', 'Logs', 'Actions'] as const
@@ -29,7 +28,7 @@ export type PlaygroundSetup = {
 
 export type PlayState = PlaygroundSetup & {
   /** The screen that esc returns to. Undefined if the playground was opened from the command line. */
-  from: AppState['screen'] | undefined
+  from: 'track' | 'task' | 'run' | undefined
   /** The latest time that the clock has reached. Stepping extends the plan beyond this, to look for the next event. */
   reached: number
   /** Changes whenever the program must be rebuilt. */
