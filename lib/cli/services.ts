@@ -21,6 +21,7 @@ import { findStartingPoint, resetTask } from '../course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../course/workspace/submission.ts'
 import { startWatching } from '../course/workspace/watch.ts'
 import { taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
+import { loadComparisons } from '../demos/compare/load.ts'
 import { runRace } from '../demos/lww/demo.ts'
 import { getReferenceStore } from '../demos/lww/stores.ts'
 import type { ProblemRun } from '../grading/lesson/run-problem.ts'
@@ -28,6 +29,7 @@ import { defaultSeed, gradeSubmission, recordGrading } from '../grading/submissi
 import { loadLastResult } from '../grading/submission/load-runs.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { TuiServices } from '../ui/terminal/services.ts'
+import { ownPrograms } from '../ui/terminal/study/items.ts'
 import type { CliContext } from './context.ts'
 import { openSandbox } from './open-sandbox.ts'
 import { createPlaygroundServices } from './playground.ts'
@@ -80,6 +82,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
         interview: loadInterviewQuestions(root, track),
         mistakes: await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track)),
         concepts: loadConcepts(root, track),
+        comparisons: [...(await loadComparisons(root)), ownPrograms],
         reading: loadReadingList(root, track),
         prerequisites: [...loadPrerequisites(root, track), { order: allTasks(track) }],
       }
@@ -106,6 +109,16 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
         await nextTurn()
         recordGrading(submission, result, defaultSeed, context)
         return result.report
+      }),
+    gradeExample: ({ task, program }, onEvent, signal, shrinkSignal) =>
+      runCancelable(signal, async (runner) => {
+        const options = { seed: defaultSeed, onEvent, shrinkSignal }
+        return (await gradeSubmission(runner, { task, file: program }, context, options)).report
+      }),
+    runComparison: (comparison, signal) =>
+      runCancelable(signal, async (runner) => {
+        const { runComparison } = await import('../demos/compare/compare.ts')
+        return runComparison({ comparison, root: findPackageRoot(), seed: defaultSeed, sandbox: runner })
       }),
     compare: (signal) =>
       runCancelable(signal, async (runner) =>

@@ -1,6 +1,5 @@
 import { Box, Text } from 'ink'
 import { ActionListScreen } from './actions/screen.tsx'
-import { CompareScreen } from './compare/screen.tsx'
 import { Footer } from './components/footer.tsx'
 import { FanoutScreen } from './fanout/screen.tsx'
 import { HelpScreen } from './help/screen.tsx'
@@ -25,7 +24,6 @@ const screens = {
   task: TaskScreen,
   run: RunScreen,
   play: PlayScreen,
-  compare: CompareScreen,
   fanout: FanoutScreen,
   lww: LwwScreen,
   study: StudyScreen,

@@ -1,7 +1,7 @@
 import type { Task } from '../../course/track/task.ts'
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
+import type { KnownMistake } from '../../grading/grade/known-mistakes.ts'
 import type { TrackEntry } from '../text/track-text.ts'
-import type { CompareState } from './compare/state.ts'
 import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
 import { listHints } from './hints/state.ts'
 import { type LwwAction, openLww, pauseLww, reduceLww } from './lww/state.ts'
@@ -11,8 +11,8 @@ import { type RunAction, reduceRun, startProblemRun, startRun } from './run/redu
 import { getGrading } from './run/state.ts'
 import type { LastGradingResult, TaskProgressSummary } from './services.ts'
 import type { AppState, TerminalSize } from './state.ts'
-import type { StudyTexts } from './study/items.ts'
-import { openStudy, reduceStudy, type StudyAction } from './study/state.ts'
+import { openStudy, type StudyStart } from './study/open.ts'
+import { reduceStudy, type StudyAction } from './study/state.ts'
 import { getAdjacentPage, type ProblemState, type TaskState } from './task/state.ts'
 import { reduceTrack, type TrackAction } from './track/state.ts'
 
@@ -35,17 +35,17 @@ export type AppAction =
   | { kind: 'watching'; on: boolean }
   | { kind: 'starting-point'; from: Task | undefined }
   | { kind: 'grade'; at: number }
-  | { kind: 'compare-update'; compare: CompareState }
   | FanoutAction
   | LwwAction
-  | { kind: 'study'; texts: StudyTexts; seed: number }
+  | { kind: 'study'; start: StudyStart }
+  | { kind: 'example-start'; mistake: KnownMistake; at: number }
   | StudyAction
   | RunAction
   | { kind: 'playground-open'; setup: PlaygroundSetup; from?: PlayState['from'] }
   | PlayAction
 
 export function reduce(state: AppState, action: AppAction): AppState {
-  const { track, task, run, fanout, lww, study, play } = state
+  const { track, task, run, fanout, lww, study, play, example } = state
   if (isFor('track', action)) return { ...state, track: reduceTrack(track, action) }
   if (isFor('fanout', action)) return { ...state, fanout: fanout && reduceFanout(fanout, action) }
   if (isFor('lww', action)) return { ...state, lww: lww && reduceLww(lww, action) }
@@ -94,14 +94,13 @@ export function reduce(state: AppState, action: AppAction): AppState {
     }
     case 'back':
       if (state.screen === 'play') return { ...state, screen: play?.from ?? 'track', play: undefined }
-      // If a task is open, these screens were opened from its result.
-      if (['study', 'compare'].includes(state.screen) && task !== undefined)
-        return { ...state, screen: 'run' }
+      // If a task is open, the study screen was opened from its result.
+      if (state.screen === 'study' && task) return { ...state, screen: 'run' }
+      if (example)
+        return { ...state, screen: 'study', task: example.task, run: example.run, example: undefined }
       return state.screen === 'run'
         ? { ...state, screen: 'task', run: getGrading(run) }
         : { ...state, screen: 'track', task: undefined, lww: lww && pauseLww(lww) }
-    case 'compare-update':
-      return { ...state, screen: 'compare', compare: action.compare }
     case 'fanout':
       return { ...state, screen: 'fanout', fanout: fanout ?? openFanout() }
     case 'lww':
@@ -109,7 +108,12 @@ export function reduce(state: AppState, action: AppAction): AppState {
     case 'tick':
       return { ...state, run: run && reduceRun(run, action), lww: lww && reduceLww(lww, action) }
     case 'study':
-      return { ...state, screen: 'study', study: study ?? openStudy(action.texts, action.seed) }
+      return { ...state, screen: 'study', study: openStudy(state, action.start) }
+    case 'example-start': {
+      const { mistake, at } = action
+      const started = startRun(mistake.task.number, at)
+      return { ...state, screen: 'run', task: undefined, run: started, example: { mistake, task, run } }
+    }
     case 'show-run':
       return { ...state, screen: run === undefined ? state.screen : 'run' }
     case 'progress':

@@ -2,9 +2,11 @@ import type { Track } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { TaskSections } from '../../course/track/task-sections.ts'
 import type { Hint } from '../../course/track/task-text.ts'
+import type { Comparison, ComparisonResult } from '../../demos/compare/comparison.ts'
 import type { RaceConfig } from '../../demos/lww/config.ts'
 import type { LwwDemo } from '../../demos/lww/demo.ts'
 import type { GradeEvent } from '../../grading/grade/grade-event.ts'
+import type { KnownMistake } from '../../grading/grade/known-mistakes.ts'
 import type { Report } from '../../grading/grade/report.ts'
 import type { ProblemRun } from '../../grading/lesson/run-problem.ts'
 import type { CodeRecording } from '../../runtime/sandbox/recording/code-recording.ts'
@@ -43,6 +45,15 @@ export type TuiServices = {
     shrinkSignal?: AbortSignal,
     rerunPlan?: Plan,
   ): Promise<Report>
+  /** Like `grade`, for a mistake's example program. It saves nothing. */
+  gradeExample(
+    mistake: KnownMistake,
+    onEvent: (event: GradeEvent) => void,
+    signal: AbortSignal,
+    shrinkSignal: AbortSignal,
+  ): Promise<Report>
+  /** Rejects soon after `signal` aborts. */
+  runComparison(comparison: Comparison, signal: AbortSignal): Promise<ComparisonResult>
   /** Runs all of the learner's broadcast programs, and sums up their progress. Rejects soon after `signal` aborts. */
   compare(signal: AbortSignal): Promise<Ending>
   /** Repeats a run of the program in `file` with instrumentation, for the Code tab. */

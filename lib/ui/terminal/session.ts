@@ -3,7 +3,6 @@ import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { TrackEntry } from '../text/track-text.ts'
 import { listActions } from './actions/list.ts'
-import { startComparison } from './compare/loader.ts'
 import { formatError } from './format-error.ts'
 import { revealHint, showHint } from './hints/reveal.ts'
 import { getKeymap, getScreenKeymap } from './keys/current-keymap.ts'
@@ -26,7 +25,8 @@ import { isAnimating, isShrinking } from './run/reduce.ts'
 import { getDebrief, getReport, isProblemRun } from './run/state.ts'
 import type { LastGradingResult, TuiServices } from './services.ts'
 import { type AppState, initialState, type TerminalSize } from './state.ts'
-import { showStudy } from './study/loader.ts'
+import { createComparisonLoader, showStudy } from './study/loader.ts'
+import { getOpenItem } from './study/open.ts'
 import { loadProblem } from './task/problem-loader.ts'
 import { loadSavedResult } from './task/saved-result.ts'
 import { acceptStartingPoint, refreshStartingPoint } from './task/starting-point.ts'
@@ -57,8 +57,6 @@ export function createSession(
   const environment = { size, isScreenReader, editorError: services.editorError, baseFolder: services.base }
   let state = initialState(environment, services.track.subtracks, [])
   let unwatch: (() => void) | undefined
-  /** Cancels the work of the compare screen. */
-  let cancelJob: (() => void) | undefined
   let stopTicking: (() => void) | undefined
   const dispatch = (...actions: AppAction[]) => {
     for (const action of actions) state = reduce(state, action)
@@ -68,13 +66,14 @@ export function createSession(
     playDriver.sync()
     void loadRace()
     void loadCode(services, store)
-    if (state.screen !== 'compare') cancelJob?.()
+    void comparisons.sync()
   }
   const notify = (text: string) => dispatch({ kind: 'notice', text })
   const store = { dispatch, notify, getState: () => state }
   const grade = () => state.task && !state.play && grading.start(state.task.task)
   const grading = createGrading(services, store, refreshProgress)
   const loadRace = createRaceLoader(services, store)
+  const comparisons = createComparisonLoader(services, store)
   const playDriver = createPlayDriver(services, store, () => events.emit('input'))
   const unwatchRecord = services.watchRecord(() => {
     refreshProgress()
@@ -195,13 +194,14 @@ export function createSession(
       }
       case 'next-task':
         return openNextTask()
-      case 'study-task':
-        return dispatch({ kind: 'study-task', task: state.track.selected })
+      case 'example': {
+        const item = getOpenItem(state)
+        return item && 'program' in item && grading.start(item.task, item)
+      }
       case 'grade':
         return grade()
       case 'compare':
-        cancelJob = startComparison(services, store)
-        return
+        return void showStudy(services, store, 'comparisons')
       case 'playground':
         return void playDriver.open()
       case 'playground-save':
@@ -279,7 +279,7 @@ export function createSession(
       unwatch?.()
       unwatchRecord()
       setTicking(false)
-      cancelJob?.()
+      comparisons.close()
       playDriver.close()
       await grading.close()
     },

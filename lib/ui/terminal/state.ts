@@ -1,6 +1,6 @@
 import type { Subtrack } from '../../course/track/task.ts'
+import type { KnownMistake } from '../../grading/grade/known-mistakes.ts'
 import { excludeOptionalTasks, type TrackEntry } from '../text/track-text.ts'
-import type { CompareState } from './compare/state.ts'
 import type { FanoutState } from './fanout/state.ts'
 import type { LwwState } from './lww/state.ts'
 import type { PlayState } from './play/state.ts'
@@ -11,7 +11,7 @@ import type { TrackState } from './track/state.ts'
 
 export type AppState = {
   size: TerminalSize
-  screen: 'track' | 'task' | 'run' | 'play' | 'compare' | 'fanout' | 'lww' | 'study'
+  screen: 'track' | 'task' | 'run' | 'play' | 'fanout' | 'lww' | 'study'
   isHelpOpen: boolean
   actionList?: ActionListState | undefined
   /** The hint that is open over the task or run screen. */
@@ -23,7 +23,8 @@ export type AppState = {
   /** The current or most recent grading. */
   run?: RunState | undefined
   play?: PlayState | undefined
-  compare?: CompareState
+  /** Set while `run` shows a mistake's example program. The learner's task and run return when it's closed. */
+  example?: { mistake: KnownMistake; task: TaskState | undefined; run: RunState | undefined } | undefined
   fanout?: FanoutState | undefined
   lww?: LwwState | undefined
   study?: StudyState | undefined

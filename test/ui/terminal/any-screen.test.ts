@@ -31,7 +31,9 @@ describe.concurrent('in a real terminal', () => {
     const terminal = await open(screen)
     await expectAtEverySize(terminal, screen.title, screen.text)
     terminal.press('\u001b[200~gossip\rq\u001b[201~')
-    await terminal.waitForText('Pasted text does nothing here.')
+    await terminal.waitForText(
+      screen.screen === 'fanout' ? 'Type a number' : 'Pasted text does nothing here.',
+    )
     await terminal.waitForText(screen.text)
     terminal.press('\u0003')
     expect(await terminal.exited).toMatchObject({ exitCode: 130 })

@@ -8,7 +8,7 @@ import { failedChecks } from '../../../lib/ui/text/report/check-text.ts'
 import { runRaceInProcess } from '../../support/race.ts'
 import { broadcast, floodTrace, ring } from '../text/flood.ts'
 import { passedReport, violatedReport } from '../text/report/reports.ts'
-import { studyTexts } from './study/texts.ts'
+import { comparisonResult, studyTexts } from './study/texts.ts'
 import { basicBroadcast, hints, text, track } from './track.ts'
 
 export const debrief: Debrief = {
@@ -46,6 +46,8 @@ export function fakeServices(
     startFrom() {},
     base: '/home/ada',
     grade: async (_task, onEvent) => gradeImmediately(passedReport, onEvent),
+    gradeExample: async (_mistake, onEvent) => gradeImmediately(violatedReport, onEvent),
+    runComparison: async () => comparisonResult,
     compare: async () => ({ entries: [], comparison: { seed: 1, rows: [] } }),
     recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }),
     revealSolution: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),

@@ -1,15 +1,13 @@
-import { bind, bindAction, bindPair, type KeyBinding, type Keymap } from '../keys/keymap.ts'
+import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../keys/keymap.ts'
 import { appKeys, back, scrolling, scrollPages } from '../keys/shared-bindings.ts'
-import type { FanoutState } from './state.ts'
+import type { AppState } from '../state.ts'
+import { type NumberField, parseInput } from './inputs.ts'
+
+const common: KeyBinding[] = [bindPair('tab', 'fanout-tab', { label: 'view' }), back, ...appKeys]
 
 const calculator: KeyBinding[] = [
   bindPair('move', 'fanout-field', { label: 'select' }),
   bindPair('step', 'fanout-adjust', { label: 'change' }),
-  bindAction({ kind: 'fanout-view', view: 'formulas' }, 'Show formulas', { label: 'formulas' }),
-  bindAction({ kind: 'fanout-view', view: 'quiz' }, 'Take a quiz on how the fanout scales', {
-    label: 'quiz',
-  }),
-  bindAction('fanout-sample', 'Simulate another run'),
   scrollPages,
 ]
 
@@ -24,10 +22,38 @@ const quiz: KeyBinding[] = [
   }),
 ]
 
-const close: KeyBinding = { ...back, intent: { kind: 'fanout-view', view: 'calculator' } }
+const setDraft = (draft: string): Intent => ({ kind: 'fanout-draft', draft })
 
-export const fanoutKeys: Record<FanoutState['view'], Keymap> = {
-  calculator: { bindings: [...calculator, back, ...appKeys] },
-  formulas: { bindings: [close, ...scrolling, ...appKeys] },
-  quiz: { bindings: [...quiz, close, ...scrolling, ...appKeys] },
+export function getFanoutKeymap({ fanout }: AppState): Keymap {
+  if (fanout?.tab === 'Quiz') return { bindings: [...quiz, ...common, ...scrolling] }
+  if (fanout?.tab !== 'Calculator') return { bindings: [...common, ...scrolling] }
+  const { field, draft } = fanout
+  const bindings = [...calculator, ...common]
+  if (field === 'model')
+    return {
+      bindings,
+      typed: () => ({ kind: 'notice', text: 'Change this input with the left and right arrows.' }),
+    }
+  if (draft !== '') return getDraftKeymap(field, draft)
+  const notANumber: Intent = { kind: 'notice', text: 'Type a number, then press enter.' }
+  return { bindings, typed: (character) => (/[\d.-]/.test(character) ? setDraft(character) : notANumber) }
 }
+
+function getDraftKeymap(field: NumberField, draft: string): Keymap {
+  const input = parseInput(field, draft)
+  const apply: Intent =
+    input.kind === 'valid'
+      ? { kind: 'fanout-apply', value: input.value }
+      : { kind: 'notice', text: input.message }
+  return {
+    bindings: [
+      bind('open', apply, 'Apply the number', { label: 'apply' }),
+      bind('back', setDraft(''), 'Keep the previous value', { label: 'cancel' }),
+      bind('erase', setDraft(draft.replace(/.$/u, '')), 'Delete the last character'),
+    ],
+    typed: (character) => setDraft((draft + character).slice(0, maxDraftLength)),
+  }
+}
+
+/** Longer text wouldn't fit next to its label. */
+const maxDraftLength = 9

@@ -11,15 +11,13 @@ import { renderReachChart } from '../../text/epidemic/reach-chart.ts'
 import { Pane } from '../components/pane.tsx'
 import { Paragraph } from '../components/paragraph.tsx'
 import { Plot } from '../components/plot.tsx'
-import { Screen } from '../components/screen.tsx'
 import { ScrollView } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
-import { AnswerPane } from './panes.tsx'
 import type { FanoutState } from './state.ts'
 
 /** Asks how fanout scales with cluster size. Only the smallest cluster is plotted until the learner answers. */
-export function QuizScreen({ guess, axis }: FanoutState) {
+export function Quiz({ guess, axis }: FanoutState) {
   const { paint } = useTheme()
   const { columns, rows } = useWindowSize()
   const [curves] = useState(() => computeReachCurves())
@@ -40,26 +38,20 @@ export function QuizScreen({ guess, axis }: FanoutState) {
       )}
     </>
   )
+  if (rows < 20 || columns < 60)
+    return (
+      <Pane>
+        <ScrollView>{content}</ScrollView>
+      </Pane>
+    )
   return (
-    <Screen title="How does fanout scale?">
-      {rows < 20 || columns < 60 ? (
-        <Pane>
-          <ScrollView>{content}</ScrollView>
-        </Pane>
-      ) : (
-        <>
-          {answer ? (
-            <AnswerPane fanout={curves.at(-1)?.minFanout ?? null}>{content}</AnswerPane>
-          ) : (
-            <Pane title="Question" fitsContent isFocused>
-              {content}
-            </Pane>
-          )}
-          <Pane title="Probability of reaching all nodes" aria-hidden>
-            <Plot draw={(canvas) => renderReachChart(answer ? curves : curves.slice(0, 1), axis, canvas)} />
-          </Pane>
-        </>
-      )}
-    </Screen>
+    <>
+      <Pane title="How does fanout scale?" fitsContent isFocused>
+        {content}
+      </Pane>
+      <Pane title="Probability of reaching all nodes" aria-hidden>
+        <Plot draw={(canvas) => renderReachChart(answer ? curves : curves.slice(0, 1), axis, canvas)} />
+      </Pane>
+    </>
   )
 }

@@ -1,6 +1,5 @@
 import { getActionListKeymap, listActions } from '../actions/list.ts'
-import { compareKeys } from '../compare/keys.ts'
-import { fanoutKeys } from '../fanout/keys.ts'
+import { getFanoutKeymap } from '../fanout/keys.ts'
 import { hintKeys } from '../hints/keys.ts'
 import { lwwKeys } from '../lww/keys.ts'
 import { getPlayKeymap } from '../play/keys.ts'
@@ -20,8 +19,7 @@ const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
   task: getTaskKeymap,
   run: getRunKeymap,
   play: getPlayKeymap,
-  fanout: ({ fanout }) => fanoutKeys[fanout?.view ?? 'calculator'],
-  compare: () => compareKeys,
+  fanout: getFanoutKeymap,
   lww: () => lwwKeys,
   study: getStudyKeymap,
 }

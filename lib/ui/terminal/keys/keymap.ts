@@ -14,7 +14,7 @@ type SessionCommand =
   | { kind: 'open' | 'back' | 'quit' | 'grade' | 'hint' | 'hint-reveal' | 'edit' | 'watch' }
   /** Replaces an untouched stub with the learner's code for an earlier task. */
   | { kind: 'start-from' }
-  | { kind: 'lww-play' | 'study' | 'study-task' | 'next-task' | 'solution' | 'compare' }
+  | { kind: 'lww-play' | 'study' | 'example' | 'next-task' | 'solution' | 'compare' }
   | { kind: 'playground' }
   | { kind: 'playground-save'; format: PlaygroundFormat }
   /** Closes the action list and runs its selection. */

@@ -1,5 +1,6 @@
 import type { Task } from '../../../course/track/task.ts'
 import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
+import type { KnownMistake } from '../../../grading/grade/known-mistakes.ts'
 import type { Report } from '../../../grading/grade/report.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { formatError } from '../format-error.ts'
@@ -14,16 +15,19 @@ export function createGrading(services: TuiServices, { dispatch, getState }: App
   let lastReport: Report | undefined
 
   async function grade(task: Task, signal: AbortSignal, shrinkSignal: AbortSignal): Promise<void> {
+    const { example, run } = getState()
     const send = (action: AppAction) => {
       if (!signal.aborted) dispatch(action)
     }
     const onEvent = (event: GradeEvent) => {
-      if (event.kind === 'done' && !signal.aborted) lastReport = event.report
+      if (event.kind === 'done' && !signal.aborted && !example) lastReport = event.report
       send({ kind: 'event', event, autoplay: !getState().isScreenReader })
     }
     try {
-      const rerunPlan = getState().run?.previous?.network.trace.plan
-      const report = await services.grade(task, onEvent, signal, shrinkSignal, rerunPlan)
+      const rerunPlan = run?.previous?.network.trace.plan
+      const report = example
+        ? await services.gradeExample(example.mistake, onEvent, signal, shrinkSignal)
+        : await services.grade(task, onEvent, signal, shrinkSignal, rerunPlan)
       send({ kind: 'ended', outcome: { kind: 'graded', report } })
     } catch (error) {
       const message = formatError(error)
@@ -39,11 +43,13 @@ export function createGrading(services: TuiServices, { dispatch, getState }: App
     get lastReport() {
       return lastReport
     },
-    start(task: Task) {
+    /** Grades the learner's program, or else the example program of `mistake`. */
+    start(task: Task, mistake?: KnownMistake) {
       current?.grading.abort()
       const grading = new AbortController()
       const shrinking = new AbortController()
-      dispatch({ kind: 'grade', at: services.clock.now() })
+      const at = services.clock.now()
+      dispatch(mistake ? { kind: 'example-start', mistake, at } : { kind: 'grade', at })
       current = { grading, shrinking, settled: grade(task, grading.signal, shrinking.signal) }
     },
     /** Returns whether grading was in progress. */

@@ -1,5 +1,4 @@
 import { hasRounds } from '../../text/propagation/rounds.ts'
-import { compare } from '../compare/keys.ts'
 import { bind, bindAction, bindPair, type KeyBinding, type Keymap, withoutKey } from '../keys/keymap.ts'
 import {
   appKeys,
@@ -10,6 +9,7 @@ import {
   scrollRows,
 } from '../keys/shared-bindings.ts'
 import type { AppState } from '../state.ts'
+import { compare } from '../study/keys.ts'
 import { edit, grade, hint, playground, watch } from '../task/keys.ts'
 import { codeKeys, showMessageCode, showStepCode } from './code-keys.ts'
 import { listFindings } from './failures.ts'
@@ -179,6 +179,7 @@ function listGradingKeys(state: AppState): KeyBinding[] {
   return [
     ...(hasEnding ? ifTask(comparison) : []),
     ...ifTask(...leading),
+    ...(state.example ? [back] : []),
     switchTab,
     ...(showsResult
       ? [...ifTask(showRerun), failure, ...tabKeys[tab]]

@@ -22,13 +22,18 @@ const frameRows = 6
 /** The rows that the screen needs, besides one per node, to fit the network below the table. */
 const minStackedRows = 30
 
-export function RunScreen({ state: { run, task, isScreenReader, baseFolder } }: { state: AppState }) {
+export function RunScreen({
+  state: { run, task, example, isScreenReader, baseFolder },
+}: {
+  state: AppState
+}) {
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
   if (!run) return null
   const { viewer, overlay } = run
   const name = isProblemRun(run) ? 'The problem' : task?.task.title
-  const title = task ? `${task.task.number} ${name}` : `Test of ${run.task}`
+  const otherTitle = example ? `${run.task} Example: ${example.mistake.title}` : `Test of ${run.task}`
+  const title = task ? `${task.task.number} ${name}` : otherTitle
   const status =
     (task?.watching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme, columns)
   const isSplit = columns >= minSplitColumns && !isScreenReader

@@ -3,21 +3,39 @@ import type { InterviewQuestion } from '../../../course/track/study/interview.ts
 import type { Prerequisite } from '../../../course/track/study/prerequisites.ts'
 import type { ReadingItem } from '../../../course/track/study/reading.ts'
 import type { Task } from '../../../course/track/task.ts'
+import type { Comparison } from '../../../demos/compare/comparison.ts'
 import type { KnownMistake } from '../../../grading/grade/known-mistakes.ts'
 
 export type StudyTexts = {
   interview: InterviewQuestion[]
   mistakes: KnownMistake[]
   concepts: Concept[]
+  comparisons: ComparisonItem[]
   reading: ReadingItem[]
   /** The entry with `order` is the task dependency graph. */
   prerequisites: (Prerequisite | { order: readonly Task[] })[]
 }
 
+/** Stands for the learner's own programs in the list of comparisons. */
+export const ownPrograms = {
+  title: 'Your broadcast programs',
+  isOwn: true,
+} as const
+
+export type ComparisonItem = Comparison | typeof ownPrograms
 export type StudyTab = keyof StudyTexts
 export type StudyItem = StudyTexts[StudyTab][number]
 
+export function isComparison(item: StudyItem): item is ComparisonItem {
+  return 'contenders' in item || 'isOwn' in item
+}
+
+export function isTopMistake(item: StudyItem): boolean {
+  return 'whyItMatters' in item
+}
+
 export function getTitle(item: StudyItem): string {
+  if (isComparison(item)) return item.title
   if ('question' in item) return `${item.tasks[0]} ${item.question}`
   if ('slug' in item) return `${item.task.number} ${item.title}`
   if ('term' in item) return item.term
@@ -25,18 +43,19 @@ export function getTitle(item: StudyItem): string {
 }
 
 export function isAboutTask(item: StudyItem, task: string): boolean {
-  return 'order' in item || item.tasks.includes(task)
+  return !('tasks' in item) || item.tasks.includes(task)
 }
 
 export function matchesQuery(item: StudyItem, query: string): boolean {
-  const text = [getTitle(item), ...listKeywords(item)].join(' ').toLowerCase()
+  const tasks = 'tasks' in item ? item.tasks : []
+  const text = [getTitle(item), ...tasks, ...listKeywords(item)].join(' ').toLowerCase()
   const words = query.toLowerCase().split(/\s+/)
   return words.every((word) => text.includes(word))
 }
 
 function listKeywords(item: StudyItem): string[] {
-  if ('question' in item) return item.concepts
   if ('slug' in item) return [item.slug]
+  if ('question' in item) return item.concepts
   if ('also' in item) return item.also
   return 'by' in item ? [item.by, String(item.year)] : []
 }

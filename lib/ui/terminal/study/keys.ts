@@ -1,15 +1,30 @@
-import { bind, bindAction, bindPair, type Intent, type KeyBinding, type Keymap } from '../keys/keymap.ts'
+import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from '../keys/keymap.ts'
 import { appKeys, back, bindSelection, scrolling } from '../keys/shared-bindings.ts'
+import { getDebrief } from '../run/state.ts'
 import type { AppState } from '../state.ts'
+import { showsEnding } from './open.ts'
 import { getStudyList } from './state.ts'
 
+export const compare = bind('compare', 'compare', 'Compare designs, or your own programs', {
+  label: (state) => (showsEnding(state) ? 'what you built' : 'compare'),
+  enabled: ({ task, run }) => {
+    const debrief = getDebrief(run)
+    return !task || debrief?.isComparable || debrief?.completesTrack || 'Pass a broadcast task first.'
+  },
+})
+
+const openLabels: Record<string, string> = { interview: 'answer', comparisons: 'measure' }
+
 const open = bind('open', { kind: 'study-focus', focus: 'reader' }, 'Open the selected item', {
-  label: ({ study }) => (study?.tab === 'interview' ? 'answer' : 'read'),
+  label: ({ study }) => (study && openLabels[study.tab]) ?? 'read',
   enabled: ({ study }) => (study && getStudyList(study).items.length > 0) || 'Nothing is selected.',
 })
 
 const switchTab = bindPair('tab', 'study-tab', { label: 'section' })
-const step = bindPair('step', 'study-select')
+const step = bindPair('step', 'study-select', { label: 'next' })
+const watchExample = bind('open', 'example', 'Watch a program that makes this mistake', {
+  label: 'watch it fail',
+})
 
 const closeReader: KeyBinding = { ...back, intent: { kind: 'study-focus', focus: 'list' } }
 const clearSearch = bind('back', { kind: 'study-search', query: '', focus: 'list' }, 'Clear the search', {
@@ -18,23 +33,18 @@ const clearSearch = bind('back', { kind: 'study-search', query: '', focus: 'list
 
 const common: KeyBinding[] = [
   bind('search', { kind: 'study-focus', focus: 'search' }, 'Search the list', { label: 'search' }),
-  bindAction('study-task', 'Show all tasks, or only the selected task', {
-    label: ({ study }) => (study?.task === undefined ? '' : 'all tasks'),
-  }),
-  bindAction('study-random', 'Select a random item'),
   ...appKeys,
 ]
 
-export function getStudyKeymap({ study, task }: AppState): Keymap {
+export function getStudyKeymap({ study }: AppState): Keymap {
   if (study?.focus === 'search') return getSearchKeymap(study.query)
   if (study?.focus === 'reader') {
-    // The run screen opens a mistake directly, so esc returns there directly.
-    const close = task && study.tab === 'mistakes' ? back : closeReader
-    const next = { ...step, label: 'next' }
-    return { bindings: [next, close, switchTab, ...common, ...scrolling] }
+    const watch = study.tab === 'mistakes' ? [watchExample] : []
+    const close = study.isOpenedDirectly ? back : closeReader
+    return { bindings: [...watch, step, close, switchTab, ...common, ...scrolling] }
   }
   const close = study?.query ? clearSearch : back
-  return { bindings: [open, switchTab, close, ...common, step, ...bindSelection('study-select')] }
+  return { bindings: [open, switchTab, close, ...common, ...bindSelection('study-select')] }
 }
 
 function getSearchKeymap(query: string): Keymap {

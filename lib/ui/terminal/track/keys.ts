@@ -1,7 +1,7 @@
-import { compare } from '../compare/keys.ts'
 import { bind, type Keymap } from '../keys/keymap.ts'
 import { appKeys, bindSelection } from '../keys/shared-bindings.ts'
 import type { AppState } from '../state.ts'
+import { compare } from '../study/keys.ts'
 import { edit, playground } from '../task/keys.ts'
 import { getSelectedEntry } from './state.ts'
 

@@ -1,4 +1,8 @@
-import type { ComparisonResult, ComparisonTrialResult } from '../../../demos/compare/comparison.ts'
+import type {
+  Comparison,
+  ComparisonResult,
+  ComparisonTrialResult,
+} from '../../../demos/compare/comparison.ts'
 import { capitalize, formatDuration, formatFullList, formatMetric } from '../../../grading/checks/format.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { wrapIndentedSimple, wrapSimple } from '../simple-line.ts'
@@ -8,13 +12,12 @@ import { renderCountChart } from './count-chart.ts'
 
 type Metric = ComparisonTrialResult['metrics'][number]
 
-export function renderComparison(
-  { slug, title, question, seed, contenders, trials }: ComparisonResult,
-  style: RenderOptions,
+/** The question, and the designs that answer it. */
+export function renderComparisonIntro(
+  { title, question, contenders }: Omit<Comparison, 'trials'>,
+  { width, paint }: RenderOptions,
 ): string[] {
-  const { width, paint } = style
-  const names = contenders.map(({ name }) => name)
-  const nameWidth = Math.max(...names.map(({ length }) => length))
+  const nameWidth = Math.max(...contenders.map(({ name }) => name.length))
   return [
     paint('title', title),
     ...wrapSimple(question, width),
@@ -22,6 +25,15 @@ export function renderComparison(
     ...contenders.flatMap(({ name, description }) =>
       wrapIndentedSimple(`  ${name.padEnd(nameWidth)}  `, description, width),
     ),
+  ]
+}
+
+export function renderComparison(result: ComparisonResult, style: RenderOptions): string[] {
+  const { slug, seed, contenders, trials } = result
+  const { width, paint } = style
+  const names = contenders.map(({ name }) => name)
+  return [
+    ...renderComparisonIntro(result, style),
     ...trials.flatMap((trial) => ['', ...renderTrial(trial, names, style)]),
     '',
     ...wrapSimple(

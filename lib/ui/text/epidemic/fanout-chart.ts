@@ -11,12 +11,19 @@ const labelWidth = 7
 /** The axis, the fanouts, the probabilities and the verdicts. */
 const reservedRows = 4
 
-/** One bar per fanout. Bars that reach `minFanout` get a check mark, and `selected` is in brackets. */
+/** One bar per fanout. Bars that reach `minFanout` get a check mark, and the first of them is in brackets. */
 export function renderFanoutChart(
-  { rows, minFanout, selected }: { rows: FanoutRow[]; minFanout: number | null; selected?: number },
+  { rows: candidates, minFanout, target }: { rows: FanoutRow[]; minFanout: number | null; target: number },
   { width, height, paint, symbols }: Canvas,
 ): string[] {
   const { axis, levels } = symbols
+  const formatReach = ({ delivery }: FanoutRow) => formatPercentage(delivery.reach.pAll, target)
+  const neededWidth = candidates.length * Math.max(...candidates.map((row) => formatReach(row).length + 1))
+  // A precise target makes the labels long, so a narrow chart keeps only the answer and its neighbors.
+  const answer = minFanout ?? Math.max(...candidates.map(({ fanout }) => fanout))
+  const rows = candidates.filter(
+    ({ fanout }) => neededWidth < width - labelWidth || Math.abs(fanout - answer) <= 1,
+  )
   const slotWidth = Math.max(2, Math.floor((width - labelWidth - 1) / rows.length))
   const plotRows = Math.max(1, height - reservedRows)
   const center = (text: string) => text.padStart((slotWidth + text.length) / 2).padEnd(slotWidth)
@@ -35,9 +42,9 @@ export function renderFanoutChart(
     ...bars,
     renderRow('0%', axis.corner, () => axis.horizontal.repeat(slotWidth)),
     renderRow('K', ' ', ({ fanout }) =>
-      fanout === selected ? paint('title', center(`[${fanout}]`)) : center(`${fanout}`),
+      fanout === minFanout ? paint('title', center(`[${fanout}]`)) : center(`${fanout}`),
     ),
-    renderRow('P(all)', ' ', ({ delivery }) => center(formatPercentage(delivery.reach.pAll))),
+    renderRow('P(all)', ' ', (row) => center(formatReach(row))),
     renderRow('enough', ' ', ({ fanout }) =>
       isEnough(fanout) ? paint('good', center(symbols.passed)) : paint('bad', center(symbols.failed)),
     ),

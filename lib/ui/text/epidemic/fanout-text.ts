@@ -36,7 +36,10 @@ export function renderFanoutReport(report: FanoutReport, style: RenderOptions): 
   const { width, paint } = style
   const { minFanout } = answer
   const fanout = minFanout ?? question.nodes - 1
-  const chart = renderFanoutChart({ rows, minFanout }, { ...style, width: Math.min(width, 64), height: 11 })
+  const chart = renderFanoutChart(
+    { rows, minFanout, target: question.target },
+    { ...style, width: Math.min(width, 64), height: 11 },
+  )
   return [
     ...wrapSimple(describeAnswer(report), width).map((line) => paint('title', line)),
     '',
@@ -103,7 +106,7 @@ export function describeAssumptions({ nodes, crashed, loss, model, rounds }: Fan
 }
 
 /** One row per fanout, with a pointer at `chosen`. */
-export function renderFanoutTable(
+function renderFanoutTable(
   { rows, question: assumptions }: Pick<FanoutReport, 'rows' | 'question'>,
   chosen: number,
   { width, paint, symbols }: RenderOptions,

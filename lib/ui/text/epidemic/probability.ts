@@ -20,8 +20,11 @@ export function formatProbabilityDelta(difference: number): string {
   return `${difference < 0 ? '-' : '+'}${formatSmallProbability(magnitude)}`
 }
 
-/** Rounds down, so that a near miss never looks like the target or like certainty. */
-export function formatPercentage(probability: number): string {
+/** Rounds down, with as many decimals as `target`, so that a near miss never looks like the target or like certainty. */
+export function formatPercentage(probability: number, target: number): string {
   if (probability > 0 && probability < 0.001) return '<0.1%'
-  return `${Math.floor(probability * 1000) / 10}%`
+  const decimals = Math.min(maxDecimals, Math.max(1, String(target).length - '0.99'.length))
+  return `${Math.floor(probability * 10 ** (decimals + 2)) / 10 ** decimals}%`
 }
+
+const maxDecimals = 6

@@ -124,15 +124,15 @@ export function describeVerdict({
     case 'violated':
       return `Not yet: ${formatFailureCount({ checks })}.${duration}`
     case 'build-error':
-      return 'Your program does not build.'
+      return 'The program does not build.'
     case 'threw':
-      return 'Your program threw an error.'
+      return 'The program threw an error.'
     case 'stuck':
-      return 'Your program got stuck.'
+      return 'The program got stuck.'
     case 'out-of-memory':
-      return 'Your program ran out of memory.'
+      return 'The program ran out of memory.'
     case 'budget-exceeded':
-      return 'Your program exceeded a resource limit.'
+      return 'The program exceeded a resource limit.'
   }
 }
 

@@ -5,10 +5,8 @@ import { renderSuggestedCommand } from '../suggested-command.ts'
 import { padEnd, wrap, wrapIndented } from '../text.ts'
 import { renderEntryHeader, renderPlainSection, renderSection, type StudyRenderOptions } from './sections.ts'
 
-export function renderMistake(
-  { task, tasks, slug, title, cause, fix, whyItMatters }: KnownMistake,
-  style: StudyRenderOptions,
-): string[] {
+export function renderMistake(mistake: KnownMistake, style: StudyRenderOptions): string[] {
+  const { task, tasks, slug, title, whyItMatters } = mistake
   return [
     ...renderEntryHeader(
       title,
@@ -16,12 +14,15 @@ export function renderMistake(
       style,
     ),
     '',
-    ...renderPlainSection('Cause', cause, style),
-    ...renderPlainSection('Fix', fix, style),
+    ...renderCauseAndFix(mistake, style),
     ...(whyItMatters === undefined ? [] : renderSection('Why it matters in production', whyItMatters, style)),
     '',
     ...renderSuggestedCommand('See it fail:', `${formatMistakeCommand(slug)} --run`, style),
   ]
+}
+
+export function renderCauseAndFix({ cause, fix }: KnownMistake, style: RenderOptions): string[] {
+  return [...renderPlainSection('Cause', cause, style), ...renderPlainSection('Fix', fix, style)]
 }
 
 /** Lists the most important mistakes, then all mistakes by task. */

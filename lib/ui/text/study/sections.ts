@@ -26,11 +26,7 @@ export function renderSection(heading: string, markdown: string, style: StudyRen
   return [style.paint('strong', heading), ...renderIndented(markdown, style)]
 }
 
-export function renderPlainSection(
-  heading: string,
-  text: string,
-  { width, paint }: StudyRenderOptions,
-): string[] {
+export function renderPlainSection(heading: string, text: string, { width, paint }: RenderOptions): string[] {
   return [paint('strong', heading), ...wrap(text, width - indent.length).map((line) => `${indent}${line}`)]
 }
 

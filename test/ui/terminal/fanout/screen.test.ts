@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { parseInput } from '../../../../lib/ui/terminal/fanout/inputs.ts'
 import { openFanout, reduceFanout } from '../../../../lib/ui/terminal/fanout/state.ts'
 import { fakeServices } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
@@ -11,29 +12,63 @@ describe('fanout screen', () => {
   ])('shows the answer before the inputs at %i×%i', async (columns, rows) => {
     const { press } = await renderApp(fakeServices(), { columns, rows })
     const text = await press('f')
-    expect(text).toMatch(/(K = 3|0\.99: 3).*Inputs.*(99\.4%|0\.994726)/s)
+    expect(text).toMatch(/(K = 3|0\.99: 3).*Inputs.*Target/s)
     expect(/73\.3% +99\.4%/.test(text)).toBe(columns >= 80)
   })
 
-  it('recomputes the answer when an input changes', async () => {
+  it('follows the answer in the side pane, the chart and the formulas', async () => {
     const { press } = await renderApp(fakeServices())
-    expect(await press('f', 'down', 'left')).toMatch(/K = 4 is.*Misses the 99% target/s)
+    const frame = await press('f', 'down', 'down', 'left')
+    for (const text of ['K = 4 is', 'With K = 4', '[4]']) expect(frame).toContain(text)
+    expect(await press('tab')).toContain('estimate for K = 4')
   })
 
-  it('resamples the simulated run', async () => {
+  it('solves for a typed target, with enough decimals to tell the fanouts apart', async () => {
     const { press } = await renderApp(fakeServices())
-    expect(await press('f', ':another')).toContain('Run 2: 1, 4,')
+    expect(await press('f', ...'99.999%', 'enter')).toMatch(/K = 5 is.*0\.99999\..*99\.993% +99\.999%/s)
   })
 
-  it('opens and closes the formulas', async () => {
-    const { press } = await renderApp(fakeServices())
-    expect(await press('f', ':formulas')).toContain('mean field')
-    expect(await press('esc')).toContain('Inputs')
+  it('keeps the answer while the typed text is invalid', async () => {
+    const { press, session } = await renderApp(fakeServices())
+    expect(await press('f', ...'99', 'enter')).toContain(
+      'must be a probability from 0.5 to 0.999999, not "99".',
+    )
+    await press('esc')
+    expect(session.state).toMatchObject({
+      screen: 'fanout',
+      fanout: { draft: '', settings: { target: 0.99 } },
+    })
+  })
+
+  it('steps from a typed number to the nearest preset', async () => {
+    const { press, session } = await renderApp(fakeServices())
+    await press('f', 'down', ...'300', 'backspace', 'enter', 'right')
+    expect(session.state.fanout?.settings.nodes).toBe(50)
+  })
+
+  it.each([
+    ['target', '99.9%', 0.999],
+    ['loss', '.25', 0.25],
+    ['nodes', '1,000', 1000],
+  ] as const)('reads %s %s', (field, text, value) => {
+    expect(parseInput(field, text)).toEqual({ kind: 'valid', value })
+  })
+
+  it.each([
+    ['target', '1'],
+    ['target', '0,99'],
+    ['loss', '-0.1'],
+    ['nodes', '2.5'],
+    ['nodes', '2,5'],
+    ['nodes', '1'],
+    ['rounds', '5%'],
+  ] as const)('rejects %s %s', (field, text) => {
+    expect(parseInput(field, text).kind).toBe('invalid')
   })
 
   it('reveals the larger clusters only after a guess', async () => {
     const { press } = await renderApp(fakeServices())
-    const question = await press('f', ':quiz')
+    const question = await press('f', 'shift-tab')
     expect(question).toMatch(/K = 7 .*K = 12 .*K = 44 .*K = 280/)
     expect(question).not.toContain('100 nodes')
     expect(await press('4')).toMatch(/Not 280.*100 nodes/s)
@@ -41,11 +76,9 @@ describe('fanout screen', () => {
   })
 
   it.each([
-    ['nodes', -1, { settings: { nodes: 2, fanout: 1 } }],
-    ['nodes', 1, { results: { answer: { method: 'hybrid' } } }],
+    ['nodes', -1, { settings: { nodes: 2 }, results: { fanout: 1 } }],
     ['rounds', -1, { settings: { rounds: 1 } }],
-    ['fanout', 1, { settings: { fanout: 20 } }],
-    ['model', 1, { settings: { model: 'once' } }],
+    ['target', 1, { settings: { target: 0.999999 } }],
   ] as const)('stops %s at its limit in direction %i', (field, by, expected) => {
     const actions = Array(20).fill({ kind: 'fanout-adjust', by })
     expect(actions.reduce(reduceFanout, { ...openFanout(), field })).toMatchObject(expected)

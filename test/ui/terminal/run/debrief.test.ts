@@ -87,7 +87,7 @@ describe('the comparison', () => {
         },
       },
     )
-    expect(await press('c')).toContain('Running your broadcast programs')
+    expect(await press('c')).toContain('Running the programs')
     expect(await press('esc')).toContain('[Debrief]')
     expect(signal?.aborted).toBe(true)
   })
@@ -100,11 +100,12 @@ describe('the comparison', () => {
   })
 
   it('opens with the ending from the track, once every task is passed', async () => {
-    expect(await (await renderApp(fakeServices())).press('c')).toContain('Pass all 19 tasks first.')
+    const unfinished = await renderApp(fakeServices({ compare }))
+    expect(await unfinished.press('c', 'end', 'enter')).not.toContain('You passed')
     const { press } = await renderApp(
       fakeServices({ compare, getProgress: () => ({ status: 'passed', stars: 0, attempts: 1, hints: [] }) }),
     )
     expect(await press('c')).toContain('You passed all 19 tasks')
-    expect(await press('esc')).toContain('19 of 19 passed')
+    expect(await press('esc', 'esc')).toContain('19 of 19 passed')
   })
 })

@@ -1,7 +1,13 @@
-import { beforeAll, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
+import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
 import { preloadMarkdown } from '../../../../lib/ui/terminal/hooks/use-markdown.ts'
-import { fakeServices } from '../fakes.ts'
+import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
+import { getStudyList } from '../../../../lib/ui/terminal/study/state.ts'
+import { violatedReport } from '../../text/report/reports.ts'
+import { fakeServices, gradeImmediately } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
+import { flushPromises, startGraded, startSession } from '../start-session.ts'
+import { comparisonResult } from './texts.ts'
 
 beforeAll(preloadMarkdown)
 
@@ -19,6 +25,7 @@ it('previews every section, and remembers its selection', async () => {
   for (const text of [
     'no-dedup',
     'Forward to every neighbor.',
+    'How should a value spread?',
     'The tables.',
     'Physical clocks drift.',
     'Question 2 of 3',
@@ -27,11 +34,9 @@ it('previews every section, and remembers its selection', async () => {
   expect(await press('shift-tab', 'end')).toContain('1.1 basic-broadcast')
 })
 
-it('filters by the selected task', async () => {
+it('finds the items of a task by its number', async () => {
   const { press } = await renderApp(fakeServices())
-  expect(await press('s', ':all tasks')).toMatch(/task 1\.1 only.*Question 1 of 1/s)
-  expect(await press('tab', 'tab', 'tab', ':random', 'down')).toContain('No matches.')
-  expect(await press(':all tasks')).toContain('Epidemics')
+  expect(await press('s', '/', ...'4.5', 'shift-tab')).toContain('Physical clocks drift.')
 })
 
 it('searches titles and keywords', async () => {
@@ -43,12 +48,90 @@ it('searches titles and keywords', async () => {
   expect(await press('backspace', 'enter', 'esc', 'esc')).toContain('Question 3 of 3')
 })
 
-it('can pick any item at random', async () => {
-  const { press } = await renderApp(fakeServices())
-  await press('s')
-  const frames = new Set<string>()
-  for (let draw = 0; draw < 12; draw++) frames.add(await press(':random'))
-  expect(frames.size).toBe(3)
+it('reaches every section within three keys of the task list', async () => {
+  const keys = ['s', 'c', 'f', 'l', 'tab', 'shift-tab']
+  const reached = new Set<string>()
+  for (const path of keys.flatMap((a) => keys.flatMap((b) => keys.map((c) => [a, b, c])))) {
+    const { session, press } = startSession()
+    for (const key of path) {
+      press(key)
+      await flushPromises()
+      const { screen, study } = session.state
+      if (screen !== 'study') reached.add(screen)
+      else if (study && getStudyList(study).items.length > 0) reached.add(study.tab)
+    }
+    await session.close()
+  }
+  const tabs = ['interview', 'mistakes', 'comparisons', 'concepts', 'reading', 'prerequisites']
+  expect([...reached]).toEqual(expect.arrayContaining([...tabs, 'fanout', 'lww']))
+})
+
+describe('the mistakes', () => {
+  it('open on the top five, with the rest below', async () => {
+    const { press } = await renderApp(fakeServices())
+    expect(await press('s', 'tab')).toMatch(
+      /Top five.*▸ 1\.1 Missing dedup.*Other.*No forwarding.*forwards duplicates.*Track seen/s,
+    )
+    expect(await press('down')).toMatch(/▸ 1\.1 No forwarding.*only stores values/s)
+  })
+
+  it('show the example program in the run screen, without a task to edit', async () => {
+    const { press, session } = await renderApp(fakeServices())
+    expect(await press('s', 'tab', 'enter', 'enter')).toMatch(/1\.1 Example: Missing deduplication.*\[Why]/s)
+    expect(session.state.task).toBeUndefined()
+    await press('esc')
+    expect(session.state).toMatchObject({ screen: 'study', run: undefined, study: { focus: 'reader' } })
+  })
+
+  it("leave the learner's own result alone", async () => {
+    const { press, session } = await startGraded({
+      grade: async (_task, onEvent) => gradeImmediately({ ...violatedReport }, onEvent),
+    })
+    const { task, run } = session.state
+    const { lastReport } = session
+    press('s')
+    await flushPromises()
+    press('enter')
+    await flushPromises()
+    expect(session.state.example?.mistake.slug).toBe('no-dedup')
+    press('esc', 'esc')
+    expect(session.state).toMatchObject({ screen: 'run', task, example: undefined })
+    expect(session.state.run).toBe(run)
+    expect(session.lastReport).toBe(lastReport)
+  })
+})
+
+describe('a comparison', () => {
+  it('expands to its measurements', async () => {
+    const { press } = await renderApp(fakeServices())
+    expect(await press('c')).not.toContain('No faults.')
+    expect(await press('enter')).toMatch(/No faults.*flood +56.*tree +24/s)
+    expect(await press('right')).toContain("You haven't passed a broadcast task yet.")
+  })
+
+  it('is canceled when another opens, and never shows its results there', async () => {
+    let finish = (_result: ComparisonResult) => {}
+    const signals: AbortSignal[] = []
+    const runComparison: TuiServices['runComparison'] = (_comparison, signal) => {
+      signals.push(signal)
+      return new Promise((resolve) => {
+        finish = resolve
+      })
+    }
+    const { press, session } = await renderApp(fakeServices({ runComparison }))
+    await press('c', 'enter', 'right')
+    finish(comparisonResult)
+    await flushPromises()
+    expect(signals.map(({ aborted }) => aborted)).toEqual([true])
+    expect(session.state.study?.measurement?.kind).toBe('own')
+  })
+
+  it('reports an error', async () => {
+    const { press } = await renderApp(
+      fakeServices({ runComparison: () => Promise.reject(new Error('no sandbox')) }),
+    )
+    expect(await press('c', 'enter')).toContain('no sandbox')
+  })
 })
 
 it("doesn't open if the user navigated away while it loaded", async () => {

@@ -1,9 +1,30 @@
-import type { StudyTexts } from '../../../../lib/ui/terminal/study/items.ts'
+import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
+import { ownPrograms, type StudyTexts } from '../../../../lib/ui/terminal/study/items.ts'
 import { track } from '../track.ts'
 
 const [task] = track.tasks
 if (task === undefined) throw new Error('the track has no task')
 const source = { text: 'A paper', url: `https://example.org/${'a-long-path/'.repeat(8)}paper.pdf` }
+
+export const comparisonResult: ComparisonResult = {
+  slug: 'spreading',
+  title: 'Flood or tree',
+  question: 'How should a value spread?',
+  seed: 1,
+  contenders: ['flood', 'tree'].map((name) => ({
+    name,
+    program: `${name}.ts`,
+    description: 'forwards values',
+  })),
+  trials: [
+    {
+      name: 'healthy',
+      title: 'No faults.',
+      metrics: [{ id: 'messages', heading: 'messages', unit: 'count' }],
+      rows: [[56], [24]],
+    },
+  ],
+}
 
 /** Task 1.1 has one question and no reading. */
 export const studyTexts: StudyTexts = {
@@ -20,6 +41,15 @@ export const studyTexts: StudyTexts = {
     {
       task,
       tasks: ['1.1'],
+      slug: 'no-forward',
+      title: 'No forwarding',
+      cause: 'The node only stores values.',
+      fix: 'Forward them.',
+      program: '/no-forward.ts',
+    },
+    {
+      task,
+      tasks: ['1.1'],
       slug: 'no-dedup',
       title: 'Missing deduplication',
       cause: 'The node forwards duplicates.',
@@ -31,6 +61,7 @@ export const studyTexts: StudyTexts = {
   concepts: [
     { term: 'Flooding', also: [], tasks: ['1.1'], text: 'Forward to every neighbor.', sources: [source] },
   ],
+  comparisons: [{ ...comparisonResult, trials: [] }, ownPrograms],
   reading: [
     {
       title: 'Epidemics',

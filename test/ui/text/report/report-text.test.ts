@@ -98,11 +98,11 @@ describe('a report with a fatal error', () => {
   })
 
   it.each([
-    ['build-error', 'Your program does not build.'],
-    ['threw', 'Your program threw an error.'],
-    ['stuck', 'Your program got stuck.'],
-    ['out-of-memory', 'Your program ran out of memory.'],
-    ['budget-exceeded', 'Your program exceeded a resource limit.'],
+    ['build-error', 'The program does not build.'],
+    ['threw', 'The program threw an error.'],
+    ['stuck', 'The program got stuck.'],
+    ['out-of-memory', 'The program ran out of memory.'],
+    ['budget-exceeded', 'The program exceeded a resource limit.'],
   ] satisfies [Verdict, string][])('describes %s as "%s"', (verdict, sentence) => {
     expect(describeVerdict({ ...brokenReport, verdict })).toBe(sentence)
   })

@@ -184,7 +184,7 @@ function Summary({ run, baseFolder }: { run: RunState; baseFolder: string }) {
       </>
     )
   }
-  const progress = plannedRuns === 0 ? 'Building your program' : `Grading ${plannedRuns} runs`
+  const progress = plannedRuns === 0 ? 'Building the program' : `Grading ${plannedRuns} runs`
   const status = outcome.kind === 'stopped' ? 'Grading was stopped.' : progress
   const heading = report ? describeVerdict(report) : status
   return (
