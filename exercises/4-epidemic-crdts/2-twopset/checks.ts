@@ -3,6 +3,7 @@ import { convergeWithinMs, type ReplySchemas } from '#scenarios'
 import {
   customEncodingNote,
   describeReorderedRemoval,
+  explainReappearance,
   findRemovals,
   findReorderedRemoval,
   type MergeLawsSpec,
@@ -10,15 +11,7 @@ import {
   type SetWorkload,
   usesCustomEncoding,
 } from '#sets'
-import {
-  type Contract,
-  containsValue,
-  type EventOf,
-  isAcknowledged,
-  type Operation,
-  type Value,
-  valueKey,
-} from '#trace'
+import { type Contract, containsValue, isAcknowledged, type Operation, type Value, valueKey } from '#trace'
 import { baseWorkload } from '../../shared/sets.ts'
 
 export const contract: Contract = {
@@ -71,7 +64,7 @@ export function* staysRemoved(run: Run) {
       value,
       steps: [
         step.event(removal, `${node} ${action} ${format.value(value)}.`, value),
-        ...explainReappearance(run, reappearance),
+        ...explainReappearance(run, twoPhaseSet, reappearance),
       ],
     })
   }
@@ -133,18 +126,13 @@ export function findResurrections(run: Run) {
   })
 }
 
-function explainReappearance(run: Run, reappearance: EventOf<'learn'>): Step[] {
-  const { message } = run.triggerOf(reappearance)
-  return [...(message ? [step.received(message)] : []), step.cause(step.stateChanged(reappearance))]
-}
-
 type StaleElement = { value: Value; removal: Operation; ackAt: number; deadline: number; holders: string[] }
 
 function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holders }: StaleElement): Step[] {
   const node = holders.includes(removal.node) ? removal.node : (holders[0] as string)
   const label = format.value(value)
   const latest = findResurrections(run).findLast((found) => found.node === node && found.value === value)
-  if (latest) return explainReappearance(run, latest.reappearance)
+  if (latest) return explainReappearance(run, twoPhaseSet, latest.reappearance)
   const notRemoved = step.missing(deadline, `${node} still hadn't removed ${label}.`, { node, value })
   if (node === removal.node) return [step.replied(removal, value), notRemoved]
   const received = run
@@ -156,7 +144,8 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   if (reordered) return describeReorderedRemoval(node, value, reordered)
   const mentions = received.filter(({ event }) => containsValue(event.body, value))
   const lastMention = mentions.findLast(({ event }) => event.at < deadline) ?? mentions[0]
-  if (lastMention) return [step.received(lastMention), notRemoved]
+  if (lastMention?.deliveries[0])
+    return [step.handled(lastMention.deliveries[0], lastMention.event.body, value), notRemoved]
   const text = `${removal.node}'s removal never reached ${node}: no message that arrived afterward mentioned ${label}.`
   return [step.missing(deadline, text, { node: removal.node, link: { from: removal.node, to: node }, value })]
 }

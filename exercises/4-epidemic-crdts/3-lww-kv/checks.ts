@@ -14,6 +14,7 @@ import {
 import { convergeWithinMs } from '#scenarios'
 import {
   checkCausalPaths,
+  compareKey,
   describeDeviation,
   describeStoreChange,
   describeWrite,
@@ -38,6 +39,7 @@ import {
   type ModelResult,
   runReferenceModel,
   storedUpdateAt,
+  storedVersionsAt,
   type Update,
 } from './model.ts'
 
@@ -126,9 +128,10 @@ export const matchesModel = (findMismatch: (result: ModelResult) => Mismatch) =>
         .filter(({ update }) => update.node === node && update.key === request.key)
       const steps = [
         ...earlier.slice(-3).map(({ update }) => describeUpdate(update)),
-        step.requested(result.operation),
         ...(request.type === 'kv_read' ? explainFirstDeviation(run, earlier) : []),
-        step.replied(result.operation),
+        ...(result.merges[0]
+          ? [describeLosingWrite(run, result.merges[0].update, result.merges[0].before)]
+          : describeRead(result)),
       ]
       yield fail({ ...mismatch, at: invokedAt, steps })
     }
@@ -165,14 +168,9 @@ export function findLosingWrite({ merges: [merge] }: ModelResult): Mismatch {
 /** The first merge after which the observer saw a different value than the model has. */
 function explainFirstDeviation(run: Run, merges: ModelResult['merges']): Step[] {
   for (const { update, before, after: expected } of merges) {
-    const candidates = [expected, update.entry, before, undefined]
-    const index = candidates.findIndex((entry) => isStoredAfter(run, update, entry))
-    if (index > 0)
-      return explainDeviation(run, update.received, update.key, {
-        before,
-        after: candidates[index],
-        expected,
-      })
+    const isWrong = [update.entry, before, undefined].some((entry) => isStoredAfter(run, update, entry))
+    if (isWrong && !isStoredAfter(run, update, expected))
+      return explainDeviation(run, update, update.entry, expected)
   }
   return []
 }
@@ -215,8 +213,19 @@ export function findReplacements(run: Run) {
 export function* neverRegresses(run: Run) {
   for (const { before, after, event } of findReplacements(run)) {
     if (compareEntries(after.entry, before.entry) >= 0) continue
-    const entries = { before: before.entry, after: after.entry, expected: before.entry }
-    const deviation = explainDeviation(run, run.trace.events[event.cause ?? -1], before.key, entries)
+    const states = {
+      had: [before.entry],
+      received: [after.entry],
+      expected: [before.entry],
+      has: [after.entry],
+    }
+    const deviation = describeDeviation(
+      run,
+      run.trace.events[event.cause ?? -1],
+      before.key,
+      states,
+      before.entryId,
+    )
     yield fail({
       reason: 'winner-overwritten',
       message: `${event.node} replaced ${formatKeyValue(before)} with ${format.value(after.value)}. It should have kept its entry, because ${explainOrder(before.entry, after.entry)}.`,
@@ -262,7 +271,7 @@ export function* writesWin(run: Run) {
         describeUpdate(winner),
         winner.node !== node && span && describeStoreChange(run, span.startEvent),
         ...jumps.map(step.fault),
-        step.cause(describeUpdate(write)),
+        describeLosingWrite(run, write, winner.entry),
       ],
     })
   }
@@ -271,12 +280,11 @@ export function* writesWin(run: Run) {
 
 export function* findInvisibleUpdates(run: Run) {
   for (const update of getUpdates(run)) {
-    const { node, key, entry, received, acknowledged } = update
+    const { node, key, entry, acknowledged } = update
     if (!getStoreHistory(run).observedKeys.includes(key)) continue
     const stored = storedUpdateAt(run, node, key, findNextInputId(run, node, acknowledged))
     if (stored && compareEntries(stored.entry, entry) >= 0) continue
-    const before = storedUpdateAt(run, node, key, received.id)?.entry
-    const deviation = explainDeviation(run, received, key, { before, after: stored?.entry, expected: entry })
+    const deviation = explainDeviation(run, update, entry, entry)
     yield fail({
       reason: 'write-not-visible',
       message: `After acknowledging ${formatKeyValue(update)}, ${node} should have that entry or one that beats it. It had ${formatEntry(stored?.entry)}.`,
@@ -336,9 +344,8 @@ function explainMissingWinner(run: Run, winner: Update, node: string, deadline: 
   const first = messages.find(({ deliveries }) => deliveries.length > 0)
   const delivery = first?.deliveries[0]
   if (!delivery || first.drops.length > 0 || getStoreHistory(run).everStored(node, winner)) return steps
-  const before = storedUpdateAt(run, node, winner.key, delivery.id)?.entry
-  const after = storedUpdateAt(run, node, winner.key, findNextInputId(run, node, delivery))?.entry
-  return explainDeviation(run, delivery, winner.key, { before, after, expected: winner.entry })
+  const handling = { node, key: winner.key, received: delivery, acknowledged: delivery }
+  return explainDeviation(run, handling, winner.entry, winner.entry)
 }
 
 function findWinner(updates: Update[]): Update | undefined {
@@ -358,18 +365,29 @@ function describeUpdate(update: Update): Step {
   return describeWrite(update, detail)
 }
 
-/** The steps for a replica that handled `trigger` and ended up with a different entry than the model. */
-function explainDeviation(
-  run: Run,
-  trigger: TraceEvent | undefined,
-  key: string,
-  { before, after, expected }: { before: Entry | undefined; after: Entry | undefined; expected: Entry },
-): Step[] {
-  if (trigger?.kind !== 'deliver' && trigger?.kind !== 'timer') return []
-  const states = {
-    before: `${formatEntry(before)} for the key ${format.value(key)}`,
-    after: formatEntry(after),
-    expected: formatEntry(expected),
-  }
-  return describeDeviation(run, trigger, states, formatStoreEntry(key, expected.value))
+function describeLosingWrite(run: Run, write: Update, winner: Entry | undefined): Step {
+  const { node, key, value, entry, received } = write
+  const had = storedVersionsAt(run, node, key, received.id).filter((stored) => stored === winner)
+  const seen = had.length > 0 ? { had } : { received: winner && [winner] }
+  const states = { ...seen, expected: [{ value, tsAbove: winner?.ts }], assigned: [entry] }
+  return step.cause({ ...describeUpdate(write), comparison: compareKey(node, key, states) })
+}
+
+function describeRead({ operation }: ModelResult): Step[] {
+  const { client, node, request, sent } = operation
+  const reply = sent.reply?.event
+  if (reply?.body.type !== 'kv_read_ok') return [step.requested(operation), step.replied(operation)]
+  const result = `${format.value(reply.body.value)} (ts ${format.value(reply.body.ts)})`
+  return [step.event(reply, `${client} read ${format.value(request.key)} from ${node} and got ${result}.`)]
+}
+
+type Handling = { node: string; key: string; received: TraceEvent; acknowledged: TraceEvent }
+
+/** The step in which a replica received an entry, and ended up with a different one than the model. */
+function explainDeviation(run: Run, handling: Handling, incoming: Entry, expected: Entry): Step[] {
+  const { node, key, received, acknowledged } = handling
+  const had = storedVersionsAt(run, node, key, received.id)
+  const has = storedVersionsAt(run, node, key, findNextInputId(run, node, acknowledged))
+  const states = { had, received: [incoming], expected: [expected], has }
+  return describeDeviation(run, received, key, states, formatStoreEntry(key, expected.value))
 }

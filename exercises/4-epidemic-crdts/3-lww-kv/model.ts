@@ -67,6 +67,12 @@ export function storedUpdateAt(run: Run, node: string, key: string, eventId?: nu
   return span && findUpdate(run, span.entryId)
 }
 
+/** What a node had for a key just before an event. A value that identifies no update has no known timestamp. */
+export function storedVersionsAt(run: Run, node: string, key: string, eventId?: number) {
+  const span = getStoreHistory(run).entryAt(node, key, eventId)
+  return span ? [findUpdate(run, span.entryId)?.entry ?? { value: span.value }] : []
+}
+
 /** The observer records changes after a reply is sent, so a request's effect is visible by the node's next input. */
 export function findNextInputId({ trace: { events } }: Run, node: string, after: TracePoint) {
   for (let id = after.id + 1; id < events.length; id++) {

@@ -3,6 +3,7 @@ import { convergeWithinMs } from '#scenarios'
 import {
   areVectorsEqual,
   checkCausalPaths,
+  compareKey,
   describeStoreChange,
   dominates,
   explainMissingWrite,
@@ -41,6 +42,12 @@ export function* assignsVectors(run: Run) {
     const { operation, received, key, vc, reportedVc } = write
     if (!operation.reply || (reportedVc && areVectorsEqual(reportedVc, vc))) continue
     const actual = operation.reply.body.vc
+    const { node, value, context } = write
+    const comparison = compareKey(node, key, {
+      received: [{ value, vc: context, reason: 'context' }],
+      expected: [{ value, vc }],
+      assigned: [{ value, vc: reportedVc }],
+    })
     yield fail({
       reason: reportedVc ? 'wrong-vector' : 'malformed-vector',
       message: `The vector for ${formatKeyValue(write)} should be ${formatVector(vc)}, but was ${formatVectorField(actual)}. Copy the context and set ${operation.client}'s entry to its number of writes to this key, including this one.`,
@@ -48,7 +55,7 @@ export function* assignsVectors(run: Run) {
       value: write.entryId,
       expected: vc,
       actual,
-      steps: describeWrites(run, key, received),
+      steps: describeWrites(run, key, received).with(-1, { ...describeVersionedWrite(write), comparison }),
     })
   }
 }
@@ -157,7 +164,8 @@ export function* dropsDominatedVersions(run: Run) {
         value: entryId,
         steps: [
           ...describeWrites(run, key, last, write),
-          ...[startEvent, other.startEvent].map((event) => describeStoreChange(run, event)),
+          ...(explainDeviation(run, write, node, last.at) ??
+            [startEvent, other.startEvent].map((event) => describeStoreChange(run, event))),
         ],
       })
     }

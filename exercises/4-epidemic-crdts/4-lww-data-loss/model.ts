@@ -155,13 +155,17 @@ export function findDeviation(run: Run, write: Write, node: string, until: numbe
 export function explainDeviation(run: Run, write: Write, node: string, until: number): Step[] | undefined {
   const deviation = findDeviation(run, write, node, until)
   if (deviation === undefined) return undefined
-  const states = {
-    before: `${formatVersions(deviation.before)} for ${format.value(write.key)}`,
-    after: `${formatVersions(deviation.after)} for ${format.value(write.key)}`,
-    expected: formatVersions(deviation.expected),
-  }
-  return describeDeviation(run, deviation.trigger, states, write.entryId)
+  const { trigger, isClientWrite, before, incoming, expected, after } = deviation
+  const reason = isClientWrite && isLwwMode(run) ? { reason: 'client-write' as const } : {}
+  const [had, has] = [toVersions(run, before), toVersions(run, after)]
+  const received = toVersions(run, incoming).map((version) => ({ ...version, ...reason }))
+  const states = { had, received, expected: toVersions(run, expected), has }
+  return describeDeviation(run, trigger, write.key, states, write.entryId)
 }
+
+/** Keeps only the fields that decide conflicts in the run's mode. */
+const toVersions = (run: Run, writes: Write[]) =>
+  writes.map(({ value, vc, clock, node }) => (isLwwMode(run) ? { value, clock, node } : { value, vc }))
 
 /** `"milk" {c1:1}` */
 export const formatVersion = ({ value, vc }: VersionedValue) => `${format.value(value)} ${formatVector(vc)}`

@@ -1,27 +1,31 @@
 import type { Value } from '../../simulator/protocol/message.ts'
-import type { EventOf } from '../../simulator/trace/event.ts'
+import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Run } from './run.ts'
+import { compareKey, type KeyStates } from './state-comparison.ts'
 import { type Step, step } from './steps.ts'
 
-/** Noun phrases that follow "had", such as `7`, `no 7` or `"x" = 3`. */
-export type DeviationStates = { before: string; after: string; expected: string }
+export function isTrigger(event: TraceEvent | undefined): event is EventOf<'deliver' | 'timer'> {
+  return event?.kind === 'deliver' || event?.kind === 'timer'
+}
 
-/**
- * The steps for the first moment that a replica deviates from its reference model: its state before, the message or
- * timer that it handled, its state after, and the state that the model expects.
- */
+/** The step in which a replica handled a message or a timer, and a key deviated from the reference model. */
 export function describeDeviation(
-  { index }: Run,
-  trigger: EventOf<'deliver' | 'timer'>,
-  { before, after, expected }: DeviationStates,
+  run: Run,
+  trigger: TraceEvent | undefined,
+  key: string,
+  states: KeyStates,
   value?: Value,
 ): Step[] {
-  const node = trigger.kind === 'timer' ? trigger.node : trigger.dest
-  const message = trigger.kind === 'deliver' ? index.sent[trigger.message] : undefined
-  const action = message === undefined ? `A timer fired on ${node}.` : step.received(message).text
-  const outcome = `${node} then had ${after}, but it should have had ${expected}.`
-  return [
-    step.note(trigger.at, `${node} had ${before}.`, { node, value }),
-    step.cause(step.event(trigger, `${action} ${outcome}`, value)),
-  ]
+  if (!isTrigger(trigger)) return []
+  const comparison =
+    trigger.kind === 'timer'
+      ? compareKey(trigger.node, key, { ...states, received: undefined })
+      : compareKey(trigger.dest, key, states)
+  return [step.cause({ ...describeTrigger(run, trigger, value), comparison })]
+}
+
+export function describeTrigger(run: Run, trigger: EventOf<'deliver' | 'timer'>, value?: Value): Step {
+  return trigger.kind === 'timer'
+    ? step.event(trigger, `A timer fired on ${trigger.node}.`, value)
+    : step.handled(trigger, run.messageOf(trigger).event.body, value)
 }

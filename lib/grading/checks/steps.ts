@@ -2,7 +2,8 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Body, isClient, isHeader, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
-import { formatList, formatTime, formatValue } from './format.ts'
+import { formatList, formatTime, formatType, formatValue } from './format.ts'
+import type { StateComparison } from './state-comparison.ts'
 
 /** One step in the explanation of a failure. Diagrams and the shrinker use the fields; `text` is only displayed. */
 export type Step = {
@@ -20,6 +21,8 @@ export type Step = {
   value?: Value | undefined
   /** Marks the step that shows the bug; see `findCauseStep`. */
   isCause?: true
+  /** A replica's state at this step, next to the state that it should have had. */
+  comparison?: StateComparison
   /**
    * The line that sent or handled the step's message, but not necessarily the bug's location. `file` is relative to the
    * graded file's folder. The grader adds this for the displayed failure; see `citeSources`.
@@ -82,11 +85,13 @@ export const step = {
   },
 
   requested({ sent, client, node, request }: Operation, value?: Value): Step {
-    const action =
+    const action = describeRequest(request)
+    if (action) return step.event(sent.event, `${client} asked ${node} to ${action}.`, value)
+    const sending =
       request.type === 'broadcast'
         ? `broadcast ${formatValue(request.message)}`
         : `sent ${formatBody(request)}`
-    return step.event(sent.event, `${client} ${action} to ${node}.`, value)
+    return step.event(sent.event, `${client} ${sending} to ${node}.`, value)
   },
 
   /** The node's reply to a client, or its absence. */
@@ -114,6 +119,14 @@ export const step = {
     if (delivery === undefined) return step.sent(message, value)
     const payload = value === undefined ? formatBody(message.event.body) : formatValue(value)
     return step.event(delivery, `${delivery.dest} received ${payload} from ${delivery.src}.`, value)
+  },
+
+  /** Like `received`, but doesn't quote the message, because a replica's serialized state is unreadable in a sentence. */
+  handled(delivery: EventOf<'deliver'>, body: Body, value?: Value): Step {
+    const { src, dest } = delivery
+    const action = isClient(src) && describeRequest(body)
+    const message = action ? `${src}'s request to ${action}` : `${formatType(body.type)} from ${src}`
+    return step.event(delivery, `${dest} handled ${message}.`, value)
   },
 
   /** `at` is when `from` could first have sent it. */
@@ -149,6 +162,17 @@ function getSubject(event: TraceEvent): Subject {
   const { src, dest } = event
   if (isClient(src) || isClient(dest)) return { node: isClient(src) ? dest : src }
   return { node: event.kind === 'deliver' ? dest : src, link: { from: src, to: dest } }
+}
+
+/** A verb phrase for a request to a replicated data type, such as `add 7`. */
+function describeRequest({ type, element, elements, add_set, remove_set, key }: Body): string | undefined {
+  if ((type === 'add' || type === 'remove') && element !== undefined) return `${type} ${formatValue(element)}`
+  if (type === 'kv_read') return `read ${formatValue(key)}`
+  if (type !== 'merge') return undefined
+  const parts = Object.entries({ elements: elements ?? add_set, tombstones: remove_set }).flatMap(
+    ([name, values]) => (Array.isArray(values) && values.length > 0 ? `${name} ${formatValue(values)}` : []),
+  )
+  return `merge ${parts.join(' and ') || 'nothing'}`
 }
 
 /** `write {"key":"x","value":1}` */

@@ -25,6 +25,8 @@ export function findHandlerEffects(
   const cause = findCauseStep(steps)
   const rank = (step: Step) => (step === cause || step.passesIf ? 0 : step.link ? 1 : 2)
   const isRelevant = ({ kind }: HandlerEffect, step: Step, { event }: SentMessage) => {
+    // A store's comparison already shows what changed, in the task's terms.
+    if (kind === 'changed' && step.comparison?.rows.every(({ element }) => !element)) return false
     // If the failure is about what a node sent, such as its timing, the receiver is beside the point.
     if (step.link && step.kind === 'send' && !steps.some((other) => other.kind === 'missing')) return false
     if (step === cause || step.passesIf) return true

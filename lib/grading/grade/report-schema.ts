@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { maxStars } from '../../course/workspace/journal-entry.ts'
+import { type StateRow, stateReasons } from '../checks/state-comparison.ts'
 import type { StateChange, Step } from '../checks/steps.ts'
 import type { Debrief } from '../lesson/lesson.ts'
 import { maxMs } from '../scenarios/live-plan.ts'
@@ -32,6 +33,19 @@ const effect = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('unchanged'), node: string, lastLine: sourceLine }),
 ])
 
+const stateRow = z.object({
+  role: z.enum(['had', 'received', 'expected', 'has', 'assigned']),
+  value: z.json().optional(),
+  vc: z.record(string, z.number()).optional(),
+  ts: z.number().optional(),
+  tsAbove: z.number().optional(),
+  clock: z.number().optional(),
+  node: string.optional(),
+  element: z.enum(['present', 'absent', 'add', 'remove']).optional(),
+  tag: z.object({ node: string, at: time }).optional(),
+  reason: z.enum(stateReasons).optional(),
+} satisfies Fields<StateRow>)
+
 const step = z.object({
   kind: string,
   text: string,
@@ -41,6 +55,7 @@ const step = z.object({
   link: z.object({ from: string, to: string }).optional(),
   value: value.optional(),
   isCause: z.literal(true).optional(),
+  comparison: z.object({ node: string, subject: value, rows: z.array(stateRow) }).optional(),
   source: sourceLine.optional(),
   effect: effect.optional(),
   passesIf: z.enum(['delivered', 'lost', 'removed']).optional(),

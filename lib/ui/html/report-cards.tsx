@@ -2,6 +2,7 @@ import { localizeCommands } from '../../course/launcher.ts'
 import { formatStep } from '../../grading/grade/failure-details.ts'
 import type { CheckResult, Diagnosis, Report } from '../../grading/grade/report.ts'
 import type { DebriefFindings } from '../../grading/lesson/lesson.ts'
+import { tabulateComparison } from '../text/explanation/comparison.ts'
 import { describeOutcome } from '../text/explanation/outcome.ts'
 import { paintPlain } from '../text/paint.ts'
 import { describeRun, failedChecks, formatReplayCommand, getCheckBadge } from '../text/report/check-text.ts'
@@ -11,6 +12,7 @@ import { describeVerdict, listMetrics } from '../text/report/report-text.ts'
 import { renderTable } from '../text/simple-table.ts'
 import { formatMistakeCommand } from '../text/study/mistake-text.ts'
 import { unicodeSymbols } from '../text/symbols.ts'
+import { Comparison } from './player/lists.tsx'
 import { Panel, Prose } from './player/panel.tsx'
 
 type CardProps = { report: Report; fileArg?: string | undefined }
@@ -119,6 +121,7 @@ export function Checks({ report, fileArg }: CardProps) {
                       {check.steps?.map((step, number) => (
                         <li key={number}>
                           {`${formatStep(step)} ${describeOutcome(step, unicodeSymbols)}`.trimEnd()}
+                          {step.comparison && <Comparison {...tabulateComparison(step.comparison)} />}
                         </li>
                       ))}
                     </ol>

@@ -3,6 +3,7 @@ import { renderToString } from 'react-dom/server'
 import type { CheckResult, Report } from '../../grading/grade/report.ts'
 import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { tabulateComparison } from '../text/explanation/comparison.ts'
 import { describeOutcome } from '../text/explanation/outcome.ts'
 import { failedChecks } from '../text/report/check-text.ts'
 import { unicodeSymbols } from '../text/symbols.ts'
@@ -67,6 +68,7 @@ function buildReportRun(
     ...step,
     source: check?.steps?.[index]?.source,
     outcome: check?.steps?.[index] && describeOutcome(check.steps[index], unicodeSymbols),
+    comparison: check?.steps?.[index]?.comparison && tabulateComparison(check.steps[index].comparison),
     // The page quotes the line below the step, so the text omits it.
     ...(crashSite && { text: check?.name ?? '', source: crashSite }),
   }))

@@ -63,6 +63,8 @@ const lists = `
 .steps .time { font-size: .875rem; }
 .number { border: 1px solid var(--strong-line); border-radius: 1rem; font-size: .8125rem; line-height: 1.375rem; font-weight: 600; text-align: center; }
 [aria-current] .number { border-color: var(--accent); background: var(--accent); color: var(--surface); }
+.comparison { display: block; overflow-x: auto; margin: .25rem 0 .5rem 2rem; font-size: .875rem; }
+.comparison :is(th, td) { padding: .125rem .625rem; border: 0; white-space: nowrap; } .comparison td:last-child { color: var(--accent); white-space: normal; }
 .steps .outcome { display: block; margin-top: .125rem; font-weight: 600; }
 .citation { display: block; margin-top: .125rem; color: var(--muted); font-size: .75rem; white-space: pre-wrap; }
 .events li { display: grid; grid-template-columns: 4.25rem minmax(0, 1fr); gap: .75rem; font: .8125rem/1.6 var(--mono); white-space: pre-wrap; }

@@ -44,6 +44,10 @@ type NetworkSymbols = {
   paused: string
   /** A node without a set element that a client removed. */
   removed: string
+  /** A replica that holds a competing write to the same key. */
+  replaced: string
+  /** A replica whose version is concurrent with one that it lacks. */
+  concurrent: string
   /** A member that a failure detector suspects. */
   suspect: string
   /** Edge strokes, as [horizontal, vertical]. */
@@ -89,6 +93,8 @@ export const unicodeSymbols: Symbols = {
     never: '!',
     forgot: '◌',
     removed: '⊖',
+    replaced: '◇',
+    concurrent: '≈',
     down: '✖',
     paused: '‖',
     suspect: '?',
@@ -134,6 +140,8 @@ export const asciiSymbols: Symbols = {
     never: '!',
     forgot: '?',
     removed: '_',
+    replaced: '$',
+    concurrent: 'Y',
     down: 'x',
     paused: '=',
     suspect: ':',

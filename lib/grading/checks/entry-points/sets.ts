@@ -1,6 +1,6 @@
 // `#sets`, an entry point for tasks that replicate a set of values, as broadcast and the set CRDTs do.
 
-export { checkSetConvergence, checkSetModel, checkSetReads } from '../sets/set-checks.ts'
+export { checkSetConvergence, checkSetModel, checkSetReads, explainReappearance } from '../sets/set-checks.ts'
 export { type ElementVerdict, judgeElements, type SetSpec } from '../sets/set-model.ts'
 export { describeReorderedRemoval } from '../spread-patterns/describe.ts'
 export { findReorderedRemoval } from '../spread-patterns/reordered-removal.ts'

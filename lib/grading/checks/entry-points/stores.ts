@@ -1,6 +1,7 @@
 // `#stores`, an entry point for tasks that replicate a key-value store.
 
 export { describeDeviation } from '../deviation.ts'
+export { compareKey } from '../state-comparison.ts'
 export {
   describeStoreChange,
   describeWrite,

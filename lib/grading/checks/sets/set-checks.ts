@@ -1,11 +1,13 @@
-import { describeDeviation } from '../deviation.ts'
+import type { EventOf } from '../../../simulator/trace/event.ts'
+import { describeTrigger, isTrigger } from '../deviation.ts'
 import { type Finding, fail, holds } from '../finding.ts'
 import { formatList, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
+import type { StateRow } from '../state-comparison.ts'
 import { type Step, step } from '../steps.ts'
 import { explainMissingValue } from '../values/missing-values.ts'
 import { checkReads } from '../values/reads.ts'
-import { type ElementHistory, hadElement } from './element-histories.ts'
+import { type ElementHistory, findElementHistories, hadElement } from './element-histories.ts'
 import { type ElementVerdict, judgeElements, type SetDeviation, type SetSpec } from './set-model.ts'
 
 /** Fails at the first moment that any node's state contradicts the reference model. */
@@ -46,7 +48,7 @@ export function checkSetReads(run: Run, spec: SetSpec): Finding {
     message: `${formatValue(value)} disappeared from ${node}'s set${why}`,
     steps: [
       ...describeUpdates(element, event.id),
-      ...describeSetDeviation(run, element, { node, event, expected: 'present', update: undefined }),
+      ...describeSetDeviation(run, element, { node, event, expected: 'present', reason: 'not-removed' }),
     ],
   })
 }
@@ -156,26 +158,40 @@ function describeUpdates({ value, updates }: ElementHistory, beforeId = Number.P
     )
 }
 
-function describeSetDeviation(run: Run, element: ElementHistory, deviation: SetDeviation): Step[] {
-  const { node, expected, event, update } = deviation
-  const trigger = update?.arrival ?? run.trace.events[event.cause ?? -1]
-  const describe = (isPresent: boolean) => `${isPresent ? '' : 'no '}${formatValue(element.value)}`
-  const states = {
-    before: describe(hadElement(element, node, trigger ?? event)),
-    after: describe(expected === 'absent'),
-    expected: describe(expected === 'present'),
-  }
-  if (trigger?.kind === 'deliver' || trigger?.kind === 'timer')
-    return describeDeviation(run, trigger, states, element.value)
-  return [step.event(event, `${node} had ${states.after}, but it should have had ${states.expected}.`)]
+/** The step in which a 2P-Set's element appeared on a node that had already removed it. */
+export function explainReappearance(run: Run, { workload }: SetSpec, event: EventOf<'learn'>): Step[] {
+  const { node, value } = event
+  const element = findElementHistories(run, workload).find((history) => history.value === value)
+  if (element === undefined) return []
+  return describeSetDeviation(run, element, { node, event, expected: 'absent', reason: 'tombstone' })
 }
 
-function describeChange(
-  { trace, index }: Run,
-  change: ElementHistory['changes'][number] | undefined,
-): Step[] {
+function describeSetDeviation(run: Run, element: ElementHistory, deviation: SetDeviation): Step[] {
+  const { node, expected, reason, add, event, update } = deviation
+  const { value, updates } = element
+  const trigger = update?.arrival ?? run.trace.events[event.cause ?? -1]
+  const isPresent = expected === 'absent'
+  // Programs design their own gossip, so only a client's request has a known meaning.
+  const requests = updates.filter(({ arrival }) => arrival === trigger)
+  const rows: StateRow[] = [
+    { role: 'had', element: hadElement(element, node, trigger ?? event) ? 'present' : 'absent' },
+    ...requests.map(({ kind }): StateRow => ({ role: 'received', element: kind })),
+    {
+      role: 'expected',
+      element: expected,
+      tag: add && { node: add.node, at: add.operation.invokedAt },
+      reason,
+    },
+    { role: 'has', element: isPresent ? 'present' : 'absent' },
+  ]
+  const action = isTrigger(trigger)
+    ? describeTrigger(run, trigger, value)
+    : step.event(event, `${node} ${isPresent ? 'had' : "didn't have"} ${formatValue(value)}.`, value)
+  return [step.cause({ ...action, comparison: { node, subject: value, rows } })]
+}
+
+function describeChange(run: Run, change: ElementHistory['changes'][number] | undefined): Step[] {
   if (change === undefined) return []
-  const trigger = trace.events[change.cause ?? -1]
-  const message = trigger?.kind === 'deliver' ? index.sent[trigger.message] : undefined
-  return [...(message ? [step.received(message)] : []), step.stateChanged(change)]
+  const trigger = run.trace.events[change.cause ?? -1]
+  return [...(isTrigger(trigger) ? [describeTrigger(run, trigger)] : []), step.stateChanged(change)]
 }

@@ -1,5 +1,6 @@
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Run } from '../run.ts'
+import type { StateReason } from '../state-comparison.ts'
 import { getHappensBefore } from '../values/causal-paths.ts'
 import type { SetWorkload } from '../values/set-workload.ts'
 import { type ElementHistory, findElementHistories, hadElement, type SetUpdate } from './element-histories.ts'
@@ -19,14 +20,16 @@ export type SetSpec = {
 
 export type Presence = 'present' | 'absent'
 
+/** `add` is the one whose tag decides the outcome in an OR-Set. */
+type Expectation = { expected: Presence; reason: StateReason; add?: SetUpdate | undefined }
+
 /** A moment at which a node's state contradicts the model. */
-export type SetDeviation = {
+export type SetDeviation = Expectation & {
   node: string
-  expected: Presence
   /** The wrong state change, or the ack of an update that didn't take effect. */
   event: EventOf<'learn' | 'forget' | 'deliver'>
   /** Set if `event` is this update's ack. */
-  update: SetUpdate | undefined
+  update?: SetUpdate | undefined
 }
 
 export type ElementVerdict = ElementHistory & {
@@ -63,7 +66,7 @@ class ElementModel {
 
   judge(): ElementVerdict {
     const { updates, changes } = this.#history
-    const moments: Omit<SetDeviation, 'expected'>[] = [
+    const moments: Omit<SetDeviation, keyof Expectation>[] = [
       ...changes.map((event) => ({ node: event.node, event, update: undefined })),
       ...updates.flatMap((update) => (update.ack ? [{ node: update.node, event: update.ack, update }] : [])),
     ].sort((a, b) => a.event.id - b.event.id)
@@ -71,9 +74,9 @@ class ElementModel {
     for (const moment of moments) {
       const { node, event, update } = moment
       if (update !== undefined) this.#applyUpdate(update)
-      const expected = this.#getExpectedState(node, event.id)
+      const expectation = this.#getExpectation(node, event.id)
       const actual = hadElement(this.#history, node, event) ? 'present' : 'absent'
-      if (expected !== undefined && expected !== actual) deviations.push({ ...moment, expected })
+      if (expectation && expectation.expected !== actual) deviations.push({ ...moment, ...expectation })
       else if (update === undefined) this.#applyChange(node, event.id, actual)
     }
     return { ...this.#history, deviations, outcome: this.#getOutcome() }
@@ -101,12 +104,19 @@ class ElementModel {
     } else if (areAddsInterchangeable) for (const add of this.#adds) canceled.add(add)
   }
 
-  #getExpectedState(node: string, eventId: number): Presence | undefined {
-    if (this.#findPossibleAdds(node, eventId).length === 0) return 'absent'
+  #getExpectation(node: string, eventId: number): Expectation | undefined {
+    const { observed, canceled } = this.#getKnowledge(node)
+    if (this.#findPossibleAdds(node, eventId).length === 0) {
+      if (canceled.size === 0) return { expected: 'absent', reason: 'not-added' }
+      if (this.#spec.removeCancels === 'all') return { expected: 'absent', reason: 'tombstone' }
+      return { expected: 'absent', reason: 'tag-removed', add: [...canceled].at(-1) }
+    }
     const removes = this.#removes.filter((remove) => this.#canReach(remove, node, eventId))
-    return [...this.#getKnowledge(node).observed].some((add) => this.#survives(add, removes))
-      ? 'present'
-      : undefined
+    const add = [...observed].findLast((add) => this.#survives(add, removes))
+    if (add === undefined) return undefined
+    if (removes.length === 0) return { expected: 'present', reason: 'not-removed' }
+    const isAfterRemoves = removes.every((remove) => this.#canReach(remove, add.node, add.arrival.id))
+    return { expected: 'present', reason: isAfterRemoves ? 'new-tag' : 'add-wins', add }
   }
 
   #getOutcome(): Presence | undefined {

@@ -68,7 +68,7 @@ class StoreHistory {
 export const getStoreHistory = memoizePerRun((run) => new StoreHistory(run))
 
 /** Client writes, grouped by each entry's ID. A request has a `key` and a `value`, or `entries`. */
-export function getWritesByEntry({ index }: Run): Map<Value, Operation[]> {
+export function getWritesByEntry({ index }: Pick<Run, 'index'>): Map<Value, Operation[]> {
   return groupByValue(index.operations, ({ key, value, entries }) => {
     if (typeof key === 'string' && value !== undefined) return [formatStoreEntry(key, value)]
     return Object.entries(isRecord(entries) ? entries : {}).flatMap(([name, entry]) =>

@@ -4,6 +4,7 @@ import { getNodeMarker } from '../../text/network/network.ts'
 import type { TopologyShape } from '../../text/network/shape.ts'
 import { listLaggingNodes } from '../../text/propagation/agreement.ts'
 import { healthAt } from '../../text/propagation/propagation.ts'
+import { listRivals } from '../../text/propagation/write-order.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import { type PageNetwork, type PageNodeState, sampleAt, type TimeSeries } from '../player/run-data.ts'
 import { formatValueName, sampleSeries } from './sampling.ts'
@@ -69,7 +70,9 @@ function buildNodeMarkers({ network, flow, chart }: RunViewerState): NodeMarkers
   const listTimes = (node: string) => [
     removedAt,
     value?.written?.at ?? 0,
-    ...(value?.presence.get(node) ?? []).flatMap(({ from, to }) => [from, to]),
+    ...(value ? [value, ...listRivals(network, value)] : [])
+      .flatMap(({ presence }) => presence.get(node) ?? [])
+      .flatMap(({ from, to }) => [from, to]),
     ...(propagation.health.get(node) ?? []).map(({ at }) => at),
     ...history.filter(({ observer }) => observer === node).map(({ at }) => at),
   ]

@@ -1,5 +1,6 @@
 import { memo } from 'react'
 import { formatTime } from '../../../grading/checks/format.ts'
+import type { ComparisonTable } from '../../text/explanation/comparison.ts'
 import { Panel, Prose, Scroller } from './panel.tsx'
 import type { PageEvent, PageSource, PlayerClock, RunData } from './run-data.ts'
 
@@ -9,7 +10,7 @@ export const Steps = memo(({ run: { steps, sources }, current, seek }: StepsProp
   <Panel name={steps.length > 10 ? 'steps long' : 'steps'} title="Steps">
     <Scroller label="Steps" current={current}>
       <ol>
-        {steps.map(({ at, text, source, outcome }, step) => {
+        {steps.map(({ at, text, source, outcome, comparison }, step) => {
           const excerpt = sources.find(({ file }) => file === source?.file)
           const code = source && excerpt?.lines[source.line - excerpt.firstLine]?.trim()
           return (
@@ -29,6 +30,7 @@ export const Steps = memo(({ run: { steps, sources }, current, seek }: StepsProp
                   {outcome && <span className="outcome">{outcome}</span>}
                 </span>
               </button>
+              {comparison && <Comparison {...comparison} />}
             </li>
           )
         })}
@@ -36,6 +38,30 @@ export const Steps = memo(({ run: { steps, sources }, current, seek }: StepsProp
     </Scroller>
   </Panel>
 ))
+
+export function Comparison({ head, rows }: ComparisonTable) {
+  return (
+    <table className="comparison">
+      <thead>
+        <tr>
+          {head.map((heading) => (
+            <th key={heading}>{heading}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ cells: [label, ...cells], note, isWrong }, row) => (
+          <tr key={row} className={isWrong ? 'bad' : undefined}>
+            <th scope="row">{isWrong ? `✗ ${label}` : label}</th>
+            {[...cells, note].map((cell, column) => (
+              <td key={column}>{cell}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
 
 const eventTones: Partial<Record<PageEvent['kind'], string>> = { loss: 'bad', event: 'warn', network: 'warn' }
 

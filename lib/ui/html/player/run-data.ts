@@ -1,5 +1,7 @@
 // The code in this folder runs in the browser too, so it can't import anything that needs Node.js.
+
 import type { ChartPlot } from '../../text/chart/run-chart.ts'
+import type { ComparisonTable } from '../../text/explanation/comparison.ts'
 import type { FocusedLink, NodeMarker } from '../../text/network/network.ts'
 import type { CellState } from '../../text/propagation/model.ts'
 import type { NodeRow } from '../../text/propagation/rows.ts'
@@ -49,6 +51,7 @@ export type PageStep = {
   focus?: FocusedLink | undefined
   source?: { file: string; line: number } | undefined
   outcome?: string | undefined
+  comparison?: ComparisonTable | undefined
 }
 
 /** Only messages have `sentAt`. */

@@ -16,6 +16,8 @@ import { BodiesPane, LogsPane, MessagesPane } from './tabs/messages.tsx'
 import { hasPlot, NetworkPane, NodePane, TablePane } from './tabs/network.tsx'
 import { WhyPane } from './tabs/why.tsx'
 
+/** Leaves 60 columns for text inside the pane's border. */
+const minWhyColumns = 64
 const minTimelineRows = 18
 /** The rows around the panes: the title, the tabs, the playback bar and the footer. */
 const frameRows = 6
@@ -61,7 +63,7 @@ export function RunScreen({
     )
   const isWhyActive = !viewer || (tab === 'Why' && !overlay)
   const hasSidebar = isSplit && tabs.includes('Why')
-  const tabWidth = hasSidebar ? Math.round(columns * 0.6) : columns
+  const tabWidth = hasSidebar ? Math.min(Math.round(columns * 0.6), columns - minWhyColumns) : columns
   return (
     <Screen title={title} status={status}>
       {(viewer || run.outcome.kind === 'running') && tabBar}

@@ -13,7 +13,12 @@ export function renderNetworkLegend(
 ): string {
   const order = Object.keys(markerStyles) as (NodeMarker | EdgeMarker)[]
   const { network } = symbols
-  const glyphs = { ...network, inFlight: network.arrowheads.right, delivered: network.used[0] }
+  const glyphs = {
+    ...network,
+    replaced: network.removed,
+    inFlight: network.arrowheads.right,
+    delivered: network.used[0],
+  }
   let line = ''
   for (const marker of order.filter((candidate) => usedMarkers.has(candidate))) {
     const { label, tone } = markerStyles[marker]
@@ -34,6 +39,7 @@ export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: strin
   down: { label: 'down', tone: 'bad' },
   forgot: { label: 'lost it', tone: 'bad' },
   removed: { label: 'removed', tone: 'quiet' },
+  replaced: { label: 'has another value', tone: 'quiet' },
   paused: { label: 'paused', tone: 'warn' },
   inFlight: { label: 'in flight', tone: 'warn' },
   fresh: { label: 'new', tone: 'fresh' },

@@ -14,6 +14,7 @@ import {
   type Propagation,
   presenceAt,
 } from '../propagation/propagation.ts'
+import { listRivals } from '../propagation/write-order.ts'
 import { detectShape, type TopologyShape } from './shape.ts'
 import { type FlowMessages, foldFlowMessages } from './transmissions.ts'
 
@@ -56,6 +57,7 @@ export type NodeMarker =
   | 'never'
   | 'forgot'
   | 'removed'
+  | 'replaced'
   | 'down'
   | 'paused'
 
@@ -140,11 +142,12 @@ function findRemovalTime({ operations }: TraceIndex, tracked: PropagatedValue | 
 }
 
 export function getNodeMarker(
-  { propagation, isLive }: NetworkView,
+  network: NetworkView,
   { value, removedAt }: ValueFlow,
   node: string,
   { at, since }: Pick<NetworkCursor, 'at' | 'since'>,
 ): NodeMarker {
+  const { propagation, isLive } = network
   const state = healthAt(propagation, node, at)
   if (state !== 'up') return state
   if (value === undefined) return 'pending'
@@ -153,6 +156,8 @@ export function getNodeMarker(
     if (value.written?.node === node && presence.hops === 0) return 'origin'
     return presence.from > since ? 'fresh' : 'present'
   }
+  const rivals = listRivals(network, value)
+  if (rivals.some((rival) => presenceAt(rival, node, at))) return 'replaced'
   const intervals = value.presence.get(node) ?? []
   if (hasDroppedValue(value, node, at)) {
     const droppedAt = intervals.findLast(({ from }) => from <= at)?.to ?? at
@@ -160,7 +165,8 @@ export function getNodeMarker(
     const isIntended = removedAt <= droppedAt || (isLive && value.record !== undefined)
     return isIntended && healthAt(propagation, node, droppedAt) !== 'down' ? 'removed' : 'forgot'
   }
-  if (intervals.some(({ from }) => from > at)) return 'pending'
+  if (intervals.some(({ from }) => from > at) || rivals.some(({ presence }) => presence.has(node)))
+    return 'pending'
   // If the tombstone arrives first, a correct node never lists the element.
   if (removedAt <= at) return 'removed'
   return !isLive && (value.written?.at ?? 0) <= at ? 'never' : 'pending'

@@ -1,5 +1,5 @@
 import { getMemberHistory } from '../../../grading/checks/membership.ts'
-import { isRecord } from '../../../simulator/protocol/message.ts'
+import { reasonLabels } from '../explanation/comparison.ts'
 import type { NetworkView } from '../network/network.ts'
 import type { Tone } from '../paint.ts'
 import type { Canvas } from '../render-options.ts'
@@ -7,8 +7,9 @@ import { formatExactTime } from '../space-time/row.ts'
 import { formatTable } from '../table.ts'
 import { sanitize, truncate } from '../text.ts'
 import { findRemoval, getOriginTime } from './describe.ts'
-import { formatStored, listHolders, type PropagatedValue } from './propagation.ts'
+import { formatStored, listHolders, type PropagatedValue, presenceAt } from './propagation.ts'
 import { carriesValue, listInbound } from './traffic.ts'
+import { formatDecidingFields, isLoss, orderWrites } from './write-order.ts'
 
 /** An event in the history of the selected column. The tone applies to its label. */
 export type ColumnEvent = { at: number; label: string; tone: Tone; details: string[] }
@@ -83,22 +84,19 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
 
 /** A write to a key and, if no node holds it at time `at`, the removal of its last copy. */
 export function listWriteEvents(network: NetworkView, write: PropagatedValue, at: number): ColumnEvent[] {
-  const { nodes } = network.propagation
+  const { nodes, values } = network.propagation
   const { written, record, presence } = write
-  const operation = network.index.operations.find(
-    ({ client, invokedAt }) => client === written?.client && invokedAt === written.at,
-  )
-  const merged = operation?.request.entries
-  const entry = isRecord(merged) ? merged[String(record?.key)] : undefined
-  const timestamp = isRecord(entry) ? entry.ts : operation?.sent.reply?.event.body.ts
   const stored = formatStored(write)
-  const details = [
-    written ? `via ${written.node}` : '',
-    typeof timestamp === 'number' ? `ts ${timestamp}` : '',
-    stored,
-  ]
+  const details = [written ? `via ${written.node}` : '', stored, formatDecidingFields(network, write)]
   const time = getOriginTime(write)
-  if (presence.size === 0) return [createEvent(time, 'bad', 'never stored', ...details, '')]
+  if (presence.size === 0) {
+    // Only a check can tell whether discarding a write was a bug, so this never reads as an error.
+    const order = values
+      .filter((other) => other.record?.key === record?.key && presenceAt(other, written?.node ?? '', time))
+      .map((other) => orderWrites(network, write, other))
+      .find(isLoss)
+    return [createEvent(time, 'quiet', 'not stored', ...details, order ? reasonLabels[order] : '')]
+  }
   const holders = listHolders(write, at).length
   const reach = holders > 0 ? `now held by ${holders}/${nodes.length}` : ''
   const origin = createEvent(time, 'accent', 'written', ...details, reach)
@@ -112,7 +110,10 @@ export function listWriteEvents(network: NetworkView, write: PropagatedValue, at
   if (holders > 0 || last === undefined) return [origin]
   const label = last.isCrash ? 'lost in a crash' : 'overwritten'
   const note = presence.size > 1 ? 'the last copy' : ''
-  return [origin, createEvent(last.at, 'warn', label, `at ${last.node}`, '', stored, note)]
+  return [
+    origin,
+    createEvent(last.at, last.isCrash ? 'warn' : 'quiet', label, `at ${last.node}`, stored, '', note),
+  ]
 }
 
 /** The member's faults, and the first time that any node saw each state of each incarnation. */

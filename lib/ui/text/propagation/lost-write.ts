@@ -3,18 +3,22 @@ import type { NetworkView } from '../network/network.ts'
 import { formatExactTime } from '../space-time/row.ts'
 import { findRemoval, getOriginTime } from './describe.ts'
 import { formatStored, listHolders, type PropagatedValue } from './propagation.ts'
+import { getVersion, orderWrites } from './write-order.ts'
 
 /** A key's newest write, if the cluster accepted it and no node holds it anymore. `writes` are oldest first. */
 export function findLostWrite(
-  { index }: NetworkView,
+  network: NetworkView,
   writes: PropagatedValue[],
   at: number,
 ): PropagatedValue | undefined {
   const newest = writes.findLast((write) => getOriginTime(write) <= at)
   if (newest?.written === undefined || listHolders(newest, at).length > 0) return undefined
+  // A merged entry brings its own timestamp, and a tie has no newer write, so either may rightly lose.
+  const isTie = writes.some((other) => orderWrites(network, newest, other) === 'loses-tie')
+  if (isTie || getVersion(network, newest)?.isMerge) return undefined
   if (newest.presence.size > 0) return newest
   const { client, at: writtenAt } = newest.written
-  const reply = index.operations.findLast(
+  const reply = network.index.operations.findLast(
     (operation) => operation.client === client && operation.invokedAt === writtenAt,
   )?.reply
   return reply && reply.at <= at && reply.body.type !== 'error' ? newest : undefined

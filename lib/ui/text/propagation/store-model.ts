@@ -1,4 +1,5 @@
 import stringWidth from 'string-width'
+import { reasonLabels } from '../explanation/comparison.ts'
 import type { NetworkView } from '../network/network.ts'
 import { pluralize, sanitize, truncateStart } from '../text.ts'
 import { describeDelivery, getOriginTime } from './describe.ts'
@@ -8,17 +9,17 @@ import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
 import {
   formatStored,
   formatValueLabel,
-  hasDroppedValue,
   hasUnusualKey,
   listHolders,
   type PropagatedValue,
   presenceAt,
 } from './propagation.ts'
+import { formatDecidingFields, isLoss, orderWrites } from './write-order.ts'
 
 const maxValueWidth = 13
 const maxSiblingsWidth = 18
 
-/** For key-value stores: one column per key. A cell is stale if another node holds a later write or an unseen sibling. */
+/** For key-value stores: one column per key. A cell is up to date if it has every write that no other one beats. */
 export function buildStoreModel(
   network: NetworkView,
   { at, value: selected, failure }: TableCursor,
@@ -32,9 +33,17 @@ export function buildStoreModel(
       .filter((write) => getKey(write) === key)
       .sort((a, b) => getOriginTime(a) - getOriginTime(b))
     const current = writes.filter((write) => listHolders(write, at).length > 0)
-    const latest = current.at(-1)
+    const winners = current.filter(
+      (write) => !current.some((other) => isLoss(orderWrites(network, write, other))),
+    )
+    // If the replies don't reveal the order, the write that came last stands in for the winner.
+    const latest = winners.at(-1)
     const holders = latest ? listHolders(latest, at) : []
-    const siblings = current.filter((write) => holders.some((node) => presenceAt(write, node, at)))
+    const siblings = winners.filter(
+      (write) =>
+        holders.some((node) => presenceAt(write, node, at)) ||
+        (latest && orderWrites(network, write, latest) === 'concurrent'),
+    )
     // A graded run has a check to say which write was lost.
     const discarded = network.isLive ? findLostWrite(network, writes, at) : undefined
     return { key, writes, current, latest, siblings, discarded }
@@ -48,16 +57,18 @@ export function buildStoreModel(
     lost
       ? `lacks ${holdsEqualWrite(node) ? 'another ' : ''}${truncateStart(formatStored(lost), maxValueWidth, '...')}`
       : ''
+  const formatVersion = (write: PropagatedValue) =>
+    `${formatStored(write)} ${formatDecidingFields(network, write)}`.trimEnd()
+  const areSiblings = (held: PropagatedValue[]) =>
+    held.length > 1 && held.every((a) => held.every((b) => !isLoss(orderWrites(network, a, b))))
   const listHeld = (node: string, column: number) =>
     keys[column]?.current.filter((write) => presenceAt(write, node, at)) ?? []
 
   function findMissing(node: string, column: number): PropagatedValue | undefined {
-    const { latest, siblings = [], writes = [] } = keys[column] ?? {}
+    const { siblings = [], writes = [] } = keys[column] ?? {}
     // Replica state alone can't tell a lost write from an overwritten one, but the failed check can.
-    if (lost && writes.includes(lost) && lacksLostWrite(node)) return lost
-    return siblings.findLast(
-      (write) => !presenceAt(write, node, at) && (write === latest || !hasDroppedValue(write, node, at)),
-    )
+    if (lost && writes.includes(lost) && node === failure.node && lacksLostWrite(node)) return lost
+    return siblings.findLast((write) => !presenceAt(write, node, at))
   }
 
   const isUpToDate = (node: string, column: number) =>
@@ -65,7 +76,8 @@ export function buildStoreModel(
 
   function getCell(node: string, column: number): PropagationCell {
     const held = listHeld(node, column)
-    const isMissing = lost !== undefined && findMissing(node, column) === lost
+    const missing = findMissing(node, column)
+    const isMissing = lost !== undefined && node === failure?.node && missing === lost
     // Next to the "missing" glyph, the value that the node holds would read as the missing one.
     if (isMissing)
       return { state: 'missing', text: formatMissingWrite(node), shortText: formatMissingWrite(node) }
@@ -76,8 +88,11 @@ export function buildStoreModel(
     const intervals = held.flatMap((write) => presenceAt(write, node, at) ?? [])
     const text = held.map(formatStored).join(' | ')
     const cell = { text, shortText: text, changedAt: Math.max(...intervals.map(({ from }) => from)) }
-    if (!isUpToDate(node, column)) return { ...cell, state: 'stale' }
-    if (held.length > 1) return { ...cell, state: 'siblings' }
+    if (missing) {
+      const isConcurrent = held.every((write) => orderWrites(network, write, missing) === 'concurrent')
+      return { ...cell, state: isConcurrent ? 'concurrent' : 'differs' }
+    }
+    if (held.length > 1) return { ...cell, state: areSiblings(held) ? 'siblings' : 'differs' }
     return { ...cell, state: intervals[0]?.hops === 0 ? 'origin' : 'present' }
   }
 
@@ -87,14 +102,16 @@ export function buildStoreModel(
     const discarded = keys[column]?.discarded
     if (discarded) return `${describeLostWrite(network, discarded, latest, at)}.`
     if (latest === undefined) return 'no node has a value.'
-    const unstored = keys[column]?.writes.find((write) => write === selected && write.presence.size === 0)
-    const missing = unstored ?? findMissing(node, column)
+    const missing = findMissing(node, column)
     if (lost && missing === lost && holdsEqualWrite(node))
       return `${held.map(formatStored).join(', ')}. It lost another write of the same value, ${formatStored(lost)}.`
     const delivery = describeDelivery(network, missing ?? latest, { node, at, arrow })
-    if (held.length === 1 && !missing) return `${formatStored(latest)}, ${delivery}`
-    const contents = `${held.length > 1 ? 'siblings ' : ''}${held.map(formatStored).join(', ') || 'no value'}`
-    return `${contents}. ${missing ? 'It lacks' : 'The latest is'} ${formatStored(missing ?? latest)}: ${delivery}`
+    if (held.length === 1 && !missing) return `${formatVersion(latest)}, ${delivery}`
+    const contents = `${areSiblings(held) ? 'siblings ' : ''}${held.map(formatVersion).join(', ') || 'no value'}`
+    if (!missing) return `${contents}. The latest is ${formatStored(latest)}: ${delivery}`
+    const [order, ...others] = new Set(held.map((write) => orderWrites(network, missing, write)))
+    const relation = order && others.length === 0 ? ` (${reasonLabels[order]})` : ''
+    return `${contents}. It lacks ${formatVersion(missing)}${relation}: ${delivery}`
   }
 
   const written = keys.filter(({ latest }) => latest)
@@ -106,7 +123,7 @@ export function buildStoreModel(
     const losses = keys.flatMap(({ discarded }) => discarded ?? [])
     if (losses.length > 0)
       return `Lost ${losses.length === 1 ? 'write' : 'writes'}: ${losses.map(formatValueLabel).join(', ')}`
-    if (selected?.presence.size === 0 && getOriginTime(selected) <= at)
+    if (selected?.presence.size === 0 && selected === lost)
       return `No node stored the write of ${formatStored(selected)}`
     const lacking = nodes.filter(lacksLostWrite).length
     if (lost && lacking > 0)

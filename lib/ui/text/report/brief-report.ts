@@ -59,7 +59,7 @@ function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
   ]
   return [
     renderFinding(first, style),
-    renderSteps(first.steps ?? [], style.width, style.symbols),
+    renderSteps(first.steps ?? [], style.width, style.symbols, style.paint),
     advice.map((line) => `  ${line}`),
     summary,
   ]

@@ -5,8 +5,9 @@ import type { Step } from '../../../grading/checks/steps.ts'
 import { formatStepTime } from '../../../grading/grade/failure-details.ts'
 import type { CheckResult, Report } from '../../../grading/grade/report.ts'
 import type { RunSize } from '../../../simulator/trace/plan.ts'
+import { renderComparison } from '../explanation/comparison.ts'
 import { describeOutcome } from '../explanation/outcome.ts'
-import type { Tone } from '../paint.ts'
+import { paintPlain, type Tone } from '../paint.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { renderSuggestedCommand } from '../suggested-command.ts'
 import { type Symbols, unicodeSymbols } from '../symbols.ts'
@@ -64,19 +65,26 @@ function renderDetails(check: CheckResult, style: ReportRenderOptions): string[]
     return indentLines(check.message === '' ? [] : wrap(paint('quiet', sanitize(check.message)), innerWidth))
   const rule = check.rule === undefined ? [] : renderCheckRule(check.rule, { paint, width: innerWidth })
   const lines = [...rule, ...wrap(sanitize(check.message), innerWidth)]
-  const steps = renderSteps(check.steps ?? [], innerWidth, style.symbols)
+  const steps = renderSteps(check.steps ?? [], innerWidth, style.symbols, paint)
   return indentLines([...lines, ...steps, ...renderReproduction(check, { ...style, width: innerWidth })])
 }
 
-export function renderSteps(steps: Step[], width: number, symbols = unicodeSymbols): string[] {
+export function renderSteps(
+  steps: Step[],
+  width: number,
+  symbols = unicodeSymbols,
+  paint = paintPlain,
+): string[] {
   const times = formatStepTimes(steps)
   return steps.flatMap((step, index) => {
-    const { text, source } = step
+    const { text, source, comparison } = step
     const label = `${String(index + 1).padStart(3)}. ${times[index]}  `
     const outcome = describeOutcome(step, symbols)
+    const table = comparison ? renderComparison(comparison, { paint, symbols, width: width - 5 }) : []
     return [
       ...wrapIndented(label, sanitize(source ? `${text} (${source.file}:${source.line})` : text), width),
       ...(outcome === '' ? [] : wrapIndented(' '.repeat(label.length), sanitize(outcome), width)),
+      ...table.map((line) => `     ${line}`),
     ]
   })
 }

@@ -1,7 +1,9 @@
 import { Box, type DOMElement, Text } from 'ink'
 import { type Ref, useLayoutEffect, useRef, useState } from 'react'
 import { localizeCommands } from '../../../../course/launcher.ts'
+import type { StateComparison } from '../../../../grading/checks/state-comparison.ts'
 import type { CheckResult, Diagnosis } from '../../../../grading/grade/report.ts'
+import { renderComparison } from '../../../text/explanation/comparison.ts'
 import { describeOutcome } from '../../../text/explanation/outcome.ts'
 import { paintCodeSpans } from '../../../text/paint.ts'
 import { failedChecks, formatShrinkage, formatStepTimes } from '../../../text/report/check-text.ts'
@@ -16,6 +18,7 @@ import { Lines } from '../../components/lines.tsx'
 import { Pane } from '../../components/pane.tsx'
 import { Paragraph } from '../../components/paragraph.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
+import { useBoxSize } from '../../hooks/use-box-size.ts'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { isSameRun } from '../failures.ts'
 import { getActiveTab, getReport, isProblemRun, type RunState } from '../state.ts'
@@ -36,6 +39,8 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
   useLayoutEffect(() => setStepRow(stepRef.current?.yogaNode?.getComputedTop()))
   // The diagnosis stays in view until the learner starts stepping.
   const isStepping = viewer?.step !== viewer?.explanation?.violation.step
+  // A comparison explains more than the advice does, and a small window can't show both.
+  const isStateFirst = check?.steps?.some(({ comparison }) => comparison)
   return (
     <Pane title={check ? 'Why' : 'Result'} isFocused={isFocused}>
       <ScrollView
@@ -46,9 +51,10 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
         {viewer && check && check.id !== crashCheckId ? (
           <>
             <Problem title={check.name} message={check.message} isStar={!check.required} />
-            <LikelyCause run={run} check={check} />
+            {!isStateFirst && <LikelyCause run={run} check={check} />}
             <Difference run={run} check={check} baseFolder={baseFolder} />
             <Steps viewer={viewer} selectedRef={stepRef} />
+            {isStateFirst && <LikelyCause run={run} check={check} />}
             {diagnosis && (
               <Box marginTop={1}>
                 <Paragraph>{paint('strong', 'Observed: ') + sanitize(diagnosis.evidence)}</Paragraph>
@@ -135,10 +141,12 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
   const { paint, symbols } = useTheme()
   const steps = viewer.explanation?.steps ?? []
   const times = formatStepTimes(steps, formatExactTime)
+  // Citing every step would wrap most of them, and push the comparison out of view.
+  const hasComparison = viewer.explanation?.check.steps?.some(({ comparison }) => comparison)
   return steps.map(({ text }, index) => {
     const isSelected = index === getStepIndex(viewer)
     const step = viewer.explanation?.check.steps?.[index]
-    const source = step?.source
+    const source = isSelected || !hasComparison ? step?.source : undefined
     const outcome = step && sanitize(describeOutcome(step, symbols))
     const citation = source ? ` ${paint('quiet', sanitize(`(${source.file}:${source.line})`))}` : ''
     const label = isSelected
@@ -156,9 +164,20 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
             citation +
             (outcome ? `\n${paint('accent', outcome)}` : '')}
         </Field>
+        {step?.comparison && <Comparison comparison={step.comparison} />}
       </Box>
     )
   })
+}
+
+function Comparison({ comparison }: { comparison: StateComparison }) {
+  const theme = useTheme()
+  const [ref, { width }] = useBoxSize()
+  return (
+    <Box ref={ref} marginLeft={3} flexDirection="column">
+      {width > 0 && <Lines lines={renderComparison(comparison, { ...theme, width })} />}
+    </Box>
+  )
 }
 
 function Summary({ run, baseFolder }: { run: RunState; baseFolder: string }) {

@@ -1,0 +1,86 @@
+import { formatTime, formatValue } from '../../../grading/checks/format.ts'
+import type { StateComparison, StateReason, StateRow } from '../../../grading/checks/state-comparison.ts'
+import { formatVector } from '../../../grading/checks/versions/version-vector.ts'
+import type { RenderOptions } from '../render-options.ts'
+import { formatTable } from '../table.ts'
+import { measureWidth, sanitize, truncate, wrapIndented } from '../text.ts'
+
+export const reasonLabels: Record<StateReason, string> = {
+  concurrent: 'concurrent: neither dominates',
+  dominates: 'dominates',
+  dominated: 'dominated',
+  later: 'later: wins',
+  earlier: 'earlier: loses',
+  'wins-tie': 'tie: higher node ID wins',
+  'loses-tie': 'tie: lower node ID loses',
+  equal: "equal: doesn't win",
+  'client-write': "a client's write always wins",
+  context: "the client's context",
+  'not-added': 'no add had reached this node',
+  'not-removed': 'no remove had reached this node',
+  tombstone: 'removed: a tombstone is permanent',
+  'tag-removed': 'observed by a remove',
+  'new-tag': 'after the remove: a new tag',
+  'add-wins': 'concurrent with a remove: add wins',
+}
+
+const columns: Record<string, (row: StateRow) => string | undefined> = {
+  value: ({ value, element }) => element ?? (value === undefined ? 'no value' : formatValue(value)),
+  version: ({ vc }) => vc && formatVector(vc),
+  ts: ({ ts, tsAbove }) => (tsAbove === undefined ? ts?.toString() : `> ${tsAbove}`),
+  clock: ({ clock }) => (clock === undefined ? undefined : formatTime(clock)),
+  node: ({ node }) => node,
+  tag: ({ tag }) => tag && `${tag.node}'s add at ${formatTime(tag.at)}`,
+}
+
+/** The first cell of a row is its label. Only siblings after the first have none. */
+export type ComparisonTable = {
+  head: string[]
+  rows: { cells: string[]; note: string; isWrong: boolean }[]
+}
+
+export function tabulateComparison({ node, subject, rows }: StateComparison): ComparisonTable {
+  const used = Object.entries(columns).filter(([, format]) => rows.some(format))
+  const isSet = rows.some(({ element }) => element)
+  return {
+    head: [
+      sanitize(`${formatValue(subject)} at ${node}`),
+      ...used.map(([heading]) => (isSet && heading === 'value' ? 'element' : heading)),
+    ],
+    rows: rows.map((row, index) => {
+      const label = row.role === rows[index - 1]?.role ? '' : row.role
+      return {
+        cells: [label, ...used.map(([, format]) => sanitize(format(row) ?? ''))],
+        note: row.reason ? reasonLabels[row.reason] : '',
+        isWrong: label === 'has' || label === 'assigned',
+      }
+    }),
+  }
+}
+
+const minValueWidth = 12
+
+/** In a narrow pane, values are shortened and notes move below their rows, so that the deciding fields stay visible. */
+export function renderComparison(comparison: StateComparison, style: RenderOptions): string[] {
+  const { paint, symbols, width } = style
+  const { head, rows } = tabulateComparison(comparison)
+  const widths = head.map((heading, column) =>
+    Math.max(measureWidth(heading), ...rows.map(({ cells }) => measureWidth(cells[column] ?? ''))),
+  )
+  const excess = widths.reduce((sum, column) => sum + column + 2, 0) - width
+  const valueWidth = Math.max(minValueWidth, (widths[1] ?? 0) - excess)
+  const [header = '', ...lines] = formatTable(
+    {
+      columns: head.map((heading) => ({ heading })),
+      rows: rows.map(({ cells }) => cells.with(1, truncate(cells[1] ?? '', valueWidth, symbols.ellipsis))),
+    },
+    style,
+  )
+  const body = rows.flatMap(({ note, isWrong }, index) => {
+    const line = isWrong ? paint('bad', `${symbols.failed} ${lines[index]}`) : `  ${lines[index]}`
+    if (note === '') return line
+    if (measureWidth(`${line}  ${note}`) <= width) return `${line}  ${paint('accent', note)}`
+    return [line, ...wrapIndented(' '.repeat((widths[0] ?? 0) + 4), paint('accent', note), width)]
+  })
+  return [`  ${header}`, ...body].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
+}
