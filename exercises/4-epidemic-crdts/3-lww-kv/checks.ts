@@ -361,7 +361,7 @@ export function explainOrder(winner: Entry, loser: Entry): string {
 
 function describeUpdate(update: Update): Step {
   const { ts, node } = update.entry
-  const detail = update.isMerge ? ` using kv_merge (ts ${ts}, node ${node})` : ` and got ts ${ts}`
+  const detail = update.isMerge ? ` (kv_merge: ts ${ts}, node ${node})` : ` and got ts ${ts}`
   return describeWrite(update, detail)
 }
 

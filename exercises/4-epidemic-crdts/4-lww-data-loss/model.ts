@@ -175,5 +175,7 @@ export const formatVersions = (versions: VersionedValue[]) =>
 
 export function describeVersionedWrite(write: Write): Step {
   const result = write.reportedVc === undefined ? '' : ` and got ${formatVector(write.reportedVc)}`
-  return describeWrite(write, ` with context ${formatVector(write.context)}${result}`)
+  const context =
+    Object.keys(write.context).length === 0 ? '' : ` with context ${formatVector(write.context)}`
+  return describeWrite(write, context + result)
 }

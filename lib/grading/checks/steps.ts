@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Body, isClient, isHeader, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
-import { formatList, formatTime, formatType, formatValue } from './format.ts'
+import { formatList, formatTime, formatValue } from './format.ts'
 import type { StateComparison } from './state-comparison.ts'
 
 /** One step in the explanation of a failure. Diagrams and the shrinker use the fields; `text` is only displayed. */
@@ -125,7 +125,7 @@ export const step = {
   handled(delivery: EventOf<'deliver'>, body: Body, value?: Value): Step {
     const { src, dest } = delivery
     const action = isClient(src) && describeRequest(body)
-    const message = action ? `${src}'s request to ${action}` : `${formatType(body.type)} from ${src}`
+    const message = action ? `${src}'s request to ${action}` : `${src}'s "${body.type}" message`
     return step.event(delivery, `${dest} handled ${message}.`, value)
   },
 
@@ -165,9 +165,18 @@ function getSubject(event: TraceEvent): Subject {
 }
 
 /** A verb phrase for a request to a replicated data type, such as `add 7`. */
-function describeRequest({ type, element, elements, add_set, remove_set, key }: Body): string | undefined {
+function describeRequest({
+  type,
+  element,
+  elements,
+  add_set,
+  remove_set,
+  key,
+  value,
+}: Body): string | undefined {
   if ((type === 'add' || type === 'remove') && element !== undefined) return `${type} ${formatValue(element)}`
-  if (type === 'kv_read') return `read ${formatValue(key)}`
+  if (type === 'vv_write') return `write ${formatValue(key)} = ${formatValue(value)}`
+  if (type === 'kv_read' || type === 'vv_read') return `read ${formatValue(key)}`
   if (type !== 'merge') return undefined
   const parts = Object.entries({ elements: elements ?? add_set, tombstones: remove_set }).flatMap(
     ([name, values]) => (Array.isArray(values) && values.length > 0 ? `${name} ${formatValue(values)}` : []),

@@ -11,17 +11,17 @@ export const reasonLabels: Record<StateReason, string> = {
   dominated: 'dominated',
   later: 'later: wins',
   earlier: 'earlier: loses',
-  'wins-tie': 'tie: higher node ID wins',
-  'loses-tie': 'tie: lower node ID loses',
+  'wins-tie': 'tie: higher ID wins',
+  'loses-tie': 'tie: lower ID loses',
   equal: "equal: doesn't win",
   'client-write': "a client's write always wins",
   context: "the client's context",
   'not-added': 'no add had reached this node',
   'not-removed': 'no remove had reached this node',
-  tombstone: 'removed: a tombstone is permanent',
+  tombstone: 'tombstone: removal is permanent',
   'tag-removed': 'observed by a remove',
-  'new-tag': 'after the remove: a new tag',
-  'add-wins': 'concurrent with a remove: add wins',
+  'new-tag': 're-added: needs a new tag',
+  'add-wins': 'concurrent: the add wins',
 }
 
 const columns: Record<string, (row: StateRow) => string | undefined> = {

@@ -13,12 +13,7 @@ export function renderNetworkLegend(
 ): string {
   const order = Object.keys(markerStyles) as (NodeMarker | EdgeMarker)[]
   const { network } = symbols
-  const glyphs = {
-    ...network,
-    replaced: network.removed,
-    inFlight: network.arrowheads.right,
-    delivered: network.used[0],
-  }
+  const glyphs = { ...network, inFlight: network.arrowheads.right, delivered: network.used[0] }
   let line = ''
   for (const marker of order.filter((candidate) => usedMarkers.has(candidate))) {
     const { label, tone } = markerStyles[marker]

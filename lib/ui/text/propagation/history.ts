@@ -9,7 +9,7 @@ import { sanitize, truncate } from '../text.ts'
 import { findRemoval, getOriginTime } from './describe.ts'
 import { formatStored, listHolders, type PropagatedValue, presenceAt } from './propagation.ts'
 import { carriesValue, listInbound } from './traffic.ts'
-import { formatDecidingFields, isLoss, orderWrites } from './write-order.ts'
+import { formatDecidingFields, orderWrites } from './write-order.ts'
 
 /** An event in the history of the selected column. The tone applies to its label. */
 export type ColumnEvent = { at: number; label: string; tone: Tone; details: string[] }
@@ -91,10 +91,10 @@ export function listWriteEvents(network: NetworkView, write: PropagatedValue, at
   const time = getOriginTime(write)
   if (presence.size === 0) {
     // Only a check can tell whether discarding a write was a bug, so this never reads as an error.
-    const order = values
-      .filter((other) => other.record?.key === record?.key && presenceAt(other, written?.node ?? '', time))
-      .map((other) => orderWrites(network, write, other))
-      .find(isLoss)
+    const held = values.findLast(
+      (other) => other.record?.key === record?.key && presenceAt(other, written?.node ?? '', time),
+    )
+    const order = held && orderWrites(network, write, held)
     return [createEvent(time, 'quiet', 'not stored', ...details, order ? reasonLabels[order] : '')]
   }
   const holders = listHolders(write, at).length

@@ -1,5 +1,4 @@
 import stringWidth from 'string-width'
-import { reasonLabels } from '../explanation/comparison.ts'
 import type { NetworkView } from '../network/network.ts'
 import { pluralize, sanitize, truncateStart } from '../text.ts'
 import { describeDelivery, getOriginTime } from './describe.ts'
@@ -61,6 +60,8 @@ export function buildStoreModel(
     `${formatStored(write)} ${formatDecidingFields(network, write)}`.trimEnd()
   const areSiblings = (held: PropagatedValue[]) =>
     held.length > 1 && held.every((a) => held.every((b) => !isLoss(orderWrites(network, a, b))))
+  const isConcurrentWith = (held: PropagatedValue[], other: PropagatedValue) =>
+    held.length > 0 && held.every((write) => orderWrites(network, write, other) === 'concurrent')
   const listHeld = (node: string, column: number) =>
     keys[column]?.current.filter((write) => presenceAt(write, node, at)) ?? []
 
@@ -88,10 +89,7 @@ export function buildStoreModel(
     const intervals = held.flatMap((write) => presenceAt(write, node, at) ?? [])
     const text = held.map(formatStored).join(' | ')
     const cell = { text, shortText: text, changedAt: Math.max(...intervals.map(({ from }) => from)) }
-    if (missing) {
-      const isConcurrent = held.every((write) => orderWrites(network, write, missing) === 'concurrent')
-      return { ...cell, state: isConcurrent ? 'concurrent' : 'differs' }
-    }
+    if (missing) return { ...cell, state: isConcurrentWith(held, missing) ? 'concurrent' : 'differs' }
     if (held.length > 1) return { ...cell, state: areSiblings(held) ? 'siblings' : 'differs' }
     return { ...cell, state: intervals[0]?.hops === 0 ? 'origin' : 'present' }
   }
@@ -108,10 +106,9 @@ export function buildStoreModel(
     const delivery = describeDelivery(network, missing ?? latest, { node, at, arrow })
     if (held.length === 1 && !missing) return `${formatVersion(latest)}, ${delivery}`
     const contents = `${areSiblings(held) ? 'siblings ' : ''}${held.map(formatVersion).join(', ') || 'no value'}`
-    if (!missing) return `${contents}. The latest is ${formatStored(latest)}: ${delivery}`
-    const [order, ...others] = new Set(held.map((write) => orderWrites(network, missing, write)))
-    const relation = order && others.length === 0 ? ` (${reasonLabels[order]})` : ''
-    return `${contents}. It lacks ${formatVersion(missing)}${relation}: ${delivery}`
+    if (!missing) return `${contents}. ${formatStored(latest)}: ${delivery}`
+    const noun = isConcurrentWith(held, missing) ? 'the concurrent ' : ''
+    return `${contents}. It lacks ${noun}${formatVersion(missing)}: ${delivery}`
   }
 
   const written = keys.filter(({ latest }) => latest)
@@ -155,7 +152,7 @@ export function buildStoreModel(
     caption: 'keys, and the value that each node holds',
     listEvents: (column) =>
       keys[column]?.writes.flatMap((write) => listWriteEvents(network, write, at)) ?? [],
-    totals: { row: 'latest', column: 'reach' },
+    totals: { row: 'in sync', column: 'reach' },
     isUpToDate,
     getCell,
     describeCell,

@@ -83,8 +83,8 @@ export function renderSteps(
     const table = comparison ? renderComparison(comparison, { paint, symbols, width: width - 5 }) : []
     return [
       ...wrapIndented(label, sanitize(source ? `${text} (${source.file}:${source.line})` : text), width),
-      ...(outcome === '' ? [] : wrapIndented(' '.repeat(label.length), sanitize(outcome), width)),
       ...table.map((line) => `     ${line}`),
+      ...(outcome === '' ? [] : wrapIndented(' '.repeat(label.length), sanitize(outcome), width)),
     ]
   })
 }

@@ -10,7 +10,7 @@ import { failedChecks, formatShrinkage, formatStepTimes } from '../../../text/re
 import { formatChallengeCommand } from '../../../text/report/difference-text.ts'
 import { describeVerdict } from '../../../text/report/report-text.ts'
 import { formatExactTime } from '../../../text/space-time/row.ts'
-import { formatPath, sanitize } from '../../../text/text.ts'
+import { formatPath, measureWidth, sanitize } from '../../../text/text.ts'
 import { crashCheckId } from '../../../viewer/crash-check.ts'
 import { getStepIndex, type RunViewerState } from '../../../viewer/state.ts'
 import { Field } from '../../components/field.tsx'
@@ -51,10 +51,10 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
         {viewer && check && check.id !== crashCheckId ? (
           <>
             <Problem title={check.name} message={check.message} isStar={!check.required} />
-            {!isStateFirst && <LikelyCause run={run} check={check} />}
+            {isStateFirst ? <CauseTitle mistake={diagnosis} /> : <LikelyCause run={run} check={check} />}
             <Difference run={run} check={check} baseFolder={baseFolder} />
             <Steps viewer={viewer} selectedRef={stepRef} />
-            {isStateFirst && <LikelyCause run={run} check={check} />}
+            {isStateFirst && <LikelyCause run={run} check={check} hasTitle={false} />}
             {diagnosis && (
               <Box marginTop={1}>
                 <Paragraph>{paint('strong', 'Observed: ') + sanitize(diagnosis.evidence)}</Paragraph>
@@ -101,18 +101,30 @@ function findDiagnosis(run: RunState, check: CheckResult | undefined): Diagnosis
   )
 }
 
+function CauseTitle({ mistake }: { mistake: Diagnosis | undefined }) {
+  const { paint } = useTheme()
+  if (!mistake) return null
+  return (
+    <Box paddingLeft={2}>
+      <Paragraph>{paint('title', 'Likely cause: ') + paint('strong', sanitize(mistake.title))}</Paragraph>
+    </Box>
+  )
+}
+
+type LikelyCauseProps = { run: RunState; check: CheckResult | undefined; hasTitle?: boolean }
+
 /** Falls back to the check's rule if no known mistake was detected. */
-function LikelyCause({ run, check }: { run: RunState; check: CheckResult | undefined }) {
+function LikelyCause({ run, check, hasTitle = true }: LikelyCauseProps) {
   const { paint } = useTheme()
   const mistake = findDiagnosis(run, check)
   const advice = paintCodeSpans(sanitize(mistake?.fix ?? check?.rule ?? ''), paint)
   if (!advice) return null
   return (
-    <Box flexDirection="column" marginTop={1} paddingLeft={2}>
-      {mistake && (
-        <Paragraph>{paint('title', 'Likely cause: ') + paint('strong', sanitize(mistake.title))}</Paragraph>
-      )}
-      <Paragraph>{(mistake ? paint('fresh', 'Fix: ') : paint('title', 'Rule: ')) + advice}</Paragraph>
+    <Box flexDirection="column" marginTop={1}>
+      {hasTitle && <CauseTitle mistake={mistake} />}
+      <Box paddingLeft={2}>
+        <Paragraph>{(mistake ? paint('fresh', 'Fix: ') : paint('title', 'Rule: ')) + advice}</Paragraph>
+      </Box>
     </Box>
   )
 }
@@ -152,6 +164,7 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
     const label = isSelected
       ? paint('title', `${symbols.pointer} ${index + 1}.`)
       : paint('accent', `  ${index + 1}.`)
+    const heading = `${label} ${paint('quiet', times[index] ?? '')} `
     return (
       <Box
         key={label}
@@ -159,12 +172,15 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
         flexDirection="column"
         marginTop={index === 0 ? 1 : 0}
       >
-        <Field label={`${label} ${paint('quiet', times[index] ?? '')} `}>
-          {(isSelected ? paint('strong', sanitize(text)) : sanitize(text)) +
-            citation +
-            (outcome ? `\n${paint('accent', outcome)}` : '')}
+        <Field label={heading}>
+          {(isSelected ? paint('strong', sanitize(text)) : sanitize(text)) + citation}
         </Field>
         {step?.comparison && <Comparison comparison={step.comparison} />}
+        {outcome && (
+          <Field label="" labelWidth={measureWidth(heading)}>
+            {paint('accent', outcome)}
+          </Field>
+        )}
       </Box>
     )
   })
