@@ -145,7 +145,7 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   const mentions = received.filter(({ event }) => containsValue(event.body, value))
   const lastMention = mentions.findLast(({ event }) => event.at < deadline) ?? mentions[0]
   if (lastMention?.deliveries[0])
-    return [step.handled(lastMention.deliveries[0], lastMention.event.body, value), notRemoved]
+    return [step.delivered(lastMention.deliveries[0], lastMention.event.body, value), notRemoved]
   const text = `${removal.node}'s removal never reached ${node}: no message that arrived afterward mentioned ${label}.`
   return [step.missing(deadline, text, { node: removal.node, link: { from: removal.node, to: node }, value })]
 }

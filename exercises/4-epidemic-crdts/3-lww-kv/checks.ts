@@ -284,7 +284,8 @@ export function* findInvisibleUpdates(run: Run) {
     if (!getStoreHistory(run).observedKeys.includes(key)) continue
     const stored = storedUpdateAt(run, node, key, findNextInputId(run, node, acknowledged))
     if (stored && compareEntries(stored.entry, entry) >= 0) continue
-    const deviation = explainDeviation(run, update, entry, entry)
+    const before = storedUpdateAt(run, node, key, update.received.id) ?? update
+    const deviation = explainDeviation(run, update, entry, (findWinner([before, update]) as Update).entry)
     yield fail({
       reason: 'write-not-visible',
       message: `After acknowledging ${formatKeyValue(update)}, ${node} should have that entry or one that beats it. It had ${formatEntry(stored?.entry)}.`,

@@ -27,5 +27,5 @@ export function describeDeviation(
 export function describeTrigger(run: Run, trigger: EventOf<'deliver' | 'timer'>, value?: Value): Step {
   return trigger.kind === 'timer'
     ? step.event(trigger, `A timer fired on ${trigger.node}.`, value)
-    : step.handled(trigger, run.messageOf(trigger).event.body, value)
+    : step.delivered(trigger, run.messageOf(trigger).event.body, value)
 }

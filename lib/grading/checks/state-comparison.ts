@@ -43,6 +43,7 @@ export const stateReasons = [
   ...versionOrders,
   'client-write',
   'context',
+  'grow-only',
   'not-added',
   'not-removed',
   'tombstone',

@@ -122,11 +122,11 @@ export const step = {
   },
 
   /** Like `received`, but doesn't quote the message, because a replica's serialized state is unreadable in a sentence. */
-  handled(delivery: EventOf<'deliver'>, body: Body, value?: Value): Step {
+  delivered(delivery: EventOf<'deliver'>, body: Body, value?: Value): Step {
     const { src, dest } = delivery
     const action = isClient(src) && describeRequest(body)
     const message = action ? `${src}'s request to ${action}` : `${src}'s "${body.type}" message`
-    return step.event(delivery, `${dest} handled ${message}.`, value)
+    return step.event(delivery, `${dest} received ${message}.`, value)
   },
 
   /** `at` is when `from` could first have sent it. */

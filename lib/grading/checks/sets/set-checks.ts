@@ -8,7 +8,13 @@ import { type Step, step } from '../steps.ts'
 import { explainMissingValue } from '../values/missing-values.ts'
 import { checkReads } from '../values/reads.ts'
 import { type ElementHistory, findElementHistories, hadElement } from './element-histories.ts'
-import { type ElementVerdict, judgeElements, type SetDeviation, type SetSpec } from './set-model.ts'
+import {
+  type ElementVerdict,
+  getReasonToKeep,
+  judgeElements,
+  type SetDeviation,
+  type SetSpec,
+} from './set-model.ts'
 
 /** Fails at the first moment that any node's state contradicts the reference model. */
 export function checkSetModel(run: Run, spec: SetSpec): Finding {
@@ -48,7 +54,12 @@ export function checkSetReads(run: Run, spec: SetSpec): Finding {
     message: `${formatValue(value)} disappeared from ${node}'s set${why}`,
     steps: [
       ...describeUpdates(element, event.id),
-      ...describeSetDeviation(run, element, { node, event, expected: 'present', reason: 'not-removed' }),
+      ...describeSetDeviation(run, element, {
+        node,
+        event,
+        expected: 'present',
+        reason: getReasonToKeep(spec),
+      }),
     ],
   })
 }
@@ -174,7 +185,10 @@ function describeSetDeviation(run: Run, element: ElementHistory, deviation: SetD
   // Programs design their own gossip, so only a client's request has a known meaning.
   const requests = updates.filter(({ arrival }) => arrival === trigger)
   const rows: StateRow[] = [
-    { role: 'had', element: hadElement(element, node, trigger ?? event) ? 'present' : 'absent' },
+    {
+      role: 'had',
+      element: hadElement(element, node, trigger ?? { id: event.id - 1 }) ? 'present' : 'absent',
+    },
     ...requests.map(({ kind }): StateRow => ({ role: 'received', element: kind })),
     {
       role: 'expected',

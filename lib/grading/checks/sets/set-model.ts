@@ -45,6 +45,9 @@ export function judgeElements(run: Run, spec: SetSpec): ElementVerdict[] {
   )
 }
 
+/** Why an element stays when no remove is involved. */
+export const getReasonToKeep = ({ workload }: SetSpec) => (workload.removeType ? 'not-removed' : 'grow-only')
+
 /** The lower bound on what one node knows about an element's adds. Its own removes move them to `canceled`. */
 type Knowledge = { observed: Set<SetUpdate>; canceled: Set<SetUpdate> }
 
@@ -114,7 +117,7 @@ class ElementModel {
     const removes = this.#removes.filter((remove) => this.#canReach(remove, node, eventId))
     const add = [...observed].findLast((add) => this.#survives(add, removes))
     if (add === undefined) return undefined
-    if (removes.length === 0) return { expected: 'present', reason: 'not-removed' }
+    if (removes.length === 0) return { expected: 'present', reason: getReasonToKeep(this.#spec) }
     const isAfterRemoves = removes.every((remove) => this.#canReach(remove, add.node, add.arrival.id))
     return { expected: 'present', reason: isAfterRemoves ? 'new-tag' : 'add-wins', add }
   }

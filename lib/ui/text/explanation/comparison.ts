@@ -16,6 +16,7 @@ export const reasonLabels: Record<StateReason, string> = {
   equal: "equal: doesn't win",
   'client-write': "a client's write always wins",
   context: "the client's context",
+  'grow-only': 'a G-Set only grows',
   'not-added': 'no add had reached this node',
   'not-removed': 'no remove had reached this node',
   tombstone: 'tombstone: removal is permanent',
