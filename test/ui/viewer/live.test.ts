@@ -258,8 +258,8 @@ test("a store's table shows a write that lost to an older one from a fast clock"
     return { model: buildPropagationModel(viewer.network, getCursor(viewer)), ...getClusterStatus(viewer) }
   }
   const [partitioned, healed] = [inspect(1000), inspect(1500)]
-  expect(partitioned.agreement).toEqual({ kind: 'differ', nodes: ['n1'] })
-  expect(partitioned.model.getCell('n2', 0).state).toBe('origin')
+  expect(partitioned.agreement).toEqual({ kind: 'differ', nodes: ['n2', 'n3'] })
+  expect(partitioned.model.getCell('n2', 0).state).toBe('differs')
   expect(healed.agreement).toEqual({ kind: 'agree' })
   expect(healed.model.summary).toBe('Lost write: x = "new"')
   expect(healed.model.getCell('n2', 0)).toMatchObject({ state: 'missing', text: 'lost "new"' })

@@ -1,6 +1,7 @@
 import type { NetworkView } from '../network/network.ts'
 import { findRemoval } from './describe.ts'
 import { healthAt, type PropagatedValue, presenceAt } from './propagation.ts'
+import { isLoss, orderWrites } from './write-order.ts'
 
 /** The running nodes that lack a value that another one has, or that still hold an obsolete one. */
 export function listLaggingNodes(network: NetworkView, at: number): string[] {
@@ -23,15 +24,23 @@ function findLaggingNodesByValue(network: NetworkView, at: number): Map<Propagat
   const running = propagation.nodes.filter((node) => healthAt(propagation, node, at) !== 'down')
   const lagging = new Map<PropagatedValue, string[]>()
   const settledKeys = new Set<unknown>()
+  const held = propagation.values.filter(
+    (value) => value.record?.key !== undefined && running.some((node) => presenceAt(value, node, at)),
+  )
   for (const value of propagation.values.toReversed()) {
     // A membership list need not include the node itself.
     const replicas =
       chart?.kind === 'members' ? running.filter((node) => node !== value.record?.node) : running
     const lacking = replicas.filter((node) => !presenceAt(value, node, at))
     if (lacking.length === replicas.length) continue
+    const orders = held
+      .filter((other) => other !== value && other.record?.key === value.record?.key)
+      .map((other) => orderWrites(network, value, other))
     const isObsolete =
-      settledKeys.has(value.record?.key) ||
-      lacking.some((node) => findRemoval(network, value, node, at)?.state === 'removed')
+      orders.length > 0 && orders.every(Boolean)
+        ? orders.some(isLoss)
+        : settledKeys.has(value.record?.key) ||
+          lacking.some((node) => findRemoval(network, value, node, at)?.state === 'removed')
     if (hasOneValuePerKey && !isObsolete) settledKeys.add(value.record?.key)
     lagging.set(value, isObsolete ? replicas.filter((node) => !lacking.includes(node)) : lacking)
   }

@@ -163,8 +163,7 @@ describe('staysRemoved', () => {
       value: 5000,
       steps: [
         { kind: 'forget', at: 1010 },
-        { kind: 'deliver', at: 2000 },
-        { kind: 'learn', at: 2000, node: 'n1' },
+        { kind: 'deliver', at: 2000, node: 'n1', isCause: true },
       ],
     })
   })
@@ -210,13 +209,7 @@ describe('the 2P-Set model', () => {
       reason: 'differs-from-model',
       value: 1,
       expected: 'absent',
-      steps: [
-        { at: 0 },
-        { at: 20 },
-        { at: 30 },
-        { kind: 'note' },
-        { kind: 'deliver', at: 30, isCause: true },
-      ],
+      steps: [{ at: 0 }, { at: 20 }, { at: 30 }, { kind: 'deliver', at: 30, isCause: true }],
     })
   })
 

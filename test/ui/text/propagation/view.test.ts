@@ -54,7 +54,7 @@ function expectToFit(network: NetworkView, width: number, height: number) {
 it.each([
   ['2-gossip-protocol/3-gossip-timer', ['origin', 'present', 'in flight', 'dropped']],
   ['4-epidemic-crdts/2-twopset', ['present', 'removed']],
-  ['4-epidemic-crdts/4-lww-data-loss', ['siblings', 'stale']],
+  ['4-epidemic-crdts/4-lww-data-loss', ['siblings', 'concurrent']],
 ])('the table for %s shows %j and fits any pane', async (folder, states) => {
   const networks = (await simulateTask(folder)).filter(hasPropagation)
   expect([...new Set(networks.flatMap(listStates))]).toEqual(expect.arrayContaining(states))
