@@ -124,7 +124,8 @@ export const step = {
   /** Like `received`, but doesn't quote the message, because a replica's serialized state is unreadable in a sentence. */
   delivered(delivery: EventOf<'deliver'>, body: Body, value?: Value): Step {
     const { src, dest } = delivery
-    const action = isClient(src) && describeRequest(body)
+    // A store's comparison shows the key and the value.
+    const action = isClient(src) && body.key === undefined && describeRequest(body)
     const message = action ? `${src}'s request to ${action}` : `${src}'s "${body.type}" message`
     return step.event(delivery, `${dest} received ${message}.`, value)
   },

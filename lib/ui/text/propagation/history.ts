@@ -87,7 +87,7 @@ export function listWriteEvents(network: NetworkView, write: PropagatedValue, at
   const { nodes, values } = network.propagation
   const { written, record, presence } = write
   const stored = formatStored(write)
-  const details = [written ? `via ${written.node}` : '', stored, formatDecidingFields(network, write)]
+  const details = [written ? `via ${written.node}` : '', formatDecidingFields(network, write), stored]
   const time = getOriginTime(write)
   if (presence.size === 0) {
     // Only a check can tell whether discarding a write was a bug, so this never reads as an error.
@@ -112,7 +112,7 @@ export function listWriteEvents(network: NetworkView, write: PropagatedValue, at
   const note = presence.size > 1 ? 'the last copy' : ''
   return [
     origin,
-    createEvent(last.at, last.isCrash ? 'warn' : 'quiet', label, `at ${last.node}`, stored, '', note),
+    createEvent(last.at, last.isCrash ? 'warn' : 'quiet', label, `at ${last.node}`, '', stored, note),
   ]
 }
 

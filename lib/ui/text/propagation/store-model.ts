@@ -124,7 +124,7 @@ export function buildStoreModel(
       return `No node stored the write of ${formatStored(selected)}`
     const lacking = nodes.filter(lacksLostWrite).length
     if (lost && lacking > 0)
-      return `The write of ${formatStored(lost)} is missing from ${lacking} of ${pluralize(nodes.length, 'node')}`
+      return `${formatStored(lost)} is missing from ${lacking} of ${pluralize(nodes.length, 'node')}`
     if (written.length === 0) return 'No keys written yet'
     const count = pluralize(written.length, 'key')
     return nodes.length === 1
