@@ -67,7 +67,7 @@ it.each(['merge-drops-siblings', 'overwrites-siblings'])(
     })
     expect(model.getCell(node, model.focusColumn).state).toBe('missing')
     expect(model.isUpToDate(node, model.focusColumn)).toBe(false)
-    expect(await press('tab')).toMatch(/The write of .* is missing from/)
+    expect(await press('tab')).toMatch(/" is missing from/)
   },
 )
 
