@@ -124,7 +124,7 @@ function parseTable({ lines }: Frame) {
   const bottom = lines.findIndex((line) => line.includes('│ reach '))
   const left = (lines[top] ?? '').indexOf('│ node ') + 2
   const [header = '', ...rows] = lines.slice(top, bottom).map((line) => line.slice(left))
-  const headings = [...header.matchAll(/(-?\d+|"[^"…]*["…])|has|latest/g)]
+  const headings = [...header.matchAll(/(-?\d+|"[^"…]*["…])|has|in sync/g)]
   const cells = rows
     .filter((row) => /^n\d/.test(row))
     .flatMap((row) =>
