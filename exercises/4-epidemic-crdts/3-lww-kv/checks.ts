@@ -128,10 +128,9 @@ export const matchesModel = (findMismatch: (result: ModelResult) => Mismatch) =>
         .filter(({ update }) => update.node === node && update.key === request.key)
       const steps = [
         ...earlier.slice(-3).map(({ update }) => describeUpdate(update)),
+        step.requested(result.operation),
         ...(request.type === 'kv_read' ? explainFirstDeviation(run, earlier) : []),
-        ...(result.merges[0]
-          ? [describeLosingWrite(run, result.merges[0].update, result.merges[0].before)]
-          : describeRead(result)),
+        step.replied(result.operation),
       ]
       yield fail({ ...mismatch, at: invokedAt, steps })
     }
@@ -366,20 +365,12 @@ function describeUpdate(update: Update): Step {
   return describeWrite(update, detail)
 }
 
-function describeLosingWrite(run: Run, write: Update, winner: Entry | undefined): Step {
+function describeLosingWrite(run: Run, write: Update, winner: Entry): Step {
   const { node, key, value, entry, received } = write
   const had = storedVersionsAt(run, node, key, received.id).filter((stored) => stored === winner)
-  const seen = had.length > 0 ? { had } : { received: winner && [winner] }
-  const states = { ...seen, expected: [{ value, tsAbove: winner?.ts }], assigned: [entry] }
+  const seen = had.length > 0 ? { had } : { received: [winner] }
+  const states = { ...seen, expected: [{ value, tsAbove: winner.ts }], assigned: [entry] }
   return step.cause({ ...describeUpdate(write), comparison: compareKey(node, key, states) })
-}
-
-function describeRead({ operation }: ModelResult): Step[] {
-  const { client, node, request, sent } = operation
-  const reply = sent.reply?.event
-  if (reply?.body.type !== 'kv_read_ok') return [step.requested(operation), step.replied(operation)]
-  const result = `${format.value(reply.body.value)} (ts ${format.value(reply.body.ts)})`
-  return [step.event(reply, `${client} read ${format.value(request.key)} from ${node} and got ${result}.`)]
 }
 
 type Handling = { node: string; key: string; received: TraceEvent; acknowledged: TraceEvent }

@@ -156,16 +156,14 @@ export function explainDeviation(run: Run, write: Write, node: string, until: nu
   const deviation = findDeviation(run, write, node, until)
   if (deviation === undefined) return undefined
   const { trigger, isClientWrite, before, incoming, expected, after } = deviation
+  const toVersion = ({ value, vc, clock, node }: Write) =>
+    isLwwMode(run) ? { value, clock, node } : { value, vc }
   const reason = isClientWrite && isLwwMode(run) ? { reason: 'client-write' as const } : {}
-  const [had, has] = [toVersions(run, before), toVersions(run, after)]
-  const received = toVersions(run, incoming).map((version) => ({ ...version, ...reason }))
-  const states = { had, received, expected: toVersions(run, expected), has }
+  const [had, has] = [before.map(toVersion), after.map(toVersion)]
+  const received = incoming.map(toVersion).map((version) => ({ ...version, ...reason }))
+  const states = { had, received, expected: expected.map(toVersion), has }
   return describeDeviation(run, trigger, write.key, states, write.entryId)
 }
-
-/** Keeps only the fields that decide conflicts in the run's mode. */
-const toVersions = (run: Run, writes: Write[]) =>
-  writes.map(({ value, vc, clock, node }) => (isLwwMode(run) ? { value, clock, node } : { value, vc }))
 
 /** `"milk" {c1:1}` */
 export const formatVersion = ({ value, vc }: VersionedValue) => `${format.value(value)} ${formatVector(vc)}`

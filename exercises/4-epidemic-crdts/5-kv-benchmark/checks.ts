@@ -186,21 +186,19 @@ export function* neverReverts(run: Run) {
     if (!original || original === span) continue
     const replacement = history.entryAt(node, span.key, id)
     const [before, after] = [formatKeyValue(replacement), formatKeyValue(span)]
-    const had = replacement ? [{ value: replacement.value }] : []
-    const states = { had, expected: replacement && had, has: [{ value: span.value }] }
-    const [deviation = describeStoreChange(run, span.startEvent)] = describeDeviation(
-      run,
-      run.trace.events[cause],
-      span.key,
-      states,
-    )
+    const had = replacement && [{ value: replacement.value }]
+    const states = { had, expected: had, has: [{ value: span.value }] }
+    const [deviation] = describeDeviation(run, run.trace.events[cause], span.key, states)
     yield fail({
       reason: 'value-reverted',
       message: `${node} went from ${before} back to ${after}. A replaced value must never return.`,
       value: span.entryId,
       expected: replacement?.value,
       actual: span.value,
-      steps: [describeStoreChange(run, original.startEvent), deviation],
+      steps: [
+        describeStoreChange(run, original.startEvent),
+        deviation ?? describeStoreChange(run, span.startEvent),
+      ],
     })
   }
   const deadline = findDeadline(run)

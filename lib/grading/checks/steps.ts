@@ -192,6 +192,8 @@ function formatBody(body: Body): string {
 }
 
 function formatReply(body: Body): string {
+  if (body.type === 'kv_read_ok' && body.value !== undefined && body.ts !== undefined)
+    return `with ${formatValue(body.value)} (ts ${formatValue(body.ts)})`
   if (body.type !== 'error') return formatBody(body)
   return body.code === undefined ? 'with an error' : `with error ${formatValue(body.code)}`
 }

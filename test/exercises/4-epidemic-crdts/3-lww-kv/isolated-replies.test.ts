@@ -57,7 +57,7 @@ describe('the reference model', () => {
       kvRead(40, 'n1'),
     ])
     expect(failure).toMatchObject({ reason: 'wrong-entry', expected: tied, actual: { value: 'early' } })
-    expect(failure.steps.map(({ at }) => at)).toEqual([20, 30, 30, 40])
+    expect(failure.steps.map(({ at }) => at)).toEqual([20, 30, 30, 40, 40])
     expect(failure.steps.filter(({ isCause }) => isCause)).toMatchObject([{ kind: 'deliver', at: 30 }])
   })
 

@@ -20,10 +20,14 @@ import { Paragraph } from '../../components/paragraph.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
 import { useBoxSize } from '../../hooks/use-box-size.ts'
 import { useTheme } from '../../hooks/use-theme.ts'
+import { useWindowSize } from '../../hooks/use-window-size.ts'
 import { isSameRun } from '../failures.ts'
 import { getActiveTab, getReport, isProblemRun, type RunState } from '../state.ts'
 import { CheckResults } from './checks.tsx'
 import { hasPlot, RunPlot } from './network.tsx'
+
+/** In a window this short, a blank line can push the end of a comparison out of view. */
+const crampedRows = 24
 
 type WhyPaneProps = { run: RunState; isFocused: boolean; isSidebar: boolean; baseFolder: string }
 
@@ -151,6 +155,7 @@ function Difference({ run, check, baseFolder }: DifferenceProps) {
 
 function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: Ref<DOMElement> }) {
   const { paint, symbols } = useTheme()
+  const { rows } = useWindowSize()
   const steps = viewer.explanation?.steps ?? []
   const times = formatStepTimes(steps, formatExactTime)
   // Citing every step would wrap most of them, and push the comparison out of view.
@@ -170,7 +175,7 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
         key={label}
         ref={isSelected ? selectedRef : null}
         flexDirection="column"
-        marginTop={index === 0 ? 1 : 0}
+        marginTop={index === 0 && !(hasComparison && rows <= crampedRows) ? 1 : 0}
       >
         <Field label={heading}>
           {(isSelected ? paint('strong', sanitize(text)) : sanitize(text)) + citation}
