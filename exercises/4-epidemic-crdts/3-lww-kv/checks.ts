@@ -212,19 +212,10 @@ export function findReplacements(run: Run) {
 export function* neverRegresses(run: Run) {
   for (const { before, after, event } of findReplacements(run)) {
     if (compareEntries(after.entry, before.entry) >= 0) continue
-    const states = {
-      had: [before.entry],
-      received: [after.entry],
-      expected: [before.entry],
-      has: [after.entry],
-    }
-    const deviation = describeDeviation(
-      run,
-      run.trace.events[event.cause ?? -1],
-      before.key,
-      states,
-      before.entryId,
-    )
+    const [had, has] = [[before.entry], [after.entry]]
+    const states = { had, received: has, expected: had, has }
+    const trigger = run.trace.events[event.cause ?? -1]
+    const deviation = describeDeviation(run, trigger, before.key, states, before.entryId)
     yield fail({
       reason: 'winner-overwritten',
       message: `${event.node} replaced ${formatKeyValue(before)} with ${format.value(after.value)}. It should have kept its entry, because ${explainOrder(before.entry, after.entry)}.`,
