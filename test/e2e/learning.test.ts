@@ -43,8 +43,8 @@ describe('in a terminal', () => {
       await terminal.waitForText(/✗ \d+ of \d+ (required )?checks failed/)
       terminal.press(':step 1\r')
       await expectAtEverySize(terminal, task, /▸ 1\. /)
-      terminal.press(':violation\r')
-      await expectAtEverySize(terminal, task, /│ ✗ \w/)
+      terminal.press(':shows the bug\r')
+      await expectAtEverySize(terminal, task, /▸ [2-9]\. /)
       // The run number and the check's name identify the selected failure.
       const getStatus = (lines: string[]) =>
         lines
@@ -64,7 +64,7 @@ describe('in a terminal', () => {
       await expectAtEverySize(terminal, task, /✓ passed.*\[Debrief\]/s)
       terminal.resize({ columns: 160, rows: 40 })
       terminal.press(':rerun\r')
-      await terminal.waitForText(/✓ The last failing run is fixed.*Before your edit.*After/s)
+      await terminal.waitForText(/\[Network].*✓ The last failing run is fixed/s)
       terminal.press('n')
       await expectAtEverySize(terminal, next)
       terminal.press('q')

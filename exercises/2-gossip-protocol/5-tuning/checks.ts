@@ -94,7 +94,7 @@ export function* limitsLatency(run: Run) {
   yield fail({
     reason: isComplete ? 'latency-too-high' : 'incomplete-propagation',
     message: `The median time from a request until every node had the value was ${show(medianMs)}, and the maximum was ${show(maxMs)}. They should be under ${show(limits.medianMs)} and ${show(limits.maxMs)}.`,
-    at: requestedAt,
+    at: requestedAt + Math.min(maxMs, limits.maxMs),
     expected: { medianMs: limits.medianMs, maxMs: limits.maxMs },
     actual: isComplete ? { medianMs, maxMs } : undefined,
     steps: [

@@ -157,7 +157,7 @@ export const step = {
 
 type FaultEvent = EventOf<'crash' | 'start' | 'pause' | 'resume' | 'clock' | 'partition' | 'heal'>
 
-function getSubject(event: TraceEvent): Subject {
+export function getSubject(event: TraceEvent): Subject {
   if ('node' in event) return { node: event.node, value: 'value' in event ? event.value : undefined }
   if (!('src' in event)) return {}
   const { src, dest } = event

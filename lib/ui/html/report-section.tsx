@@ -55,7 +55,7 @@ export function renderReportSection({
   )
 }
 
-function buildReportRun(
+export function buildReportRun(
   report: Report,
   trace: Trace,
   check: CheckResult | undefined,
@@ -64,8 +64,11 @@ function buildReportRun(
   const viewer = createViewer(trace, check)
   const crashSite =
     check?.id === crashCheckId && report.line ? { file: basename(report.file), line: report.line } : undefined
-  const steps = (viewer.explanation?.steps ?? []).map((step, index) => ({
-    ...step,
+  const steps = (viewer.explanation?.steps ?? []).map(({ at, text, node, focus }, index) => ({
+    at,
+    text,
+    node,
+    focus,
     source: check?.steps?.[index]?.source,
     outcome: check?.steps?.[index] && describeOutcome(check.steps[index], unicodeSymbols),
     comparison: check?.steps?.[index]?.comparison && tabulateComparison(check.steps[index].comparison),

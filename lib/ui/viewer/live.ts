@@ -58,7 +58,6 @@ function showRun(selection: Selection, network: NetworkView, at: number): RunVie
       step: undefined,
       isFollowing: (subject ?? value) === undefined,
       showsAllMessages,
-      previous: undefined,
     },
     chart ? undefined : (value ?? pickFollowedValue(network, at)),
   )

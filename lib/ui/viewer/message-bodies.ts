@@ -1,9 +1,9 @@
 import { inspect } from 'node:util'
 import type { EventOf } from '../../simulator/trace/event.ts'
-import type { Canvas, RenderOptions } from '../text/render-options.ts'
+import type { RenderOptions } from '../text/render-options.ts'
 import type { DiagramEvent } from '../text/space-time/events.ts'
 import { formatExactTime } from '../text/space-time/row.ts'
-import { hardWrap, pluralize, sanitize, truncate } from '../text/text.ts'
+import { pluralize, sanitize } from '../text/text.ts'
 import type { RunViewerState } from './state.ts'
 
 type ShownMessage = { send: EventOf<'send'>; outcome: DiagramEvent }
@@ -16,22 +16,6 @@ export function renderMessageBodies(viewer: RunViewerState, style: RenderOptions
   const lines = messages.slice(0, maxBodies).flatMap((message) => renderMessage(message, style))
   const omitted = messages.length - maxBodies
   return omitted > 0 ? [...lines, '', `Step back to see ${pluralize(omitted, 'earlier message')}.`] : lines
-}
-
-/** As many bodies as fit. The latest dropped message comes first, because it's the likeliest to explain a failure. */
-export function renderMessagePreview(viewer: RunViewerState, canvas: Canvas): string[] {
-  const { width, height, paint, symbols } = canvas
-  const messages = listMessages(viewer)
-  const dropped = messages.find(({ outcome }) => outcome.kind === 'loss')
-  const bodies = messages
-    .toSorted((a, b) => Number(b === dropped) - Number(a === dropped))
-    .slice(0, height)
-    .map((message) => renderMessage(message, canvas).flatMap((line) => hardWrap(line, width)))
-  if (bodies.flat().length <= height) return bodies.flat()
-  const fitting = bodies.filter((_, index) => bodies.slice(0, index + 1).flat().length < height)
-  const lines = fitting.length > 0 ? fitting.flat() : bodies.flat().slice(0, height - 1)
-  const note = `Press enter to see ${pluralize(messages.length - fitting.length, 'more message')} in full.`
-  return [...lines, paint('accent', truncate(note, width, symbols.ellipsis))]
 }
 
 /** Newest first. */

@@ -3,42 +3,42 @@ import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../text/ti
 import {
   getSelectedRow,
   getStepIndex,
-  getTableValue,
   isMessageRow,
   type RunViewerState,
   rebuildDiagram,
   seek,
+  selectCause,
+  selectStep,
   selectValue,
 } from './state.ts'
 
 export type RunViewerAction =
   | { kind: 'play' | 'go-to-violation' | 'all-messages' }
-  | { kind: 'step' | 'value' | 'node' | 'message'; by: 1 | -1 }
+  | { kind: 'step' | 'explanation-step' | 'value' | 'node' | 'message'; by: 1 | -1 }
   | { kind: 'clock'; to: 'first' | 'last' }
   | { kind: 'go-to-step'; step: number }
 
 export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): RunViewerState {
-  const { timeline, explanation, network } = viewer
+  const { timeline, network } = viewer
   switch (action.kind) {
     case 'play':
       return togglePlayback(viewer)
     case 'step':
       return stepClock(viewer, action.by)
+    case 'explanation-step':
+      return stepExplanation(viewer, action.by)
     case 'clock':
       return seek(viewer, timeline.at(action.to === 'first' ? 0 : -1)?.at ?? 0)
-    case 'go-to-violation': {
-      const violation = explanation?.violation
-      return violation ? seek(viewer, violation.at, violation.step, violation.node) : viewer
-    }
-    case 'go-to-step': {
-      const step = explanation?.steps[action.step]
-      return step ? seek(viewer, step.at, action.step, step.node) : viewer
-    }
+    case 'go-to-violation':
+      return selectCause(viewer)
+    case 'go-to-step':
+      return selectStep(viewer, action.step)
     case 'value':
-      return viewer.chart ? cycleChartSubject(viewer, action.by) : cycleValue(viewer, action.by)
+      return (viewer.chart ? cycleChartSubject : cycleValue)({ ...viewer, step: undefined }, action.by)
     case 'node':
       return {
         ...viewer,
+        step: undefined,
         code: undefined,
         node: cycle(network.propagation.nodes, viewer.node, action.by) ?? viewer.node,
       }
@@ -78,20 +78,36 @@ function stepMessage(viewer: RunViewerState, by: 1 | -1): RunViewerState {
 
 /** Moves to the adjacent keyframe, stopping at each explanation step if several share a time. */
 function stepClock(viewer: RunViewerState, by: 1 | -1): RunViewerState {
-  const { explanation, timeline, at } = viewer
-  const times = explanation?.steps.map((step) => step.at) ?? []
-  const current = getStepIndex(viewer) ?? -1
-  if (times[current] === at && times[current + by] === at) return seek(viewer, at, current + by)
+  const { explanation, timeline, at, flow, chart } = viewer
   const next = findAdjacentKeyframe(timeline, at, by)
-  if (next === at) return seek(viewer, at, viewer.step)
-  const step = by === 1 ? times.indexOf(next) : times.lastIndexOf(next)
-  return seek(viewer, next, step === -1 ? undefined : step)
+  const index = findAdjacentStep(viewer, by)
+  const step = explanation?.steps[index]
+  // Selecting a step would take the learner away from an unrelated value that they chose to follow.
+  const followsFailure = chart || explanation?.steps.some(({ value = flow.value }) => value === flow.value)
+  if (followsFailure && (step?.at === at || step?.at === next)) return selectStep(viewer, index)
+  return next === at ? { ...viewer, isPlaying: false } : seek(viewer, next)
+}
+
+/** Skips the keyframes between steps. A deadline that comes after the last step is the final stop. */
+function stepExplanation(viewer: RunViewerState, by: 1 | -1): RunViewerState {
+  const { steps = [], violation } = viewer.explanation ?? {}
+  if (violation === undefined || steps.length === 0) return stepClock(viewer, by)
+  const index = findAdjacentStep(viewer, by)
+  return index === steps.length && violation.at > viewer.at
+    ? seek(viewer, violation.at)
+    : selectStep(viewer, index)
+}
+
+/** The result is out of range if there's no step in that direction. */
+function findAdjacentStep(viewer: RunViewerState, by: 1 | -1): number {
+  const last = getStepIndex(viewer) ?? -1
+  return viewer.step === undefined && by === -1 ? last : last + by
 }
 
 /** In a live run, moving past the newest value goes back to following the clock. */
 function cycleValue(viewer: RunViewerState, by: 1 | -1): RunViewerState {
   const { propagation, isLive } = viewer.network
-  const current = getTableValue(viewer)
+  const current = viewer.flow.value
   if (!isLive) return selectValue(viewer, cycle(propagation.values, current, by))
   if (by === 1 && current === propagation.values.at(-1)) return { ...viewer, isFollowing: true }
   return selectValue({ ...viewer, isFollowing: false }, cycle(propagation.values, current, by))
@@ -99,14 +115,8 @@ function cycleValue(viewer: RunViewerState, by: 1 | -1): RunViewerState {
 
 function cycleChartSubject(viewer: RunViewerState, by: 1 | -1): RunViewerState {
   const subject = cycle(viewer.network.propagation.nodes, viewer.chart?.subject, by)
-  const setSubject = (state: RunViewerState) => ({
-    ...state,
-    chart: createRunChart(state.network, state.explanation, subject) ?? state.chart,
-  })
-  const next = selectValue(
-    { ...setSubject(viewer), previous: viewer.previous && setSubject(viewer.previous) },
-    undefined,
-  )
+  const chart = createRunChart(viewer.network, viewer.explanation, subject) ?? viewer.chart
+  const next = selectValue({ ...viewer, chart }, undefined)
   if (next.network.isLive) return { ...next, isFollowing: false }
   return seek(next, next.timeline.at(-1)?.at ?? 0)
 }

@@ -13,7 +13,9 @@ import { getHighlightStart, getStepIndex, type RunViewerState } from './state.ts
 export function renderRunPlot(viewer: RunViewerState, canvas: Canvas, isAnnotated = false): string[] {
   const { network, flow, chart, explanation, node, at } = viewer
   if (chart) return chart.render(at, node, canvas)
-  const focus = explanation?.steps[getStepIndex(viewer) ?? -1]?.focus
+  const step = explanation?.steps[getStepIndex(viewer) ?? -1]
+  // "Never sent" is true only of the step's own value.
+  const focus = (step?.value ?? flow.value) === flow.value ? step?.focus : undefined
   return renderNetwork(
     network,
     flow,

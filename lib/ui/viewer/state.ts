@@ -13,7 +13,7 @@ import {
   type ValueFlow,
 } from '../text/network/network.ts'
 import type { TableCursor } from '../text/propagation/model.ts'
-import { type PropagatedValue, presenceAt, valuesAt } from '../text/propagation/propagation.ts'
+import { type PropagatedValue, presenceAt } from '../text/propagation/propagation.ts'
 import { buildDiagramEvents, type DiagramEvent } from '../text/space-time/events.ts'
 import { buildDiagram, type DiagramRow, type SpaceTimeDiagram } from '../text/space-time/playback.ts'
 import { buildLiveTimeline, findKeyframes } from '../text/timeline/keyframes.ts'
@@ -41,7 +41,7 @@ export type RunViewerState = {
   at: number
   isPlaying: boolean
   node: string
-  /** The selected explanation step. If undefined, the selection follows the clock. */
+  /** The selected explanation step. It sets the time, node and value, and changing any of them clears it. */
   step: number | undefined
   /** The selected row of the diagram. If undefined, the selection follows the clock. */
   row?: number | undefined
@@ -58,11 +58,11 @@ export type RunViewerState = {
   isFollowing?: boolean
   /** If false, the diagram is filtered to the selected value. */
   showsAllMessages: boolean
-  /** The same run before the learner's last edit. */
-  previous: RunViewerState | undefined
+  /** Set if this run repeats an earlier failure, and the learner's edit changed it. */
+  isChangedRerun?: true
 }
 
-/** A failing run is paused at the violation. A passing run is paused at its end, unless `autoplay` is set. */
+/** A failing run opens on the step that shows the bug. A passing run is paused at its end, unless `autoplay` is set. */
 export function createViewer(
   trace: Trace,
   check: CheckResult | undefined,
@@ -82,22 +82,31 @@ export function createViewer(
       chart,
       at: 0,
       isPlaying: autoplay && !explanation,
-      node:
-        findUnreachedNode(explanation) ??
-        explanation?.violation.node ??
-        findLastReceiver(value) ??
-        trace.plan.nodes[0] ??
-        '',
-      step: explanation?.violation.step,
+      node: findLastReceiver(value) ?? trace.plan.nodes[0] ?? '',
+      step: undefined,
       showsAllMessages: (explanation ? explanation.value : value) === undefined,
-      previous: undefined,
     },
     value,
   )
-  return { ...viewer, at: explanation?.violation.at ?? viewer.timeline.at(autoplay ? 0 : -1)?.at ?? 0 }
+  return explanation ? selectCause(viewer) : { ...viewer, at: viewer.timeline.at(autoplay ? 0 : -1)?.at ?? 0 }
 }
 
-/** Pairs a rerun with the earlier failure, on one clock. Identical runs aren't paired. */
+/** Moves every pane to a step of the explanation. A step without a node or a value keeps the current one. */
+export function selectStep(viewer: RunViewerState, index: number): RunViewerState {
+  const step = viewer.explanation?.steps[index]
+  if (step === undefined) return viewer
+  const moved = { ...seek(viewer, step.at, step.node), step: index }
+  return viewer.chart || !step.value || step.value === viewer.flow.value
+    ? moved
+    : selectValue(moved, step.value)
+}
+
+export function selectCause(viewer: RunViewerState): RunViewerState {
+  const { at = viewer.at, step } = viewer.explanation?.violation ?? {}
+  return step === undefined ? seek(viewer, at) : selectStep(viewer, step)
+}
+
+/** A rerun that passes opens on the value, node and time that failed before. */
 export function createRerunViewer(
   trace: Trace,
   check: CheckResult | undefined,
@@ -106,25 +115,19 @@ export function createRerunViewer(
   const viewer = createViewer(trace, check)
   const { events, end } = previous.network.trace
   if (isDeepStrictEqual([trace.end, trace.events], [end, events])) return viewer
-  const paired = { ...viewer, previous: { ...previous, previous: undefined } }
-  if (check) return selectValue(paired, viewer.flow.value)
+  if (check) return { ...viewer, isChangedRerun: true }
   const chart = createRunChart(viewer.network, undefined, previous.chart?.subject)
-  return selectValue(
-    { ...paired, chart, node: previous.node, at: previous.at },
+  const fixed = selectValue(
+    {
+      ...viewer,
+      isChangedRerun: true,
+      chart,
+      node: previous.node,
+      at: previous.explanation?.violation.at ?? previous.at,
+    },
     findSameValue(viewer.network, previous.flow.value),
   )
-}
-
-/** The run before the last edit, at the current time and node. */
-export function getPreviousViewer({
-  previous,
-  at,
-  node,
-  isPlaying,
-}: RunViewerState): RunViewerState | undefined {
-  return (
-    previous && { ...previous, at, node, isPlaying, step: at === previous.at ? previous.step : undefined }
-  )
+  return { ...fixed, at: Math.min(fixed.at, fixed.timeline.at(-1)?.at ?? 0) }
 }
 
 const liveHighlightMs = 400
@@ -139,22 +142,18 @@ export function getHighlightStart({ network, timeline, at, isPlaying }: RunViewe
   return start < at ? start : -1
 }
 
-/** The column that the table keeps in view. In steady traffic, that's newer than the value the network follows. */
-export function getTableValue({
-  network,
-  flow,
-  at,
-  isFollowing,
-}: RunViewerState): PropagatedValue | undefined {
-  return isFollowing && flow.value
-    ? (valuesAt(network.propagation, at).findLast(({ written }) => written) ?? flow.value)
-    : flow.value
+export function getTableCursor(viewer: RunViewerState): TableCursor {
+  const { at, node, flow, chart, isPlaying } = viewer
+  // A chart's keyframes can be many seconds apart, which would mark half of a paused table as new.
+  const since = Math.max(getHighlightStart(viewer), chart && !isPlaying ? at - 1000 : -1)
+  return { at, since, node, value: flow.value, member: chart?.subject, failure: getTableFailure(viewer) }
 }
 
-/** The failure as the propagation table shows it, or undefined until the clock reaches it. */
+/** The failure as the propagation table shows it, or undefined until the clock reaches it or its cause. */
 export function getTableFailure({ explanation, at }: RunViewerState): TableCursor['failure'] {
-  if (explanation === undefined || at < explanation.violation.at) return undefined
-  const { violation, value, check } = explanation
+  if (explanation === undefined) return undefined
+  const { violation, steps, value, check } = explanation
+  if (at < Math.min(violation.at, steps[violation.step ?? -1]?.at ?? Infinity)) return undefined
   const node = findUnreachedNode(explanation) ?? violation.node ?? ''
   const isMissing =
     node !== '' &&
@@ -163,21 +162,37 @@ export function getTableFailure({ explanation, at }: RunViewerState): TableCurso
   return { at: violation.at, check: check.name, node, missing: isMissing ? value : undefined }
 }
 
-/** The selected step, or else the last one at or before the clock. */
+/** The last step that has happened: the selected one, or else the last one at or before the clock. */
 export function getStepIndex({ explanation, step, at }: RunViewerState): number | undefined {
   const index = explanation && (step ?? explanation.steps.findLastIndex((other) => other.at <= at))
   return index === -1 ? undefined : index
 }
 
-/** The selected row of the diagram, or else the last message at or before the clock, or -1. */
-export function getSelectedRow({ diagram, row, at }: RunViewerState): number {
-  return row ?? diagram.rows.findLastIndex((other) => other.at <= at && isMessageRow(other))
+/** The selected row of the diagram, else the selected step's message, else the last one by the clock, or -1. */
+export function getSelectedRow({
+  diagram,
+  row,
+  at,
+  explanation,
+  step = -1,
+  network,
+}: RunViewerState): number {
+  const { events } = network.trace
+  const cited = events[explanation?.check.steps?.[step]?.eventId ?? -1]
+  const event = cited && 'message' in cited ? cited : events[cited?.cause ?? -1]
+  const message = event && 'message' in event ? event.message : -1
+  const own = diagram.rows.findIndex(
+    (other) => other.kind === 'event' && other.at === at && other.event.message === message,
+  )
+  return (
+    row ?? (own === -1 ? diagram.rows.findLastIndex((other) => other.at <= at && isMessageRow(other)) : own)
+  )
 }
 
 export const isMessageRow = (row: DiagramRow) => row.kind === 'event' && row.event.message !== undefined
 
-export function seek(viewer: RunViewerState, at: number, step?: number, node = viewer.node): RunViewerState {
-  return { ...viewer, at, step, node, row: undefined, code: undefined, isPlaying: false }
+export function seek(viewer: RunViewerState, at: number, node = viewer.node): RunViewerState {
+  return { ...viewer, at, node, step: undefined, row: undefined, code: undefined, isPlaying: false }
 }
 
 export function selectValue(
@@ -187,17 +202,12 @@ export function selectValue(
   const { network, chart, explanation } = viewer
   const flow = buildValueFlow(network, value)
   if (network.isLive) return rebuildDiagram({ ...viewer, flow, timeline: buildLiveTimeline(network, flow) })
-  // A run that crashed early may not contain the value.
-  const previous =
-    viewer.previous &&
-    selectValue(viewer.previous, findSameValue(viewer.previous.network, value) ?? viewer.previous.flow.value)
   const timeline = buildTimeline([
     ...(chart?.keyframes ?? findKeyframes(network, flow, explanation)),
     ...(explanation ? [...explanation.steps, explanation.violation].map(({ at }) => at) : []),
     ...(explanation || chart ? [] : sampleChangeTimes(network)),
-    ...(previous?.timeline.map(({ at }) => at) ?? []),
   ])
-  return rebuildDiagram({ ...viewer, previous, flow, timeline })
+  return rebuildDiagram({ ...viewer, flow, timeline })
 }
 
 export function rebuildDiagram(viewer: Omit<RunViewerState, 'diagram'>): RunViewerState {

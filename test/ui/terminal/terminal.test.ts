@@ -34,9 +34,10 @@ describe.each(sizes)('at $columns by $rows, every frame fits the window', (size)
     await terminal.waitForText('▸ 3. 10 ms  n2 sent 42 back to n1')
     terminal.press(left)
     await terminal.waitForText('▸ 2. 10 ms  n1 sent 42 to n2')
-    terminal.press(':end\r')
+    terminal.press(right)
+    terminal.press(right)
     await terminal.waitForText('▸ 4. 20 ms  n1 sent 42 to n2 again')
-    for (const name of ['Table', 'Network', 'Messages', 'Code', 'Logs', 'Checks']) {
+    for (const name of ['Table', 'Network', 'Messages', 'Code', 'Checks']) {
       terminal.press(tab)
       await terminal.waitForText(`[${name}]`)
     }

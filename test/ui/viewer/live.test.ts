@@ -19,7 +19,7 @@ import {
 import { layoutLogRows } from '../../../lib/ui/viewer/logs.ts'
 import { reduceViewer } from '../../../lib/ui/viewer/reduce.ts'
 import { renderRunPlot, renderSelectedNode } from '../../../lib/ui/viewer/render.ts'
-import { getHighlightStart, getTableValue, type RunViewerState } from '../../../lib/ui/viewer/state.ts'
+import { getHighlightStart, type RunViewerState } from '../../../lib/ui/viewer/state.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
 import { createLwwStore, runLwwStore } from '../../support/lww-store.ts'
 import { createPlan } from '../../support/run.ts'
@@ -45,7 +45,7 @@ function sliceTrace(trace: Trace, until: number): Trace {
 
 function getCursor(viewer: RunViewerState) {
   const { at, node, chart } = viewer
-  return { at, node, since: getHighlightStart(viewer), value: getTableValue(viewer), member: chart?.subject }
+  return { at, node, since: getHighlightStart(viewer), value: viewer.flow.value, member: chart?.subject }
 }
 
 function snapshot(viewer: RunViewerState) {
@@ -172,9 +172,9 @@ test('the selection follows the newest value until the user picks one', () => {
   ])
 })
 
-test('in steady traffic the network stays on one value while the table moves on', () => {
+test('in steady traffic the selection stays on one value for long enough to watch it spread', () => {
   const viewer = openFlood(...[1, 2, 3, 4].flatMap((value) => [broadcast('n1', value), 100]))
-  expect([viewer.flow.value?.value, getTableValue(viewer)?.value]).toEqual([1, 4])
+  expect(viewer.flow.value?.value).toBe(1)
 })
 
 test('a message in flight moves at the expected speed, and nothing is marked as lost', () => {
@@ -206,10 +206,10 @@ test('steady traffic counts as propagating, and only a stalled value as a differ
 })
 
 test('a narrow table shortens its scroll indicators to keep its summary whole', () => {
-  const viewer = openFlood(...[1, 2, 3, 4, 5].flatMap((value) => [broadcast('n1', value), 300]))
+  const viewer = openFlood(...[1, 2, 3, 4, 5].flatMap((value) => [broadcast('n1', value), 700]))
   const getOverflow = (width: number) =>
     buildPropagationView(viewer.network, getCursor(viewer), { ...canvas, width }).overflow
-  expect([44, 38].map(getOverflow)).toEqual(['← 2 values', '← 3'])
+  expect([44, 36].map(getOverflow)).toEqual(['← 2 values', '← 3'])
 })
 
 test('a small full mesh shows its links before any message is sent', () => {

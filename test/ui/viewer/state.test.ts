@@ -4,7 +4,6 @@ import { listRunGlyphs } from '../../../lib/ui/text/help-text.ts'
 import { listEventsUntil } from '../../../lib/ui/text/propagation/history.ts'
 import { buildPropagationModel } from '../../../lib/ui/text/propagation/view.ts'
 import { findKeyframes } from '../../../lib/ui/text/timeline/keyframes.ts'
-import { renderMessagePreview } from '../../../lib/ui/viewer/message-bodies.ts'
 import { renderRunPlot } from '../../../lib/ui/viewer/render.ts'
 import { createViewer, selectValue } from '../../../lib/ui/viewer/state.ts'
 import { runIsolatedLwwStore, write } from '../../support/lww-store.ts'
@@ -68,18 +67,44 @@ describe.each<[string, Plan['faults']]>([
     expect(draw(500)).toMatch(/n1─+×─+/)
     expect(draw(500)).not.toContain('partitioned')
   })
-
-  it('previews the dropped body even if newer messages do not fit', () => {
-    expect(renderMessagePreview({ ...viewer, at: 600 }, { ...plainStyle(76), height: 4 })).toEqual([
-      expect.stringMatching(/^n1 → n2 .* dropped/),
-      expect.stringContaining('message: 42'),
-      expect.stringMatching(/\d more messages/),
-    ])
-  })
 })
 
 it("explains each of the run screen's glyphs once", () => {
   const labels = listRunGlyphs(plainStyle(80)).map(({ label }) => label)
   expect(labels).toEqual(expect.arrayContaining([...'◆×!∅']))
   expect(new Set(labels).size).toBe(labels.length)
+})
+
+describe('the table of a broadcast', () => {
+  const partition = {
+    kind: 'partition',
+    name: 'p',
+    from: 40,
+    to: 500,
+    links: [{ from: ['n2'], to: ['n1'] }],
+  } satisfies Plan['faults'][number]
+  const writes = [broadcast(100, 'n2', 1), broadcast(600, 'n2', 2), broadcast(700, 'n2', 3)]
+  const modelAt = (at: number, faults: Plan['faults']) =>
+    buildPropagationModel(createViewer(floodTrace(line(2), writes, { faults }), undefined).network, {
+      at,
+      since: at,
+    })
+
+  it('lists a write before a drop at the same time', () => {
+    const labels = listEventsUntil(modelAt(100, [partition]).listEvents(0), 100).map(({ label }) => label)
+    expect(labels).toEqual(['partition', 'written', 'dropped'])
+  })
+
+  it('counts the values written so far, in the summary and in each row', () => {
+    expect(modelAt(601, [])).toMatchObject({
+      summary: '1 of 2 values so far on all nodes',
+      totals: { outOf: 2 },
+    })
+  })
+
+  it("doesn't count a crashed node against the others", () => {
+    expect(modelAt(900, [{ kind: 'crash', node: 'n1', at: 40 }]).summary).toBe(
+      '3 of 3 values on all running nodes',
+    )
+  })
 })

@@ -6,7 +6,8 @@ import { listHolders } from '../../text/propagation/propagation.ts'
 import { listNodeRows } from '../../text/propagation/rows.ts'
 import { findKeyframes } from '../../text/timeline/keyframes.ts'
 import { buildTimeline } from '../../text/timeline/timeline.ts'
-import type { RunViewerState } from '../../viewer/state.ts'
+import { rewindToStep } from '../../viewer/rewind.ts'
+import { type RunViewerState, selectStep } from '../../viewer/state.ts'
 import type { PageStep, RunData, TimeSeries } from '../player/run-data.ts'
 import { pickPageEvents } from './events.ts'
 import { buildPageNetwork } from './network.ts'
@@ -57,11 +58,8 @@ export function buildRunData({
   const timeline = buildTimeline([...anchors, ...keyframes, ...downsample(eventTimes, maxKeyframes)])
   // JSON has no Infinity.
   const never = Math.max(network.trace.end.at, timeline.at(-1)?.at ?? 0) + 1
-  const table = buildPageTable(
-    viewer,
-    timeline.map(({ at }) => at),
-    omit,
-  )
+  const times = timeline.map(({ at }) => at)
+  const table = buildPageTable(viewer, times, omit)
   const subject =
     flow.value && !viewer.showsAllMessages ? `Messages about ${formatValueName(flow.value)}` : 'Messages'
   return {
@@ -69,7 +67,16 @@ export function buildRunData({
     initial: { at: viewer.at, step: viewer.step },
     failedAt: explanation?.violation.at,
     status: (followsCluster && !chart ? undefined : buildStatus(viewer)) ?? table?.summary ?? [],
-    steps,
+    steps: steps.map((step, index) => {
+      const other = rewindToStep(selectStep(viewer, index))
+      if (other.flow.value === flow.value) return step
+      const view = {
+        status: buildStatus(other) ?? [],
+        network: buildPageNetwork(other, false),
+        table: buildPageTable(other, times, omit),
+      }
+      return { ...step, view }
+    }),
     events,
     eventsCaption: hasGaps ? `${subject}, only around the key moments` : subject,
     lanes: ['clients', ...diagram.nodes],

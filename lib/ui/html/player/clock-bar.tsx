@@ -1,14 +1,13 @@
 import type { KeyboardEvent } from 'react'
 import { formatTime } from '../../../grading/checks/format.ts'
 import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../../text/timeline/timeline.ts'
-import { type RunData, sampleAt } from './run-data.ts'
+import type { RunData } from './run-data.ts'
 import { Band, toX } from './time-plot.tsx'
 import type { ClockControls } from './use-clock.ts'
 
-export function ClockBar({ run, clock }: { run: RunData; clock: ClockControls }) {
+export function ClockBar({ run, clock, status }: { run: RunData; clock: ClockControls; status: string }) {
   const { timeline, steps, partitions, failedAt } = run
   const { at, isPlaying, seek, togglePlay } = clock
-  const status = sampleAt(run.status, at) ?? ''
   const moveByEvent = (direction: 1 | -1) => seek({ at: findAdjacentKeyframe(timeline, at, direction) })
 
   function moveByStep(direction: 1 | -1) {

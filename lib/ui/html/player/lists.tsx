@@ -4,20 +4,21 @@ import type { ComparisonTable } from '../../text/explanation/comparison.ts'
 import { Panel, Prose, Scroller } from './panel.tsx'
 import type { PageEvent, PageSource, PlayerClock, RunData } from './run-data.ts'
 
-type StepsProps = { run: RunData; current: number; seek(clock: PlayerClock): void }
+type StepsProps = { run: RunData; reached: number; isSelected: boolean; seek(clock: PlayerClock): void }
 
-export const Steps = memo(({ run: { steps, sources }, current, seek }: StepsProps) => (
+export const Steps = memo(({ run: { steps, sources }, reached, isSelected, seek }: StepsProps) => (
   <Panel name={steps.length > 10 ? 'steps long' : 'steps'} title="Steps">
-    <Scroller label="Steps" current={current}>
+    <Scroller label="Steps" current={reached}>
       <ol>
         {steps.map(({ at, text, source, outcome, comparison }, step) => {
           const excerpt = sources.find(({ file }) => file === source?.file)
           const code = source && excerpt?.lines[source.line - excerpt.firstLine]?.trim()
           return (
-            <li key={step}>
+            <li key={step} className={!isSelected && step > reached ? 'muted' : undefined}>
               <button
                 type="button"
-                aria-current={step === current ? 'step' : undefined}
+                className={step === reached ? 'anchor' : undefined}
+                aria-current={isSelected && step === reached ? 'step' : undefined}
                 onClick={() => seek({ at, step })}
               >
                 <span className="number">{step + 1}</span>

@@ -5,14 +5,14 @@ import { Panel } from './panel.tsx'
 import { type PageNetwork, type PageStep, type RunData, sampleAt } from './run-data.ts'
 import { appearances, Legend } from './states.tsx'
 
-type NetworkProps = { run: RunData; network: PageNetwork; at: number; step: PageStep | undefined }
+type NetworkProps = { run: RunData; network: PageNetwork; at: number } & Pick<PageStep, 'node' | 'focus'>
 
 /** More cut links than this would hide the nodes, so only those of the topology are drawn. */
 const maxExtraCuts = 24
 /** How long a dropped message stays marked, as a fraction of the timeline. */
 const dropMarkerDuration = 0.04
 
-export function Network({ run, network, at, step }: NetworkProps) {
+export function Network({ run, network, at, node: selected, focus }: NetworkProps) {
   const { width, height, radius, nodes } = network
   const positions = new Map(nodes.map((node) => [node.id, node]))
   const rows = sampleAt(run.rows, at) ?? []
@@ -64,8 +64,7 @@ export function Network({ run, network, at, step }: NetworkProps) {
   return (
     <Panel name="network" title="Network" caption={network.caption}>
       <svg viewBox={`0 0 ${width} ${height}`} role="img" aria-label={description}>
-        {step?.focus &&
-          drawLine(step.focus.from, step.focus.to, step.focus.unsent ? 'focus unsent' : 'focus')}
+        {focus && drawLine(focus.from, focus.to, focus.unsent ? 'focus unsent' : 'focus')}
         {listLinks(run, network, at).map(({ key, a, b, cutMark }) => {
           const middle = cutMark !== '' && locate(a, b, 0.5)
           return (
@@ -86,7 +85,7 @@ export function Network({ run, network, at, step }: NetworkProps) {
           const corner = Math.round(radius * 0.8)
           return (
             <g key={id} className={`node ${tone} ${state}`} transform={`translate(${x} ${y})`}>
-              {step?.node === id && <circle className="halo" r={radius + 5} />}
+              {selected === id && <circle className="halo" r={radius + 5} />}
               <circle r={radius} />
               <text className="name" dy=".35em" fontSize={Math.round(radius * 0.75)}>
                 {id}

@@ -52,6 +52,8 @@ export type PageStep = {
   source?: { file: string; line: number } | undefined
   outcome?: string | undefined
   comparison?: ComparisonTable | undefined
+  /** Replaces the run's own views, if the step is about another value or shares its time with later changes. */
+  view?: Pick<RunData, 'status' | 'network' | 'table'>
 }
 
 /** Only messages have `sentAt`. */

@@ -4,7 +4,9 @@ import { appearances, Legend } from './states.tsx'
 
 const maxColumnsWithText = 10
 
-export function PropagationTable({ run, table, at }: { run: RunData; table: PageTable; at: number }) {
+type TableProps = { run: RunData; table: PageTable; at: number; node: string | undefined }
+
+export function PropagationTable({ run, table, at, node: selected }: TableProps) {
   const { columns, focusColumn } = table
   const isCompact = columns.length > maxColumnsWithText
   const cellsByNode = new Map(
@@ -33,7 +35,7 @@ export function PropagationTable({ run, table, at }: { run: RunData; table: Page
             {rows.map((row, index) =>
               typeof row === 'string' ? (
                 <tr key={row}>
-                  <th scope="row">
+                  <th scope="row" className={row === selected ? 'followed' : undefined}>
                     {row}
                     <ClockSkew skew={sampleAt(run.clockSkews[row] ?? [], at)} />
                   </th>

@@ -16,9 +16,9 @@ import {
   getClock,
   getSelectedNode,
   isAtAbnormalEnd,
+  listPlayTabs,
   type PlayFeedback,
   type PlayState,
-  playTabs,
   type RunSummary,
 } from './state.ts'
 
@@ -104,7 +104,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
       return { ...play, viewer: viewer && reduceViewer(viewer, { kind, by: action.by }) }
     }
     case 'play-tab':
-      return { ...play, tab: cycle(playTabs, play.tab, action.by) ?? play.tab }
+      return { ...play, tab: cycle(listPlayTabs(play), play.tab, action.by) ?? play.tab }
     default:
       return { ...play, picker: picker?.kind === 'editor' ? reduceEditor(picker, action) : picker }
   }
@@ -162,6 +162,7 @@ function showTrace(
   const viewer = previous ? updateLiveViewer(previous, trace, at) : createLiveViewer(trace, at)
   const next: PlayState = { ...play, viewer, shown: { plan, revision } }
   if (isAtAbnormalEnd(next)) next.isPlaying = false
+  if (!listPlayTabs(next).includes(next.tab)) next.tab = 'Cluster'
   if (before)
     next.feedback = {
       kind: 'reloaded',

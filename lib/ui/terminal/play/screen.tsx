@@ -14,7 +14,7 @@ import { listClusterBindings } from './keys.ts'
 import { ErrorPane, Feedback } from './messages.tsx'
 import { RecentActions, TabPanes } from './panes.tsx'
 import { PickerPane } from './picker-pane.tsx'
-import { getClock, hasError, isClockRunning, type PlayState, playTabs } from './state.ts'
+import { getClock, hasError, isClockRunning, listPlayTabs, type PlayState } from './state.ts'
 import { formatClusterStatus, formatFaultList, listFaultLabels } from './status.ts'
 
 const minRowsForHistory = 22
@@ -36,7 +36,7 @@ export function PlayScreen({ state }: { state: AppState }) {
   return (
     <Screen title={columns < 60 ? `Play ${task.number}` : title} status={formatClock(play, theme)}>
       <Box height={1} flexShrink={0} justifyContent="space-between" paddingRight={1} overflowY="hidden">
-        <Tabs names={playTabs} selected={play.tab} />
+        <Tabs names={listPlayTabs(play)} selected={play.tab} />
         {(columns >= 80 || isScreenReader) && (
           <Text>{paint('quiet', isReference ? 'reference solution' : 'your program')}</Text>
         )}

@@ -4,11 +4,12 @@ import type { Grader } from '../../../grading/grade/grader.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { listLogs } from '../../text/logs.ts'
 import type { ClusterStatus } from '../../viewer/live.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import type { Picker } from './picker.ts'
 
-export const playTabs = ['Cluster', 'Table', 'Network', 'Messages', 'Logs', 'Actions'] as const
+const playTabs = ['Cluster', 'Table', 'Network', 'Messages', 'Logs', 'Actions'] as const
 
 export type PlaygroundSetup = {
   task: Task
@@ -79,6 +80,11 @@ export function openPlayground(setup: PlaygroundSetup, from: PlayState['from']):
     picker: setup.isStub && !setup.isReference ? { kind: 'stub', index: 0 } : undefined,
     history: [],
   }
+}
+
+/** Logs appears once the program has logged something. */
+export function listPlayTabs({ viewer }: PlayState) {
+  return playTabs.filter((tab) => tab !== 'Logs' || (viewer && listLogs(viewer.network).length > 0))
 }
 
 export function getProgramFile({ isReference, ownFile, referenceFile }: PlayState): string {

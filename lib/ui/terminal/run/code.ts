@@ -27,7 +27,7 @@ export function describeMissingCode(run: RunState): string {
 
 const unavailableMessages: Record<Extract<CodeRecording, { kind: 'unavailable' }>['reason'], string> = {
   'unsupported-language':
-    "Executed lines and variables are available only for TypeScript and JavaScript programs that run in the simulator. The Logs tab shows your program's output.",
+    'Executed lines and variables are available only for TypeScript and JavaScript programs that run in the simulator. If your program prints anything, a Logs tab shows it.',
   'program-changed':
     'Your program has changed and no longer produces this run. Grade it again to step through the new code.',
   'too-large':

@@ -1,4 +1,5 @@
-import type { CheckResult } from '../../../grading/grade/report.ts'
+import { isDeepStrictEqual } from 'node:util'
+import type { CheckResult, Diagnosis } from '../../../grading/grade/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { failedChecks } from '../../text/report/check-text.ts'
 import { createCrashCheck } from '../../viewer/crash-check.ts'
@@ -54,15 +55,30 @@ export function isSameRun(a: RunIdentity, b: RunIdentity | undefined): boolean {
   return a.scenario === b?.scenario && a.seed === b?.seed
 }
 
-function findCounterexample(state: RunState, check: CheckResult): Failure | undefined {
-  const { completed, smallest, outcome } = state
-  const original = completed.find((run) => isSameRun(run, check))?.trace
-  const shrunk = isSameRun(check, smallest?.trace.plan) ? smallest?.trace : undefined
-  const wasShrunk = check.shrunkFrom !== undefined || check.id === smallest?.check?.id
-  const trace = wasShrunk ? (shrunk ?? original) : (original ?? shrunk)
+/** The report's diagnosis, if it was made on the failure on display. A rerun of the same plan is the same run. */
+export function getDiagnosis(run: RunState): Diagnosis | undefined {
+  const [diagnosis] = getReport(run)?.mistakes ?? []
+  const check = run.viewer?.explanation?.check
+  if (diagnosis === undefined || check === undefined) return undefined
+  // A fatal error's diagnosis also explains the checks that failed in its run.
+  const isSameCheck = (diagnosis.check ?? check.id) === check.id
+  return isSameCheck && isDeepStrictEqual(run.viewer?.network.trace.plan, run.smallest?.trace.plan)
+    ? diagnosis
+    : undefined
+}
+
+/** Pairs a check with the run that its steps describe. */
+function findCounterexample(
+  { completed, smallest, outcome }: RunState,
+  check: CheckResult,
+): Failure | undefined {
   // Until the report arrives, `check` describes the original run.
-  const shrunkCheck = outcome.kind === 'running' && trace === shrunk ? smallest?.check : undefined
-  return trace && { check: shrunkCheck ?? check, trace }
+  if (outcome.kind === 'running' && smallest?.check?.id === check.id)
+    return { check: smallest.check, trace: smallest.trace }
+  const trace = [smallest, ...completed]
+    .map((run) => run?.trace)
+    .find((other) => isSameRun(check, other?.plan) && !check.shrunkFrom === !other?.plan.shrunkFrom)
+  return trace && { check, trace }
 }
 
 function listCrashes(run: RunState): Failure[] {

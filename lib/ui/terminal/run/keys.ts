@@ -102,8 +102,7 @@ const toggleRounds = bindAction('table-mode', 'Switch the table between nodes an
 
 const showRerun = bindAction('show-rerun', 'Show the rerun: how your edit changed the failing run', {
   label: 'rerun',
-  enabled: ({ run }) =>
-    run?.rerun?.previous !== undefined || 'No failing run has changed since the last grading.',
+  enabled: ({ run }) => run?.rerun?.isChangedRerun || 'No failing run has changed since the last grading.',
 })
 
 function listSeekActions(run: RunState | undefined): KeyBinding[] {
@@ -111,7 +110,7 @@ function listSeekActions(run: RunState | undefined): KeyBinding[] {
   return [
     bindAction({ kind: 'clock', to: 'first' }, 'Go to the start of the run', { enabled: hasViewer }),
     bindAction({ kind: 'clock', to: 'last' }, 'Go to the end of the run', { enabled: hasViewer }),
-    bindAction('go-to-violation', 'Go to the violation', { enabled: showsFailure }),
+    bindAction('go-to-violation', 'Go to the step that shows the bug', { enabled: showsFailure }),
     ...steps.map((_, step) => bindAction({ kind: 'go-to-step', step }, `Go to step ${step + 1}`)),
   ]
 }

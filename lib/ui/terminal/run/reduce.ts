@@ -110,6 +110,9 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
       const view = getCodeView(run)
       return viewer && view ? { ...run, isPinned: true, viewer: reduceCode(viewer, view, action) } : run
     }
+    case 'step':
+      if (getActiveTab(run) === 'Why') return reduceRun(run, { kind: 'explanation-step', by: action.by })
+      return viewer ? { ...run, isPinned: true, viewer: reduceViewer(viewer, action) } : run
     default:
       return viewer ? { ...run, isPinned: true, viewer: reduceViewer(viewer, action) } : run
   }
@@ -176,9 +179,11 @@ function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, aut
   const smallest = featuredRun && { trace: featuredRun, check: run.smallest?.check }
   const graded: RunState = { ...run, smallest, outcome: { kind: 'graded', report } }
   const [failure] = listFailures(graded)
-  const { explanation, previous } = run.viewer ?? {}
+  const { explanation, isChangedRerun } = run.viewer ?? {}
   // A fixed run stays on display only if the learner is using it and nothing else fails.
-  const keepsViewer = explanation ? run.isPinned || previous : run.isPinned && previous && !failure
+  const keepsViewer = explanation
+    ? run.isPinned || isChangedRerun
+    : run.isPinned && isChangedRerun && !failure
   const trace = failure?.trace ?? featuredRun
   if (keepsViewer || !trace) return graded
   const viewer = createViewer(trace, failure?.check, { autoplay: autoplay && !report.debrief })

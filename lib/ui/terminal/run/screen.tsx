@@ -1,4 +1,6 @@
 import { Box } from 'ink'
+import { useMemo } from 'react'
+import { rewindToStep } from '../../viewer/rewind.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 import { Screen } from '../components/screen.tsx'
 import { Tabs } from '../components/tabs.tsx'
@@ -7,32 +9,32 @@ import { useWindowSize } from '../hooks/use-window-size.ts'
 import type { AppState } from '../state.ts'
 import { DetailsPane, SolutionPanes } from './overlays.tsx'
 import { PlaybackBar } from './playback-bar.tsx'
-import { getActiveTab, getReport, isProblemRun, listTabs, minSplitColumns, type RunState } from './state.ts'
+import { getActiveTab, getReport, isProblemRun, listTabs, type RunState } from './state.ts'
 import { formatStatus, RerunLine, RunStrip } from './status.tsx'
 import { ChecksPane } from './tabs/checks.tsx'
 import { CodePanes } from './tabs/code.tsx'
 import { DebriefView } from './tabs/debrief.tsx'
-import { BodiesPane, LogsPane, MessagesPane } from './tabs/messages.tsx'
+import { LogsPane, MessagesPane } from './tabs/messages.tsx'
 import { hasPlot, NetworkPane, NodePane, TablePane } from './tabs/network.tsx'
 import { WhyPane } from './tabs/why.tsx'
 
-/** Leaves 60 columns for text inside the pane's border. */
+/** From this width, Why stays on the left and the other tabs share the right. */
+const minSplitColumns = 120
+/** Leaves 60 columns inside the border. */
 const minWhyColumns = 64
 const minTimelineRows = 18
-/** The rows around the panes: the title, the tabs, the playback bar and the footer. */
-const frameRows = 6
 /** The rows that the screen needs, besides one per node, to fit the network below the table. */
 const minStackedRows = 30
 
-export function RunScreen({
-  state: { run, task, example, isScreenReader, baseFolder },
-}: {
-  state: AppState
-}) {
+export function RunScreen({ state }: { state: AppState }) {
+  const { task, example, isScreenReader, baseFolder } = state
   const theme = useTheme()
   const { columns, rows } = useWindowSize()
-  if (!run) return null
-  const { viewer, overlay } = run
+  const selection = state.run?.viewer
+  const viewer = useMemo(() => selection && rewindToStep(selection), [selection])
+  if (!state.run) return null
+  const run = { ...state.run, viewer }
+  const { overlay } = run
   const name = isProblemRun(run) ? 'The problem' : task?.task.title
   const otherTitle = example ? `${run.task} Example: ${example.mistake.title}` : `Test of ${run.task}`
   const title = task ? `${task.task.number} ${name}` : otherTitle
@@ -63,7 +65,12 @@ export function RunScreen({
     )
   const isWhyActive = !viewer || (tab === 'Why' && !overlay)
   const hasSidebar = isSplit && tabs.includes('Why')
-  const tabWidth = hasSidebar ? Math.min(Math.round(columns * 0.6), columns - minWhyColumns) : columns
+  // Why spreads across the screen if it has no network or messages to show next to it.
+  const hasTabPanes =
+    viewer && (!isWhyActive || (isSplit && (hasPlot(viewer) || viewer.diagram.rows.length > 0)))
+  const showsSteps = (isWhyActive || hasSidebar) && viewer?.explanation !== undefined
+  const showsClock = showsSteps || overlay || (hasTabPanes && tab !== 'Checks')
+  const tabWidth = hasSidebar ? columns - Math.max(minWhyColumns, Math.round(columns * 0.4)) : columns
   return (
     <Screen title={title} status={status}>
       {(viewer || run.outcome.kind === 'running') && tabBar}
@@ -72,30 +79,22 @@ export function RunScreen({
         {(isWhyActive || hasSidebar) && (
           <WhyPane run={run} isFocused={isWhyActive} isSidebar={isSplit} baseFolder={baseFolder} />
         )}
-        {viewer && (!isWhyActive || isSplit) && (
+        {hasTabPanes && (
           <Box flexDirection="column" width={tabWidth}>
-            {overlay ? (
-              <DetailsPane viewer={viewer} />
-            ) : (
-              <TabPanes run={run} viewer={viewer} isSplit={isSplit} width={tabWidth} />
-            )}
+            {overlay ? <DetailsPane viewer={viewer} /> : <TabPanes run={run} viewer={viewer} />}
           </Box>
         )}
       </Box>
-      {viewer && rows >= minTimelineRows && <PlaybackBar viewer={viewer} />}
+      {viewer && showsClock && rows >= minTimelineRows && <PlaybackBar viewer={viewer} />}
     </Screen>
   )
 }
 
-type TabPanesProps = { run: RunState; viewer: RunViewerState; isSplit: boolean; width: number }
-
 /** The active tab, plus a related pane if there's space. Why has its own column, so it gets an overview here. */
-function TabPanes({ run, viewer, isSplit, width }: TabPanesProps) {
+function TabPanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
   const { rows } = useWindowSize()
   const tab = getActiveTab(run)
-  const network = hasPlot(viewer) && (
-    <NetworkPane viewer={viewer} isFocused={tab === 'Network'} canCompare={isSplit} />
-  )
+  const network = hasPlot(viewer) && <NetworkPane viewer={viewer} isFocused={tab === 'Network'} />
   switch (tab) {
     case 'Debrief':
       return null
@@ -122,15 +121,8 @@ function TabPanes({ run, viewer, isSplit, width }: TabPanesProps) {
           {(!network || rows >= minTimelineRows) && <NodePane viewer={viewer} />}
         </>
       )
-    case 'Messages': {
-      const height = rows - frameRows - (run.rerun ? 1 : 0)
-      return (
-        <>
-          <MessagesPane viewer={viewer} isFocused hasSelection />
-          <BodiesPane viewer={viewer} space={{ width, height }} />
-        </>
-      )
-    }
+    case 'Messages':
+      return <MessagesPane viewer={viewer} isFocused hasSelection />
     case 'Code':
       return <CodePanes run={run} viewer={viewer} />
     case 'Logs':

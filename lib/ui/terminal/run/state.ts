@@ -3,15 +3,13 @@ import type { Debrief } from '../../../grading/lesson/lesson.ts'
 import type { ProblemProgram } from '../../../grading/lesson/run-problem.ts'
 import type { CodeRecording } from '../../../runtime/sandbox/recording/code-recording.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { listLogs } from '../../text/logs.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
 
 /** The problem's run has only these, because the others would show the internals of our solution. */
 const problemTabs = ['Why', 'Table', 'Network', 'Messages'] as const
 const runTabs = [...problemTabs, 'Code', 'Logs', 'Checks'] as const
 export type RunTab = 'Debrief' | (typeof runTabs)[number]
-
-/** From this width, Why stays on the left and the other tabs share the right. */
-export const minSplitColumns = 120
 
 /** The progress and result of grading, and the run on display. */
 export type RunState = {
@@ -78,11 +76,14 @@ export function getGrading(run: RunState | undefined): RunState | undefined {
   return run?.outcome.kind === 'problem' ? run.outcome.grading : run
 }
 
-/** After a pass, Why appears only to explain a missed star. */
+/** After a pass, Why appears only to explain a missed star. Logs appears if the run has any. */
 export function listTabs(run: RunState): readonly RunTab[] {
   if (isProblemRun(run)) return problemTabs
-  if (!getDebrief(run)) return runTabs
-  return ['Debrief', ...runTabs.filter((tab) => (tab === 'Why' ? run.viewer?.explanation : run.viewer))]
+  const tabs = runTabs.filter(
+    (tab) => tab !== 'Logs' || (run.viewer && listLogs(run.viewer.network).length > 0),
+  )
+  if (!getDebrief(run)) return tabs
+  return ['Debrief', ...tabs.filter((tab) => (tab === 'Why' ? run.viewer?.explanation : run.viewer))]
 }
 
 /** Until the learner picks a tab, a pass opens on Debrief, a failure on Why, and everything else on Table. */

@@ -1,4 +1,4 @@
-import { findCauseStep, type Step } from '../../../grading/checks/steps.ts'
+import { findCauseStep, getSubject, type Step } from '../../../grading/checks/steps.ts'
 import type { CheckResult } from '../../../grading/grade/report.ts'
 import { valueKey } from '../../../simulator/protocol/message.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
@@ -6,19 +6,20 @@ import type { FocusedLink, NetworkView } from '../network/network.ts'
 import type { PropagatedValue } from '../propagation/propagation.ts'
 import type { DiagramAnchor } from '../space-time/diagram.ts'
 
-/** A step, with the node and link to highlight for it. */
+/** A step, with the time, node, link and value that selecting it shows. */
 export type ExplanationStep = {
   text: string
   at: number
   node: string | undefined
   focus: FocusedLink | undefined
+  value: PropagatedValue | undefined
 }
 
 export type FailureExplanation = {
   check: CheckResult
   steps: ExplanationStep[]
   /** When the run broke the rule, with the node, link and index of the step that caused it. */
-  violation: ExplanationStep & { step: number | undefined }
+  violation: Omit<ExplanationStep, 'value'> & { step: number | undefined }
   /** The value to follow through the run, if the failure is about one. */
   value: PropagatedValue | undefined
 }
@@ -26,12 +27,18 @@ export type FailureExplanation = {
 export function buildExplanation(check: CheckResult, network: NetworkView): FailureExplanation {
   const { steps = [], at = network.trace.end.at } = check
   const cause = findCauseStep(steps)
-  const value = [check, cause, ...steps]
-    .map((source) => network.propagation.values.find(({ value }) => value === source?.value))
-    .find(Boolean)
+  const value =
+    [check, cause, ...steps].map((source) => findNamedValue(source, network)).find(Boolean) ??
+    (cause && findCarriedValue(cause, network))
   return {
     check,
-    steps: steps.map((step) => ({ text: step.text, at: step.at, node: step.node, focus: getFocus(step) })),
+    steps: steps.map((step) => ({
+      text: step.text,
+      at: step.at,
+      node: findActor(step, network),
+      focus: getFocus(step),
+      value: findNamedValue(step, network) ?? findStepWrite(step, network, value) ?? value,
+    })),
     violation: {
       text: check.message,
       // A missing action can't be drawn before it was due.
@@ -40,7 +47,7 @@ export function buildExplanation(check: CheckResult, network: NetworkView): Fail
       focus: cause && getFocus(cause),
       step: cause && steps.indexOf(cause),
     },
-    value: value ?? (cause && findCarriedValue(cause, network)),
+    value,
   }
 }
 
@@ -51,6 +58,26 @@ export function getDiagramAnchors({ steps, violation }: FailureExplanation): Dia
 
 function getFocus({ kind, link }: Step): FocusedLink | undefined {
   return link && { ...link, unsent: kind === 'missing' }
+}
+
+/** A step can blame the other end of its message, but its text and its source line describe the node that acted. */
+function findActor({ eventId = -1, node }: Step, { trace }: NetworkView): string | undefined {
+  const event = trace.events[eventId]
+  return (event && getSubject(event).node) ?? node
+}
+
+function findNamedValue(source: Pick<Step, 'value'> | undefined, { propagation }: NetworkView) {
+  return propagation.values.find(({ value }) => value === source?.value)
+}
+
+/** The value that the step's client request wrote. A merge writes several, of which `preferred` comes first. */
+function findStepWrite(
+  { eventId = -1 }: Step,
+  { propagation }: NetworkView,
+  preferred: PropagatedValue | undefined,
+): PropagatedValue | undefined {
+  const writes = propagation.values.filter(({ written }) => written?.eventId === eventId)
+  return writes.find((write) => write === preferred) ?? writes[0]
 }
 
 /** The first tracked value in the message that a step points at. */

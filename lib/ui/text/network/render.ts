@@ -119,7 +119,7 @@ function drawEdges(
       drawTransmission(transmission, 'used', 'good')
       usedMarkers.add('delivered')
     }
-  const directedLinks = links.flatMap(({ from, to }) => [
+  const directedLinks = network.shape.edges.flatMap(([from, to]) => [
     { from, to },
     { from: to, to: from },
   ])
@@ -176,10 +176,11 @@ function drawEdges(
   return usedMarkers
 }
 
-/** A live graph also draws a small full mesh, which would otherwise go blank whenever it moves on to a new value. */
-function listDrawnLinks({ shape: { edges, order }, isLive }: NetworkView): Link[] {
+/** Also draws a small full mesh that is in use, which would otherwise be blank until the selected value is sent. */
+function listDrawnLinks({ shape: { edges, order }, index, isLive }: NetworkView): Link[] {
   const isSmallMesh = edges.length === 0 && (order.length * (order.length - 1)) / 2 <= maxExtraEdges
-  if (!isLive || !isSmallMesh) return edges.map(([from, to]) => ({ from, to }))
+  if (!isSmallMesh || (!isLive && index.serverMessages.length === 0))
+    return edges.map(([from, to]) => ({ from, to }))
   return order.flatMap((from, index) => order.slice(index + 1).map((to) => ({ from, to })))
 }
 

@@ -31,7 +31,7 @@ export function foldPropagation(): TraceFold<Propagation> {
     switch (event.kind) {
       case 'send':
         for (const value of findWrittenValues(event, plan)) {
-          track(value).written ??= { at, node: event.dest, client: event.src }
+          track(value).written ??= { at, node: event.dest, client: event.src, eventId: event.id }
           recordChange(at)
         }
         break

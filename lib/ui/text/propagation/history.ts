@@ -59,12 +59,15 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
     createEvent(from, 'warn', 'partition', `"${name}" began`),
     createEvent(to, 'warn', 'partition', `"${name}" healed`),
   ])
-  const deliveries = network.propagation.nodes.flatMap((node) => {
-    const [first] = value.presence.get(node) ?? []
-    if (first && first.from <= at)
-      return first.hops === 0
-        ? createEvent(first.from, 'accent', 'written', `to ${node} by ${first.source ?? node}`)
-        : createEvent(first.from, 'good', 'delivered', `from ${first.source} to ${node}`)
+  // Events that share a time stay in this order: a node stores a value before it forwards it.
+  const arrivals = [...value.presence].flatMap(([node, [first]]) => {
+    if (first === undefined) return []
+    return first.hops === 0
+      ? createEvent(first.from, 'accent', 'written', `to ${node} by ${first.source ?? node}`)
+      : createEvent(first.from, 'good', 'delivered', `from ${first.source} to ${node}`)
+  })
+  const drops = network.propagation.nodes.flatMap((node) => {
+    if (value.presence.get(node)?.some(({ from }) => from <= at)) return []
     const dropped = listInbound(network, node, at, value.written?.at).findLast(
       (message) => message.drops.length > 0 && carriesValue(network, message, value),
     )
@@ -79,7 +82,7 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
       createEvent(change.at, change.state === 'up' ? 'good' : 'bad', change.state, node),
     ),
   )
-  return [...partitions, ...faults, ...deliveries]
+  return [...partitions, ...faults, ...arrivals, ...drops]
 }
 
 /** A write to a key and, if no node holds it at time `at`, the removal of its last copy. */

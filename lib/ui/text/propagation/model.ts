@@ -9,7 +9,7 @@ export type TableCursor = {
   value?: PropagatedValue | undefined
   /** Replaces `value` in a membership table. */
   member?: string | undefined
-  /** Set once the clock reaches a failure. `missing` is the value that `node` should have had by then. */
+  /** Set once the clock reaches a failure or its cause. `missing` is the value that `node` should have by `at`. */
   failure?: { at: number; check: string; node: string; missing: PropagatedValue | undefined } | undefined
 }
 
@@ -49,8 +49,11 @@ export type PropagationModel = {
   summary: string
   /** Says what the columns and the text in the cells stand for. */
   caption: string
-  /** Headings for the number of up-to-date cells in each row and in each column. */
-  totals: { row: string; column: string }
+  /**
+   * Headings for the number of up-to-date cells in each row and in each column. `outOf` is the summary's denominator,
+   * if it leaves out the columns that aren't written yet.
+   */
+  totals: { row: string; column: string; outOf?: number }
   isUpToDate(node: string, column: number): boolean
   getCell(node: string, column: number): PropagationCell
   /** In any order. May include events after the clock. */

@@ -96,7 +96,7 @@ function formatCells(
 
 function formatCounters(node: string, { network, model, layout, cursor }: TableContext): string[] {
   const count = model.columns.filter((_, column) => model.isUpToDate(node, column)).length
-  const total = `${count}/${model.columns.length}`
+  const total = `${count}/${model.totals.outOf ?? model.columns.length}`
   if (layout.counters.length <= 1) return [total]
   const { sent, duplicates } = countTraffic(network, node, cursor.at)
   return [total, String(sent), String(duplicates)]

@@ -22,7 +22,7 @@ export type PropagatedValue = {
   /** Set for structured state, such as a store entry. `value` is then its ID and label. */
   record?: ReplicaRecord | undefined
   /** Absent if no client wrote the value. */
-  written?: { at: number; node: string; client: string }
+  written?: { at: number; node: string; client: string; eventId: number }
   presence: Map<string, PresenceInterval[]>
 }
 

@@ -152,7 +152,7 @@ export function buildStoreModel(
     caption: 'keys, and the value that each node holds',
     listEvents: (column) =>
       keys[column]?.writes.flatMap((write) => listWriteEvents(network, write, at)) ?? [],
-    totals: { row: 'in sync', column: 'reach' },
+    totals: { row: 'in sync', column: 'reach', outOf: written.length },
     isUpToDate,
     getCell,
     describeCell,

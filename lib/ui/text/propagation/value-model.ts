@@ -4,7 +4,7 @@ import { pluralize } from '../text.ts'
 import { describeDelivery, findRemoval, formatShortTime, getOriginTime } from './describe.ts'
 import { listValueEvents } from './history.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
-import { formatValueLabel, type PropagatedValue, presenceAt, valuesAt } from './propagation.ts'
+import { formatValueLabel, healthAt, type PropagatedValue, presenceAt, valuesAt } from './propagation.ts'
 import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from './traffic.ts'
 
 const latencyWidth = '999 ms'.length
@@ -56,11 +56,11 @@ export function buildValueModel(
       )
       return `All nodes agree on ${agreed.length} of ${pluralize(written.length, 'value')}`
     }
-    // The newest values are the likeliest to be missing.
-    const newestFirst = written.toReversed()
-    const complete = nodes.filter((node) => newestFirst.every((value) => presenceAt(value, node, at)))
-    const verb = complete.length === 1 || nodes.length === 1 ? 'has' : 'have'
-    return `${complete.length} of ${pluralize(nodes.length, 'node')} ${verb} every value${written.length < values.length ? ' so far' : ''}`
+    // This counts values, because in steady traffic every node lacks the newest one.
+    const running = nodes.filter((node) => healthAt(network.propagation, node, at) !== 'down')
+    const spread = written.filter((value) => running.every((node) => presenceAt(value, node, at)))
+    const count = `${running.length === 0 ? 0 : spread.length} of ${pluralize(written.length, 'value')}`
+    return `${count}${written.length < values.length ? ' so far' : ''} on ${running.length < nodes.length ? 'all running' : 'all'} nodes`
   }
 
   return {
@@ -74,7 +74,7 @@ export function buildValueModel(
     summary: summarize(),
     caption: 'values, and their time to reach each node',
     listEvents: (column) => listValueEvents(network, getValue(column), at),
-    totals: { row: 'has', column: 'reach' },
+    totals: { row: 'has', column: 'reach', outOf: written.length },
     isUpToDate: (node, column) => presenceAt(getValue(column), node, at) !== undefined,
     getCell,
     describeCell: (node, column, arrow) => describeDelivery(network, getValue(column), { node, at, arrow }),

@@ -95,18 +95,19 @@ export function buildPropagationView(
     [up, countNodes(before)],
     [down, countNodes(after)],
   ]
-  const overflow = [
-    formatOverflow(model.noun, ...hiddenColumns),
-    formatOverflow('node', ...hiddenNodes),
-    // A live table shares its row with the network, and has a tab of its own for the counters.
-    network.isLive ? '' : formatHidden(listHiddenCounters(model, layout)),
-  ]
-    .filter(Boolean)
-    .join('  ')
-  const cutsSummary = network.isLive && stringWidth(`${model.summary}  ${overflow}`) > width
+  // A live table shares its row with the network, and has a tab of its own for the counters.
+  const hiddenCounters = network.isLive ? '' : formatHidden(listHiddenCounters(model, layout))
+  const join = (...parts: string[]) => parts.filter(Boolean).join('  ')
+  const arrows = formatOverflow(undefined, ...hiddenColumns, ...hiddenNodes)
+  const named = join(formatOverflow(model.noun, ...hiddenColumns), formatOverflow('node', ...hiddenNodes))
+  // The summary matters more than the names, unless it can't be saved anyway.
+  const overflow =
+    [join(named, hiddenCounters), join(arrows, hiddenCounters), arrows || hiddenCounters].find(
+      (text) => stringWidth(join(model.summary, text)) <= width,
+    ) ?? join(arrows, hiddenCounters)
   return {
     summary: model.summary,
-    overflow: cutsSummary ? formatOverflow(undefined, ...hiddenColumns, ...hiddenNodes) : overflow,
+    overflow,
     caption,
     table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
     notes: hasNotes
@@ -128,7 +129,8 @@ function appendHistory(
   if (selection.length === 0 || !(hasSpace || canAbbreviate)) return selection
   const label = model.columns[model.focusColumn]?.label
   const events = listEventsUntil(model.listEvents(model.focusColumn), at)
-  if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas, failure)]
+  const verdict = failure && failure.at <= at ? failure : undefined
+  if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas, verdict)]
   if (events.length === 0) return selection
   const steps = events.map((event) => `${paint(event.tone, event.label)} ${formatExactTime(event.at)}`)
   const join = (parts: string[]) =>

@@ -1,6 +1,6 @@
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
-import { getSelectedRow, getStepIndex, type RunViewerState, seek } from '../state.ts'
+import { getSelectedRow, getStepIndex, type RunViewerState, seek, selectStep } from '../state.ts'
 import { listVariables } from './variables.ts'
 import { type CodeView, findLastChange, findTrigger, getTriggerEvent } from './view.ts'
 
@@ -40,16 +40,10 @@ export function goToSelectedMessage(viewer: RunViewerState): RunViewerState {
   return goToSender(viewer, viewer.network.index.sent[message ?? -1]?.event)
 }
 
-/** Selects the code behind the selected step of the explanation or, if it has no event, its node and time. */
+/** Selects the step of the explanation that happened last, and with it the code behind that step. */
 export function goToExplanationStep(viewer: RunViewerState): RunViewerState {
-  // Stepping back through the code can move the clock to before the first step.
-  const index = getStepIndex(viewer) ?? 0
-  const step = viewer.explanation?.check.steps?.[index]
-  if (step === undefined) return viewer
-  const event = findTrigger(viewer.network, step.eventId)
-  const moved = event ? goToEvent(viewer, event) : seek(viewer, step.at, index, step.node)
   // In a short window, a selected variable would hide the source.
-  return { ...moved, step: index, variable: undefined }
+  return { ...selectStep(viewer, getStepIndex(viewer) ?? 0), variable: undefined }
 }
 
 function goToStep(
@@ -72,5 +66,5 @@ function goToEvent(viewer: RunViewerState, event: TraceEvent): RunViewerState {
   const actor = 'src' in event ? (event.kind === 'send' ? event.src : event.dest) : undefined
   const node = 'node' in event ? event.node : actor
   if (node === undefined || isClient(node)) return seek(viewer, event.at)
-  return { ...seek(viewer, event.at, undefined, node), code: { eventId: event.id } }
+  return { ...seek(viewer, event.at, node), code: { eventId: event.id } }
 }

@@ -1,8 +1,9 @@
+import { basename } from 'node:path'
 import type { CodeLine, CodeRecording, CodeStep } from '../../../runtime/sandbox/recording/code-recording.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { NetworkView } from '../../text/network/network.ts'
-import { getStepIndex, type RunViewerState } from '../state.ts'
+import type { RunViewerState } from '../state.ts'
 import { findChangingLine } from './mentions.ts'
 
 /** The selected node's code at the clock. */
@@ -31,10 +32,12 @@ export function buildCodeView(
   const sources = Object.fromEntries(
     Object.entries(recording.sources).map(([file, text]) => [file, text.trimEnd().split('\n')]),
   )
+  const source = viewer.explanation?.check.steps?.[viewer.step ?? -1]?.source
   const line =
     code?.line ??
     (step && code?.changed !== undefined ? findChangingLine(sources, step, code.changed) : undefined) ??
     step?.sends.find(isTarget)?.line ??
+    step?.lines.find(({ file, line }) => line === source?.line && basename(file) === basename(source.file)) ??
     step?.caught[0]?.line ??
     step?.lines[0]
   return {
@@ -45,11 +48,21 @@ export function buildCodeView(
   }
 }
 
-/** Several steps can share a time, so the explanation's selected step breaks the tie. */
-function findExplainedEvent(viewer: RunViewerState): number | undefined {
-  const step = viewer.explanation?.check.steps?.[getStepIndex(viewer) ?? -1]
-  const event = findTrigger(viewer.network, step?.eventId)
-  return event?.at === viewer.at ? event.id : undefined
+/**
+ * The event behind the selected step. A step without one, such as "n1 never sent it", continues the node's previous
+ * step, unless time has passed since then.
+ */
+function findExplainedEvent({
+  explanation,
+  step = -1,
+  network,
+  at,
+  node,
+}: RunViewerState): number | undefined {
+  const explained = explanation?.check.steps
+    ?.slice(0, step + 1)
+    .findLast((other) => other.eventId !== undefined && other.at === at && other.node === node)
+  return findTrigger(network, explained?.eventId)?.id
 }
 
 /**

@@ -96,7 +96,7 @@ describe('limitsLatency', () => {
       createSender(50, (message) => (message === 1002 ? 540 : 0)),
       load,
     )
-    expect(applyRule(limitsLatency, run)).toMatchObject({ actual: { medianMs: 60, maxMs: 600 }, at: 20 })
+    expect(applyRule(limitsLatency, run)).toMatchObject({ actual: { medianMs: 60, maxMs: 600 }, at: 620 })
   })
 
   it('measures from the request, even if all nodes reveal the value simultaneously', () => {

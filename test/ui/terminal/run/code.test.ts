@@ -151,7 +151,7 @@ describe('navigation', () => {
 describe('the Code tab', () => {
   it('marks the executed lines of every file, and folds the rest', async () => {
     const frame = await (await render()).press(':step 1', ':code')
-    expect(frame).toMatch(/Why {2}Table {2}Network {2}Messages \[Code] Logs {2}Checks/)
+    expect(frame).toMatch(/Why {2}Table {2}Network {2}Messages \[Code] Checks/)
     expect(frame).toMatch(/n1 received from c\d: broadcast 42.*… \d+ lines.*42▌ seen.add.*forward.ts/s)
     expect(frame).toMatch(/▸ {2}2▌ +node.send\(peer, body\) +ran 2 times.*sent \w+ 42 to n., n./s)
   })
@@ -192,7 +192,7 @@ describe('the Code tab', () => {
   it('shows the source or the variables in the smallest window', async () => {
     const { press } = await render({ columns: 40, rows: 12 })
     const frames = [await press(':code'), await press('v')]
-    expect(frames[0]).toMatch(/\[Code] 5 of 7.*▸ 43▌ try/s)
+    expect(frames[0]).toMatch(/\[Code] 5 of 6.*▸ 43▌ try/s)
     expect(frames[1]).toContain('▸ seen = Set(2) { 42, 43 }')
     for (const line of frames.join('\n').split('\n')) expect(stringWidth(line)).toBeLessThanOrEqual(40)
   })

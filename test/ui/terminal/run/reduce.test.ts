@@ -1,6 +1,8 @@
 import { assert, expect, it } from 'vitest'
 import type { GradeEvent } from '../../../../lib/grading/grade/grade-event.ts'
+import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { type RunAction, reduceRun, startRun } from '../../../../lib/ui/terminal/run/reduce.ts'
+import { listTabs } from '../../../../lib/ui/terminal/run/state.ts'
 import { failedChecks } from '../../../../lib/ui/text/report/check-text.ts'
 import { broadcast, floodTrace, line, ring } from '../../text/flood.ts'
 import { passedReport, violatedReport } from '../../text/report/reports.ts'
@@ -32,8 +34,31 @@ it('cycles through the other failures and runs', () => {
   expect(viewAfter(...failing, { kind: 'cycle-run', by: 1 })?.network.trace.plan.seed).toBe(4)
 })
 
-it('returns to the violation', () => {
-  expect(viewAfter(...failing, { kind: 'clock', to: 'last' }, { kind: 'go-to-violation' })?.at).toBe(40)
+it('returns to the step that shows the bug', () => {
+  expect(viewAfter(...failing, { kind: 'clock', to: 'last' }, { kind: 'go-to-violation' })).toMatchObject({
+    at: 20,
+    step: 3,
+  })
+})
+
+it('stops at the deadline after the last step, and returns from there', () => {
+  const forward: RunAction = { kind: 'step', by: 1 }
+  expect(viewAfter(...failing, forward, forward)).toMatchObject({ at: 40, step: undefined })
+  expect(viewAfter(...failing, forward, { kind: 'step', by: -1 })).toMatchObject({ at: 20, step: 3 })
+})
+
+it.each(['node', 'value'] as const)('deselects the step when the learner picks another %s', (kind) => {
+  expect(viewAfter(...failing, { kind, by: 1 })).toMatchObject({ at: 20, step: undefined })
+})
+
+it('has a Logs tab only for a run with logs', () => {
+  const silent = floodTrace(line(2), [])
+  const log = { kind: 'log', id: silent.events.length, at: silent.end.at, node: 'n1', text: 'hi' } as const
+  const hasLogsTab = (trace: Trace) =>
+    listTabs(toActions(gradeEvents(passedReport, trace)).reduce(reduceRun, startRun('1.1', 0))).includes(
+      'Logs',
+    )
+  expect([silent, { ...silent, events: [...silent.events, log] }].map(hasLogsTab)).toEqual([false, true])
 })
 
 it('plays a pass once, and again on request', () => {

@@ -61,10 +61,13 @@ describe('a failure', () => {
   })
 
   it('says that the run was shrunk', async () => {
-    const plan = { ...triangle.plan, shrunkFrom: { nodes: 6, requests: 1, faults: 0, messages: 7 } }
-    const { text } = await renderGraded([
-      [{ kind: 'done', report: violatedReport, featuredRun: { ...triangle, plan } }],
-    ])
+    const shrunkFrom = { nodes: 6, requests: 1, faults: 0, messages: 7 }
+    const plan = { ...triangle.plan, shrunkFrom }
+    const report = {
+      ...violatedReport,
+      checks: violatedReport.checks.map((check) => ({ ...check, shrunkFrom })),
+    }
+    const { text } = await renderGraded([[{ kind: 'done', report, featuredRun: { ...triangle, plan } }]])
     expect(text()).toContain('ring-of-6, shrunk to 3 nodes')
   })
 
@@ -110,11 +113,5 @@ describe('after a save', () => {
     ['now fails a different check.', [rerun(failed.map((check) => ({ ...check, id: 'other' }))), ...failing]],
   ])('says that the failing run %s', async (summary, events) => {
     expect((await renderGraded([failing, events])).text()).toContain(`The last failing run ${summary}`)
-  })
-
-  it('compares the runs side by side only in a wide window', async () => {
-    const attempts = [failing, [rerun([]), ...passing]]
-    expect(await (await renderGraded(attempts, wide)).press(':rerun')).toMatch(/Before your edit.*After/)
-    expect(await (await renderGraded(attempts)).press(':rerun')).not.toContain('Before')
   })
 })

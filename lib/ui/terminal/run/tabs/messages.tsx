@@ -9,12 +9,11 @@ import {
   renderDiagramHeader,
 } from '../../../text/space-time/playback.ts'
 import { layoutLogRows, renderLogHeader, renderLogRow } from '../../../viewer/logs.ts'
-import { renderMessagePreview } from '../../../viewer/message-bodies.ts'
 import { getHighlightStart, getSelectedRow, type RunViewerState } from '../../../viewer/state.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Plot } from '../../components/plot.tsx'
 import { ScrollText } from '../../components/scroll-view.tsx'
-import { type BoxSize, useBoxSize } from '../../hooks/use-box-size.ts'
+import { useBoxSize } from '../../hooks/use-box-size.ts'
 import { useTheme } from '../../hooks/use-theme.ts'
 
 type MessagesPaneProps = { viewer: RunViewerState; isFocused: boolean; hasSelection?: boolean }
@@ -26,7 +25,8 @@ export function MessagesPane({ viewer, isFocused, hasSelection = false }: Messag
   const { rows } = diagram
   const [ref, { width }] = useBoxSize()
   const since = getHighlightStart(viewer)
-  const row = hasSelection ? getSelectedRow(viewer) : -1
+  const citesEvent = viewer.explanation?.check.steps?.[viewer.step ?? -1]?.eventId !== undefined
+  const row = hasSelection || citesEvent ? getSelectedRow(viewer) : -1
   const selected = row === -1 ? undefined : row
   const style = { ...useTheme(), width, since, now: at, selected }
   const sentences = {
@@ -47,28 +47,9 @@ export function MessagesPane({ viewer, isFocused, hasSelection = false }: Messag
   )
 }
 
-/** The diagram's border and header. */
-const diagramFrameRows = 3
-const minBodyRows = 6
-
-/** Shows message bodies in the rows that the diagram leaves free. `space` is the size of both panes together. */
-export function BodiesPane({ viewer, space }: { viewer: RunViewerState; space: BoxSize }) {
-  const style = { ...useTheme(), width: space.width - 4, now: viewer.at }
-  const height = space.height - diagramFrameRows - layoutDiagramLines(viewer.diagram, style).length
-  if (height < minBodyRows) return null
-  return (
-    <Box height={height} flexShrink={0}>
-      <Pane title="Message bodies" isFocused={false}>
-        <Plot draw={(canvas) => renderMessagePreview(viewer, canvas)} />
-      </Pane>
-    </Box>
-  )
-}
-
 /** The console output of all nodes, scrolled to the clock. */
 export function LogsPane({ viewer }: { viewer: RunViewerState }) {
   const { network } = viewer
-  const logCount = listLogs(network).length
   const [ref, { width }] = useBoxSize()
   const rows = useMemo(() => (width > 0 ? layoutLogRows(network, width) : []), [network, width])
   const render = (style: RenderOptions) => ({
@@ -77,18 +58,12 @@ export function LogsPane({ viewer }: { viewer: RunViewerState }) {
       rows.slice(first, end).map((row) => renderLogRow(row, viewer, style)),
   })
   return (
-    <Pane title={`Logs (${logCount})`} isFocused>
+    <Pane title={`Logs (${listLogs(network).length})`} isFocused>
       <Box height={1} flexShrink={0} aria-hidden>
-        {logCount > 0 && <Plot draw={(canvas) => [renderLogHeader(canvas)]} />}
+        <Plot draw={(canvas) => [renderLogHeader(canvas)]} />
       </Box>
-      <Box ref={ref} flexGrow={1} flexBasis={0} justifyContent="center">
-        {logCount > 0 ? (
-          <ScrollText render={render} focusRow={rows.findLastIndex(({ at }) => at <= viewer.at)} />
-        ) : (
-          <Box alignSelf="center">
-            <Text>No logs in this run. Your program's console output appears here.</Text>
-          </Box>
-        )}
+      <Box ref={ref} flexGrow={1} flexBasis={0}>
+        <ScrollText render={render} focusRow={rows.findLastIndex(({ at }) => at <= viewer.at)} />
       </Box>
     </Pane>
   )

@@ -5,13 +5,7 @@ import { hasReplicaState } from '../../../text/propagation/view.ts'
 import type { Canvas } from '../../../text/render-options.ts'
 import { hardWrap } from '../../../text/text.ts'
 import { formatHeadline, renderCenteredPlot, renderSelectedNode } from '../../../viewer/render.ts'
-import {
-  getHighlightStart,
-  getPreviousViewer,
-  getTableFailure,
-  getTableValue,
-  type RunViewerState,
-} from '../../../viewer/state.ts'
+import { getTableCursor, type RunViewerState } from '../../../viewer/state.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Paragraph } from '../../components/paragraph.tsx'
 import { Plot } from '../../components/plot.tsx'
@@ -22,50 +16,36 @@ import type { RunState } from '../state.ts'
 import { MessagesPane } from './messages.tsx'
 
 type ViewerProps = { viewer: RunViewerState }
-type NetworkPaneProps = ViewerProps & { isFocused: boolean; canCompare?: boolean }
 
-/** A one-node network isn't worth drawing. */
-export function hasPlot({ chart, network }: RunViewerState): boolean {
-  return chart !== undefined || network.propagation.nodes.length > 1
+/** Nodes without links or messages between them aren't worth drawing, unless the playground can still add some. */
+export function hasPlot({ chart, network: { shape, index, isLive } }: RunViewerState): boolean {
+  const hasEdges = isLive || shape.edges.length > 0 || index.serverMessages.length > 0
+  return chart !== undefined || (shape.order.length > 1 && hasEdges)
 }
 
 /** If the run has no replica state, shows the task's chart or the messages instead. */
 export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tableMode'] }) {
-  const { network, at, node, chart } = viewer
+  const { network, chart } = viewer
   if (!hasReplicaState(network))
     return chart ? <NetworkPane viewer={viewer} isFocused /> : <MessagesPane viewer={viewer} isFocused />
-  // A chart's keyframes can be many seconds apart, which would mark half of a paused table as new.
-  const since = Math.max(getHighlightStart(viewer), chart && !viewer.isPlaying ? at - 1000 : -1)
   return (
     <Pane title={chart ? 'Membership table' : 'Propagation table'} isFocused>
       <PropagationTable
         network={network}
-        at={at}
-        since={since}
-        failure={getTableFailure(viewer)}
-        node={node}
-        value={getTableValue(viewer)}
-        member={chart?.subject}
+        {...getTableCursor(viewer)}
         mode={hasRounds(network) ? mode : 'nodes'}
       />
     </Pane>
   )
 }
 
-export function NetworkPane({ viewer, isFocused, canCompare = false }: NetworkPaneProps) {
+export function NetworkPane({ viewer, isFocused }: ViewerProps & { isFocused: boolean }) {
   const { symbols } = useTheme()
-  const previous = canCompare && getPreviousViewer(viewer)
-  const renderPane = (title: string, state: RunViewerState) => (
-    <Pane title={title} isFocused={isFocused}>
-      <Paragraph>{formatHeadline(state, symbols.separator)}</Paragraph>
-      <RunPlot viewer={state} />
-    </Pane>
-  )
   return (
-    <Box flexGrow={1} flexBasis={0}>
-      {previous && renderPane('Before your edit', previous)}
-      {renderPane(previous ? 'After' : viewer.chart ? 'Chart' : 'Network', viewer)}
-    </Box>
+    <Pane title={viewer.chart ? 'Chart' : 'Network'} isFocused={isFocused}>
+      <Paragraph>{formatHeadline(viewer, symbols.separator)}</Paragraph>
+      <RunPlot viewer={viewer} />
+    </Pane>
   )
 }
 
@@ -87,7 +67,7 @@ export function drawPlotIfItFits(viewer: RunViewerState, canvas: Canvas): string
 export function NodePane({ viewer, isFullHeight = false }: ViewerProps & { isFullHeight?: boolean }) {
   return (
     <Pane
-      title={hasPlot(viewer) ? 'Node' : 'One node, no network'}
+      title={hasPlot(viewer) ? 'Node' : 'Node (no network in this run)'}
       {...(hasPlot(viewer) && !isFullHeight ? { height: '30%' } : { isFocused: true })}
     >
       <ScrollText

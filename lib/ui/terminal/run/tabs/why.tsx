@@ -21,7 +21,7 @@ import { ScrollView } from '../../components/scroll-view.tsx'
 import { useBoxSize } from '../../hooks/use-box-size.ts'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
-import { isSameRun } from '../failures.ts'
+import { getDiagnosis } from '../failures.ts'
 import { getActiveTab, getReport, isProblemRun, type RunState } from '../state.ts'
 import { CheckResults } from './checks.tsx'
 import { hasPlot, RunPlot } from './network.tsx'
@@ -37,12 +37,14 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
   const { viewer } = run
   const check = viewer?.explanation?.check
   const shrinkage = formatShrinkage(check?.shrunkFrom, check?.size)
-  const diagnosis = check && findDiagnosis(run, check)
+  const diagnosis = getDiagnosis(run)
   const stepRef = useRef<DOMElement>(null)
   const [stepRow, setStepRow] = useState<number>()
   useLayoutEffect(() => setStepRow(stepRef.current?.yogaNode?.getComputedTop()))
   // The diagnosis stays in view until the learner starts stepping.
-  const isStepping = viewer?.step !== viewer?.explanation?.violation.step
+  const [steppedCheck, setSteppedCheck] = useState<CheckResult>()
+  const isStepping = steppedCheck === check
+  if (!isStepping && viewer?.step !== viewer?.explanation?.violation.step) setSteppedCheck(check)
   // A comparison explains more than the advice does, and a small window can't show both.
   const isStateFirst = check?.steps?.some(({ comparison }) => comparison)
   return (
@@ -96,15 +98,6 @@ function Problem({ title, message, isStar }: { title: string; message: string; i
   )
 }
 
-/** A diagnosis explains one check in one run, or a fatal error and every check that failed in its run. */
-function findDiagnosis(run: RunState, check: CheckResult | undefined): Diagnosis | undefined {
-  return getReport(run)?.mistakes.find((mistake) =>
-    check === undefined
-      ? mistake.check === undefined
-      : (mistake.check ?? check.id) === check.id && isSameRun(mistake, check),
-  )
-}
-
 function CauseTitle({ mistake }: { mistake: Diagnosis | undefined }) {
   const { paint } = useTheme()
   if (!mistake) return null
@@ -120,14 +113,18 @@ type LikelyCauseProps = { run: RunState; check: CheckResult | undefined; hasTitl
 /** Falls back to the check's rule if no known mistake was detected. */
 function LikelyCause({ run, check, hasTitle = true }: LikelyCauseProps) {
   const { paint } = useTheme()
-  const mistake = findDiagnosis(run, check)
+  const mistake = getDiagnosis(run)
+  const isElsewhere = !mistake && getReport(run)?.mistakes.some((other) => other.check === check?.id)
   const advice = paintCodeSpans(sanitize(mistake?.fix ?? check?.rule ?? ''), paint)
   if (!advice) return null
   return (
     <Box flexDirection="column" marginTop={1}>
       {hasTitle && <CauseTitle mistake={mistake} />}
-      <Box paddingLeft={2}>
+      <Box flexDirection="column" paddingLeft={2}>
         <Paragraph>{(mistake ? paint('fresh', 'Fix: ') : paint('title', 'Rule: ')) + advice}</Paragraph>
+        {isElsewhere && (
+          <Paragraph>{paint('quiet', 'Another run shows the likely cause. Press ] to find it.')}</Paragraph>
+        )}
       </Box>
     </Box>
   )
@@ -160,8 +157,10 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
   const times = formatStepTimes(steps, formatExactTime)
   // Citing every step would wrap most of them, and push the comparison out of view.
   const hasComparison = viewer.explanation?.check.steps?.some(({ comparison }) => comparison)
+  const reached = getStepIndex(viewer) ?? -1
   return steps.map(({ text }, index) => {
-    const isSelected = index === getStepIndex(viewer)
+    const isSelected = index === viewer.step
+    const tone = isSelected ? 'strong' : index > reached && viewer.step === undefined ? 'quiet' : undefined
     const step = viewer.explanation?.check.steps?.[index]
     const source = isSelected || !hasComparison ? step?.source : undefined
     const outcome = step && sanitize(describeOutcome(step, symbols))
@@ -173,13 +172,11 @@ function Steps({ viewer, selectedRef }: { viewer: RunViewerState; selectedRef: R
     return (
       <Box
         key={label}
-        ref={isSelected ? selectedRef : null}
+        ref={index === reached ? selectedRef : null}
         flexDirection="column"
         marginTop={index === 0 && !(hasComparison && rows <= crampedRows) ? 1 : 0}
       >
-        <Field label={heading}>
-          {(isSelected ? paint('strong', sanitize(text)) : sanitize(text)) + citation}
-        </Field>
+        <Field label={heading}>{(tone ? paint(tone, sanitize(text)) : sanitize(text)) + citation}</Field>
         {step?.comparison && <Comparison comparison={step.comparison} />}
         {outcome && (
           <Field label="" labelWidth={measureWidth(heading)}>
