@@ -27,7 +27,7 @@ const cases = [
     mistake: 'fallback-skips-nodes',
     reason: /▸ \d\. .*n\d (did not|didn't|never) sen[dt] .*to n\d/,
   },
-  { task: '4.4', next: '4.5', mistake: 'merge-drops-siblings', reason: /▸ \d\. .*n\d .*"cart"/ },
+  { task: '4.4', next: '4.5', mistake: 'merge-drops-siblings', reason: /▸ \d\. .*\n.*"cart" at n\d/ },
 ]
 
 describe('in a terminal', () => {
