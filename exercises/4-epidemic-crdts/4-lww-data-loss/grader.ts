@@ -58,7 +58,7 @@ export default defineGrader({
       readValidator(readsConsistently),
     ),
     ...[readsSiblings, dropsOnlyDominatedVersions, dropsDominatedVersions, storesAckedWrites].map((rule) =>
-      check('siblings', 'vv mode keeps every sibling, and drops every dominated value', rule, inVvMode),
+      check('siblings', 'vv mode drops a stored value exactly when another dominates it', rule, inVvMode),
     ),
     ...[readsLastWrite, storesAckedWrites].map((rule) =>
       check(
@@ -68,7 +68,7 @@ export default defineGrader({
         inLwwMode,
       ),
     ),
-    check('convergence', 'Converges on those values within 5 s of the last write or of healing', converges, {
+    check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
       except: ['script-vv', 'script-lww', 'slow-clock-lww'],
     }),
     star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext),

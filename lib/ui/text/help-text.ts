@@ -38,7 +38,7 @@ export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'
       label: paint('star', `${symbols.star} ${symbols.noStar}`),
       text: 'Star earned, not earned',
     },
-    { label: `${symbols.empty} ${symbols.skipped}`, text: 'Not graded yet, skipped' },
+    { label: `${symbols.empty} ${symbols.skipped}`, text: 'Nothing yet, skipped' },
   ]
 }
 
@@ -48,8 +48,9 @@ const runGlyphs = {
   fresh: 'The node just learned the value',
   pending: "The latest value hasn't arrived",
   never: 'A required value is missing',
-  forgot: 'The node no longer has the value',
-  removed: 'A client removed the value',
+  forgot: 'The node lost the value',
+  removed: 'The node removed the value',
+  replaced: 'The node has another value',
   lost: 'The message was dropped',
   unsent: 'A needed message was never sent',
   stray: "The recipient isn't a neighbor",
@@ -68,7 +69,7 @@ export function listRunGlyphs({
     ...names.map((name) => ({ label: paint(markerStyles[name].tone, network[name]), text: runGlyphs[name] })),
     { label: paint('warn', network.arrowheads.right), text: 'The message is in flight' },
     { label: paint('warn', network.suspect), text: 'The member is suspected' },
-    { label: paint('accent', '&'), text: 'Siblings (concurrent values)' },
+    { label: paint('accent', `& ${network.concurrent}`), text: 'All concurrent values, only some' },
     { label: paint('good', executed), text: 'The line ran in this step' },
   ]
 }

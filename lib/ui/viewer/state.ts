@@ -14,6 +14,7 @@ import {
 } from '../text/network/network.ts'
 import type { TableCursor } from '../text/propagation/model.ts'
 import { type PropagatedValue, presenceAt } from '../text/propagation/propagation.ts'
+import { supportsRemoval } from '../text/propagation/traffic.ts'
 import { buildDiagramEvents, type DiagramEvent } from '../text/space-time/events.ts'
 import { buildDiagram, type DiagramRow, type SpaceTimeDiagram } from '../text/space-time/playback.ts'
 import { buildLiveTimeline, findKeyframes } from '../text/timeline/keyframes.ts'
@@ -150,7 +151,7 @@ export function getTableCursor(viewer: RunViewerState): TableCursor {
 }
 
 /** The failure as the propagation table shows it, or undefined until the clock reaches it or its cause. */
-export function getTableFailure({ explanation, at }: RunViewerState): TableCursor['failure'] {
+export function getTableFailure({ explanation, network, at }: RunViewerState): TableCursor['failure'] {
   if (explanation === undefined) return undefined
   const { violation, steps, value, check } = explanation
   if (at < Math.min(violation.at, steps[violation.step ?? -1]?.at ?? Infinity)) return undefined
@@ -159,7 +160,18 @@ export function getTableFailure({ explanation, at }: RunViewerState): TableCurso
     node !== '' &&
     value?.written !== undefined &&
     (check.reason === 'missing-sibling' || !presenceAt(value, node, violation.at))
-  return { at: violation.at, check: check.name, node, missing: isMissing ? value : undefined }
+  const rows = check.steps?.[violation.step ?? -1]?.comparison?.rows ?? []
+  const isUnexpected = rows.some(({ role, element }) => role === 'expected' && element === 'absent')
+  // If two sets merely disagree, the one that lacks the element may be the correct one.
+  const mayBeRemoved =
+    supportsRemoval(network) && rows.length === 0 && !check.steps?.some(({ kind }) => kind === 'missing')
+  return {
+    at: violation.at,
+    check: check.name,
+    node,
+    missing: isMissing && !isUnexpected && !mayBeRemoved ? value : undefined,
+    unexpected: isUnexpected ? value : undefined,
+  }
 }
 
 /** The last step that has happened: the selected one, or else the last one at or before the clock. */

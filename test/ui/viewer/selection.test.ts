@@ -120,7 +120,10 @@ describe.each(programs)('$name', ({ task, file }) => {
       if (noun === 'key') expect(columns[focusColumn]?.label).toBe(JSON.stringify(record?.key))
       if (noun !== 'value') continue
       expect(network.propagation.values[focusColumn]?.value).toBe(value)
-      expect(['origin', 'present'].includes(getCell(node, focusColumn).state), step.text).toBe(isStored)
+      const { state } = getCell(node, focusColumn)
+      expect(['origin', 'present', 'unexpected'].includes(state), step.text).toBe(isStored)
+      const expected = step.comparison?.rows.find(({ role }) => role === 'expected')?.element
+      if (expected) expect(state, step.text).toBe(expected === 'absent' ? 'unexpected' : 'missing')
     }
   })
 

@@ -89,7 +89,10 @@ export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
       outcome === undefined ? !(hasWrongHolders && hasMissingCopies) : !hasWrongHolders && !hasMissingCopies
     )
       return []
-    const deviation = deviations.find(({ expected }) => expected === (outcome ?? expected))
+    const wrongNodes = outcome === undefined ? plan.nodes : outcome === 'absent' ? holders : others
+    const candidates = deviations.filter(({ expected }) => expected === (outcome ?? expected))
+    // A node that has recovered by the deadline isn't the one that the failure names.
+    const deviation = candidates.find(({ node }) => wrongNodes.includes(node)) ?? candidates[0]
     return [{ element, holders, others, deviation }]
   })
   // The earliest deviation is the closest to the bug. Later ones may be its consequences.

@@ -53,6 +53,9 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
   return fail({
     reason: `not-${law}`,
     message: `${problem} Merging must be ${law}: ${lawDescriptions[law]}.`,
+    value: [...first.visibleValues, ...second.visibleValues].find(
+      (value) => first.visibleValues.includes(value) !== second.visibleValues.includes(value),
+    ),
     expected: first.visibleValues,
     actual: second.visibleValues,
     steps: (isSameReplica ? [second] : [first, second]).flatMap(({ node, steps }) =>

@@ -18,6 +18,7 @@ export const appearances: Record<State, { glyph: string; tone: string; label?: s
   paused: { glyph: '‖', tone: 'warn' },
   dropped: { glyph: '✗', tone: 'bad' },
   missing: { glyph: '!', tone: 'bad' },
+  unexpected: { glyph: '⊗', tone: 'bad' },
   never: { glyph: '!', tone: 'bad', label: 'never gets it' },
   removed: { glyph: '−', tone: 'accent' },
   replaced: { glyph: '◇', tone: 'muted', label: 'has another value' },

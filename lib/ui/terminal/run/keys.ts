@@ -39,7 +39,7 @@ const playFromHere = {
 }
 
 const explain = bind('study', { kind: 'read-about', tab: 'mistakes' }, 'Read about the likely cause', {
-  label: 'explain',
+  label: 'study',
   enabled: ({ run }) => Boolean(getReport(run)?.mistakes.length) || 'No known mistake was detected.',
 })
 

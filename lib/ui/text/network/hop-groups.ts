@@ -61,7 +61,9 @@ function groupByHops(
   rows: number,
 ): { name: string; nodes: string[] }[] {
   const { nodes } = propagation
-  if (value === undefined) return [{ name: 'nodes', nodes }]
+  // Hops mean nothing unless the value spread from one node.
+  if (value === undefined || [...value.presence.values()].filter(([first]) => first?.hops === 0).length > 1)
+    return [{ name: 'nodes', nodes }]
   const origin = value.written?.node ?? nodes[0] ?? ''
   const distances = distancesFrom(trace.plan.topology ?? {}, origin)
   const hopsTo = (node: string) =>

@@ -61,7 +61,7 @@ export function renderNodeDetails(
       : renderField(isStore ? 'holds' : 'knows', joinTruncated(known) || 'nothing')),
     ...renderField('lacks', paint('bad', joinTruncated(lacking.map(describeMissing)))),
     ...renderField('had', joinTruncated(dropped.map((value) => describeDropped(value, node, at)))),
-    ...(isStore || selected === undefined
+    ...(selected === undefined
       ? describeLastRequest(index.operations, node, at).flatMap(([name, text]) =>
           renderField(name, truncate(text, maxMessageLines * (width - 9), symbols.ellipsis)),
         )
@@ -82,9 +82,9 @@ function describeLastRequest(operations: Operation[], node: string, at: number):
     return `${type} ${Object.keys(fields).length === 0 ? '' : formatJson(fields as Body, 1).replace(/\n */g, ' ')}`
   }
   const replyFields: [string, string][] =
-    reply === undefined || reply.at > at ? [] : [['sent', sanitize(formatBody(reply.body))]]
+    reply === undefined || reply.at > at ? [] : [['reply', sanitize(formatBody(reply.body))]]
   return [
-    ['got', `${sanitize(formatBody(last.request))} (${last.client}, ${formatExactTime(last.invokedAt)})`],
+    ['client', `${sanitize(formatBody(last.request))} (${last.client}, ${formatExactTime(last.invokedAt)})`],
     ...replyFields,
   ]
 }

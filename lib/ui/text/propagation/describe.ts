@@ -39,8 +39,9 @@ export function describeDelivery(
   if (interval?.hops === 0)
     return `${interval.source ?? node} wrote it here at ${formatExactTime(interval.from)}.`
   if (interval) {
-    const latency = formatShortTime(interval.from - getOriginTime(value))
-    return `${pluralize(interval.hops, 'hop')} in ${latency}, ${tracePath(value, node, interval).join(` ${arrow} `)}.`
+    const path = tracePath(value, node, interval).join(` ${arrow} `)
+    if (supportsRemoval(network)) return `stored at ${formatExactTime(interval.from)}, ${path}.`
+    return `${pluralize(interval.hops, 'hop')} in ${formatShortTime(interval.from - getOriginTime(value))}, ${path}.`
   }
   const removal = findRemoval(network, value, node, at)
   if (removal)

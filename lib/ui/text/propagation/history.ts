@@ -53,19 +53,23 @@ export function listEventsUntil(events: ColumnEvent[], at: number): ColumnEvent[
   return events.filter((event) => event.at <= at).sort((a, b) => a.at - b.at)
 }
 
-/** The value's arrivals, the faults, and the last dropped attempt for each node that lacks the value. */
+/** The value's arrivals and removals, the faults, and the last dropped attempt for each node that lacks the value. */
 export function listValueEvents(network: NetworkView, value: PropagatedValue, at: number): ColumnEvent[] {
   const partitions = network.partitions.flatMap(({ name, from, to }) => [
     createEvent(from, 'warn', 'partition', `"${name}" began`),
     createEvent(to, 'warn', 'partition', `"${name}" healed`),
   ])
   // Events that share a time stay in this order: a node stores a value before it forwards it.
-  const arrivals = [...value.presence].flatMap(([node, [first]]) => {
-    if (first === undefined) return []
-    return first.hops === 0
-      ? createEvent(first.from, 'accent', 'written', `to ${node} by ${first.source ?? node}`)
-      : createEvent(first.from, 'good', 'delivered', `from ${first.source} to ${node}`)
-  })
+  const changes = [...value.presence].flatMap(([node, intervals]) =>
+    intervals.flatMap(({ from, to, hops, source }) => {
+      const arrival =
+        hops === 0
+          ? createEvent(from, 'accent', 'written', `to ${node} by ${source ?? node}`)
+          : createEvent(from, 'good', 'delivered', `from ${source} to ${node}`)
+      const removal = to <= at && findRemoval(network, value, node, to)
+      return removal ? [arrival, createEvent(to, 'warn', removal.state, `by ${node}`)] : arrival
+    }),
+  )
   const drops = network.propagation.nodes.flatMap((node) => {
     if (value.presence.get(node)?.some(({ from }) => from <= at)) return []
     const dropped = listInbound(network, node, at, value.written?.at).findLast(
@@ -82,7 +86,7 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
       createEvent(change.at, change.state === 'up' ? 'good' : 'bad', change.state, node),
     ),
   )
-  return [...partitions, ...faults, ...arrivals, ...drops]
+  return [...partitions, ...faults, ...changes, ...drops]
 }
 
 /** A write to a key and, if no node holds it at time `at`, the removal of its last copy. */

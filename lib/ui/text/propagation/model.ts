@@ -9,8 +9,17 @@ export type TableCursor = {
   value?: PropagatedValue | undefined
   /** Replaces `value` in a membership table. */
   member?: string | undefined
-  /** Set once the clock reaches a failure or its cause. `missing` is the value that `node` should have by `at`. */
-  failure?: { at: number; check: string; node: string; missing: PropagatedValue | undefined } | undefined
+  /** Set once the clock reaches a failure or its cause. */
+  failure?: TableFailure | undefined
+}
+
+/** `missing` is a value that `node` should have by `at`, and `unexpected` is a set element that it shouldn't have. */
+type TableFailure = {
+  at: number
+  check: string
+  node: string
+  missing: PropagatedValue | undefined
+  unexpected?: PropagatedValue | undefined
 }
 
 export type CellState =
@@ -20,6 +29,7 @@ export type CellState =
   | 'in flight'
   | 'dropped'
   | 'missing'
+  | 'unexpected'
   | 'removed'
   | 'forgotten'
   | 'siblings'

@@ -13,7 +13,7 @@ import {
   type PropagatedValue,
   presenceAt,
 } from './propagation.ts'
-import { formatDecidingFields, isLoss, orderWrites } from './write-order.ts'
+import { formatDecidingFields, isLoss, listRivals, orderWrites } from './write-order.ts'
 
 const maxValueWidth = 13
 const maxSiblingsWidth = 18
@@ -65,10 +65,17 @@ export function buildStoreModel(
   const listHeld = (node: string, column: number) =>
     keys[column]?.current.filter((write) => presenceAt(write, node, at)) ?? []
 
+  /** Like the network, this also counts the nodes that never store the lost write, or one that beats it. */
+  const missesLostWrite = (node: string) =>
+    lost !== undefined &&
+    lacksLostWrite(node) &&
+    (node === failure?.node ||
+      [lost, ...listRivals(network, lost)].every(({ presence }) => !presence.has(node)))
+
   function findMissing(node: string, column: number): PropagatedValue | undefined {
     const { siblings = [], writes = [] } = keys[column] ?? {}
     // Replica state alone can't tell a lost write from an overwritten one, but the failed check can.
-    if (lost && writes.includes(lost) && node === failure.node && lacksLostWrite(node)) return lost
+    if (lost && writes.includes(lost) && missesLostWrite(node)) return lost
     return siblings.findLast((write) => !presenceAt(write, node, at))
   }
 
@@ -78,7 +85,7 @@ export function buildStoreModel(
   function getCell(node: string, column: number): PropagationCell {
     const held = listHeld(node, column)
     const missing = findMissing(node, column)
-    const isMissing = lost !== undefined && node === failure?.node && missing === lost
+    const isMissing = missing === lost && missesLostWrite(node)
     // Next to the "missing" glyph, the value that the node holds would read as the missing one.
     if (isMissing)
       return { state: 'missing', text: formatMissingWrite(node), shortText: formatMissingWrite(node) }
@@ -152,7 +159,7 @@ export function buildStoreModel(
     caption: 'keys, and the value that each node holds',
     listEvents: (column) =>
       keys[column]?.writes.flatMap((write) => listWriteEvents(network, write, at)) ?? [],
-    totals: { row: 'in sync', column: 'reach', outOf: written.length },
+    totals: { row: 'in sync', column: 'synced', outOf: written.length },
     isUpToDate,
     getCell,
     describeCell,

@@ -16,6 +16,7 @@ export function buildValueModel(
 ): PropagationModel {
   const { nodes, values } = network.propagation
   const written = valuesAt(network.propagation, at)
+  const hasRemoves = supportsRemoval(network)
   const undeliveredByNode = new Map<string, { from: number; messages: SentMessage[] }>()
   const getValue = (column: number) => values[column] as PropagatedValue
 
@@ -33,34 +34,42 @@ export function buildValueModel(
   function getCell(node: string, column: number): PropagationCell {
     const value = getValue(column)
     const interval = presenceAt(value, node, at)
+    const isFailing = node === failure?.node
+    if (interval && isFailing && value === failure.unexpected) return { state: 'unexpected', text: 'present' }
     if (interval?.hops === 0) return { state: 'origin', shortText: 'origin', changedAt: interval.from }
     if (interval) {
-      const text = formatShortTime(interval.from - getOriginTime(value)).padStart(latencyWidth)
+      // An element can be added again and again, so it has no single latency.
+      const text = formatShortTime(interval.from - (hasRemoves ? 0 : getOriginTime(value))).padStart(
+        latencyWidth,
+      )
       return { state: 'present', text, shortText: text, changedAt: interval.from }
     }
     const removal = findRemoval(network, value, node, at)
+    if (removal?.state === 'removed' && isFailing && value === failure.missing) return { state: 'missing' }
     if (removal) return { state: removal.state, changedAt: removal.at }
     const attempt = listUndelivered(node, value.written?.at).findLast((message) =>
       carriesValue(network, message, value),
     )
-    if (attempt === undefined)
-      return { state: value === failure?.missing && node === failure.node ? 'missing' : 'absent' }
+    if (attempt === undefined) return { state: isFailing && value === failure.missing ? 'missing' : 'absent' }
     return { state: deliveryStatusAt(attempt, at) === 'dropped' ? 'dropped' : 'in flight' }
   }
 
   function summarize(): string {
     if (written.length === 0) return 'No values written yet'
-    if (supportsRemoval(network)) {
+    if (failure?.unexpected && presenceAt(failure.unexpected, failure.node, at))
+      return `${failure.node} shouldn't have ${formatValueLabel(failure.unexpected)}`
+    const total = `${pluralize(written.length, 'value')}${written.length < values.length ? ' so far' : ''}`
+    if (hasRemoves) {
       const agreed = written.filter(
         (value) => new Set(nodes.map((node) => !presenceAt(value, node, at))).size === 1,
       )
-      return `All nodes agree on ${agreed.length} of ${pluralize(written.length, 'value')}`
+      return `All nodes agree on ${agreed.length} of ${total}`
     }
     // This counts values, because in steady traffic every node lacks the newest one.
     const running = nodes.filter((node) => healthAt(network.propagation, node, at) !== 'down')
     const spread = written.filter((value) => running.every((node) => presenceAt(value, node, at)))
-    const count = `${running.length === 0 ? 0 : spread.length} of ${pluralize(written.length, 'value')}`
-    return `${count}${written.length < values.length ? ' so far' : ''} on ${running.length < nodes.length ? 'all running' : 'all'} nodes`
+    const count = `${running.length === 0 ? 0 : spread.length} of ${total}`
+    return `${count} on ${running.length < nodes.length ? 'all running' : 'all'} nodes`
   }
 
   return {
@@ -72,7 +81,9 @@ export function buildValueModel(
     })),
     focusColumn: Math.max(0, selected ? values.indexOf(selected) : written.length - 1),
     summary: summarize(),
-    caption: 'values, and their time to reach each node',
+    caption: hasRemoves
+      ? 'values, and when each node stored them'
+      : 'values, and their time to reach each node',
     listEvents: (column) => listValueEvents(network, getValue(column), at),
     totals: { row: 'has', column: 'reach', outOf: written.length },
     isUpToDate: (node, column) => presenceAt(getValue(column), node, at) !== undefined,

@@ -90,7 +90,7 @@ const hasPassed = ({ lines }: Frame) => lines.some((line) => line.includes('n ne
 
 /** After the panes change, the first frame still uses the table's previous size. */
 const showsEveryRow = ({ lines }: Frame) =>
-  lines.some((line) => line.includes('│ reach ')) && !lines.some((line) => /[↑↓] \d+ node/.test(line))
+  lines.some((line) => /│ (reach|synced) /.test(line)) && !lines.some((line) => /[↑↓] \d+ node/.test(line))
 
 /** A pass saves only the run that it plays. */
 function readSavedTrace(workspace: string, task: string): Trace {
@@ -121,7 +121,7 @@ function parseTime(text: string) {
 
 function parseTable({ lines }: Frame) {
   const top = lines.findIndex((line) => line.includes('│ node '))
-  const bottom = lines.findIndex((line) => line.includes('│ reach '))
+  const bottom = lines.findIndex((line) => /│ (reach|synced) /.test(line))
   const left = (lines[top] ?? '').indexOf('│ node ') + 2
   const [header = '', ...rows] = lines.slice(top, bottom).map((line) => line.slice(left))
   const headings = [...header.matchAll(/(-?\d+|"[^"…]*["…])|has|in sync/g)]
