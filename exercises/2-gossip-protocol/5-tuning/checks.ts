@@ -100,6 +100,7 @@ export function* limitsLatency(run: Run) {
     steps: [
       step.note(requestedAt, `A client broadcast ${format.value(value)}, the slowest value.`, { value }),
       ...describePath(run, value, node),
+      maxMs > limits.maxMs && step.note(requestedAt + limits.maxMs, 'The time limit passed.', { value }),
       !isComplete && step.missing(run.trace.end.at, `${node} never stored it.`, { node, value }),
     ],
   })

@@ -37,7 +37,7 @@ export const mistakes: Mistake[] = [
     title: 'Too much delay per hop',
     cause:
       'The value waits for a gossip timer or a batch at each hop. That wait adds to 100 ms of network latency per hop.',
-    fix: "Shorten the wait or use fewer hops. For example, when a client broadcasts a value, send it to all peers immediately. Count those messages in your stats. Don't restart the flush timer when a value arrives.",
+    fix: 'Shorten the wait or use fewer hops. For example, when a client broadcasts a value, send it to all peers immediately. Count those messages in your stats.',
     reasons: ['latency-too-high'],
     /** The slowest value waited at a hop. If most peers had been sent it by then, one was skipped rather than delayed. */
     *evidence(run, finding) {
@@ -48,7 +48,8 @@ export const mistakes: Mistake[] = [
         const hop = sends.find(({ dest }) => dest === link.to)
         if (!learn || !hop || hop.at - learn.at < minWaitMs) return []
         const earlierPeers = new Set(sends.filter(({ at }) => at < hop.at).map(({ dest }) => dest))
-        const text = `${link.from} held ${format.value(value)} for ${format.time(hop.at - learn.at)} before sending it to ${link.to}.`
+        const [first, wait] = [sends[0] ?? hop, hop].map(({ at }) => format.time(at - learn.at))
+        const text = `${link.from} ${earlierPeers.size > 0 ? `first forwarded ${format.value(value)} after ${first}, but picked ${link.to} only after ${wait}` : `held ${format.value(value)} for ${wait} before sending it to ${link.to}`}.`
         return earlierPeers.size < run.nodes.length / 2 ? { learn, hop, text } : []
       })
       const longest = maxBy(waits, ({ learn, hop }) => hop.at - learn.at)

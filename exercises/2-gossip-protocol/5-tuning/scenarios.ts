@@ -44,7 +44,7 @@ export const replySchemas: ReplySchemas = {
 const latency = { kind: 'constant', ms: 100 } as const
 /** High enough that a cost check fails before a cap ends the run. */
 const caps = { messages: 130_000, events: 500_000, bytes: 80_000_000 }
-const plan = definePlans({ contract, caps, latency, observe: broadcastObserver })
+const plan = definePlans({ contract, caps, latency, observe: broadcastObserver, allowsAnyLink: true })
 
 const grid = gridTopology(5)
 const requestStats = (at: number, nodes: string[]) => sendToAll(at, nodes, { type: 'gossip_stats' })

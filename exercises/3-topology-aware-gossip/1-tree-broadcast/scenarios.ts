@@ -36,7 +36,8 @@ export const replySchemas: ReplySchemas = {
 const treeReadyAt = 1000
 
 /** The cap stops programs that flood, which takes about 120,000 messages in the largest cluster. */
-const plan = definePlans({ contract, observe: broadcastObserver, caps: { messages: 30_000 }, lingerMs: 5100 })
+const caps = { messages: 30_000 }
+const plan = definePlans({ contract, observe: broadcastObserver, caps, lingerMs: 5100, allowsAnyLink: true })
 
 /** Overlapping broadcasts from different origins, with duplicates mixed in, and `tree_info` before and after. */
 function planBroadcasts(rng: Rng, topology: Topology, maxOrigins: number) {

@@ -33,7 +33,7 @@ export const replySchemas: ReplySchemas = {
 /** Nodes must have built the tree by this time. Broadcasts start afterward. */
 const treeReadyAt = 1000
 
-const plan = definePlans(broadcastDefaults)
+const plan = definePlans({ ...broadcastDefaults, allowsAnyLink: true })
 
 type Broadcast = [at: number, node: string | undefined, value: Value | undefined]
 type Workload = { broadcasts: Broadcast[]; faults?: Fault[]; settleMs?: number }

@@ -54,7 +54,7 @@ export const mistakes: Mistake[] = [
         // Gossip that stopped, or had only a few rounds, says nothing about how the node picks its targets.
         if (gossip.length < 20 || (gossip.at(-1)?.event.at ?? 0) < run.endsAt - 2000) continue
         const targets = [...new Set(gossip.map(({ event }) => event.dest))]
-        const text = `${node} had the value, but its ${gossip.length} gossip messages went only to ${format.list(targets)}. All traffic stayed on one tree, even after ${format.list(down)} crashed.`
+        const text = `${node} had the value, but its gossip went only to ${format.list(targets)}. All traffic stayed on one tree, even after ${format.list(down)} crashed.`
         if (targets.length < run.nodes.length - 1) yield cite([learn], text)
       }
     },

@@ -31,6 +31,7 @@ const startAt = warmUpEndsAt - 1000
 
 const plan = definePlans({
   ...broadcastDefaults,
+  allowsAnyLink: true,
   latency: { kind: 'constant', ms: hopMs },
   caps: { messages: 40_000, bytes: 60_000_000 },
   readAt: warmUpEndsAt + 3500,

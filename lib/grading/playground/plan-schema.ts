@@ -139,6 +139,7 @@ function createPlanSchema(nodes: string[]) {
     faults: z.array(createFaultSchema(node)).max(5000),
     operations: z.array(operation).max(100_000),
     polls: z.array(poll).max(100).optional(),
+    allowsAnyLink: z.boolean().optional(),
     integersOnly: z.boolean().optional(),
     awaitsReplies: z.boolean().optional(),
     services: z.boolean().optional(),

@@ -18,6 +18,8 @@ export type Plan = {
   rngIds?: { [node: string]: string }
   /** Sent to every node as a `topology` request before anything else, and again after a restart. */
   topology?: Topology
+  /** Set if the task lets nodes ignore the topology. It doesn't affect the run. */
+  allowsAnyLink?: boolean
   latency: Latency
   /** Per-link latency overrides, with keys like `"n1>n2"`. */
   links?: { [link: string]: Latency }

@@ -1,5 +1,6 @@
 import stringWidth from 'string-width'
 import { describeActiveFaults } from '../text/network/faults.ts'
+import { countLegendRows } from '../text/network/legend.ts'
 import { renderNetwork } from '../text/network/render.ts'
 import { renderNodeDetails } from '../text/node/render.ts'
 import { formatValueLabel, listHolders } from '../text/propagation/propagation.ts'
@@ -24,17 +25,21 @@ export function renderRunPlot(viewer: RunViewerState, canvas: Canvas, isAnnotate
   )
 }
 
-/** Centers the network in the canvas, with its legend on the last row. */
+/** Centers the network in the canvas, with its legend at the bottom. */
 export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas): string[] {
   const lines = renderRunPlot(viewer, canvas, true)
   if (viewer.chart) return lines.length > 0 ? lines : ['Enlarge the window to see the chart.']
-  const graph = lines.slice(0, -1)
+  const legendRows = countLegendRows(canvas)
+  const graph = lines.slice(0, -legendRows)
   const left = Math.min(...graph.map((line) => sanitize(line).search(/\S/)).filter((column) => column >= 0))
   const right = Math.max(...graph.map((line) => stringWidth(line)))
   const indent = ' '.repeat(Math.max(0, (canvas.width - left - right) / 2))
   const top = Math.ceil((canvas.height - lines.length) / 2)
-  const rows = Array.from({ length: canvas.height - 1 }, (_, row) => indent + (graph[row - top] ?? ''))
-  return [...rows, ...lines.slice(-1)]
+  const rows = Array.from(
+    { length: canvas.height - legendRows },
+    (_, row) => indent + (graph[row - top] ?? ''),
+  )
+  return [...rows, ...lines.slice(-legendRows)]
 }
 
 export function renderSelectedNode(

@@ -180,15 +180,15 @@ export function getStepIndex({ explanation, step, at }: RunViewerState): number 
   return index === -1 ? undefined : index
 }
 
-/** The selected row of the diagram, else the selected step's message, else the last one by the clock, or -1. */
-export function getSelectedRow({
+/** The row that gets the pointer: the one that the learner chose, else the selected step's message at the clock. */
+export function getMarkedRow({
   diagram,
   row,
   at,
   explanation,
   step = -1,
   network,
-}: RunViewerState): number {
+}: RunViewerState): number | undefined {
   const { events } = network.trace
   const cited = events[explanation?.check.steps?.[step]?.eventId ?? -1]
   const event = cited && 'message' in cited ? cited : events[cited?.cause ?? -1]
@@ -196,9 +196,13 @@ export function getSelectedRow({
   const own = diagram.rows.findIndex(
     (other) => other.kind === 'event' && other.at === at && other.event.message === message,
   )
-  return (
-    row ?? (own === -1 ? diagram.rows.findLastIndex((other) => other.at <= at && isMessageRow(other)) : own)
-  )
+  return row ?? (own === -1 ? undefined : own)
+}
+
+/** The marked row, else the last message by the clock, or -1. */
+export function getSelectedRow(viewer: RunViewerState): number {
+  const { diagram, at } = viewer
+  return getMarkedRow(viewer) ?? diagram.rows.findLastIndex((row) => row.at <= at && isMessageRow(row))
 }
 
 export const isMessageRow = (row: DiagramRow) => row.kind === 'event' && row.event.message !== undefined

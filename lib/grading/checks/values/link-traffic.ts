@@ -58,7 +58,7 @@ export function findRecovery(run: Run, { id, reason, by, dest }: EventOf<'drop'>
  */
 export function findUnrepeatedDrops(
   run: Run,
-  { to, value, until }: StalledLink,
+  { from, to, value, until }: StalledLink,
   knownPartition?: string,
 ): SentMessage[] {
   const messages = run
@@ -76,6 +76,10 @@ export function findUnrepeatedDrops(
   const lost = [...copies.values()]
     .flatMap((group) => (isStillRepeating(group) ? [] : group.slice(-1).filter(isLost)))
     .filter(({ drops }) => knownPartition === undefined || drops[0]?.by !== knownPartition)
+    // What a third node lost of other values is another story.
+    .filter(
+      (message) => [message.event.src, message.event.dest].includes(from) || !carriesValues(run, message),
+    )
   // Among many drops, there's no telling which one mattered.
   return lost.length > maxLostShown ? [] : lost.sort((a, b) => a.event.id - b.event.id)
 }

@@ -115,11 +115,19 @@ export function summarizeSends(run: Run, value: Value, node: string, at: number,
   if (carriers.some((event) => event.at > until)) return []
   const dests = new Set(carriers.map(({ dest }) => dest))
   if (dests.size === 0)
-    return note(`${node} sent ${pluralize(sends.length, 'message')} to other nodes, but none with ${label}.`)
+    return note(
+      `In the whole run, ${node} sent ${pluralize(sends.length, 'message')} to other nodes, but none with ${label}.`,
+    )
   const learn = run.replicas.learned(value).get(node)
   const isEcho = dests.size === 1 && learn && dests.has(run.triggerOf(learn).from ?? '')
   const total = carriers.length > dests.size ? `, in ${pluralize(carriers.length, 'message')}` : ''
-  return note(`${node} sent ${label} only ${isEcho ? 'back to' : 'to'} ${formatList([...dests])}${total}.`)
+  const down = [...dests].filter((to) =>
+    run.messages({ from: node, to, carrying: value }).every(({ drops }) => drops[0]?.reason === 'crashed'),
+  )
+  const outcome = down.length === 0 ? '' : ` ${formatList(down)} ${down.length === 1 ? 'was' : 'were'} down.`
+  return note(
+    `In the whole run, ${node} sent ${label} only ${isEcho ? 'back to' : 'to'} ${formatList([...dests])}${total}.${outcome}`,
+  )
 }
 
 /** Ends the story if the last attempt was still in flight, or if the receiver could have stored the value. */

@@ -25,7 +25,7 @@ export const codeKeys: KeyBinding[] = [
     label: 'change',
     enabled: requireCode((view, { variable }) => {
       if (variable === undefined) return 'Press v to select a variable.'
-      return findLastChange(view, variable) !== -1 || "That variable didn't change before this step."
+      return findLastChange(view, variable) !== -1 || "That variable didn't change before this event."
     }),
   }),
   bindAction({ kind: 'node', by: 1 }, "Show the next node's code", {
@@ -38,10 +38,7 @@ export const codeKeys: KeyBinding[] = [
     label: 'sender',
     enabled: requireCode((view, viewer) => {
       const event = getTriggerEvent(viewer, view)
-      return (
-        (event?.kind === 'deliver' && !isClient(event.src)) ||
-        "This step doesn't handle a message from a node."
-      )
+      return (event?.kind === 'deliver' && !isClient(event.src)) || "This event isn't a message from a node."
     }),
   }),
   bindPair('move', 'code-line', { label: 'line', enabled: requireCode() }),

@@ -122,7 +122,7 @@ function TabPanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
         </>
       )
     case 'Messages':
-      return <MessagesPane viewer={viewer} isFocused hasSelection />
+      return <MessagesPane viewer={viewer} isFocused />
     case 'Code':
       return <CodePanes run={run} viewer={viewer} />
     case 'Logs':

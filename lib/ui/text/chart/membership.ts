@@ -11,6 +11,8 @@ import { formatDuration, justify, truncate } from '../text.ts'
 import { getChartEnd, type RunChart } from './run-chart.ts'
 
 const states = ['alive', 'suspect', 'dropped']
+/** Elsewhere on the screen, "dropped" describes a message. */
+const formatState = (state: string) => (state === 'dropped' ? 'removed' : state)
 /** Shown before the first change and after the last. */
 const marginMs = 2000
 const minBlockWidth = 24
@@ -74,7 +76,7 @@ export function createMembershipChart(
     const healthStates = new Set([...propagation.health.values()].flat().map(({ state }) => state))
     const legend = [
       ...(visibleNodes.length < nodes.length ? [`${visibleNodes.length} of ${nodes.length} rows`] : []),
-      ...states.map((state) => `${getStateBadge(state, canvas).glyph} ${state}`),
+      ...states.map((state) => `${getStateBadge(state, canvas).glyph} ${formatState(state)}`),
       ...(healthStates.has('down') ? [`${symbols.network.down} down`] : []),
       ...(healthStates.has('paused') ? [`${symbols.network.paused} stalled`] : []),
       '1 new incarnation',
@@ -92,12 +94,12 @@ export function createMembershipChart(
   }
 
   function summary(at: number): string {
-    const views = others
+    const views = nodes
       .filter((node) => healthAt(propagation, node, at) !== 'down')
       .map((node) => membershipEntryAt(history, node, at)?.state)
     const counts = states
       .filter((state) => views.includes(state))
-      .map((state) => `${views.filter((view) => view === state).length} ${state}`)
+      .map((state) => `${views.filter((view) => view === state).length} ${formatState(state)}`)
     return `views of ${subject}: ${counts.join(', ')}`
   }
 
@@ -142,7 +144,7 @@ function renderCell(
 function getStateBadge(state: string, { symbols }: RenderOptions): { glyph: string; tone: Tone } {
   if (state === 'alive') return { glyph: symbols.axis.horizontal, tone: 'good' }
   if (state === 'suspect') return { glyph: symbols.network.suspect, tone: 'warn' }
-  return { glyph: symbols.empty, tone: 'bad' }
+  return { glyph: symbols.network.removed, tone: 'bad' }
 }
 
 function describeMembers(network: NetworkView, node: string, at: number): string {

@@ -1,28 +1,32 @@
 import stringWidth from 'string-width'
 import type { Tone } from '../paint.ts'
-import type { RenderOptions } from '../render-options.ts'
+import type { Canvas, RenderOptions } from '../render-options.ts'
 import type { NodeMarker } from './network.ts'
 
 /** `stray` marks a message between nodes that aren't neighbors. */
 export type EdgeMarker = 'unsent' | 'lost' | 'partition' | 'stray' | 'inFlight' | 'delivered'
 
-/** Explains as many of the markers in use as fit on one line, most important first. */
+/** Explains as many of the markers in use as fit in `rows` lines, most important first. */
 export function renderNetworkLegend(
   usedMarkers: ReadonlySet<NodeMarker | EdgeMarker>,
   { symbols, paint, width }: RenderOptions,
-): string {
+  rows: number,
+): string[] {
   const order = Object.keys(markerStyles) as (NodeMarker | EdgeMarker)[]
   const { network } = symbols
   const glyphs = { ...network, inFlight: network.arrowheads.right, delivered: network.used[0] }
-  let line = ''
+  const lines = Array<string>(rows).fill('')
   for (const marker of order.filter((candidate) => usedMarkers.has(candidate))) {
     const { label, tone } = markerStyles[marker]
     const entry = `${paint(tone, glyphs[marker])} ${label}`
-    const extended = line === '' ? entry : `${line}  ${entry}`
-    if (stringWidth(extended) <= width) line = extended
+    const row = lines.findIndex((line) => stringWidth(`${line}  ${entry}`.trimStart()) <= width)
+    if (row !== -1) lines[row] = `${lines[row]}  ${entry}`.trimStart()
   }
-  return line
+  return lines
 }
+
+/** The number of rows is fixed, so that the graph doesn't move when a marker appears. */
+export const countLegendRows = ({ width, height }: Canvas) => (width < 100 && height >= 10 ? 2 : 1)
 
 /** In the order of the legend. */
 export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: string; tone: Tone } } = {

@@ -88,7 +88,9 @@ export function buildLiveNetworkView(trace: Trace, previous?: NetworkView): Netw
 }
 
 function createView(trace: Trace, index: TraceIndex, isLive: boolean): NetworkView {
-  const { nodes, topology, until } = trace.plan
+  const { nodes, topology, until, allowsAnyLink } = trace.plan
+  const leavesTopology = () =>
+    index.serverMessages.some(({ event }) => !areNeighbors(topology ?? {}, event.src, event.dest))
   const run = { trace, index }
   // An idle cluster runs out of events, but its clock keeps going.
   const end = isLive && trace.end.kind === 'finished' ? until : trace.end.at
@@ -96,7 +98,7 @@ function createView(trace: Trace, index: TraceIndex, isLive: boolean): NetworkVi
     trace,
     index,
     propagation: { ...getPropagation(run), end },
-    shape: detectShape(nodes, topology),
+    shape: detectShape(nodes, allowsAnyLink && (isLive || leavesTopology()) ? undefined : topology),
     partitions: findPartitionIntervals(listPartitionEvents(run)),
     isLive,
   }
@@ -176,7 +178,7 @@ export function isOutsideTopology(
   { trace: { plan } }: NetworkView,
   { from, to }: { from: string; to: string },
 ): boolean {
-  return plan.topology !== undefined && !areNeighbors(plan.topology, from, to)
+  return plan.topology !== undefined && !plan.allowsAnyLink && !areNeighbors(plan.topology, from, to)
 }
 
 /** Whether `from` has the value but never sends it to `to`, which never learns it. */

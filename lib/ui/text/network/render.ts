@@ -8,7 +8,7 @@ import { renderAnnotations } from './annotations.ts'
 import { listCutLinks } from './faults.ts'
 import { renderHopGroups } from './hop-groups.ts'
 import { layoutNodes, type NodePosition } from './layout.ts'
-import { type EdgeMarker, markerStyles, renderNetworkLegend } from './legend.ts'
+import { countLegendRows, type EdgeMarker, markerStyles, renderNetworkLegend } from './legend.ts'
 import {
   getNodeMarker,
   isOutsideTopology,
@@ -34,12 +34,13 @@ export function renderNetwork(
   { isAnnotated = false, ...canvas }: Canvas & { isAnnotated?: boolean },
 ): string[] {
   const { shape } = network
-  const bounds = { width: canvas.width, height: canvas.height - 1 }
+  const legendRows = isAnnotated ? countLegendRows(canvas) : 1
+  const bounds = { width: canvas.width, height: canvas.height - legendRows }
   // A live graph thins out its messages instead, because switching layouts would make it flicker.
   const isCluttered = flow.ignoresTopology && !network.isLive
   const positions =
     shape.order.length <= maxGraphNodes && !isCluttered ? layoutNodes(shape, bounds) : undefined
-  if (positions === undefined) return renderHopGroups(network, flow, cursor, canvas)
+  if (positions === undefined) return renderHopGroups(network, flow, cursor, canvas, legendRows)
   const { symbols, paint } = canvas
   const graphHeight = Math.max(...[...positions.values()].map(({ y }) => y)) + 1
   // Reserve a line for detours below the last row, so the layout doesn't shift when one appears.
@@ -67,11 +68,11 @@ export function renderNetwork(
   const graph = plotter.render(paint)
   // A later edge can cover the marker of an earlier one.
   if (!graph.some((line) => line.includes(symbols.network.unsent))) usedMarkers.delete('unsent')
-  const legend = renderNetworkLegend(usedMarkers, canvas)
+  const legend = renderNetworkLegend(usedMarkers, canvas, legendRows)
   const hasSpace = canvas.height >= minAnnotatedHeight && canvas.width >= positions.size * annotationWidth
-  if (!isAnnotated || graphHeight > 1 || positions.size < 2 || !hasSpace) return [...graph, legend]
+  if (!isAnnotated || graphHeight > 1 || positions.size < 2 || !hasSpace) return [...graph, ...legend]
   const { above, below } = renderAnnotations(network, flow, positions, cursor, canvas)
-  return [...above, ...graph, ...below, legend]
+  return [...above, ...graph, ...below, ...legend]
 }
 
 type Link = { from: string; to: string }

@@ -18,7 +18,7 @@ type TableContext = RenderOptions & {
   cursor: TableCursor
 }
 
-/** The visible rows, followed by the column totals of all nodes. */
+/** The visible rows, followed by the column totals of all running nodes. */
 export function buildNodeTable(rows: NodeRow[], context: TableContext): TableData {
   const { layout, model, paint } = context
   const body = rows.map((row) =>
@@ -102,8 +102,9 @@ function formatCounters(node: string, { network, model, layout, cursor }: TableC
   return [total, String(sent), String(duplicates)]
 }
 
-function formatColumnTotals({ network, model, layout, paint, symbols }: TableContext): string[] {
-  const { nodes } = network.propagation
+function formatColumnTotals({ network, model, layout, cursor, paint, symbols }: TableContext): string[] {
+  const { propagation } = network
+  const nodes = propagation.nodes.filter((node) => healthAt(propagation, node, cursor.at) !== 'down')
   const totals = layout.columns.map(({ index, width }) => {
     const count = nodes.filter((node) => model.isUpToDate(node, index)).length
     if (layout.density === 'glyph') {

@@ -64,13 +64,9 @@ export function buildPropagationView(
   const labelWidth = Math.max(6, ...network.propagation.nodes.map(measureLabel))
   const layout = chooseLayout(model, { width, labelWidth, canScroll: Number.isFinite(height) })
   const hasNotes = height >= minHeightForNotes
-  const captionText = layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption
-  const caption = hasNotes
-    ? [paint('quiet', truncate(`Columns: ${captionText}`, width, symbols.ellipsis))]
-    : []
   const selection = renderSelection(model, cursor, canvas)
   const legendRows = width < maxLegendWidth ? 2 : 1
-  const bodyHeight = height - fixedRows - (hasNotes ? caption.length + legendRows + selection.length : 0)
+  const bodyHeight = height - fixedRows - (hasNotes ? 1 + legendRows + selection.length : 0)
 
   const rows = listNodeRows(network, cursor.at)
   const { before, visible, after } = sliceAround(
@@ -100,15 +96,17 @@ export function buildPropagationView(
   const join = (...parts: string[]) => parts.filter(Boolean).join('  ')
   const arrows = formatOverflow(undefined, ...hiddenColumns, ...hiddenNodes)
   const named = join(formatOverflow(model.noun, ...hiddenColumns), formatOverflow('node', ...hiddenNodes))
-  // The summary matters more than the names, unless it can't be saved anyway.
-  const overflow =
-    [join(named, hiddenCounters), join(arrows, hiddenCounters), arrows || hiddenCounters].find(
-      (text) => stringWidth(join(model.summary, text)) <= width,
-    ) ?? join(arrows, hiddenCounters)
+  // The summary matters more than the names. If even the arrows would cut it off, the counts replace the caption.
+  const overflow = [join(named, hiddenCounters), join(arrows, hiddenCounters), arrows || hiddenCounters].find(
+    (text) => text === '' || stringWidth(join(model.summary, text)) <= width,
+  )
+  const columns = `Columns: ${layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption}`
+  const caption =
+    overflow === undefined ? paint('accent', join(named, hiddenCounters)) : paint('quiet', columns)
   return {
     summary: model.summary,
-    overflow,
-    caption,
+    overflow: overflow ?? (hasNotes ? '' : arrows),
+    caption: hasNotes ? [truncate(caption, width, symbols.ellipsis)] : [],
     table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
     notes: hasNotes
       ? [...legend, ...appendHistory(selection, model, cursor, { ...canvas, height: freeRows })]

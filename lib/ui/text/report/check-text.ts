@@ -31,11 +31,12 @@ export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] 
   return checks.filter(({ required, status }) => required && status === 'failed')
 }
 
-/** For example, "1 of 7 checks failed". The total excludes stars, and says so unless `isShort` is set. */
+/** For example, "1 of 7 checks failed". The total excludes stars, and `isShort` omits it if that needs saying. */
 export function formatFailureCount({ checks }: Pick<Report, 'checks'>, { isShort = false } = {}): string {
   const total = checks.filter(({ required }) => required).length
-  const noun = total < checks.length && !isShort ? 'required check' : 'check'
-  return `${failedChecks({ checks }).length} of ${pluralize(total, noun)} failed`
+  const failed = failedChecks({ checks }).length
+  if (isShort && total < checks.length) return `${pluralize(failed, 'check')} failed`
+  return `${failed} of ${pluralize(total, total < checks.length ? 'required check' : 'check')} failed`
 }
 
 export function getCheckBadge(

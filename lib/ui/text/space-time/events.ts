@@ -11,7 +11,7 @@ import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, type TraceFold } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { formatOffset } from '../actions.ts'
-import { formatDuration } from '../text.ts'
+import { formatDuration, pluralize } from '../text.ts'
 
 /** One row of a space-time diagram. */
 export type DiagramEvent = {
@@ -27,6 +27,8 @@ export type DiagramEvent = {
   message?: number
   /** The value that a node forgot, or the request that it gave up on. */
   about?: Pick<EventOf<'forget'>, 'value' | 'record'> | { message: number }
+  /** The same row, with the other values that the message delivered counted instead of listed. */
+  follow?(value: Value): DiagramEvent
 }
 
 /**
@@ -47,7 +49,12 @@ export function foldDiagramEvents(plan: Trace['plan']): TraceFold<DiagramEvent[]
   // A store entry's ID is already a readable label.
   const isStore = plan.observe !== undefined && 'keys' in plan.observe
   const formatLabel = (value: Value) => (isStore ? `${value}` : abbreviate(value))
-  const listLearned = (delivery: number) => (learned.get(delivery) ?? []).map(formatLabel)
+  const listLearned: ListLearned = (delivery, followed) => {
+    const values = learned.get(delivery) ?? []
+    if (followed === undefined || values.length <= 2) return values.map(formatLabel)
+    const own = values.filter((value) => value === followed).map(formatLabel)
+    return [[...own, pluralize(values.length - own.length, 'other value')].join(' and ')]
+  }
 
   function append(event: TraceEvent): void {
     if (event.kind === 'send') {
@@ -95,6 +102,8 @@ export function foldDiagramEvents(plan: Trace['plan']): TraceFold<DiagramEvent[]
   return { append, read }
 }
 
+type ListLearned = (delivery: number, followed?: Value) => string[]
+
 /** A class, because creating tens of thousands of object literals with a getter is several times slower. */
 class MessageOutcome implements DiagramEvent {
   readonly at: number
@@ -104,9 +113,9 @@ class MessageOutcome implements DiagramEvent {
   readonly message: number
   readonly #event: EventOf<'deliver' | 'drop'>
   readonly #body: Body
-  readonly #listLearned: (delivery: number) => string[]
+  readonly #listLearned: ListLearned
 
-  constructor(event: EventOf<'deliver' | 'drop'>, body: Body, listLearned: (delivery: number) => string[]) {
+  constructor(event: EventOf<'deliver' | 'drop'>, body: Body, listLearned: ListLearned) {
     this.at = event.at
     this.from = event.src
     this.to = event.dest
@@ -117,8 +126,15 @@ class MessageOutcome implements DiagramEvent {
     this.#listLearned = listLearned
   }
 
+  follow(value: Value): DiagramEvent {
+    return new MessageOutcome(this.#event, this.#body, (delivery) => this.#listLearned(delivery, value))
+  }
+
   get text(): string {
     const summary = summarizeBody(this.#body)
+    // A narrow pane cuts off the end, and "n1 is" would say nothing.
+    if (this.#event.kind === 'drop' && this.#event.reason === 'crashed')
+      return `${describeDrop(this.#event)}: ${summary}`
     if (this.#event.kind === 'drop') return `${summary}: ${describeDrop(this.#event)}`
     const labels = this.#listLearned(this.#event.id)
     return labels.length === 0 ? summary : `${summary}; ${this.to} learns ${labels.join(', ')}`

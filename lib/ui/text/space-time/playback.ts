@@ -66,7 +66,10 @@ export function buildDiagram(
     return {
       nodes: nodes.filter((name) => involved.includes(name)),
       hasClients: involvesClients(events),
-      rows: buildRows(events, failure),
+      rows: buildRows(
+        messages && value ? events.map((event) => event.follow?.(value.value) ?? event) : events,
+        failure,
+      ),
     }
   }
   // A live run gets a new diagram on every frame, and most frames don't show it.
@@ -127,11 +130,12 @@ export function layoutDiagramLines(diagram: SpaceTimeDiagram, style: PlaybackSty
   // In a long diagram, wrapped bodies would bury the arrows, so only the rows at the clock wrap.
   const shouldWrap = (row: DiagramRow) => rows.length <= wrapRadius || row.at === rows[cursor]?.at
   const render = (start: number, end: number, canWrap = false) =>
-    rows
-      .slice(start, end)
-      .map((row) =>
-        renderDiagramRow(row, row === rows[cursor], grid, { ...style, wraps: canWrap && shouldWrap(row) }),
-      )
+    rows.slice(start, end).map((row) =>
+      renderDiagramRow(row, row === rows[style.selected ?? -1], grid, {
+        ...style,
+        wraps: canWrap && shouldWrap(row),
+      }),
+    )
   const wrapStart = Math.max(0, cursor - wrapRadius)
   const wrappedRows = render(wrapStart, cursor + wrapRadius, true)
   const wrappedLines = rows.length === 0 ? [emptyMessage] : wrappedRows.flat()
@@ -170,8 +174,7 @@ function renderDiagramRow(
     return renderEventRow(row.event, grid, { ...style, paint: paintPlain }).map((line) =>
       paint('quiet', line),
     )
-  if (row.at <= since && !(isCursor && style.selected !== undefined))
-    return renderEventRow(row.event, grid, style)
+  if (row.at <= since && !isCursor) return renderEventRow(row.event, grid, style)
   return renderEventRow(row.event, grid, style, isCursor ? paint('title', symbols.pointer) : ' ')
 }
 

@@ -13,7 +13,6 @@ export function renderTimeAxis(
   // The brackets around the playhead take two columns.
   const length = Math.max(1, width - 2)
   const toColumn = (fraction: number) => Math.round(fraction * (length - 1))
-  const playhead = toColumn(position)
   const points = new Map<number, TimelineMark>()
   for (const mark of marks.filter(({ from, to }) => from === to).reverse()) {
     const column = toColumn(mark.from)
@@ -23,6 +22,13 @@ export function renderTimeAxis(
     )
     if (free !== undefined) points.set(free, mark)
   }
+  // The marks got their columns by priority, but must read in time order.
+  const columns = [...points.keys()].sort((a, b) => a - b)
+  const ordered = columns.flatMap((column) => points.get(column) ?? []).sort((a, b) => a.from - b.from)
+  for (const [index, mark] of ordered.entries()) points.set(columns[index] ?? 0, mark)
+  const playhead =
+    [toColumn(position), ...columns].find((column) => points.get(column)?.from === position) ??
+    toColumn(position)
   const cells = Array<string>(length)
     .fill(paint('quiet', symbols.rule))
     .fill(paint('accent', symbols.span), 0, playhead + 1)

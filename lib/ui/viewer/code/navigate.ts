@@ -53,7 +53,13 @@ function goToStep(
   changed?: string,
 ): RunViewerState {
   const step = steps[index]
-  return step ? { ...seek(viewer, step.at), code: { index, changed } } : viewer
+  if (step === undefined) return viewer
+  const { explanation, node } = viewer
+  const isHere = (other?: { at: number; node: string | undefined }) =>
+    other?.at === step.at && other.node === node
+  const all = explanation?.steps ?? []
+  const explained = isHere(all[viewer.step ?? -1]) ? (viewer.step ?? -1) : all.findIndex(isHere)
+  return { ...selectStep(seek(viewer, step.at), explained), code: { index, changed } }
 }
 
 function goToSender(viewer: RunViewerState, event: TraceEvent | undefined): RunViewerState {

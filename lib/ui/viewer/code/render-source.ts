@@ -28,6 +28,7 @@ export function describeCodeStep(viewer: RunViewerState, view: CodeView): string
   const sentences = [
     `At ${formatExactTime(step.at)}, ${node} ${received ?? action}.`,
     step.lines.length === 0 && 'None of your lines ran.',
+    step.at < at && (view.steps[view.index + 1]?.at ?? Infinity) > at && 'It has run no code since.',
     health && health.state !== 'up' && `It's ${health.state} now.`,
   ]
   return sanitize(sentences.filter(Boolean).join(' '))

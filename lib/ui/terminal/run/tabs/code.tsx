@@ -55,7 +55,7 @@ function SourcePane({ viewer, view }: CodeProps) {
   const { rows, cursorRow } = layoutSource(viewer, view, { ...theme, ...size, width: size.width || 80 })
   const title = [
     viewer.node,
-    `step ${view.index + 1} of ${view.steps.length}`,
+    `event ${view.index + 1} of ${view.steps.length}`,
     view.line && sanitize(`${basename(view.line.file)}:${view.line.line}`),
   ]
   const isFocused = viewer.variable === undefined
@@ -83,10 +83,9 @@ function VariablesPane({ viewer: { variable }, view }: CodeProps) {
   const theme = useTheme()
   const [ref, { width, height }] = useBoxSize()
   const { rows, cursorRow } = layoutVariables(listVariables(view), variable, { ...theme, width: width || 80 })
-  const changeIndex = findLastChange(view, variable)
-  const lastChange = view.steps[changeIndex]
+  const lastChange = view.steps[findLastChange(view, variable)]
   const action = lastChange
-    ? `enter goes to its change in step ${changeIndex + 1}, at ${formatExactTime(lastChange.at)}`
+    ? `enter goes to its change at ${formatExactTime(lastChange.at)}`
     : 'no earlier change'
   const hint = variable === undefined ? 'v selects one' : `${sanitize(variable)}: ${action}`
   const isFocused = variable !== undefined
@@ -94,7 +93,7 @@ function VariablesPane({ viewer: { variable }, view }: CodeProps) {
     <Pane title={`Variables${rows.length > 0 ? theme.symbols.separator + hint : ''}`} isFocused={isFocused}>
       <Box ref={ref} flexGrow={1} flexBasis={0}>
         {rows.length === 0 ? (
-          <Text>No variables at this step.</Text>
+          <Text>No variables at this event.</Text>
         ) : (
           // The offset puts the selected variable on the first row, which leaves room for its changes.
           <ScrollText

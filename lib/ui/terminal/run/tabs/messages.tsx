@@ -9,25 +9,23 @@ import {
   renderDiagramHeader,
 } from '../../../text/space-time/playback.ts'
 import { layoutLogRows, renderLogHeader, renderLogRow } from '../../../viewer/logs.ts'
-import { getHighlightStart, getSelectedRow, type RunViewerState } from '../../../viewer/state.ts'
+import { getHighlightStart, getMarkedRow, type RunViewerState } from '../../../viewer/state.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Plot } from '../../components/plot.tsx'
 import { ScrollText } from '../../components/scroll-view.tsx'
 import { useBoxSize } from '../../hooks/use-box-size.ts'
 import { useTheme } from '../../hooks/use-theme.ts'
 
-type MessagesPaneProps = { viewer: RunViewerState; isFocused: boolean; hasSelection?: boolean }
+type MessagesPaneProps = { viewer: RunViewerState; isFocused: boolean }
 
 /** The space-time diagram, scrolled to the clock. */
-export function MessagesPane({ viewer, isFocused, hasSelection = false }: MessagesPaneProps) {
+export function MessagesPane({ viewer, isFocused }: MessagesPaneProps) {
   const isScreenReader = useIsScreenReaderEnabled()
   const { diagram, flow, at, showsAllMessages } = viewer
   const { rows } = diagram
   const [ref, { width }] = useBoxSize()
   const since = getHighlightStart(viewer)
-  const citesEvent = viewer.explanation?.check.steps?.[viewer.step ?? -1]?.eventId !== undefined
-  const row = hasSelection || citesEvent ? getSelectedRow(viewer) : -1
-  const selected = row === -1 ? undefined : row
+  const selected = getMarkedRow(viewer)
   const style = { ...useTheme(), width, since, now: at, selected }
   const sentences = {
     length: Math.max(1, rows.length),

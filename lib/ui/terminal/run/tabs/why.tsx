@@ -114,7 +114,6 @@ type LikelyCauseProps = { run: RunState; check: CheckResult | undefined; hasTitl
 function LikelyCause({ run, check, hasTitle = true }: LikelyCauseProps) {
   const { paint } = useTheme()
   const mistake = getDiagnosis(run)
-  const isElsewhere = !mistake && getReport(run)?.mistakes.some((other) => other.check === check?.id)
   const advice = paintCodeSpans(sanitize(mistake?.fix ?? check?.rule ?? ''), paint)
   if (!advice) return null
   return (
@@ -122,9 +121,6 @@ function LikelyCause({ run, check, hasTitle = true }: LikelyCauseProps) {
       {hasTitle && <CauseTitle mistake={mistake} />}
       <Box flexDirection="column" paddingLeft={2}>
         <Paragraph>{(mistake ? paint('fresh', 'Fix: ') : paint('title', 'Rule: ')) + advice}</Paragraph>
-        {isElsewhere && (
-          <Paragraph>{paint('quiet', 'Another run shows the likely cause. Press ] to find it.')}</Paragraph>
-        )}
       </Box>
     </Box>
   )
