@@ -35,11 +35,8 @@ export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas): stri
   const right = Math.max(...graph.map((line) => stringWidth(line)))
   const indent = ' '.repeat(Math.max(0, (canvas.width - left - right) / 2))
   const top = Math.ceil((canvas.height - lines.length) / 2)
-  const rows = Array.from(
-    { length: canvas.height - legendRows },
-    (_, row) => indent + (graph[row - top] ?? ''),
-  )
-  return [...rows, ...lines.slice(-legendRows)]
+  const rows = Array.from({ length: canvas.height }, (_, row) => indent + (graph[row - top] ?? ''))
+  return [...rows.slice(0, -legendRows), ...lines.slice(-legendRows)]
 }
 
 export function renderSelectedNode(

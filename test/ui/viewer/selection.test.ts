@@ -20,7 +20,12 @@ import { getReport, type RunState } from '../../../lib/ui/terminal/run/state.ts'
 import { getNodeMarker } from '../../../lib/ui/text/network/network.ts'
 import { buildPropagationModel, hasReplicaState } from '../../../lib/ui/text/propagation/view.ts'
 import { rewindToStep } from '../../../lib/ui/viewer/rewind.ts'
-import { getSelectedRow, getTableCursor, type RunViewerState } from '../../../lib/ui/viewer/state.ts'
+import {
+  getMarkedRow,
+  getSelectedRow,
+  getTableCursor,
+  type RunViewerState,
+} from '../../../lib/ui/viewer/state.ts'
 import { bundleOrThrow } from '../../runtime/sandbox/harness.ts'
 
 const root = findPackageRoot()
@@ -160,6 +165,20 @@ describe.each(programs)('$name', ({ task, file }) => {
         expect(viewer.diagram.rows[getSelectedRow(viewer)], step.text).toMatchObject({
           event: { message: event.message },
         })
+    }
+  })
+
+  it('marks no message away from the clock', () => {
+    for (const { viewer, step } of screens)
+      expect(viewer.diagram.rows[getMarkedRow(viewer) ?? -1]?.at ?? step.at, step.text).toBe(step.at)
+  })
+
+  it("selects a step when the Code tab returns to the step's time", () => {
+    for (const { run, viewer, step } of screens) {
+      const view = getCodeView(run)
+      if (!step.node || view?.steps[view.index]?.at !== step.at || view.index === 0) continue
+      const back = reduceRun(reduceRun(run, { kind: 'code-step', by: -1 }), { kind: 'code-step', by: 1 })
+      expect(viewer.explanation?.steps[getViewer(back).step ?? -1]?.at, step.text).toBe(step.at)
     }
   })
 

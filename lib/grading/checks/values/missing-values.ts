@@ -92,7 +92,7 @@ export function findStalledLink(run: Run, value: Value, holders: EventOf<'learn'
 }
 
 /** The plan's topology, unless the program ignores it and builds its own overlay. */
-function getTopologyInUse({ trace, index }: Run): Topology | undefined {
+export function getTopologyInUse({ trace, index }: Pick<Run, 'trace' | 'index'>): Topology | undefined {
   const { topology } = trace.plan
   const isFollowed = index.serverMessages.every(
     ({ event: { src, dest } }) =>

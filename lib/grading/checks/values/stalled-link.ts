@@ -121,9 +121,10 @@ export function summarizeSends(run: Run, value: Value, node: string, at: number,
   const learn = run.replicas.learned(value).get(node)
   const isEcho = dests.size === 1 && learn && dests.has(run.triggerOf(learn).from ?? '')
   const total = carriers.length > dests.size ? `, in ${pluralize(carriers.length, 'message')}` : ''
-  const down = [...dests].filter((to) =>
-    run.messages({ from: node, to, carrying: value }).every(({ drops }) => drops[0]?.reason === 'crashed'),
-  )
+  const down = [...dests].filter((to) => {
+    const copies = run.messages({ from: node, to, carrying: value })
+    return !copies.some(hasArrived) && copies.some(({ drops }) => drops[0]?.reason === 'crashed')
+  })
   const outcome = down.length === 0 ? '' : ` ${formatList(down)} ${down.length === 1 ? 'was' : 'were'} down.`
   return note(
     `In the whole run, ${node} sent ${label} only ${isEcho ? 'back to' : 'to'} ${formatList([...dests])}${total}.${outcome}`,

@@ -19,10 +19,9 @@ export function renderHopGroups(
   flow: ValueFlow,
   cursor: NetworkCursor,
   canvas: Canvas,
-  legendRows: number,
 ): string[] {
   const { width, height, paint, symbols } = canvas
-  const groups = groupByHops(network, flow, height - legendRows)
+  const groups = groupByHops(network, flow, height - 1)
   const indent = Math.max(...groups.map(({ name }) => name.length)) + 2
   const labelWidth = 2 + Math.max(...network.propagation.nodes.map((node) => node.length))
   const measureLayout = (cellWidth: number) => {
@@ -31,7 +30,7 @@ export function renderHopGroups(
     return { cellWidth, perRow, rows }
   }
   const layouts = [labelWidth, 2, 1].map(measureLayout)
-  const { cellWidth, perRow } = layouts.find(({ rows }) => rows <= height - legendRows) ?? measureLayout(1)
+  const { cellWidth, perRow } = layouts.find(({ rows }) => rows < height) ?? measureLayout(1)
   const markers = new Set<NodeMarker>()
   const draw = (node: string) => {
     const marker = getNodeMarker(network, flow, node, cursor)
@@ -48,13 +47,8 @@ export function renderHopGroups(
     }),
   )
   const visible =
-    lines.length <= height - legendRows
-      ? lines
-      : [...lines.slice(0, Math.max(0, height - legendRows - 1)), symbols.ellipsis]
-  return [
-    ...visible.slice(0, Math.max(0, height - legendRows)),
-    ...renderNetworkLegend(markers, canvas, legendRows),
-  ]
+    lines.length < height ? lines : [...lines.slice(0, Math.max(0, height - 2)), symbols.ellipsis]
+  return [...visible.slice(0, Math.max(0, height - 1)), ...renderNetworkLegend(markers, canvas)]
 }
 
 /**

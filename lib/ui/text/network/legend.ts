@@ -10,7 +10,7 @@ export type EdgeMarker = 'unsent' | 'lost' | 'partition' | 'stray' | 'inFlight' 
 export function renderNetworkLegend(
   usedMarkers: ReadonlySet<NodeMarker | EdgeMarker>,
   { symbols, paint, width }: RenderOptions,
-  rows: number,
+  rows = 1,
 ): string[] {
   const order = Object.keys(markerStyles) as (NodeMarker | EdgeMarker)[]
   const { network } = symbols

@@ -1,6 +1,7 @@
 import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import { areNeighbors } from '../../../grading/checks/network/edges.ts'
 import { findPartitionIntervals, type PartitionInterval } from '../../../grading/checks/network/partitions.ts'
+import { getTopologyInUse } from '../../../grading/checks/values/missing-values.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, foldEventsOfKind } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -89,8 +90,6 @@ export function buildLiveNetworkView(trace: Trace, previous?: NetworkView): Netw
 
 function createView(trace: Trace, index: TraceIndex, isLive: boolean): NetworkView {
   const { nodes, topology, until, allowsAnyLink } = trace.plan
-  const leavesTopology = () =>
-    index.serverMessages.some(({ event }) => !areNeighbors(topology ?? {}, event.src, event.dest))
   const run = { trace, index }
   // An idle cluster runs out of events, but its clock keeps going.
   const end = isLive && trace.end.kind === 'finished' ? until : trace.end.at
@@ -98,7 +97,7 @@ function createView(trace: Trace, index: TraceIndex, isLive: boolean): NetworkVi
     trace,
     index,
     propagation: { ...getPropagation(run), end },
-    shape: detectShape(nodes, allowsAnyLink && (isLive || leavesTopology()) ? undefined : topology),
+    shape: detectShape(nodes, allowsAnyLink ? getTopologyInUse(run) : topology),
     partitions: findPartitionIntervals(listPartitionEvents(run)),
     isLive,
   }

@@ -35,12 +35,14 @@ export function renderNetwork(
 ): string[] {
   const { shape } = network
   const legendRows = isAnnotated ? countLegendRows(canvas) : 1
+  const padding = Array<string>(legendRows - 1).fill('')
   const bounds = { width: canvas.width, height: canvas.height - legendRows }
   // A live graph thins out its messages instead, because switching layouts would make it flicker.
   const isCluttered = flow.ignoresTopology && !network.isLive
   const positions =
     shape.order.length <= maxGraphNodes && !isCluttered ? layoutNodes(shape, bounds) : undefined
-  if (positions === undefined) return renderHopGroups(network, flow, cursor, canvas, legendRows)
+  if (positions === undefined)
+    return renderHopGroups(network, flow, cursor, { ...canvas, height: bounds.height + 1 }).concat(padding)
   const { symbols, paint } = canvas
   const graphHeight = Math.max(...[...positions.values()].map(({ y }) => y)) + 1
   // Reserve a line for detours below the last row, so the layout doesn't shift when one appears.

@@ -103,8 +103,9 @@ function formatCounters(node: string, { network, model, layout, cursor }: TableC
 }
 
 function formatColumnTotals({ network, model, layout, cursor, paint, symbols }: TableContext): string[] {
-  const { propagation } = network
-  const nodes = propagation.nodes.filter((node) => healthAt(propagation, node, cursor.at) !== 'down')
+  const nodes = network.propagation.nodes.filter(
+    (id) => healthAt(network.propagation, id, cursor.at) !== 'down',
+  )
   const totals = layout.columns.map(({ index, width }) => {
     const count = nodes.filter((node) => model.isUpToDate(node, index)).length
     if (layout.density === 'glyph') {

@@ -101,8 +101,7 @@ export function buildPropagationView(
     (text) => text === '' || stringWidth(join(model.summary, text)) <= width,
   )
   const columns = `Columns: ${layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption}`
-  const caption =
-    overflow === undefined ? paint('accent', join(named, hiddenCounters)) : paint('quiet', columns)
+  const caption = paint('quiet', overflow === undefined ? join(named, hiddenCounters) : columns)
   return {
     summary: model.summary,
     overflow: overflow ?? (hasNotes ? '' : arrows),

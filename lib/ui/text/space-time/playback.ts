@@ -66,10 +66,7 @@ export function buildDiagram(
     return {
       nodes: nodes.filter((name) => involved.includes(name)),
       hasClients: involvesClients(events),
-      rows: buildRows(
-        messages && value ? events.map((event) => event.follow?.(value.value) ?? event) : events,
-        failure,
-      ),
+      rows: buildRows(events, failure, messages && value),
     }
   }
   // A live run gets a new diagram on every frame, and most frames don't show it.
@@ -102,8 +99,9 @@ function passesFilter(
   return key === undefined ? about.value === selected?.value : about.record?.key === key
 }
 
-function buildRows(events: DiagramEvent[], failure: FailureMarker | undefined): DiagramRow[] {
-  const rows: DiagramRow[] = events.map((event) => ({ kind: 'event', at: event.at, event }))
+function buildRows(events: DiagramEvent[], failure?: FailureMarker, value?: PropagatedValue): DiagramRow[] {
+  const follow = (event: DiagramEvent) => (value && event.follow?.(value.value)) ?? event
+  const rows: DiagramRow[] = events.map((event) => ({ kind: 'event', at: event.at, event: follow(event) }))
   if (failure === undefined) return rows
   const next = rows.findIndex(({ at }) => at > failure.at)
   const { at, unsent } = failure
@@ -130,12 +128,10 @@ export function layoutDiagramLines(diagram: SpaceTimeDiagram, style: PlaybackSty
   // In a long diagram, wrapped bodies would bury the arrows, so only the rows at the clock wrap.
   const shouldWrap = (row: DiagramRow) => rows.length <= wrapRadius || row.at === rows[cursor]?.at
   const render = (start: number, end: number, canWrap = false) =>
-    rows.slice(start, end).map((row) =>
-      renderDiagramRow(row, row === rows[style.selected ?? -1], grid, {
-        ...style,
-        wraps: canWrap && shouldWrap(row),
-      }),
-    )
+    rows.slice(start, end).map((row, offset) => {
+      const wraps = canWrap && shouldWrap(row)
+      return renderDiagramRow(row, start + offset === style.selected, grid, { ...style, wraps })
+    })
   const wrapStart = Math.max(0, cursor - wrapRadius)
   const wrappedRows = render(wrapStart, cursor + wrapRadius, true)
   const wrappedLines = rows.length === 0 ? [emptyMessage] : wrappedRows.flat()

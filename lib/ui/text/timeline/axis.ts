@@ -26,9 +26,8 @@ export function renderTimeAxis(
   const columns = [...points.keys()].sort((a, b) => a - b)
   const ordered = columns.flatMap((column) => points.get(column) ?? []).sort((a, b) => a.from - b.from)
   for (const [index, mark] of ordered.entries()) points.set(columns[index] ?? 0, mark)
-  const playhead =
-    [toColumn(position), ...columns].find((column) => points.get(column)?.from === position) ??
-    toColumn(position)
+  const exact = toColumn(position)
+  const playhead = [exact, ...columns].find((column) => points.get(column)?.from === position) ?? exact
   const cells = Array<string>(length)
     .fill(paint('quiet', symbols.rule))
     .fill(paint('accent', symbols.span), 0, playhead + 1)

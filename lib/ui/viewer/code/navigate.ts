@@ -54,11 +54,8 @@ function goToStep(
 ): RunViewerState {
   const step = steps[index]
   if (step === undefined) return viewer
-  const { explanation, node } = viewer
-  const isHere = (other?: { at: number; node: string | undefined }) =>
-    other?.at === step.at && other.node === node
-  const all = explanation?.steps ?? []
-  const explained = isHere(all[viewer.step ?? -1]) ? (viewer.step ?? -1) : all.findIndex(isHere)
+  const isHere = viewer.explanation?.steps.map(({ at, node }) => at === step.at && node === viewer.node) ?? []
+  const explained = viewer.step !== undefined && isHere[viewer.step] ? viewer.step : isHere.indexOf(true)
   return { ...selectStep(seek(viewer, step.at), explained), code: { index, changed } }
 }
 

@@ -85,13 +85,13 @@ it('names every counter that a narrow table hides', () => {
   const writes = [1, 2, 3].map((value) => broadcast(100, 'n1', value))
   const network = buildNetworkView(floodTrace(ring(3), writes))
   const hiddenCounts = [30, 42, 48, 54].map((width) => {
-    const { table, overflow } = buildPropagationView(
+    const { table, overflow, caption } = buildPropagationView(
       network,
       { at: 200, since: 200 },
       { ...style, width, height: 20 },
     )
     const hidden = ['sent', 'dups'].filter((name) => !table.columns.some(({ heading }) => heading === name))
-    expect(overflow.match(/sent|dups/g) ?? []).toEqual(hidden)
+    expect(`${overflow} ${caption}`.match(/sent|dups/g) ?? []).toEqual(hidden)
     return hidden.length
   })
   expect(new Set(hiddenCounts)).toEqual(new Set([0, 1, 2]))

@@ -61,9 +61,9 @@ describe('layoutDiagramLines', () => {
     expect(buildDiagram(chain, undefined, { messages }).nodes).toEqual(['n1', 'n2', 'n3'])
   })
 
-  it('points at new events', () => {
+  it('points at the selected row', () => {
     expect(renderDiagramHeader(diagram, style)).toBe('     clients   n1   n2   n3')
-    expect(layoutDiagramLines(diagram, { ...style, since: 110 }).slice(0, 4)).toEqual([
+    expect(layoutDiagramLines(diagram, { ...style, since: 110, selected: 3 }).slice(0, 4)).toEqual([
       '  100 ms  •────→    │    │    c1→n1 broadcast 42; n1 learns 42',
       '  100 ms  ←────•    │    │    n1→c1 broadcast_ok',
       '  110 ms  │    •────→    │    broadcast 42; n2 learns 42',
@@ -110,7 +110,7 @@ describe('layoutDiagramLines', () => {
 
   it('shows every row of a long run once, with one cursor', () => {
     const long = buildDiagram(floodTrace(ring(100), [broadcast(100, 'n1', 42)]), undefined)
-    const layout = layoutDiagramLines(long, { ...plainStyle(45), since: 0, now: 350 })
+    const layout = layoutDiagramLines(long, { ...plainStyle(45), since: 0, now: 350, selected: 40 })
     const lines = layout.slice(0, layout.length)
     expect(lines.filter((text) => /─→/.test(text))).toHaveLength(long.rows.length)
     expect(lines.filter((text) => text.startsWith('▸'))).toEqual([lines[layout.cursorLine]])

@@ -1,11 +1,18 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { renderTimeAxis } from '../../../../lib/ui/text/timeline/axis.ts'
 import {
   buildTimeline,
   findAdjacentKeyframe,
   positionToTime,
   timeToPosition,
 } from '../../../../lib/ui/text/timeline/timeline.ts'
+import { plainStyle } from '../style.ts'
+
+it('keeps colliding marks in time order, with the playhead on its own mark', () => {
+  const mark = (from: number, glyph: string) => ({ from, to: from, glyph, tone: 'bad' as const, label: '' })
+  expect(renderTimeAxis(0.01, [mark(0, 'a'), mark(0.01, 'b')], plainStyle(20))).toMatch(/^a\[b\]/)
+})
 
 const anyTimes = fc.uniqueArray(fc.integer({ min: 0, max: 20_000 }), { minLength: 2, maxLength: 40 })
 const anyPosition = fc.float({ min: 0, max: 1, noNaN: true })
