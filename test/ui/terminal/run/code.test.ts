@@ -160,9 +160,9 @@ describe('the Code tab', () => {
     expect(await (await render()).press(':step 1')).toContain('n1 sent 42 to n2. (forward.ts:2)')
   })
 
-  it('names the variable keys and the step of the last change in 80 columns', async () => {
+  it('names the variable keys and the time of the last change in 80 columns', async () => {
     const frame = await (await render({ columns: 80, rows: 24 })).press(':code', 'v')
-    expect(frame).toMatch(/its change in step 3, at.*v variable +enter change/s)
+    expect(frame).toMatch(/its change at 510 ms.*v variable +enter change/s)
   })
 
   it('names the key that reveals more variables', async () => {

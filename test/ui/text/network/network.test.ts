@@ -3,6 +3,7 @@ import { contract } from '../../../../exercises/4-epidemic-crdts/2-twopset/check
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { buildNetworkView, buildValueFlow, getNodeMarker } from '../../../../lib/ui/text/network/network.ts'
 import { simulateProgram } from '../../../support/run.ts'
+import { broadcast, floodTrace, line, ring } from '../flood.ts'
 
 /** Any `remove` empties the set, whichever element it names. */
 const clearsOnRemove = (node: Node) => {
@@ -35,4 +36,13 @@ it('distinguishes an element that a client removed from one that the node lost',
     )
   expect(getMarkers('n1')).toEqual(['removed', 'forgot'])
   expect(getMarkers('n2')).toEqual(['removed', 'never'])
+})
+
+it('draws an optional topology only if the program follows it', () => {
+  const trace = floodTrace(ring(4), [broadcast(100, 'n1', 42)])
+  const countEdges = (topology: ReturnType<typeof line>, allowsAnyLink: boolean) =>
+    buildNetworkView({ ...trace, plan: { ...trace.plan, topology, allowsAnyLink } }).shape.edges.length
+  expect(countEdges(line(4), false)).toBe(3)
+  expect(countEdges(line(4), true)).toBe(0)
+  expect(countEdges(ring(4), true)).toBe(4)
 })
