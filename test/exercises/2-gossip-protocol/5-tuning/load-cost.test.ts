@@ -119,7 +119,7 @@ describe('limitsLatency', () => {
   it('fails when a value never reaches a node', () => {
     expect(applyRule(limitsLatency, simulateProgram(storeOnlyProgram, load))).toMatchObject({
       reason: 'incomplete-propagation',
-      steps: [{ value: 1000 }, { kind: 'missing', node: 'n2' }],
+      steps: [{ value: 1000 }, { at: 600 }, { kind: 'missing', node: 'n2' }],
     })
   })
 })
