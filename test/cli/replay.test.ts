@@ -35,7 +35,7 @@ describe.concurrent('a shrunk run', () => {
     expect(after.stdout).toContain(network)
     const replayed = await openRun('replay')
     expect(replayed).toMatchObject({ code: 0, stderr: after.stderr })
-    expect(replayed.stdout).toMatch(/2 of 2 nodes.*✓ 1\.1/s)
+    expect(replayed.stdout).toMatch(/1 of 1 value on all nodes.*✓ 1\.1/s)
   })
 
   it('of the workspace file can be replayed with a fixed copy', async () => {
@@ -45,7 +45,7 @@ describe.concurrent('a shrunk run', () => {
       cwd,
     })
     expect(code).toBe(0)
-    expect(stdout).toContain('2 of 2 nodes')
+    expect(stdout).toContain('1 of 1 value on all nodes')
   })
 
   it("is shrunk again with a warning if it isn't saved", async () => {

@@ -154,7 +154,7 @@ export function getRunSize({ trace, index }: Run): RunSize {
   const { nodes, operations, faults } = trace.plan
   return {
     nodes: nodes.length,
-    requests: operations.length,
+    requests: operations.filter(({ isSetup }) => !isSetup).length,
     faults: faults.length,
     messages: index.serverMessages.length,
   }

@@ -36,7 +36,7 @@ export function createPlaygroundPlan(
     )
   // A fixed seed, so that `seed` changes the run but not the setup.
   const featured = buildSeededPlan(scenarios.find(({ name }) => name === featuredScenario) as Scenario, 1)
-  const { observe, chart, services } = featured
+  const { observe, chart, services, allowsAnyLink } = featured
   const polls = listDocumentedPolls(featured)
   const { topology = createGrid, latency = { kind: 'constant', ms: 100 } } = playground
   const hasKeys = 'key' in (contract[grader.writeType ?? ''] ?? {})
@@ -49,6 +49,7 @@ export function createPlaygroundPlan(
     latency,
     ...(observe && { observe: hasKeys ? { ...observe, keys: storeKeys } : observe }),
     ...(chart && { chart }),
+    ...(allowsAnyLink && { allowsAnyLink }),
     ...(polls && { polls }),
     ...(services && { services }),
     contract,

@@ -44,6 +44,7 @@ export function describeDelivery(
     return `${pluralize(interval.hops, 'hop')} in ${formatShortTime(interval.from - getOriginTime(value))}, ${path}.`
   }
   const removal = findRemoval(network, value, node, at)
+  if (removal?.state === 'removed' && value.record) return `overwritten at ${formatExactTime(removal.at)}.`
   if (removal)
     return `${removal.state}${removal.isCrash ? ' in a crash' : ''} at ${formatExactTime(removal.at)}.`
   if (at < (value.written?.at ?? getOriginTime(value))) return 'not written yet.'

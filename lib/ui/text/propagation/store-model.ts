@@ -157,8 +157,11 @@ export function buildStoreModel(
     ),
     summary: summarize(),
     caption: 'keys, and the value that each node holds',
-    listEvents: (column) =>
-      keys[column]?.writes.flatMap((write) => listWriteEvents(network, write, at)) ?? [],
+    listEvents(column) {
+      const events = keys[column]?.writes.map((write) => listWriteEvents(network, write, at)) ?? []
+      // A write comes before the overwrite that it causes at the same instant.
+      return [...events.flatMap((own) => own.slice(0, 1)), ...events.flatMap((own) => own.slice(1))]
+    },
     totals: { row: 'in sync', column: 'synced', outOf: written.length },
     isUpToDate,
     getCell,

@@ -58,6 +58,8 @@ export function buildValueModel(
     if (written.length === 0) return 'No values written yet'
     if (failure?.unexpected && presenceAt(failure.unexpected, failure.node, at))
       return `${failure.node} shouldn't have ${formatValueLabel(failure.unexpected)}`
+    if (hasRemoves && failure?.missing && !presenceAt(failure.missing, failure.node, at))
+      return `${failure.node} should have ${formatValueLabel(failure.missing)}`
     const total = `${pluralize(written.length, 'value')}${written.length < values.length ? ' so far' : ''}`
     if (hasRemoves) {
       const agreed = written.filter(
