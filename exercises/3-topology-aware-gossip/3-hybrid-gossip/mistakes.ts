@@ -81,7 +81,7 @@ export const mistakes: Mistake[] = [
         if (age >= freshMs || overtaken === undefined) continue
         const hasForwarded = treeCopies.some(({ src }) => src === node)
         const effect = hasForwarded ? '' : ` ${node} then never forwarded it along the tree.`
-        const text = `${delivery.src} gossiped the value only ${format.time(age)} after storing it. It reached ${node} at ${format.time(delivery.at)}, ahead of ${overtaken.src}'s tree message.${effect}`
+        const text = `${delivery.src} gossiped the value only ${format.time(age)} after storing it. It reached ${node} ahead of ${overtaken.src}'s tree message.${effect}`
         yield cite([sent], text)
       }
     },

@@ -67,7 +67,7 @@ export const mistakes: Mistake[] = [
       // Ignoring all merged tombstones is a different mistake.
       if (!run.events('forget').some((event) => run.triggerOf(event).body?.type === 'merge')) return
       for (const { node, value, removal, reappearance } of findResurrections(run)) {
-        const text = `${node} merged a tombstone for ${format.value(value)} at ${format.time(removal.at)}, before it had the element. The element still appeared at ${format.time(reappearance.at)}. Tombstones for known elements worked.`
+        const text = `${node} acknowledged a tombstone for ${format.value(value)} at ${format.time(removal.at)}, before it had the element. The element still appeared at ${format.time(reappearance.at)}. Tombstones for known elements worked.`
         yield cite([removal, reappearance], text)
       }
     },
@@ -96,7 +96,7 @@ export const mistakes: Mistake[] = [
         if (holders.length > 0) yield cite([removal], text)
       }
       for (const { node, value, removal, reappearance } of findResurrections(run)) {
-        const text = `${node} merged a tombstone for ${format.value(value)}, but the element still appeared. Gossip never removed an element.`
+        const text = `${node} acknowledged a tombstone for ${format.value(value)}, but the element still appeared. Gossip never removed an element.`
         yield cite([removal, reappearance], text)
       }
     },

@@ -116,7 +116,7 @@ function describeStateBefore(
 ) {
   const held = `${member} as ${event.record?.state} with incarnation ${incarnation}`
   if (suspicion === undefined || event.record?.state !== 'suspect')
-    return `It ${suspicion && suspicion.incarnation < incarnation ? 'already had the refutation, and ' : ''}listed ${held}.`
+    return `Until then, it ${suspicion && suspicion.incarnation < incarnation ? 'had the refutation, and ' : ''}listed ${held}.`
   const isEarly = at - suspicion.at < suspicionMs
   return `It had listed ${held} for ${format.time(at - suspicion.at)}${isEarly ? ', but a suspect has 10 s to refute the suspicion' : ''}.`
 }

@@ -155,23 +155,25 @@ export function getTableFailure({ explanation, network, at }: RunViewerState): T
   if (explanation === undefined) return undefined
   const { violation, steps, value, check } = explanation
   if (at < Math.min(violation.at, steps[violation.step ?? -1]?.at ?? Infinity)) return undefined
+  const expected = check.steps?.[violation.step ?? -1]?.comparison?.rows.find(
+    ({ role }) => role === 'expected',
+  )
   const node = findUnreachedNode(explanation) ?? violation.node ?? ''
+  const failure = { at: violation.at, check: check.name, node, missing: undefined }
+  if (expected?.element === 'absent') return { ...failure, unexpected: value }
+  if (supportsRemoval(network) && expected === undefined) {
+    const overdue = check.steps?.findLast(({ kind }) => kind === 'missing')
+    // If two sets merely disagree, the one that lacks the element may be the correct one.
+    if (overdue === undefined) return failure
+    const holder = overdue.link?.to ?? overdue.node ?? ''
+    if (value && presenceAt(value, holder, violation.at))
+      return { ...failure, node: holder, unexpected: value }
+  }
   const isMissing =
     node !== '' &&
     value?.written !== undefined &&
     (check.reason === 'missing-sibling' || !presenceAt(value, node, violation.at))
-  const rows = check.steps?.[violation.step ?? -1]?.comparison?.rows ?? []
-  const isUnexpected = rows.some(({ role, element }) => role === 'expected' && element === 'absent')
-  // If two sets merely disagree, the one that lacks the element may be the correct one.
-  const mayBeRemoved =
-    supportsRemoval(network) && rows.length === 0 && !check.steps?.some(({ kind }) => kind === 'missing')
-  return {
-    at: violation.at,
-    check: check.name,
-    node,
-    missing: isMissing && !isUnexpected && !mayBeRemoved ? value : undefined,
-    unexpected: isUnexpected ? value : undefined,
-  }
+  return { ...failure, missing: isMissing ? value : undefined }
 }
 
 /** The last step that has happened: the selected one, or else the last one at or before the clock. */
@@ -208,7 +210,11 @@ export function getSelectedRow(viewer: RunViewerState): number {
 export const isMessageRow = (row: DiagramRow) => row.kind === 'event' && row.event.message !== undefined
 
 export function seek(viewer: RunViewerState, at: number, node = viewer.node): RunViewerState {
-  return { ...viewer, at, node, step: undefined, row: undefined, code: undefined, isPlaying: false }
+  // A node's code can run before the first keyframe, or after the last.
+  const times = viewer.timeline.map((keyframe) => keyframe.at)
+  const isOutside = !viewer.network.isLive && (at < (times[0] ?? 0) || at > (times.at(-1) ?? 0))
+  const timeline = isOutside ? buildTimeline([...times, at]) : viewer.timeline
+  return { ...viewer, timeline, at, node, step: undefined, row: undefined, code: undefined, isPlaying: false }
 }
 
 export function selectValue(

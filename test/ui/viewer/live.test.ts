@@ -277,6 +277,6 @@ test('the membership chart follows the latest crash, and the survivors agree on 
       1000,
     ]),
   )
-  expect(viewer.chart?.summary(viewer.at, 'n1')).toBe('views of n3: 2 suspect')
+  expect(viewer.chart?.summary(viewer.at, 'n1')).toBe('n3 as its running peers see it: 2 suspect')
   expect(getClusterStatus(viewer).agreement).toEqual({ kind: 'agree' })
 })

@@ -1,4 +1,5 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
+import type { EventOf } from '../../../simulator/trace/event.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { formatList, formatTime, formatValue, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
@@ -58,7 +59,7 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
   if (pending?.reply) steps.push(step.sent(pending), step.received(pending.reply))
   const at = Math.max(reachableAt, (recovery ?? drop ?? attempt?.deliveries[0] ?? since).at)
   if (attempt && !attempt.isReply && !link.isEncoded && lost.length + exchange.length === 0) {
-    const prefix = recovery ? `${step.fault(recovery).text} ` : ''
+    const prefix = recovery ? `${describeRecovery(run, recovery).text} ` : ''
     const hasRetried =
       run
         .messages({ from, carrying: value })
@@ -67,7 +68,7 @@ export function explainStalledLink(run: Run, link: StalledLink): Step[] {
     return [...steps, step.missing(at, `${prefix}${from} ${text}.`, subject)]
   }
 
-  if (recovery) steps.push(step.fault(recovery))
+  if (recovery) steps.push(describeRecovery(run, recovery))
   if (silence) {
     const { src, dest, body, at: sentAt } = silence.event
     const shown = [attempt, pending, ...lost]
@@ -189,4 +190,11 @@ function describeBatches(run: Run, { from, to, until }: StalledLink, afterId: nu
   return largest < 2 || sizes.length < 2
     ? ''
     : ` The largest of ${from}'s next ${sizes.length} messages to ${to} had ${largest} values.`
+}
+
+function describeRecovery(run: Run, recovery: EventOf<'heal' | 'start'>): Step {
+  const { healedAt = 0 } = run
+  return recovery.kind === 'heal' && healedAt > recovery.at
+    ? step.event(recovery, `That partition healed. The last one healed at ${formatTime(healedAt)}.`)
+    : step.fault(recovery)
 }

@@ -78,7 +78,7 @@ export function createMembershipChart(
       ...(visibleNodes.length < nodes.length ? [`${visibleNodes.length} of ${nodes.length} rows`] : []),
       ...states.map((state) => `${getStateBadge(state, canvas).glyph} ${formatState(state)}`),
       ...(healthStates.has('down') ? [`${symbols.network.down} down`] : []),
-      ...(healthStates.has('paused') ? [`${symbols.network.paused} stalled`] : []),
+      ...(healthStates.has('paused') ? [`${symbols.network.paused} paused`] : []),
       '1 new incarnation',
     ]
     return [
@@ -94,13 +94,14 @@ export function createMembershipChart(
   }
 
   function summary(at: number): string {
-    const views = nodes
-      .filter((node) => healthAt(propagation, node, at) !== 'down')
+    // The row of a node that is paused or down shows that instead of its view.
+    const views = others
+      .filter((node) => healthAt(propagation, node, at) === 'up')
       .map((node) => membershipEntryAt(history, node, at)?.state)
     const counts = states
       .filter((state) => views.includes(state))
       .map((state) => `${views.filter((view) => view === state).length} ${formatState(state)}`)
-    return `views of ${subject}: ${counts.join(', ')}`
+    return `${subject} as its running peers see it: ${counts.join(', ')}`
   }
 
   function listStates(node: string): [number, string][] {

@@ -15,6 +15,7 @@ import {
   type Propagation,
   presenceAt,
 } from '../propagation/propagation.ts'
+import { removesElement } from '../propagation/traffic.ts'
 import { listRivals } from '../propagation/write-order.ts'
 import { detectShape, type TopologyShape } from './shape.ts'
 import { type FlowMessages, foldFlowMessages } from './transmissions.ts'
@@ -132,13 +133,11 @@ export function buildValueFlow(
   return { ...flow, value, ignoresTopology, removedAt: findRemovalTime(index, value) }
 }
 
-/** A client removes an element with an accepted `remove`, or by merging a tombstone for it. */
 function findRemovalTime({ operations }: TraceIndex, tracked: PropagatedValue | undefined): number {
   if (tracked === undefined) return Number.POSITIVE_INFINITY
-  const removals = operations.filter(({ request, reply }) => {
-    const elements = request.type === 'remove' ? [request.element] : request.remove_set
-    return reply?.body.type !== 'error' && Array.isArray(elements) && elements.includes(tracked.value)
-  })
+  const removals = operations.filter(
+    ({ request, reply }) => reply?.body.type !== 'error' && removesElement(request, tracked),
+  )
   return Math.min(...removals.map(({ invokedAt }) => invokedAt))
 }
 

@@ -5,14 +5,17 @@ import type { Tone } from '../paint.ts'
 import type { Canvas } from '../render-options.ts'
 import { formatExactTime } from '../space-time/row.ts'
 import { formatTable } from '../table.ts'
-import { sanitize, truncate } from '../text.ts'
+import { sanitize, truncate, truncateStart } from '../text.ts'
 import { findRemoval, getOriginTime } from './describe.ts'
 import { formatStored, listHolders, type PropagatedValue, presenceAt } from './propagation.ts'
-import { carriesValue, listInbound } from './traffic.ts'
+import { carriesValue, listInbound, removesElement, supportsRemoval } from './traffic.ts'
 import { formatDecidingFields, orderWrites } from './write-order.ts'
 
 /** An event in the history of the selected column. The tone applies to its label. */
 export type ColumnEvent = { at: number; label: string; tone: Tone; details: string[] }
+
+/** Leaves room for the fields that follow a value. */
+const maxStoredWidth = 13
 
 /** A title and the latest events that fit. */
 export function renderHistory(
@@ -34,13 +37,19 @@ export function renderHistory(
   const rows = events
     .slice(1 + verdict.length - height)
     .map(({ at, label, tone, details }) => [formatExactTime(at).padStart(8), paint(tone, label), ...details])
-  const columns = (rows[0] ?? []).map(() => ({ heading: '' }))
-  const count = rows.length < events.length ? ` (last ${rows.length} of ${events.length})` : ''
+  const columns = Array.from({ length: Math.max(0, ...rows.map(({ length }) => length)) }, () => ({
+    heading: '',
+  }))
+  const laterCount = events
+    .slice(events.length - rows.length)
+    .filter(({ at }) => failure && at > failure.at).length
+  const count = rows.length < events.length ? ` (${events.length - rows.length} earlier hidden)` : ''
   return [
     ...(rows.length + verdict.length + 1 < height ? [''] : []),
     paint('strong', `History of ${subject}`) + count,
-    ...formatTable({ columns, rows }, canvas).slice(1),
-    ...verdict,
+    ...formatTable({ columns, rows }, canvas)
+      .slice(1)
+      .toSpliced(rows.length - laterCount, 0, ...verdict),
   ].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
 }
 
@@ -77,7 +86,7 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
     )
     return (
       dropped?.drops.map((drop) =>
-        createEvent(drop.at, 'bad', 'dropped', `from ${dropped.event.src} to ${node}`),
+        createEvent(drop.at, 'bad', 'dropped', `from ${dropped.event.src} to ${node}, the latest drop`),
       ) ?? []
     )
   })
@@ -86,15 +95,27 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
       createEvent(change.at, change.state === 'up' ? 'good' : 'bad', change.state, node),
     ),
   )
-  return [...partitions, ...faults, ...changes, ...drops]
+  // A request that changed nothing may be the bug.
+  const requests = (supportsRemoval(network) ? network.index.operations : []).flatMap(
+    ({ request, client, node, invokedAt }) => {
+      const isRemoval = removesElement(request, value)
+      const isIgnoredAdd =
+        request.type === 'add' &&
+        request.element === value.value &&
+        !value.presence.get(node)?.some(({ source }) => source === client)
+      if (!isRemoval && !isIgnoredAdd) return []
+      return createEvent(invokedAt, 'accent', isRemoval ? 'remove' : 'add', `sent to ${node} by ${client}`)
+    },
+  )
+  return [...partitions, ...faults, ...requests, ...changes, ...drops]
 }
 
-/** A write to a key and, if no node holds it at time `at`, the removal of its last copy. */
-export function listWriteEvents(network: NetworkView, write: PropagatedValue, at: number): ColumnEvent[] {
+/** Writes of equal values share one entry, so there can be several. */
+export function listWrites(network: NetworkView, write: PropagatedValue, at: number): ColumnEvent[] {
   const { nodes, values } = network.propagation
   const { written, record, presence } = write
-  const stored = formatStored(write)
-  const details = [written ? `via ${written.node}` : '', formatDecidingFields(network, write), stored]
+  const stored = truncateStart(formatStored(write), maxStoredWidth, '...')
+  const details = [stored, written ? `via ${written.node}` : '', formatDecidingFields(network, write)]
   const time = getOriginTime(write)
   if (presence.size === 0) {
     // Only a check can tell whether discarding a write was a bug, so this never reads as an error.
@@ -106,21 +127,43 @@ export function listWriteEvents(network: NetworkView, write: PropagatedValue, at
   }
   const holders = listHolders(write, at).length
   const reach = holders > 0 ? `now held by ${holders}/${nodes.length}` : ''
-  const origin = createEvent(time, 'accent', 'written', ...details, reach)
-  const last = nodes
+  const repeats = [...presence]
+    .flatMap(([node, intervals]) =>
+      intervals.filter(({ hops }) => hops === 0).map(({ from }) => ({ node, from })),
+    )
+    .slice(1)
+    .map(({ node, from }) => createEvent(from, 'accent', 'written', stored, `via ${node}`))
+  return [createEvent(time, 'accent', 'written', ...details, reach), ...repeats]
+}
+
+/** The write's latest removal from the selected node, and that of its last copy. */
+export function listOverwrites(
+  network: NetworkView,
+  write: PropagatedValue,
+  at: number,
+  selectedNode: string | undefined,
+): ColumnEvent[] {
+  const removals = network.propagation.nodes
     .flatMap((node) => {
       const removal = findRemoval(network, write, node, at)
       return removal ? { ...removal, node } : []
     })
     .sort((a, b) => a.at - b.at)
-    .at(-1)
-  if (holders > 0 || last === undefined) return [origin]
-  const label = last.isCrash ? 'lost in a crash' : 'overwritten'
-  const note = presence.size > 1 ? 'the last copy' : ''
-  return [
-    origin,
-    createEvent(last.at, last.isCrash ? 'warn' : 'quiet', label, `at ${last.node}`, '', stored, note),
-  ]
+  const last = listHolders(write, at).length === 0 ? removals.at(-1) : undefined
+  return removals
+    .filter((removal) => removal === last || removal.node === selectedNode)
+    .map((removal) => {
+      const note = removal === last && write.presence.size > 1 ? 'the last copy' : ''
+      const details = [
+        truncateStart(formatStored(write), maxStoredWidth, '...'),
+        `at ${removal.node}`,
+        '',
+        note,
+      ]
+      return removal.isCrash
+        ? createEvent(removal.at, 'warn', 'lost in a crash', ...details)
+        : createEvent(removal.at, 'quiet', 'overwritten', ...details)
+    })
 }
 
 /** The member's faults, and the first time that any node saw each state of each incarnation. */

@@ -2,7 +2,7 @@ import stringWidth from 'string-width'
 import type { NetworkView } from '../network/network.ts'
 import { pluralize, sanitize, truncateStart } from '../text.ts'
 import { describeDelivery, getOriginTime } from './describe.ts'
-import { listWriteEvents } from './history.ts'
+import { listOverwrites, listWrites } from './history.ts'
 import { describeLostWrite, findLostWrite } from './lost-write.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
 import {
@@ -21,7 +21,7 @@ const maxSiblingsWidth = 18
 /** For key-value stores: one column per key. A cell is up to date if it has every write that no other one beats. */
 export function buildStoreModel(
   network: NetworkView,
-  { at, value: selected, failure }: TableCursor,
+  { at, node: selectedNode, value: selected, failure }: TableCursor,
 ): PropagationModel {
   const { nodes, values } = network.propagation
   const { observe } = network.trace.plan
@@ -35,8 +35,8 @@ export function buildStoreModel(
     const winners = current.filter(
       (write) => !current.some((other) => isLoss(orderWrites(network, write, other))),
     )
-    // If the replies don't reveal the order, the write that came last stands in for the winner.
-    const latest = winners.at(-1)
+    // If the replies don't reveal the order, the write that the network follows, or else the last one, stands in.
+    const latest = winners.find((write) => write === selected) ?? winners.at(-1)
     const holders = latest ? listHolders(latest, at) : []
     const siblings = winners.filter(
       (write) =>
@@ -158,9 +158,12 @@ export function buildStoreModel(
     summary: summarize(),
     caption: 'keys, and the value that each node holds',
     listEvents(column) {
-      const events = keys[column]?.writes.map((write) => listWriteEvents(network, write, at)) ?? []
+      const writes = keys[column]?.writes ?? []
       // A write comes before the overwrite that it causes at the same instant.
-      return [...events.flatMap((own) => own.slice(0, 1)), ...events.flatMap((own) => own.slice(1))]
+      return [
+        ...writes.flatMap((write) => listWrites(network, write, at)),
+        ...writes.flatMap((write) => listOverwrites(network, write, at, selectedNode)),
+      ]
     },
     totals: { row: 'in sync', column: 'synced', outOf: written.length },
     isUpToDate,
