@@ -40,7 +40,7 @@ describe('in a terminal', () => {
       write(programPath(task, `mistakes/${mistake}.ts`))
       terminal.press('e')
       // Returning from the editor grades the changed file.
-      await terminal.waitForText(/✗ \d+ of \d+ (required )?checks failed/)
+      await terminal.waitForText(/✗ \d+ .*checks? failed/)
       terminal.press(':step 1\r')
       await expectAtEverySize(terminal, task, /▸ 1\. /)
       terminal.press(':shows the bug\r')

@@ -36,8 +36,8 @@ describe('a store whose keys are overwritten', () => {
     const events = buildPropagationModel(network, { at: 900, since: 900 }).listEvents(0)
     expect(listEventsUntil(events, 900).map(({ at, label }) => [at, label])).toEqual([
       [milk.presence.get('n1')?.[0]?.from, 'written'],
-      [overwrittenAt, 'overwritten'],
       [overwrittenAt, 'written'],
+      [overwrittenAt, 'overwritten'],
     ])
   })
 

@@ -18,11 +18,15 @@ export function pickPageEvents(
   until: number,
   omit: (note: string) => void,
 ): { events: PageEvent[]; hasGaps: boolean } {
-  const drawn = new Set(diagram.rows.flatMap((row) => (row.kind === 'event' ? [row.event] : [])))
+  const drawn = new Set(
+    diagram.rows.flatMap((row) => (row.kind === 'event' ? [row.event.message ?? row.event] : [])),
+  )
   // Every later read returns the followed value, which would bury how it spread.
   const hidesReplies = explanation === undefined && !showsAllMessages
   const candidates = events.filter(
-    (event) => event.kind === 'note' || (drawn.has(event) && !(hidesReplies && isClient(event.to ?? ''))),
+    (event) =>
+      event.kind === 'note' ||
+      (drawn.has(event.message ?? event) && !(hidesReplies && isClient(event.to ?? ''))),
   )
   if (candidates.some(({ at }) => at > until))
     omit(`The run is truncated at ${formatTime(until)}, after the failure.`)

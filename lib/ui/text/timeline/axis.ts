@@ -24,7 +24,9 @@ export function renderTimeAxis(
   }
   // The marks got their columns by priority, but must read in time order.
   const columns = [...points.keys()].sort((a, b) => a - b)
-  const ordered = columns.flatMap((column) => points.get(column) ?? []).sort((a, b) => a.from - b.from)
+  const ordered = columns
+    .flatMap((column) => points.get(column) ?? [])
+    .sort((a, b) => a.from - b.from || marks.indexOf(a) - marks.indexOf(b))
   for (const [index, mark] of ordered.entries()) points.set(columns[index] ?? 0, mark)
   const exact = toColumn(position)
   const playhead = [exact, ...columns].find((column) => points.get(column)?.from === position) ?? exact

@@ -24,5 +24,5 @@ export async function openTask(terminal: Terminal): Promise<void> {
 export async function gradeTask(terminal: Terminal): Promise<void> {
   await openTask(terminal)
   terminal.press('g')
-  await terminal.waitForText(/1 of 3 (required )?checks failed/)
+  await terminal.waitForText(/1 (of 3 required checks|check) failed/)
 }
