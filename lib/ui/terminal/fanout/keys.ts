@@ -11,21 +11,9 @@ const calculator: KeyBinding[] = [
   scrollPages,
 ]
 
-const quiz: KeyBinding[] = [
-  bind('answer', (key) => ({ kind: 'fanout-guess', guess: Number(key) - 1 }), 'Choose an answer', {
-    label: 'answer',
-    enabled: ({ fanout }) => fanout?.guess === undefined || 'You have already answered.',
-  }),
-  bind('open', 'fanout-axis', 'Switch the x-axis between K and K - ln N', {
-    label: ({ fanout }) => (fanout?.axis === 'K' ? 'subtract ln N' : 'plot against K'),
-    enabled: ({ fanout }) => fanout?.guess !== undefined || 'Press 1 to 4 to answer first.',
-  }),
-]
-
 const setDraft = (draft: string): Intent => ({ kind: 'fanout-draft', draft })
 
 export function getFanoutKeymap({ fanout }: AppState): Keymap {
-  if (fanout?.tab === 'Quiz') return { bindings: [...quiz, ...common, ...scrolling] }
   if (fanout?.tab !== 'Calculator') return { bindings: [...common, ...scrolling] }
   const { field, draft } = fanout
   const bindings = [...calculator, ...common]

@@ -11,7 +11,6 @@ import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
 import type { AppState } from '../state.ts'
 import { InputsPane, OutcomePane } from './panes.tsx'
-import { Quiz } from './quiz.tsx'
 import { type FanoutState, fanoutTabs } from './state.ts'
 
 export function FanoutScreen({ state: { fanout } }: { state: AppState }) {
@@ -19,7 +18,7 @@ export function FanoutScreen({ state: { fanout } }: { state: AppState }) {
   const { tab, results } = fanout
   const status = results.answer.method === 'exact' ? 'exact result' : 'approximate result'
   return (
-    <Screen title="Fanout calculator" status={tab === 'Quiz' ? '' : status}>
+    <Screen title="Fanout calculator" status={status}>
       <Tabs names={fanoutTabs} selected={tab} />
       {tab === 'Calculator' && <Calculator {...fanout} />}
       {tab === 'Formulas' && (
@@ -27,7 +26,6 @@ export function FanoutScreen({ state: { fanout } }: { state: AppState }) {
           <ScrollText render={(style) => renderFormulas(results, results.fanout, style)} />
         </Pane>
       )}
-      {tab === 'Quiz' && <Quiz {...fanout} />}
     </Screen>
   )
 }

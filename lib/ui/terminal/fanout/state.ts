@@ -1,9 +1,8 @@
-import type { ReachChartAxis } from '../../text/epidemic/reach-chart.ts'
 import { cycle } from '../../viewer/reduce.ts'
 import { type FanoutField, fields, stepSetting } from './inputs.ts'
 import { computeResults, type FanoutResults, type FanoutSettings } from './results.ts'
 
-export const fanoutTabs = ['Calculator', 'Formulas', 'Quiz'] as const
+export const fanoutTabs = ['Calculator', 'Formulas'] as const
 
 export type FanoutState = {
   tab: (typeof fanoutTabs)[number]
@@ -12,23 +11,18 @@ export type FanoutState = {
   /** The text typed into the selected field, until it's applied. */
   draft: string
   results: FanoutResults
-  /** The index of the learner's answer in the quiz. */
-  guess: number | undefined
-  axis: ReachChartAxis
 }
 
 export type FanoutAction =
   | { kind: 'fanout-tab' | 'fanout-field' | 'fanout-adjust'; by: 1 | -1 }
   | { kind: 'fanout-draft'; draft: string }
   | { kind: 'fanout-apply'; value: number }
-  | { kind: 'fanout-guess'; guess: number }
-  | { kind: 'fanout-axis' }
 
 /** Starts with the cluster size that most tasks use. */
 export function openFanout(): FanoutState {
   const settings: FanoutSettings = { target: 0.99, nodes: 25, rounds: 5, loss: 0, model: 'forever' }
   const results = computeResults(settings)
-  return { tab: 'Calculator', settings, field: 'target', draft: '', results, guess: undefined, axis: 'K' }
+  return { tab: 'Calculator', settings, field: 'target', draft: '', results }
 }
 
 export function reduceFanout(state: FanoutState, action: FanoutAction): FanoutState {
@@ -44,10 +38,6 @@ export function reduceFanout(state: FanoutState, action: FanoutAction): FanoutSt
       return { ...state, draft: action.draft }
     case 'fanout-apply':
       return applySettings(state, { ...state.settings, [field]: action.value })
-    case 'fanout-guess':
-      return { ...state, guess: action.guess }
-    case 'fanout-axis':
-      return { ...state, axis: state.axis === 'K' ? 'K - ln N' : 'K' }
   }
 }
 

@@ -14,7 +14,6 @@ export const keyTable = {
   page: { keys: ['page-up', 'page-down'], help: 'Scroll by a page' },
   ends: { keys: ['home', 'end'], help: 'Go to the first or last' },
   play: { keys: ['space'], help: 'Play or pause' },
-  answer: { keys: ['1', '2', '3', '4'], help: 'Choose an answer' },
   erase: { keys: ['backspace'], help: 'Delete a character' },
   edit: { keys: ['e'], help: 'Edit your program' },
   grade: { keys: ['g'], help: 'Grade your program' },

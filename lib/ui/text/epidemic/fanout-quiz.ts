@@ -25,12 +25,12 @@ export function renderFanoutQuiz(
   ]
 }
 
-export function formatQuizQuestion(curves: readonly ReachCurve[]): string {
+function formatQuizQuestion(curves: readonly ReachCurve[]): string {
   const [smallest, largest] = getExtremes(curves)
   return `Every node that gets a value sends it to K peers, once. With ${formatMetric(smallest.nodes)} nodes, K = ${smallest.minFanout} reaches all of them ${formatMetric(targetProbability * 100)}% of the time. What K do ${formatMetric(largest.nodes)} nodes need?`
 }
 
-export function formatQuizAnswer(curves: readonly ReachCurve[], guess: number): string {
+function formatQuizAnswer(curves: readonly ReachCurve[], guess: number): string {
   const [smallest, largest] = getExtremes(curves)
   const verdict = guess === largest.minFanout ? 'Right' : `Not ${formatMetric(guess)}`
   const middle = curves.slice(1, -1).map(({ nodes, minFanout }) => `${minFanout} for ${formatMetric(nodes)}`)
@@ -38,15 +38,8 @@ export function formatQuizAnswer(curves: readonly ReachCurve[], guess: number): 
   return `${verdict}: ${formatMetric(largest.nodes)} nodes need K = ${largest.minFanout}, versus ${others}. The curve keeps its shape and moves to the right.`
 }
 
-export const logScalingExplanation = `Fanout grows with ln N: subtract it, and the curves nearly coincide. Ten times as many nodes need ln 10 = ${formatMetric(Math.LN10)} more peers, at any cluster size.`
+const logScalingExplanation = `Fanout grows with ln N: subtract it, and the curves nearly coincide. Ten times as many nodes need ln 10 = ${formatMetric(Math.LN10)} more peers, at any cluster size.`
 
 function getExtremes(curves: readonly ReachCurve[]): [smallest: ReachCurve, largest: ReachCurve] {
   return [curves.at(0) as ReachCurve, curves.at(-1) as ReachCurve]
-}
-
-/** The fanouts for constant, logarithmic (correct), square-root and linear growth. */
-export function listQuizChoices(curves: readonly ReachCurve[]): number[] {
-  const [{ nodes, minFanout }, largest] = getExtremes(curves)
-  const growth = largest.nodes / nodes
-  return [minFanout, largest.minFanout, Math.round(minFanout * Math.sqrt(growth)), minFanout * growth]
 }

@@ -66,15 +66,6 @@ describe('fanout screen', () => {
     expect(parseInput(field, text).kind).toBe('invalid')
   })
 
-  it('reveals the larger clusters only after a guess', async () => {
-    const { press } = await renderApp(fakeServices())
-    const question = await press('f', 'shift-tab')
-    expect(question).toMatch(/K = 7 .*K = 12 .*K = 44 .*K = 280/)
-    expect(question).not.toContain('100 nodes')
-    expect(await press('4')).toMatch(/Not 280.*100 nodes/s)
-    expect(await press('enter')).toContain('fanout K - ln N')
-  })
-
   it.each([
     ['nodes', -1, { settings: { nodes: 2 }, results: { fanout: 1 } }],
     ['rounds', -1, { settings: { rounds: 1 } }],
