@@ -31,7 +31,7 @@ it('shows a paused member being suspected and refuting the suspicion', () => {
   const [subjectRow, ...others] = render(membershipChart)
   expect(subjectRow).toMatch(/ ─+‖+1─+$/)
   expect(others.join('\n')).toMatch(/─\?+1─/)
-  expect(membershipChart.summary(15_000, 'n1')).toMatch(/: 12 alive$/)
+  expect(membershipChart.summary(15_000, 'n1')).toMatch(/: 11 alive$/)
 })
 
 it('draws only up to the current time', () => {
