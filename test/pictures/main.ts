@@ -52,7 +52,7 @@ async function recordDemo(): Promise<void> {
   setCaption('Write your program, then press g to grade it')
   await hold(2000, '[Goal]')
   terminal.press('g')
-  await play(1250, 'checks failed')
+  await play(1250, /checks? failed/)
   setCaption('A failure shows the cause and the fix')
   await hold(4500, 'Likely cause')
   await saveScreenshot('failure', 'Likely cause')
