@@ -34,7 +34,7 @@ export const mistakes: Mistake[] = [
       // Later gossip over a working link rules out a dead timer or an evicted peer.
       for (const { event, deliveries } of gossip.filter(({ event }) => event.at > last.at)) {
         if (deliveries.length === 0 || !senders.has(event.src) || !missing.includes(event.dest)) continue
-        const text = `No node gossiped ${format.value(value)} after ${format.time(last.at)}. ${event.src} had it, but gossiped only other values to ${event.dest} at ${format.time(event.at)}.`
+        const text = `The last gossip with ${format.value(value)} was sent at ${format.time(last.at)}. ${event.src} had it, but sent only other values to ${event.dest} at ${format.time(event.at)}.`
         yield cite([last], text)
       }
     },

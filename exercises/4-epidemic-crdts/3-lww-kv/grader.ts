@@ -47,11 +47,7 @@ export default defineGrader({
       storesOnlyWrittenValues,
       { except: isolated },
     ),
-    check(
-      'clock',
-      "A write's ts is its node's clock, or higher if it has seen a later ts",
-      timestampsFollowClock,
-    ),
+    check('clock', "A write's ts is its node's clock, unless it has seen a later ts", timestampsFollowClock),
     check('order', keepsWinner, matchesModel(findWrongEntry), { only: isolated }),
     check('order', keepsWinner, neverRegresses, { except: isolated }),
     check('writes-win', beatsSeenEntries, prerequisite(writesWin), { except: ['script', 'merge-orders'] }),

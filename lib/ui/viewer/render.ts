@@ -3,7 +3,7 @@ import { describeActiveFaults } from '../text/network/faults.ts'
 import { countLegendRows } from '../text/network/legend.ts'
 import { renderNetwork } from '../text/network/render.ts'
 import { renderNodeDetails } from '../text/node/render.ts'
-import { formatValueLabel, listHolders } from '../text/propagation/propagation.ts'
+import { formatValueLabel, listHolders, listRunningNodes } from '../text/propagation/propagation.ts'
 import type { Canvas, RenderOptions } from '../text/render-options.ts'
 import { formatExactTime } from '../text/space-time/row.ts'
 import { sanitize } from '../text/text.ts'
@@ -51,14 +51,15 @@ export function formatHeadline(
   { network, flow, chart, node, at }: RunViewerState,
   separator: string,
 ): string {
-  const { nodes } = network.propagation
+  const running = listRunningNodes(network.propagation, at).length
+  const total = running < network.propagation.nodes.length ? `${running} running nodes` : running
   const { value } = flow
   const inFlight = chart ? 0 : countInFlight(flow, at)
   const partitions = network.partitions.filter(({ from, to }) => from <= at && at < to)
   const parts = [
     `at ${formatExactTime(at)}`,
     chart?.summary(at, node),
-    value && `${listHolders(value, at).length} of ${nodes.length} know ${formatValueLabel(value)}`,
+    value && `${listHolders(value, at).length} of ${total} know ${formatValueLabel(value)}`,
     inFlight > 0 && `${inFlight} in flight`,
     ...(network.isLive
       ? describeActiveFaults(network, at)

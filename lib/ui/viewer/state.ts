@@ -169,9 +169,12 @@ export function getTableFailure({ explanation, network, at }: RunViewerState): T
     if (value && presenceAt(value, holder, violation.at))
       return { ...failure, node: holder, unexpected: value }
   }
+  // Otherwise, the value was only picked as something to follow.
+  const claims = [check, ...(check.steps ?? []).filter(({ kind, isCause }) => kind === 'missing' || isCause)]
   const isMissing =
     node !== '' &&
     value?.written !== undefined &&
+    claims.some((claim) => claim.value === value.value) &&
     (check.reason === 'missing-sibling' || !presenceAt(value, node, violation.at))
   return { ...failure, missing: isMissing ? value : undefined }
 }

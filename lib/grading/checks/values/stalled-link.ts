@@ -189,7 +189,7 @@ function describeBatches(run: Run, { from, to, until }: StalledLink, afterId: nu
   const largest = sizes.reduce((a, b) => Math.max(a, b), 0)
   return largest < 2 || sizes.length < 2
     ? ''
-    : ` The largest of ${from}'s next ${sizes.length} messages to ${to} had ${largest} values.`
+    : ` The largest of the ${sizes.length} messages that could have carried it had ${largest} values.`
 }
 
 function describeRecovery(run: Run, recovery: EventOf<'heal' | 'start'>): Step {

@@ -79,7 +79,7 @@ export function createMembershipChart(
       ...states.map((state) => `${getStateBadge(state, canvas).glyph} ${formatState(state)}`),
       ...(healthStates.has('down') ? [`${symbols.network.down} down`] : []),
       ...(healthStates.has('paused') ? [`${symbols.network.paused} paused`] : []),
-      '1 new incarnation',
+      '1 incarnation',
     ]
     return [
       ...Array.from({ length: blockHeight }, (_, line) =>
@@ -89,7 +89,10 @@ export function createMembershipChart(
           .trimEnd(),
       ),
       paint('quiet', Array(blocks).fill(axis).join(' ')),
-      paint('quiet', truncate(legend.join('  '), width, symbols.ellipsis)),
+      paint(
+        'quiet',
+        truncate(legend.join(legend.join('  ').length > width ? ' ' : '  '), width, symbols.ellipsis),
+      ),
     ]
   }
 

@@ -28,7 +28,10 @@ export function buildExplanation(check: CheckResult, network: NetworkView): Fail
   const { steps = [], at = network.trace.end.at } = check
   const cause = findCauseStep(steps)
   const value =
-    [check, cause, ...steps].map((source) => findNamedValue(source, network)).find(Boolean) ??
+    [check, cause].map((source) => findNamedValue(source, network)).find(Boolean) ??
+    steps
+      .map((step) => findNamedValue(step, network) ?? findStepWrite(step, network, undefined))
+      .findLast(Boolean) ??
     (cause && findCarriedValue(cause, network))
   return {
     check,

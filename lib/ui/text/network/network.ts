@@ -99,7 +99,7 @@ function createView(trace: Trace, index: TraceIndex, isLive: boolean): NetworkVi
     index,
     propagation: { ...getPropagation(run), end },
     shape: detectShape(nodes, allowsAnyLink ? getTopologyInUse(run) : topology),
-    partitions: findPartitionIntervals(listPartitionEvents(run)),
+    partitions: nodes.length > 1 ? findPartitionIntervals(listPartitionEvents(run)) : [],
     isLive,
   }
 }

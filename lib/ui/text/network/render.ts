@@ -127,7 +127,6 @@ function drawEdges(
     { from: to, to: from },
   ])
   const unsent = directedLinks.filter(({ from, to }) => !network.isLive && isUnsent(flow, from, to, at))
-  if (focus?.unsent === true) unsent.push(focus)
   // The link stays idle: a red or dashed line means that a message was sent and dropped.
   for (const link of unsent) drawMarker(drawEdge(link, 'idle', 'quiet'), 0.5, 'unsent', glyphs.unsent)
   const findPartition = (from: string, to: string) => findPartitionOnLink(network.partitions, from, to, at)
@@ -176,6 +175,8 @@ function drawEdges(
   }
   // Messages in the open direction would hide a cut that the user has just made.
   if (network.isLive) cutPaths.forEach(markCut)
+  // The selected step's link goes last, so that no other one covers its marker.
+  if (focus?.unsent) drawMarker(drawEdge(focus, 'idle', 'quiet'), 0.5, 'unsent', glyphs.unsent)
   return usedMarkers
 }
 

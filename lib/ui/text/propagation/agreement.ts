@@ -1,6 +1,6 @@
 import type { NetworkView } from '../network/network.ts'
 import { findRemoval } from './describe.ts'
-import { healthAt, type PropagatedValue, presenceAt } from './propagation.ts'
+import { listRunningNodes, type PropagatedValue, presenceAt } from './propagation.ts'
 import { isLoss, orderWrites } from './write-order.ts'
 
 /** The running nodes that lack a value that another one has, or that still hold an obsolete one. */
@@ -21,7 +21,7 @@ function findLaggingNodesByValue(network: NetworkView, at: number): Map<Propagat
   const { propagation, trace } = network
   const { observe, chart } = trace.plan
   const hasOneValuePerKey = observe !== undefined && 'keys' in observe && !observe.each
-  const running = propagation.nodes.filter((node) => healthAt(propagation, node, at) !== 'down')
+  const running = listRunningNodes(propagation, at)
   const lagging = new Map<PropagatedValue, string[]>()
   const settledKeys = new Set<unknown>()
   const held = propagation.values.filter(

@@ -105,15 +105,16 @@ function openInterval({ presence }: PropagatedValue, event: EventOf<'learn'>, ev
   const learned: PresenceInterval = {
     from: event.at,
     to: Number.POSITIVE_INFINITY,
+    startId: event.id,
     hops: countHops(delivery, presence, events),
     ...(delivery && { source: delivery.src }),
   }
   presence.set(event.node, presence.get(event.node)?.concat(learned) ?? [learned])
 }
 
-function closeInterval({ presence }: PropagatedValue, { node, at }: EventOf<'forget' | 'crash'>): void {
+function closeInterval({ presence }: PropagatedValue, { id, node, at }: EventOf<'forget' | 'crash'>): void {
   const last = presence.get(node)?.at(-1)
-  if (last) last.to = Math.min(last.to, at)
+  if (last && at < last.to) Object.assign(last, { to: at, endId: id })
 }
 
 /** Follows the chain of causes, through any timers, back to a delivery. */

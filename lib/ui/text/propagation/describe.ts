@@ -26,7 +26,12 @@ export function findRemoval(network: NetworkView, value: PropagatedValue, node: 
     .get(node)
     ?.some((change) => change.state === 'down' && change.at === interval.to)
   const isIntended = !isCrash && (supportsRemoval(network) || value.record !== undefined)
-  return { state: isIntended ? 'removed' : 'forgotten', at: interval.to, isCrash } as const
+  return {
+    state: isIntended ? 'removed' : 'forgotten',
+    at: interval.to,
+    eventId: interval.endId,
+    isCrash,
+  } as const
 }
 
 /** Explains how a value reached a node, or why it hasn't. */
@@ -63,7 +68,8 @@ export function describeDelivery(
     delivered: `It arrived, but ${node} hasn't stored it.`,
     dropped: dropExplanations[last.drops[0]?.reason ?? 'loss'],
   }
-  const attempt = attempts.length > 1 ? ` (attempt ${attempts.length})` : ''
+  const count = attempts.filter(({ event }) => event.src === last.event.src).length
+  const attempt = count > 1 ? ` (attempt ${count})` : ''
   return `${last.event.src} sent it at ${formatExactTime(last.event.at)}${attempt}. ${outcomes[deliveryStatusAt(last, at)]}`
 }
 

@@ -7,12 +7,24 @@ import { formatExactTime } from '../space-time/row.ts'
 import { formatTable } from '../table.ts'
 import { sanitize, truncate, truncateStart } from '../text.ts'
 import { findRemoval, getOriginTime } from './describe.ts'
-import { formatStored, listHolders, type PropagatedValue, presenceAt } from './propagation.ts'
+import {
+  formatStored,
+  listHolders,
+  listRunningNodes,
+  type PropagatedValue,
+  presenceAt,
+} from './propagation.ts'
 import { carriesValue, listInbound, removesElement, supportsRemoval } from './traffic.ts'
 import { formatDecidingFields, orderWrites } from './write-order.ts'
 
 /** An event in the history of the selected column. The tone applies to its label. */
-export type ColumnEvent = { at: number; label: string; tone: Tone; details: string[] }
+export type ColumnEvent = {
+  at: number
+  eventId?: number | undefined
+  label: string
+  tone: Tone
+  details: string[]
+}
 
 /** Leaves room for the fields that follow a value. */
 const maxStoredWidth = 13
@@ -53,30 +65,35 @@ export function renderHistory(
   ].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
 }
 
-function createEvent(at: number, tone: Tone, label: string, ...details: string[]): ColumnEvent {
-  return { at, tone, label, details }
+type Moment = Pick<ColumnEvent, 'at' | 'eventId'>
+
+function createEvent(when: Moment, tone: Tone, label: string, ...details: string[]): ColumnEvent {
+  return { at: when.at, eventId: when.eventId, tone, label, details }
 }
 
 /** The events that have happened by time `at`, oldest first. */
 export function listEventsUntil(events: ColumnEvent[], at: number): ColumnEvent[] {
-  return events.filter((event) => event.at <= at).sort((a, b) => a.at - b.at)
+  return events.filter((event) => event.at <= at).sort(compareMoments)
 }
+
+const compareMoments = (a: Moment, b: Moment) => a.at - b.at || (a.eventId ?? 0) - (b.eventId ?? 0)
 
 /** The value's arrivals and removals, the faults, and the last dropped attempt for each node that lacks the value. */
 export function listValueEvents(network: NetworkView, value: PropagatedValue, at: number): ColumnEvent[] {
   const partitions = network.partitions.flatMap(({ name, from, to }) => [
-    createEvent(from, 'warn', 'partition', `"${name}" began`),
-    createEvent(to, 'warn', 'partition', `"${name}" healed`),
+    createEvent({ at: from }, 'warn', 'partition', `"${name}" began`),
+    createEvent({ at: to }, 'warn', 'partition', `"${name}" healed`),
   ])
-  // Events that share a time stay in this order: a node stores a value before it forwards it.
   const changes = [...value.presence].flatMap(([node, intervals]) =>
-    intervals.flatMap(({ from, to, hops, source }) => {
+    intervals.flatMap(({ from, to, startId, endId, hops, source }) => {
+      const start = { at: from, eventId: startId }
       const arrival =
         hops === 0
-          ? createEvent(from, 'accent', 'written', `to ${node} by ${source ?? node}`)
-          : createEvent(from, 'good', 'delivered', `from ${source} to ${node}`)
+          ? createEvent(start, 'accent', 'written', `to ${node} by ${source ?? node}`)
+          : createEvent(start, 'good', 'delivered', `from ${source} to ${node}`)
       const removal = to <= at && findRemoval(network, value, node, to)
-      return removal ? [arrival, createEvent(to, 'warn', removal.state, `by ${node}`)] : arrival
+      if (!removal) return arrival
+      return [arrival, createEvent({ at: to, eventId: endId }, 'warn', removal.state, `by ${node}`)]
     }),
   )
   const drops = network.propagation.nodes.flatMap((node) => {
@@ -86,25 +103,34 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
     )
     return (
       dropped?.drops.map((drop) =>
-        createEvent(drop.at, 'bad', 'dropped', `from ${dropped.event.src} to ${node}, the latest drop`),
+        createEvent(
+          { at: drop.at, eventId: drop.id },
+          'bad',
+          'dropped',
+          `from ${dropped.event.src} to ${node} (${node}'s latest drop)`,
+        ),
       ) ?? []
     )
   })
   const faults = [...network.propagation.health].flatMap(([node, changes]) =>
-    changes.map((change) =>
-      createEvent(change.at, change.state === 'up' ? 'good' : 'bad', change.state, node),
-    ),
+    changes.map((change) => createEvent(change, change.state === 'up' ? 'good' : 'bad', change.state, node)),
   )
   // A request that changed nothing may be the bug.
   const requests = (supportsRemoval(network) ? network.index.operations : []).flatMap(
-    ({ request, client, node, invokedAt }) => {
+    ({ request, client, node, sent }) => {
+      const { at, id } = sent.deliveries[0] ?? sent.event
       const isRemoval = removesElement(request, value)
       const isIgnoredAdd =
         request.type === 'add' &&
         request.element === value.value &&
         !value.presence.get(node)?.some(({ source }) => source === client)
       if (!isRemoval && !isIgnoredAdd) return []
-      return createEvent(invokedAt, 'accent', isRemoval ? 'remove' : 'add', `sent to ${node} by ${client}`)
+      return createEvent(
+        { at, eventId: id },
+        'accent',
+        isRemoval ? 'remove' : 'add',
+        `sent to ${node} by ${client}`,
+      )
     },
   )
   return [...partitions, ...faults, ...requests, ...changes, ...drops]
@@ -112,28 +138,31 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
 
 /** Writes of equal values share one entry, so there can be several. */
 export function listWrites(network: NetworkView, write: PropagatedValue, at: number): ColumnEvent[] {
-  const { nodes, values } = network.propagation
+  const { values } = network.propagation
   const { written, record, presence } = write
   const stored = truncateStart(formatStored(write), maxStoredWidth, '...')
   const details = [stored, written ? `via ${written.node}` : '', formatDecidingFields(network, write)]
-  const time = getOriginTime(write)
+  const [intervals] = presence.values()
+  const origin = { at: getOriginTime(write), eventId: intervals?.[0]?.startId ?? written?.eventId }
   if (presence.size === 0) {
     // Only a check can tell whether discarding a write was a bug, so this never reads as an error.
     const held = values.findLast(
-      (other) => other.record?.key === record?.key && presenceAt(other, written?.node ?? '', time),
+      (other) => other.record?.key === record?.key && presenceAt(other, written?.node ?? '', origin.at),
     )
     const order = held && orderWrites(network, write, held)
-    return [createEvent(time, 'quiet', 'not stored', ...details, order ? reasonLabels[order] : '')]
+    return [createEvent(origin, 'quiet', 'not stored', ...details, order ? reasonLabels[order] : '')]
   }
   const holders = listHolders(write, at).length
-  const reach = holders > 0 ? `now held by ${holders}/${nodes.length}` : ''
-  const repeats = [...presence]
-    .flatMap(([node, intervals]) =>
-      intervals.filter(({ hops }) => hops === 0).map(({ from }) => ({ node, from })),
-    )
-    .slice(1)
-    .map(({ node, from }) => createEvent(from, 'accent', 'written', stored, `via ${node}`))
-  return [createEvent(time, 'accent', 'written', ...details, reach), ...repeats]
+  const reach =
+    holders > 0 ? `now held by ${holders}/${listRunningNodes(network.propagation, at).length}` : ''
+  const repeats = [...presence].flatMap(([node, own]) =>
+    own
+      .filter(({ hops, startId }) => hops === 0 && startId !== origin.eventId)
+      .map(({ from, startId }) =>
+        createEvent({ at: from, eventId: startId }, 'accent', 'written', stored, `via ${node}`),
+      ),
+  )
+  return [createEvent(origin, 'accent', 'written', ...details, reach), ...repeats]
 }
 
 /** The write's latest removal from the selected node, and that of its last copy. */
@@ -148,7 +177,7 @@ export function listOverwrites(
       const removal = findRemoval(network, write, node, at)
       return removal ? { ...removal, node } : []
     })
-    .sort((a, b) => a.at - b.at)
+    .sort(compareMoments)
   const last = listHolders(write, at).length === 0 ? removals.at(-1) : undefined
   return removals
     .filter((removal) => removal === last || removal.node === selectedNode)
@@ -161,8 +190,8 @@ export function listOverwrites(
         note,
       ]
       return removal.isCrash
-        ? createEvent(removal.at, 'warn', 'lost in a crash', ...details)
-        : createEvent(removal.at, 'quiet', 'overwritten', ...details)
+        ? createEvent(removal, 'warn', 'lost in a crash', ...details)
+        : createEvent(removal, 'quiet', 'overwritten', ...details)
     })
 }
 
@@ -170,7 +199,7 @@ export function listOverwrites(
 export function listMemberEvents(network: NetworkView, member: string): ColumnEvent[] {
   const events = (network.propagation.health.get(member) ?? []).map(({ at, state }) =>
     createEvent(
-      at,
+      { at },
       state === 'up' ? 'good' : 'bad',
       state,
       state === 'up' ? `${member} runs again` : `${member} stops responding`,
@@ -181,11 +210,11 @@ export function listMemberEvents(network: NetworkView, member: string): ColumnEv
     if (seen.has(`${state} ${incarnation}`)) continue
     seen.add(`${state} ${incarnation}`)
     const detail = `first at ${observer}, with incarnation ${incarnation}`
-    if (state === 'suspect') events.push(createEvent(at, 'warn', 'suspected', detail))
-    else if (state !== 'alive') events.push(createEvent(at, 'bad', 'removed', detail))
+    if (state === 'suspect') events.push(createEvent({ at }, 'warn', 'suspected', detail))
+    else if (state !== 'alive') events.push(createEvent({ at }, 'bad', 'removed', detail))
     else if (incarnation > 0)
       events.push(
-        createEvent(at, 'good', seen.has(`suspect ${incarnation - 1}`) ? 'refuted' : 'alive', detail),
+        createEvent({ at }, 'good', seen.has(`suspect ${incarnation - 1}`) ? 'refuted' : 'alive', detail),
       )
   }
   return events

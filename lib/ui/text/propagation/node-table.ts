@@ -7,7 +7,7 @@ import { truncate } from '../text.ts'
 import { styleCell } from './cells.ts'
 import { type PropagationLayout, sumWidths } from './layout.ts'
 import type { PropagationModel, TableCursor } from './model.ts'
-import { healthAt } from './propagation.ts'
+import { healthAt, listRunningNodes } from './propagation.ts'
 import type { NodeRow } from './rows.ts'
 import { countTraffic } from './traffic.ts'
 
@@ -103,9 +103,7 @@ function formatCounters(node: string, { network, model, layout, cursor }: TableC
 }
 
 function formatColumnTotals({ network, model, layout, cursor, paint, symbols }: TableContext): string[] {
-  const nodes = network.propagation.nodes.filter(
-    (id) => healthAt(network.propagation, id, cursor.at) !== 'down',
-  )
+  const nodes = listRunningNodes(network.propagation, cursor.at)
   const totals = layout.columns.map(({ index, width }) => {
     const count = nodes.filter((node) => model.isUpToDate(node, index)).length
     if (layout.density === 'glyph') {

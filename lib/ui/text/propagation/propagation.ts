@@ -32,6 +32,9 @@ export type PresenceInterval = {
   to: number
   /** Node-to-node hops from the origin. */
   hops: number
+  /** The events at `from` and `to`, which order the changes of one instant. */
+  startId: number
+  endId?: number
   /** The sending node or client, if a message delivered the value. */
   source?: string
 }
@@ -89,4 +92,9 @@ function firstSeen(presence: Map<string, PresenceInterval[]>): number {
 /** The nodes that have the value at time `at`. */
 export function listHolders(value: PropagatedValue, at: number): string[] {
   return [...value.presence.keys()].filter((node) => presenceAt(value, node, at))
+}
+
+/** Every count of nodes on a screen is out of these. */
+export function listRunningNodes(propagation: Propagation, at: number): string[] {
+  return propagation.nodes.filter((node) => healthAt(propagation, node, at) !== 'down')
 }

@@ -25,7 +25,8 @@ export function listNodeRows(network: NetworkView, at: number, formatTime = form
   // The user cut these links, and needs to see which ones and in which direction.
   const cuts = isLive ? describeCuts(network, at) : undefined
   if (cuts && (sides.length === 1 || sides.length > maxSides)) return [{ divider: cuts }, ...nodes]
-  if (sides.length === 1) return [{ divider: `${describeCuts(network, at)} ${since}` }, ...nodes]
+  if (sides.length === 1)
+    return [{ divider: `${describeCuts(network, at) ?? 'partitioned'} ${since}` }, ...nodes]
   if (sides.length > maxSides) return [{ divider: `${sides.length}-way partition ${since}` }, ...nodes]
   const divider =
     cuts && listCutLinks(network, at).some(({ isOneWay }) => isOneWay) ? cuts : `partitioned ${since}`

@@ -10,6 +10,7 @@ import {
   formatValueLabel,
   hasUnusualKey,
   listHolders,
+  listRunningNodes,
   type PropagatedValue,
   presenceAt,
 } from './propagation.ts'
@@ -23,7 +24,8 @@ export function buildStoreModel(
   network: NetworkView,
   { at, node: selectedNode, value: selected, failure }: TableCursor,
 ): PropagationModel {
-  const { nodes, values } = network.propagation
+  const { values } = network.propagation
+  const nodes = listRunningNodes(network.propagation, at)
   const { observe } = network.trace.plan
   const hasSiblings = observe !== undefined && 'each' in observe
   const ordered = values.toSorted((a, b) => Number(hasUnusualKey(a)) - Number(hasUnusualKey(b)))
@@ -65,11 +67,16 @@ export function buildStoreModel(
   const listHeld = (node: string, column: number) =>
     keys[column]?.current.filter((write) => presenceAt(write, node, at)) ?? []
 
-  /** Like the network, this also counts the nodes that never store the lost write, or one that beats it. */
+  const holdsSameWrites = (a: string, b: string) =>
+    values.every(
+      (write) =>
+        write.record?.key !== lost?.record?.key || !presenceAt(write, a, at) === !presenceAt(write, b, at),
+    )
+  /** Besides the failing node, this counts those in its state, and those that never store the write or a better one. */
   const missesLostWrite = (node: string) =>
     lost !== undefined &&
     lacksLostWrite(node) &&
-    (node === failure?.node ||
+    (holdsSameWrites(node, failure?.node ?? '') ||
       [lost, ...listRivals(network, lost)].every(({ presence }) => !presence.has(node)))
 
   function findMissing(node: string, column: number): PropagatedValue | undefined {
@@ -134,8 +141,8 @@ export function buildStoreModel(
       return `${formatStored(lost)} is missing from ${lacking} of ${pluralize(nodes.length, 'node')}`
     if (written.length === 0) return 'No keys written yet'
     const count = pluralize(written.length, 'key')
-    return nodes.length === 1
-      ? `${nodes[0]} holds ${count}`
+    return network.propagation.nodes.length === 1
+      ? `${network.propagation.nodes[0]} holds ${count}`
       : `All nodes agree on ${agreed.length} of ${count}`
   }
 
@@ -157,14 +164,11 @@ export function buildStoreModel(
     ),
     summary: summarize(),
     caption: 'keys, and the value that each node holds',
-    listEvents(column) {
-      const writes = keys[column]?.writes ?? []
-      // A write comes before the overwrite that it causes at the same instant.
-      return [
-        ...writes.flatMap((write) => listWrites(network, write, at)),
-        ...writes.flatMap((write) => listOverwrites(network, write, at, selectedNode)),
-      ]
-    },
+    listEvents: (column) =>
+      keys[column]?.writes.flatMap((write) => [
+        ...listWrites(network, write, at),
+        ...listOverwrites(network, write, at, selectedNode),
+      ]) ?? [],
     totals: { row: 'in sync', column: 'synced', outOf: written.length },
     isUpToDate,
     getCell,

@@ -4,7 +4,13 @@ import { pluralize } from '../text.ts'
 import { describeDelivery, findRemoval, formatShortTime, getOriginTime } from './describe.ts'
 import { listValueEvents } from './history.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
-import { formatValueLabel, healthAt, type PropagatedValue, presenceAt, valuesAt } from './propagation.ts'
+import {
+  formatValueLabel,
+  listRunningNodes,
+  type PropagatedValue,
+  presenceAt,
+  valuesAt,
+} from './propagation.ts'
 import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from './traffic.ts'
 
 const latencyWidth = '999 ms'.length
@@ -16,6 +22,7 @@ export function buildValueModel(
 ): PropagationModel {
   const { nodes, values } = network.propagation
   const written = valuesAt(network.propagation, at)
+  const running = listRunningNodes(network.propagation, at)
   const hasRemoves = supportsRemoval(network)
   const undeliveredByNode = new Map<string, { from: number; messages: SentMessage[] }>()
   const getValue = (column: number) => values[column] as PropagatedValue
@@ -64,12 +71,11 @@ export function buildValueModel(
     const total = `${pluralize(written.length, 'value')}${written.length < values.length ? ' so far' : ''}`
     if (hasRemoves) {
       const agreed = written.filter(
-        (value) => new Set(nodes.map((node) => !presenceAt(value, node, at))).size === 1,
+        (value) => new Set(running.map((node) => !presenceAt(value, node, at))).size === 1,
       )
       return `All nodes agree on ${agreed.length} of ${total}`
     }
     // This counts values, because in steady traffic every node lacks the newest one.
-    const running = nodes.filter((node) => healthAt(network.propagation, node, at) !== 'down')
     const spread = written.filter((value) => running.every((node) => presenceAt(value, node, at)))
     const count = `${running.length === 0 ? 0 : spread.length} of ${total}`
     return `${count} on ${running.length < nodes.length ? 'all running' : 'all'} nodes`

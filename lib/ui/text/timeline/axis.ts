@@ -23,10 +23,12 @@ export function renderTimeAxis(
     if (free !== undefined) points.set(free, mark)
   }
   // The marks got their columns by priority, but must read in time order.
+  // Within one instant, a write comes before whatever happens to it.
+  const rank = (mark: TimelineMark) => (mark.glyph === symbols.network.origin ? -1 : marks.indexOf(mark))
   const columns = [...points.keys()].sort((a, b) => a - b)
   const ordered = columns
     .flatMap((column) => points.get(column) ?? [])
-    .sort((a, b) => a.from - b.from || marks.indexOf(a) - marks.indexOf(b))
+    .sort((a, b) => a.from - b.from || rank(a) - rank(b))
   for (const [index, mark] of ordered.entries()) points.set(columns[index] ?? 0, mark)
   const exact = toColumn(position)
   const playhead = [exact, ...columns].find((column) => points.get(column)?.from === position) ?? exact

@@ -12,6 +12,7 @@ import { plainStyle } from '../style.ts'
 it('keeps colliding marks in time order, with the playhead on its own mark', () => {
   const mark = (from: number, glyph: string) => ({ from, to: from, glyph, tone: 'bad' as const, label: '' })
   expect(renderTimeAxis(0.01, [mark(0, 'a'), mark(0.01, 'b')], plainStyle(20))).toMatch(/^a\[b\]/)
+  expect(renderTimeAxis(1, [mark(0, '×'), mark(0, '◆'), mark(1, 'z')], plainStyle(20))).toMatch(/^◆×/)
 })
 
 const anyTimes = fc.uniqueArray(fc.integer({ min: 0, max: 20_000 }), { minLength: 2, maxLength: 40 })
