@@ -96,6 +96,7 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
       return [arrival, createEvent({ at: to, eventId: endId }, 'warn', removal.state, `by ${node}`)]
     }),
   )
+  // State is observed after a handler's sends, but a node stores a value before it forwards it. So drops go last.
   const drops = network.propagation.nodes.flatMap((node) => {
     if (value.presence.get(node)?.some(({ from }) => from <= at)) return []
     const dropped = listInbound(network, node, at, value.written?.at).findLast(
@@ -104,7 +105,7 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
     return (
       dropped?.drops.map((drop) =>
         createEvent(
-          { at: drop.at, eventId: drop.id },
+          { at: drop.at, eventId: Number.MAX_SAFE_INTEGER },
           'bad',
           'dropped',
           `from ${dropped.event.src} to ${node} (${node}'s latest drop)`,
