@@ -52,7 +52,7 @@ const runGlyphs = {
   removed: 'The node removed the value',
   replaced: 'The node has another value',
   lost: 'The message was dropped',
-  unsent: 'A needed message was never sent',
+  unsent: 'A needed message is missing',
   stray: "The recipient isn't a neighbor",
   partition: 'The link is partitioned',
   down: 'The node is down',

@@ -48,6 +48,7 @@ type NetworkSymbols = {
   replaced: string
   /** A replica whose version is concurrent with one that it lacks. */
   concurrent: string
+  unexpected: string
   /** A member that a failure detector suspects. */
   suspect: string
   /** Edge strokes, as [horizontal, vertical]. */
@@ -95,6 +96,7 @@ export const unicodeSymbols: Symbols = {
     removed: '⊖',
     replaced: '◇',
     concurrent: '≈',
+    unexpected: '✗',
     down: '✖',
     paused: '‖',
     suspect: '?',
@@ -142,6 +144,7 @@ export const asciiSymbols: Symbols = {
     removed: '_',
     replaced: '$',
     concurrent: 'Y',
+    unexpected: 'X',
     down: 'x',
     paused: '=',
     suspect: ':',

@@ -8,7 +8,7 @@ import type { Canvas, RenderOptions } from '../text/render-options.ts'
 import { formatExactTime } from '../text/space-time/row.ts'
 import { sanitize } from '../text/text.ts'
 import { countInFlight } from '../text/timeline/render.ts'
-import { getHighlightStart, getStepIndex, type RunViewerState } from './state.ts'
+import { getHighlightStart, getStepIndex, getTableFailure, type RunViewerState } from './state.ts'
 
 /** Draws the task's chart if it has one, and otherwise the network. */
 export function renderRunPlot(viewer: RunViewerState, canvas: Canvas, isAnnotated = false): string[] {
@@ -20,7 +20,7 @@ export function renderRunPlot(viewer: RunViewerState, canvas: Canvas, isAnnotate
   return renderNetwork(
     network,
     flow,
-    { at, since: getHighlightStart(viewer), node, focus },
+    { at, since: getHighlightStart(viewer), node, focus, failure: getTableFailure(viewer) },
     { ...canvas, isAnnotated },
   )
 }

@@ -209,7 +209,7 @@ test('a narrow table shortens its scroll indicators to keep its summary whole', 
   const viewer = openFlood(...[1, 2, 3, 4, 5].flatMap((value) => [broadcast('n1', value), 700]))
   const getOverflow = (width: number) =>
     buildPropagationView(viewer.network, getCursor(viewer), { ...canvas, width }).overflow
-  expect([44, 36].map(getOverflow)).toEqual(['← 2 values', '← 3'])
+  expect([44, 36].map(getOverflow)).toEqual(['← 2 columns', '← 3'])
 })
 
 test('a small full mesh shows its links before any message is sent', () => {

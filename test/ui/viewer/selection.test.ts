@@ -121,14 +121,15 @@ describe.each(programs)('$name', ({ task, file }) => {
       const marker = getNodeMarker(network, flow, node, cursor)
       expect(cursor).toMatchObject({ at: step.at, node })
       if (marker !== 'down' && marker !== 'paused')
-        expect(['origin', 'fresh', 'present'].includes(marker), step.text).toBe(isStored)
+        expect(['origin', 'fresh', 'present', 'unexpected'].includes(marker), step.text).toBe(isStored)
       if (noun === 'key') expect(columns[focusColumn]?.label).toBe(JSON.stringify(record?.key))
       if (noun !== 'value') continue
       expect(network.propagation.values[focusColumn]?.value).toBe(value)
       const { state } = getCell(node, focusColumn)
       expect(['origin', 'present', 'unexpected'].includes(state), step.text).toBe(isStored)
       const expected = step.comparison?.rows.find(({ role }) => role === 'expected')?.element
-      if (expected) expect(state, step.text).toBe(expected === 'absent' ? 'unexpected' : 'missing')
+      if (expected)
+        expect(expected === 'absent' ? ['unexpected'] : ['missing', 'forgotten'], step.text).toContain(state)
     }
   })
 

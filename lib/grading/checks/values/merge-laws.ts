@@ -60,7 +60,7 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
     actual: second.visibleValues,
     steps: (isSameReplica ? [second] : [first, second]).flatMap(({ node, steps }) =>
       steps.map(({ ack, description, visibleValues }) =>
-        step.event(ack, `${node} applied ${description} and had ${format(visibleValues)}.`),
+        step.event(ack, `${node} applied ${description} and then had ${format(visibleValues)}.`),
       ),
     ),
   })

@@ -79,7 +79,7 @@ export function createMembershipChart(
       ...states.map((state) => `${getStateBadge(state, canvas).glyph} ${formatState(state)}`),
       ...(healthStates.has('down') ? [`${symbols.network.down} down`] : []),
       ...(healthStates.has('paused') ? [`${symbols.network.paused} paused`] : []),
-      '1 incarnation',
+      '1-9 incarnation',
     ]
     return [
       ...Array.from({ length: blockHeight }, (_, line) =>

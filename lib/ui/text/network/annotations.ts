@@ -8,9 +8,6 @@ import { markerStyles } from './legend.ts'
 import { getNodeMarker, type NetworkCursor, type NetworkView, type ValueFlow } from './network.ts'
 import { Plotter } from './plotter.ts'
 
-/** On a shorter link, the link's label would overlap the node labels. */
-const minLabeledLinkWidth = 36
-
 /** Labels a single row of nodes: two lines about its links to go above it, and two about its nodes to go below. */
 export function renderAnnotations(
   network: NetworkView,
@@ -37,11 +34,6 @@ export function renderAnnotations(
     if (next === undefined) continue
     const [neighbor, position] = next
     const center = (x + position.x) / 2 + 2
-    const isOnLink = ({ from, to }: { from: string; to: string }) =>
-      [from, to].every((end) => end === node || end === neighbor)
-    const last = flow.transmissions.findLast((sent) => isOnLink(sent) && sent.sentAt <= cursor.at)
-    if (position.x - x >= minLabeledLinkWidth && cursor.focus?.unsent && isOnLink(cursor.focus))
-      writeCentered(center, 2, last && last.outcome !== 'arrives' ? 'never resent' : 'never sent', 'bad')
     const partition = network.partitions.findLast(
       (interval) =>
         interval.from <= cursor.at &&

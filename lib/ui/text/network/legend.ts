@@ -31,12 +31,13 @@ export const countLegendRows = ({ width, height }: Canvas) => (width < 100 && he
 /** In the order of the legend. */
 export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: string; tone: Tone } } = {
   never: { label: 'never learns it', tone: 'bad' },
-  unsent: { label: 'never sent', tone: 'bad' },
+  unexpected: { label: "shouldn't have it", tone: 'bad' },
+  unsent: { label: 'missing message', tone: 'bad' },
   stray: { label: 'not a neighbor', tone: 'accent' },
   lost: { label: 'dropped', tone: 'bad' },
   partition: { label: 'partition', tone: 'warn' },
   down: { label: 'down', tone: 'bad' },
-  forgot: { label: 'lost it', tone: 'bad' },
+  forgot: { label: 'forgotten', tone: 'bad' },
   removed: { label: 'removed', tone: 'quiet' },
   replaced: { label: 'has another value', tone: 'quiet' },
   paused: { label: 'paused', tone: 'warn' },

@@ -7,6 +7,7 @@ import { createTraceReader, foldEventsOfKind } from '../../../simulator/trace/in
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { foldIndex, indexTrace, type TraceIndex } from '../../../simulator/trace/trace-index.ts'
 import { foldPropagation } from '../propagation/build.ts'
+import type { TableCursor } from '../propagation/model.ts'
 import {
   getFirstAppearance,
   hasDroppedValue,
@@ -49,6 +50,7 @@ export type NetworkCursor = {
   since: number
   node: string | undefined
   focus: FocusedLink | undefined
+  failure?: TableCursor['failure']
 }
 
 export type NodeMarker =
@@ -57,6 +59,7 @@ export type NodeMarker =
   | 'present'
   | 'pending'
   | 'never'
+  | 'unexpected'
   | 'forgot'
   | 'removed'
   | 'replaced'
@@ -145,7 +148,7 @@ export function getNodeMarker(
   network: NetworkView,
   { value, removedAt }: ValueFlow,
   node: string,
-  { at, since }: Pick<NetworkCursor, 'at' | 'since'>,
+  { at, since, failure }: Pick<NetworkCursor, 'at' | 'since' | 'failure'>,
 ): NodeMarker {
   const { propagation, isLive } = network
   const state = healthAt(propagation, node, at)
@@ -153,7 +156,8 @@ export function getNodeMarker(
   if (value === undefined) return 'pending'
   const presence = presenceAt(value, node, at)
   if (presence !== undefined) {
-    if (value.written?.node === node && presence.hops === 0) return 'origin'
+    if (failure?.node === node && failure.unexpected === value) return 'unexpected'
+    if (presence.hops === 0) return 'origin'
     return presence.from > since ? 'fresh' : 'present'
   }
   const rivals = listRivals(network, value)
@@ -163,7 +167,10 @@ export function getNodeMarker(
     const droppedAt = intervals.findLast(({ from }) => from <= at)?.to ?? at
     // Overwriting a key is normal, and a live run has no check that could flag it as a bug.
     const isIntended = removedAt <= droppedAt || (isLive && value.record !== undefined)
-    return isIntended && healthAt(propagation, node, droppedAt) !== 'down' ? 'removed' : 'forgot'
+    const isRequired = failure?.node === node && failure.missing === value
+    return isIntended && !isRequired && healthAt(propagation, node, droppedAt) !== 'down'
+      ? 'removed'
+      : 'forgot'
   }
   if (intervals.some(({ from }) => from > at) || rivals.some(({ presence }) => presence.has(node)))
     return 'pending'

@@ -69,7 +69,8 @@ export function renderNetwork(
   }
   const graph = plotter.render(paint)
   // A later edge can cover the marker of an earlier one.
-  if (!graph.some((line) => line.includes(symbols.network.unsent))) usedMarkers.delete('unsent')
+  for (const marker of ['unsent', 'lost', 'partition', 'stray'] as const)
+    if (!graph.some((line) => line.includes(symbols.network[marker]))) usedMarkers.delete(marker)
   const legend = renderNetworkLegend(usedMarkers, canvas, legendRows)
   const hasSpace = canvas.height >= minAnnotatedHeight && canvas.width >= positions.size * annotationWidth
   if (!isAnnotated || graphHeight > 1 || positions.size < 2 || !hasSpace) return [...graph, ...legend]

@@ -15,7 +15,7 @@ const appearances: Record<CellState | 'new', { tone: Tone; glyph(symbols: Symbol
   'in flight': { tone: 'warn', glyph: ({ network }) => network.arrowheads.right },
   dropped: { tone: 'bad', glyph: ({ network }) => network.lost },
   missing: { tone: 'bad', glyph: ({ network }) => network.never },
-  unexpected: { tone: 'bad', glyph: ({ failed }) => failed },
+  unexpected: { tone: 'bad', glyph: ({ network }) => network.unexpected },
   removed: { tone: 'accent', glyph: ({ network }) => network.removed },
   forgotten: { tone: 'bad', glyph: ({ network }) => network.forgot },
   siblings: { tone: 'accent', glyph: () => '&' },

@@ -48,10 +48,15 @@ const indexTraffic = memoizeFold(({ trace, index }) => {
   const byNode = new Map<string, NodeTraffic>(
     trace.plan.nodes.map((node) => [node, { sent: [], inbound: [], duplicates: [] }]),
   )
-  const payloads = new Set<Value>()
+  /** The nodes that have stored each value. */
+  const payloads = new Map<Value, Set<string>>()
+  const isDuplicate = (body: Json, node: string) =>
+    containsAny(body, (value) => payloads.has(value)) &&
+    !containsAny(body, (value) => payloads.get(value)?.has(node) === false)
   function append(event: TraceEvent): void {
     if (event.kind === 'learn' || event.kind === 'forget') {
-      payloads.add(toPayloadValue(event))
+      const payload = toPayloadValue(event)
+      payloads.set(payload, (payloads.get(payload) ?? new Set<string>()).add(event.node))
       // A delivery counts as a duplicate until it turns out to have changed the node's state.
       const { duplicates = [] } = byNode.get(event.node) ?? {}
       const position = countPrefix(duplicates, ({ id }) => id < (event.cause ?? Infinity))
@@ -64,17 +69,17 @@ const indexTraffic = memoizeFold(({ trace, index }) => {
     if (event.kind === 'send') {
       byNode.get(event.src)?.sent.push(event)
       byNode.get(event.dest)?.inbound.push(message)
-    } else if (!message.isReply && containsAny(message.event.body as Json, payloads))
+    } else if (!message.isReply && isDuplicate(message.event.body as Json, event.dest))
       byNode.get(event.dest)?.duplicates.push(event)
   }
   return { append, read: () => byNode }
 })
 
-function containsAny(json: Json | undefined, values: Set<Value>): boolean {
-  if (typeof json === 'string' || typeof json === 'number') return values.has(json)
+function containsAny(json: Json | undefined, matches: (value: Value) => boolean): boolean {
+  if (typeof json === 'string' || typeof json === 'number') return matches(json)
   if (typeof json !== 'object' || json === null) return false
-  if (Array.isArray(json)) return json.some((item) => containsAny(item, values))
-  for (const field in json) if (!isHeader(field) && containsAny(json[field], values)) return true
+  if (Array.isArray(json)) return json.some((item) => containsAny(item, matches))
+  for (const field in json) if (!isHeader(field) && containsAny(json[field], matches)) return true
   return false
 }
 

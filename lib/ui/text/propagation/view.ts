@@ -95,7 +95,7 @@ export function buildPropagationView(
   const hiddenCounters = network.isLive ? '' : formatHidden(listHiddenCounters(model, layout))
   const join = (...parts: string[]) => parts.filter(Boolean).join('  ')
   const arrows = formatOverflow(undefined, ...hiddenColumns, ...hiddenNodes)
-  const named = join(formatOverflow(model.noun, ...hiddenColumns), formatOverflow('node', ...hiddenNodes))
+  const named = join(formatOverflow('column', ...hiddenColumns), formatOverflow('node', ...hiddenNodes))
   // The summary matters more than the names. If even the arrows would cut it off, the counts replace the caption.
   const overflow = [join(named, hiddenCounters), join(arrows, hiddenCounters), arrows || hiddenCounters].find(
     (text) => text === '' || stringWidth(join(model.summary, text)) <= width,

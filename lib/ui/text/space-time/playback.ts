@@ -201,5 +201,5 @@ export function describeDiagramRows(rows: DiagramRow[], since = Infinity): strin
 const describeFailure = ({ check, isStar = false }: FailureMarker) =>
   `${isStar ? 'No star' : 'FAILED'}: ${sanitize(check)}`
 const describeUnsent = ({ from, to }: { from: string; to: string }) =>
-  `never sent: the message ${to} needed from ${from}`
+  `missing: the message ${to} needed from ${from}`
 const emptyMessage = 'No message has arrived yet.'

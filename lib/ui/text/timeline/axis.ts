@@ -23,8 +23,9 @@ export function renderTimeAxis(
     if (free !== undefined) points.set(free, mark)
   }
   // The marks got their columns by priority, but must read in time order.
-  // Within one instant, a write comes before whatever happens to it.
-  const rank = (mark: TimelineMark) => (mark.glyph === symbols.network.origin ? -1 : marks.indexOf(mark))
+  // Within one instant, faults come first, then a write, then whatever happens to it.
+  const rank = ({ glyph }: TimelineMark) =>
+    [symbols.network.origin, symbols.network.lost, symbols.failed].indexOf(glyph)
   const columns = [...points.keys()].sort((a, b) => a - b)
   const ordered = columns
     .flatMap((column) => points.get(column) ?? [])

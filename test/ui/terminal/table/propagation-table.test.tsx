@@ -40,7 +40,7 @@ it('divides the sides of a partition and explains a dropped message', async () =
 it('scrolls 100 nodes and 200 values to the selection', async () => {
   const writes = Array.from({ length: 200 }, (_, index) => broadcast(index, 'n50', 1000 + index))
   const text = await renderTable(buildNetworkView(floodTrace(line(100), writes)), 300, 'n70', 100)
-  expect(text).toMatch(/← \d+ → \d+ values {2}↑ \d+ ↓ \d+ nodes/)
+  expect(text).toMatch(/← \d+ → \d+ columns {2}↑ \d+ ↓ \d+ nodes/)
   expect(text).toMatch(/▸n70 +(● )+(\+ )+(» )+(· )+ +101\/200/)
 })
 

@@ -25,7 +25,7 @@ it('shortens values and moves notes to keep the deciding field in a narrow pane'
     '  "x" at n1  value             ts  node',
     '  had        "b"               7   n2',
     '  received   "a value that t…  7   n10',
-    '             tie: lower ID string loses',
+    '             loses the tie by node ID',
     '✗ has        no value',
   ])
 })

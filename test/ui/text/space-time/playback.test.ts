@@ -41,11 +41,11 @@ describe('buildDiagram', () => {
     const rows = rowsUntil(silent, 110)
     expect(rows.map(({ kind }) => kind)).toEqual(['event', 'event', 'event', 'unsent', 'failure'])
     expect(renderRows(silent, rows, style).slice(-2)).toEqual([
-      '  110 ms  │    │    ∅    │    never sent: the message n1 needed from n2',
+      '  110 ms  │    │    ∅    │    missing: the message n1 needed from n2',
       '✗ 110 ms  │    │    │    │    FAILED: Quiescence',
     ])
     expect(describeDiagramRows(rows.slice(-2))).toEqual([
-      'At 110 ms: never sent: the message n1 needed from n2.',
+      'At 110 ms: missing: the message n1 needed from n2.',
       'At 110 ms: FAILED: Quiescence.',
     ])
   })

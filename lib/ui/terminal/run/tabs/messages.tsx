@@ -34,7 +34,8 @@ export function MessagesPane({ viewer, isFocused }: MessagesPaneProps) {
   }
   const lines = isScreenReader || width === 0 ? sentences : layoutDiagramLines(diagram, style)
   const filter = showsAllMessages ? undefined : flow.value
-  const title = filter ? `Messages about ${formatValueLabel(filter)}` : 'All messages'
+  const extra = viewer.explanation ? ' or the steps' : ''
+  const title = filter ? `Messages about ${formatValueLabel(filter)}${extra}` : 'All messages'
   return (
     <Pane title={title} isFocused={isFocused}>
       <Box ref={ref} height={1} flexShrink={0} aria-hidden>
