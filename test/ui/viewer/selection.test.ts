@@ -18,6 +18,7 @@ import { getDiagnosis, listFailures } from '../../../lib/ui/terminal/run/failure
 import { reduceRun, startRun } from '../../../lib/ui/terminal/run/reduce.ts'
 import { getReport, type RunState } from '../../../lib/ui/terminal/run/state.ts'
 import { getNodeMarker } from '../../../lib/ui/text/network/network.ts'
+import { countTraffic } from '../../../lib/ui/text/propagation/traffic.ts'
 import { buildPropagationModel, hasReplicaState } from '../../../lib/ui/text/propagation/view.ts'
 import { rewindToStep } from '../../../lib/ui/viewer/rewind.ts'
 import {
@@ -127,6 +128,7 @@ describe.each(programs)('$name', ({ task, file }) => {
       expect(network.propagation.values[focusColumn]?.value).toBe(value)
       const { state } = getCell(node, focusColumn)
       expect(['origin', 'present', 'unexpected'].includes(state), step.text).toBe(isStored)
+      expect(marker === 'unexpected', step.text).toBe(state === 'unexpected')
       const expected = step.comparison?.rows.find(({ role }) => role === 'expected')?.element
       if (expected)
         expect(expected === 'absent' ? ['unexpected'] : ['missing', 'forgotten'], step.text).toContain(state)
@@ -158,6 +160,12 @@ describe.each(programs)('$name', ({ task, file }) => {
         ).toContain(event.id)
     }
   })
+
+  if (file.endsWith('merge-drops-siblings.ts'))
+    it("doesn't count an ignored version as a duplicate", () => {
+      const { network, node, at } = getViewer(graded)
+      expect(countTraffic(network, node, at).duplicates).toBe(0)
+    })
 
   it('selects the message that a step delivers', () => {
     for (const { viewer, step } of screens) {
