@@ -7,7 +7,6 @@ import { createTraceReader, foldEventsOfKind } from '../../../simulator/trace/in
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { foldIndex, indexTrace, type TraceIndex } from '../../../simulator/trace/trace-index.ts'
 import { foldPropagation } from '../propagation/build.ts'
-import type { TableCursor } from '../propagation/model.ts'
 import {
   getFirstAppearance,
   hasDroppedValue,
@@ -15,8 +14,9 @@ import {
   type PropagatedValue,
   type Propagation,
   presenceAt,
+  removesElement,
+  type ValueFailure,
 } from '../propagation/propagation.ts'
-import { removesElement } from '../propagation/traffic.ts'
 import { listRivals } from '../propagation/write-order.ts'
 import { detectShape, type TopologyShape } from './shape.ts'
 import { type FlowMessages, foldFlowMessages } from './transmissions.ts'
@@ -50,7 +50,7 @@ export type NetworkCursor = {
   since: number
   node: string | undefined
   focus: FocusedLink | undefined
-  failure?: TableCursor['failure']
+  failure?: ValueFailure | undefined
 }
 
 export type NodeMarker =

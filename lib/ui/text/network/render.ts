@@ -154,7 +154,9 @@ function drawEdges(
     if (transmission.endsAt > at) {
       const points = drawTransmission(transmission, 'used', 'warn')
       const arrowhead = pickArrowhead(transmission, positions, glyphs.arrowheads)
-      drawMarker(points, getProgress(network.trace.plan, transmission, at), 'inFlight', arrowhead)
+      // Links share the cells next to a node, so a marker there could be read as being on another link.
+      const fraction = 0.25 + getProgress(network.trace.plan, transmission, at) / 2
+      drawMarker(points, fraction, 'inFlight', arrowhead)
     } else if (transmission.outcome !== 'arrives') {
       const isPartitioned =
         transmission.outcome === 'partition' && findPartition(transmission.from, transmission.to)

@@ -51,7 +51,7 @@ export function describeDelivery(
   const removal = findRemoval(network, value, node, at)
   if (removal?.state === 'removed' && value.record) return `overwritten at ${formatExactTime(removal.at)}.`
   if (removal)
-    return `${removal.state}${removal.isCrash ? ' in a crash' : ''} at ${formatExactTime(removal.at)}.`
+    return `${removal.isCrash ? 'lost in a crash at' : 'had it until'} ${formatExactTime(removal.at)}.`
   if (at < (value.written?.at ?? getOriginTime(value))) return 'not written yet.'
 
   const attempts = listInbound(network, node, at, value.written?.at).filter((message) =>

@@ -13,8 +13,9 @@ import {
   listRunningNodes,
   type PropagatedValue,
   presenceAt,
+  removesElement,
 } from './propagation.ts'
-import { carriesValue, listInbound, removesElement, supportsRemoval } from './traffic.ts'
+import { carriesValue, listInbound, supportsRemoval } from './traffic.ts'
 import { formatDecidingFields, orderWrites } from './write-order.ts'
 
 /** An event in the history of the selected column. The tone applies to its label. */

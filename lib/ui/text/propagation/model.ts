@@ -1,5 +1,5 @@
 import type { ColumnEvent } from './history.ts'
-import type { PropagatedValue } from './propagation.ts'
+import type { PropagatedValue, ValueFailure } from './propagation.ts'
 
 /** The clock and the selection. Cells that changed after `since` are new. Times are simulated ms. */
 export type TableCursor = {
@@ -10,16 +10,7 @@ export type TableCursor = {
   /** Replaces `value` in a membership table. */
   member?: string | undefined
   /** Set once the clock reaches a failure or its cause. */
-  failure?: TableFailure | undefined
-}
-
-/** `missing` is a value that `node` should have by `at`, and `unexpected` is a set element that it shouldn't have. */
-type TableFailure = {
-  at: number
-  check: string
-  node: string
-  missing: PropagatedValue | undefined
-  unexpected?: PropagatedValue | undefined
+  failure?: ValueFailure | undefined
 }
 
 export type CellState =

@@ -1,5 +1,5 @@
 import { formatValue } from '../../../grading/checks/format.ts'
-import type { Value } from '../../../simulator/protocol/message.ts'
+import type { Body, Value } from '../../../simulator/protocol/message.ts'
 import type { ReplicaRecord } from '../../../simulator/trace/event.ts'
 import { sanitize } from '../text.ts'
 
@@ -37,6 +37,15 @@ export type PresenceInterval = {
   endId?: number
   /** The sending node or client, if a message delivered the value. */
   source?: string
+}
+
+/** `missing` is a value that `node` should have by `at`, and `unexpected` is a set element that it shouldn't have. */
+export type ValueFailure = {
+  at: number
+  check: string
+  node: string
+  missing: PropagatedValue | undefined
+  unexpected?: PropagatedValue | undefined
 }
 
 export function formatValueLabel({ value, record }: PropagatedValue): string {
@@ -97,4 +106,10 @@ export function listHolders(value: PropagatedValue, at: number): string[] {
 /** Every count of nodes on a screen is out of these. */
 export function listRunningNodes(propagation: Propagation, at: number): string[] {
   return propagation.nodes.filter((node) => healthAt(propagation, node, at) !== 'down')
+}
+
+/** A client removes an element with `remove`, or by merging a tombstone for it. */
+export function removesElement(request: Body, { value }: PropagatedValue): boolean {
+  const elements = request.type === 'remove' ? [request.element] : request.remove_set
+  return Array.isArray(elements) && elements.includes(value)
 }

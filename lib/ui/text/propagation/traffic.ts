@@ -1,5 +1,5 @@
 import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
-import { type Body, isClient, isHeader, type Json, type Value } from '../../../simulator/protocol/message.ts'
+import { isClient, isHeader, type Json, type Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { countPrefix } from '../../../simulator/trace/incremental.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
@@ -81,10 +81,4 @@ function containsAny(json: Json | undefined, matches: (value: Value) => boolean)
   if (Array.isArray(json)) return json.some((item) => containsAny(item, matches))
   for (const field in json) if (!isHeader(field) && containsAny(json[field], matches)) return true
   return false
-}
-
-/** A client removes an element with `remove`, or by merging a tombstone for it. */
-export function removesElement(request: Body, { value }: PropagatedValue): boolean {
-  const elements = request.type === 'remove' ? [request.element] : request.remove_set
-  return Array.isArray(elements) && elements.includes(value)
 }
