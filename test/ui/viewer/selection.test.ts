@@ -131,7 +131,7 @@ describe.each(programs)('$name', ({ task, file }) => {
       expect(marker === 'unexpected', step.text).toBe(state === 'unexpected')
       const expected = step.comparison?.rows.find(({ role }) => role === 'expected')?.element
       if (expected)
-        expect(expected === 'absent' ? ['unexpected'] : ['missing', 'forgotten'], step.text).toContain(state)
+        expect(expected === 'absent' ? ['unexpected'] : ['missing', 'removed'], step.text).toContain(state)
     }
   })
 

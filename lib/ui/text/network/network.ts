@@ -167,10 +167,7 @@ export function getNodeMarker(
     const droppedAt = intervals.findLast(({ from }) => from <= at)?.to ?? at
     // Overwriting a key is normal, and a live run has no check that could flag it as a bug.
     const isIntended = removedAt <= droppedAt || (isLive && value.record !== undefined)
-    const isRequired = failure?.node === node && failure.missing === value
-    return isIntended && !isRequired && healthAt(propagation, node, droppedAt) !== 'down'
-      ? 'removed'
-      : 'forgot'
+    return isIntended && healthAt(propagation, node, droppedAt) !== 'down' ? 'removed' : 'forgot'
   }
   if (intervals.some(({ from }) => from > at) || rivals.some(({ presence }) => presence.has(node)))
     return 'pending'

@@ -52,7 +52,6 @@ export function buildValueModel(
       return { state: 'present', text, shortText: text, changedAt: interval.from }
     }
     const removal = findRemoval(network, value, node, at)
-    if (removal?.state === 'removed' && isFailing && value === failure.missing) return { state: 'forgotten' }
     if (removal) return { state: removal.state, changedAt: removal.at }
     const attempt = listUndelivered(node, value.written?.at).findLast((message) =>
       carriesValue(network, message, value),
