@@ -270,7 +270,7 @@ const hangs: Attack[] = [
 const memoryLeaks: Attack[] = [
   {
     name: 'a heap that only grows',
-    program: inHandler('const all: any[] = []; while (true) all.push(new Array(1e5).fill({}))'),
+    program: inHandler('const all: any[] = []; while (true) all.push(new Array(1000).fill({}))'),
     expected: { ...inSnippet, limitMb: 256 },
   },
   {
