@@ -1,4 +1,4 @@
-import { beforeAll, expect, it } from 'vitest'
+import { assert, beforeAll, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
 import type { Report } from '../../../../lib/grading/grade/report.ts'
 import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.ts'
@@ -6,6 +6,7 @@ import { listActions } from '../../../../lib/ui/terminal/actions/list.ts'
 import { getKeymap } from '../../../../lib/ui/terminal/keys/current-keymap.ts'
 import { keyTable } from '../../../../lib/ui/terminal/keys/key-table.ts'
 import {
+  findBinding,
   getDisabledReason,
   getKeys,
   type Intent,
@@ -125,6 +126,22 @@ it('runs the same command for a character key on every screen', () => {
     s: new Set(['study', 'read-about']),
     v: new Set(['value', 'play-value', 'code-variable']),
   })
+})
+
+it('gives the reason that a key is disabled', () => {
+  const [start] = states
+  assert(start)
+  const getReason = (key: string, changes: Partial<AppState>) => {
+    const state = { ...start, ...changes }
+    const binding = findBinding(getKeymap(state), key)
+    assert(binding)
+    return getDisabledReason(binding, state)
+  }
+  expect(getReason('e', { screen: 'task', editorError: 'Set $EDITOR.' })).toBe('Set $EDITOR.')
+  expect(getReason('e', { screen: 'task', editorError: undefined })).toBeUndefined()
+  expect(getReason('enter', { track: { ...start.track, query: 'zz' } })).toBe('No task is selected.')
+  expect(getReason('space', { screen: 'run' })).toBe('This result has no run to show.')
+  expect(getReason('space', { screen: 'run', isScreenReader: true })).toContain('arrows')
 })
 
 it('offers the action list and the help everywhere but in a text field', () => {
