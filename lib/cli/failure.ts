@@ -1,5 +1,6 @@
 import { arch, platform, release } from 'node:os'
 import { localizeCommands } from '../course/launcher.ts'
+import { quoteForShell } from '../runtime/process/quote-for-shell.ts'
 import { HarnessFailure } from '../simulator/protocol/harness-failure.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 
@@ -19,7 +20,7 @@ export function toCliFailure(
     '',
     'Please report this, including the full output:',
     `  gossip-workbench ${version}, Node ${process.version}, ${platform()} ${release()} ${arch()}`,
-    `  workbench ${argv.join(' ')}`,
+    `  workbench ${argv.map((word) => quoteForShell(word)).join(' ')}`,
   ]
   return { exitCode: 3, message: lines.join('\n') }
 }

@@ -1,6 +1,5 @@
 import { existsSync, lstatSync, readFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
-import { quoteForShell } from '../course/launcher.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { solutionFile } from '../course/track/solutions.ts'
 import { isUntouchedStub } from '../course/track/stubs.ts'
@@ -13,6 +12,7 @@ import { loadGrader } from '../grading/grade/load-grader.ts'
 import { serializePlanFile } from '../grading/playground/plan-file.ts'
 import { createPlaygroundPlan, preparePlanForPlayground } from '../grading/playground/setup.ts'
 import { defaultSeed } from '../grading/submission/grade-submission.ts'
+import { quoteForShell } from '../runtime/process/quote-for-shell.ts'
 import { bundleProgram } from '../runtime/sandbox/bundle.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { Bundle } from '../runtime/sandbox/source-location.ts'
@@ -100,14 +100,15 @@ export function createPlaygroundServices(
         const root = isWorkspaceTest ? relative(cwd, workspace.folder) : ''
         return {
           file: name,
-          command: `npx vitest run ${basename(path)}${root && ` --root ${quoteForShell(root)}`}`,
+          command: `npx vitest run ${quoteForShell(basename(path))}${root && ` --root ${quoteForShell(root)}`}`,
         }
       }
       writeNewFile(path, serializePlanFile({ task: task.number, plan }))
-      if (playground.isReference) return { file: name, command: `npx workbench play ${name} --reference` }
+      if (playground.isReference)
+        return { file: name, command: `npx workbench play ${quoteForShell(name)} --reference` }
       const option =
         file === taskFilePath(workspace, task) ? '' : ` --file ${quoteForShell(formatPath(file, cwd))}`
-      return { file: name, command: `npx workbench replay ${name}${option}` }
+      return { file: name, command: `npx workbench replay ${quoteForShell(name)}${option}` }
     },
   }
 }

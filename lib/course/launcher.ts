@@ -25,9 +25,3 @@ export function withDefaultLauncher<T>(render: () => T): T {
     launcher = previous
   }
 }
-
-export function quoteForShell(text: string, platform = process.platform): string {
-  // cmd.exe has no single quotes. Double quotes also work in PowerShell and Git Bash, and paths can't contain them.
-  if (platform === 'win32') return /^[\w+:./-]+$/.test(text) ? text : `"${text}"`
-  return /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
-}

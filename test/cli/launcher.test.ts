@@ -1,8 +1,10 @@
+import { execSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { isWindows } from '../support/platform.ts'
 import { readTree } from './class-fixtures.ts'
-import { createTempDir, solutionPath, spawnWorkbench } from './workbench.ts'
+import { createCleanEnv, createTempDir, solutionPath, spawnWorkbench } from './workbench.ts'
 
 const launcher = "node '/a $& b/workbench.js'"
 const env = { WORKBENCH_COMMAND: launcher }
@@ -36,4 +38,30 @@ it('keeps class reports independent of the machine', async () => {
   const text = readTree(join(cwd, 'out')).join()
   expect(text).toContain('npx workbench mistakes no-dedup')
   expect(text).not.toContain('workbench.js')
+})
+
+const awkward = "ada's $HOME (1)"
+
+it.skipIf(isWindows).each([
+  [['node', '0.1', '--file'], 'node.cjs', /`(node .*)`/, '', 'started'],
+  [['test', '-w', 'echo', '--bin'], 'node', /`(chmod .*?)`/, ' && ./*/node', 'started'],
+  [
+    ['test', '-w', 'echo', '--bin'],
+    'rust',
+    /`--bin (.*)`/,
+    ' 2>&1 || true',
+    `${awkward}/rust/target/release/a`,
+  ],
+  [['grade'], 'mine.js', /: (.* --file .*)/, ' --json || true', '"verdict"'],
+])('%j on %s suggests a command that survives a shell', async (args, file, pattern, suffix, expected) => {
+  const cwd = createTempDir({
+    [`${awkward}/node.cjs`]: "process.stdin; console.log('started')",
+    [`${awkward}/node`]: 'echo started',
+    [`${awkward}/rust/Cargo.toml`]: '[package]\nname = "a"',
+    [`${awkward}/rust/src/main.rs`]: '',
+    [`${awkward}/mine.js`]: 'export default () => {}',
+  })
+  const { stderr } = await spawnWorkbench([...args, `${awkward}/${file}`], { cwd })
+  const command = `${pattern.exec(stderr)?.[1]}${suffix}`
+  expect(execSync(command, { cwd, env: createCleanEnv(), encoding: 'utf8' })).toContain(expected)
 })

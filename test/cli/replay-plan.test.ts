@@ -63,7 +63,7 @@ describe.concurrent('a plan file', () => {
     ['partition', retries, 0, /1 of 1 value on all nodes.*replicas agree/],
     ['copies', retries, 0, /2 of 2 values on all nodes.*replicas agree/],
     ['plans/short', floods, 0, /differ so far/],
-    ['partition', 'throws.ts', 1, /last words.*threw an error.*throws\.ts:3:\d+: Error: boom/],
+    ['partition', 'throws.ts', 1, /last words.*failed with an error.*throws\.ts:3:\d+: Error: boom/],
     ['partition', 'rejects.ts', 0, /replicas agree.*replied to 1 request with an error.*Not written yet/],
     ['partition', 'unreadable.ts', 1, /Can't read the state of n1/],
     ['partition', 'broken.ts', 1, /does not build/],

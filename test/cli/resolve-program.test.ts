@@ -79,6 +79,10 @@ describe.skipIf(process.platform === 'win32')('resolveProgram', () => {
     ['foreign', 'foreign-binary', 'foreign'],
     ['~/go/bin/echo', 'no-file', 'go install'],
     ['rust/../path/.keep', 'not-executable', 'chmod +x'],
+    ['python3 plain.py', 'quoted-command', 'Drop the quotes'],
+    ['python3 ./plain.py', 'quoted-command', 'Drop the quotes'],
+    ['./env.py fast', 'quoted-command', 'Drop the quotes'],
+    ['my folder/plain.py', 'no-file', 'my folder'],
   ])('rejects %s as an executable, with %s', (name, code, detail) => {
     expect(() => resolveExecutable([name], shell)).toThrow(
       expect.objectContaining({ code, message: expect.stringContaining(detail) }),

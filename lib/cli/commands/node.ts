@@ -7,6 +7,7 @@ import { resolveTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { resolveSubmission } from '../../course/workspace/submission.ts'
 import { loadGrader } from '../../grading/grade/load-grader.ts'
+import { quoteForShell } from '../../runtime/process/quote-for-shell.ts'
 import { StandaloneNode } from '../../runtime/process/standalone-node.ts'
 import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import type { ProgramFactory } from '../../runtime/sandbox/realm/bridge.ts'
@@ -76,7 +77,7 @@ async function buildProgram(file: string): Promise<Bundle> {
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') throw new UserError('build-error', bundled.problem.message)
   if (bundled.bundle.code.startsWith(nodeJsHeader))
-    throw alreadyStandaloneError(file, `Run it with \`node ${file}\`.`)
+    throw alreadyStandaloneError(file, `Run it with \`node ${quoteForShell(file)}\`.`)
   return bundled.bundle
 }
 

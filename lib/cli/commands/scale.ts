@@ -38,7 +38,7 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
         context.notify(
           points.length === 0
             ? `Your program can't be measured yet. For details: npx workbench grade ${task.number}`
-            : `${program.title} threw an error or hit a message or memory limit at ${size} nodes, so its chart stops early.`,
+            : `${program.title} failed with an error or hit a message or memory limit at ${size} nodes, so its chart stops early.`,
         )
         break
       }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { quoteForShell } from '../../runtime/process/quote-for-shell.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { didYouMean } from './did-you-mean.ts'
 import { findTask } from './find.ts'
@@ -22,7 +23,7 @@ export function requireTask(track: Track, name: string, cwd: string): Task {
     )
   const suggestions = lookup.suggestions.map(({ number, slug }) => `${number} (${slug})`)
   const advice = existsSync(resolve(cwd, lookup.name))
-    ? `To grade a file, put --file before it: npx workbench grade 1.1 --file ${lookup.name}`
+    ? `To grade a file, put --file before it: npx workbench grade 1.1 --file ${quoteForShell(lookup.name)}`
     : '`npx workbench list` shows all tasks.'
   throw new UserError('unknown-task', `Unknown task "${lookup.name}". ${didYouMean(suggestions, advice)}`)
 }

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { quoteForShell } from '../../runtime/process/quote-for-shell.ts'
 
 /** Explains what to pass instead of a folder that isn't a single Go program. */
 export function describeFolder(folder: string): string {
@@ -11,11 +12,11 @@ export function describeFolder(folder: string): string {
       'release',
       findCargoBinaryName(folder, readFileSync(manifest, 'utf8')),
     )
-    return `${folder} is a Cargo project. Run \`cargo build --release\` there, then use --bin ${binary}.`
+    return `${folder} is a Cargo project. Run \`cargo build --release\` there, then use \`--bin ${quoteForShell(binary)}\`.`
   }
-  const programs = [folder, ...listPaths(folder), ...listPaths(join(folder, 'cmd'))].flatMap(findGoMainFiles)
-  if (programs.length === 0) return `${folder} is a folder. Specify the program's file.`
-  return `${folder} is a folder, not a single Go program. Specify one, such as ${programs[0]}.`
+  const [program] = [folder, ...listPaths(folder), ...listPaths(join(folder, 'cmd'))].flatMap(findGoMainFiles)
+  if (program === undefined) return `${folder} is a folder. Specify the program's file.`
+  return `${folder} is a folder, not a single Go program. Specify one, such as ${quoteForShell(program)}.`
 }
 
 /** The Go files in `folder` that declare `func main`. */

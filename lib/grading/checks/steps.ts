@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Body, isClient, isHeader, type Value } from '../../simulator/protocol/message.ts'
+import { describeUnmatchedReply, inReplyToAdvice } from '../../simulator/protocol/parse-line.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
 import { formatList, formatTime, formatValue } from './format.ts'
@@ -95,7 +96,15 @@ export const step = {
   },
 
   /** The node's reply to a client, or its absence. */
-  replied({ sent, client, node, invokedAt, timedOutAt }: Operation, value?: Value): Step {
+  replied(
+    { sent, client, node, request, invokedAt, timedOutAt, unmatchedReply }: Operation,
+    value?: Value,
+  ): Step {
+    if (unmatchedReply !== undefined) {
+      const { type, in_reply_to } = unmatchedReply.body
+      const problem = describeUnmatchedReply(type, in_reply_to, request.msg_id)
+      return step.event(unmatchedReply, `${node} ${problem}. ${inReplyToAdvice}.`, value)
+    }
     const reply = sent.reply?.event
     return reply === undefined
       ? step.missing(timedOutAt ?? invokedAt, `${node} never replied to ${client}.`, { node, value })

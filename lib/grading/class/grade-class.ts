@@ -8,6 +8,7 @@ import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
 import { readBounded, submissionLimits } from '../../runtime/isolation/files.ts'
 import { copySubmission } from '../../runtime/isolation/private-copy.ts'
+import { quoteForShell } from '../../runtime/process/quote-for-shell.ts'
 import type { SubmittedFile } from './inventory.ts'
 import type { ClassManifest, ClassRecord } from './records.ts'
 import type { ReportFolder } from './report-folder.ts'
@@ -123,7 +124,7 @@ function describeRefusal(result: Exclude<WorkerResult, { kind: 'graded' }>, path
         ? `Grading ${path} exceeded its CPU limit of ${result.limit} s.`
         : `Grading ${path} exceeded its ${result.resource} limit of ${result.limit} MB.`
     case 'missing-modules':
-      return `${path} needs Go modules that aren't on this machine. Run \`go mod download ${result.modules.join(' ')}\` and grade again.`
+      return `${path} needs Go modules that aren't on this machine. Run \`go mod download ${result.modules.map((name) => quoteForShell(name)).join(' ')}\` and grade again.`
     case 'failed':
       return `The process that graded ${path} failed twice, though it can grade the reference solution: ${result.detail.replace(/\.?$/, '.')}`
   }

@@ -1,4 +1,4 @@
-import { isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
+import { failedInit, isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { formatTime, formatValue } from '../checks/format.ts'
@@ -19,7 +19,7 @@ export function describeExitContext({ plan, events, end }: Trace): string[] {
   const last = received.at(-1)
   const notes: string[] = []
   if (handled) notes.push(`It was handling ${formatValue(handled.body)} from ${handled.src}.`)
-  else if (last && isProtocolViolation(end.while))
+  else if (last && isProtocolViolation(end.while) && end.while !== failedInit)
     notes.push(
       `The last message it got was ${formatValue(last.body)} from ${last.src}, at ${formatTime(last.at)}.`,
     )

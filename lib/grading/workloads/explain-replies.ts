@@ -2,6 +2,7 @@ import { type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import { fail, type Violation } from '../checks/finding.ts'
 import { formatValue } from '../checks/format.ts'
+import { explainUnmatchedReply } from '../checks/requests/replies.ts'
 import { step } from '../checks/steps.ts'
 import { getSumRange } from './counter-checker.ts'
 import type { ClientHistory, MalformedReply } from './history.ts'
@@ -22,6 +23,7 @@ export function explainFailedSetup({ failedSetup }: ClientHistory): Violation | 
   if (failedSetup === undefined) return undefined
   const { operation, violation } = failedSetup
   if (violation !== undefined) return explainMalformedReply({ operation, violation })
+  if (operation.unmatchedReply !== undefined) return explainUnmatchedReply(operation)
   return fail({
     reason: 'no-topology-ok',
     message: `${operation.node} must reply to "topology" with "topology_ok", even if it ignores the topology.`,

@@ -1,5 +1,5 @@
 import { initTimeoutMs } from '../../simulator/node/stdio-node.ts'
-import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
+import { isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
 
 export type RunTiming = Omit<TimedTrace, 'trace'>
@@ -18,7 +18,7 @@ export function isOverloaded({ lateMs, starvation = 0 }: RunTiming): boolean {
 /** Whether the run ended because a node took too long to reply to `init`, at startup or after a restart. */
 export function endedInInitTimeout({ end, events }: Trace, { startupTimedOut }: RunTiming): boolean {
   if (startupTimedOut) return true
-  if (end.kind !== 'threw' || end.while !== protocolViolation) return false
+  if (end.kind !== 'threw' || !isProtocolViolation(end.while)) return false
   const last = events.findLast(
     (event) =>
       (event.kind === 'start' && event.node === end.node) ||

@@ -10,6 +10,8 @@ import { type SpawnCommand, Subprocess } from './subprocess.ts'
 const replyWaitMs = 20
 /** How long to hold messages while the node's state is being polled. */
 const pollWaitMs = 250
+/** How long to hold messages while a node handles a setup request. Bounded, because it may be waiting for a peer. */
+const setupWaitMs = 250
 /** Idle nodes are polled too, because their timers can change their state. */
 const idlePollMs = 250
 
@@ -108,6 +110,16 @@ export class ProcessNode implements ProgramInstance {
     this.#pollsDue = 2
     this.#lastDelivery = { message, at: this.#now(), needsReply: isClient(message.src), isPolled: false }
     this.#stdio.receive(message, contractViolation)
+  }
+
+  /** Whether a setup request awaits its reply. A program with a thread per message could let the next one overtake it. */
+  isSettingUp(setupTypes: Set<string>): boolean {
+    const last = this.#lastDelivery
+    return (
+      last?.needsReply === true &&
+      setupTypes.has(last.message.body.type) &&
+      this.#now() - last.at < setupWaitMs
+    )
   }
 
   /** Whether to keep holding the next message because the node is still handling the previous one. */

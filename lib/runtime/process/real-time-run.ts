@@ -2,7 +2,7 @@ import { toMicros, toMs } from '../../simulator/cluster/event-queue.ts'
 import type { NodeHost } from '../../simulator/cluster/program.ts'
 import { createMemoryRecorder, type NewEvent } from '../../simulator/cluster/recorder.ts'
 import { Simulation } from '../../simulator/cluster/simulate.ts'
-import { harnessClientId, isClient } from '../../simulator/protocol/message.ts'
+import { harnessClientId, isClient, isService, isStartupTopology } from '../../simulator/protocol/message.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { getEpochMs } from '../../simulator/trace/clock.ts'
 import type { RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
@@ -58,10 +58,11 @@ export class RealTimeRun {
   readonly #unused = new Set<ProcessNode>()
   readonly #current = new Map<string, ProcessNode>()
   readonly #lastDelivery = new Map<string, number>()
-  /** Messages that are due, by node, in order. */
+  /** Messages that are due, by node, in the order that the simulator would deliver them. */
   readonly #inboxes = new Map<string, { queuedAt: number; planned: number; deliver: () => void }[]>()
   /** Each client's planned request times. Inboxes sort by these, so a delayed request keeps its position. */
   readonly #plannedAt = new Map<string, number[]>()
+  readonly #setupTypes = new Set(['topology'])
   readonly #lateness: number[] = []
   #end: RunEnd | undefined
   #completedRequests = 0
@@ -82,6 +83,7 @@ export class RealTimeRun {
       const times = this.#plannedAt.get(client) ?? []
       this.#plannedAt.set(client, [...times, Math.max(at, times.at(-1) ?? 0)])
     }
+    for (const { body, isSetup } of plan.operations) if (isSetup) this.#setupTypes.add(body.type)
     this.#simulation = new Simulation(
       plan,
       { create: (host) => this.#create(host) },
@@ -191,8 +193,10 @@ export class RealTimeRun {
     this.#advance()
     const now = this.#elapsed()
     for (const [id, inbox] of this.#inboxes) {
-      const node = this.#options.isGraded ? this.#current.get(id) : undefined
-      while (inbox[0] !== undefined && !node?.isBusy(now - inbox[0].queuedAt)) inbox.shift()?.deliver()
+      const node = this.#current.get(id) as ProcessNode
+      const mustWait = (queuedAt: number) =>
+        node.isSettingUp(this.#setupTypes) || (this.#options.isGraded && node.isBusy(now - queuedAt))
+      while (inbox[0] !== undefined && !mustWait(inbox[0].queuedAt)) inbox.shift()?.deliver()
       if (inbox.length === 0) this.#inboxes.delete(id)
     }
     const next = this.#advance()
@@ -201,10 +205,14 @@ export class RealTimeRun {
 
   #advance(): number {
     const queuedAt = this.#elapsed()
-    const next = this.#simulation.advance(toMicros(queuedAt), (message, deliver) => {
-      if (!this.#current.has(message.dest)) return deliver()
+    const next = this.#simulation.advance(toMicros(queuedAt), (message, dueAt, deliver) => {
+      // A node may need a service's reply to finish starting.
+      if (!this.#current.has(message.dest) || isService(message.src)) return deliver()
       const inbox = this.#inboxes.get(message.dest) ?? []
-      const planned = this.#plannedAt.get(message.src)?.[(message.body.msg_id ?? 0) - 1] ?? queuedAt
+      // After a restart, the inbox may still hold messages that were due earlier.
+      const planned = isStartupTopology(message)
+        ? Number.NEGATIVE_INFINITY
+        : (this.#plannedAt.get(message.src)?.[(message.body.msg_id ?? 0) - 1] ?? toMs(dueAt))
       inbox.splice(inbox.findLastIndex((other) => other.planned <= planned) + 1, 0, {
         queuedAt,
         planned,

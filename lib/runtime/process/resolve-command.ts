@@ -1,7 +1,8 @@
-import { existsSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { findExecutable } from './find-executable.ts'
+import { quoteForShell } from './quote-for-shell.ts'
 import type { SpawnCommand } from './subprocess.ts'
 
 /** Resolves a command line to an executable, as a shell would. Throws a UserError if there is none. */
@@ -13,14 +14,20 @@ export function resolveCommand(
   const file = resolve(cwd, name)
   const program = findExecutable(isPath ? file : name, env)
   if (program !== undefined) return { program, args, cwd }
-  if (!isPath) {
-    const tip = name.includes(' ') ? ' Put its arguments outside the quotes.' : ''
-    throw new UserError('no-program', `"${name}" isn't on your PATH.${tip}`)
-  }
+  const [first = '', ...rest] = name.trim().split(/\s+/)
+  const startsWithProgram =
+    findExecutable(first, env) !== undefined ||
+    statSync(resolve(cwd, first), { throwIfNoEntry: false })?.isFile()
+  if (rest.length > 0 && startsWithProgram && !existsSync(file))
+    throw new UserError(
+      'quoted-command',
+      `No program is named "${name}". Drop the quotes, so that the program and its arguments are separate words.`,
+    )
+  if (!isPath) throw new UserError('no-program', `"${name}" isn't on your PATH.`)
   if (!existsSync(file)) throw new UserError('no-file', `${file} doesn't exist. Check the path.`)
-  const fix = process.platform === 'win32' ? 'Specify' : `Run \`chmod +x ${name}\`, or specify`
+  const fix = process.platform === 'win32' ? 'Specify' : `Run \`chmod +x ${quoteForShell(name)}\`, or specify`
   throw new UserError(
     'not-executable',
-    `${basename(file)} isn't executable. ${fix} an interpreter, as in \`--bin python3 ${name}\`.`,
+    `${basename(file)} isn't executable. ${fix} an interpreter, as in \`--bin python3 ${quoteForShell(name)}\`.`,
   )
 }

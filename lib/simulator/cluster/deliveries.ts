@@ -1,7 +1,7 @@
 import type { DropReason } from '../trace/event.ts'
 import type { Fault } from '../trace/plan.ts'
 import type { InFlightMessage } from './crash-after-send.ts'
-import type { EventQueue, Micros } from './event-queue.ts'
+import { type EventQueue, faultRank, type Micros } from './event-queue.ts'
 import type { SimNode } from './node.ts'
 
 /** One copy of a message in flight. `number` counts the messages on its link from 1, and is 0 for client traffic. */
@@ -26,6 +26,11 @@ export class PendingDeliveries {
 
   schedule(inFlight: InFlightMessage, delay: Micros = 0, number = 0): void {
     this.#queue.schedule(this.#queue.now + delay, { kind: 'deliver', inFlight, number, delay })
+  }
+
+  /** Delivers a client's message ahead of everything else that is due now, except faults. */
+  scheduleFirst(inFlight: InFlightMessage): void {
+    this.#queue.schedule(this.#queue.now, { kind: 'deliver', inFlight, number: 0, delay: 0 }, faultRank)
   }
 
   /** Calls `arrive` when the paused node resumes, unless the message is dropped first. */

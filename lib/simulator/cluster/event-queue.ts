@@ -6,6 +6,9 @@ export type Micros = number
 /** Orders entries that are due at the same time. */
 export type Rank = number
 
+/** Faults precede other events with the same timestamp. */
+export const faultRank: Rank = -1
+
 type QueueEntry<T> = { at: Micros; rank: Rank; seq: number; item: T }
 
 function compareEntries<T>(a: QueueEntry<T>, b: QueueEntry<T>): number {

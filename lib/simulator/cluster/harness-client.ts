@@ -1,11 +1,11 @@
-import { type Body, harnessClientId, type Message } from '../protocol/message.ts'
+import { type Body, harnessClientId, initMsgId, type Message } from '../protocol/message.ts'
 import type { Plan } from '../trace/plan.ts'
 
 /** Sends the plan's topology and polls. Unlike a workload client, it never waits for a reply. */
 export class HarnessClient {
   readonly #plan: Plan
   readonly #send: (message: Message) => void
-  #lastMsgId = 0
+  #lastMsgId = initMsgId
 
   constructor(plan: Plan, send: (message: Message) => void) {
     this.#plan = plan

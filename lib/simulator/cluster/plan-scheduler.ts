@@ -2,15 +2,12 @@ import type { Message } from '../protocol/message.ts'
 import type { Fault, Plan, PlannedOperation, PollSchedule } from '../trace/plan.ts'
 import { type ClientHost, SimClient } from './clients.ts'
 import type { SimAction } from './deliveries.ts'
-import { type EventQueue, type Micros, type Rank, toMicros } from './event-queue.ts'
+import { type EventQueue, faultRank, type Micros, type Rank, toMicros } from './event-queue.ts'
 import { type FaultContext, scheduleFault } from './faults.ts'
 import { HarnessClient } from './harness-client.ts'
 
 /** Continues a plan. `faults` replaces the whole list, and `operations` are appended. The past must be unchanged. */
 export type PlanExtension = Pick<Plan, 'until' | 'faults' | 'operations'>
-
-/** Faults precede other events with the same timestamp. */
-const faultRank: Rank = -1
 
 /**
  * Puts a plan's faults, requests and polls on the event queue. Whatever an extension adds gets the rank that it would

@@ -1,4 +1,4 @@
-import { type Body, isClient, type Message } from '../protocol/message.ts'
+import { type Body, isClient, isStartupTopology, type Message } from '../protocol/message.ts'
 import { type DropReason, getHandlerLabel, type RunEnd, startupLabel, timerLabel } from '../trace/event.ts'
 import type { Plan } from '../trace/plan.ts'
 import { type ExceededCap, ResourceBudget } from './budget.ts'
@@ -87,10 +87,13 @@ export class Simulation implements SimContext {
   readonly isAwaitingReplies = () => this.plan.awaitsReplies === true && this.#scheduler.hasWaitingClient()
 
   /** Drives a real-time run: executes due actions, passes deliveries to `gate`, and returns the next due time. */
-  advance(now: Micros, gate: (message: Message, deliver: () => void) => void): Micros | undefined {
+  advance(
+    now: Micros,
+    gate: (message: Message, dueAt: Micros, deliver: () => void) => void,
+  ): Micros | undefined {
     while ((this.#queue.nextDueAt ?? now + 1) <= now && this.#end === undefined) {
       const next = this.#queue.next() as SimAction
-      if (next.kind === 'deliver') gate(next.inFlight.message, () => this.#execute(next))
+      if (next.kind === 'deliver') gate(next.inFlight.message, this.#queue.now, () => this.#execute(next))
       else this.#execute(next)
     }
     this.#queue.now = now
@@ -260,6 +263,9 @@ export class Simulation implements SimContext {
     const { src, dest } = inFlight.message
     if (isClient(dest)) this.#deliveries.schedule(inFlight)
     else if (!this.#nodes.has(dest) && !this.#services.has(dest)) this.#drop(inFlight, 'no-such-node')
+    // A peer's message may be due at the very moment of a restart.
+    else if (isStartupTopology(inFlight.message) && this.#getNode(dest).incarnation > 1)
+      this.#deliveries.scheduleFirst(inFlight)
     else if (isClient(src)) this.#deliveries.schedule(inFlight)
     else {
       const outcome = this.#network.decideDelivery(src, dest)

@@ -1,5 +1,5 @@
 import { type Micros, toMicros } from '../cluster/event-queue.ts'
-import { type Body, harnessClientId, isClient, type Message } from '../protocol/message.ts'
+import { type Body, harnessClientId, initMsgId, isClient, type Message } from '../protocol/message.ts'
 import type { PartitionLinks } from '../trace/event.ts'
 import type { ActorInput } from './actor-step.ts'
 import { type ClusterState, cloneState, type Envelope, type PendingTimer } from './cluster-state.ts'
@@ -57,7 +57,11 @@ export class Transitions {
     }
     for (const history of histories) this.#applyEffects(state, history, 0)
     for (const [node, dest] of topology === undefined ? [] : this.#nodes.entries()) {
-      const message = { src: harnessClientId, dest, body: { ...topology, msg_id: node + 1 } as Body }
+      const message = {
+        src: harnessClientId,
+        dest,
+        body: { ...topology, msg_id: initMsgId + node + 1 } as Body,
+      }
       this.#applyInput(state, node, 0, { kind: 'message', message }, 0)
     }
     // If possible, send the first request at 1 ms, which is easier to read than 0.001 ms.

@@ -1,6 +1,16 @@
 import { unquoteBigIntegers } from '../protocol/big-integers.ts'
-import { type Body, harnessClientId, isClient, isService, type Message } from '../protocol/message.ts'
 import {
+  type Body,
+  harnessClientId,
+  initMsgId,
+  isClient,
+  isService,
+  type Message,
+} from '../protocol/message.ts'
+import {
+  describeUnmatchedReply,
+  failedInit,
+  inReplyToAdvice,
   type OutgoingMessage,
   parseMessageLine,
   protocolViolation,
@@ -13,11 +23,14 @@ import type { NodePort } from './port.ts'
 // Captured before the program can replace it.
 const { stringify } = JSON
 
-/** `init` and observer queries use message IDs above any that a plan uses. */
+/** Observer queries use message IDs above any that a plan uses. */
 const baseMsgId = 1_000_000_000
 
 /** Measured from the first message that has to wait for `init_ok`. */
 export const initTimeoutMs = 5000
+
+/** Maelstrom ignores a misaddressed `init_ok`, so a correct one may still follow. */
+const initCorrectionMs = 100
 
 /** Just under the client timeout. */
 const stallTimeoutMs = 4900
@@ -51,7 +64,7 @@ export class StdioNode {
   readonly #port: LinePort
   readonly #program: StdioProgram
   readonly #repliedRequests = new Set<string>()
-  #queued: Message[] = []
+  readonly #queued: Message[] = []
   #isReady = false
   #lastMsgId = baseMsgId
   #stallTimers = 0
@@ -71,24 +84,23 @@ export class StdioNode {
 
   start(): void {
     const { id, nodeIds } = this.#port
-    this.#sendHarnessRequest({ type: 'init', node_id: id, node_ids: nodeIds })
+    this.#sendHarnessRequest({ type: 'init', node_id: id, node_ids: nodeIds }, initMsgId)
   }
 
   receive(message: Message, contractViolation: string | undefined): void {
-    const { src, dest, body } = message
+    const { src, body } = message
     if (contractViolation !== undefined) {
       this.#port.send(src, { type: 'error', code: 12, text: contractViolation }, undefined, body.msg_id)
       return
     }
-    this.#changes.recordMessage(body)
-    // Any client request could make a buggy program duplicate or drop a value.
-    if (isClient(src)) this.#changes.invalidate()
-    if (this.#isReady || isService(src)) {
-      const payload = body.type === untyped ? body.body : body
-      this.#program.writeLine(unquoteBigIntegers(stringify({ src, dest, body: payload })), body.type)
-      if (isClient(src)) this.#watchForStall(`${src} ${body.msg_id}`)
-    } else if (this.#queued.push(message) === 1)
-      this.#program.after(initTimeoutMs, () => this.#failUnlessReady())
+    // The queue is flushed shortly after `init_ok`, and nothing may overtake it until then.
+    if ((this.#isReady && this.#queued.length === 0) || isService(src)) this.#write(message)
+    else if (this.#queued.push(message) === 1)
+      this.#failUnlessReady(
+        initTimeoutMs,
+        () =>
+          `did not reply to "init" with "init_ok" within ${initTimeoutMs / 1000} s${this.#program.describeSilence()}`,
+      )
   }
 
   query(requests: readonly Body[], onReply: (index: number, body: object | undefined) => void): void {
@@ -111,7 +123,7 @@ export class StdioNode {
       onReply(index, body)
     }
     this.#firstQueryId = this.#lastMsgId + 1
-    for (const request of requests) this.#sendHarnessRequest(request)
+    for (const request of requests) this.#sendHarnessRequest(request, ++this.#lastMsgId)
   }
 
   /** Handles a line from the program's standard output. */
@@ -136,6 +148,15 @@ export class StdioNode {
     }
   }
 
+  #write({ src, dest, body }: Message): void {
+    this.#changes.recordMessage(body)
+    // Any client request could make a buggy program duplicate or drop a value.
+    if (isClient(src)) this.#changes.invalidate()
+    const payload = body.type === untyped ? body.body : body
+    this.#program.writeLine(unquoteBigIntegers(stringify({ src, dest, body: payload })), body.type)
+    if (isClient(src)) this.#watchForStall(`${src} ${body.msg_id}`)
+  }
+
   #watchForStall(request: string): void {
     const { onStall } = this.#program
     if (onStall === undefined || this.#repliedRequests.has(request) || this.#stallTimers === maxStallTimers)
@@ -149,6 +170,11 @@ export class StdioNode {
 
   #send({ dest, body }: OutgoingMessage): void {
     const { msg_id, in_reply_to } = body
+    const answersInit = dest === harnessClientId && in_reply_to === initMsgId
+    if (!this.#isReady && (answersInit || body.type === 'init_ok')) {
+      this.#handleInitReply(dest, body)
+      return
+    }
     // Go encodes a nil slice as null, which Maelstrom treats as an empty array.
     if (body.type === 'read_ok' && isClient(dest))
       for (const field of ['messages', 'elements']) if (body[field] === null) body[field] = []
@@ -156,9 +182,8 @@ export class StdioNode {
     const isDuplicate = this.#repliedRequests.has(request)
     if (isClient(dest)) this.#repliedRequests.add(request)
     if (dest === harnessClientId && (in_reply_to ?? 0) >= baseMsgId) {
-      if (!isDuplicate) this.#handleHarnessReply(body)
-      // Clients ignore a second reply, as in Maelstrom. Record it anyway, so that `test` can warn about it.
-      if (!isDuplicate || body.type !== 'init_ok') return
+      if (!isDuplicate) this.#handleQueryReply(body)
+      return
     }
     const sent = typeof body.type === 'string' ? body : { type: untyped, body }
     // Maelstrom's clients reject a null `msg_id`, so it has to reach them.
@@ -169,42 +194,47 @@ export class StdioNode {
     return isClient(id) || this.#port.nodeIds.includes(id) || isService(id)
   }
 
-  #sendHarnessRequest(body: Body): void {
-    const message = {
-      src: harnessClientId,
-      dest: this.#port.id,
-      body: { ...body, msg_id: ++this.#lastMsgId },
-    }
+  #sendHarnessRequest(body: Body, msgId: number): void {
+    const message = { src: harnessClientId, dest: this.#port.id, body: { ...body, msg_id: msgId } }
     this.#program.writeLine(stringify(message), body.type)
   }
 
-  #handleHarnessReply({ msg_id: _id, in_reply_to: requestId = 0, ...body }: Body): void {
-    if (requestId >= this.#firstQueryId && this.#isReady)
-      this.#onQueryReply(requestId - this.#firstQueryId, body)
-    if (this.#isReady || requestId !== baseMsgId + 1) return
-    if (body.type !== 'init_ok') {
+  #handleQueryReply({ msg_id: _id, in_reply_to: requestId = 0, ...body }: Body): void {
+    if (requestId >= this.#firstQueryId) this.#onQueryReply(requestId - this.#firstQueryId, body)
+  }
+
+  #handleInitReply(dest: string, { msg_id: _id, in_reply_to, ...body }: Body): void {
+    if (body.type !== 'init_ok')
       this.#fail(
         `${this.#port.id} replied to "init" with ${truncateLine(stringify(body))} instead of "init_ok"`,
+        failedInit,
       )
-      return
+    else if (in_reply_to !== initMsgId)
+      this.#failUnlessReady(
+        initCorrectionMs,
+        () => `${describeUnmatchedReply(body.type, in_reply_to, initMsgId)}. ${inReplyToAdvice}`,
+      )
+    else if (dest !== harnessClientId)
+      this.#failUnlessReady(
+        initCorrectionMs,
+        () =>
+          `sent "init_ok" to ${dest}, but "init" came from ${harnessClientId}. Reply to the request's "src"`,
+      )
+    else {
+      this.#isReady = true
+      // The program is still executing, so deliver the queued messages from a timer.
+      if (this.#queued.length > 0) this.#program.after(1, () => this.#flushQueue())
     }
-    this.#isReady = true
-    // The program is still executing, so deliver the queued messages from a timer.
-    if (this.#queued.length > 0) this.#program.after(1, () => this.#flushQueue())
   }
 
   #flushQueue(): void {
-    const queued = this.#queued
-    this.#queued = []
-    for (const message of queued) this.receive(message, undefined)
+    for (const message of this.#queued.splice(0)) this.#write(message)
   }
 
-  #failUnlessReady(): void {
-    if (this.#isReady) return
-    const hint = this.#program.describeSilence()
-    this.#fail(
-      `${this.#port.id} did not reply to "init" with "init_ok" within ${initTimeoutMs / 1000} s${hint}`,
-    )
+  #failUnlessReady(ms: number, describe: () => string): void {
+    this.#program.after(ms, () => {
+      if (!this.#isReady) this.#fail(`${this.#port.id} ${describe()}`, failedInit)
+    })
   }
 
   #fail(message: string, label = protocolViolation): void {

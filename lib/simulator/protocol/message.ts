@@ -20,6 +20,14 @@ export function isRecord(value: unknown): value is { [field: string]: Json } {
 /** The client that sends setup messages and polls, which aren't part of the workload. */
 export const harnessClientId = 'c0'
 
+/** As in Maelstrom. Only stdin/stdout nodes get `init`, but the harness always numbers its other requests after it. */
+export const initMsgId = 1
+
+/** The `topology` request that a node gets before any other message each time that it starts. */
+export function isStartupTopology({ src, body }: Message): boolean {
+  return src === harnessClientId && body.type === 'topology'
+}
+
 /** Every event about a message repeats its destination, which doesn't count toward the message's size. */
 export const maxIdLength = 100
 

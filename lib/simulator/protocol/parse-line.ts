@@ -7,7 +7,11 @@ export const protocolViolation = 'a protocol violation'
 /** The label for a message whose `src` names another participant. Maelstrom accepts such a message. */
 export const spoofedSource = 'a message with a spoofed "src"'
 
-export const isProtocolViolation = (label: string) => label === protocolViolation || label === spoofedSource
+/** The label for a missing or invalid `init_ok`. The program has seen none of the messages in the trace. */
+export const failedInit = 'a failed "init"'
+
+export const isProtocolViolation = (label: string) =>
+  [protocolViolation, spoofedSource, failedInit].includes(label)
 
 // Captured before the learner's code can replace them.
 const { parse, stringify } = JSON
@@ -35,6 +39,19 @@ export function parseMessageLine(line: string): OutgoingMessage | string {
   if (!isInteger(id)) return 'but a top-level "id" must be an integer. Remove it, or move it into "body"'
   return { src, dest, body: body as Body }
 }
+
+/** A clause to follow a node's ID, about a reply that doesn't name the request `msgId`. */
+export function describeUnmatchedReply(
+  type: string,
+  inReplyTo: Json | undefined,
+  msgId: number | undefined,
+): string {
+  return inReplyTo === undefined
+    ? `sent "${type}" without "in_reply_to"`
+    : `sent "${type}" with "in_reply_to": ${truncateLine(stringify(inReplyTo))} instead of ${msgId}`
+}
+
+export const inReplyToAdvice = `Set "in_reply_to" to the request's "msg_id", or the client ignores the reply`
 
 /** Includes the big integers that `quoteBigIntegers` turned into strings. */
 const isInteger = (value: Json) => Number.isInteger(value) || /^"-?\d{16,}n"$/.test(stringify(value))

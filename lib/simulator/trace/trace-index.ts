@@ -25,6 +25,8 @@ export type Operation = {
   /** The reply received before the timeout. It may be an error. */
   reply: { at: number; body: Body } | undefined
   timedOutAt: number | undefined
+  /** What looks like the reply, but has a missing or wrong `in_reply_to`. Unset if the node also replied properly. */
+  unmatchedReply?: EventOf<'send'>
 }
 
 /** `learned` has each node's first learn event. `holders` are the nodes that have the value at the end. */
@@ -64,7 +66,7 @@ export function foldIndex(plan: Plan): TraceFold<TraceIndex> {
     liveNodes: new Set(plan.nodes),
     lastInvokedAt: 0,
   }
-  const pending: PendingRequests = { operations: new Map(), requests: new Map() }
+  const pending: PendingRequests = { operations: new Map(), requests: new Map(), latest: new Map() }
   return { append: (event) => indexEvent(event, index, pending), read: () => index }
 }
 
@@ -72,6 +74,8 @@ export function foldIndex(plan: Plan): TraceFold<TraceIndex> {
 type PendingRequests = {
   operations: Map<string, Operation>
   requests: Map<string, { sent: SentMessage; arrivals: number }>
+  /** The last request that each client sent to each node. */
+  latest: Map<string, Operation>
 }
 
 function indexEvent(event: TraceEvent, index: TraceIndex, pending: PendingRequests): void {
@@ -134,7 +138,9 @@ function indexEvent(event: TraceEvent, index: TraceIndex, pending: PendingReques
 
 function indexSend(event: EventOf<'send'>, index: TraceIndex, pending: PendingRequests): void {
   const id = event.body.in_reply_to
-  const matched = id === undefined ? undefined : pending.requests.get(`${event.dest} ${event.src} ${id}`)
+  // Clients compare IDs strictly, so "1" doesn't answer request 1.
+  const isComparable = isClient(event.dest) ? typeof id === 'number' : id !== undefined
+  const matched = !isComparable ? undefined : pending.requests.get(`${event.dest} ${event.src} ${id}`)
   const isReply = matched !== undefined && matched.arrivals > 0
   const sent: SentMessage = { event, deliveries: [], drops: [], isReply, reply: undefined }
   if (isReply) {
@@ -143,14 +149,25 @@ function indexSend(event: EventOf<'send'>, index: TraceIndex, pending: PendingRe
   }
   index.sent[event.message] = sent
   if (!isClient(event.src)) {
-    if (!isClient(event.dest)) index.serverMessages.push(sent)
+    if (isClient(event.dest)) indexUnmatchedReply(sent, pending)
+    else index.serverMessages.push(sent)
     return
   }
   const { src: client, dest: node, body: request, at: invokedAt } = event
   const operation = { client, node, request, invokedAt, sent, reply: undefined, timedOutAt: undefined }
   index.operations.push(operation)
   pending.operations.set(`${client} ${request.msg_id}`, operation)
+  pending.latest.set(`${client} ${node}`, operation)
   index.lastInvokedAt = invokedAt
+}
+
+function indexUnmatchedReply({ event, isReply }: SentMessage, { latest }: PendingRequests): void {
+  const operation = latest.get(`${event.dest} ${event.src}`)
+  if (operation === undefined) return
+  const { sent, request, timedOutAt } = operation
+  if (sent.reply !== undefined) delete operation.unmatchedReply
+  else if (!isReply && sent.deliveries.length > 0 && timedOutAt === undefined)
+    if ([`${request.type}_ok`, 'error'].includes(event.body.type)) operation.unmatchedReply ??= event
 }
 
 function indexRequestDelivery(
@@ -167,7 +184,7 @@ function indexRequestDelivery(
 
 function indexClientReply(event: EventOf<'deliver'>, index: TraceIndex, pending: PendingRequests): void {
   const body = index.sent[event.message]?.event.body
-  if (body?.in_reply_to === undefined) return
+  if (typeof body?.in_reply_to !== 'number') return
   const operation = pending.operations.get(`${event.dest} ${body.in_reply_to}`)
   // Accept only the first reply from the target node, and only before the timeout.
   if (operation === undefined || operation.node !== event.src || operation.reply !== undefined) return

@@ -17,6 +17,7 @@ export const missingReply: Mistake = {
       const { request, sent, reply, client, node, invokedAt } = operation
       if (!(request.type in run.plan.contract) || reply !== undefined || sent.drops.length > 0) continue
       if (!couldReply(run, operation) || findLateReply(operation) !== undefined) continue
+      if (operation.unmatchedReply !== undefined) continue
       if (end.kind === 'capped' && end.at < invokedAt + 1000) continue
       yield cite(
         [operation],

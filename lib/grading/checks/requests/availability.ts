@@ -3,7 +3,14 @@ import { type Finding, fail, holds } from '../finding.ts'
 import { formatTime } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
-import { couldReply, describeError, findLateReply, hasExpectedType, type ReplySchemas } from './replies.ts'
+import {
+  couldReply,
+  describeError,
+  explainUnmatchedReply,
+  findLateReply,
+  hasExpectedType,
+  type ReplySchemas,
+} from './replies.ts'
 
 /** Requires a valid reply within `withinMs` to every request made during a partition. */
 export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: number): Finding {
@@ -21,6 +28,7 @@ export function checkAvailability(run: Run, schemas: ReplySchemas, withinMs: num
       ((end.kind !== 'finished' && end.at < deadline) || !couldReply(run, operation))
     )
       continue
+    if (operation.unmatchedReply !== undefined) return explainUnmatchedReply(operation)
     const { reason, outcome } = classifyReply(operation, deadline)
     const start = run.trace.events.find(
       (event) => event.kind === 'partition' && event.name === partition.name && event.at === partition.from,

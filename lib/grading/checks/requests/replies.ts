@@ -1,7 +1,7 @@
 import type { FieldKinds } from '../../../simulator/protocol/contract.ts'
 import { type Body, isHeader, isRecord, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation, SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, fail, holds } from '../finding.ts'
+import { type Finding, fail, holds, type Violation } from '../finding.ts'
 import { formatList, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { describeWaitChain } from '../spread-patterns/describe.ts'
@@ -66,6 +66,15 @@ export function findLateReply({ sent: { reply }, timedOutAt }: Operation): SentM
   return reply !== undefined && timedOutAt !== undefined && reply.event.at >= timedOutAt ? reply : undefined
 }
 
+export function explainUnmatchedReply(operation: Operation): Violation {
+  return fail({
+    reason: 'unmatched-reply',
+    message: `${operation.node}'s reply to "${operation.request.type}" lacks the right "in_reply_to", so ${operation.client} ignored it.`,
+    at: operation.invokedAt,
+    steps: [step.requested(operation), step.replied(operation)],
+  })
+}
+
 /** The end of a sentence, such as "error 11: busy." */
 export function describeError({ code, text }: Body): string {
   return `error ${formatValue(code)}${typeof text === 'string' ? `: ${text.replace(/\.$/, '')}` : ''}.`
@@ -75,6 +84,7 @@ function checkReply(run: Run, operation: Operation, schema: ReplySchema): Findin
   const { reply, client, node, request, sent, invokedAt: at, timedOutAt } = operation
   if (reply === undefined) {
     if (!couldReply(run, operation)) return holds
+    if (operation.unmatchedReply !== undefined) return explainUnmatchedReply(operation)
     const limit =
       timedOutAt === undefined ? 'the run ended' : `${client} timed out after ${formatTime(timedOutAt - at)}`
     const isLate = findLateReply(operation) !== undefined

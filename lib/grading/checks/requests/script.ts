@@ -6,6 +6,7 @@ import { type Finding, fail, holds } from '../finding.ts'
 import { formatList, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
+import { explainUnmatchedReply } from './replies.ts'
 
 /** `expect` has the fields that the reply must have, or a function that returns a description of what is wrong with the reply. */
 export type ScriptStep = { request: Body; expect: Body | ((reply: Body) => string | undefined) }
@@ -27,6 +28,7 @@ export function checkScript({ index, trace }: Run, steps: ScriptStep[], client =
       .slice(0, i)
       .slice(-contextSize)
       .map((earlier) => describeExchange(earlier, formatValue))
+    if (operation?.unmatchedReply !== undefined) return explainUnmatchedReply(operation)
     if (operation === undefined || reply === undefined) {
       const isRepeat = script
         .slice(0, i)

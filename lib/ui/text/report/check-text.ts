@@ -1,9 +1,9 @@
 import stringWidth from 'string-width'
-import { quoteForShell } from '../../../course/launcher.ts'
 import { formatTime, pluralize } from '../../../grading/checks/format.ts'
 import type { Step } from '../../../grading/checks/steps.ts'
 import { formatStepTime } from '../../../grading/grade/failure-details.ts'
 import type { CheckResult, Report } from '../../../grading/grade/report.ts'
+import { quoteForShell } from '../../../runtime/process/quote-for-shell.ts'
 import type { RunSize } from '../../../simulator/trace/plan.ts'
 import { renderComparison } from '../explanation/comparison.ts'
 import { describeOutcome } from '../explanation/outcome.ts'
@@ -133,7 +133,7 @@ export function formatShrinkage(before: RunSize | undefined, after: RunSize | un
 }
 
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
-  return `npx workbench replay ${replay}${formatFileOption(fileArg)}`
+  return `npx workbench replay ${quoteForShell(sanitize(replay))}${formatFileOption(fileArg)}`
 }
 
 /** The suffix that makes a suggested command use the same file as the current one. */

@@ -126,7 +126,8 @@ export function describeVerdict({
     case 'build-error':
       return 'The program does not build.'
     case 'threw':
-      return 'The program threw an error.'
+      // Also the verdict for a node that exited or broke the protocol, where nothing may have thrown.
+      return 'The program failed with an error.'
     case 'stuck':
       return 'The program got stuck.'
     case 'out-of-memory':

@@ -4,7 +4,7 @@ const labels: { readonly [V in Verdict]: string } = {
   passed: 'passed',
   violated: 'not yet',
   'build-error': 'does not build',
-  threw: 'threw an error',
+  threw: 'failed with an error',
   stuck: 'got stuck',
   'out-of-memory': 'ran out of memory',
   'budget-exceeded': 'exceeded a resource limit',

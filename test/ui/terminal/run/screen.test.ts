@@ -75,7 +75,7 @@ describe('a failure', () => {
     'shows the code frame of a crash or build error (%#)',
     async (featuredRun) => {
       const { text } = await renderGraded([[{ kind: 'done', report: brokenReport, featuredRun }]])
-      expect(text()).toMatch(/threw an error.*> 7 \| {3}seen.add.*e edit line 7/s)
+      expect(text()).toMatch(/failed with an error.*> 7 \| {3}seen.add.*e edit line 7/s)
     },
   )
 })

@@ -99,7 +99,7 @@ describe('a report with a fatal error', () => {
 
   it.each([
     ['build-error', 'The program does not build.'],
-    ['threw', 'The program threw an error.'],
+    ['threw', 'The program failed with an error.'],
     ['stuck', 'The program got stuck.'],
     ['out-of-memory', 'The program ran out of memory.'],
     ['budget-exceeded', 'The program exceeded a resource limit.'],
