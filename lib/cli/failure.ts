@@ -1,7 +1,7 @@
 import { arch, platform, release } from 'node:os'
 import { localizeCommands } from '../course/launcher.ts'
-import { quoteForShell } from '../runtime/process/quote-for-shell.ts'
 import { HarnessFailure } from '../simulator/protocol/harness-failure.ts'
+import { quoteForShell } from '../simulator/protocol/quote-for-shell.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 
 export type CliFailure = { exitCode: number; message: string }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { isWindows } from '../support/platform.ts'
 import { readTree } from './class-fixtures.ts'
-import { createCleanEnv, createTempDir, solutionPath, spawnWorkbench } from './workbench.ts'
+import { createCleanEnv, createTempDir, executable, solutionPath, spawnWorkbench } from './workbench.ts'
 
 const launcher = "node '/a $& b/workbench.js'"
 const env = { WORKBENCH_COMMAND: launcher }
@@ -61,7 +61,10 @@ it.skipIf(isWindows).each([
     [`${awkward}/rust/src/main.rs`]: '',
     [`${awkward}/mine.js`]: 'export default () => {}',
   })
-  const { stderr } = await spawnWorkbench([...args, `${awkward}/${file}`], { cwd })
+  const { stderr } = await spawnWorkbench([...args, `${awkward}/${file}`], {
+    cwd,
+    env: { WORKBENCH_COMMAND: `node '${executable}'` },
+  })
   const command = `${pattern.exec(stderr)?.[1]}${suffix}`
   expect(execSync(command, { cwd, env: createCleanEnv(), encoding: 'utf8' })).toContain(expected)
 })

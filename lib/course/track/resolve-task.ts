@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { quoteForShell } from '../../runtime/process/quote-for-shell.ts'
+import { quoteForShell } from '../../simulator/protocol/quote-for-shell.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { didYouMean } from './did-you-mean.ts'
 import { findTask } from './find.ts'

@@ -1,8 +1,8 @@
 import { existsSync, statSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
+import { quoteForShell } from '../../simulator/protocol/quote-for-shell.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { findExecutable } from './find-executable.ts'
-import { quoteForShell } from './quote-for-shell.ts'
 import type { SpawnCommand } from './subprocess.ts'
 
 /** Resolves a command line to an executable, as a shell would. Throws a UserError if there is none. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
 import { builtInModuleNames } from '../../../lib/runtime/sandbox/node-js/names.ts'
-import { protocolViolation } from '../../../lib/simulator/protocol/parse-line.ts'
+import { failedInit, protocolViolation } from '../../../lib/simulator/protocol/parse-line.ts'
 import { getHandlerLabel } from '../../../lib/simulator/trace/event.ts'
 import { createPlan, request } from '../../support/run.ts'
 import { atLine } from './attacks.ts'
@@ -147,9 +147,9 @@ describe('reports the error when a stdio program', () => {
   ${snippet}
   console.log(JSON.stringify({ src: dest, dest: src, body: { type: body.type + '_ok', in_reply_to: body.msg_id } }))
 })`
-  const violation = (pattern: RegExp) => ({
+  const violation = (pattern: RegExp, label = protocolViolation) => ({
     node: 'n1',
-    while: protocolViolation,
+    while: label,
     error: expect.stringMatching(pattern),
   })
 
@@ -189,16 +189,20 @@ describe('reports the error when a stdio program', () => {
       `const lines = require('readline').createInterface(process.stdin)\n${buildNode('lines.close()')}`,
       violation(/closed/),
     ],
-    ['never replies to init', "process.stdin.on('data', () => {})", { ...violation(/"init_ok"/), at: 5000 }],
+    [
+      'never replies to init',
+      "process.stdin.on('data', () => {})",
+      { ...violation(/"init_ok"/, failedInit), at: 5000 },
+    ],
     [
       'omits the trailing newline',
       buildNode('process.stdout.write("{}"); return'),
-      violation(/\{\}.*newline/),
+      violation(/\{\}.*newline/, failedInit),
     ],
     [
       'replies to init with the wrong type',
       buildNode(`body.type = 'no'`),
-      { ...violation(/"no_ok"/), ...atLine(4, 11) },
+      { ...violation(/"no_ok"/, failedInit), ...atLine(4, 11) },
     ],
     [
       'reads stdin synchronously',

@@ -1,6 +1,6 @@
 import type { ChallengeDifference } from '../../../grading/challenges/challenge.ts'
 import type { Report } from '../../../grading/grade/report.ts'
-import { quoteForShell } from '../../../runtime/process/quote-for-shell.ts'
+import { quoteForShell } from '../../../simulator/protocol/quote-for-shell.ts'
 import { renderSuggestedCommand } from '../suggested-command.ts'
 import { formatPath, sanitize, wrap } from '../text.ts'
 import type { ReportRenderOptions } from './check-text.ts'
