@@ -115,7 +115,7 @@ function resolveMissingFile(name: string, args: string[], shell: Shell): Resolve
         'no-file',
         `${name} doesn't exist. Run \`go install\`, or pass the source, such as main.go.`,
       )
-    if (!isBareName(name) || error.code === 'quoted-command') throw error
+    if (!isBareName(name) || name.includes(' ')) throw error
     throw new UserError(
       'no-program',
       `"${name}" isn't in this folder or on your PATH. Check the name after --bin.`,

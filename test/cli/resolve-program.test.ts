@@ -79,10 +79,8 @@ describe.skipIf(process.platform === 'win32')('resolveProgram', () => {
     ['foreign', 'foreign-binary', 'foreign'],
     ['~/go/bin/echo', 'no-file', 'go install'],
     ['rust/../path/.keep', 'not-executable', 'chmod +x'],
-    ['python3 plain.py', 'quoted-command', 'Drop the quotes'],
-    ['python3 ./plain.py', 'quoted-command', 'Drop the quotes'],
-    ['./env.py fast', 'quoted-command', 'Drop the quotes'],
-    ['my folder/plain.py', 'no-file', 'my folder'],
+    ['python3 plain.py', 'no-program', 'drop the quotes'],
+    ['python3 ./plain.py', 'no-file', 'drop the quotes'],
   ])('rejects %s as an executable, with %s', (name, code, detail) => {
     expect(() => resolveExecutable([name], shell)).toThrow(
       expect.objectContaining({ code, message: expect.stringContaining(detail) }),

@@ -1,4 +1,4 @@
-import { existsSync, statSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 import { quoteForShell } from '../../simulator/protocol/quote-for-shell.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
@@ -14,17 +14,9 @@ export function resolveCommand(
   const file = resolve(cwd, name)
   const program = findExecutable(isPath ? file : name, env)
   if (program !== undefined) return { program, args, cwd }
-  const [first = '', ...rest] = name.trim().split(/\s+/)
-  const startsWithProgram =
-    findExecutable(first, env) !== undefined ||
-    statSync(resolve(cwd, first), { throwIfNoEntry: false })?.isFile()
-  if (rest.length > 0 && startsWithProgram && !existsSync(file))
-    throw new UserError(
-      'quoted-command',
-      `No program is named "${name}". Drop the quotes, so that the program and its arguments are separate words.`,
-    )
-  if (!isPath) throw new UserError('no-program', `"${name}" isn't on your PATH.`)
-  if (!existsSync(file)) throw new UserError('no-file', `${file} doesn't exist. Check the path.`)
+  const tip = name.includes(' ') ? ' If that is a program and its arguments, drop the quotes.' : ''
+  if (!isPath) throw new UserError('no-program', `"${name}" isn't on your PATH.${tip}`)
+  if (!existsSync(file)) throw new UserError('no-file', `${file} doesn't exist. Check the path.${tip}`)
   const fix = process.platform === 'win32' ? 'Specify' : `Run \`chmod +x ${quoteForShell(name)}\`, or specify`
   throw new UserError(
     'not-executable',
