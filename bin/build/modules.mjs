@@ -1,5 +1,6 @@
 // @ts-check
 import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
@@ -16,25 +17,60 @@ export const scriptMetafiles = []
  * Bundles a script for the realm (the vm context that runs the learner's code) and assigns its exports to a global.
  * It isn't minified, because its frames appear in the learner's stack traces.
  * @param {string} entryPoint
- * @param {string} globalName
+ * @param {string | undefined} globalName
+ * @param {import('esbuild').BuildOptions} [options]
  * @returns {Promise<string>}
  */
-async function bundleForRealm(entryPoint, globalName) {
+async function bundleForRealm(entryPoint, globalName, options) {
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,
     entryPoints: [entryPoint],
     bundle: true,
     format: 'iife',
-    globalName,
+    ...(globalName && { globalName }),
     platform: 'neutral',
     target: 'es2022',
     legalComments: 'none',
     logLevel: 'warning',
+    ...options,
     write: false,
     metafile: true,
   })
   scriptMetafiles.push(metafile)
   return /** @type {import('esbuild').OutputFile} */ (outputFiles[0]).text
+}
+
+/** Bundles each package behind the sandbox's Node.js modules separately, so that a program loads only those it uses. */
+async function bundlePackages() {
+  const names =
+    'assert buffer event-target-shim path-browserify readable-stream string_decoder util whatwg-url'
+  const sources = names.split(' ').map(async (name) => [
+    name,
+    await bundleForRealm(name, undefined, {
+      format: 'cjs',
+      platform: 'browser',
+      // The sandbox supplies these, so that a node has only one Buffer and one EventEmitter.
+      external: ['abort-controller', 'buffer', 'events', 'process', 'string_decoder', 'util'].filter(
+        (other) => other !== name,
+      ),
+      minifyWhitespace: true,
+    }),
+  ])
+  return JSON.stringify(Object.fromEntries(await Promise.all(sources)))
+}
+
+/** Lists what Node's own modules export, so that the sandbox can name an export that it lacks. */
+function listNodeJsExports() {
+  const names = `assert buffer console crypto events fs fs/promises os path perf_hooks process readline stream timers
+    timers/promises tty url util`
+  const entries = names.split(/\s+/).map((name) => {
+    const exports = createRequire(import.meta.url)(`node:${name}`)
+    const keys = Object.keys(exports).filter((key) => !key.startsWith('_') && exports[key] !== undefined)
+    const functions = keys.filter((key) => typeof exports[key] === 'function')
+    const values = keys.filter((key) => !functions.includes(key))
+    return [name, { functions: functions.join(' '), values: values.join(' ') }]
+  })
+  return JSON.stringify(Object.fromEntries(entries))
 }
 
 /** Plugins that let the runner import the realm scripts as strings. */
@@ -45,7 +81,15 @@ export function createRealmPlugins() {
 /** Maps each virtual module to a function that builds its source. */
 const realmSources = new Map([
   ['virtual:realm', () => bundleForRealm('lib/runtime/sandbox/realm/main.ts', '__realm')],
-  ['virtual:node-js', () => bundleForRealm('lib/runtime/sandbox/node-js/main.ts', '__nodeJs')],
+  [
+    'virtual:node-js',
+    () =>
+      bundleForRealm('lib/runtime/sandbox/node-js/main.ts', '__nodeJs', {
+        mainFields: ['main'],
+        define: { nodeJsExports: listNodeJsExports() },
+      }),
+  ],
+  ['virtual:packages', bundlePackages],
   [
     'virtual:inspector',
     () => bundleForRealm('node_modules/node-inspect-extracted/dist/inspect.js', '__inspector'),

@@ -1,5 +1,5 @@
 import { Console } from 'node:console'
-import * as crypto from 'node:crypto'
+import { createRequire } from 'node:module'
 import { basename } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
@@ -44,7 +44,7 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
     let main: ReturnType<typeof resolveDefaultExport>
     try {
       main = resolveDefaultExport(
-        (compileScript(bundle.code).runInThisContext() as ProgramFactory)(() => crypto),
+        (compileScript(bundle.code).runInThisContext() as ProgramFactory)(createRequire(import.meta.url)),
       )
     } catch (error) {
       fail(error, 'starting')

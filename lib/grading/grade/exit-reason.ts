@@ -1,5 +1,6 @@
 import path from 'node:path'
 import { formatLocation } from '../../runtime/sandbox/source-location.ts'
+import { explainUnsupportedEnd } from '../../runtime/sandbox/unsupported.ts'
 import { isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
 import {
   type AbnormalExit,
@@ -20,6 +21,8 @@ export function getExitReason(end: RunEnd, file: string, { isRealTime = false } 
   const name = path.basename(file)
   if (end.kind === 'no-program') return { verdict: 'build-error', problem: `${name} ${end.detail}.` }
   const location = end.location ? formatLocation(end.location) : name
+  const unsupported = isRealTime ? undefined : explainUnsupportedEnd(end)
+  if (unsupported !== undefined) return { verdict: 'threw', problem: `${location}: ${unsupported}.` }
   const activity = describeActivity(end, isRealTime)
   switch (end.kind) {
     case 'threw':
@@ -47,16 +50,12 @@ export function getExitReason(end: RunEnd, file: string, { isRealTime = false } 
 }
 
 function getErrorHint(error: string): string {
-  if (error.startsWith('EvalError: Code generation')) return evalHint
   return /No handler for .*"in_reply_to":0\b/.test(error) ? unexpectedReplyHint : ''
 }
 
 /** Maelstrom's Go library replies even to a message from `Send`, and exits when such a reply arrives. */
 const unexpectedReplyHint =
   ' A peer replied to a message that has no `msg_id`. Use `RPC` instead of `Send`, or reply only to messages that have a `msg_id`.'
-
-const evalHint =
-  " The sandbox blocks `eval` and `new Function`, even inside packages (lodash's `template` uses them). Use a plain function instead."
 
 const busyGoroutineHint =
   ' In the simulator, a goroutine that busy-waits blocks all the others: add a time.Sleep, or build the program and pass the binary with --bin.'

@@ -7,7 +7,7 @@ const node = string
 const location = z.object({ file: string, line: number }).optional()
 const envelope = { message: number, src: string, dest: string }
 const change = { node, value: z.union([string, number]), record: z.object({}).optional() }
-const abnormalExit = { node, while: string, stack: string, location }
+const abnormalExit = { node, while: string, stack: string, location, packageName: string.exactOptional() }
 
 const eventFields = {
   start: { node, isRestart: z.boolean() },

@@ -8,9 +8,11 @@ import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import { buildNative } from '../../runtime/sandbox/go/build.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { BuildError } from '../../runtime/sandbox/source-location.ts'
+import { explainUnsupportedEnd } from '../../runtime/sandbox/unsupported.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
+import { getExitReason } from '../grade/exit-reason.ts'
 import { createCutoffFinder } from './cutoff.ts'
 import { maxRunBytes, maxSimulatedGoNodes } from './memory-budget.ts'
 
@@ -74,7 +76,11 @@ async function prepareSimulation(file: string, context: TestContext): Promise<Pl
       findCutoff: createCutoffFinder(plan, { isRealTime: false }),
       maxTotalBytes: process.memoryUsage.rss() + maxRunBytes,
     })
-    return { trace: traces[0] as Trace, file }
+    const trace = traces[0] as Trace
+    // The program may be correct, so this run has no verdict.
+    if (explainUnsupportedEnd(trace.end) !== undefined)
+      throw new UserError('unsupported', `${getExitReason(trace.end, file)?.problem}`)
+    return { trace, file }
   }
 }
 

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto'
-import { createRequire } from 'node:module'
+import { existsSync } from 'node:fs'
+import { createRequire, isBuiltin } from 'node:module'
 import path from 'node:path'
 import { unescape as decodePath } from 'node:querystring'
 import type { Message as BuildMessage, BuildOptions, Plugin } from 'esbuild'
-import { builtInModuleNames } from './node-js/names.ts'
+import { builtInModuleNames, commonModuleNames } from './node-js/names.ts'
 import { createNodeJsBuildOptions, mayReadStdin, shimModules } from './node-js-build.ts'
 import { compileScript, nodeJsHeader } from './script.ts'
 import { programScriptName } from './script-names.ts'
@@ -16,6 +17,7 @@ import {
   readCodeFrame,
   type SourceLocation,
 } from './source-location.ts'
+import { describeUnsupported, findPackageName } from './unsupported.ts'
 
 /** Keeps a build to one folder: `plugin` loads every file, and an error may quote only the files that `mayQuote` accepts. */
 export type Confinement = { plugin: Plugin; mayQuote(file: string): boolean }
@@ -32,7 +34,7 @@ export async function bundleProgram(file: string, confinement?: Confinement): Pr
       entryPoints: [file],
       format: 'iife',
       globalName: '__program',
-      plugins: [shimModules(['crypto'])],
+      plugins: [shimModules(commonModuleNames)],
       // Without `global`, packages such as lodash find the global object by evaluating a string, which is blocked.
       define: { global: 'globalThis' },
     },
@@ -158,7 +160,7 @@ async function toBuildError({ text, location, detail }: BuildMessage, file: stri
   if (unresolvedImport !== undefined) {
     const error = await createBuildError(
       sourceLocation ?? undefined,
-      describeUnresolvedImport(unresolvedImport),
+      describeUnresolvedImport(unresolvedImport, location?.file ?? '', sourceLocation?.file ?? file),
       file,
     )
     return { ...error, unresolvedImport }
@@ -183,8 +185,15 @@ async function createBuildError(
   }
 }
 
-function describeUnresolvedImport(name: string): string {
-  return /^(\.|\/(?!\/))/.test(name)
-    ? `the file "${name}" was not found`
-    : `"${name}" isn't available in the sandbox. Nodes can use messages, timers, a clock, random numbers and node:crypto's createHash, but not the file system, the network or other Node.js modules`
+/** `importer` is the importing file, and `importerName` is its path from the program's folder. */
+function describeUnresolvedImport(name: string, importerName: string, importer: string): string {
+  if (/^(\.|\/(?!\/))/.test(name)) return `the file "${name}" was not found`
+  const user = findPackageName(importerName)
+  if (isBuiltin(name) || /^(\w+:|\/\/|#)/.test(name)) return describeUnsupported(`"${name}"`, user)
+  const packageName = findPackageName(`node_modules/${name}`) ?? name
+  const folders = createRequire(importer).resolve.paths(name) ?? []
+  if (folders.some((folder) => existsSync(path.join(folder, packageName))))
+    return `the package "${packageName}" is installed, but the sandbox found no module "${name}" in it. Check the name, or run a stdin/stdout node as a real process`
+  const neededBy = user === undefined ? '' : `, which "${user}" needs,`
+  return `the package "${packageName}"${neededBy} isn't installed. Run \`npm install\`, or \`npm install ${packageName}\` if package.json doesn't list it`
 }

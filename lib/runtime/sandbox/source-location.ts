@@ -4,6 +4,7 @@ import path from 'node:path'
 import type { ExitSite } from '../../simulator/trace/event.ts'
 import { isGoProgram } from './go/code.ts'
 import { programScriptName } from './script-names.ts'
+import { findPackageName } from './unsupported.ts'
 
 /** The learner's program as one script. */
 export type Bundle = { file: string; code: string; sourceMap: ConstructorParameters<typeof SourceMap>[0] }
@@ -80,7 +81,8 @@ export function resolveStack(rawStack: string, bundle: Bundle): ExitSite {
   if (frames[0] === undefined) return { stack: '' }
   const { file, line, column } = frames[0]
   const stack = frames.map(formatFrame).join('\n')
-  return { stack, location: { file: path.basename(file), line, column } }
+  const packageName = findPackageName(path.relative(path.dirname(bundle.file), file))
+  return { stack, location: { file: path.basename(file), line, column }, ...(packageName && { packageName }) }
 }
 
 /** "gossip (program.ts:12:5)" */

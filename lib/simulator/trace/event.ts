@@ -100,8 +100,12 @@ export function isStoppedAtBudget(end: RunEnd): boolean {
 /** `node` is empty if no single node is responsible. `while` says what it was running; see the labels below. */
 export type AbnormalExit = { at: number; node: string; while: string } & ExitSite
 
-/** `location` is the innermost frame in the learner's code, and its `file` is a base name. */
-export type ExitSite = { stack: string; location?: { file: string; line: number; column: number } }
+/** `location` is the innermost frame in the learner's code, and its `file` is a base name. `packageName` is set if an npm package has that file. */
+export type ExitSite = {
+  stack: string
+  location?: { file: string; line: number; column: number }
+  packageName?: string
+}
 
 export const startupLabel = 'starting'
 export const timerLabel = 'a timer'
@@ -109,6 +113,9 @@ export const getHandlerLabel = (messageType: string) => `the handler of "${messa
 
 /** Unhandled rejections are detected only after the run ends, so they can't be attributed to a handler. */
 export const unhandledRejectionLabel = 'an unawaited promise'
+
+/** The program used something that the sandbox lacks. The run's `error` is that feature's name. */
+export const unsupportedFeatureLabel = 'an unsupported feature'
 
 export type CapName =
   | 'messages'

@@ -234,9 +234,9 @@ describe('structuredClone', () => {
 
 describe('the realm', () => {
   it('exposes no host or nondeterministic globals', async () => {
-    const names = `process require module Buffer global fetch XMLHttpRequest WebSocket Worker
+    const names = `process require module global fetch XMLHttpRequest WebSocket Worker
       Intl Temporal WeakRef FinalizationRegistry SharedArrayBuffer Atomics WebAssembly
-      ShadowRealm localStorage navigator URL AbortController EventTarget gc`.split(/\s+/)
+      ShadowRealm localStorage navigator gc`.split(/\s+/)
     expect(await evaluate(`emit(${JSON.stringify(names)}.filter((name) => name in globalThis))`)).toEqual([
       [],
     ])

@@ -1,88 +1,59 @@
-import { Utf8Decoder, Utf8Encoder } from '../realm/text-encoding.ts'
+import { Utf8Decoder } from '../realm/text-encoding.ts'
+import { host, loadPackage } from './host.ts'
 
-const encoder = new Utf8Encoder()
-const decoder = new Utf8Decoder()
+type BufferModule = typeof import('node:buffer')
+type Method = (this: Buffer, ...args: unknown[]) => unknown
 
-class Bytes extends Uint8Array {
-  override toString(encoding = 'utf8'): string {
-    switch (encoding.toLowerCase()) {
-      case 'utf8':
-      case 'utf-8':
-        return decoder.decode(this)
-      case 'hex':
-        return Array.from(this, (byte) => byte.toString(16).padStart(2, '0')).join('')
-      case 'base64':
-        return toBase64(this)
-      default:
-        throw new TypeError(`the sandbox's Buffer supports "utf8", "hex" and "base64", but not "${encoding}"`)
+export const toBuffer = (input: string | Uint8Array, encoding?: BufferEncoding): Buffer =>
+  (host.loadModule('buffer') as BufferModule).Buffer.from(input as string, encoding)
+
+/** The `buffer` package, extended where test/runtime/sandbox/node-js.test.ts found that it differs from Node.js. */
+export function createBufferModule(): object {
+  const exports = loadPackage<BufferModule>('buffer')
+  const { Buffer } = exports
+  const { prototype } = Buffer
+  const isBase64Url = (encoding: unknown) => typeof encoding === 'string' && /^base64url$/i.test(encoding)
+  // The package decodes both base64 alphabets, but knows only one name. An encoding never comes first.
+  const acceptBase64Url = (method: Method): Method =>
+    function (...args) {
+      return method.apply(
+        this,
+        args.map((arg, index) => (index > 0 && isBase64Url(arg) ? 'base64' : arg)),
+      )
     }
+  for (const name of ['from', 'byteLength'])
+    Reflect.set(Buffer, name, acceptBase64Url(Reflect.get(Buffer, name)))
+  for (const name of ['write', 'fill', 'indexOf', 'lastIndexOf'])
+    prototype[name] = acceptBase64Url(prototype[name])
+  const { isEncoding } = Buffer
+  Buffer.isEncoding = (name): name is BufferEncoding => isBase64Url(name) || isEncoding(name)
+  const { toString: decode } = prototype
+  prototype.toString = function (this: Buffer, encoding = 'utf8', start = 0, end = this.length) {
+    // The package replaces each byte of a truncated character, and Node.js replaces the character.
+    if (/^utf-?8$/i.test(encoding)) return utf8.decode(this.subarray(Math.max(start, 0), Math.max(end, 0)))
+    if (!isBase64Url(encoding)) return decode.call(this, encoding, start, end)
+    return this.toString('base64', start, end).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
   }
-
-  override indexOf(value: number | string, from?: number): number {
-    return super.indexOf(typeof value === 'string' ? value.charCodeAt(0) : value, from)
-  }
-
-  readUInt16BE(offset = 0): number {
-    return toDataView(this).getUint16(offset)
-  }
-
-  readUInt32BE(offset = 0): number {
-    return toDataView(this).getUint32(offset)
-  }
-
-  readUInt32LE(offset = 0): number {
-    return toDataView(this).getUint32(offset, true)
-  }
-
-  readInt32BE(offset = 0): number {
-    return toDataView(this).getInt32(offset)
-  }
-
-  readBigUInt64BE(offset = 0): bigint {
-    return toDataView(this).getBigUint64(offset)
-  }
-
-  toJSON(): object {
-    return { type: 'Buffer', data: Array.from(this) }
-  }
+  return { ...exports, atob, btoa }
 }
 
-const toDataView = ({ buffer, byteOffset, length }: Uint8Array) => new DataView(buffer, byteOffset, length)
+const utf8 = new Utf8Decoder('utf-8', { ignoreBOM: true })
 
-const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
-
-function toBase64(bytes: Uint8Array): string {
-  const bits = Array.from(bytes, (byte) => byte.toString(2).padStart(8, '0')).join('')
-  const text = bits.replace(/.{1,6}/g, (sextet) => alphabet.charAt(Number.parseInt(sextet.padEnd(6, '0'), 2)))
-  return text.padEnd(4 * Math.ceil(text.length / 4), '=')
+function btoa(data: unknown): string {
+  if (/[^\0-\xff]/.test(`${data}`)) throw new DOMException('Invalid character', 'InvalidCharacterError')
+  return toBuffer(`${data}`, 'latin1').toString('base64')
 }
 
-export function toBuffer(input: string | ArrayLike<number>, encoding = 'utf8'): Bytes {
-  if (typeof input !== 'string') return new Bytes(input)
-  if (encoding === 'hex') return parseBytes(input, /../g, 16)
-  if (encoding !== 'base64') return new Bytes(encoder.encode(input))
-  const sextets = Array.from(input.replaceAll('=', ''), (character) =>
-    alphabet.indexOf(character).toString(2).padStart(6, '0'),
-  )
-  return parseBytes(sextets.join(''), /.{8}/g, 2)
+function atob(data: unknown): string {
+  const padded = `${data}`.replace(/[\t\n\f\r ]/g, '')
+  const text = padded.length % 4 === 0 ? padded.replace(/==?$/, '') : padded
+  if (text.length % 4 === 1 || /[^A-Za-z0-9+/]/.test(text))
+    throw new DOMException('The string to be decoded is not correctly encoded.', 'InvalidCharacterError')
+  return toBuffer(text, 'base64').toString('latin1')
 }
 
-const parseBytes = (text: string, bytePattern: RegExp, base: number) =>
-  new Bytes((text.match(bytePattern) ?? []).map((digits) => Number.parseInt(digits, base)))
-
-/** A subset of Node's Buffer. */
-export const Buffer = Object.assign(Bytes, {
-  from: toBuffer,
-  alloc: (size: number) => new Bytes(size),
-  isBuffer: (input: unknown) => input instanceof Bytes,
-  byteLength: (input: string) => encoder.encode(input).length,
-  concat(list: Uint8Array[]): Bytes {
-    const result = new Bytes(list.reduce((sum, { length }) => sum + length, 0))
-    let offset = 0
-    for (const part of list) {
-      result.set(part, offset)
-      offset += part.length
-    }
-    return result
-  },
-})
+/** Decodes a stream's chunks, which may end in the middle of a character. */
+export function createChunkDecoder(): (chunk: string | Uint8Array) => string {
+  const decoder = new Utf8Decoder('utf-8', { ignoreBOM: true })
+  return (chunk) => (typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true }))
+}

@@ -1,112 +1,54 @@
-type Listener = (...args: unknown[]) => unknown
-type EventName = string | symbol
+import EventEmitter from 'events'
+import { type AbortOptions, rejectOnAbort } from './abort.ts'
 
-/** An unbounded queue that is consumed with `for await`. */
-export class AsyncQueue<T> implements AsyncIterableIterator<T> {
-  readonly #values: T[] = []
-  readonly #waiting: ((result: IteratorResult<T>) => void)[] = []
-  #ended = false
+// The `events` package, plus `on` and the `signal` option, which it lacks.
+export { EventEmitter }
 
-  push(value: T): void {
-    const next = this.#waiting.shift()
-    if (next === undefined) this.#values.push(value)
-    else next({ value, done: false })
-  }
+const { once } = EventEmitter
+Object.assign(EventEmitter, {
+  on,
+  once: (emitter: EventEmitter, name: string, options?: AbortOptions) =>
+    options?.signal === undefined ? once(emitter, name) : takeFirst(on(emitter, name, options)),
+})
 
-  end(): void {
-    this.#ended = true
-    for (const next of this.#waiting.splice(0)) next({ value: undefined, done: true })
-  }
-
-  next(): Promise<IteratorResult<T>> {
-    if (this.#values.length > 0) return Promise.resolve({ value: this.#values.shift() as T, done: false })
-    if (this.#ended) return Promise.resolve({ value: undefined, done: true })
-    return new Promise((resolve) => this.#waiting.push(resolve))
-  }
-
-  return(): Promise<IteratorResult<T>> {
-    this.end()
-    return this.next()
-  }
-
-  [Symbol.asyncIterator](): this {
-    return this
-  }
+async function takeFirst(events: AsyncIterable<unknown>): Promise<unknown> {
+  for await (const event of events) return event
 }
 
-/** A subset of Node's EventEmitter. */
-export class EventEmitter {
-  static EventEmitter = EventEmitter
-  static once = once
-  static on = on
-  readonly #listeners = new Map<EventName, { call: Listener; original: Listener }[]>()
-
-  on(name: EventName, listener: Listener): this {
-    return this.#add(name, { call: listener, original: listener })
+/** Listens from now on, and queues events until they're consumed. The events named in `close` end the iteration. */
+export function on(
+  emitter: EventEmitter,
+  name: string,
+  options: AbortOptions & { close?: string[] } = {},
+): AsyncGenerator<unknown[]> {
+  const queue: ({ kind: 'event'; args: unknown[] } | { kind: 'error'; error: unknown } | { kind: 'end' })[] =
+    []
+  let wake = () => {}
+  const enqueue = (item: (typeof queue)[number]) => {
+    queue.push(item)
+    wake()
   }
-
-  addListener(name: EventName, listener: Listener): this {
-    return this.on(name, listener)
-  }
-
-  once(name: EventName, listener: Listener): this {
-    const call = (...args: unknown[]) => {
-      this.off(name, listener)
-      return listener.apply(this, args)
+  const fail = (error: unknown) => enqueue({ kind: 'error', error })
+  const listeners = new Map<string, (...args: unknown[]) => void>([['error', fail]])
+  listeners.set(name, (...args) => enqueue({ kind: 'event', args }))
+  for (const event of options.close ?? []) listeners.set(event, () => enqueue({ kind: 'end' }))
+  for (const [event, listener] of listeners) emitter.on(event, listener)
+  const ignoreAbort = rejectOnAbort(options, fail)
+  return (async function* () {
+    try {
+      for (;;) {
+        const item = queue.shift()
+        if (item === undefined)
+          await new Promise<void>((resolve) => {
+            wake = resolve
+          })
+        else if (item.kind === 'event') yield item.args
+        else if (item.kind === 'error') throw item.error
+        else return
+      }
+    } finally {
+      ignoreAbort()
+      for (const [event, listener] of listeners) emitter.off(event, listener)
     }
-    return this.#add(name, { call, original: listener })
-  }
-
-  off(name: EventName, listener: Listener): this {
-    const listeners = this.#listeners.get(name) ?? []
-    const position = listeners.findLastIndex(({ original }) => original === listener)
-    this.#listeners.set(
-      name,
-      listeners.filter((_, index) => index !== position),
-    )
-    return this
-  }
-
-  removeListener(name: EventName, listener: Listener): this {
-    return this.off(name, listener)
-  }
-
-  removeAllListeners(name?: EventName): this {
-    if (name === undefined) this.#listeners.clear()
-    else this.#listeners.delete(name)
-    return this
-  }
-
-  emit(name: EventName, ...args: unknown[]): boolean {
-    const listeners = this.#listeners.get(name) ?? []
-    if (name === 'error' && listeners.length === 0) throw args[0]
-    for (const { call } of listeners) call.apply(this, args)
-    return listeners.length > 0
-  }
-
-  listenerCount(name: EventName): number {
-    return this.#listeners.get(name)?.length ?? 0
-  }
-
-  setMaxListeners(): this {
-    return this
-  }
-
-  protected onListenerAdded(_name: EventName): void {}
-
-  #add(name: EventName, listener: { call: Listener; original: Listener }): this {
-    this.#listeners.set(name, [...(this.#listeners.get(name) ?? []), listener])
-    this.onListenerAdded(name)
-    return this
-  }
-}
-
-function once(emitter: EventEmitter, name: EventName): Promise<unknown[]> {
-  return new Promise((resolve) => emitter.once(name, (...args) => resolve(args)))
-}
-
-function on(emitter: EventEmitter, name: EventName): AsyncQueue<unknown[]> {
-  const queue = new AsyncQueue<unknown[]>()
-  emitter.on(name, (...args) => queue.push(args))
-  return queue
+  })()
 }

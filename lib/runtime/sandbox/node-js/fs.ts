@@ -1,20 +1,21 @@
+import { host } from './host.ts'
 import { WritableShim } from './streams.ts'
 
-/** Node's `fs` without a file system. Writes to stdout and stderr work, other writes are discarded, and reads throw. */
+/** Node's `fs` without a file system. Writes to stdout and stderr work, other writes are discarded, and reads are unsupported. */
 export function createFsShim(outputs: WritableShim[]) {
   const noop = () => undefined
   const noopWithCallback = (...args: unknown[]) => {
     const callback = args.at(-1)
     if (typeof callback === 'function') queueMicrotask(() => callback(null))
   }
-  const write = (file: unknown, data: unknown) => {
+  const write = (file: unknown, data: string | Uint8Array) => {
     const output = outputs.find(({ fd }) => fd === file || devices[fd] === file)
     output?.write(data)
-    return `${data}`.length
+    return typeof data === 'string' ? new TextEncoder().encode(data).length : data.length
   }
-  const promises = { writeFile: async () => {}, appendFile: async () => {}, mkdir: async () => {} }
   return {
-    writeSync: write,
+    writeSync: (file: unknown, data: string | Uint8Array, offset = 0, length = data.length) =>
+      write(file, typeof data === 'string' ? data : data.subarray(offset, offset + length)),
     writeFileSync: write,
     appendFileSync: write,
     mkdirSync: noop,
@@ -24,12 +25,12 @@ export function createFsShim(outputs: WritableShim[]) {
     writeFile: noopWithCallback,
     appendFile: noopWithCallback,
     mkdir: noopWithCallback,
-    createWriteStream: () => new WritableShim(dummyFd, noop),
+    createWriteStream: () => new WritableShim(dummyFd, noop).stream,
     existsSync: () => false,
     readFileSync: createFailingRead('readFileSync'),
     readSync: createFailingRead('readSync'),
     createReadStream: createFailingRead('createReadStream'),
-    promises,
+    promises: host.loadModule('fs/promises'),
   }
 }
 
@@ -38,10 +39,9 @@ const dummyFd = 3
 
 function createFailingRead(name: string) {
   return (file: unknown) => {
+    if (file !== 0 && file !== devices[0]) host.rejectFeature(`fs.${name}`)
     throw new Error(
-      file === 0 || file === devices[0]
-        ? `fs.${name} would block forever, because a node's stdin never ends. Use process.stdin.on('data', …) or readline`
-        : `fs.${name} failed: a simulated node has no file system`,
+      `fs.${name} would block forever, because a node's stdin never ends. Use process.stdin.on('data', …) or readline`,
     )
   }
 }

@@ -3,13 +3,12 @@ import type { NodeRuntime } from '../../../simulator/node/runtime.ts'
 import { StdioNode } from '../../../simulator/node/stdio-node.ts'
 import { protocolViolation, truncateLine } from '../../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel } from '../../../simulator/trace/event.ts'
-import type { Inspector } from '../console/inspector.ts'
 import type { LoadedProgram, ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { resolveDefaultExport } from '../realm/default-export.ts'
 import { runGo } from './go.ts'
-import { createNodeJsShim } from './modules.ts'
+import { startProcess } from './process.ts'
 
-export { crypto } from './crypto.ts'
+export { loadModule } from './modules.ts'
 
 // Entry point of the Node.js shim. It's bundled into one script and evaluated for each node incarnation.
 
@@ -22,7 +21,6 @@ export function run(
   port: NodePort,
   runtime: NodeRuntime,
   wasm: WasmContext | undefined,
-  getInspector: () => Inspector,
   processInfo: ProcessInfo,
 ): LoadedProgram {
   const maxLogLines = maxClusterLogLines / port.nodeIds.length
@@ -38,12 +36,11 @@ export function run(
       port.fail(error, activity)
     }
   }
-  const nodeJs = createNodeJsShim({
+  const nodeJs = startProcess({
     id: port.id,
     processInfo,
     onStdoutLine: (line) => node.handleLine(line),
     log: port.log,
-    getInspector,
     shouldLog: () => logLineCount++ < maxLogLines,
     defer: (task) => queueMicrotask(() => runGuarded(task)),
     exit(call) {

@@ -1,23 +1,34 @@
-import { AsyncQueue, EventEmitter } from './events.ts'
+import type { Readable } from 'node:stream'
+import { createChunkDecoder } from './buffer.ts'
+import { EventEmitter, on } from './events.ts'
+import { packageProcess } from './host.ts'
 import type { StdinShim } from './streams.ts'
 
 /** A subset of `readline.Interface`. Buffers lines until there is a listener. */
-export class Interface extends EventEmitter {
-  readonly #input: StdinShim
+class Interface extends EventEmitter {
+  readonly #input: Readable
+  readonly #isStdin: boolean
   #partialLine = ''
   #lines: string[] = []
-  #queue: AsyncQueue<string> | undefined
 
-  constructor(input: StdinShim) {
+  constructor(input: Readable, stdin: StdinShim) {
     super()
-    // Strings avoid a slow round trip through Buffer.
-    this.#input = input.setEncoding()
-    input.on('data', (chunk) => {
-      const lines = `${this.#partialLine}${chunk}`.split(/\r?\n/)
+    this.#input = input
+    this.#isStdin = input === stdin.stream
+    const decode = createChunkDecoder()
+    const read = (chunk: string | Uint8Array) => {
+      const lines = `${this.#partialLine}${decode(chunk)}`.split(/\r?\n/)
       this.#partialLine = lines.pop() ?? ''
       this.#lines.push(...lines)
       this.#emitLines()
-    })
+    }
+    this.on('newListener', (name) => name === 'line' && packageProcess.nextTick(() => this.#emitLines()))
+    if (this.#isStdin) stdin.addReader(read)
+    else
+      input.on('data', read).on('end', () => {
+        if (this.#partialLine !== '') read('\n')
+        this.close()
+      })
   }
 
   question(_prompt: string, ...args: unknown[]): Promise<unknown> {
@@ -31,8 +42,8 @@ export class Interface extends EventEmitter {
   }
 
   close(): void {
-    this.#input.destroy()
-    this.#queue?.end()
+    if (this.#isStdin) this.#input.destroy()
+    else this.#input.pause()
     this.emit('close')
   }
 
@@ -50,15 +61,8 @@ export class Interface extends EventEmitter {
 
   prompt(): void {}
 
-  [Symbol.asyncIterator](): AsyncQueue<string> {
-    this.#queue ??= new AsyncQueue()
-    const { push } = this.#queue
-    this.on('line', (line) => push.call(this.#queue, line as string))
-    return this.#queue
-  }
-
-  protected override onListenerAdded(name: string | symbol): void {
-    if (name === 'line') this.#input.defer(() => this.#emitLines())
+  async *[Symbol.asyncIterator](): AsyncGenerator<unknown> {
+    for await (const [line] of on(this, 'line', { close: ['close'] })) yield line
   }
 
   #emitLines(): void {
@@ -66,6 +70,8 @@ export class Interface extends EventEmitter {
   }
 }
 
-export function createInterface(source: StdinShim | { input: StdinShim }): Interface {
-  return new Interface('input' in source ? source.input : source)
+export function createReadlineModule(stdin: StdinShim): object {
+  const createInterface = (source: Readable | { input: Readable }) =>
+    new Interface(source !== stdin.stream && 'input' in source ? source.input : (source as Readable), stdin)
+  return { createInterface, Interface, promises: { createInterface, Interface } }
 }

@@ -1,128 +1,109 @@
-import { toBuffer } from './buffer.ts'
-import { AsyncQueue, EventEmitter } from './events.ts'
+import type { Readable, Writable } from 'node:stream'
+import { createChunkDecoder, toBuffer } from './buffer.ts'
+import { host, packageProcess } from './host.ts'
+
+type Chunk = string | Uint8Array
+
+/**
+ * An object with `fields` that becomes a readable-stream instance when a program uses any other property. Most nodes
+ * only pass stdin to readline and call `write`, and loading the package for each of them would slow down grading.
+ */
+function createLazyStream<Stream extends Readable | Writable>(
+  className: 'Readable' | 'Writable',
+  fields: object,
+  options: object,
+  onUpgrade = () => {},
+): Stream {
+  const upgrade = () => {
+    const Class = Reflect.get(host.loadModule('stream'), className)
+    Class.call(Object.setPrototypeOf(stream, Class.prototype), options)
+    onUpgrade()
+    return stream
+  }
+  const stream: Stream = Object.setPrototypeOf(
+    { isTTY: false, ...fields },
+    new Proxy(
+      {},
+      {
+        get: (_, key) => Reflect.get(upgrade(), key),
+        set: (_, key, value) => Reflect.set(upgrade(), key, value),
+        has: (_, key) => key in upgrade(),
+        getPrototypeOf: () => Object.getPrototypeOf(upgrade()),
+      },
+    ),
+  )
+  return stream
+}
 
 /** Buffers input until the program reads it. */
-export class StdinShim extends EventEmitter {
-  readonly fd = 0
-  readonly isTTY = false
-  /** Runs `task` as a microtask. */
-  readonly defer: (task: () => void) => void
+export class StdinShim {
+  readonly stream: Readable
+  readonly #readers: ((chunk: Chunk) => void)[] = []
   #buffered = ''
-  #encoding: string | undefined
-  #isFlowing = false
-  isClosed = false
+  #isUpgraded = false
 
-  constructor(defer: (task: () => void) => void) {
-    super()
-    this.defer = defer
+  constructor() {
+    const fields = { fd: 0, ref: () => this.stream, unref: () => this.stream }
+    this.stream = createLazyStream('Readable', fields, { read() {} }, () => {
+      this.#isUpgraded = true
+      for (const reader of this.#readers) this.stream.on('data', reader)
+      this.push('')
+    })
   }
 
   get hasReader(): boolean {
-    return this.#isFlowing || this.listenerCount('readable') > 0
+    if (!this.#isUpgraded) return this.#readers.length > 0
+    return this.stream.readableFlowing === true || this.stream.listenerCount('readable') > 0
+  }
+
+  get isClosed(): boolean {
+    return this.#isUpgraded && this.stream.destroyed
+  }
+
+  /** Like `stream.on('data', reader)`, but doesn't load the package. */
+  addReader(reader: (chunk: Chunk) => void): void {
+    if (this.#isUpgraded) this.stream.on('data', reader).resume()
+    else this.#readers.push(reader)
+    if (this.#buffered !== '') packageProcess.nextTick(() => this.push(''))
   }
 
   push(text: string): void {
-    this.#buffered += text
-    this.#flow()
-  }
-
-  setEncoding(encoding = 'utf8'): this {
-    this.#encoding = encoding
-    return this
-  }
-
-  resume(): this {
-    this.#isFlowing = true
-    // As in Node.js, data is never emitted synchronously from this call.
-    this.defer(() => this.#flow())
-    return this
-  }
-
-  pause(): this {
-    this.#isFlowing = false
-    return this
-  }
-
-  isPaused(): boolean {
-    return !this.#isFlowing
-  }
-
-  destroy(): this {
-    this.isClosed = true
-    return this
-  }
-
-  read(): unknown {
-    if (this.#buffered === '') return null
-    const text = this.#buffered
-    this.#buffered = ''
-    return this.#encoding === undefined ? toBuffer(text) : text
-  }
-
-  pipe<Destination extends { write(chunk: unknown): unknown }>(destination: Destination): Destination {
-    this.on('data', (chunk) => destination.write(chunk))
-    return destination
-  }
-
-  ref(): this {
-    return this
-  }
-
-  unref(): this {
-    return this
-  }
-
-  [Symbol.asyncIterator](): AsyncQueue<unknown> {
-    const queue = new AsyncQueue<unknown>()
-    this.on('data', (chunk) => queue.push(chunk))
-    return queue
-  }
-
-  protected override onListenerAdded(name: string | symbol): void {
-    if (name === 'data') this.resume()
-    else if (name === 'readable') this.defer(() => this.#flow())
-  }
-
-  #flow(): void {
-    if (this.#buffered === '') return
-    if (this.listenerCount('readable') > 0) this.emit('readable')
-    else if (this.#isFlowing) this.emit('data', this.read())
+    const chunk = this.#buffered + text
+    this.#buffered = this.#isUpgraded || this.hasReader ? '' : chunk
+    if (chunk === '') return
+    if (this.#isUpgraded) this.stream.push(chunk)
+    else for (const reader of this.#readers) reader(chunk)
   }
 }
 
-/** A line-buffered stream for stdout, stderr or a discarded file. */
-export class WritableShim extends EventEmitter {
-  readonly isTTY = false
-  readonly writable = true
+/** Splits the output to stdout, stderr or a discarded file into lines. */
+export class WritableShim {
+  readonly stream: Writable
   readonly fd: number
   readonly #onLine: (line: string) => void
+  readonly #decode = createChunkDecoder()
   #line = ''
 
   constructor(fd: number, onLine: (line: string) => void) {
-    super()
     this.fd = fd
     this.#onLine = onLine
+    // Synchronous, like a pipe on Linux.
+    const write = (chunk: Chunk, ...args: unknown[]) => {
+      const [encoding, callback] = [args[0], args.at(-1)]
+      this.write(typeof encoding === 'string' ? toBuffer(chunk, encoding as BufferEncoding) : chunk)
+      if (typeof callback === 'function') packageProcess.nextTick(() => callback())
+      return true
+    }
+    this.stream = createLazyStream('Writable', { fd, write }, { write })
   }
 
   get partialLine(): string {
     return this.#line
   }
 
-  write(chunk: unknown, ...args: unknown[]): boolean {
-    const lines = `${this.#line}${chunk}`.split('\n')
+  write(chunk: Chunk): void {
+    const lines = `${this.#line}${this.#decode(chunk)}`.split('\n')
     this.#line = lines.pop() ?? ''
     for (const line of lines) this.#onLine(line)
-    const callback = args.at(-1)
-    if (typeof callback === 'function') queueMicrotask(() => callback())
-    return true
   }
-
-  end(chunk: unknown = ''): this {
-    this.write(chunk)
-    return this
-  }
-
-  cork(): void {}
-
-  uncork(): void {}
 }

@@ -1,3 +1,5 @@
+import { type AbortOptions, rejectOnAbort } from './abort.ts'
+
 type Task = (...args: unknown[]) => unknown
 
 /** Wraps a numeric timer ID in Node's `Timeout` interface. */
@@ -58,16 +60,23 @@ export const timers = {
   clearImmediate: clear,
 }
 
-const sleep = (ms?: number, value?: unknown) =>
-  new Promise((resolve) => {
-    startTimeout(() => resolve(value), ms)
+const sleep = (ms?: number, value?: unknown, options: AbortOptions = {}) =>
+  new Promise((resolve, reject) => {
+    const timer = startTimeout(() => {
+      ignoreAbort()
+      resolve(value)
+    }, ms)
+    const ignoreAbort = rejectOnAbort(options, (error) => {
+      clear(timer)
+      reject(error)
+    })
   })
 
 export const timersPromises = {
   setTimeout: sleep,
-  setImmediate: (value?: unknown) => sleep(0, value),
-  async *setInterval(ms?: number, value?: unknown) {
-    for (;;) yield await sleep(ms, value)
+  setImmediate: (value?: unknown, options?: AbortOptions) => sleep(0, value, options),
+  async *setInterval(ms?: number, value?: unknown, options?: AbortOptions) {
+    for (;;) yield await sleep(ms, value, options)
   },
-  scheduler: { wait: sleep },
+  scheduler: { wait: (ms?: number, options?: AbortOptions) => sleep(ms, undefined, options) },
 }

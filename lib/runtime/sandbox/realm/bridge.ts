@@ -45,7 +45,18 @@ export type HostBridge = {
   dropMessage(reason: 'filter' | 'unhandled'): void
 }
 
-export type LibraryName = 'inspector' | 'node-js'
+/** The npm packages behind the Node.js modules. bin/build/modules.mjs bundles them. */
+export type PackageName =
+  | 'assert'
+  | 'buffer'
+  | 'event-target-shim'
+  | 'path-browserify'
+  | 'readable-stream'
+  | 'string_decoder'
+  | 'util'
+  | 'whatwg-url'
+
+export type LibraryName = 'inspector' | 'node-js' | PackageName
 
 /** Returns a function of the realm that evaluates the library. */
 export type LibraryLoader = (name: LibraryName) => (...parameters: unknown[]) => unknown
@@ -75,10 +86,18 @@ export type NodeJsModule = {
     port: NodePort,
     runtime: NodeRuntime,
     wasm: WasmContext | undefined,
-    getInspector: () => Inspector,
     processInfo: ProcessInfo,
   ): LoadedProgram
-  crypto: object
+  loadModule(name: string): object
+}
+
+/** What the realm gives to node-js/main.ts. */
+export type NodeJsHost = {
+  loadLibrary: LibraryLoader
+  loadModule(name: string): object
+  getInspector(): Inspector
+  /** Ends the run, because the program needs something that the sandbox lacks. */
+  rejectFeature(feature: string): never
 }
 
 export type LoadedProgram =
@@ -88,7 +107,11 @@ export type LoadedProgram =
 /** The host's handle to one node incarnation. Arguments are host objects, which the realm must only read. */
 export type RealmInstance = {
   /** Returns an error message if the program's default export is invalid. */
-  start(program: ProgramFactory, nodeJs?: () => NodeJsModule, module?: object): string | undefined
+  start(
+    program: ProgramFactory,
+    nodeJs?: (host: NodeJsHost) => NodeJsModule,
+    module?: object,
+  ): string | undefined
   receive(message: Message, contractViolation: string | undefined): void
   fireTimer(timer: number): void
   query(requests: readonly Body[], onReply: (index: number, reply: Body | string | undefined) => void): void

@@ -2,11 +2,12 @@ import type { NodePort } from '../../../simulator/node/port.ts'
 import type { NodeRuntime } from '../../../simulator/node/runtime.ts'
 import type { NodeConsole } from '../console/console.ts'
 import { labelOpaqueObjects } from '../console/inspector.ts'
+import type { NodeJsHost } from './bridge.ts'
 import { structuredClonePolyfill } from './structured-clone.ts'
 import { Utf8Decoder, Utf8Encoder } from './text-encoding.ts'
 
 /** The per-incarnation state behind the realm's globals. */
-export type IncarnationContext = {
+export type IncarnationContext = Pick<NodeJsHost, 'loadModule' | 'rejectFeature'> & {
   port: NodePort
   runtime: NodeRuntime
   nodeConsole: NodeConsole
@@ -52,15 +53,63 @@ export function installGlobals(current: () => IncarnationContext): void {
         return current().startedAt
       },
     },
-    crypto: { randomUUID: () => randomUUID(random) },
+    crypto: createCrypto(random, (feature) => current().rejectFeature(feature)),
     console: createConsoleGlobal(() => current().nodeConsole),
     structuredClone: structuredClonePolyfill,
     TextEncoder: Utf8Encoder,
-    TextDecoder: Utf8Decoder,
+    TextDecoder: class TextDecoder extends Utf8Decoder {
+      constructor(label = 'utf-8', options = {}) {
+        super(label, options)
+        if (!/^utf-?8$/i.test(label)) current().rejectFeature(`TextDecoder's encoding "${label}"`)
+      }
+    },
     ...createTimerGlobals(() => current().runtime),
   }
   for (const [name, value] of Object.entries(globals)) {
-    Object.defineProperty(globalThis, name, { value, writable: true, configurable: true, enumerable: false })
+    defineGlobal(name, value)
+  }
+  for (const [module, names] of Object.entries(lazyGlobalNames)) {
+    for (const name of names)
+      Object.defineProperty(globalThis, name, {
+        get: () => Reflect.get(current().loadModule(module), name),
+        set: (value) => defineGlobal(name, value),
+        configurable: true,
+      })
+  }
+}
+
+/** Globals by the module that exports them. Each incarnation loads its own copy on first use. */
+const lazyGlobalNames = {
+  'abort-controller': [
+    'AbortController',
+    'AbortSignal',
+    'CustomEvent',
+    'DOMException',
+    'Event',
+    'EventTarget',
+  ],
+  buffer: ['Buffer', 'atob', 'btoa'],
+  url: ['URL', 'URLSearchParams'],
+}
+
+function defineGlobal(name: string, value: unknown): void {
+  Object.defineProperty(globalThis, name, { value, writable: true, configurable: true, enumerable: false })
+}
+
+function createCrypto(random: () => number, rejectFeature: (feature: string) => never): object {
+  const subtleNames =
+    `decrypt deriveBits deriveKey digest encrypt exportKey generateKey importKey sign unwrapKey
+    verify wrapKey`.split(/\s+/)
+  return {
+    randomUUID: () => randomUUID(random),
+    getRandomValues(view: ArrayBufferView) {
+      const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
+      for (let index = 0; index < bytes.length; index++) bytes[index] = random() * 256
+      return view
+    },
+    subtle: Object.fromEntries(
+      subtleNames.map((name) => [name, () => rejectFeature(`crypto.subtle.${name}`)]),
+    ),
   }
 }
 

@@ -3,7 +3,7 @@ import { createRuntime } from '../../../simulator/node/runtime.ts'
 import { isThenable } from '../../../simulator/node/timers.ts'
 import { copyBody, defineOwnProperty } from '../../../simulator/protocol/json-copy.ts'
 import type { Body, Json, Message } from '../../../simulator/protocol/message.ts'
-import { startupLabel } from '../../../simulator/trace/event.ts'
+import { startupLabel, unsupportedFeatureLabel } from '../../../simulator/trace/event.ts'
 import { type ConsoleStream, createConsole } from '../console/console.ts'
 import { type Inspector, loadInspector } from '../console/inspector.ts'
 import type {
@@ -12,6 +12,7 @@ import type {
   LibraryLoader,
   LoadedProgram,
   MessageReceiver,
+  NodeJsHost,
   NodeJsModule,
   ProgramFactory,
   RealmInstance,
@@ -75,7 +76,28 @@ export function boot(bridge: HostBridge): RealmInstance {
   /** Sets the wall clock back while a stdin/stdout program starts and handles `init`. */
   let headStartMs = 0
   const now = () => port.now() - headStartMs
-  const incarnation = { port, runtime, nodeConsole, now, uptime, startedAt: port.now() }
+  let shim: NodeJsModule | undefined
+  const loadModule = (name: string) => {
+    shim ??= loadLibrary('node-js')(shimHost) as NodeJsModule
+    return shim.loadModule(name)
+  }
+  const rejectFeature = (feature: string) => {
+    const error = new ErrorConstructor(`${feature} isn't available in the sandbox`)
+    // Fail first. A node that caught the error would go on, and give wrong answers that aren't its fault.
+    port.fail({ message: feature, stack: getStack(error) }, unsupportedFeatureLabel)
+    throw error
+  }
+  const shimHost: NodeJsHost = { loadLibrary, loadModule, getInspector, rejectFeature }
+  const incarnation = {
+    port,
+    runtime,
+    nodeConsole,
+    now,
+    uptime,
+    loadModule,
+    rejectFeature,
+    startedAt: port.now(),
+  }
 
   function resume(): void {
     current = incarnation
@@ -83,12 +105,17 @@ export function boot(bridge: HostBridge): RealmInstance {
     clearRegExpStatics()
   }
 
-  function startProcess(program: ProgramFactory, nodeJs: NodeJsModule, module?: object): LoadedProgram {
+  function startProcess(
+    program: ProgramFactory,
+    nodeJs: (host: NodeJsHost) => NodeJsModule,
+    module?: object,
+  ): LoadedProgram {
+    shim = nodeJs(shimHost)
     const identity = { id: port.id, nodeIds: [...port.nodeIds], incarnation: bridge.incarnation }
     headStartMs = chooseHeadStartMs(identity, port.random())
     incarnation.startedAt = now()
     const processInfo = { pid: assignPid(identity), env: copyIn(bridge.env as Json) as Environment }
-    return nodeJs.run(program, port, runtime, module && createWasmContext(module), getInspector, processInfo)
+    return shim.run(program, port, runtime, module && createWasmContext(module), processInfo)
   }
 
   async function reportStartupRejection(startup: PromiseLike<unknown>): Promise<void> {
@@ -116,8 +143,8 @@ export function boot(bridge: HostBridge): RealmInstance {
       try {
         const loaded: LoadedProgram =
           nodeJs === undefined
-            ? { kind: 'exports', exported: program(() => (loadLibrary('node-js')() as NodeJsModule).crypto) }
-            : startProcess(program, nodeJs(), module)
+            ? { kind: 'exports', exported: program(loadModule) }
+            : startProcess(program, nodeJs, module)
         if (loaded.kind === 'stdio') {
           receiver = loaded.receiver
           return undefined

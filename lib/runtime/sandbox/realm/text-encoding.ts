@@ -27,25 +27,48 @@ export class Utf8Encoder {
   }
 }
 
-/** A non-streaming TextDecoder polyfill (WHATWG Encoding, "UTF-8 decoder"). Invalid bytes become U+FFFD. */
+/** A TextDecoder polyfill (WHATWG Encoding, "UTF-8 decoder"). Invalid bytes become U+FFFD. */
 export class Utf8Decoder {
   readonly encoding = 'utf-8'
+  readonly fatal: boolean
+  readonly ignoreBOM: boolean
+  /** The start of a character that the previous chunk left unfinished. */
+  #pending: Uint8Array | undefined
+  #hasStarted = false
 
-  decode(input: ArrayBuffer | ArrayBufferView = new Uint8Array()): string {
-    const bytes = toBytes(input)
-    const ascii = decodeAscii(bytes)
-    if (ascii !== undefined) return ascii
+  constructor(_label = 'utf-8', { fatal = false, ignoreBOM = false } = {}) {
+    this.fatal = fatal
+    this.ignoreBOM = ignoreBOM
+  }
+
+  decode(input: ArrayBuffer | ArrayBufferView = new Uint8Array(), { stream = false } = {}): string {
+    const bytes = this.#pending ? Uint8Array.from([...this.#pending, ...toBytes(input)]) : toBytes(input)
+    this.#pending = undefined
+    const text = decodeAscii(bytes) ?? this.#decode(bytes, stream)
+    const skipsBom = !this.ignoreBOM && !this.#hasStarted && text.startsWith('\ufeff')
+    this.#hasStarted = stream && (this.#hasStarted || text !== '')
+    return skipsBom ? text.slice(1) : text
+  }
+
+  #replace(): string {
+    if (this.fatal) throw new TypeError('The encoded data was not valid for encoding utf-8')
+    return '\ufffd'
+  }
+
+  #decode(bytes: Uint8Array, stream: boolean): string {
     let text = ''
     let codePoint = 0
+    let start = 0
     let bytesNeeded = 0
     let lowerBound = 0x80
     let upperBound = 0xbf
-    for (let index = bomLength(bytes); index < bytes.length; index++) {
+    for (let index = 0; index < bytes.length; index++) {
       const byte = bytes[index] as number
       if (bytesNeeded === 0) {
         if (byte < 0x80) text += String.fromCharCode(byte)
-        else if (byte < 0xc2 || byte > 0xf4) text += replacement
+        else if (byte < 0xc2 || byte > 0xf4) text += this.#replace()
         else {
+          start = index
           bytesNeeded = byte >= 0xf0 ? 3 : byte >= 0xe0 ? 2 : 1
           codePoint = byte & (0x3f >> bytesNeeded)
           // Reject overlong encodings, surrogates and code points above U+10FFFF.
@@ -64,12 +87,15 @@ export class Utf8Decoder {
         if (--bytesNeeded === 0) text += String.fromCodePoint(codePoint)
       } else {
         bytesNeeded = 0
-        text += replacement
+        text += this.#replace()
         // This byte may begin the next character.
         index--
       }
     }
-    return bytesNeeded === 0 ? text : text + replacement
+    if (bytesNeeded === 0) return text
+    if (!stream) return text + this.#replace()
+    this.#pending = bytes.slice(start)
+    return text
   }
 }
 
@@ -97,16 +123,10 @@ const { apply } = Reflect
 const { fromCharCode } = String
 const maxArguments = 4096
 
-const replacement = '\ufffd'
-
 function toBytes(input: ArrayBuffer | ArrayBufferView): Uint8Array {
   return ArrayBuffer.isView(input)
     ? new Uint8Array(input.buffer, input.byteOffset, input.byteLength)
     : new Uint8Array(input)
-}
-
-function bomLength(bytes: Uint8Array): number {
-  return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? 3 : 0
 }
 
 function continuationByte(codePoint: number): number {

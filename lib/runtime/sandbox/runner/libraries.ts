@@ -1,12 +1,17 @@
 import vm from 'node:vm'
 import inspectorSource from 'virtual:inspector'
 import nodeJsSource from 'virtual:node-js'
+import packageSources from 'virtual:packages'
 import type { LibraryLoader, LibraryName } from '../realm/bridge.ts'
 import { realmScriptName } from '../script-names.ts'
 
-const libraries = {
-  inspector: { body: `${inspectorSource}\nreturn __inspector`, parameters: ['globalThis', 'URL'] },
-  'node-js': { body: `${nodeJsSource}\nreturn __nodeJs`, parameters: [] },
+function getLibrary(name: LibraryName): { body: string; parameters: string[] } {
+  if (name === 'inspector')
+    return { body: `${inspectorSource}\nreturn __inspector`, parameters: ['globalThis', 'URL'] }
+  if (name === 'node-js') return { body: `${nodeJsSource}\nreturn __nodeJs`, parameters: ['__host'] }
+  // In sloppy mode, a stack trace's call sites would reveal this function, which the realm's nodes share.
+  const body = `'use strict';${JSON.parse(packageSources)[name]}`
+  return { body, parameters: ['module', 'exports', 'require', 'process', 'global'] }
 }
 
 /**
@@ -16,9 +21,11 @@ const libraries = {
 export function createLibraryLoader(context: vm.Context): LibraryLoader {
   const compiled: { [Name in LibraryName]?: ReturnType<LibraryLoader> } = {}
   return (name) => {
-    const { body, parameters } = libraries[name]
-    const options = { parsingContext: context, filename: realmScriptName }
-    compiled[name] ??= vm.compileFunction(body, parameters, options) as ReturnType<LibraryLoader>
+    if (compiled[name] === undefined) {
+      const { body, parameters } = getLibrary(name)
+      const options = { parsingContext: context, filename: realmScriptName }
+      compiled[name] = vm.compileFunction(body, parameters, options) as ReturnType<LibraryLoader>
+    }
     return compiled[name]
   }
 }

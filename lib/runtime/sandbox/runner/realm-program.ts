@@ -16,14 +16,20 @@ import type { Plan } from '../../../simulator/trace/plan.ts'
 import { decodeGoProgram, isGoProgram } from '../go/code.ts'
 import { selectGoEnvironment } from '../go/environment.ts'
 import type { UnhandledRejection } from '../ipc.ts'
-import type { Environment, HostBridge, NodeJsModule, ProgramFactory as Script } from '../realm/bridge.ts'
+import type {
+  Environment,
+  HostBridge,
+  NodeJsHost,
+  NodeJsModule,
+  ProgramFactory as Script,
+} from '../realm/bridge.ts'
 import { compileScript, isStdioProgram, type ScriptOptions } from '../script.ts'
 import { programScriptName, realmScriptName } from '../script-names.ts'
 import { CodeRecorder } from './code-recorder.ts'
 import type { PooledRealm, RealmPool } from './realm-pool.ts'
 import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
 
-type Factories = [program: Script, nodeJs?: () => NodeJsModule]
+type Factories = [program: Script, nodeJs?: (host: NodeJsHost) => NodeJsModule]
 
 /** A sentinel that unwinds the program after its run ends. It's a string because host errors can't enter a realm. */
 const runAbortedCode = 'ERR_RUN_ABORTED'
@@ -32,7 +38,7 @@ const { Module } = (globalThis as unknown as { WebAssembly: { Module: new (code:
   .WebAssembly
 const programFrame = new RegExp(`${programScriptName}:\\d{1,9}:\\d{1,9}`)
 const emptyScript = new vm.Script('')
-const nodeJs = new vm.Script(`(function () { ${nodeJsSource}\nreturn __nodeJs })`, {
+const nodeJs = new vm.Script(`(function (__host) { ${nodeJsSource}\nreturn __nodeJs })`, {
   filename: realmScriptName,
 })
 
