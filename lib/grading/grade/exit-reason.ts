@@ -13,7 +13,7 @@ import {
 import type { Verdict } from './report.ts'
 
 /** Why a run ended early, or undefined if it finished normally. */
-export type ExitReason = { verdict: Verdict; problem: string } | undefined
+export type ExitReason = { verdict: Verdict; problem: string; isUnsupported?: true } | undefined
 
 /** `file` is the learner's program. The message falls back to its name if there is no source location. */
 export function getExitReason(end: RunEnd, file: string, { isRealTime = false } = {}): ExitReason {
@@ -22,7 +22,8 @@ export function getExitReason(end: RunEnd, file: string, { isRealTime = false } 
   if (end.kind === 'no-program') return { verdict: 'build-error', problem: `${name} ${end.detail}.` }
   const location = end.location ? formatLocation(end.location) : name
   const unsupported = isRealTime ? undefined : explainUnsupportedEnd(end)
-  if (unsupported !== undefined) return { verdict: 'threw', problem: `${location}: ${unsupported}.` }
+  if (unsupported !== undefined)
+    return { verdict: 'threw', problem: `${location}: ${unsupported}.`, isUnsupported: true }
   const activity = describeActivity(end, isRealTime)
   switch (end.kind) {
     case 'threw':

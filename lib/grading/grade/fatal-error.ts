@@ -9,7 +9,10 @@ import type { Report } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
 
 /** A build error or an abnormal exit, as the fields of a report. */
-export type FatalError = Pick<Report, 'verdict' | 'problem' | 'line' | 'sourceLine' | 'frame' | 'endedIn'>
+export type FatalError = Pick<
+  Report,
+  'verdict' | 'problem' | 'line' | 'sourceLine' | 'frame' | 'endedIn' | 'isUnsupported'
+>
 
 export function explainBuildError({ message, location, frame }: BuildError, file: string): FatalError {
   return {
@@ -33,7 +36,7 @@ export async function explainExit(
     scenario: plan.scenario,
     seed: plan.seed,
     replay: runIdForPlan(task.number, plan),
-    circumstances: describeExitContext(trace),
+    circumstances: reason.isUnsupported ? [] : describeExitContext(trace),
   }
   // Only the entry file gets a code frame. A location in an imported file appears in `problem`.
   if (!('location' in end) || end.location.file !== path.basename(bundle.file)) return { ...reason, endedIn }

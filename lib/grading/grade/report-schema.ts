@@ -130,6 +130,7 @@ export const reportSchema = z.object({
   sourceLine: string.optional(),
   frame: string.optional(),
   endedIn: z.object({ ...run, replay: string.optional(), circumstances: strings }).optional(),
+  isUnsupported: z.literal(true).optional(),
   stars: count.max(maxStars),
   isReplay: z.literal(true).optional(),
   isStub: z.literal(true).optional(),

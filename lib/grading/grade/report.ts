@@ -23,6 +23,8 @@ export type Report = {
   frame?: string
   /** The run with the fatal error. `circumstances` comes from `describeExitContext`. */
   endedIn?: { scenario: string; seed: number; replay?: string; circumstances: string[] }
+  /** Set if the fatal error is a limit of the sandbox, so that the program may be correct. */
+  isUnsupported?: true
   stars: number
   /** Set if only one run was graded, so that a pass says nothing about the task. */
   isReplay?: true

@@ -8,7 +8,6 @@ import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
 import { buildNative } from '../../runtime/sandbox/go/build.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { BuildError } from '../../runtime/sandbox/source-location.ts'
-import { explainUnsupportedEnd } from '../../runtime/sandbox/unsupported.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
@@ -77,9 +76,9 @@ async function prepareSimulation(file: string, context: TestContext): Promise<Pl
       maxTotalBytes: process.memoryUsage.rss() + maxRunBytes,
     })
     const trace = traces[0] as Trace
+    const reason = getExitReason(trace.end, file)
     // The program may be correct, so this run has no verdict.
-    if (explainUnsupportedEnd(trace.end) !== undefined)
-      throw new UserError('unsupported', `${getExitReason(trace.end, file)?.problem}`)
+    if (reason?.isUnsupported) throw new UserError('unsupported', reason.problem)
     return { trace, file }
   }
 }

@@ -1,6 +1,6 @@
 import vm from 'node:vm'
 import { decodeGoProgram, goGlobalNames, isGoProgram } from './go/code.ts'
-import { injectedGlobalNames } from './node-js/names.ts'
+import { injectedGlobalNames, unsupportedGlobalNames } from './node-js/names.ts'
 import { probeName } from './recording/probe-api.ts'
 import { programScriptName } from './script-names.ts'
 
@@ -26,10 +26,19 @@ export function compileScript(
     return new vm.Script(`(({ ${goGlobalNames} }) => { ${decodeGoProgram(code).script} })`)
   // `lineOffset` cancels the wrapper's extra line, so that the source map still matches.
   const wrapped = code.startsWith(nodeJsHeader)
-    ? `(({ ${injectedGlobalNames.join(', ')} }) => (async () => { ${code}\n})())`
+    ? `(({ ${listInjectedGlobals(code)} }) => (async () => { ${code}\n})())`
     : `(function (__builtIn) { "use strict";\n${code}\nreturn __program })`
   return new vm.Script(isInstrumented ? `(${probeName}) => ${wrapped}` : wrapped, {
     filename: programScriptName,
     lineOffset,
   })
+}
+
+/**
+ * Maelstrom nodes catch their handlers' errors, which would hide a missing global, so those get stubs that end the run.
+ * A program that tests for a global has a fallback, so that global stays undefined.
+ */
+function listInjectedGlobals(code: string): string[] {
+  const tested = new Set(code.match(/(?<=\btypeof )\w+/g))
+  return [...injectedGlobalNames, ...unsupportedGlobalNames.filter((name) => !tested.has(name))]
 }

@@ -9,6 +9,7 @@ import type { RunnerStep, WatchMode } from './ipc.ts'
 import { memoryLimitBytes, memoryLimitMb } from './limits.ts'
 import type { RunnerProcess } from './runner-process.ts'
 import { type Bundle, resolveStack } from './source-location.ts'
+import { explainUnsupportedEnd } from './unsupported.ts'
 
 /** CPU time without a message after which the run is repeated in watch mode. */
 const suspectAfterMs = 500
@@ -80,11 +81,12 @@ async function resolveAttempt(
         if (rerun.step !== undefined && rerun.stack !== undefined)
           return finish(createOutOfMemoryEnd(rerun.step, resolveStack(stack, bundle)), rerun)
       }
-      if (rejection === undefined || end.kind === 'threw')
-        return finish(applySourceMap(end, bundle), attempt, isReusable)
+      if (rejection === undefined) return finish(applySourceMap(end, bundle), attempt, isReusable)
       const { node, error, stack } = rejection
       const threw = { kind: 'threw', at: end.at, node, while: unhandledRejectionLabel, error, stack } as const
-      return finish(applySourceMap(threw, bundle), attempt, isReusable)
+      // A handler that an unsupported feature stopped never replies, which may have ended the run.
+      const isCause = end.kind !== 'threw' || explainUnsupportedEnd(threw) !== undefined
+      return finish(applySourceMap(isCause ? threw : end, bundle), attempt, isReusable)
     }
     case 'out-of-memory': {
       runner.kill()

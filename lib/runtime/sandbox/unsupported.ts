@@ -1,5 +1,5 @@
 import { type RunEnd, unsupportedFeatureLabel } from '../../simulator/trace/event.ts'
-import { unsupportedGlobalNames } from './node-js/names.ts'
+import { injectedGlobalNames, unsupportedGlobalNames } from './node-js/names.ts'
 
 /** The innermost npm package on a file's path. */
 export function findPackageName(file: string): string | undefined {
@@ -7,8 +7,8 @@ export function findPackageName(file: string): string | undefined {
 }
 
 export function describeUnsupported(feature: string, packageName: string | undefined): string {
-  const user = packageName === undefined ? 'The program' : `The package "${packageName}"`
-  return `${feature} isn't available in the sandbox. ${user} needs it. Do without it, or run a stdin/stdout node as a real process, with \`test --real\` or \`grade --bin node <file>\``
+  const neededBy = packageName === undefined ? '' : `, and the package "${packageName}" needs it`
+  return `${feature} isn't available in the sandbox${neededBy}. Do without it, or run a stdin/stdout node as a real process, with \`test --real\` or \`grade --bin node <file>\``
 }
 
 /** Explains the end of a simulated run, if the cause was a limit of the sandbox rather than a bug in the program. */
@@ -22,7 +22,7 @@ export function explainUnsupportedEnd(end: RunEnd): string | undefined {
 function findMissingFeature(error: string): string | undefined {
   if (error.startsWith('EvalError: Code generation')) return 'code generation (`eval` or `new Function`)'
   const [, name = ''] = /^ReferenceError: (\w+) is not defined$/.exec(error) ?? []
-  if (unsupportedGlobalNames.includes(name)) return name
+  if (unsupportedGlobalNames.includes(name) || injectedGlobalNames.includes(name)) return name
   const [, module] = /^Error: Dynamic require of (".*") is not supported$/.exec(error) ?? []
   return module && `loading ${module} at run time`
 }

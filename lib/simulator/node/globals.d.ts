@@ -56,6 +56,28 @@ declare global {
   var crypto: {
     /** Returns a version 4 UUID from this node's seeded random number generator. */
     randomUUID(): `${string}-${string}-${string}-${string}-${string}`
+    /** Fills `array` from this node's seeded random number generator. */
+    getRandomValues<View extends ArrayBufferView>(array: View): View
+  }
+
+  /** Encodes a string of bytes (character codes up to 255) as base64. */
+  function btoa(bytes: string): string
+  function atob(base64: string): string
+
+  class AbortController {
+    readonly signal: AbortSignal
+    abort(reason?: unknown): void
+  }
+
+  class AbortSignal {
+    /** Returns a signal that aborts after `ms` simulated milliseconds. */
+    static timeout(ms: number): AbortSignal
+    static any(signals: AbortSignal[]): AbortSignal
+    readonly aborted: boolean
+    readonly reason: unknown
+    throwIfAborted(): void
+    addEventListener(type: 'abort', listener: () => void, options?: { once?: boolean }): void
+    removeEventListener(type: 'abort', listener: () => void): void
   }
 
   /** Encodes strings as UTF-8. */

@@ -12,19 +12,23 @@ export function createBufferModule(): object {
   const exports = loadPackage<BufferModule>('buffer')
   const { Buffer } = exports
   const { prototype } = Buffer
-  const isBase64Url = (encoding: unknown) => typeof encoding === 'string' && /^base64url$/i.test(encoding)
-  // The package decodes both base64 alphabets, but knows only one name. An encoding never comes first.
-  const acceptBase64Url = (method: Method): Method =>
-    function (...args) {
-      return method.apply(
-        this,
-        args.map((arg, index) => (index > 0 && isBase64Url(arg) ? 'base64' : arg)),
-      )
+  const { from, byteLength } = Buffer as unknown as { from: Method; byteLength: Method }
+  Object.assign(Buffer, { from: adaptEncoding(from), byteLength: adaptEncoding(byteLength) })
+  for (const name of ['write', 'fill']) prototype[name] = adaptEncoding(prototype[name])
+  for (const name of ['indexOf', 'lastIndexOf']) {
+    const search = adaptEncoding(prototype[name])
+    prototype[name] = function (
+      this: Buffer,
+      needle: string | Uint8Array,
+      offset: unknown,
+      encoding: unknown,
+    ) {
+      if (needle?.length !== 0) return search.call(this, needle, offset, encoding)
+      // The package never finds an empty needle.
+      if (typeof offset !== 'number') return name === 'indexOf' ? 0 : this.length
+      return this.subarray(0, offset).length
     }
-  for (const name of ['from', 'byteLength'])
-    Reflect.set(Buffer, name, acceptBase64Url(Reflect.get(Buffer, name)))
-  for (const name of ['write', 'fill', 'indexOf', 'lastIndexOf'])
-    prototype[name] = acceptBase64Url(prototype[name])
+  }
   const { isEncoding } = Buffer
   Buffer.isEncoding = (name): name is BufferEncoding => isBase64Url(name) || isEncoding(name)
   const { toString: decode } = prototype
@@ -35,6 +39,28 @@ export function createBufferModule(): object {
     return this.toString('base64', start, end).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
   }
   return { ...exports, atob, btoa }
+}
+
+const isBase64Url = (encoding: unknown) => typeof encoding === 'string' && /^base64url$/i.test(encoding)
+
+/** Adapts a method whose first argument is data, and whose last may be an encoding. */
+function adaptEncoding(method: Method): Method {
+  return function (data, ...rest) {
+    // The package reads "9x" as a byte, where Node.js stops.
+    const isHex = typeof data === 'string' && rest.includes('hex')
+    // It decodes both base64 alphabets, but knows only one name.
+    const args = rest.map((arg) => (isBase64Url(arg) ? 'base64' : arg))
+    return method.call(this, isHex ? data.replace(/[^\da-f].*/is, '') : data, ...args)
+  }
+}
+
+export function createStringDecoderModule(): object {
+  const { StringDecoder: Base } = loadPackage<typeof import('node:string_decoder')>('string_decoder')
+  const construct = (target: typeof Base, args: unknown[], newTarget: NewableFunction) =>
+    isBase64Url(args[0])
+      ? host.rejectFeature('the encoding "base64url" in a stream')
+      : Reflect.construct(target, args, newTarget)
+  return { StringDecoder: new Proxy(Base, { construct }) }
 }
 
 const utf8 = new Utf8Decoder('utf-8', { ignoreBOM: true })

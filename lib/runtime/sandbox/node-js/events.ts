@@ -7,6 +7,7 @@ export { EventEmitter }
 const { once } = EventEmitter
 Object.assign(EventEmitter, {
   on,
+  captureRejectionSymbol: Symbol.for('nodejs.rejection'),
   once: (emitter: EventEmitter, name: string, options?: AbortOptions) =>
     options?.signal === undefined ? once(emitter, name) : takeFirst(on(emitter, name, options)),
 })

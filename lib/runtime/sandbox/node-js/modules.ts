@@ -1,6 +1,6 @@
 import { formatParts, type Inspector } from '../console/inspector.ts'
 import { createEventClasses } from './abort.ts'
-import { createBufferModule } from './buffer.ts'
+import { createBufferModule, createStringDecoderModule } from './buffer.ts'
 import { crypto } from './crypto.ts'
 import { EventEmitter } from './events.ts'
 import { host, loadPackage } from './host.ts'
@@ -20,7 +20,7 @@ export const moduleFactories: { [name: string]: () => object } = {
   perf_hooks: () => ({ performance }),
   stream: () => Reflect.get(loadPackage('readable-stream'), 'Stream'),
   'stream/promises': () => Reflect.get(loadModule('stream'), 'promises'),
-  string_decoder: () => loadPackage('string_decoder'),
+  string_decoder: createStringDecoderModule,
   timers: () => ({ ...timers, promises: timersPromises }),
   'timers/promises': () => timersPromises,
   url: () => addLazyExports(url, 'whatwg-url', ['URL', 'URLSearchParams']),

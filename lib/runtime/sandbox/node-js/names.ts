@@ -9,27 +9,17 @@ export const builtInModuleNames = [
   ...splitWords('console fs fs/promises os process readline readline/promises tty'),
 ]
 
-/** Unsupported globals that end a stdin/stdout program's run when it calls them, even if it catches the error. */
-export const stubbedGlobalNames = splitWords(`
-  fetch Blob BroadcastChannel CompressionStream DecompressionStream File FormData Headers PerformanceObserver
-  ReadableStream Request Response TextDecoderStream TextEncoderStream TransformStream WebSocket WritableStream`)
-
-/** The rest stay undefined, because packages test for them and have fallbacks. */
-export const unsupportedGlobalNames = [
-  ...stubbedGlobalNames,
-  ...splitWords(`
-    process __dirname __filename navigator Atomics FinalizationRegistry Intl MessageChannel MessageEvent
-    MessagePort SharedArrayBuffer WeakRef WebAssembly`),
-]
+/** The Node.js globals that no program has. */
+export const unsupportedGlobalNames = splitWords(`
+  fetch navigator Atomics Blob BroadcastChannel CompressionStream DecompressionStream File FinalizationRegistry
+  FormData Headers Intl MessageChannel MessageEvent MessagePort PerformanceObserver ReadableStream Request Response
+  SharedArrayBuffer TextDecoderStream TextEncoderStream TransformStream WeakRef WebAssembly WebSocket WritableStream`)
 
 /** The globals that the shim adds. Only bundler-generated code uses the last three. */
-export const injectedGlobalNames = [
-  ...stubbedGlobalNames,
-  ...splitWords(`
-    process console global __filename __dirname
-    setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate
-    __builtIn __meta __exported`),
-]
+export const injectedGlobalNames = splitWords(`
+  process console global __filename __dirname
+  setTimeout setInterval setImmediate clearTimeout clearInterval clearImmediate
+  __builtIn __meta __exported`)
 
 /** The value of `__filename` in the sandbox. */
 export const virtualEntryPath = '/node.js'

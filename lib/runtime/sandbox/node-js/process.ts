@@ -4,7 +4,7 @@ import { EventEmitter } from './events.ts'
 import { createFsShim } from './fs.ts'
 import { host, packageProcess } from './host.ts'
 import { loadModule, moduleFactories } from './modules.ts'
-import { stubbedGlobalNames, virtualEntryPath } from './names.ts'
+import { unsupportedGlobalNames, virtualEntryPath } from './names.ts'
 import { createNanosecondClock } from './nanosecond-clock.ts'
 import { createReadlineModule } from './readline.ts'
 import { StdinShim, WritableShim } from './streams.ts'
@@ -55,24 +55,29 @@ export function startProcess(options: ProcessOptions): {
     'readline/promises': () => loadModule('readline'),
     tty: () => ({ isatty: () => false }),
   })
-  const stubs = stubbedGlobalNames.map((name) => [
-    name,
-    function unsupported() {
-      host.rejectFeature(name)
-    },
-  ])
   const globals = {
     process: loadModule('process'),
     console,
     global: globalThis,
     ...timers,
-    ...Object.fromEntries(stubs),
+    ...Object.fromEntries(unsupportedGlobalNames.map((name) => [name, createGlobalStub(name)])),
     __filename: virtualEntryPath,
     __dirname: '/',
     __builtIn: loadModule,
     __meta: { url: `file://${virtualEntryPath}`, filename: virtualEntryPath, dirname: '/', main: true },
   }
   return { input, output, globals }
+}
+
+/** Rejects every use except `instanceof`, which is false. */
+function createGlobalStub(name: string): object {
+  const reject = () => host.rejectFeature(name)
+  return new Proxy(class {}, {
+    apply: reject,
+    construct: reject,
+    get: (target, key) =>
+      typeof key === 'symbol' || key === 'prototype' ? Reflect.get(target, key) : reject(),
+  })
 }
 
 function createProcess({ exit, log, processInfo: { pid, env } }: ProcessOptions): EventEmitter {

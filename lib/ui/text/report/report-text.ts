@@ -104,7 +104,11 @@ export function describeVerdict({
   realTime,
   isReplay,
   isStub,
-}: Pick<Report, 'verdict' | 'checks' | 'durationMs' | 'realTime' | 'isReplay' | 'isStub'>): string {
+  isUnsupported,
+}: Pick<
+  Report,
+  'verdict' | 'checks' | 'durationMs' | 'realTime' | 'isReplay' | 'isStub' | 'isUnsupported'
+>): string {
   if (isStub) return 'Not started: the file is still the stub.'
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required && !check.notApplicable)
@@ -126,6 +130,7 @@ export function describeVerdict({
     case 'build-error':
       return 'The program does not build.'
     case 'threw':
+      if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
       // Also the verdict for a node that exited or broke the protocol, where nothing may have thrown.
       return 'The program failed with an error.'
     case 'stuck':
