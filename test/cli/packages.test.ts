@@ -23,11 +23,11 @@ const createProject = (snippet: string, call = "require('helper')()") =>
   })
 
 async function runTest(cwd: string) {
-  const { stdout, code } = await runWorkbench(
+  const { stdout, stderr, code } = await runWorkbench(
     'test -w echo --bin node.cjs --node-count 1 --time-limit 1 --json',
     { cwd },
   )
-  return { ...JSON.parse(stdout), code }
+  return { ...JSON.parse(stdout || '{}'), error: collapseWhitespace(stderr), code }
 }
 
 it('runs a node that uses AbortController', async () => {
@@ -65,10 +65,8 @@ describe('something that the sandbox lacks', () => {
   ])('gives `test` no verdict, and names the package that needs %s', async (feature, snippet) => {
     const { valid, code, error } = await runTest(createProject(snippet))
     expect([valid, code]).toEqual([undefined, 2])
-    expect(error.message).toContain(
-      `${feature} isn't available in the sandbox, and the package "helper" needs it`,
-    )
-    expect(error.message).toContain('--real')
+    expect(error).toContain(`${feature} isn't available in the sandbox, and the package "helper" needs it`)
+    expect(error).toContain('--real')
   })
 
   it("isn't reported as the program's error by `grade`", async () => {
@@ -87,7 +85,7 @@ it.each([
   ["require('helper/typo')", /"helper" is installed, but .* no module "helper\/typo"/],
 ])("explains why %s doesn't resolve", async (call, message) => {
   const { error } = await runTest(createProject("require('@scope/other/file')", call))
-  expect(error.message).toMatch(message)
+  expect(error).toMatch(message)
 })
 
 it("passes task 4.1 with the guide's Yjs program", async () => {
