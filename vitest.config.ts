@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
+import path from 'node:path'
 import { defineConfig } from 'vitest/config'
-import { virtualSources } from './bin/build/modules.mjs'
+import { root, virtualSources } from './bin/build/modules.mjs'
 import { v8Flags } from './test/support/v8-flags.ts'
 
 /** These tests measure their own process's peak memory and count its children, so they can't share it. */
@@ -10,6 +11,7 @@ const isolatedTests = ['test/runtime/sandbox/attacks.test.ts']
 const harnessTests = ['test/{cli,ui/terminal}/**/*.test.{ts,tsx}']
 
 export default defineConfig({
+  define: { distFolder: JSON.stringify(path.join(root, 'dist')) },
   plugins: [
     {
       name: 'virtual-sources',

@@ -6,7 +6,7 @@ import path from 'node:path'
 import { buildCommandLine, buildInspector, buildRunner } from './build/bundles.mjs'
 import { buildDeclarations } from './build/declarations.mjs'
 import { collectThirdPartyLicenses } from './build/licenses.mjs'
-import { root, scriptMetafiles } from './build/modules.mjs'
+import { bundlePackages, root, scriptMetafiles } from './build/modules.mjs'
 import { buildTestingDeclarations } from './build/testing-declarations.mjs'
 
 const dist = path.join(root, 'dist')
@@ -23,11 +23,12 @@ async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files
   }
 }
 
-const [commandLine, runner, inspector, types] = await Promise.all([
+const [commandLine, runner, inspector, types, packages] = await Promise.all([
   buildCommandLine(),
   buildRunner(),
   buildInspector(),
   buildDeclarations(),
+  bundlePackages(),
 ])
 
 /** @type {Map<string, string | Uint8Array>} */
@@ -40,6 +41,7 @@ files.set(
 )
 // With DEV=true, Ink reads ../package.json relative to its chunk, and throws if it's missing.
 files.set(path.join(dist, 'package.json'), '{ "type": "module" }\n')
+files.set(path.join(dist, 'sandbox-packages.json'), packages)
 files.set(path.join(dist, 'types/gossip-workbench.d.ts'), types)
 files.set(
   path.join(dist, 'THIRD-PARTY-LICENSES.txt'),

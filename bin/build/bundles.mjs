@@ -47,7 +47,7 @@ export async function buildCommandLine() {
   })
 }
 
-/** The runner must be a single file, because its process has no permission to read others. */
+/** The runner must be a single file, because its process has no permission to read other scripts. */
 export const buildRunner = () => buildRealmHost('runner')
 
 /** The process behind `replay --inspect`. */
@@ -61,6 +61,7 @@ async function buildRealmHost(/** @type {string} */ name) {
     format: 'cjs',
     outExtension: { '.js': '.cjs' },
     banner: { js: "'use strict';" },
+    define: { ...sharedOptions.define, distFolder: '__dirname' },
     plugins: createRealmPlugins(),
   })
 }

@@ -41,7 +41,7 @@ async function bundleForRealm(entryPoint, globalName, options) {
 }
 
 /** Bundles each package behind the sandbox's Node.js modules separately, so that a program loads only those it uses. */
-async function bundlePackages() {
+export async function bundlePackages() {
   const names =
     'assert buffer event-target-shim path-browserify readable-stream string_decoder util whatwg-url'
   const sources = names.split(' ').map(async (name) => [
@@ -89,7 +89,6 @@ const realmSources = new Map([
         define: { nodeJsExports: listNodeJsExports() },
       }),
   ],
-  ['virtual:packages', bundlePackages],
   [
     'virtual:inspector',
     () => bundleForRealm('node_modules/node-inspect-extracted/dist/inspect.js', '__inspector'),

@@ -26,7 +26,12 @@ export function checkNodeVersion(): HealthStatus {
 
 export function checkInstallation(): HealthStatus {
   const dist = join(findPackageRoot(), 'dist')
-  const required = ['runner.cjs', 'class-worker.js', join('types', 'gossip-workbench.d.ts')]
+  const required = [
+    'runner.cjs',
+    'sandbox-packages.json',
+    'class-worker.js',
+    join('types', 'gossip-workbench.d.ts'),
+  ]
   const missing = required.find((file) => !existsSync(join(dist, file)))
   return missing === undefined
     ? { kind: 'ok', text: `The installation in ${findPackageRoot()} is complete.` }

@@ -75,7 +75,7 @@ describe('something that the sandbox lacks', () => {
     expect(output).toMatch(
       /Not graded: .* WebAssembly isn't available in the sandbox, and the package "helper"/,
     )
-    expect(output).not.toMatch(/threw|thrown/)
+    expect(output).not.toMatch(/thrown|failed with/)
   })
 })
 

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
+import path from 'node:path'
 import type { RunnerCommand, RunnerMessage, WatchMode } from './ipc.ts'
 import { memoryLimitMb } from './limits.ts'
 import type { Environment } from './realm/bridge.ts'
@@ -161,12 +162,13 @@ export function getRunnerEnvironment(): NodeJS.ProcessEnv {
   return { TZ: 'UTC', NODE_NO_WARNINGS: '1', ...(SystemRoot === undefined ? {} : { SystemRoot }) }
 }
 
-/** The runner may read only its own script, and eval is disabled even in its host realm. */
+/** The runner may read only its own script and packages, and eval is disabled even in its host realm. */
 function getRunnerFlags(runnerFile: string): string[] {
   const hasStableFlag = process.allowedNodeEnvironmentFlags.has('--permission')
   return [
     hasStableFlag ? '--permission' : '--experimental-permission',
     `--allow-fs-read=${runnerFile}`,
+    `--allow-fs-read=${path.join(path.dirname(runnerFile), 'sandbox-packages.json')}`,
     '--disallow-code-generation-from-strings',
     // With short-lived realms, V8's background threads cost more CPU time than they save (grading 24 programs for
     // task 4.1 on two cores: 27 s with them, 21 s without).

@@ -21,9 +21,3 @@ declare module 'virtual:probe' {
   const source: string
   export default source
 }
-
-/** A JSON object with the bundled source of each `PackageName`, supplied by the build. */
-declare module 'virtual:packages' {
-  const source: string
-  export default source
-}

@@ -1,16 +1,24 @@
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
 import vm from 'node:vm'
 import inspectorSource from 'virtual:inspector'
 import nodeJsSource from 'virtual:node-js'
-import packageSources from 'virtual:packages'
 import type { LibraryLoader, LibraryName } from '../realm/bridge.ts'
 import { realmScriptName } from '../script-names.ts'
+
+/** Supplied by the build. */
+declare const distFolder: string
+
+/** Read on first use. Embedding the packages would add 15 ms to the start of every runner. */
+let packageSources: { [name: string]: string } | undefined
 
 function getLibrary(name: LibraryName): { body: string; parameters: string[] } {
   if (name === 'inspector')
     return { body: `${inspectorSource}\nreturn __inspector`, parameters: ['globalThis', 'URL'] }
   if (name === 'node-js') return { body: `${nodeJsSource}\nreturn __nodeJs`, parameters: ['__host'] }
+  packageSources ??= JSON.parse(readFileSync(path.join(distFolder, 'sandbox-packages.json'), 'utf8'))
   // In sloppy mode, a stack trace's call sites would reveal this function, which the realm's nodes share.
-  const body = `'use strict';${JSON.parse(packageSources)[name]}`
+  const body = `'use strict';${packageSources?.[name]}`
   return { body, parameters: ['module', 'exports', 'require', 'process', 'global'] }
 }
 
