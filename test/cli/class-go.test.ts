@@ -3,7 +3,6 @@ import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { buildGo, hasGoToolchain } from '../../lib/runtime/sandbox/go/build.ts'
-import { findBlockedGoroutine } from '../../lib/runtime/sandbox/node-js/go-stacks.ts'
 import { isWindows } from '../support/platform.ts'
 import { gradeClass, gradeEcho, isolations, readTree } from './class-fixtures.ts'
 import { createTempDir } from './workbench.ts'
@@ -78,9 +77,4 @@ describe.skipIf(isWindows || !(await hasGoToolchain()))('Go in a class', { timeo
       typo: expect.stringMatching(/^main\.go:3:15: undefined: x/),
     })
   })
-})
-
-it('locates a blocked goroutine in a build with trimmed paths', () => {
-  const stack = 'goroutine 7 [sync.Mutex.Lock]:\n\tsync/mutex.go:46\n\t/submission/main.go:9'
-  expect(findBlockedGoroutine(stack)).toEqual({ location: 'main.go:9', state: 'sync.Mutex.Lock' })
 })

@@ -1,6 +1,7 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { hasGoToolchain } from '../../lib/runtime/sandbox/go/build.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import { gradeAsJson } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir } from './workbench.ts'
@@ -59,6 +60,17 @@ it('recognizes a second value that overwrites the pending one', async () => {
   const { report } = await gradeProgram('3.2-one-pending-per-neighbor')
   expect(report.mistakes).toMatchObject([{ slug: 'one-pending-per-neighbor' }])
 })
+
+it.skipIf(!(await hasGoToolchain()))(
+  'says that a Go node with a deadlocked retry queue stopped making progress',
+  { timeout: 600_000 },
+  async () => {
+    const source = readFileSync(new URL('regressions/1.5-queue-deadlock.go.txt', import.meta.url), 'utf8')
+    const cwd = createTempDir({ 'main.go': source })
+    const { report } = await gradeAsJson(['1.5', '--file', 'main.go', '--seed', '1'], { cwd })
+    expect(report.mistakes).toMatchObject([{ slug: 'stalled-sender' }])
+  },
+)
 
 it('shows that a node had the refutation before it dropped the member', async () => {
   const { failure } = await gradeProgram('5.1-suspicion-outlives-denial')

@@ -1,6 +1,6 @@
 import { broadcastDifferences, type Challenge, createDifference } from '#challenges'
 import { cite, format, groupBy, type Mistake, pairwise, type Run } from '#checks'
-import { fireAndForget } from '#mistakes'
+import { fireAndForget, stalledSender } from '#mistakes'
 import type { Operation, Value } from '#trace'
 import { findRetryBursts } from './checks.ts'
 
@@ -56,6 +56,7 @@ export const mistakes: Mistake[] = [
       }
     },
   },
+  stalledSender,
   {
     slug: 'gives-up-retrying',
     title: 'Retries stop or become too rare',

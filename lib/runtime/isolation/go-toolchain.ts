@@ -36,7 +36,7 @@ export async function prepareGoToolchain(tempFolder: string): Promise<GoToolchai
   }
   const imports = commonPackages.map((name) => `import _ "${name}"\n`).join('')
   writeFileSync(path.join(folder, 'main.go'), `package main\n${imports}func main() {}\n`)
-  await compileWasm('main.go', folder, path.join(folder, 'main.wasm'), { ...settings, GOCACHE }, env)
+  await compileWasm('main.go', folder, path.join(folder, 'main.wasm'), settings, env)
   mkdirSync(GOMODCACHE, { recursive: true })
   // Debian's GOROOT consists of symlinks.
   const linked = readdirSync(GOROOT, { withFileTypes: true })

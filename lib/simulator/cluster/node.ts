@@ -18,7 +18,7 @@ export type SimContext = {
   onSend(node: SimNode, dest: string, body: Body, size: number): void
   onOversizedMessage(node: SimNode): void
   onTimerSet(node: SimNode, timer: number, incarnation: number, at: Micros): void
-  onLog(node: SimNode, text: string, level?: 'error', frame?: string): void
+  onLog(node: SimNode, text: string, frame?: string): void
   keepsLogs(): boolean
   onError(node: SimNode, failure: UncaughtError): void
   onDrop(reason: 'filter' | 'unhandled'): void
@@ -177,8 +177,8 @@ export class SimNode {
       now: clock,
       uptime: () => toMs(context.now() - startedAt),
       random,
-      log: (text, level, frame) => {
-        if (!this.#observing) context.onLog(this, text, level, frame)
+      log: (text, frame) => {
+        if (!this.#observing) context.onLog(this, text, frame)
       },
       keepsLogs: () => !this.#observing && context.keepsLogs(),
       fail: (failure) => context.onError(this, failure),

@@ -22,7 +22,7 @@ export type NodeHost = {
   uptime(): number
   random(): number
   /** `frame` is the caller's position in the bundle. */
-  log(text: string, level?: 'error', frame?: string): void
+  log(text: string, frame?: string): void
   /** False if the next log would be discarded, so formatting it would be wasted. */
   keepsLogs(): boolean
   fail(failure: UncaughtError): void

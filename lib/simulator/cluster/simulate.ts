@@ -213,9 +213,9 @@ export class Simulation implements SimContext {
 
   readonly keepsLogs = () => this.#budget.keepsLogs
 
-  onLog(node: SimNode, text: string, level?: 'error', frame?: string): void {
+  onLog(node: SimNode, text: string, frame?: string): void {
     const { kept, exceeded } = this.#budget.countLogLine()
-    const details = { ...(level && { level }), ...(frame !== undefined && { frame }) }
+    const details = frame === undefined ? {} : { frame }
     if (kept)
       this.#record({ kind: 'log', node: node.id, text, ...details, ...toCauseField(node.cause?.resolveId()) })
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)

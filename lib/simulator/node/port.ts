@@ -14,7 +14,7 @@ export type NodePort = {
   random(): number
   /** Formats `parts` as `console.log` does, and logs the result. */
   print(...parts: unknown[]): void
-  log(text: string, level?: 'error'): void
+  log(text: string): void
   /** Reports an uncaught error. The stack of `registeredAt` shows where the handler was registered. */
   fail(error: unknown, activity: string, registeredAt?: Error): void
   /** Reports that the current message was rejected by `node.filter` or has no handler. */

@@ -32,11 +32,6 @@ export const initTimeoutMs = 5000
 /** Maelstrom ignores a misaddressed `init_ok`, so a correct one may still follow. */
 const initCorrectionMs = 100
 
-/** Just under the client timeout. */
-const stallTimeoutMs = 4900
-/** Stall timers count toward the program's timer cap. */
-const maxStallTimers = 100
-
 /**
  * Maelstrom allows bodies without a type between nodes. The simulator doesn't, so they are wrapped in this
  * type.
@@ -51,8 +46,6 @@ export type StdioProgram = {
   after(ms: number, task: () => void): void
   /** Returns a hint to append to the `init` timeout error, or an empty string. */
   describeSilence(): string
-  /** Called when a client request is about to time out, so that the runtime can log diagnostics. */
-  onStall?(): void
 }
 
 /**
@@ -67,7 +60,6 @@ export class StdioNode {
   readonly #queued: Message[] = []
   #isReady = false
   #lastMsgId = baseMsgId
-  #stallTimers = 0
   #firstQueryId = 0
   readonly #changes = new ChangeTracker()
   #cachedReplies: object[] = []
@@ -154,18 +146,6 @@ export class StdioNode {
     if (isClient(src)) this.#changes.invalidate()
     const payload = body.type === untyped ? body.body : body
     this.#program.writeLine(unquoteBigIntegers(stringify({ src, dest, body: payload })), body.type)
-    if (isClient(src)) this.#watchForStall(`${src} ${body.msg_id}`)
-  }
-
-  #watchForStall(request: string): void {
-    const { onStall } = this.#program
-    if (onStall === undefined || this.#repliedRequests.has(request) || this.#stallTimers === maxStallTimers)
-      return
-    this.#stallTimers++
-    this.#program.after(stallTimeoutMs, () => {
-      this.#stallTimers--
-      if (!this.#repliedRequests.has(request)) onStall()
-    })
   }
 
   #send({ dest, body }: OutgoingMessage): void {

@@ -29,18 +29,8 @@ export type TraceEvent = { id: number; at: number; cause?: number } & (
   | { kind: 'repeat'; node: string; value: Value; record?: ReplicaRecord }
   /** The observer couldn't read the node's state. */
   | { kind: 'unreadable'; node: string; reason: UnreadableReason; problem: string }
-  /**
-   * `level` marks a diagnostic from the runtime, such as a blocked goroutine. `frame` is the caller's position in the
-   * bundle, which the sandbox replaces with `location` when the run ends.
-   */
-  | {
-      kind: 'log'
-      node: string
-      text: string
-      level?: 'error'
-      frame?: string
-      location?: { file: string; line: number }
-    }
+  /** `frame` is the caller's position in the bundle, which the sandbox replaces with `location` when the run ends. */
+  | { kind: 'log'; node: string; text: string; frame?: string; location?: { file: string; line: number } }
   /** A client's request timed out. */
   | { kind: 'timeout'; message: number; src: string; dest: string }
 )

@@ -6,17 +6,17 @@ import { createTempDir } from '../../cli/workbench.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
-/** Builds with a fake toolchain that fails with `overlayError` if it's given an overlay. */
-async function buildWith(version: string, overlayError: string) {
+/** Builds with a fake toolchain. */
+async function buildWith(version: string) {
   const folder = createTempDir({
     'main.go': '',
     builds: '',
     'lib/wasm/wasm_exec.js': '',
+    'gossip-workbench/keep': '',
     go: `#!/bin/sh
 case "$1 $2" in
   'env -json') echo '{ "GOROOT": "'$PWD'", "GOCACHE": "'$PWD'", "GOVERSION": "${version}" }' ;;
-  'build -overlay') printf 'patched ' >> builds; echo '${overlayError}' >&2; exit 1 ;;
-  'build -o') printf 'plain' >> builds; : > "$3" ;;
+  'build -o') printf 'ran' >> builds; : > "$3" ;;
 esac`,
   })
   chmodSync(path.join(folder, 'go'), 0o755)
@@ -26,19 +26,12 @@ esac`,
 }
 
 describe.skipIf(process.platform === 'win32')('a Go build', () => {
-  it.each([
-    ["a patch doesn't compile", '# syscall/js'],
-    ['Go rejects the overlay', 'go: overlay contains a replacement for a file beneath GOMODCACHE'],
-  ])('uses the unpatched standard library if %s', async (_, error) => {
-    expect(await buildWith('go1.99.0', error)).toEqual(['built', 'patched plain'])
-  })
-
-  it("isn't repeated for an error in the program", async () => {
-    expect(await buildWith('go1.21.0', '# command-line-arguments')).toEqual(['build-error', 'patched'])
+  it('runs with the oldest supported version', async () => {
+    expect(await buildWith('go1.21.0')).toEqual(['built', 'ran'])
   })
 
   it("isn't attempted with a version that the simulator doesn't support", async () => {
-    expect(await buildWith('go1.20.14', '')).toEqual(['build-error', ''])
+    expect(await buildWith('go1.20.14')).toEqual(['build-error', ''])
   })
 })
 

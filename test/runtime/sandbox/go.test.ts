@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import { describeLoggedError } from '../../../lib/grading/checks/requests/logged-error.ts'
 import { bundleProgram } from '../../../lib/runtime/sandbox/bundle.ts'
 import { hasGoToolchain } from '../../../lib/runtime/sandbox/go/build.ts'
 import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
@@ -31,8 +30,10 @@ import (
 	"bufio"
 	"encoding/json"
 	"fmt"
+	"log"
 	"math/rand"
 	"os"
+	"strings"
 	"sync"
 	"time"
 )
@@ -48,6 +49,7 @@ func main() {
 	var id string
 	known := []any{}
 	input := bufio.NewScanner(os.Stdin)
+	input.Buffer(make([]byte, 4<<20), 4<<20)
 	for input.Scan() {
 		var m message
 		if err := json.Unmarshal(input.Bytes(), &m); err != nil {
@@ -75,10 +77,10 @@ func main() {
 		case "process":
 			nanos := []string{fmt.Sprint(startedAt), fmt.Sprint(time.Now().UnixNano()), fmt.Sprint(time.Now().UnixNano())}
 			reply(map[string]any{"type": "process_ok", "pid": os.Getpid(), "nanos": nanos, "mode": os.Getenv("MODE")})
-		case "stall":
-			var mutex sync.RWMutex
-			mutex.Lock()
-			go func() { mutex.RLock() }()
+		case "long":
+			reply(map[string]any{"type": "long_ok", "text": strings.Repeat("€", 50_000)})
+		case "fatal":
+			go log.New(os.Stderr, "", 0).Fatal("no config")
 		case "index":
 			fmt.Println(known[len(known)+3])
 		case "exit":
@@ -159,7 +161,6 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
 
   it.each([
     ['index', 'known[len(known)+3]', /^n1 .*index out of range \[3\] with length 0$/],
-    ['exit', 'os.Exit(3)', /^n1 .*os\.Exit\(3\).*fatal$/],
     ['lock', 'lock.Lock()\n\t\t}', /^n1 .*all goroutines are asleep - deadlock!$/],
   ])('reports the error and line when "%s" crashes it', async (type, snippet, pattern) => {
     const { end } = await run(request(5, 'n1', type))
@@ -167,15 +168,22 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     expect(end).toMatchObject({ kind: 'threw', at: 5, location, error: expect.stringMatching(pattern) })
   })
 
-  it('reports a blocked goroutine while the others keep running', async () => {
-    const trace = await run(request(5, 'n1', 'stall'), read(4950, 'n1', 'c3'))
-    const [stalled, later] = indexTrace(trace).operations.filter(({ client }) => client !== 'c0')
-    const [step] = stalled ? describeLoggedError(trace, stalled) : []
-    expect(trace.events[step?.eventId ?? -1]).toMatchObject({
-      level: 'error',
-      text: expect.stringMatching(`^main.go:${lineOf('mutex.RLock')}:.*sync.RWMutex.RLock`),
-    })
-    expect(later?.reply?.body.type).toBe('read_ok')
+  it.each([
+    ['exit', /^n1 .*code 3.*fatal$/],
+    ['fatal', /^n1 .*code 1.*no config$/],
+  ])('reports the exit code and the last log line after "%s"', async (type, pattern) => {
+    const { end } = await run(request(5, 'n1', type))
+    expect(end).toMatchObject({ kind: 'threw', at: 5, error: expect.stringMatching(pattern) })
+  })
+
+  it("doesn't keep a copy of its 4 MB input buffer for every read", async () => {
+    const trace = await run(...Array.from({ length: 300 }, (_, index) => read(index, 'n1', `c${index + 1}`)))
+    expect(trace.end).toMatchObject({ kind: 'finished' })
+  })
+
+  it('writes a line that takes several writes, which split its characters', async () => {
+    const { operations } = indexTrace(await run(request(5, 'n1', 'long')))
+    expect(operations.at(-1)?.reply?.body.text).toBe('€'.repeat(50_000))
   })
 
   it('reports the location of every compile error', async () => {

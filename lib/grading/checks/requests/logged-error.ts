@@ -17,7 +17,7 @@ export function describeLoggedError(
       event.node === node &&
       event.id > sent.event.id &&
       event.at <= timedOutAt &&
-      (event.level === 'error' || errorPattern.test(event.text)),
+      errorPattern.test(event.text),
   )
   return line === undefined ? [] : [step.event(line, `${node} logged: ${line.text.slice(0, 200)}`)]
 }

@@ -2,7 +2,7 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
-import { mkdir, readdir, readFile } from 'node:fs/promises'
+import { readdir, readFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
@@ -17,12 +17,8 @@ import {
   readCodeFrame,
 } from '../source-location.ts'
 import { encodeGoProgram } from './code.ts'
-import { writeStdlibOverlay } from './stdlib-overlay.ts'
 
 const minGoMinorVersion = 21
-
-/** A patched package doesn't compile, or Go rejects the overlay, as it does for a toolchain in the module cache. */
-const overlayFailure = /^# (os|runtime|syscall|syscall\/js)$|^go: .*overlay/m
 
 /** Compiles the file's package to WebAssembly with the local Go toolchain, which caches its builds. */
 export async function buildGo(file: string): Promise<BundleResult> {
@@ -30,7 +26,7 @@ export async function buildGo(file: string): Promise<BundleResult> {
   try {
     const settings = await readGoSettings(folder, wasmTarget)
     const name = `${createHash('sha256').update(file).digest('hex').slice(0, 16)}.wasm`
-    const output = path.join(getCacheFolder(settings), name)
+    const output = path.join(settings.GOCACHE, 'gossip-workbench', name)
     const code = await compileWasm(await findBuildTarget(file), folder, output, settings, wasmTarget)
     return toBundleResult(file, code, findModuleRoot(folder))
   } catch (error) {
@@ -67,20 +63,13 @@ export async function compileWasm(
       'old-go',
       `The simulator needs Go 1.${minGoMinorVersion} or later, but found ${settings.GOVERSION}. Install a newer version from https://go.dev/dl, or build the program and pass the executable with --bin.`,
     )
-  await mkdir(getCacheFolder(settings), { recursive: true })
-  const overlay = await writeStdlibOverlay(settings.GOROOT, getCacheFolder(settings))
-  await go(['build', '-overlay', overlay, '-o', output, target], cwd, env).catch((error) => {
-    if (!overlayFailure.test(error.stderr ?? '')) throw error
-    return go(['build', '-o', output, target], cwd, env)
-  })
+  await go(['build', '-o', output, target], cwd, env)
   const script = await readFile(
     ['lib', 'misc'].map((top) => path.join(settings.GOROOT, top, 'wasm/wasm_exec.js')).find(existsSync) ?? '',
     'utf8',
   )
   return encodeGoProgram(await readFile(output), script)
 }
-
-const getCacheFolder = ({ GOCACHE }: GoSettings) => path.join(GOCACHE, 'gossip-workbench')
 
 /** Stack frames below `sourceRoot` count as the learner's code. */
 export function toBundleResult(file: string, code: string, sourceRoot: string): BundleResult {

@@ -29,6 +29,29 @@ const emptyFileStats = {
 const createEnoent = () => Object.assign(new Error('a simulated node has no files'), { code: 'ENOENT' })
 export const failWithEnoent = (...args: unknown[]) => (args.at(-1) as Callback)(createEnoent())
 
+/** The capacity of a Linux pipe, and the most that `crypto/rand` requests at once. */
+const maxTransferBytes = 65_536
+const minPooledBytes = 1024
+
+/**
+ * For each read and write, Go creates an array as large as the program's buffer, and holds on to it until its own next
+ * garbage collection. With a 1 MB `bufio` buffer, that would exhaust the memory, so large arrays are capped and reused.
+ * Go handles the resulting short reads and writes.
+ */
+export class TransferBuffers {
+  readonly #free: ArrayBufferLike[] = []
+
+  allocate(length: number): Uint8Array {
+    if (length < minPooledBytes) return new Uint8Array(length)
+    const buffer = this.#free.pop() ?? new ArrayBuffer(maxTransferBytes)
+    return new Uint8Array(buffer, 0, Math.min(length, maxTransferBytes))
+  }
+
+  release({ buffer }: Uint8Array): void {
+    if (buffer.byteLength === maxTransferBytes) this.#free.push(buffer)
+  }
+}
+
 /** Files can't be read, and writes are discarded. */
 export const fsStubs = {
   constants,

@@ -1,6 +1,6 @@
 import type { ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { Utf8Decoder, Utf8Encoder } from '../realm/text-encoding.ts'
-import { type Callback, failWithEnoent, fsStubs } from './go-files.ts'
+import { type Callback, failWithEnoent, fsStubs, TransferBuffers } from './go-files.ts'
 import type { PreciseTime } from './nanosecond-clock.ts'
 
 /** The parts of wasm_exec.js's `Go` class that we use. */
@@ -39,17 +39,18 @@ export class GoMachine {
   #unread: Uint8Array = new Uint8Array()
   /** Set while the program is blocked on stdin. Calling it resumes the program. */
   #pendingRead: (() => void) | undefined
-  #inputArrived = false
-  /** Undefined while a stack dump is pending. */
-  #stacks: string | undefined = ''
+  /** Callbacks of finished writes. Calling one from inside `fs.write` would nest the Go scheduler. */
+  #finishedWrites: (() => void)[] = []
+  #buffers = new TransferBuffers()
+  /** Go has copied from this array by the time that it starts another read. */
+  #lastReadBuffer: Uint8Array | undefined
 
   constructor(program: ProgramFactory, { WebAssembly, module }: WasmContext) {
     const globals = this.#createGlobals(WebAssembly)
     this.#go = new (program({ ...globals, ...clock, globalThis: globals }) as new () => Go)()
     this.#go.exit = (code) => this.#host?.onExit(code)
     const gojs = { ...this.#go.importObject.gojs, 'runtime.walltime': this.#writeWallTime }
-    const imports = { gojs, workbench: this.#inputImports() }
-    this.#instance = new WebAssembly.Instance(module, imports) as Instance
+    this.#instance = new WebAssembly.Instance(module, { gojs }) as Instance
     const bytes = new Uint8Array(this.#instance.exports.mem.buffer)
     const words = new Int32Array(bytes.buffer)
     let used = words.length
@@ -66,6 +67,9 @@ export class GoMachine {
     if (this.#host !== undefined) bytes.fill(0, this.#initialMemory.length).set(this.#initialMemory)
     this.#unread = new Uint8Array()
     this.#pendingRead = undefined
+    this.#finishedWrites = []
+    this.#buffers = new TransferBuffers()
+    this.#lastReadBuffer = undefined
     this.#go._pendingEvent = null
     this.#go._scheduledTimeouts.clear()
     this.#go.env = host.env
@@ -76,18 +80,8 @@ export class GoMachine {
   }
 
   writeStdin(text: string): void {
-    const bytes = encoder.encode(text)
-    this.#unread = this.#unread.length === 0 ? bytes : concatBytes(this.#unread, bytes)
-    this.#step(() => this.#read())
-  }
-
-  /** The stacks of all goroutines. Empty unless one is blocked in the overlay's `ReadInput`. */
-  dumpStacks(): string {
-    if (this.#pendingRead !== this.#wake) return ''
-    this.#stacks = undefined
-    this.#step(this.#wake)
-    this.#stacks ??= ''
-    return this.#stacks
+    this.#unread = concatBytes(this.#unread, encoder.encode(text))
+    this.#step()
   }
 
   /** Replaces the import from wasm_exec.js, which has only millisecond resolution. */
@@ -98,39 +92,13 @@ export class GoMachine {
     results.setInt32(8, (ms % 1000) * 1e6 + nanos, true)
   }
 
-  readonly #wake = () => {
-    if (this.#go.exited) return
-    this.#inputArrived = true
-    this.#go._resume()
-  }
-
-  #read(): void {
-    if (this.#pendingRead === undefined || this.#unread.length === 0) return
-    const wake = this.#pendingRead
+  /** Returns the callback of a read or write that can complete now. */
+  #takeCompletion(): (() => void) | undefined {
+    if (this.#finishedWrites.length > 0) return this.#finishedWrites.shift()
+    if (this.#unread.length === 0) return undefined
+    const read = this.#pendingRead
     this.#pendingRead = undefined
-    wake()
-  }
-
-  /** The fast stdin path from go/stdlib-overlay.ts. An unpatched library calls `fs.read` instead. */
-  #inputImports(): object {
-    const bytesAt = (address: number, length: number) =>
-      new Uint8Array(this.#instance.exports.mem.buffer, address >>> 0, length)
-    return {
-      reportStacks: (address: number, length: number) => {
-        this.#stacks = new Utf8Decoder().decode(bytesAt(address, length))
-      },
-      takeInput: (address: number, length: number) => {
-        if (this.#stacks === undefined) return -1
-        if (this.#unread.length > 0) return this.#consumeInput(bytesAt(address, length))
-        this.#pendingRead = this.#wake
-        return 0
-      },
-      inputArrived: () => {
-        const arrived = this.#inputArrived
-        this.#inputArrived = false
-        return arrived ? 1 : 0
-      },
-    }
+    return read
   }
 
   #consumeInput(buffer: Uint8Array): number {
@@ -140,11 +108,19 @@ export class GoMachine {
     return part.length
   }
 
-  /** Runs `action`. If nothing can wake the program afterward, event 0 makes Go report the deadlock. */
-  #step(action: () => void): void {
+  /**
+   * Runs `action`, then completes reads and writes until all goroutines block. If nothing can wake the program
+   * afterward, event 0 makes Go report the deadlock.
+   */
+  #step(action?: () => void): void {
     const go = this.#go
     try {
-      action()
+      action?.()
+      while (!go.exited) {
+        const complete = this.#takeCompletion()
+        if (complete === undefined) break
+        complete()
+      }
       if (go.exited || this.#pendingRead !== undefined || go._scheduledTimeouts.size > 0) return
       go._pendingEvent = { id: 0 }
       go._resume()
@@ -161,15 +137,17 @@ export class GoMachine {
     const fs = {
       ...fsStubs,
       writeSync,
-      write(
+      write: (
         fd: number,
         bytes: Uint8Array,
-        from: number,
-        length: number,
+        _from: number,
+        _length: number,
         _position: unknown,
         callback: Callback,
-      ) {
-        callback(null, writeSync(fd, bytes.subarray(from, from + length)))
+      ) => {
+        const written = writeSync(fd, bytes)
+        this.#buffers.release(bytes)
+        this.#finishedWrites.push(() => callback(null, written))
       },
       read: (
         fd: number,
@@ -179,12 +157,10 @@ export class GoMachine {
         _position: unknown,
         callback: Callback,
       ) => {
-        if (fd !== 0) callback(null, 0)
-        else {
-          this.#pendingRead = () => callback(null, this.#consumeInput(buffer))
-          // Deferred, because Go is still inside this call.
-          if (this.#unread.length > 0) queueMicrotask(() => this.#step(() => this.#read()))
-        }
+        if (fd !== 0) return callback(null, 0)
+        if (this.#lastReadBuffer) this.#buffers.release(this.#lastReadBuffer)
+        this.#lastReadBuffer = buffer
+        this.#pendingRead = () => callback(null, this.#consumeInput(buffer))
       },
     }
     const getPid = () => this.#host?.pid
@@ -196,7 +172,7 @@ export class GoMachine {
       performance,
       Object,
       Array,
-      Uint8Array,
+      Uint8Array: new Proxy(Uint8Array, { construct: (_, [length]) => this.#buffers.allocate(length) }),
       Date,
       Error,
       Map,
@@ -241,7 +217,8 @@ const clock = {
   Date: { now: () => 1000 + performance.now() },
 }
 
-function concatBytes(first: Uint8Array, second: Uint8Array): Uint8Array {
+export function concatBytes(first: Uint8Array, second: Uint8Array): Uint8Array {
+  if (first.length === 0) return second
   const both = new Uint8Array(first.length + second.length)
   both.set(first)
   both.set(second, first.length)

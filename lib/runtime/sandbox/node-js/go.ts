@@ -5,8 +5,7 @@ import { protocolViolation } from '../../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel, timerLabel } from '../../../simulator/trace/event.ts'
 import type { MessageReceiver, ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { Utf8Decoder } from '../realm/text-encoding.ts'
-import { GoMachine } from './go-machine.ts'
-import { findBlockedGoroutine } from './go-stacks.ts'
+import { concatBytes, GoMachine } from './go-machine.ts'
 import { createNanosecondClock } from './nanosecond-clock.ts'
 import { WritableShim } from './streams.ts'
 
@@ -25,6 +24,8 @@ export function runGo(
   const stderrTail = new Uint8Array(2 * stderrTailBytes)
   let size = 0
   let logLineCount = 0
+  // A write can end in the middle of a character.
+  let undecoded: Uint8Array = new Uint8Array()
   const stdout = new WritableShim(1, (line) => node.handleLine(line))
   const stderr = new WritableShim(2, (line) => logLineCount++ < maxLogLines && port.log(line))
   const machine = wasm.acquireMachine(() => new GoMachine(program, wasm)) as GoMachine
@@ -35,10 +36,6 @@ export function runGo(
     },
     after: (ms, task) => runtime.setTimer(ms, task, false, 'init'),
     describeSilence: () => (machine.isAwaitingInput ? '' : ". It isn't reading stdin"),
-    onStall() {
-      const blocked = findBlockedGoroutine(machine.dumpStacks())
-      if (blocked) port.log(`${blocked.location}: a goroutine is blocked in ${blocked.state}`, 'error')
-    },
   })
   machine.start({
     ...processInfo,
@@ -46,7 +43,10 @@ export function runGo(
     readClock: createNanosecondClock(processInfo.pid, Date.now, 1000 * Math.floor(Math.random() * 500)),
     onWrite(fd, bytes) {
       if (fd === 1) {
-        stdout.write(decoder.decode(bytes))
+        const output = concatBytes(undecoded, bytes)
+        const end = output.findLastIndex((byte) => byte < 0x80) + 1
+        undecoded = output.slice(end)
+        stdout.write(decoder.decode(output.subarray(0, end)))
         return
       }
       if (logLineCount < maxLogLines) stderr.write(decoder.decode(bytes))
@@ -80,6 +80,6 @@ function parseExit(code: number, stderrTail: string): { problem: string; stack: 
   if (reason !== undefined)
     return { problem: `${kind === 'panic' ? 'panicked' : 'crashed'}: ${reason}`, stack }
   const last = log.trim().split('\n').at(-1) ?? ''
-  const summary = stack === '' ? `exited with code ${code}` : `called os.Exit(${code})`
+  const summary = `exited with code ${code}`
   return { problem: last === '' ? summary : `${summary} after logging: ${last}`, stack }
 }

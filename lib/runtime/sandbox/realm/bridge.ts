@@ -38,7 +38,7 @@ export type HostBridge = {
   uptime(): number
   random(): number
   /** `stack` is the stack trace of the call. */
-  log(text: string, level?: 'error', stack?: string): string | undefined
+  log(text: string, stack?: string): string | undefined
   keepsLogs(): boolean
   loadLibrary: LibraryLoader
   fail(activity: string, error: string, stack: string): void

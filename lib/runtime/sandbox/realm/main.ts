@@ -229,9 +229,9 @@ function createPort(
     now: () => callHost(bridge.now),
     random: () => callHost(bridge.random),
     print,
-    log(text, level) {
+    log(text) {
       // Formatting uses built-ins, so a program that replaces them can make `text` any value.
-      const problem = callHost(() => log(`${text}`, level, captureLogSite()))
+      const problem = callHost(() => log(`${text}`, captureLogSite()))
       if (problem !== undefined) throw new ErrorConstructor(problem)
     },
     fail(error, activity, callSite) {

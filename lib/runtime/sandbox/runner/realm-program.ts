@@ -221,8 +221,8 @@ function createBridge(
     now: host.now,
     uptime: host.uptime,
     random: host.random,
-    log: (text, level, stack) =>
-      catchHostError(() => host.log(text, level, stack && (programFrame.exec(stack)?.[0] ?? ''))),
+    log: (text, stack) =>
+      catchHostError(() => host.log(text, stack && (programFrame.exec(stack)?.[0] ?? ''))),
     keepsLogs: host.keepsLogs,
     loadLibrary: realm.loadLibrary,
     fail: (during, error, stack) =>

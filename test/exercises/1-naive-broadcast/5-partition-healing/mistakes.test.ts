@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { limitsRetryRate } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
 import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
+import { stalledSender } from '../../../../lib/grading/checks/mistakes/stalled-sender.ts'
 import { checkAckedValuesAfterHeal } from '../../../../lib/grading/checks/values/convergence-after-heal.ts'
 import { partitionOneWay } from '../../../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
@@ -68,6 +69,42 @@ it('does not report blocks-until-acked if no broadcast ever gets a reply', () =>
     })
   }
   expect(evidence('blocks-until-acked', runPartitioned(main, plan))).toBeUndefined()
+})
+
+describe('a write that arrives after the last retry', () => {
+  const operations = [broadcast(1100, 'n1', 1001, 'c1'), broadcast(4200, 'n1', 1003, 'c2')]
+
+  /** Forwards each value at once. `getDelay` returns the time until the next round of retries, if there is one. */
+  const retryInRounds = (getDelay: (round: number) => number | undefined) => (node: Node) => {
+    const send = (message: Value) => {
+      if (node.id === 'n1') node.send('n2', { type: 'broadcast', message })
+    }
+    const seen = installBroadcastHandlers(node, send)
+    const retry = (round: number) => {
+      seen.forEach(send)
+      const delay = getDelay(round)
+      if (delay !== undefined) node.after(delay, () => retry(round + 1))
+    }
+    retry(0)
+  }
+
+  it('shows a stall if the timer chain has ended', () => {
+    const main = retryInRounds((round) => (round < 4 ? 500 : undefined))
+    expect(detectMistakes(grader, runPartitioned(main, { ...plan, operations }))[0]).toBe('stalled-sender')
+  })
+
+  it('shows no stall if it gets its own retries', () => {
+    const run = runPartitioned(createRetryingProgram(500, 3), { ...plan, operations })
+    expect(detectMistakes(grader, run)).toEqual(['gives-up-retrying'])
+  })
+
+  it('refutes a stall if a slow timer resends it', () => {
+    const run = runPartitioned(
+      retryInRounds(() => 4000),
+      { ...plan, operations },
+    )
+    expect(stalledSender.isRefutedBy?.(run, false)).toBe(true)
+  })
 })
 
 describe('diagnosis does not report', () => {

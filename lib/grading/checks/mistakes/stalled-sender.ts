@@ -1,0 +1,115 @@
+import type { Value } from '../../../simulator/protocol/message.ts'
+import type { EventOf } from '../../../simulator/trace/event.ts'
+import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { cite } from '../evidence.ts'
+import { formatTime, formatValue } from '../format.ts'
+import type { Run } from '../run.ts'
+import { isLost } from '../values/link-traffic.ts'
+import { findValuesInBody } from '../values/values-in-message.ts'
+import type { Mistake } from './mistake.ts'
+
+/** A background loop that is still running sends its pending values within this time. */
+const maxIdleMs = 2500
+
+/** A node's last send of some kind, and a later value that should have caused another. */
+type Stall = { last: SentMessage; ignored: EventOf<'learn'>; text: string }
+
+/**
+ * Silence alone could be a retry limit. That would apply to each value separately, so the proof of a stall is a value
+ * that arrives after the silence began, and doesn't get the treatment that earlier values got.
+ */
+export const stalledSender: Mistake = {
+  slug: 'stalled-sender',
+  title: 'A node stopped making progress',
+  cause:
+    'The loop that sends or resends values is blocked or has ended. Look for a send on a full channel or queue, a wait for a reply without a timeout, or a timer that is canceled or not rescheduled.',
+  fix: 'Check that its send loop never blocks on a full queue or a lost reply, and that it always schedules its next round.',
+  needsExactTiming: true,
+  *evidence(run, finding) {
+    if (finding?.value === undefined || run.trace.end.kind !== 'finished') return
+    for (const [node, learn] of run.replicas.learned(finding.value)) {
+      if (!finding.steps.some((step) => step.kind === 'missing' && step.node === node)) continue
+      const stall = findUnforwardedWrite(run, node) ?? findUnretriedSend(run, node)
+      if (stall) yield cite([learn, stall.last, stall.ignored], stall.text)
+    }
+  },
+  isRefutedBy: (run) => run.nodes.some((node) => retriesAfterPause(run, node)),
+}
+
+function findUnforwardedWrite(run: Run, node: string): Stall | undefined {
+  const sends = run.forwards({ from: node }).filter((sent) => !isAck(run, sent))
+  const last = sends.at(-1)
+  if (!last) return undefined
+  // The node could have marked a peer as dead, but not one whose link never dropped a message.
+  const peers = [...new Set(sends.map(({ event }) => event.dest))].filter(
+    (peer) =>
+      ![...run.messages({ from: node, to: peer }), ...run.messages({ from: peer, to: node })].some(isLost),
+  )
+  const later = findValuesAfter(run, node, last)
+  // Without a timer, the node could be waiting to fill a batch.
+  if (run.triggerOf(last).kind !== 'timer' && later.length < listValues(run, last).length) return undefined
+  const ignored = later.find((learn) => {
+    const { kind, message } = run.triggerOf(learn)
+    return (
+      kind === 'client' &&
+      message.reply !== undefined &&
+      run.messages({ from: node, carrying: learn.value }).length === 0 &&
+      peers.some((peer) => !run.replicas.learned(learn.value).has(peer))
+    )
+  })
+  if (!ignored) return undefined
+  const text = `${node} sent nothing on its own after ${formatTime(last.event.at)}, although it kept answering requests. It stored ${formatValue(ignored.value)} at ${formatTime(ignored.at)} and never forwarded it.`
+  return { last, ignored, text }
+}
+
+function findUnretriedSend(run: Run, node: string): Stall | undefined {
+  const last = findTimerSends(run, node).at(-1)
+  if (!last || listValues(run, last).length === 0) return undefined
+  const arrivals = run.messages({ to: node }).flatMap(({ deliveries }) => deliveries)
+  for (const ignored of findValuesAfter(run, node, last)) {
+    const sent = run.forwards({ from: node, carrying: ignored.value }).at(-1)
+    if (!sent || !isLost(sent) || run.replicas.learned(ignored.value).has(sent.event.dest)) continue
+    const { id, at, dest } = sent.event
+    // The node could have mistaken any message for an ack.
+    if (arrivals.some((arrival) => arrival.id > id && arrival.at < at + maxIdleMs)) continue
+    const text = `${node}'s timers sent nothing after ${formatTime(last.event.at)}, although it kept handling messages. It sent ${formatValue(ignored.value)} to ${dest} at ${formatTime(at)}, and never retried after that message was dropped.`
+    return { last, ignored, text }
+  }
+  return undefined
+}
+
+/** Whether the node's timers went quiet with a lost value pending, and then resent it. Such a node is only slow. */
+function retriesAfterPause(run: Run, node: string): boolean {
+  const sends = findTimerSends(run, node)
+  return sends.some((sent, index) => {
+    const { at, dest } = sent.event
+    if (at - (sends[index - 1]?.event.at ?? 0) <= maxIdleMs) return false
+    return listValues(run, sent).some((value) =>
+      run
+        .messages({ from: node, to: dest, carrying: value })
+        .some((earlier) => isLost(earlier) && earlier.event.at < at - maxIdleMs),
+    )
+  })
+}
+
+/** The values that a node stored after a send, early enough that it had time to pass them on. */
+function findValuesAfter(run: Run, node: string, sent: SentMessage): EventOf<'learn'>[] {
+  return run
+    .events('learn')
+    .filter(
+      (learn) => learn.node === node && learn.at > sent.event.at && learn.at < run.endsAt - 2 * maxIdleMs,
+    )
+}
+
+/** Also recognizes an ack without `in_reply_to`: it goes back to the sender, and carries no other value. */
+function isAck(run: Run, sent: SentMessage): boolean {
+  const { from, body } = run.triggerOf(sent)
+  return from === sent.event.dest && listValues(run, sent).every((value) => containsValue(body, value))
+}
+
+const findTimerSends = (run: Run, node: string) =>
+  run.messages({ from: node }).filter((sent) => run.triggerOf(sent).kind === 'timer')
+
+const listValues = (run: Run, { event }: SentMessage): Value[] => [
+  ...findValuesInBody(event.body, run.replicas.stored),
+]
