@@ -65,13 +65,15 @@ function findUnforwardedWrite(run: Run, node: string): Stall | undefined {
 function findUnretriedSend(run: Run, node: string): Stall | undefined {
   const last = findTimerSends(run, node).at(-1)
   if (!last || listValues(run, last).length === 0) return undefined
-  const arrivals = run.messages({ to: node }).flatMap(({ deliveries }) => deliveries)
   for (const ignored of findValuesAfter(run, node, last)) {
-    const sent = run.forwards({ from: node, carrying: ignored.value }).at(-1)
-    if (!sent || !isLost(sent) || run.replicas.learned(ignored.value).has(sent.event.dest)) continue
-    const { id, at, dest } = sent.event
+    const holders = run.replicas.learned(ignored.value)
+    const sent = run
+      .forwards({ from: node, carrying: ignored.value })
+      .findLast((attempt) => isLost(attempt) && !holders.has(attempt.event.dest))
+    if (!sent) continue
+    const { at, dest } = sent.event
     // The node could have mistaken any message for an ack.
-    if (arrivals.some((arrival) => arrival.id > id && arrival.at < at + maxIdleMs)) continue
+    if (hearsFromPeer(run, node, at)) continue
     const text = `${node}'s timers sent nothing after ${formatTime(last.event.at)}, although it kept handling messages. It sent ${formatValue(ignored.value)} to ${dest} at ${formatTime(at)}, and never retried after that message was dropped.`
     return { last, ignored, text }
   }
@@ -84,12 +86,21 @@ function retriesAfterPause(run: Run, node: string): boolean {
   return sends.some((sent, index) => {
     const { at, dest } = sent.event
     if (at - (sends[index - 1]?.event.at ?? 0) <= maxIdleMs) return false
+    // A message could have unblocked the loop.
+    if (hearsFromPeer(run, node, at - maxIdleMs)) return false
     return listValues(run, sent).some((value) =>
       run
         .messages({ from: node, to: dest, carrying: value })
         .some((earlier) => isLost(earlier) && earlier.event.at < at - maxIdleMs),
     )
   })
+}
+
+/** Whether a peer's message reaches the node within `maxIdleMs` after `from`. */
+function hearsFromPeer(run: Run, node: string, from: number): boolean {
+  return run
+    .messages({ to: node })
+    .some(({ deliveries }) => deliveries.some(({ at }) => at > from && at <= from + maxIdleMs))
 }
 
 /** The values that a node stored after a send, early enough that it had time to pass them on. */

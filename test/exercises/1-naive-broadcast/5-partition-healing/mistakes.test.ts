@@ -74,6 +74,13 @@ it('does not report blocks-until-acked if no broadcast ever gets a reply', () =>
 describe('a write that arrives after the last retry', () => {
   const operations = [broadcast(1100, 'n1', 1001, 'c1'), broadcast(4200, 'n1', 1003, 'c2')]
 
+  function findStalls(main: ProgramMain) {
+    const run = runPartitioned(main, { ...plan, operations })
+    const finding = checkAckedValuesAfterHeal(run, workload, 5000)
+    if (finding.kind !== 'fails') throw new Error('The run should lose a value.')
+    return [...stalledSender.evidence(run, finding)]
+  }
+
   /** Forwards each value at once. `getDelay` returns the time until the next round of retries, if there is one. */
   const retryInRounds = (getDelay: (round: number) => number | undefined) => (node: Node) => {
     const send = (message: Value) => {
@@ -90,12 +97,11 @@ describe('a write that arrives after the last retry', () => {
 
   it('shows a stall if the timer chain has ended', () => {
     const main = retryInRounds((round) => (round < 4 ? 500 : undefined))
-    expect(detectMistakes(grader, runPartitioned(main, { ...plan, operations }))[0]).toBe('stalled-sender')
+    expect(findStalls(main)).toHaveLength(1)
   })
 
   it('shows no stall if it gets its own retries', () => {
-    const run = runPartitioned(createRetryingProgram(500, 3), { ...plan, operations })
-    expect(detectMistakes(grader, run)).toEqual(['gives-up-retrying'])
+    expect(findStalls(createRetryingProgram(500, 3))).toEqual([])
   })
 
   it('refutes a stall if a slow timer resends it', () => {
