@@ -1,6 +1,6 @@
 import { type Challenge, extraRequests, nodeNumbering } from '#challenges'
 import { cite, format, groupBy, type Mistake, type Run } from '#checks'
-import { fireAndForget, neverForwards, noDedup, noTimer, typeCoercion } from '#mistakes'
+import { fireAndForget, neverForwards, noDedup, noTimer, stalledSender, typeCoercion } from '#mistakes'
 import { findWrites } from '#sets'
 import { type SentMessage, type Value, withoutIds } from '#trace'
 import { workload } from './checks.ts'
@@ -55,6 +55,7 @@ export const mistakes: Mistake[] = [
     // Losing an element without a stale ack points to a more general retry bug.
     isRefutedBy: (run, hasFailed) => hasFailed && [...findStaleAcks(run)].length === 0,
   },
+  stalledSender,
   fireAndForget,
   { ...noTimer, reasons: ['value-missing', 'value-late'] },
 ]

@@ -24,6 +24,7 @@ export const stalledSender: Mistake = {
   cause:
     'The loop that sends or resends values is blocked or has ended. Look for a send on a full channel or queue, a wait for a reply without a timeout, or a timer that is canceled or not rescheduled.',
   fix: 'Check that its send loop never blocks on a full queue or a lost reply, and that it always schedules its next round.',
+  exampleTask: '1.5',
   needsExactTiming: true,
   *evidence(run, finding) {
     if (finding?.value === undefined || run.trace.end.kind !== 'finished') return

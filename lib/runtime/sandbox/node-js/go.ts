@@ -79,7 +79,8 @@ function parseExit(code: number, stderrTail: string): { problem: string; stack: 
   const [, kind, reason] = /^(panic|fatal error): (.*)/m.exec(log) ?? []
   if (reason !== undefined)
     return { problem: `${kind === 'panic' ? 'panicked' : 'crashed'}: ${reason}`, stack }
-  const last = log.trim().split('\n').at(-1) ?? ''
+  // `os.Exit` prints no stack trace, so any in the log is about something else.
+  const last = stderrTail.trim().split('\n').at(-1) ?? ''
   const summary = `exited with code ${code}`
-  return { problem: last === '' ? summary : `${summary} after logging: ${last}`, stack }
+  return { problem: last === '' ? summary : `${summary} after logging: ${last}`, stack: '' }
 }
