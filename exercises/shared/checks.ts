@@ -104,13 +104,13 @@ export const trafficStopsAfterLastRequest = ({ withinMs }: { withinMs: number })
     'quiescence',
     `Traffic stops within ${format.time(withinMs)} of the last request`,
     (run) => checkQuiescence(run, withinMs),
-    { modes: ['partial-runs'] },
+    { modes: ['traffic', 'partial-runs'] },
   )
 
 export const sendsOnlyToNeighbors = (options?: CheckOptions) =>
   check('neighbors-only', 'Sends only to neighbors', checkNeighborsOnly, {
     ...options,
-    modes: ['partial-runs'],
+    modes: ['traffic', 'partial-runs'],
   })
 
 /** This ID makes the workbench search the grader's `schedules`, so the star has no rule or scenarios. */

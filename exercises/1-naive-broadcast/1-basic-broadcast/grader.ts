@@ -15,9 +15,10 @@ import {
   trafficStopsAfterLastRequest,
 } from '../../shared/checks.ts'
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
+import { challenge } from '../challenge.ts'
 import { limitsForwards, skipsSender } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { challenge, mistakes } from './mistakes.ts'
+import { mistakes } from './mistakes.ts'
 import { problem, scenarios, script } from './scenarios.ts'
 
 /** Flooding on a reliable network. A forward is any message between nodes other than a reply. */
@@ -38,7 +39,7 @@ export default defineGrader({
     sendsOnlyToNeighbors({ except: ['one-node'] }),
     check('forwards', 'A value costs at most 2E forwards, for E edges', limitsForwards, {
       except: ['one-node'],
-      modes: ['partial-runs'],
+      modes: ['traffic', 'partial-runs'],
     }),
     star('no-echo', 'Never echoes a value to its sender', skipsSender, { except: ['one-node'] }),
   ],

@@ -1,10 +1,3 @@
-import {
-  broadcastDifferences,
-  type Challenge,
-  createDifference,
-  oneWayAcks,
-  periodicGossip,
-} from '#challenges'
 import { cite, format, groupBy, type Mistake } from '#checks'
 import { missingReply, neverForwards, noDedup, typeCoercion } from '#mistakes'
 import { broadcastWorkload as workload } from '#sets'
@@ -82,23 +75,3 @@ export const mistakes: Mistake[] = [
 ]
 
 /** Why a node that was written for Maelstrom may fail this task. */
-export const challenge: Challenge = {
-  name: "Fly.io's challenge 3b",
-  testOptions: '-w broadcast --node-count 5 --time-limit 20 --rate 10',
-  requests: ['topology', 'broadcast', 'read'],
-  differences: [
-    ...broadcastDifferences,
-    periodicGossip,
-    createDifference(
-      'neighbors-only',
-      ['not-a-neighbor'],
-      'The challenge lets a node ignore the topology. This task allows messages only between neighbors.',
-    ),
-    oneWayAcks,
-    createDifference(
-      'message-budget',
-      ['too-many-forwards'],
-      'The challenge has no message budget. This task limits the forwards per value.',
-    ),
-  ],
-}

@@ -10,6 +10,7 @@ import {
   sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
+import { challenge } from '../challenge.ts'
 import { limitsForwards, limitsHops } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -35,11 +36,12 @@ export default defineGrader({
     everyValueReachesEveryNode(workload),
     sendsOnlyToNeighbors(),
     check('forwards', 'A value costs at most n − 1 forwards, for n nodes', usesTree, {
-      modes: ['partial-runs'],
+      modes: ['traffic', 'partial-runs'],
     }),
     star('hops', 'Every value arrives within 2 × radius hops', limitsHops),
   ],
   mistakes,
+  challenge,
   problem,
   debrief,
   schedules,

@@ -44,7 +44,7 @@ export default defineGrader({
       'message-rate',
       'A node sends at most 18 messages in any second, not counting replies',
       limitsForwardRate,
-      { modes: ['partial-runs'] },
+      { modes: ['traffic', 'partial-runs'] },
     ),
     star(
       'idle-traffic',

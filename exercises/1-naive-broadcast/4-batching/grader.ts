@@ -7,6 +7,7 @@ import {
   repliesAsDocumented,
   sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
+import { challenge } from '../challenge.ts'
 import { beatsFloodingBy, flushesInTime, keepsAckedValues, sendsOnlyBatches } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -43,7 +44,7 @@ export default defineGrader({
     check('forwards', 'At 200 values/s, sends at most 1/3 as many messages as a flood', beatsFloodingBy(3), {
       only: ['mesh-5'],
       // In real time, a program that floods causes lag itself.
-      modes: ['partial-runs', 'loose-timing'],
+      modes: ['traffic', 'partial-runs', 'loose-timing'],
     }),
     // A node that skips redundant relays sends only its clients' values, in at most 21 timed batches: 5 × 4 × 21 = 420
     // forwards. A full batch adds 4, but needs ten consecutive values at one node, with probability (1/5)⁹ < 10⁻⁶.
@@ -59,6 +60,7 @@ export default defineGrader({
     star('durability', 'Acknowledged values survive a crash', keepsAckedValues, { only: crashes }),
   ],
   mistakes,
+  challenge,
   problem,
   debrief,
 })

@@ -39,7 +39,7 @@ export default defineGrader({
       'retry-rate',
       'Resends a value or message at most 20 times/s on a partitioned link',
       limitsRetryRate,
-      { modes: ['partial-runs'] },
+      { modes: ['traffic', 'partial-runs'] },
     ),
     star(
       'partition-traffic',

@@ -51,7 +51,7 @@ export default defineGrader({
       'Sends at most 2,000 bytes/s per node while in sync, with 2,000 values',
       limitsIdleTraffic,
       // A shrunk run would barely exceed the limit and understate the problem.
-      { only: ['small-set', 'large-set'], modes: ['no-shrink'] },
+      { only: ['small-set', 'large-set'], modes: ['traffic', 'no-shrink'] },
     ),
     readsOnlyWrittenValues(workload, { except: ['digests'] }),
     star(

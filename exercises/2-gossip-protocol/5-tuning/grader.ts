@@ -33,7 +33,7 @@ export default defineGrader({
     }),
     check('message-cost', 'Costs under 30 messages per request', isCheap, {
       only: ['load'],
-      modes: ['no-shrink', 'partial-runs'],
+      modes: ['traffic', 'no-shrink', 'partial-runs'],
     }),
     check('latency', 'Latency is under 400 ms for the median value, and 600 ms for all', limitsLatency, {
       only: ['load'],

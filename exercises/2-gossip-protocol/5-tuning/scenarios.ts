@@ -105,10 +105,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'load',
     title: 'Twenty-five nodes in a grid with 100 ms latency, at 100 requests/s for 20 seconds.',
-    plan(rng) {
-      const draft = planLoad(rng, { from: 1000, to: 21_000 })
-      return { ...draft, messageBudget: { limit: limits.perOp * draft.operations.length, from: 1000 } }
-    },
+    plan: (rng) => planLoad(rng, { from: 1000, to: 21_000 }),
   },
   generatedScenario({
     seeds: 4,

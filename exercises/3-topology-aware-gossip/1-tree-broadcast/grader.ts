@@ -13,6 +13,7 @@ import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const inClusters: CheckOptions = { except: ['one-node'], modes: ['partial-runs'] }
+const asTraffic: CheckOptions = { ...inClusters, modes: ['traffic', 'partial-runs'] }
 const oneCopy = 'Each node gets exactly one copy of a value, over a tree edge'
 
 /** Broadcast over a tree of the program's choice, which `tree_info` reports. The network is reliable. */
@@ -34,8 +35,8 @@ export default defineGrader({
     check('degree', 'A node has at most 8 neighbors', (run) => checkMaxDegree(run, 8), inClusters),
     check('diameter', 'The diameter is at most 4 · ⌈log₂ n⌉ hops, for n nodes', checkDiameter, inClusters),
     // Two rules, reported as one check. A copy is a value in a message to a peer, except for a reply or a retry.
-    check('copies', oneCopy, sendsOneCopyPerNode, inClusters),
-    check('copies', oneCopy, usesOnlyTreeEdges, inClusters),
+    check('copies', oneCopy, sendsOneCopyPerNode, asTraffic),
+    check('copies', oneCopy, usesOnlyTreeEdges, asTraffic),
     everyValueReachesEveryNode(workload),
     readsOnlyWrittenValues(workload),
   ],

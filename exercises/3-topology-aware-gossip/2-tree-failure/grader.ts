@@ -25,7 +25,7 @@ export default defineGrader({
       'cost',
       'Without failures, a value crosses each tree edge once, and no other link',
       crossesEachEdgeOnce,
-      { only: ['fault-free'], modes: ['exact-timing', 'partial-runs'] },
+      { only: ['fault-free'], modes: ['traffic', 'exact-timing', 'partial-runs'] },
     ),
     check('acks', 'Without failures, a node acks each value from a peer within 500 ms', acksInTime, {
       only: ['fault-free'],

@@ -16,7 +16,7 @@ import { problem, scenarios } from './scenarios.ts'
 
 const faultFree = ['line-3', 'fault-free-25', 'long-values']
 const budget = 'At most 1.5(n − 1) tree messages per value, plus 10/s per node to gossip'
-const budgetOptions: CheckOptions = { only: faultFree, modes: ['no-shrink', 'partial-runs'] }
+const budgetOptions: CheckOptions = { only: faultFree, modes: ['traffic', 'no-shrink', 'partial-runs'] }
 
 /**
  * A tree delivers values quickly, and gossip repairs what loss, partitions and crashes made it miss. Any peer message

@@ -51,7 +51,7 @@ export default defineGrader({
     ),
     check('load', 'Sends at most 5 messages/s per node when there are no faults', limitsLoad, {
       only: ['fault-free'],
-      modes: [...modes, 'partial-runs'],
+      modes: ['traffic', ...modes, 'partial-runs'],
     }),
     star('message-size', 'A message mentions at most 8 nodes', limitsMessageSize, {
       only: ['fault-free', 'crash'],

@@ -9,7 +9,7 @@ export type Challenge = {
   testOptions: string
   /** The request types that Maelstrom sends. */
   requests: string[]
-  /** Only the first difference that explains the failure is reported. */
+  /** Each failure is attributed to the first difference that explains it. */
   differences: Difference[]
 }
 
@@ -21,25 +21,29 @@ export type Difference = {
   explain(run: Run, finding: Violation | undefined, challenge: Challenge): string | undefined
 }
 
-/** The difference that caused a report's first failure, and how to test the node on the original challenge. */
-export type ChallengeDifference = {
-  id: string
+/** The differences that caused a report's failures, and how to test the node on the original challenge. */
+export type ChallengeDifferences = {
   challenge: string
-  message: string
+  rules: { id: string; message: string }[]
   testOptions: string
   /** The program and its arguments, if it was graded with `--bin`. */
   commandLine?: string[]
 }
 
-export function findDifference(
+/** Returns undefined if no difference explains the first failure, because a real bug shouldn't look like one. */
+export function findDifferences(
   challenge: Challenge,
-  run: Run,
-  finding: Violation | undefined,
-): ChallengeDifference | undefined {
-  for (const { id, explain } of challenge.differences) {
-    const message = explain(run, finding, challenge)
-    if (message !== undefined)
-      return { id, challenge: challenge.name, message, testOptions: challenge.testOptions }
-  }
-  return undefined
+  failures: { run: Run; finding?: Violation | undefined }[],
+): ChallengeDifferences | undefined {
+  const causes = failures.map(({ run, finding }) =>
+    challenge.differences
+      .flatMap(({ id, explain }) => {
+        const message = explain(run, finding, challenge)
+        return message === undefined ? [] : { id, message }
+      })
+      .slice(0, 1),
+  )
+  if (!causes[0]?.length) return undefined
+  const rules = [...new Map(causes.flat().map((rule) => [rule.id, rule])).values()]
+  return { challenge: challenge.name, rules, testOptions: challenge.testOptions }
 }

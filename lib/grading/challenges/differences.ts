@@ -67,10 +67,7 @@ const localReads: Difference = {
 export const periodicGossip: Difference = {
   id: 'periodic-gossip',
   explain(run, finding) {
-    const { end } = run.trace
-    const hitCap =
-      finding === undefined && end.kind === 'capped' && (end.cap === 'messages' || end.cap === 'bytes')
-    if (!hitCap && !hasReason(finding, 'traffic-after-deadline', 'message-storm')) return undefined
+    if (!hasReason(finding, 'traffic-after-deadline')) return undefined
     // An echo loop also never stops, but it's a bug in any challenge, and no timer drives it.
     const forwards = run.index.serverMessages.filter(isForward)
     const timed = forwards.filter((sent) => run.triggerOf(sent).kind === 'timer')

@@ -3,7 +3,7 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
 import { findMistake } from './diagnose.ts'
-import { evaluateRun, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
+import { evaluateRun, isOnlyOverBudget, isRequiredFailure, type RunEvaluation } from './evaluate.ts'
 import type { Grader } from './grader.ts'
 
 /** Runs the plans concurrently. */
@@ -19,9 +19,10 @@ const maxUndecided = 3
 const maxConcurrentNodes = 12
 
 /**
- * Yields a trace per plan, up to the first confirmed failure. A correct program can fail in real time by bad luck, so
- * a failing plan is retried alone. A failure is confirmed once the same check has failed twice, at least once without
- * lag that could explain it. Inconclusive plans are skipped, and throw a UserError unless a later failure is confirmed.
+ * Yields a trace per plan, up to the first confirmed failure that isn't just a traffic rule. A correct program can fail
+ * in real time by bad luck, so a failing plan is retried alone. A failure is confirmed once the same check has failed
+ * twice, at least once without lag that could explain it. Inconclusive plans are skipped, and throw a UserError unless
+ * a later failure is confirmed.
  */
 export async function* runAndConfirmFailures(
   grader: Grader,
@@ -29,13 +30,16 @@ export async function* runAndConfirmFailures(
   run: RunPlansInRealTime,
 ): AsyncGenerator<Trace> {
   const undecided: UserError[] = []
+  /** The traffic rules whose failure is confirmed, and needs no more retries. */
+  const exceeded = new Set<string>()
   for (const batch of batchPlans(plans)) {
     const firstAttempts = await run(batch)
     for (const [index, plan] of batch.entries()) {
       const retry = async () => (await run([plan]))[0] as TimedTrace
-      const outcome = await confirmOutcome(grader, firstAttempts[index] as TimedTrace, retry)
+      const outcome = await confirmOutcome(grader, firstAttempts[index] as TimedTrace, retry, exceeded)
       switch (outcome.kind) {
         case 'holds':
+        case 'over-budget':
           yield outcome.trace
           break
         case 'fails':
@@ -46,10 +50,12 @@ export async function* runAndConfirmFailures(
       }
     }
   }
-  if (undecided.length > 0) throw undecided[0]
+  if (undecided.length > 0 && exceeded.size === 0) throw undecided[0]
 }
 
-type Outcome = { kind: 'holds' | 'fails'; trace: Trace } | { kind: 'undecided'; error: UserError }
+type Outcome =
+  | { kind: 'holds' | 'over-budget' | 'fails'; trace: Trace }
+  | { kind: 'undecided'; error: UserError }
 
 /** `failed` lists check IDs. */
 type FailedAttempt = TimedTrace & { evaluation: RunEvaluation; failed: string[] }
@@ -58,6 +64,7 @@ async function confirmOutcome(
   grader: Grader,
   first: TimedTrace,
   retry: () => Promise<TimedTrace>,
+  exceeded: Set<string>,
 ): Promise<Outcome> {
   const attempts: FailedAttempt[] = []
   for (let timed = first; ; timed = await retry()) {
@@ -67,8 +74,13 @@ async function confirmOutcome(
     const evaluation = evaluateRun(grader, new Run(trace))
     const failures = evaluation.findings.filter(isRequiredFailure)
     if (failures.length === 0) return { kind: 'holds', trace }
+    if (failures.every(({ check }) => exceeded.has(check.id))) return { kind: 'over-budget', trace }
     attempts.push({ ...timed, evaluation, failed: failures.map(({ check }) => check.id) })
     const confirmed = findConfirmedFailure(attempts, grader)
+    if (confirmed !== undefined && isOnlyOverBudget(confirmed.evaluation)) {
+      for (const id of confirmed.failed) exceeded.add(id)
+      return { kind: 'over-budget', trace: confirmed.trace }
+    }
     if (confirmed !== undefined) return { kind: 'fails', trace: confirmed.trace }
     if (attempts.length === maxAttempts) {
       const lateMs = Math.round(Math.max(...attempts.map((attempt) => attempt.lateMs.max)))

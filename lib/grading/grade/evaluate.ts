@@ -1,7 +1,7 @@
-import { isStoppedAtBudget } from '../../simulator/trace/event.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
 import { addContextSteps } from '../checks/context-steps.ts'
 import { type Finding, fail, skip, type Violation } from '../checks/finding.ts'
+import { isStorm } from '../checks/network/storms.ts'
 import { afterMalformedReply } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
 import { step } from '../checks/steps.ts'
@@ -119,10 +119,13 @@ export function buildResult(
 
 export function buildFailedResult(check: Check, task: string, { run, finding }: FailingRun): CheckResult {
   const { scenario, seed, shrunkFrom } = run.trace.plan
+  const { actual: measured, expected: limit } = finding
+  const hasNumbers = typeof measured === 'number' && typeof limit === 'number'
   return {
     ...buildResult(check, 'failed', finding.message),
     ...(check.rule !== undefined && { rule: check.rule }),
     ...toFailureDetails(finding),
+    ...(isTrafficRule(check) && { traffic: hasNumbers ? { measured, limit } : {} }),
     scenario,
     seed,
     size: getRunSize(run),
@@ -140,9 +143,15 @@ export function hasFailed({ run, findings }: RunEvaluation): boolean {
   return run.trace.end.kind !== 'finished' || findings.some(isRequiredFailure)
 }
 
-/** Whether the run was stopped at its `messageBudget`, and a failed check reports that. Such an end isn't fatal. */
-export function isOverBudget({ run: { trace }, findings }: RunEvaluation): boolean {
-  return isStoppedAtBudget(trace.end) && findings.some(isRequiredFailure)
+export const isTrafficRule = ({ modes }: Check) => modes.includes('traffic')
+
+/** Whether the run finished and broke traffic rules, but no other required check. A storm is a bug, not a cost. */
+export function isOnlyOverBudget({ run, findings }: RunEvaluation): boolean {
+  const failures = findings.filter(isRequiredFailure)
+  const isCost = ({ check, finding }: (typeof failures)[number]) =>
+    isTrafficRule(check) && finding.kind === 'fails' && !finding.skipsLaterChecks
+  const isOverBudget = failures.length > 0 && failures.every(isCost)
+  return isOverBudget && run.trace.end.kind === 'finished' && !isStorm(run)
 }
 
 /** Smallest first. Ties keep their order, because graders list their simplest scenarios first. */

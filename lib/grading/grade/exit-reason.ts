@@ -16,7 +16,11 @@ import type { Verdict } from './report.ts'
 export type ExitReason = { verdict: Verdict; problem: string; isUnsupported?: true } | undefined
 
 /** `file` is the learner's program. The message falls back to its name if there is no source location. */
-export function getExitReason(end: RunEnd, file: string, { isRealTime = false } = {}): ExitReason {
+export function getExitReason(
+  end: RunEnd,
+  file: string,
+  { isRealTime = false, isStorm = false } = {},
+): ExitReason {
   if (end.kind === 'finished') return undefined
   const name = path.basename(file)
   if (end.kind === 'no-program') return { verdict: 'build-error', problem: `${name} ${end.detail}.` }
@@ -45,7 +49,7 @@ export function getExitReason(end: RunEnd, file: string, { isRealTime = false } 
     case 'capped':
       return {
         verdict: 'budget-exceeded',
-        problem: `${location}: ${describeCap(end.cap, end.limit)}, ${end.node === '' || end.while === '' ? `at ${end.at} ms` : activity}.`,
+        problem: `${location}: ${isStorm ? 'a message storm: ' : ''}${describeCap(end.cap, end.limit)}, ${end.node === '' || end.while === '' ? `at ${end.at} ms` : activity}.`,
       }
   }
 }
@@ -87,9 +91,7 @@ function describeCap(cap: CapName, limit: number): string {
   const max = limit.toLocaleString('en-US')
   switch (cap) {
     case 'messages':
-      return `a message storm: more than ${max} messages were sent in one run`
-    case 'message-budget':
-      return `the nodes exceeded their budget of ${max} messages`
+      return `more than ${max} messages were sent in one run`
     case 'repeats':
       return 'a message storm stalled the simulated clock'
     case 'send-loop':
@@ -97,7 +99,7 @@ function describeCap(cap: CapName, limit: number): string {
     case 'trace-size':
       return `the trace exceeded its memory limit of ${max} MB`
     case 'events':
-      return `a storm of timers and messages: more than ${max} events in one run`
+      return `more than ${max} timers and messages were handled in one run`
     case 'timers':
       return `a timer storm: more than ${max} timers were pending on one node`
     case 'bytes':

@@ -2,9 +2,11 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Task } from '../../course/track/task.ts'
 import { type BuildError, type Bundle, readCodeFrame } from '../../runtime/sandbox/source-location.ts'
-import type { Trace } from '../../simulator/trace/trace.ts'
+import { isStorm } from '../checks/network/storms.ts'
+import type { Run } from '../checks/run.ts'
 import { describeExitContext } from './exit-context.ts'
 import { getExitReason } from './exit-reason.ts'
+import { isHeavyTraffic } from './heavy-traffic.ts'
 import type { Report } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
 
@@ -24,13 +26,17 @@ export function explainBuildError({ message, location, frame }: BuildError, file
 }
 
 export async function explainExit(
-  trace: Trace | undefined,
+  run: Run | undefined,
   bundle: Bundle,
   { task, file }: { task: Task; file: string },
   isRealTime: boolean,
 ): Promise<FatalError | undefined> {
-  const reason = trace && getExitReason(trace.end, file, { isRealTime })
-  if (trace === undefined || reason === undefined) return undefined
+  if (run === undefined) return undefined
+  const { trace } = run
+  const reason = getExitReason(trace.end, file, { isRealTime, isStorm: isStorm(run) })
+  if (reason === undefined) return undefined
+  if (isHeavyTraffic(run))
+    reason.problem += " That's too much traffic to tell whether the program is correct."
   const { plan, end } = trace
   const endedIn = {
     scenario: plan.scenario,

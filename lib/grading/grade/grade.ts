@@ -7,7 +7,8 @@ import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import { toIntegerPlan } from '../../simulator/trace/integer-values.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { findDifference } from '../challenges/challenge.ts'
+import { findDifferences } from '../challenges/challenge.ts'
+import { Run } from '../checks/run.ts'
 import { buildDebrief } from '../lesson/build-debrief.ts'
 import type { PassedPrograms } from '../lesson/lesson.ts'
 import { citeSources } from './cite-sources.ts'
@@ -17,6 +18,7 @@ import { buildFailedResult, type FailingRun, tryOr, uniqueById } from './evaluat
 import { explainBuildError, explainExit } from './fatal-error.ts'
 import type { GradeEvent } from './grade-event.ts'
 import type { Grader } from './grader.ts'
+import { finishHeavyRun, isHeavyTraffic } from './heavy-traffic.ts'
 import { isStdioBundle, toIntegerGrader } from './integer-grader.ts'
 import { type PlannedRun, planRuns } from './planned-runs.ts'
 import type { CheckResult, Report } from './report.ts'
@@ -118,23 +120,41 @@ async function gradeBundle(
 ): Promise<GradeResult> {
   const { task, grader, file, bundled, startedAt, sandbox, now, rerunPlan, onEvent = () => {} } = options
   const collector = new ResultCollector(grader, runs)
+  const judged = new Set<string>()
   if (bundled.kind === 'built') {
     if (rerunPlan !== undefined) onEvent(await rerunAndEvaluate(options, bundled.bundle, rerunPlan))
     const plans = runs.map(({ plan }) => plan)
     let done = 0
     const onTrace = (trace: Trace) => {
+      judged.add(trace.plan.scenario)
       const failed = collector
         .addRun(trace)
         .map((failure) => buildFailedResult(failure.check, task.number, failure.failingRun))
       onEvent({ kind: 'run', done: ++done, runs: runs.length, trace, failed: uniqueById(failed) })
     }
-    // One failure decides the verdict. Each scenario still runs once, so that every check gets a result.
+    // Each scenario runs at least once, so that every check gets a result.
     const scenarioCount = new Set(runs.map(({ scenario }) => scenario)).size
-    const getRunLimit = () => (collector.hasFailedRun ? scenarioCount : runs.length)
-    await sandbox.run(bundled.bundle, plans, onTrace, { getRunLimit })
-    if (collector.fatalTrace === undefined && done >= scenarioCount) collector.cancelRuns(runs.slice(done))
+    const getLimit = () => (collector.isDecided ? scenarioCount : runs.length)
+    // The sandbox stops at a run that hits a cap, so the remaining plans start again after each such run.
+    for (let first = 0; first < getLimit() && collector.fatalRun === undefined; first = done) {
+      const heavy: Run[] = []
+      const receive = (trace: Trace) => {
+        const run = !isRealTime && trace.end.kind === 'capped' && new Run(trace)
+        if (run && isHeavyTraffic(run)) heavy.push(run)
+        else onTrace(trace)
+      }
+      await sandbox.run(bundled.bundle, plans.slice(first), receive, {
+        getRunLimit: () => getLimit() - first,
+      })
+      const [stopped] = heavy
+      if (stopped === undefined) break
+      const trace = (await finishHeavyRun(options, bundled.bundle, stopped)) ?? stopped.trace
+      if (trace.plan.nodes.length < stopped.nodes.length) collector.addReplacedRun(stopped)
+      onTrace(trace)
+    }
+    if (collector.fatalRun === undefined && done >= scenarioCount) collector.cancelRuns(runs.slice(done))
     const failure = collector.selectFailure()
-    if (failure !== undefined && collector.fatalTrace === undefined) {
+    if (failure !== undefined && collector.fatalRun === undefined) {
       const program = bundled.bundle
       let failingRun = shouldShrink ? await shrink(options, program, failure) : failure.failingRun
       // A replay must show the same steps as the report that suggested it.
@@ -147,7 +167,7 @@ async function gradeBundle(
   }
   const fatalError =
     bundled.kind === 'built'
-      ? await explainExit(collector.fatalTrace, bundled.bundle, options, isRealTime)
+      ? await explainExit(collector.fatalRun, bundled.bundle, options, isRealTime)
       : explainBuildError(bundled.problem, file)
   const scenarioResults = collector.results(task.number)
   const hasPassed = bundled.kind === 'built' && fatalError === undefined && !scenarioResults.some(isFailed)
@@ -167,8 +187,13 @@ async function gradeBundle(
   if (shouldCite && bundled.kind === 'built' && trace !== undefined)
     checks = await citeSources(checks, { task: task.number, sandbox, bundle: bundled.bundle, trace })
   const diagnosis = collector.diagnose()
-  const difference =
-    isRealTime || isStdioBundle(bundled) ? explainDifference(options, collector.leadingFailure) : undefined
+  const differences =
+    isRealTime || isStdioBundle(bundled) ? explainDifferences(options, collector.listFailures()) : undefined
+  const isCorrect =
+    !collector.hasMissedGoal &&
+    grader.scenarios.every(({ name, seeds }) => seeds === 0 || judged.has(name)) &&
+    checks.every(({ required, status, notApplicable }) => !required || notApplicable || status !== 'skipped')
+  const { notes } = collector
   const report: Report = {
     task: task.number,
     slug: task.slug,
@@ -183,7 +208,9 @@ async function gradeBundle(
     durationMs: Math.round(now() - startedAt),
     checks,
     mistakes: diagnosis ? [diagnosis] : [],
-    ...(difference && { difference }),
+    ...(differences && { differences }),
+    ...(collector.isOnlyOverBudget && { overBudget: { isCorrect } }),
+    ...(notes.length > 0 && { notes }),
     metrics: collector.metrics,
     ...(collector.measuredRun && { measured: collector.measuredRun }),
   }
@@ -208,13 +235,9 @@ async function gradeBundle(
   }
 }
 
-function explainDifference(
-  { grader: { challenge }, commandLine }: GradeOptions,
-  failure: RunFailure | undefined,
-) {
-  const difference =
-    challenge && failure && tryOr(undefined, () => findDifference(challenge, failure.run, failure.finding))
-  return difference && { ...difference, ...(commandLine && { commandLine }) }
+function explainDifferences({ grader: { challenge }, commandLine }: GradeOptions, failures: RunFailure[]) {
+  const differences = challenge && tryOr(undefined, () => findDifferences(challenge, failures))
+  return differences && { ...differences, ...(commandLine && { commandLine }) }
 }
 
 async function shrink(options: GradeOptions, program: Bundle, failure: FeaturedFailure): Promise<FailingRun> {

@@ -72,6 +72,7 @@ const check = z.object({
   reason: string.optional(),
   value: value.optional(),
   steps: z.array(step).optional(),
+  traffic: z.object({ measured: z.number().optional(), limit: z.number().optional() }).optional(),
   scenario: string.optional(),
   seed: count.optional(),
   shrunkFrom: runSize.optional(),
@@ -138,15 +139,16 @@ export const reportSchema = z.object({
   realTime: z.object({ scenarios: count, of: count, uninjectedFaults }).optional(),
   checks: z.array(check),
   mistakes: z.array(diagnosis),
-  difference: z
+  differences: z
     .object({
-      id: string,
       challenge: string,
-      message: string,
+      rules: z.array(z.object({ id: string, message: string })),
       testOptions: string,
       commandLine: strings.optional(),
     })
     .optional(),
+  overBudget: z.object({ isCorrect: z.boolean() }).optional(),
+  notes: z.array(z.object({ id: z.enum(['endless-retries', 'smaller-runs']), message: string })).optional(),
   metrics: z.record(string, z.number()),
   measured: z.object(run).optional(),
   debrief: debrief.optional(),

@@ -1,7 +1,7 @@
 import type { UnsupportedFault } from '../../runtime/process/unsupported-faults.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
-import type { ChallengeDifference } from '../challenges/challenge.ts'
+import type { ChallengeDifferences } from '../challenges/challenge.ts'
 import type { Step } from '../checks/steps.ts'
 import type { Debrief } from '../lesson/lesson.ts'
 
@@ -39,7 +39,11 @@ export type Report = {
   /** At most one: the likely cause of the fatal error or, without one, of the first failed check. */
   mistakes: Diagnosis[]
   /** Set for a stdin/stdout node whose first failure breaks a rule that the original Maelstrom challenge doesn't have. */
-  difference?: ChallengeDifference
+  differences?: ChallengeDifferences
+  /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every scenario. */
+  overBudget?: { isCorrect: boolean }
+  /** Observations that don't affect the verdict, about a program with no correctness failure. */
+  notes?: { id: 'endless-retries' | 'smaller-runs'; message: string }[]
   metrics: { [name: string]: number }
   /** The run that `metrics` describes. */
   measured?: { scenario: string; seed: number }
@@ -74,6 +78,8 @@ export type CheckResult = {
   reason?: string | undefined
   value?: Value | undefined
   steps?: Step[]
+  /** Set if the failed check is a traffic rule. A rule that counts something has both numbers. */
+  traffic?: { measured?: number; limit?: number }
   /** The smallest failing run. */
   scenario?: string
   seed?: number

@@ -1,6 +1,8 @@
 import { computeMetrics } from '../../simulator/trace/metrics.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { formatList } from '../checks/format.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
+import { describeEndlessRetries } from '../checks/network/endless-retries.ts'
 import { Run } from '../checks/run.ts'
 import { buildDiagnosis, findMistake, type RunFailure } from './diagnose.ts'
 import {
@@ -11,22 +13,27 @@ import {
   type FailingRun,
   findMissedGoal,
   hasFailed,
-  isOverBudget,
+  isOnlyOverBudget,
+  isRequiredFailure,
+  isTrafficRule,
   sortBySize,
   summarizeCheck,
+  tryOr,
   uniqueById,
 } from './evaluate.ts'
 import type { Check, Grader } from './grader.ts'
 import { explainNotApplicable } from './integer-grader.ts'
 import { isGeneratedPlan, type PlannedRun } from './planned-runs.ts'
-import type { CheckResult, Diagnosis } from './report.ts'
+import type { CheckResult, Diagnosis, Report } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
 
 /** The failure that a report leads with, and the mistake that explains it. */
 export type FeaturedFailure = FailedCheck & { mistake: Mistake | undefined }
 
-/** Larger passing runs are discarded to save memory. */
+/** Larger runs are discarded to save memory, unless they're needed to show a failure. */
 const maxKeptEvents = 20_000
+/** How long to keep looking for a correctness failure in a program that is over budget. */
+const maxOverBudgetEvents = 1_000_000
 
 /** Aggregates check results across runs. */
 export class ResultCollector {
@@ -37,13 +44,17 @@ export class ResultCollector {
   /** The runs that the task's debrief reads. */
   readonly debriefRuns: Run[] = []
   #featuredFailure: FeaturedFailure | undefined
-  /** A run that exceeds its message budget is the last one, because the remaining runs would be as expensive. */
   #isOverBudget = false
+  #isIncorrect = false
+  #events = 0
+  #endlessRetries: string | undefined
+  /** The scenarios that had to run with fewer nodes. */
+  readonly #reduced = new Set<string>()
   metrics: { [name: string]: number } = {}
   /** The run that `metrics` describes. */
   measuredRun: { scenario: string; seed: number } | undefined
   /** The first run that crashed, hung or hit a cap. */
-  fatalTrace: Trace | undefined
+  fatalRun: Run | undefined
   /** The first run that missed a coverage goal. It's reported only if nothing else failed. */
   #missedGoal: FailedCheck | undefined
   #featuredTrace: Trace | undefined
@@ -60,8 +71,28 @@ export class ResultCollector {
     )
   }
 
-  get hasFailedRun(): boolean {
-    return this.#runs.failed.length > 0
+  /** Whether further seeds are no longer worth running. Being over budget must not hide a correctness failure. */
+  get isDecided(): boolean {
+    return this.#isIncorrect || (this.#isOverBudget && this.#events > maxOverBudgetEvents)
+  }
+
+  /** Whether traffic rules failed, and nothing else did. */
+  get isOnlyOverBudget(): boolean {
+    return this.#isOverBudget && !this.#isIncorrect
+  }
+
+  get hasMissedGoal(): boolean {
+    return this.#missedGoal !== undefined
+  }
+
+  get notes(): NonNullable<Report['notes']> {
+    const notes: Report['notes'] = []
+    if (this.#endlessRetries) notes.push({ id: 'endless-retries', message: this.#endlessRetries })
+    if (this.#reduced.size > 0) {
+      const message = `Your nodes send too much to simulate ${formatList([...this.#reduced])} at full size, so the checks ran on fewer nodes there.`
+      notes.push({ id: 'smaller-runs', message })
+    }
+    return this.#isIncorrect ? [] : notes
   }
 
   /** Stops expecting these runs, so that checks are judged on the others. */
@@ -72,12 +103,31 @@ export class ResultCollector {
       ).length
   }
 
+  /** Notes that a smaller run will stand in for this one. The traffic rules that it already broke still count. */
+  addReplacedRun(run: Run): void {
+    this.#reduced.add(run.plan.scenario)
+    for (const { check, finding } of evaluateRun(this.#grader, run).findings.filter(isRequiredFailure))
+      if (finding.kind === 'fails' && isTrafficRule(check)) {
+        this.#isOverBudget = true
+        this.#keepFailure(check, { run, finding })
+      }
+  }
+
+  #keepFailure(check: Check, failingRun: FailingRun): void {
+    const { failingRuns } = this.#getTally(check)
+    const isCost = check.isStar || isTrafficRule(check)
+    const isSpare = isCost && failingRuns.length > 0 && failingRun.run.trace.events.length > maxKeptEvents
+    if (!isSpare) failingRuns.push(failingRun)
+  }
+
   /** Evaluates a run and returns the checks that it failed. */
   addRun(trace: Trace): FailedCheck[] {
     const run = new Run(trace)
     const evaluation = evaluateRun(this.#grader, run)
-    if (isOverBudget(evaluation)) this.#isOverBudget = true
-    else if (trace.end.kind !== 'finished') this.fatalTrace ??= trace
+    if (trace.end.kind !== 'finished') this.fatalRun ??= run
+    if (isOnlyOverBudget(evaluation)) this.#isOverBudget = true
+    else if (hasFailed(evaluation)) this.#isIncorrect = true
+    this.#events += trace.events.length
     const failed: FailedCheck[] = []
     for (const { check, finding } of evaluation.findings) {
       const tally = this.#getTally(check)
@@ -85,12 +135,12 @@ export class ResultCollector {
       if (finding.kind === 'skipped') tally.skipReasons.push(finding.skipReason)
       if (finding.kind === 'fails') {
         const failingRun = { run, finding }
-        tally.failingRuns.push(failingRun)
+        this.#keepFailure(check, failingRun)
         failed.push({ check, failingRun })
       }
     }
-    if (hasFailed(evaluation)) this.#runs.failed.push(run)
-    else if (trace.events.length <= maxKeptEvents) this.#runs.passed.push(run)
+    if (trace.events.length <= maxKeptEvents || (this.#isIncorrect && hasFailed(evaluation)))
+      this.#runs[hasFailed(evaluation) ? 'failed' : 'passed'].push(run)
     if (this.#grader.debrief?.scenarios?.includes(trace.plan.scenario)) this.debriefRuns.push(run)
     this.#lastTrace = trace
     if (trace.plan.scenario === this.#grader.featuredScenario && this.#featuredTrace === undefined) {
@@ -98,7 +148,9 @@ export class ResultCollector {
       this.metrics = computeMetrics(run.index, this.#grader.writeType)
       this.measuredRun = { scenario: trace.plan.scenario, seed: trace.plan.seed }
     }
-    if (!this.hasFailedRun) this.#missedGoal ??= findMissedGoal(this.#grader, run)
+    if (this.#isIncorrect) return failed
+    this.#missedGoal ??= findMissedGoal(this.#grader, run)
+    this.#endlessRetries ??= tryOr(undefined, () => describeEndlessRetries(run))
     return failed
   }
 
@@ -122,14 +174,6 @@ export class ResultCollector {
     const hasFailure = this.#featuredFailure !== undefined
     const results = this.#grader.checks.map((check) => {
       const tally = this.#getTally(check)
-      if (this.#isOverBudget)
-        return tally.evaluated === 0
-          ? buildResult(
-              check,
-              'skipped',
-              'Not checked: grading stopped when a run exceeded its message budget.',
-            )
-          : summarizeCheck(check, task, { ...tally, planned: tally.evaluated })
       // If nothing failed, a check that had nothing to test counts as passed.
       return summarizeCheck(check, task, hasFailure ? tally : { ...tally, skipReasons: [] })
     })
@@ -153,25 +197,27 @@ export class ResultCollector {
   }
 
   /**
-   * Call this after the last run. Picks the first required check that failed, and the smallest of its failing runs that
-   * shows a known mistake, or else the smallest. Hand-written runs come first, because they were designed to teach.
+   * Call this after the last run. Picks the first required check that failed, with traffic rules last, and the smallest of
+   * its failing runs that shows a known mistake, or else the smallest. Hand-written runs come first, because they were
+   * designed to teach.
    */
   selectFailure(): FeaturedFailure | undefined {
     const { checks, mistakes } = this.#grader
     const failed = uniqueById(checks)
       .flatMap(({ id }) => checks.filter((part) => part.id === id))
       .filter((other) => !other.isStar && this.#getTally(other).failingRuns.length > 0)
-    const check = failed.find((other) => !explainNotApplicable(this.#grader, other)) ?? failed[0]
+    const broken = failed.filter((other) => !isTrafficRule(other))
+    const check = broken.find((other) => !explainNotApplicable(this.#grader, other)) ?? broken[0] ?? failed[0]
     if (check === undefined) {
       // Not returned, because the shrinker can only reproduce a check's own failures.
-      if (this.#missedGoal && !this.hasFailedRun) this.setFailure({ ...this.#missedGoal, mistake: undefined })
+      if (this.#missedGoal && !this.#isIncorrect) this.setFailure({ ...this.#missedGoal, mistake: undefined })
       return undefined
     }
     const isGenerated = ({ run }: FailingRun) => isGeneratedPlan(this.#grader, run.trace.plan)
     const failingRuns = sortBySize(this.#getTally(check).failingRuns).sort(
       (a, b) => Number(isGenerated(a)) - Number(isGenerated(b)),
     )
-    const found = this.fatalTrace ? undefined : findMistake(mistakes, failingRuns, this.#runs)
+    const found = this.fatalRun ? undefined : findMistake(mistakes, failingRuns, this.#runs)
     const failingRun = found?.failure ?? (failingRuns[0] as FailingRun)
     return this.setFailure({ check, failingRun, mistake: found?.mistake })
   }
@@ -183,14 +229,17 @@ export class ResultCollector {
     return failure
   }
 
-  /** The failure that the report leads with. A fatal error takes the place of the first failed check. */
-  get leadingFailure(): RunFailure | undefined {
-    return this.#fatalRun ? { run: this.#fatalRun } : this.#featuredFailure?.failingRun
+  /** A counterexample of each failed check, after the failure that the report leads with, which may be a fatal error. */
+  listFailures(): RunFailure[] {
+    const leading = this.fatalRun ? { run: this.fatalRun } : this.#featuredFailure?.failingRun
+    const required = this.#grader.checks.filter(({ isStar }) => !isStar)
+    const others = required.flatMap((check) => sortBySize(this.#getTally(check).failingRuns).slice(0, 1))
+    return leading ? [leading, ...others] : []
   }
 
   /** Looks for a known mistake that explains the leading failure. */
   diagnose(): Diagnosis | undefined {
-    const fatalRun = this.#fatalRun
+    const { fatalRun } = this
     if (fatalRun !== undefined) {
       const found = findMistake(this.#grader.mistakes, [{ run: fatalRun }], this.#runs)
       return found && buildDiagnosis(found.mistake, found.failure)
@@ -202,7 +251,10 @@ export class ResultCollector {
   /** The most useful run to display. */
   featuredRun(): Trace | undefined {
     return (
-      this.fatalTrace ?? this.#featuredFailure?.failingRun.run.trace ?? this.#featuredTrace ?? this.#lastTrace
+      this.fatalRun?.trace ??
+      this.#featuredFailure?.failingRun.run.trace ??
+      this.#featuredTrace ??
+      this.#lastTrace
     )
   }
 
@@ -216,10 +268,6 @@ export class ResultCollector {
       byId.set(runIdForPlan(task, trace.plan), trace)
     }
     return [...byId].map(([id, trace]) => ({ id, trace }))
-  }
-
-  get #fatalRun(): Run | undefined {
-    return this.#runs.failed.find(({ trace }) => trace === this.fatalTrace)
   }
 
   #getTally(check: Check): CheckTally {

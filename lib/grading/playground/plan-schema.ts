@@ -148,7 +148,6 @@ function createPlanSchema(nodes: string[]) {
     chart: chart.optional(),
     contract: z.record(label, z.record(label, z.enum(fieldKindNames))),
     caps: caps.partial().optional(),
-    messageBudget: z.strictObject({ limit: z.number().min(0), from: time }).optional(),
   } satisfies Record<keyof Plan, z.ZodType>)
 }
 

@@ -6,6 +6,7 @@ import type { Value } from '../../simulator/protocol/message.ts'
 import { observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace, type ValueReplicas } from '../../simulator/trace/trace-index.ts'
+import { Run } from '../checks/run.ts'
 import { explainBuildError, explainExit, type FatalError } from '../grade/fatal-error.ts'
 import { runBundle } from '../grade/run-plans.ts'
 
@@ -35,7 +36,7 @@ export async function replayPlan(
     return { outcome: { kind: 'error', error: explainBuildError(bundled.problem, program.file) } }
   const { bundle } = bundled
   const [trace] = (await runBundle(sandbox, bundle, [plan])) as [Trace]
-  const error = await explainExit(trace, bundle, program, false)
+  const error = await explainExit(new Run(trace), bundle, program, false)
   return { outcome: error ? { kind: 'error', error } : compareReplicas(trace), featuredRun: trace, bundle }
 }
 

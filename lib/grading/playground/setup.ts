@@ -58,13 +58,12 @@ export function createPlaygroundPlan(
   return { ...plan, operations: copySetupRequests(featured, nodes) }
 }
 
-/** Turns a graded run's plan into a live plan that behaves the same, and lifts its caps and message budget. */
+/** Turns a graded run's plan into a live plan that behaves the same, and lifts its caps. */
 export function preparePlanForPlayground(plan: Plan): Plan {
-  const { messageBudget: _, ...live } = truncatePlan(plan, plan.until)
   const caps = { ...plan.caps }
   for (const cap of Object.keys(playgroundCaps) as (keyof typeof playgroundCaps)[])
     caps[cap] = Math.max(caps[cap] ?? 0, playgroundCaps[cap])
-  return { ...live, caps }
+  return { ...truncatePlan(plan, plan.until), caps }
 }
 
 function createGrid(count: number) {

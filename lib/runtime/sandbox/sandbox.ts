@@ -92,12 +92,8 @@ export class Sandbox {
         limit = Math.min(limit, getRunLimit?.() ?? limit)
       }
     }
-    const enqueue = () => this.#semaphore.run(priority, runNext)
-    // A program that exceeds a message budget makes the later runs expensive too, so they wait for that outcome.
-    const eagerCount = plans.findIndex(({ messageBudget }) => messageBudget !== undefined) + 1 || plans.length
     // Queue plans up front, so that lower-priority callers can't get in between them.
-    const eager = plans.slice(0, eagerCount).map(enqueue)
-    const deferred = plans.slice(eagerCount).map(() => Promise.all(eager).then(enqueue))
+    const queued = plans.map(() => this.#semaphore.run(priority, runNext))
     const reportAfter = async (running: Promise<void>) => {
       await running
       // Yield, so that the runner starts its next run while this trace is checked.
@@ -105,7 +101,7 @@ export class Sandbox {
       if (!this.#closed) reportTraces()
     }
     try {
-      await Promise.all([...eager, ...deferred].map(reportAfter))
+      await Promise.all(queued.map(reportAfter))
     } catch (error) {
       limit = 0
       throw this.#closed ? new Error(closedMessage) : error

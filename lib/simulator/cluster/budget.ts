@@ -1,5 +1,5 @@
 import type { CapName } from '../trace/event.ts'
-import { defaultCaps, type MessageBudget, type Plan, type ResourceCaps } from '../trace/plan.ts'
+import { defaultCaps, type Plan, type ResourceCaps } from '../trace/plan.ts'
 import type { Observation } from './observer.ts'
 
 const bytesPerObservation = 64
@@ -9,16 +9,13 @@ export type ExceededCap = { cap: CapName; limit: number }
 /** Tracks a run's resource usage. Each method reports the cap that was exceeded, if any. */
 export class ResourceBudget {
   readonly #caps: ResourceCaps
-  readonly #messageBudget: MessageBudget | undefined
   #messages = 0
-  #budgetedMessages = 0
   #events = 0
   #bytes = 0
   #logLines = 0
   #observedBytes = 0
 
-  constructor({ caps, messageBudget }: Pick<Plan, 'caps' | 'messageBudget'>) {
-    this.#messageBudget = messageBudget
+  constructor({ caps }: Pick<Plan, 'caps'>) {
     this.#caps = { ...defaultCaps, ...caps }
   }
 
@@ -34,19 +31,12 @@ export class ResourceBudget {
     return checkCap('events', ++this.#events, this.#caps.events)
   }
 
-  countMessage(bytes: number, isToNode: boolean, atMs: number): ExceededCap | undefined {
+  countMessage(bytes: number): ExceededCap | undefined {
     this.#bytes += bytes
     return (
       checkCap('messages', ++this.#messages, this.#caps.messages) ??
-      checkCap('bytes', this.#bytes, this.#caps.bytes) ??
-      (isToNode ? this.#spendMessageBudget(atMs) : undefined)
+      checkCap('bytes', this.#bytes, this.#caps.bytes)
     )
-  }
-
-  #spendMessageBudget(atMs: number): ExceededCap | undefined {
-    const budget = this.#messageBudget
-    if (budget === undefined || atMs < budget.from) return undefined
-    return checkCap('message-budget', ++this.#budgetedMessages, budget.limit)
   }
 
   /** One step can change any number of values without sending a message, so no other cap limits these events. */

@@ -197,7 +197,7 @@ export class Simulation implements SimContext {
   onSend(node: SimNode, dest: string, body: Body, size: number): void {
     if (this.#end !== undefined) throw new RunAborted()
     this.#dispatch({ src: node.id, dest, body }, node.cause?.resolveId())
-    const exceeded = this.#budget.countMessage(size, this.#nodes.has(dest), this.#nowMs)
+    const exceeded = this.#budget.countMessage(size)
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
 

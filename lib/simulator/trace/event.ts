@@ -82,11 +82,6 @@ export type RunEnd =
   | ({ kind: 'stuck' } & AbnormalExit)
   | ({ kind: 'out-of-memory'; limitMb: number } & AbnormalExit)
 
-/** Whether the plan's `messageBudget` ended the run. That is a failed cost check, not a crash. */
-export function isStoppedAtBudget(end: RunEnd): boolean {
-  return end.kind === 'capped' && end.cap === 'message-budget'
-}
-
 /** `node` is empty if no single node is responsible. `while` says what it was running; see the labels below. */
 export type AbnormalExit = { at: number; node: string; while: string } & ExitSite
 
@@ -109,7 +104,6 @@ export const unsupportedFeatureLabel = 'an unsupported feature'
 
 export type CapName =
   | 'messages'
-  | 'message-budget'
   | 'repeats'
   | 'send-loop'
   | 'trace-size'

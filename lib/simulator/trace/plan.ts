@@ -54,14 +54,7 @@ export type Plan = {
   chart?: ChartConfig
   contract: Contract
   caps?: Partial<ResourceCaps>
-  messageBudget?: MessageBudget
 }
-
-/**
- * Stops the run once nodes have sent each other more than `limit` messages since `from`, because a cost check is then
- * certain to fail. That check must accept partial runs. Its failure is reported instead of a fatal error.
- */
-export type MessageBudget = { limit: number; from: number }
 
 export type PlanDraft = Omit<Plan, 'scenario' | 'seed'>
 

@@ -21,7 +21,7 @@ type CardProps = { report: Report; fileArg?: string | undefined }
 const findFeaturedCheck = (report: Report) => (report.problem === '' ? failedChecks(report)[0] : undefined)
 
 export function VerdictCard({ report, fileArg }: CardProps) {
-  const { problem, frame, endedIn, stars, debrief, mistakes, difference } = report
+  const { problem, frame, endedIn, stars, debrief, mistakes, differences, overBudget, notes } = report
   const hasPassed = report.verdict === 'passed'
   const check = findFeaturedCheck(report)
   const replay = check?.replay ?? endedIn?.replay
@@ -42,15 +42,22 @@ export function VerdictCard({ report, fileArg }: CardProps) {
           {frame && <pre className="frame">{frame}</pre>}
           {check && <CheckContext check={check} />}
           {replay && <Command label="Replay it" command={formatReplayCommand(replay, fileArg)} />}
-          {difference && (
+          {overBudget &&
+            failedChecks(report)
+              .slice(1)
+              .map(({ id, name, message }) => <Remark key={id} label={name} text={message} />)}
+          {notes?.map(({ id, message }) => (
+            <Remark key={id} label="Note" text={message} />
+          ))}
+          {differences && (
             <>
-              <p>
-                <strong>{`Differs from ${difference.challenge}: `}</strong>
-                <Text>{difference.message}</Text>
-              </p>
+              <Remark
+                label={`Differs from ${differences.challenge}`}
+                text={differences.rules.map(({ message }) => message).join(' ')}
+              />
               <Command
                 label="Test the original"
-                command={formatChallengeCommand(difference, fileArg ?? report.file)}
+                command={formatChallengeCommand(differences, fileArg ?? report.file)}
               />
             </>
           )}
@@ -72,11 +79,17 @@ function Findings({ findings: { summary, table, limitation } }: { findings: Debr
         <Text>{summary}</Text>
       </p>
       <pre className="frame">{lines.join('\n')}</pre>
-      <p>
-        <strong>Still breaks: </strong>
-        <Text>{limitation}</Text>
-      </p>
+      <Remark label="Still breaks" text={limitation} />
     </>
+  )
+}
+
+function Remark({ label, text }: { label: string; text: string }) {
+  return (
+    <p>
+      <strong>{`${label}: `}</strong>
+      <Text>{text}</Text>
+    </p>
   )
 }
 

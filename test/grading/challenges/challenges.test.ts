@@ -181,7 +181,7 @@ describe('the difference from the original challenge', () => {
       'on.add = on.merge = (body, reply) => reply(); on.read = (body, reply) => reply({ value: seen })',
     ],
   ])('is %s in %s, scenario %s', async (id, task, scenario, changes) => {
-    expect((await gradeOn(task, [scenario], changes)).difference?.id).toBe(id)
+    expect((await gradeOn(task, [scenario], changes)).differences?.rules[0]?.id).toBe(id)
   })
 
   it.each([
@@ -204,9 +204,9 @@ describe('the difference from the original challenge', () => {
       }`,
     ],
   ])('is absent for a node that %s', async (_, task, scenario, changes) => {
-    const { verdict, difference } = await gradeOn(task, [scenario], changes)
+    const { verdict, differences } = await gradeOn(task, [scenario], changes)
     expect(verdict).not.toBe('passed')
-    expect(difference).toBeUndefined()
+    expect(differences).toBeUndefined()
   })
 
   it('is absent for a program that uses the node API', async () => {
@@ -215,7 +215,7 @@ describe('the difference from the original challenge', () => {
     const runs = planRuns(options.grader, 1).slice(0, 2)
     const { report } = await gradeRuns({ ...options, file }, runs, { shouldShrink: false, shouldCite: false })
     expect(report.checks.map(({ reason }) => reason)).toContain('not-a-neighbor')
-    expect(report.difference).toBeUndefined()
+    expect(report.differences).toBeUndefined()
   })
 
   it.each([
@@ -223,9 +223,8 @@ describe('the difference from the original challenge', () => {
     [['python3', '-u', 'node.py'], '--bin python3 -- -u node.py'],
   ])('suggests a test command for the command line %j', (commandLine, expected) => {
     const difference = {
-      id: '',
       challenge: '',
-      message: '',
+      rules: [],
       testOptions: '-w broadcast',
       ...(commandLine && { commandLine }),
     }

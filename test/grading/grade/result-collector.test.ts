@@ -45,7 +45,7 @@ describe('ResultCollector', () => {
 
   it('records the run that ended abnormally', () => {
     const storm = runLargeScenario(noDedup)
-    expect(collect([storm]).fatalTrace).toBe(storm.trace)
+    expect(collect([storm]).fatalRun?.trace).toBe(storm.trace)
   })
 
   it('fails a run that a check and a detector throw on', () => {

@@ -1,15 +1,18 @@
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { type Finding, fail, holds } from '../finding.ts'
+import { type Finding, fail, holds, skip } from '../finding.ts'
 import { formatOccurrences, formatTime, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
+import { isStorm } from './storms.ts'
 
 /** Fails if nodes still send each other messages more than `quietAfterMs` after the last client request. */
-export function checkQuiescence({ trace: { end }, index }: Run, quietAfterMs: number): Finding {
-  const { serverMessages, operations } = index
+export function checkQuiescence(run: Run, quietAfterMs: number): Finding {
+  const { end } = run.trace
+  const { serverMessages, operations, lastInvokedAt } = run.index
   const lastRequest = operations.at(-1)
-  if (end.kind === 'capped' && (end.cap === 'messages' || end.cap === 'bytes')) {
+  if (end.kind === 'capped') {
+    if (!isStorm(run)) return skip('the run was stopped early')
     const requests = operations.filter(({ client }) => client !== harnessClientId).length
     return fail({
       reason: 'message-storm',
@@ -19,7 +22,7 @@ export function checkQuiescence({ trace: { end }, index }: Run, quietAfterMs: nu
       steps: [lastRequest && step.requested(lastRequest), describeBusiestLink(serverMessages)],
     })
   }
-  const deadline = index.lastInvokedAt + quietAfterMs
+  const deadline = lastInvokedAt + quietAfterMs
   const late = serverMessages.filter(({ event }) => event.at > deadline)
   const [first] = late
   if (first === undefined) return holds
@@ -27,6 +30,7 @@ export function checkQuiescence({ trace: { end }, index }: Run, quietAfterMs: nu
     reason: 'traffic-after-deadline',
     message: `Traffic should stop ${formatTime(quietAfterMs)} after the last request, but the nodes sent ${pluralize(late.length, 'more message')}.`,
     at: first.event.at,
+    expected: 0,
     actual: late.length,
     steps: [lastRequest && step.requested(lastRequest), step.sent(first), describeBusiestLink(late)],
   })

@@ -1,6 +1,5 @@
 import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
 import type { CheckResult } from '../../../grading/grade/report.ts'
-import { isStoppedAtBudget } from '../../../simulator/trace/event.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import {
   type CodeAction,
@@ -154,7 +153,7 @@ type EventOf<Kind> = Extract<GradeEvent, { kind: Kind }>
 
 function recordRun(run: RunState, { trace, failed, runs }: EventOf<'run'>): RunState {
   const { scenario, seed } = trace.plan
-  const crashed = trace.end.kind !== 'finished' && !isStoppedAtBudget(trace.end)
+  const crashed = trace.end.kind !== 'finished'
   const eventCount = run.completed.reduce(
     (sum, other) => sum + (other.trace?.events.length ?? 0),
     trace.events.length,

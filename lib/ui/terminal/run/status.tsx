@@ -1,8 +1,7 @@
 import { Box, Text } from 'ink'
-import { isStoppedAtBudget } from '../../../simulator/trace/event.ts'
 import { formatProblemProgram } from '../../text/problem-text.ts'
 import { formatFailureCount } from '../../text/report/check-text.ts'
-import { formatVerdictLabel } from '../../text/report/verdict-label.ts'
+import { formatBudgetLabel, formatVerdictLabel } from '../../text/report/verdict-label.ts'
 import { pluralize } from '../../text/text.ts'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { type Theme, useTheme } from '../hooks/use-theme.ts'
@@ -22,10 +21,11 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
     const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]
     return paint('accent', `${spinner} ${isShrinking(run) ? 'shrinking (any key skips)' : 'grading'}`)
   }
-  const { verdict, stars, checks, isStub } = outcome.report
+  const { verdict, stars, checks, isStub, overBudget } = outcome.report
   if (isStub) return paint('strong', 'not started')
   if (verdict === 'passed')
     return `${paint('fresh', `${symbols.passed} passed`)} ${paint('star', symbols.star.repeat(stars))}`.trim()
+  if (overBudget) return paint('strong', paint('warn', `${symbols.failed} ${formatBudgetLabel(overBudget)}`))
   const label =
     verdict === 'violated'
       ? formatFailureCount({ checks }, { isShort: columns < minLongStatusColumns })
@@ -64,7 +64,7 @@ export function RerunLine({ run: { rerun, previous, completed } }: { run: RunSta
   const { paint, symbols } = useTheme()
   if (!rerun) return null
   const describe = () => {
-    if (rerun.network.trace.end.kind !== 'finished' && !isStoppedAtBudget(rerun.network.trace.end))
+    if (rerun.network.trace.end.kind !== 'finished')
       return paint('bad', `${symbols.failed} The last failing run ends with an error.`)
     if (rerun.explanation) {
       const isSameCheck = rerun.explanation.check.id === previous?.explanation?.check.id

@@ -29,6 +29,7 @@ export function CheckList({ checks, report }: CheckListProps) {
 export function summarizeChecks(report: Report | undefined, { paint, symbols }: Theme): string {
   if (!report) return 'not graded yet'
   if (report.verdict === 'passed') return paint('good', `${symbols.passed} passed`)
+  if (report.overBudget) return paint('warn', `${symbols.failed} over budget`)
   const required = report.checks.filter((check) => check.required)
   const failed = required.filter(({ status }) => status === 'failed')
   const problem = report.verdict === 'build-error' ? 'build failed' : 'program crashed'

@@ -10,7 +10,7 @@ import {
   type ReportRenderOptions,
   renderSteps,
 } from './check-text.ts'
-import { renderDebrief } from './debrief-text.ts'
+import { renderDebrief, renderNotes } from './debrief-text.ts'
 import { renderDifference } from './difference-text.ts'
 import { renderHeader, renderProblem, renderRealTimeNote, renderVerdict } from './report-text.ts'
 
@@ -27,7 +27,7 @@ export function renderBriefReport(report: Report, style: ReportRenderOptions & {
   const sections = report.verdict === 'passed' ? [renderTally(report, style)] : renderFailure(report, style)
   return [
     ...renderHeader(report, style),
-    ...sections.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])),
+    ...[...sections, renderNotes(report, style)].flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])),
   ]
 }
 
@@ -42,7 +42,8 @@ function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
   // A fatal error takes the place of the first failed check.
   const [first] = report.problem === '' ? failedChecks(report) : []
   const others = report.checks.filter((check) => check.status === 'failed' && check !== first)
-  const summary = [...others.flatMap((check) => renderTitle(check, style)), ...renderTally(report, style)]
+  const renderOther = report.overBudget ? renderFinding : renderTitle
+  const summary = [...others.flatMap((check) => renderOther(check, style)), ...renderTally(report, style)]
   const [mistake] = report.mistakes
   if (first === undefined)
     return [

@@ -26,9 +26,10 @@ export function renderCheck(check: CheckResult, style: ReportRenderOptions): str
   return [...wrapIndented(prefix, name, width), ...renderDetails(check, style)]
 }
 
-/** Excludes stars, which can't fail a task. */
+/** Excludes stars, which can't fail a task. Traffic rules come last, because correctness matters more. */
 export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] {
-  return checks.filter(({ required, status }) => required && status === 'failed')
+  const failed = checks.filter(({ required, status }) => required && status === 'failed')
+  return [...failed.filter(({ traffic }) => !traffic), ...failed.filter(({ traffic }) => traffic)]
 }
 
 /** For example, "1 of 7 checks failed". The total excludes stars, and `isShort` omits it if that needs saying. */

@@ -19,10 +19,15 @@ export function renderDebrief(
 ): string[] {
   return fitSections(maxDebriefLines, (hasDetails) => [
     verdict,
+    renderNotes(report, style),
     ...renderFindings(debrief, style),
     renderMissedStars(report, hasDetails, style),
     renderLinks(report, debrief, style),
   ])
+}
+
+export function renderNotes({ notes = [] }: Report, { width, paint }: RenderOptions): string[] {
+  return notes.flatMap(({ message }) => wrap(`${paint('warn', 'Note:')} ${sanitize(message)}`, width))
 }
 
 /** The details of missed stars must leave room for this many blank lines. */

@@ -1,26 +1,26 @@
-import type { ChallengeDifference } from '../../../grading/challenges/challenge.ts'
+import type { ChallengeDifferences } from '../../../grading/challenges/challenge.ts'
 import type { Report } from '../../../grading/grade/report.ts'
 import { quoteForShell } from '../../../simulator/protocol/quote-for-shell.ts'
 import { renderSuggestedCommand } from '../suggested-command.ts'
-import { formatPath, sanitize, wrap } from '../text.ts'
+import { formatPath, sanitize, wrap, wrapIndented } from '../text.ts'
 import type { ReportRenderOptions } from './check-text.ts'
 
-/** Tells the author of a Maelstrom node that it broke a rule that the original challenge doesn't have. */
+/** Tells the author of a Maelstrom node that it broke rules that the original challenge doesn't have. */
 export function renderDifference(
-  { difference, file }: Report,
+  { differences, file }: Report,
   style: ReportRenderOptions & { base?: string },
 ): string[] {
-  if (difference === undefined) return []
+  if (differences === undefined) return []
   const program = style.fileArg ?? (style.base === undefined ? file : formatPath(file, style.base))
-  const label = style.paint('warn', `Differs from ${difference.challenge}:`)
   return [
-    ...wrap(`${label} ${sanitize(difference.message)}`, style.width),
-    ...renderSuggestedCommand('Test the original:', formatChallengeCommand(difference, program), style),
+    ...wrap(style.paint('warn', `Differs from ${differences.challenge}:`), style.width),
+    ...differences.rules.flatMap(({ message }) => wrapIndented('- ', sanitize(message), style.width)),
+    ...renderSuggestedCommand('Test the original:', formatChallengeCommand(differences, program), style),
   ]
 }
 
 export function formatChallengeCommand(
-  { testOptions, commandLine }: ChallengeDifference,
+  { testOptions, commandLine }: ChallengeDifferences,
   file: string,
 ): string {
   const [program = file, ...args] = commandLine ?? []

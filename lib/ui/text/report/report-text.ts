@@ -22,7 +22,7 @@ import {
   type ReportRenderOptions,
   renderCheck,
 } from './check-text.ts'
-import { renderFindings } from './debrief-text.ts'
+import { renderFindings, renderNotes } from './debrief-text.ts'
 import { renderDifference } from './difference-text.ts'
 import { renderUninjectedFaults } from './uninjected-faults.ts'
 
@@ -69,6 +69,7 @@ export function renderReportDetails(report: Report, style: ReportRenderOptions):
     ...failed.map((check) => renderCheck(check, style)),
     ...report.mistakes.map((mistake) => renderDiagnosis(mistake, style)),
     renderDifference(report, style),
+    renderNotes(report, style),
     dedupeSkipMessages(report.checks.filter((check) => !failed.includes(check))).flatMap((check) =>
       renderCheck(check, style),
     ),
@@ -91,7 +92,7 @@ function dedupeSkipMessages(checks: CheckResult[]): CheckResult[] {
 export function renderVerdict(report: Report, { width, paint, symbols }: RenderOptions): string[] {
   if (report.isStub) return wrapIndented(`${report.task} `, paint('strong', describeVerdict(report)), width)
   const passed = report.verdict === 'passed'
-  const tone: Tone = passed ? 'good' : 'bad'
+  const tone: Tone = passed ? 'good' : report.overBudget ? 'warn' : 'bad'
   const prefix = `${passed ? symbols.passed : symbols.failed} ${report.task} `
   const stars = report.stars > 0 ? ` ${paint('star', symbols.star.repeat(report.stars))}` : ''
   return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
@@ -105,10 +106,8 @@ export function describeVerdict({
   isReplay,
   isStub,
   isUnsupported,
-}: Pick<
-  Report,
-  'verdict' | 'checks' | 'durationMs' | 'realTime' | 'isReplay' | 'isStub' | 'isUnsupported'
->): string {
+  overBudget,
+}: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
   if (isStub) return 'Not started: the file is still the stub.'
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required && !check.notApplicable)
@@ -126,6 +125,8 @@ export function describeVerdict({
       return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
     }
     case 'violated':
+      if (overBudget?.isCorrect) return `Correct, but over this task's budget.${duration}`
+      if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
       return `Not yet: ${formatFailureCount({ checks })}.${duration}`
     case 'build-error':
       return 'The program does not build.'

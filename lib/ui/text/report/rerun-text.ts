@@ -1,5 +1,4 @@
 import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
-import { isStoppedAtBudget } from '../../../simulator/trace/event.ts'
 import type { RenderOptions } from '../render-options.ts'
 import { sanitize, wrapIndented } from '../text.ts'
 
@@ -10,8 +9,7 @@ export function renderRerunResult(
 ): string[] {
   const run = `The run ${id}`
   const renderFailure = (message: string) => wrapIndented(paint('bad', `${symbols.failed} `), message, width)
-  if (trace.end.kind !== 'finished' && !isStoppedAtBudget(trace.end))
-    return renderFailure(`${run} now ends with an error.`)
+  if (trace.end.kind !== 'finished') return renderFailure(`${run} now ends with an error.`)
   const check = failed.find(({ required }) => required)
   if (check !== undefined) return renderFailure(`${run} still fails. ${sanitize(check.message)}`)
   return wrapIndented(paint('good', `${symbols.passed} `), `${run} passes now.`, width)

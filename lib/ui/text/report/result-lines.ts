@@ -4,7 +4,7 @@ import type { RenderOptions } from '../render-options.ts'
 import { renderSuggestedCommand } from '../suggested-command.ts'
 import { justify, wrap } from '../text.ts'
 import { formatFailureCount } from './check-text.ts'
-import { formatVerdictLabel } from './verdict-label.ts'
+import { formatBudgetLabel, formatVerdictLabel } from './verdict-label.ts'
 
 /** One task's line in `grade --all`. */
 export function renderResultLine(
@@ -13,10 +13,10 @@ export function renderResultLine(
   { width, paint, symbols }: RenderOptions,
 ): string {
   if (report.isStub) return justify(`  ${number} ${title}`, 'not started', width, symbols.ellipsis)
-  const { verdict, stars } = report
+  const { verdict, stars, overBudget } = report
   const glyph = verdict === 'passed' ? paint('good', symbols.passed) : paint('bad', symbols.failed)
-  const outcome =
-    verdict === 'violated' ? formatFailureCount(report, { isShort: true }) : formatVerdictLabel(verdict)
+  const failure = overBudget ? formatBudgetLabel(overBudget) : formatFailureCount(report, { isShort: true })
+  const outcome = verdict === 'violated' ? failure : formatVerdictLabel(verdict)
   const starGlyphs =
     paint('star', symbols.star.repeat(stars)) + symbols.noStar.repeat(countStars(report) - stars)
   const right = verdict === 'passed' && countStars(report) > 0 ? `${starGlyphs} ${outcome}` : outcome

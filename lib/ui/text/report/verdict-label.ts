@@ -1,4 +1,4 @@
-import type { Verdict } from '../../../grading/grade/report.ts'
+import type { Report, Verdict } from '../../../grading/grade/report.ts'
 
 const labels: { readonly [V in Verdict]: string } = {
   passed: 'passed',
@@ -9,6 +9,9 @@ const labels: { readonly [V in Verdict]: string } = {
   'out-of-memory': 'ran out of memory',
   'budget-exceeded': 'exceeded a resource limit',
 }
+
+export const formatBudgetLabel = ({ isCorrect }: NonNullable<Report['overBudget']>) =>
+  isCorrect ? 'correct, but over budget' : 'over budget'
 
 /** An unknown verdict, such as one saved by a newer version, is shown as is. */
 export function formatVerdictLabel(verdict: string): string {

@@ -22,18 +22,17 @@ describe('a failure', () => {
   it.each([violatedReport, brokenReport])(
     'says how the task differs from its Fly.io challenge ($verdict)',
     async (failed) => {
-      const difference = {
-        id: 'n0',
+      const differences = {
         challenge: 'challenge 3b',
-        message: 'No n0.',
+        rules: [{ id: 'n0', message: 'No n0.' }, { id: 'rate', message: 'No rate.' }],
         testOptions: '-w broadcast',
       }
-      const { text } = await renderGraded([gradeEvents({ ...failed, difference })], {
+      const { text } = await renderGraded([gradeEvents({ ...failed, differences })], {
         columns: 100,
         rows: 40,
       })
       expect(text()).toMatch(
-        /Differs from challenge 3b: No n0\..*workbench test -w broadcast --bin\W+gossip-workspace/s,
+        /Differs from challenge 3b:.*No n0\..*No rate\..*workbench test -w broadcast --bin\W+gossip-workspace/s,
       )
     },
   )

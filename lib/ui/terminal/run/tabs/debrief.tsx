@@ -2,7 +2,12 @@ import { Box, useIsScreenReaderEnabled } from 'ink'
 import type { Report } from '../../../../grading/grade/report.ts'
 import type { Debrief } from '../../../../grading/lesson/lesson.ts'
 import type { RenderOptions } from '../../../text/render-options.ts'
-import { fitSections, listMissedStars, renderFindings } from '../../../text/report/debrief-text.ts'
+import {
+  fitSections,
+  listMissedStars,
+  renderFindings,
+  renderNotes,
+} from '../../../text/report/debrief-text.ts'
 import { renderVerdict } from '../../../text/report/report-text.ts'
 import { padEnd, sanitize, wrap, wrapIndented } from '../../../text/text.ts'
 import { Lines } from '../../components/lines.tsx'
@@ -36,6 +41,7 @@ function renderToFit({ report, debrief }: DebriefProps, height: number, style: R
   const verdict = renderVerdict(report, style)
   const lines = fitSections(height, (hasDetails) => [
     verdict,
+    renderNotes(report, style),
     ...renderFindings(debrief, style),
     renderMissedStars(report, hasDetails, style),
     renderNextSteps(debrief, style),

@@ -7,6 +7,7 @@ import { renderComparison } from '../../../text/explanation/comparison.ts'
 import { describeOutcome } from '../../../text/explanation/outcome.ts'
 import { paintCodeSpans } from '../../../text/paint.ts'
 import { failedChecks, formatShrinkage, formatStepTimes } from '../../../text/report/check-text.ts'
+import { renderNotes } from '../../../text/report/debrief-text.ts'
 import { formatChallengeCommand } from '../../../text/report/difference-text.ts'
 import { describeVerdict } from '../../../text/report/report-text.ts'
 import { formatExactTime } from '../../../text/space-time/row.ts'
@@ -33,8 +34,10 @@ type WhyPaneProps = { run: RunState; isFocused: boolean; isSidebar: boolean; bas
 
 /** Explains the failure on display, or summarizes the result if there is none. */
 export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps) {
-  const { paint } = useTheme()
+  const theme = useTheme()
+  const { paint } = theme
   const { viewer } = run
+  const report = getReport(run)
   const check = viewer?.explanation?.check
   const shrinkage = formatShrinkage(check?.shrunkFrom, check?.size)
   const diagnosis = getDiagnosis(run)
@@ -61,6 +64,10 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
             <Difference run={run} check={check} baseFolder={baseFolder} />
             <Steps viewer={viewer} selectedRef={stepRef} />
             {isStateFirst && <LikelyCause run={run} check={check} hasTitle={false} />}
+            {report &&
+              renderNotes(report, { ...theme, width: Infinity }).map((note) => (
+                <Paragraph key={note}>{note}</Paragraph>
+              ))}
             {diagnosis && (
               <Box marginTop={1}>
                 <Paragraph>{paint('strong', 'Observed: ') + sanitize(diagnosis.evidence)}</Paragraph>
@@ -128,19 +135,22 @@ function LikelyCause({ run, check, hasTitle = true }: LikelyCauseProps) {
 
 type DifferenceProps = { run: RunState; check: CheckResult | undefined; baseFolder: string }
 
-/** The difference explains only the report's first failure: its fatal error, or else its first failed check. */
+/** The differences appear with the report's first failure: its fatal error, or else its first failed check. */
 function Difference({ run, check, baseFolder }: DifferenceProps) {
   const { paint } = useTheme()
   const report = getReport(run)
-  if (!report?.difference) return null
-  const { difference, problem, file } = report
+  if (!report?.differences) return null
+  const { differences, problem, file } = report
   if (check?.id !== (problem ? undefined : failedChecks(report)[0]?.id)) return null
-  const command = localizeCommands(formatChallengeCommand(difference, formatPath(file, baseFolder)))
+  const command = localizeCommands(formatChallengeCommand(differences, formatPath(file, baseFolder)))
   return (
     <Box flexDirection="column" marginTop={1} paddingLeft={2}>
-      <Paragraph>
-        {paint('warn', `Differs from ${difference.challenge}: `) + sanitize(difference.message)}
-      </Paragraph>
+      <Paragraph>{paint('warn', `Differs from ${differences.challenge}:`)}</Paragraph>
+      {differences.rules.map(({ id, message }) => (
+        <Field key={id} label="-">
+          {sanitize(message)}
+        </Field>
+      ))}
       <Paragraph>{`Test the original: ${paint('accent', command)}`}</Paragraph>
     </Box>
   )

@@ -1,0 +1,34 @@
+import {
+  broadcastDifferences,
+  type Challenge,
+  createDifference,
+  oneWayAcks,
+  periodicGossip,
+} from '#challenges'
+
+/** Tasks 1.1, 1.2 and 1.4 all add rules to the same challenge. */
+export const challenge: Challenge = {
+  name: "Fly.io's challenge 3b",
+  testOptions: '-w broadcast --node-count 5 --time-limit 20 --rate 10',
+  requests: ['topology', 'broadcast', 'read'],
+  differences: [
+    ...broadcastDifferences,
+    periodicGossip,
+    createDifference(
+      'neighbors-only',
+      ['not-a-neighbor'],
+      'The challenge lets a node ignore the topology. This task allows messages only between neighbors.',
+    ),
+    oneWayAcks,
+    createDifference(
+      'message-budget',
+      ['too-many-forwards', 'forwards-without-values', 'echo'],
+      'The challenge has no message budget. This task limits the forwards per value.',
+    ),
+    createDifference(
+      'batch-format',
+      ['value-outside-batch'],
+      'The challenge lets nodes exchange any messages. This task allows values only in a "batch".',
+    ),
+  ],
+}

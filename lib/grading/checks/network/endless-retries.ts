@@ -1,0 +1,39 @@
+import { withoutIds } from '../../../simulator/protocol/message.ts'
+import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { groupBy, maxBy } from '../collections.ts'
+import { formatOccurrences, formatValue } from '../format.ts'
+import type { Run } from '../run.ts'
+
+const minCopies = 5
+
+/**
+ * Describes a request that was still being resent at the end of the run, to a node that had its values. Gossip repeats
+ * itself too, but it carries the sender's whole set, or needs no reply, or gets one and then uses a new `msg_id`.
+ */
+export function describeEndlessRetries(run: Run): string | undefined {
+  const requests = run.forwards().filter(({ event, deliveries }) => event.body.msg_id && deliveries[0])
+  const groups = groupBy(requests, ({ event }) =>
+    JSON.stringify([event.src, event.dest, withoutIds(event.body)]),
+  )
+  const retries = [...groups.values()].flatMap((group) => {
+    const { src, dest, body } = group[0].event
+    const values = group.length < minCopies ? [] : [...run.replicas.valuesIn(body)]
+    const copies = group.filter(({ event }) => values.every((value) => run.replicas.has(dest, value, event)))
+    if (values.length === 0 || copies.length < minCopies) return []
+    const [previous, last] = copies.slice(-2) as [SentMessage, SentMessage]
+    const isAcked = copies.some(({ reply }) => reply)
+    const isRetry = !isAcked || copies.every(({ event }) => event.body.msg_id === last.event.body.msg_id)
+    if (!isRetry || values.length >= run.replicas.valuesAt(src, previous.event).length) return []
+    // The factor allows for jitter and backoff.
+    const isOngoing = last.event.at + 3 * (last.event.at - previous.event.at) >= run.endsAt
+    return { src, dest, value: values[0], count: copies.length, isAcked, isOngoing }
+  })
+  const worst = maxBy(retries, ({ count }) => count)
+  // A program that gave up on one message would probably give up on the others in a longer run.
+  if (worst === undefined || retries.some(({ isOngoing }) => !isOngoing)) return undefined
+  const { src, dest, value, count, isAcked } = worst
+  const advice = isAcked
+    ? `${dest} acked it. Stop at the first ack`
+    : `${dest} never acked it. Ack duplicates too`
+  return `Your retries never end: ${src} sent ${formatValue(value)} to ${dest} ${formatOccurrences(count)} after ${dest} had it, until the run (${run.plan.scenario}) ended. ${advice}.`
+}
