@@ -37,7 +37,8 @@ export function summarizeClass(
     if (standing.kind !== 'graded' || standing.report.verdict === 'passed') continue
     for (const { slug, title, fix } of standing.report.mistakes)
       addToGroup(mistakes, `${task} ${slug}`, { task, slug, title, fix }, learner)
-    const failed = standing.report.checks.find((check) => check.required && check.status === 'failed')
+    const failures = standing.report.checks.filter((check) => check.required && check.status === 'failed')
+    const failed = failures.find(({ traffic }) => !traffic) ?? failures[0]
     const firstFailure = failed?.name ?? describeVerdict(standing.report)
     addToGroup(stuck, `${task} ${firstFailure}`, { task, firstFailure }, learner)
   }

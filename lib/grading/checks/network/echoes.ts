@@ -28,6 +28,7 @@ export function checkNoEchoes(run: Run, workload: SetWorkload): Finding {
     reason: 'echo',
     message: `${src} echoed ${label} to ${dest} (${pluralize(echoes.length, 'echo', 'echoes')} in this run). Never forward a value to its sender, which already has it.`,
     value,
+    expected: 0,
     actual: echoes.length,
     steps: [
       write && step.requested(write, value),
@@ -43,15 +44,18 @@ export function findEchoes(run: Run, workload: SetWorkload, forwards: ValueForwa
   const arrivals = indexArrivals(run, workload, forwards)
   return forwards.flatMap(({ forward: { event: outgoing }, values }) =>
     values.flatMap((value): Echo[] => {
-      const last = arrivals.get(`${outgoing.src} ${valueKey(value)}`)?.findLast(({ id }) => id < outgoing.id)
-      if (last?.src !== outgoing.dest) return []
+      const queue = arrivals.get(`${outgoing.src} ${valueKey(value)}`) ?? []
+      // Forwards are in time order, so an arrival is never needed again once a later one precedes a forward.
+      while ((queue.at(-2)?.id ?? Infinity) < outgoing.id) queue.pop()
+      const last = queue.at(-1)
+      if (last?.src !== outgoing.dest || last.id > outgoing.id) return []
       const incoming = run.index.sent[last.message]?.event
       return incoming === undefined ? [] : [{ value, incoming, arrival: last, outgoing }]
     }),
   )
 }
 
-/** Deliveries from nodes and clients in time order, keyed by receiver and value. */
+/** Deliveries from nodes and clients, latest first, keyed by receiver and value. */
 function indexArrivals(
   run: Run,
   workload: SetWorkload,
@@ -72,7 +76,7 @@ function indexArrivals(
     if (existing === undefined) arrivals.set(key, [...deliveries])
     else existing.push(...deliveries)
   }
-  for (const list of arrivals.values()) list.sort((a, b) => a.id - b.id)
+  for (const list of arrivals.values()) list.sort((a, b) => b.id - a.id)
   return arrivals
 }
 

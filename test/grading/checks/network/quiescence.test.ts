@@ -38,6 +38,11 @@ describe('checkQuiescence passes', () => {
   })
 })
 
+it('checkQuiescence skips a run that finite traffic stopped early', () => {
+  const run = simulateProgram(gossipForever, { ...plan, caps: { messages: 5 } })
+  expect(checkQuiescence(run, 2000).kind).toBe('skipped')
+})
+
 describe('checkQuiescence fails', () => {
   it('when traffic continues, and points to the busiest link', () => {
     const finding = expectFailure(checkQuiescence(simulateProgram(gossipForever, plan), 2000))

@@ -24,7 +24,10 @@ describe('a failure', () => {
     async (failed) => {
       const differences = {
         challenge: 'challenge 3b',
-        rules: [{ id: 'n0', message: 'No n0.' }, { id: 'rate', message: 'No rate.' }],
+        rules: [
+          { id: 'n0', message: 'No n0.' },
+          { id: 'rate', message: 'No rate.' },
+        ],
         testOptions: '-w broadcast',
       }
       const { text } = await renderGraded([gradeEvents({ ...failed, differences })], {

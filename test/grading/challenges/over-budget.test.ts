@@ -1,0 +1,77 @@
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
+import { findPackageRoot } from '../../../lib/course/track/root.ts'
+import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
+import { loadGrader } from '../../../lib/grading/grade/load-grader.ts'
+import { planRuns } from '../../../lib/grading/grade/planned-runs.ts'
+import { failedChecks } from '../../../lib/ui/text/report/check-text.ts'
+import { describeVerdict } from '../../../lib/ui/text/report/report-text.ts'
+import { setUpHarness } from '../../runtime/sandbox/harness.ts'
+
+const harness = await setUpHarness()
+const read = (name: string) => readFileSync(new URL(`${name}.txt`, import.meta.url), 'utf8')
+const flood = read('flood-all-retry-1s')
+const gossip = read('gossip-100ms')
+const noAck = read('no-ack-for-repeat-neighbors')
+
+/** Grades the first `seeds` runs of these scenarios, or of all. */
+async function gradeOn(number: string, source: string, scenarios?: string[], seeds = 1) {
+  const task = resolveTask(number, { cwd: process.cwd() })
+  const grader = await loadGrader(findPackageRoot(), task)
+  const { file } = await harness.bundle(source, 'node.cjs')
+  const runs = planRuns(grader, 1).filter(
+    ({ plan }) => plan.seed <= 1000 + seeds && (scenarios?.includes(plan.scenario) ?? true),
+  )
+  const options = { task, grader, file, seed: 1, sandbox: harness.sandbox, now: () => 0 }
+  return (await gradeRuns(options, runs, { shouldShrink: false, shouldCite: false })).report
+}
+
+it('calls a flood to all nodes correct, with the numbers and every difference', async () => {
+  const report = await gradeOn('1.1', flood)
+  expect(report).toMatchObject({ verdict: 'violated', overBudget: { isCorrect: true } })
+  expect(describeVerdict(report)).toMatch(/^Correct, but over/)
+  expect(failedChecks(report).map(({ id, traffic }) => [id, traffic])).toEqual([
+    ['neighbors-only', {}],
+    ['forwards', { measured: 16, limit: 8 }],
+  ])
+  expect(report.differences?.rules.map(({ id }) => id)).toEqual(['neighbors-only', 'message-budget'])
+})
+
+it('finds a correctness failure in a later seed, and leads with it', async () => {
+  const scenarios = ['ring-of-6']
+  const grader = await loadGrader(findPackageRoot(), resolveTask('1.1', { cwd: process.cwd() }))
+  const later = planRuns(grader, 1).findLast(({ plan }) => plan.scenario === scenarios[0])
+  const lost = later?.plan.operations.find(({ body }) => body.type === 'broadcast')?.body.message
+  const source = flood.replace('peer !== src', `peer !== src && body.message !== ${lost}`)
+  const report = await gradeOn('1.1', source, scenarios, 2)
+  expect(failedChecks(report).map(({ id }) => id)).toEqual(['no-lost-values', 'neighbors-only', 'forwards'])
+  expect(report.overBudget).toBeUndefined()
+})
+
+it('passes periodic gossip that exceeds a cap, without a star or a note', async () => {
+  const report = await gradeOn('1.5', gossip, ['lossy-grid'])
+  expect(report).toMatchObject({ verdict: 'passed', stars: 0 })
+  expect(report.notes).toBeUndefined()
+})
+
+it('judges a run that is too large on fewer nodes', async () => {
+  const report = await gradeOn('1.1', gossip.replace('intervalMs = 100', 'intervalMs = 10'), ['mesh-25'])
+  expect(report).toMatchObject({ overBudget: { isCorrect: false }, notes: [{ id: 'smaller-runs' }] })
+  expect(report.checks.find(({ id }) => id === 'no-lost-values')?.status).toBe('passed')
+})
+
+it('still calls forwarding duplicates a storm', async () => {
+  const report = await gradeOn('1.1', flood.replace(' && !values.has(body.message)', ''), ['mesh-25'])
+  expect(report).toMatchObject({ verdict: 'budget-exceeded', problem: expect.stringContaining('storm') })
+  expect(report.overBudget).toBeUndefined()
+})
+
+it.each([
+  ['never acks a duplicate', noAck, ['endless-retries']],
+  ['acks duplicates', flood, undefined],
+  ['gossips with a msg_id', gossip.replace("'push', values", "'push', msg_id: 1, values"), undefined],
+])('notes endless retries only if they happen: a node that %s', async (_, source, ids) => {
+  const { verdict, notes } = await gradeOn('1.5', source, ['partitioned-mesh'])
+  expect([verdict, notes?.map(({ id }) => id)]).toEqual(['passed', ids])
+})
