@@ -6,7 +6,7 @@ import {
   periodicGossip,
 } from '#challenges'
 
-/** Tasks 1.1, 1.2 and 1.4 all add rules to the same challenge. */
+/** Why a node that was written for Maelstrom may fail task 1.1, 1.2 or 1.4. */
 export const challenge: Challenge = {
   name: "Fly.io's challenge 3b",
   testOptions: '-w broadcast --node-count 5 --time-limit 20 --rate 10',

@@ -73,5 +73,3 @@ export const mistakes: Mistake[] = [
   typeCoercion(workload),
   { ...missingReply, reasons: ['no-reply'] },
 ]
-
-/** Why a node that was written for Maelstrom may fail this task. */

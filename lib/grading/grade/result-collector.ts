@@ -32,6 +32,8 @@ export type FeaturedFailure = FailedCheck & { mistake: Mistake | undefined }
 
 /** Larger runs are discarded to save memory, unless they're needed to show a failure. */
 const maxKeptEvents = 20_000
+/** Mistake detectors search every counterexample of a cost rule, but one is enough if they're larger than this. */
+const maxSpareEvents = 100_000
 /** How long to keep looking for a correctness failure in a program that is over budget. */
 const maxOverBudgetEvents = 1_000_000
 
@@ -116,7 +118,7 @@ export class ResultCollector {
   #keepFailure(check: Check, failingRun: FailingRun): void {
     const { failingRuns } = this.#getTally(check)
     const isCost = check.isStar || isTrafficRule(check)
-    const isSpare = isCost && failingRuns.length > 0 && failingRun.run.trace.events.length > maxKeptEvents
+    const isSpare = isCost && failingRuns.length > 0 && failingRun.run.trace.events.length > maxSpareEvents
     if (!isSpare) failingRuns.push(failingRun)
   }
 
