@@ -34,7 +34,7 @@ export default defineGrader({
       'idle-traffic',
       'After converging, sends only rounds to K distinct peers, and replies',
       sendsOnlyRounds,
-      { modes: ['traffic', 'exact-timing', 'partial-runs'] },
+      { modes: ['exact-timing', 'partial-runs'] },
     ),
     check('interval', 'Runs a round every interval (±10%) from startup, even with no values', keepsInterval, {
       except: ['one-active'],

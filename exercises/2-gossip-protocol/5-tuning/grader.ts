@@ -37,7 +37,7 @@ export default defineGrader({
     }),
     check('latency', 'Latency is under 400 ms for the median value, and 600 ms for all', limitsLatency, {
       only: ['load'],
-      modes: ['no-shrink'],
+      modes: ['traffic', 'no-shrink'],
     }),
     check('convergence', 'Converges within 5 s of a partition healing, with 3 to 25 nodes', converges),
     readsOnlyWrittenValues(workload),

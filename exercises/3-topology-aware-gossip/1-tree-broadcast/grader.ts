@@ -1,4 +1,4 @@
-import { type CheckOptions, check, defineGrader } from '#checks'
+import { type CheckOptions, check, defineGrader, type Run } from '#checks'
 import { checkDiameter, checkMaxDegree, checkSpanningTree } from '#gossip'
 import { broadcastWorkload as workload } from '#sets'
 import {
@@ -14,6 +14,8 @@ import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const inClusters: CheckOptions = { except: ['one-node'], modes: ['partial-runs'] }
 const asTraffic: CheckOptions = { ...inClusters, modes: ['traffic', 'partial-runs'] }
+const findCopyFailures = (reason: string) => (run: Run) =>
+  [...sendsOneCopyPerNode(run)].filter((finding) => finding.reason === reason)
 const oneCopy = 'Each node gets exactly one copy of a value, over a tree edge'
 
 /** Broadcast over a tree of the program's choice, which `tree_info` reports. The network is reliable. */
@@ -34,8 +36,9 @@ export default defineGrader({
     ),
     check('degree', 'A node has at most 8 neighbors', (run) => checkMaxDegree(run, 8), inClusters),
     check('diameter', 'The diameter is at most 4 · ⌈log₂ n⌉ hops, for n nodes', checkDiameter, inClusters),
-    // Two rules, reported as one check. A copy is a value in a message to a peer, except for a reply or a retry.
-    check('copies', oneCopy, sendsOneCopyPerNode, asTraffic),
+    // Three rules, reported as one check. A copy is a value in a message to a peer, except for a reply or a retry.
+    check('copies', oneCopy, findCopyFailures('missing-copy'), inClusters),
+    check('copies', oneCopy, findCopyFailures('duplicate-copy'), asTraffic),
     check('copies', oneCopy, usesOnlyTreeEdges, asTraffic),
     everyValueReachesEveryNode(workload),
     readsOnlyWrittenValues(workload),

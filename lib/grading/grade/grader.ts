@@ -120,7 +120,7 @@ export type CoverageGoal = { name: string; isMet(run: Run): boolean }
 
 /** When a check applies, and how its failures may be treated. Most checks need none of these. */
 export type CheckMode =
-  /** Limits what nodes send each other. A program that fails only such checks is correct, but over budget. */
+  /** Limits what nodes send, or its latency. A program that fails only such checks is correct, but over budget. */
   | 'traffic'
   /** Also judges runs that a resource cap stopped early. Use it for rules that a prefix of a run can break. */
   | 'partial-runs'
