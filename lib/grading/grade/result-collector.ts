@@ -16,6 +16,7 @@ import {
   isOnlyOverBudget,
   isRequiredFailure,
   isTrafficRule,
+  type RunEvaluation,
   sortBySize,
   summarizeCheck,
   tryOr,
@@ -32,10 +33,9 @@ export type FeaturedFailure = FailedCheck & { mistake: Mistake | undefined }
 
 /** Larger runs are discarded to save memory, unless they're needed to show a failure. */
 const maxKeptEvents = 20_000
-/** Mistake detectors search every counterexample of a cost rule, but one is enough if they're larger than this. */
-const maxSpareEvents = 100_000
+const hugeRunEvents = 40_000
 /** How long to keep looking for a correctness failure in a program that is over budget. */
-const maxOverBudgetEvents = 1_000_000
+const maxOverBudgetEvents = 500_000
 
 /** Aggregates check results across runs. */
 export class ResultCollector {
@@ -108,24 +108,28 @@ export class ResultCollector {
   /** Notes that a smaller run will stand in for this one. The traffic rules that it already broke still count. */
   addReplacedRun(run: Run): void {
     this.#reduced.add(run.plan.scenario)
-    for (const { check, finding } of evaluateRun(this.#grader, run).findings.filter(isRequiredFailure))
+    for (const { check, finding } of this.#evaluate(run).findings.filter(isRequiredFailure))
       if (finding.kind === 'fails' && isTrafficRule(check)) {
         this.#isOverBudget = true
-        this.#keepFailure(check, { run, finding })
+        this.#getTally(check).failingRuns.push({ run, finding })
       }
   }
 
-  #keepFailure(check: Check, failingRun: FailingRun): void {
-    const { failingRuns } = this.#getTally(check)
-    const isCost = check.isStar || isTrafficRule(check)
-    const isSpare = isCost && failingRuns.length > 0 && failingRun.run.trace.events.length > maxSpareEvents
-    if (!isSpare) failingRuns.push(failingRun)
+  /** Cost rules are slow on a huge run, and keeping it takes memory, so they see one only if it can change their result. */
+  #evaluate(run: Run): RunEvaluation {
+    const isSettled = (check: Check) =>
+      (check.isStar && this.#isOverBudget) ||
+      ((check.isStar || isTrafficRule(check)) && this.#getTally(check).failingRuns.length > 0)
+    const checks = this.#grader.checks.filter(
+      (check) => run.trace.events.length <= hugeRunEvents || !isSettled(check),
+    )
+    return evaluateRun({ ...this.#grader, checks }, run)
   }
 
   /** Evaluates a run and returns the checks that it failed. */
   addRun(trace: Trace): FailedCheck[] {
     const run = new Run(trace)
-    const evaluation = evaluateRun(this.#grader, run)
+    const evaluation = this.#evaluate(run)
     if (trace.end.kind !== 'finished') this.fatalRun ??= run
     if (isOnlyOverBudget(evaluation)) this.#isOverBudget = true
     else if (hasFailed(evaluation)) this.#isIncorrect = true
@@ -137,7 +141,7 @@ export class ResultCollector {
       if (finding.kind === 'skipped') tally.skipReasons.push(finding.skipReason)
       if (finding.kind === 'fails') {
         const failingRun = { run, finding }
-        this.#keepFailure(check, failingRun)
+        tally.failingRuns.push(failingRun)
         failed.push({ check, failingRun })
       }
     }
