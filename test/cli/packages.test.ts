@@ -57,6 +57,7 @@ describe('something that the sandbox lacks', () => {
     ['the hash algorithm "sha3-256"', "require('crypto').createHash('sha3-256')"],
     ['encoding "utf-16le"', "new TextDecoder('utf-16le')"],
     ['"base64url" in a stream', "process.stdin.setEncoding('base64url')"],
+    ['performance.mark', "performance.mark('start')"],
     ['fs.readFileSync', "require('fs').readFileSync('config.json')"],
     ['fetch', "try { fetch('http://localhost') } catch {}"],
     ['Intl', 'try { new Intl.Collator() } catch {}'],

@@ -62,7 +62,7 @@ export const mistakes: Mistake[] = [
       for (const { request, node, client, invokedAt } of run.requests('broadcast')) {
         const others = run.nodes.filter((other) => other !== node)
         const neighbors = others.filter((other) => run.plan.topology?.[node]?.includes(other))
-        const sends = run.messages({ from: node, carrying: request.message as Value })
+        const sends = run.forwards({ from: node, carrying: request.message as Value })
         const recipients = new Set(sends.map(({ event }) => event.dest))
         if (neighbors.length * 2 > others.length || !others.every((other) => recipients.has(other))) continue
         const text = `${client} broadcast ${format.value(request.message)} at ${format.time(invokedAt)}, and ${node} sent it to all ${others.length} other nodes instead of just ${format.list(neighbors)}.`

@@ -108,10 +108,14 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'mesh-25',
-    title: 'A full mesh of 25 nodes.',
+    title: 'A full mesh of 25 nodes; one node gets two values at the same instant.',
     seeds: 2,
     plan(rng) {
-      const requests = randomBroadcasts(rng, nodeIds(25), { count: 2, from: 100, everyMs: 100 })
+      const requests = randomBroadcasts(rng, [pickRandom(rng, nodeIds(25))], {
+        count: 2,
+        from: 100,
+        everyMs: 0,
+      })
       return plan({ topology: fullMeshTopology(25), requests })
     },
   },

@@ -25,6 +25,8 @@ export type Difference = {
 export type ChallengeDifferences = {
   challenge: string
   rules: { id: string; message: string }[]
+  /** Whether these rules explain the counterexample of every failed check. */
+  explainsAll: boolean
   testOptions: string
   /** The program and its arguments, if it was graded with `--bin`. */
   commandLine?: string[]
@@ -45,5 +47,6 @@ export function findDifferences(
   )
   if (!causes[0]?.length) return undefined
   const rules = [...new Map(causes.flat().map((rule) => [rule.id, rule])).values()]
-  return { challenge: challenge.name, rules, testOptions: challenge.testOptions }
+  const explainsAll = causes.every((cause) => cause.length > 0)
+  return { challenge: challenge.name, rules, explainsAll, testOptions: challenge.testOptions }
 }

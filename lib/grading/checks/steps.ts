@@ -245,8 +245,8 @@ function describeFault(event: FaultEvent): string {
       const [senders, receivers] = [formatList(from), formatList(to)]
       if (isDeepStrictEqual(others, [{ from: to, to: from }]))
         return `A partition separated ${senders} from ${receivers}.`
-      if (others.length > 0)
-        return `A partition blocked several links, including those from ${senders} to ${receivers}.`
+      // An example could mislead, because the failure may involve another of the links.
+      if (others.length > 0) return 'A partition blocked several links.'
       return isDeepStrictEqual(from, to)
         ? `A partition isolated ${senders} from each other.`
         : `A one-way partition blocked messages from ${senders} to ${receivers}.`

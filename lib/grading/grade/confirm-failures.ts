@@ -137,4 +137,4 @@ function batchPlans(plans: Plan[]): Plan[][] {
 }
 
 const formatBusyError = (scenario: string, lastFailure: string, lateMs: number) =>
-  `No verdict: scenario ${scenario} failed ${maxAttempts} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it's idle. If nothing else was running, your nodes send more messages than the machine can handle. Last failure: ${lastFailure}`
+  `No verdict: scenario ${scenario} failed ${maxAttempts} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it's idle. If nothing else was running, your nodes need more CPU time than it has: send fewer messages, or use an optimized build. Last failure: ${lastFailure}`

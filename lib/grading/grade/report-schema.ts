@@ -143,6 +143,7 @@ export const reportSchema = z.object({
     .object({
       challenge: string,
       rules: z.array(z.object({ id: string, message: string })),
+      explainsAll: z.boolean(),
       testOptions: string,
       commandLine: strings.optional(),
     })

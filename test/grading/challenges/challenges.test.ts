@@ -131,6 +131,30 @@ it("doesn't blame the retries of a node that converges but rejects a request", a
   })
 })
 
+it("doesn't claim an endless loop if each repeated request starts one finite flood", async () => {
+  const dedupsById = `const floods = new Set()
+    on.broadcast = ({ message, msg_id, flood = id + Math.random() }, reply) => {
+      if (msg_id !== undefined) reply()
+      if (floods.has(flood)) return
+      floods.add(flood); seen.push(message)
+      for (const peer of neighbors) send(peer, { type: 'broadcast', message, flood })
+    }`
+  const { verdict, mistakes } = await gradeOn('1.1', ['late-duplicates'], dedupsById)
+  expect(verdict).toBe('violated')
+  expect(mistakes.map(({ slug }) => slug)).not.toContain('no-dedup')
+})
+
+it('catches a node whose IDs collide for two broadcasts at the same instant', async () => {
+  const dedupsByTime = `const floods = new Set()
+    on.broadcast = ({ message, msg_id, flood = id + Date.now() }, reply) => {
+      if (msg_id !== undefined) { store(message); reply() } else if (floods.has(flood)) return
+      floods.add(flood); store(message)
+      for (const peer of neighbors) send(peer, { type: 'broadcast', message, flood })
+    }`
+  const { checks } = await gradeOn('1.1', ['mesh-25'], dedupsByTime)
+  expect(checks.map(({ reason }) => reason)).toContain('value-missing')
+})
+
 describe('the difference from the original challenge', () => {
   const onlyGossips = 'getTargets = () => [];'
   it.each([
@@ -209,6 +233,23 @@ describe('the difference from the original challenge', () => {
     expect(differences).toBeUndefined()
   })
 
+  it.each([
+    [true, 'getTargets = () => ids'],
+    [false, 'getTargets = () => ids.slice(1)'],
+  ])(
+    'explains every failure (%s) of a node that appends repeats and has %s',
+    async (explainsAll, targets) => {
+      const appends = `on.broadcast = ({ message, msg_id }, reply) => {
+      seen.push(message)
+      if (msg_id === undefined) return
+      for (const peer of getTargets()) send(peer, { type: 'broadcast', message })
+      reply()
+    }`
+      const { differences } = await gradeOn('1.1', ['late-duplicates'], `${targets}; ${appends}`)
+      expect(differences).toMatchObject({ explainsAll })
+    },
+  )
+
   it('is absent for a program that uses the node API', async () => {
     const options = await createOptions('1.1', '')
     const file = join(solutionsFolder(options.task), 'mistakes', 'ignores-topology.ts')
@@ -225,6 +266,7 @@ describe('the difference from the original challenge', () => {
     const difference = {
       challenge: '',
       rules: [],
+      explainsAll: true,
       testOptions: '-w broadcast',
       ...(commandLine && { commandLine }),
     }

@@ -34,7 +34,9 @@ export const noDedup: Mistake = {
         sendsByLink.set(description, sends)
       }
       const [busiest] = [...sendsByLink].sort(([, a], [, b]) => b.length - a.length)
-      if (busiest === undefined || busiest[1].length < 3) continue
+      // Each repeated request may start one more finite flood.
+      const floods = run.requests().filter(({ request }) => containsValue(request, value)).length
+      if (busiest === undefined || busiest[1].length < 3 * Math.max(1, floods)) continue
       const [description, sends] = busiest
       const times = sends.map(({ event }) => event.at)
       yield cite(

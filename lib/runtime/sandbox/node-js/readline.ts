@@ -1,7 +1,7 @@
 import type { Readable } from 'node:stream'
 import { createChunkDecoder } from './buffer.ts'
 import { EventEmitter, on } from './events.ts'
-import { packageProcess } from './host.ts'
+import { host, packageProcess } from './host.ts'
 import type { StdinShim } from './streams.ts'
 
 /** A subset of `readline.Interface`. Buffers lines until there is a listener. */
@@ -60,6 +60,10 @@ class Interface extends EventEmitter {
   setPrompt(): void {}
 
   prompt(): void {}
+
+  write(): never {
+    return host.rejectFeature("readline's Interface.write")
+  }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<unknown> {
     for await (const [line] of on(this, 'line', { close: ['close'] })) yield line

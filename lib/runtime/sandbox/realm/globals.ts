@@ -48,6 +48,11 @@ export function installGlobals(current: () => IncarnationContext): void {
   const globals = {
     Date: createDate(() => current().now()),
     performance: {
+      ...Object.fromEntries(
+        ['mark', 'measure', 'clearMarks', 'clearMeasures', 'getEntries', 'getEntriesByName', 'timerify'].map(
+          (name) => [name, () => current().rejectFeature(`performance.${name}`)],
+        ),
+      ),
       now: () => current().uptime(),
       get timeOrigin() {
         return current().startedAt

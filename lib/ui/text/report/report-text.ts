@@ -107,6 +107,7 @@ export function describeVerdict({
   isStub,
   isUnsupported,
   overBudget,
+  differences,
 }: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
   if (isStub) return 'Not started: the file is still the stub.'
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
@@ -127,6 +128,8 @@ export function describeVerdict({
     case 'violated':
       if (overBudget?.isCorrect) return `Correct, but over this task's budget.${duration}`
       if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
+      if (differences?.explainsAll)
+        return `Not yet: ${formatFailureCount({ checks })}, on rules that this task adds to ${differences.challenge}.${duration}`
       return `Not yet: ${formatFailureCount({ checks })}.${duration}`
     case 'build-error':
       return 'The program does not build.'
