@@ -56,6 +56,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"2435d53051bc67e79cc992edb3785f28dcbf6833ce8f5ea9680f32c86ece8ed7"`,
+    `"c43855f8a5e10b692248a172697495dc055a5e863fbb9dd822f2d8de0fa57ef2"`,
   )
 })

@@ -36,7 +36,7 @@ export const noDedup: Mistake = {
       const [busiest] = [...sendsByLink].sort(([, a], [, b]) => b.length - a.length)
       // Each repeated request may start one more finite flood.
       const floods = run.requests().filter(({ request }) => containsValue(request, value)).length
-      if (busiest === undefined || busiest[1].length < 3 * Math.max(1, floods)) continue
+      if (busiest === undefined || busiest[1].length < Math.max(3, floods + 1)) continue
       const [description, sends] = busiest
       const times = sends.map(({ event }) => event.at)
       yield cite(
