@@ -131,19 +131,6 @@ it("doesn't blame the retries of a node that converges but rejects a request", a
   })
 })
 
-it("doesn't claim an endless loop if each repeated request starts one finite flood", async () => {
-  const dedupsById = `const floods = new Set()
-    on.broadcast = ({ message, msg_id, flood = id + Math.random() }, reply) => {
-      if (msg_id !== undefined) reply()
-      if (floods.has(flood)) return
-      floods.add(flood); seen.push(message)
-      for (const peer of neighbors) send(peer, { type: 'broadcast', message, flood })
-    }`
-  const { verdict, mistakes } = await gradeOn('1.1', ['late-duplicates'], dedupsById)
-  expect(verdict).toBe('violated')
-  expect(mistakes.map(({ slug }) => slug)).not.toContain('no-dedup')
-})
-
 it('catches a node whose IDs collide for two broadcasts at the same instant', async () => {
   const dedupsByTime = `const floods = new Set()
     on.broadcast = ({ message, msg_id, flood = id + Date.now() }, reply) => {

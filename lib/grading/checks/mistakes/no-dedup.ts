@@ -8,7 +8,7 @@ export const noDedup: Mistake = {
   slug: 'no-dedup',
   title: 'Missing deduplication',
   cause:
-    'The node forwards a value every time it arrives, so the value loops forever around any cycle in the network.',
+    'The node forwards a value that it already has, so each repeat spreads again, and can loop forever around a cycle.',
   fix: "Track seen values in a set. Add each new value before you send it or wait for anything. Don't forward duplicates.",
   exampleTask: '1.1',
   /**
@@ -34,9 +34,7 @@ export const noDedup: Mistake = {
         sendsByLink.set(description, sends)
       }
       const [busiest] = [...sendsByLink].sort(([, a], [, b]) => b.length - a.length)
-      // Each repeated request may start one more finite flood.
-      const floods = run.requests().filter(({ request }) => containsValue(request, value)).length
-      if (busiest === undefined || busiest[1].length < Math.max(3, floods + 1)) continue
+      if (busiest === undefined || busiest[1].length < 3) continue
       const [description, sends] = busiest
       const times = sends.map(({ event }) => event.at)
       yield cite(

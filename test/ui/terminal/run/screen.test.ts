@@ -28,6 +28,7 @@ describe('a failure', () => {
           { id: 'n0', message: 'No n0.' },
           { id: 'rate', message: 'No rate.' },
         ],
+        explainsAll: false,
         testOptions: '-w broadcast',
       }
       const { text } = await renderGraded([gradeEvents({ ...failed, differences })], {
