@@ -56,7 +56,7 @@ export const buildInspector = () => buildRealmHost('inspector')
 async function buildRealmHost(/** @type {string} */ name) {
   return build({
     ...sharedOptions,
-    entryPoints: [{ in: `lib/runtime/sandbox/${name}/main.ts`, out: name }],
+    entryPoints: [{ in: `lib/runtime/${name}/main.ts`, out: name }],
     // Node starts CommonJS about 20 ms faster.
     format: 'cjs',
     outExtension: { '.js': '.cjs' },

@@ -80,11 +80,11 @@ export function createRealmPlugins() {
 
 /** Maps each virtual module to a function that builds its source. */
 const realmSources = new Map([
-  ['virtual:realm', () => bundleForRealm('lib/runtime/sandbox/realm/main.ts', '__realm')],
+  ['virtual:realm', () => bundleForRealm('lib/runtime/realm/main.ts', '__realm')],
   [
     'virtual:node-js',
     () =>
-      bundleForRealm('lib/runtime/sandbox/node-js/main.ts', '__nodeJs', {
+      bundleForRealm('lib/runtime/node-js/main.ts', '__nodeJs', {
         mainFields: ['main'],
         define: { nodeJsExports: listNodeJsExports() },
       }),
@@ -93,7 +93,7 @@ const realmSources = new Map([
     'virtual:inspector',
     () => bundleForRealm('node_modules/node-inspect-extracted/dist/inspect.js', '__inspector'),
   ],
-  ['virtual:probe', () => bundleForRealm('lib/runtime/sandbox/probe/main.ts', '__probe')],
+  ['virtual:probe', () => bundleForRealm('lib/runtime/probe/main.ts', '__probe')],
 ])
 
 /** Bundles the script that HTML reports inline. */

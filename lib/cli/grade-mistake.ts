@@ -1,5 +1,5 @@
-import type { KnownMistake } from '../grading/grade/known-mistakes.ts'
-import type { Report } from '../grading/grade/report.ts'
+import type { KnownMistake } from '../grading/grader/known-mistakes.ts'
+import type { Report } from '../grading/report/report.ts'
 import { defaultSeed, gradeSubmission } from '../grading/submission/grade-submission.ts'
 import { saveRuns } from '../grading/submission/saved-runs.ts'
 import { HarnessFailure } from '../simulator/protocol/harness-failure.ts'

@@ -1,7 +1,7 @@
-import type { GradeEvent } from '../grading/grade/grade-event.ts'
-import type { CheckResult } from '../grading/grade/report.ts'
+import type { GradeEvent } from '../grading/report/grade-event.ts'
+import type { CheckResult } from '../grading/report/report.ts'
+import { pluralize } from '../ui/format/text.ts'
 import type { GradingSnapshot } from '../ui/terminal/table/live-grading.tsx'
-import { pluralize } from '../ui/text/text.ts'
 import type { CliContext } from './context.ts'
 import { createStatusLine } from './status-line.ts'
 

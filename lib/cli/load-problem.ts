@@ -1,7 +1,7 @@
 import { findPackageRoot } from '../course/track/root.ts'
 import type { Task } from '../course/track/task.ts'
 import type { Workspace } from '../course/workspace/workspace.ts'
-import { loadGrader } from '../grading/grade/load-grader.ts'
+import { loadGrader } from '../grading/grader/load-grader.ts'
 import { listPassedPrograms } from '../grading/lesson/programs.ts'
 import { type ProblemRun, runProblem } from '../grading/lesson/run-problem.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'

@@ -1,6 +1,6 @@
 import { loadTrack } from '../course/track/load.ts'
-import type { ExitReason } from '../grading/grade/exit-reason.ts'
-import type { CheckResult, Report } from '../grading/grade/report.ts'
+import type { ExitReason } from '../grading/report/exit-reason.ts'
+import type { CheckResult, Report } from '../grading/report/report.ts'
 import type { TestResults } from '../grading/workloads/results.ts'
 import type { TestFailureReason } from '../grading/workloads/workload-result.ts'
 import type { Trace } from '../simulator/trace/trace.ts'

@@ -1,6 +1,6 @@
 import { formatTime } from '../grading/checks/format.ts'
-import type { Report } from '../grading/grade/report.ts'
-import { runIdForPlan } from '../grading/grade/run-id.ts'
+import type { Report } from '../grading/report/report.ts'
+import { runIdForPlan } from '../grading/report/run-id.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
 import type { CliContext } from './context.ts'
 import type { CliOptions } from './options.ts'
@@ -33,7 +33,7 @@ async function printDiagram(
   const { renderSpaceTime } = await import('../ui/text/space-time/diagram.ts')
   const { buildNetworkView } = await import('../ui/text/network/network.ts')
   const { getDiagramAnchors, buildExplanation } = await import('../ui/text/explanation/steps.ts')
-  const { wrap } = await import('../ui/text/text.ts')
+  const { wrap } = await import('../ui/format/text.ts')
   const network = buildNetworkView(trace)
   const explanation = failed && buildExplanation(failed, network)
   const anchors = explanation ? getDiagramAnchors(explanation) : []

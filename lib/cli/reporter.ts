@@ -1,7 +1,7 @@
 import type { GradeResult } from '../grading/grade/grade.ts'
 import { defaultSeed } from '../grading/submission/grade-submission.ts'
+import { formatPath } from '../ui/format/text.ts'
 import type { ReporterInput } from '../ui/text/reporters/test-cases.ts'
-import { formatPath } from '../ui/text/text.ts'
 import type { Invocation } from './command.ts'
 import { escapeOutput } from './escape-output.ts'
 

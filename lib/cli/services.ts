@@ -1,13 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import { loadConcepts } from '../course/study/concepts.ts'
+import { loadInterviewQuestions } from '../course/study/interview.ts'
+import { loadKeyMistakes } from '../course/study/key-mistakes.ts'
+import { loadPrerequisites } from '../course/study/prerequisites.ts'
+import { loadReadingList } from '../course/study/reading.ts'
 import { allTasks, type Track } from '../course/track/load.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { solutionFile } from '../course/track/solutions.ts'
-import { loadConcepts } from '../course/track/study/concepts.ts'
-import { loadInterviewQuestions } from '../course/track/study/interview.ts'
-import { loadKeyMistakes } from '../course/track/study/key-mistakes.ts'
-import { loadPrerequisites } from '../course/track/study/prerequisites.ts'
-import { loadReadingList } from '../course/track/study/reading.ts'
 import type { Task } from '../course/track/task.ts'
 import { readTaskSections } from '../course/track/task-sections.ts'
 import { readTaskHints } from '../course/track/task-text.ts'
@@ -77,7 +77,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     readHints: readTaskHints,
     async studyTexts() {
       const root = findPackageRoot()
-      const { loadKnownMistakes } = await import('../grading/grade/known-mistakes.ts')
+      const { loadKnownMistakes } = await import('../grading/grader/known-mistakes.ts')
       return {
         interview: loadInterviewQuestions(root, track),
         mistakes: await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track)),
@@ -125,8 +125,8 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
         (await import('./load-ending.ts')).loadEnding(workspace, runner),
       ),
     async recordCode(file, trace) {
-      const { bundleProgram } = await import('../runtime/sandbox/bundle.ts')
-      const { recordCode } = await import('../runtime/sandbox/recording/record-code.ts')
+      const { bundleProgram } = await import('../runtime/build/bundle.ts')
+      const { recordCode } = await import('../runtime/recording/record-code.ts')
       const bundled = await bundleProgram(file)
       // The program did build when it produced the trace.
       if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }
@@ -134,7 +134,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     },
     lastResult: ({ number }) => loadLastResult(number, workspace),
     async isCurrent({ file, programHash }) {
-      const { bundleProgram, hashBundle } = await import('../runtime/sandbox/bundle.ts')
+      const { bundleProgram, hashBundle } = await import('../runtime/build/bundle.ts')
       return hashBundle(await bundleProgram(file)) === programHash
     },
     watchRecord: (onChange) => startWatching(journalPath(workspace), onChange),

@@ -1,6 +1,6 @@
 import type { Body } from '../simulator/protocol/message.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
-import { sanitize } from '../ui/text/text.ts'
+import { sanitize } from '../ui/format/text.ts'
 import type { CliOptions } from './options.ts'
 
 /** Yields the lines that the --log-* options ask for, in the order of their events. */

@@ -53,9 +53,9 @@ export async function checkSandbox(open: () => Sandbox, now: () => number): Prom
 async function runReferenceSolution(sandbox: Sandbox): Promise<RunEnd> {
   const root = findPackageRoot()
   const [{ bundleProgram }, { loadGrader }, { buildSeededPlan }] = await Promise.all([
-    import('../runtime/sandbox/bundle.ts'),
-    import('./grade/load-grader.ts'),
-    import('./grade/planned-runs.ts'),
+    import('../runtime/build/bundle.ts'),
+    import('./grader/load-grader.ts'),
+    import('./grader/planned-runs.ts'),
   ])
   const [task] = loadTrack(root).tasks
   if (task === undefined) throw new Error('no tasks found')

@@ -1,8 +1,8 @@
 import { formatValue } from '../grading/checks/format.ts'
-import { describeExitContext } from '../grading/grade/exit-context.ts'
-import { getExitReason } from '../grading/grade/exit-reason.ts'
 import { getReplicaStates } from '../grading/playground/replay-plan.ts'
 import { advanceWithTraffic, sendRequest } from '../grading/playground/requests.ts'
+import { describeExitContext } from '../grading/report/exit-context.ts'
+import { getExitReason } from '../grading/report/exit-reason.ts'
 import {
   advancePlan,
   applyAction,
@@ -10,8 +10,8 @@ import {
   type LiveAction,
   requireNumber,
 } from '../grading/scenarios/live-plan.ts'
-import { bundleProgram } from '../runtime/sandbox/bundle.ts'
-import type { Bundle } from '../runtime/sandbox/source-location.ts'
+import { bundleProgram } from '../runtime/build/bundle.ts'
+import type { Bundle } from '../runtime/program/source-location.ts'
 import { type Body, withoutIds } from '../simulator/protocol/message.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import type { EventOf, TraceEvent } from '../simulator/trace/event.ts'

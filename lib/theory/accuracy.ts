@@ -1,5 +1,5 @@
 import type { RoundLimit, SolverMethod } from './delivery.ts'
-import type { GossipParams } from './gossip-params.ts'
+import type { GossipParams } from './exact/gossip-params.ts'
 
 /** The absolute error of pAll and the relative error of pMiss. Undefined outside the tested range. */
 export type ErrorBounds = { pAll: number; pMiss: number } | undefined

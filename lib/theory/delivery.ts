@@ -1,9 +1,9 @@
-import { solveToExtinction } from './extinction.ts'
-import { countLiveNodes, type GossipParams, type ReachStats } from './gossip-params.ts'
+import { solveToExtinction } from './exact/extinction.ts'
+import { countLiveNodes, type GossipParams, type ReachStats } from './exact/gossip-params.ts'
+import { solveInfectAndDie } from './exact/infect-and-die.ts'
+import { createConstantReach, solveInfectForever } from './exact/infect-forever.ts'
 import { solveHybridExtinction } from './hybrid/extinction.ts'
 import { estimateRounds, solveHybridRounds } from './hybrid/rounds.ts'
-import { solveInfectAndDie } from './infect-and-die.ts'
-import { createConstantReach, solveInfectForever } from './infect-forever.ts'
 
 /** forever: an informed node sends in every round. once: it sends only in the round after it's informed. */
 export type InfectionModel = 'forever' | 'once'

@@ -1,4 +1,4 @@
-import { fillHypergeometricPmf } from './hypergeometric.ts'
+import { fillHypergeometricPmf } from './exact/hypergeometric.ts'
 
 /** Fault-free gossip in which each node forwards a new value once, to at most `fanout` distinct random peers. */
 type ForwardOnceParams = {

@@ -1,5 +1,5 @@
 import { combinationsDependencies, create, type Fraction, fractionDependencies } from 'mathjs'
-import { countLiveNodes, type GossipParams } from './gossip-params.ts'
+import { countLiveNodes, type GossipParams } from './exact/gossip-params.ts'
 
 const { fraction, combinations } = create({ ...fractionDependencies, ...combinationsDependencies })
 

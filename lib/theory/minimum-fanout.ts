@@ -5,7 +5,7 @@ import {
   type RoundLimit,
   type SolverMethod,
 } from './delivery.ts'
-import { countLiveNodes, type GossipParams } from './gossip-params.ts'
+import { countLiveNodes, type GossipParams } from './exact/gossip-params.ts'
 import { findSmallest, findSmallestNear } from './search.ts'
 
 /** The goal is met when pAll ≥ `target`. */

@@ -1,6 +1,6 @@
-import { fillBinomialPmf } from './binomial.ts'
 import type { InfectionModel, RoundLimit } from './delivery.ts'
-import { countLiveNodes, type GossipParams } from './gossip-params.ts'
+import { fillBinomialPmf } from './exact/binomial.ts'
+import { countLiveNodes, type GossipParams } from './exact/gossip-params.ts'
 import { computeEscapeProbabilities } from './hybrid/escape.ts'
 import { computeSingleSenderMiss } from './independent-fanout.ts'
 

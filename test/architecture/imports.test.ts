@@ -15,7 +15,8 @@ const allowedImports: Record<string, string[]> = {
   course: ['simulator/protocol'],
   'grading/checks': ['theory', 'simulator/trace', 'simulator/protocol'],
   'grading/scenarios': ['grading/checks', 'simulator/trace', 'simulator/protocol', 'simulator/random'],
-  'ui/text': ['demos', 'grading', 'course', 'theory', 'simulator'],
+  'ui/format': ['grading', 'course', 'simulator'],
+  'ui/text': ['ui/format', 'ui/models', 'demos', 'grading', 'course', 'theory', 'simulator'],
 }
 
 const importPattern =
@@ -58,16 +59,25 @@ it('exercises import lib only through the entry points', () => {
   expect(imports.filter(({ from, to }) => from.startsWith('exercises/') && to.startsWith('lib/'))).toEqual([])
 })
 
-it('there are no import cycles', () => {
-  let edges = imports
-  // Repeatedly removing sources and sinks leaves only the cycles.
-  for (let previousCount = 0; previousCount !== edges.length; ) {
-    previousCount = edges.length
-    const importers = new Set(edges.map(({ from }) => from))
-    const imported = new Set(edges.map(({ to }) => to))
-    edges = edges.filter(({ from, to }) => imported.has(from) && importers.has(to))
-  }
-  expect(edges).toEqual([])
+/** Repeatedly removing sources and sinks leaves only the cycles. */
+function findCycles<Edge extends { from: string; to: string }>(edges: Edge[]): Edge[] {
+  const importers = new Set(edges.map(({ from }) => from))
+  const imported = new Set(edges.map(({ to }) => to))
+  const inner = edges.filter(({ from, to }) => imported.has(from) && importers.has(to))
+  return inner.length === edges.length ? edges : findCycles(inner)
+}
+
+it('no files import each other', () => {
+  expect(findCycles(imports)).toEqual([])
+})
+
+it('no folders import each other, not even a folder and its parent', () => {
+  const edges = withinLib.map(({ from, to }) => ({
+    from: path.posix.dirname(from),
+    to: path.posix.dirname(to),
+    because: `${from} imports ${to}`,
+  }))
+  expect(findCycles(edges.filter(({ from, to }) => from !== to)).map(({ because }) => because)).toEqual([])
 })
 
 it("code that only one task uses is in that task's folder", () => {

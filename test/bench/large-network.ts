@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { bundleProgram } from '../../lib/runtime/sandbox/bundle.ts'
+import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import { indexTrace } from '../../lib/simulator/trace/trace-index.ts'

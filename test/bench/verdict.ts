@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { grade } from '../../lib/grading/grade/grade.ts'
-import { loadGrader } from '../../lib/grading/grade/load-grader.ts'
+import { loadGrader } from '../../lib/grading/grader/load-grader.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import { bestWallTime, print } from './measure.ts'
 

@@ -3,11 +3,11 @@ import { cpSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } fr
 import path from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { resolvePackageBin } from '../../bin/build/modules.mjs'
-import { lintTask } from '../../lib/course/track/lint-task.ts'
+import { lintTask } from '../../lib/course/authoring/lint-task.ts'
+import { buildTaskScaffold } from '../../lib/course/authoring/scaffold.ts'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { buildTaskScaffold } from '../../lib/course/track/scaffold.ts'
 import { addFiles } from '../course/track/exercises.ts'
 import { createTempDir, spawnWorkbench, track } from './workbench.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { describe, expect, it } from 'vitest'
-import type { Report } from '../../lib/grading/grade/report.ts'
+import type { Report } from '../../lib/grading/report/report.ts'
 import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, programPath } from './workbench.ts'
 

@@ -1,7 +1,7 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { hasGoToolchain } from '../../lib/runtime/sandbox/go/build.ts'
+import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import { gradeAsJson } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir } from './workbench.ts'

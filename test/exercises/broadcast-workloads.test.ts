@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
+import { isRequiredFailure } from '../../lib/grading/evaluate/evaluate.ts'
 import { setUpMutants } from '../support/mutants.ts'
 
 const loadTask = setUpMutants()

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { findMistake } from '../../lib/grading/grade/diagnose.ts'
-import { isRequiredFailure } from '../../lib/grading/grade/evaluate.ts'
+import { findMistake } from '../../lib/grading/evaluate/diagnose.ts'
+import { isRequiredFailure } from '../../lib/grading/evaluate/evaluate.ts'
 import { defaultCaps } from '../../lib/simulator/trace/plan.ts'
 import { setUpMutants } from '../support/mutants.ts'
 import { buildScenarioPlan } from '../support/task-grading.ts'

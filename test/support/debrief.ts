@@ -1,7 +1,7 @@
 import type { Run } from '../../lib/grading/checks/run.ts'
-import type { Grader } from '../../lib/grading/grade/grader.ts'
-import { buildSeededPlan, planRuns } from '../../lib/grading/grade/planned-runs.ts'
-import type { DebriefFindings, DebriefSpec, PlanBuilder } from '../../lib/grading/lesson/lesson.ts'
+import type { Grader } from '../../lib/grading/grader/grader.ts'
+import type { DebriefFindings, DebriefSpec, PlanBuilder } from '../../lib/grading/grader/lesson.ts'
+import { buildSeededPlan, planRuns } from '../../lib/grading/grader/planned-runs.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { runPlan } from './run.ts'
 

@@ -1,6 +1,6 @@
 import { format } from 'node:util'
-import { describeError, getStack } from '../../lib/runtime/sandbox/realm/errors.ts'
-import { createReplyCache } from '../../lib/runtime/sandbox/realm/reply-cache.ts'
+import { describeError, getStack } from '../../lib/runtime/realm/errors.ts'
+import { createReplyCache } from '../../lib/runtime/realm/reply-cache.ts'
 import type { NodeHost, NodeProgram, ProgramInstance } from '../../lib/simulator/cluster/program.ts'
 import type { Node } from '../../lib/simulator/node/api.ts'
 import type { NodePort } from '../../lib/simulator/node/port.ts'

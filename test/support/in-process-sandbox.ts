@@ -1,5 +1,5 @@
+import type { Bundle } from '../../lib/runtime/program/source-location.ts'
 import type { Sandbox, SandboxRunOptions } from '../../lib/runtime/sandbox/sandbox.ts'
-import type { Bundle } from '../../lib/runtime/sandbox/source-location.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
 import type { ProgramMain } from './in-process-program.ts'

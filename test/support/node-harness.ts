@@ -1,5 +1,5 @@
 import { format } from 'node:util'
-import { describeError } from '../../lib/runtime/sandbox/realm/errors.ts'
+import { describeError } from '../../lib/runtime/realm/errors.ts'
 import { EventQueue } from '../../lib/simulator/cluster/event-queue.ts'
 import type { NodePort } from '../../lib/simulator/node/port.ts'
 import { createRuntime } from '../../lib/simulator/node/runtime.ts'

@@ -1,4 +1,4 @@
-import { reductions, simplifyNetwork } from '../../lib/grading/grade/plan-reductions.ts'
+import { reductions, simplifyNetwork } from '../../lib/grading/shrink/plan-reductions.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 
 /** Lists every plan one shrink step away: with one part removed, or with a simpler network. */

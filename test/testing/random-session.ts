@@ -1,4 +1,4 @@
-import type { Grader } from '../../lib/grading/grade/grader.ts'
+import type { Grader } from '../../lib/grading/grader/grader.ts'
 import { listInFlight } from '../../lib/grading/playground/messages.ts'
 import { advanceWithTraffic, listRequests, sendRequest } from '../../lib/grading/playground/requests.ts'
 import { createPlaygroundPlan } from '../../lib/grading/playground/setup.ts'

@@ -1,4 +1,4 @@
-import type { GossipParams, ReachStats } from '../../lib/theory/gossip-params.ts'
+import type { GossipParams, ReachStats } from '../../lib/theory/exact/gossip-params.ts'
 
 /** Bitmasks of the informed and newly informed nodes. Bit 0 is the source. */
 type State = { informed: number; newlyInformed: number }

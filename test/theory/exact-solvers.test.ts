@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { solveToExtinction } from '../../lib/theory/extinction.ts'
-import type { GossipParams } from '../../lib/theory/gossip-params.ts'
-import { solveInfectAndDie } from '../../lib/theory/infect-and-die.ts'
-import { solveInfectForever } from '../../lib/theory/infect-forever.ts'
+import { solveToExtinction } from '../../lib/theory/exact/extinction.ts'
+import type { GossipParams } from '../../lib/theory/exact/gossip-params.ts'
+import { solveInfectAndDie } from '../../lib/theory/exact/infect-and-die.ts'
+import { solveInfectForever } from '../../lib/theory/exact/infect-forever.ts'
 import { cases } from './reference.ts'
 import { solveExact } from './solve-exact.ts'
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { fillBinomialPmf } from '../../lib/theory/binomial.ts'
-import { computeExpectedRounds } from '../../lib/theory/expected-rounds.ts'
+import { fillBinomialPmf } from '../../lib/theory/exact/binomial.ts'
+import { computeExpectedRounds } from '../../lib/theory/exact/expected-rounds.ts'
+import { fillHypergeometricPmf } from '../../lib/theory/exact/hypergeometric.ts'
+import { computeReachWithSampling } from '../../lib/theory/exact/peer-sampling.ts'
 import { computeExactFraction } from '../../lib/theory/fraction.ts'
-import { fillHypergeometricPmf } from '../../lib/theory/hypergeometric.ts'
-import { computeReachWithSampling } from '../../lib/theory/peer-sampling.ts'
 import { computeRumorResidue } from '../../lib/theory/residue.ts'
 import { computeIndependentMiss, computeTextbookEstimates } from '../../lib/theory/textbook.ts'
 

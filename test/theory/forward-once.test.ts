@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { solveToExtinction } from '../../lib/theory/extinction.ts'
+import { solveToExtinction } from '../../lib/theory/exact/extinction.ts'
 import { computeReachDistribution } from '../../lib/theory/forward-once.ts'
 
 /** Computes the reach distribution by brute force, enumerating every sender's choice of peers. */

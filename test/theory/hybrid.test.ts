@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { getErrorBounds } from '../../lib/theory/accuracy.ts'
 import { computeDelivery, type InfectionModel, type RoundLimit } from '../../lib/theory/delivery.ts'
-import type { GossipParams } from '../../lib/theory/gossip-params.ts'
+import type { GossipParams } from '../../lib/theory/exact/gossip-params.ts'
 import { solveExact } from './solve-exact.ts'
 
 const cases: [InfectionModel, RoundLimit, GossipParams][] = [

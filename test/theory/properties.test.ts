@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { solveToExtinction } from '../../lib/theory/extinction.ts'
-import type { GossipParams } from '../../lib/theory/gossip-params.ts'
+import { solveToExtinction } from '../../lib/theory/exact/extinction.ts'
+import type { GossipParams } from '../../lib/theory/exact/gossip-params.ts'
 import { enumerate } from './enumeration.ts'
 import { solveExact } from './solve-exact.ts'
 

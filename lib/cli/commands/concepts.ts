@@ -1,9 +1,9 @@
+import { type Concept, loadConcepts } from '../../course/study/concepts.ts'
+import { findConcept } from '../../course/study/find-concept.ts'
 import { didYouMean } from '../../course/track/did-you-mean.ts'
-import { type Concept, loadConcepts } from '../../course/track/study/concepts.ts'
-import { findConcept } from '../../course/track/study/find-concept.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
+import { wrap } from '../../ui/format/text.ts'
 import { renderConcept, renderConceptList } from '../../ui/text/study/concept-text.ts'
-import { wrap } from '../../ui/text/text.ts'
 import type { Invocation } from '../command.ts'
 import { filterByTask, loadStudyStyle, printEntries, resolveStudyScope } from '../study.ts'
 

@@ -1,4 +1,4 @@
-import { createTask } from '../../course/track/create-task.ts'
+import { createTask } from '../../course/authoring/create-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Invocation } from '../command.ts'
 

@@ -7,8 +7,8 @@ import {
   checkSandbox,
   checkWorkspace,
 } from '../../grading/health-checks.ts'
-import { paintPlain } from '../../ui/text/paint.ts'
-import { pluralize, wrapIndented } from '../../ui/text/text.ts'
+import { paintPlain } from '../../ui/format/paint.ts'
+import { pluralize, wrapIndented } from '../../ui/format/text.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
 import { openSandbox } from '../open-sandbox.ts'

@@ -1,7 +1,7 @@
 import { resolveTask } from '../../course/track/resolve-task.ts'
 import { resolveSubmission, type TaskSubmission } from '../../course/workspace/submission.ts'
 import type { ProgramExploration } from '../../grading/grade/explore-program.ts'
-import { runIdForPlan } from '../../grading/grade/run-id.ts'
+import { runIdForPlan } from '../../grading/report/run-id.ts'
 import { exploreSubmission, loadExplorableGrader } from '../../grading/submission/explore-submission.ts'
 import { formatSearchProgress, renderExploration } from '../../ui/text/exploration-text.ts'
 import type { Invocation } from '../command.ts'

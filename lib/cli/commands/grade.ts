@@ -5,9 +5,9 @@ import type { Task } from '../../course/track/task.ts'
 import { resolveSubmission, type TaskSubmission } from '../../course/workspace/submission.ts'
 import { watchChanges } from '../../course/workspace/watch.ts'
 import type { GradeResult } from '../../grading/grade/grade.ts'
-import type { GradeEvent } from '../../grading/grade/grade-event.ts'
 import { mapInOrder } from '../../grading/grade/map-in-order.ts'
-import type { Report } from '../../grading/grade/report.ts'
+import type { GradeEvent } from '../../grading/report/grade-event.ts'
+import type { Report } from '../../grading/report/report.ts'
 import {
   defaultSeed,
   gradeSubmission,

@@ -1,4 +1,4 @@
-import { findFeaturedQuestion, loadInterviewQuestions } from '../../course/track/study/interview.ts'
+import { findFeaturedQuestion, loadInterviewQuestions } from '../../course/study/interview.ts'
 import { toShuffled } from '../../grading/scenarios/sampling.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { createRng } from '../../simulator/random.ts'

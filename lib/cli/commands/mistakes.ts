@@ -1,10 +1,10 @@
 import path from 'node:path'
+import { loadKeyMistakes } from '../../course/study/key-mistakes.ts'
 import { findClosestMatches } from '../../course/track/closest-matches.ts'
 import { didYouMean } from '../../course/track/did-you-mean.ts'
 import { allTasks } from '../../course/track/load.ts'
-import { loadKeyMistakes } from '../../course/track/study/key-mistakes.ts'
 import type { Task } from '../../course/track/task.ts'
-import { type KnownMistake, loadKnownMistakes } from '../../grading/grade/known-mistakes.ts'
+import { type KnownMistake, loadKnownMistakes } from '../../grading/grader/known-mistakes.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import {
   renderExampleNotice,

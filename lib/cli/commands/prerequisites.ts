@@ -1,6 +1,6 @@
+import { loadPrerequisites } from '../../course/study/prerequisites.ts'
 import { findDependencies } from '../../course/track/dependencies.ts'
 import { allTasks, type Track } from '../../course/track/load.ts'
-import { loadPrerequisites } from '../../course/track/study/prerequisites.ts'
 import { isOptional, type Task } from '../../course/track/task.ts'
 import { renderPrerequisite } from '../../ui/text/study/prerequisite-text.ts'
 import { renderDependencies, renderTaskOrder } from '../../ui/text/study/task-order-text.ts'

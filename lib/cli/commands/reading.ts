@@ -1,4 +1,4 @@
-import { loadReadingList } from '../../course/track/study/reading.ts'
+import { loadReadingList } from '../../course/study/reading.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderReading } from '../../ui/text/study/reading-text.ts'
 import type { Invocation } from '../command.ts'

@@ -2,7 +2,7 @@ import { resolveTask } from '../../course/track/resolve-task.ts'
 import { requireWorkspace } from '../../course/workspace/learner.ts'
 import { resetTask } from '../../course/workspace/reset.ts'
 import { tryRefreshTypes } from '../../course/workspace/try-refresh-types.ts'
-import { formatPath } from '../../ui/text/text.ts'
+import { formatPath } from '../../ui/format/text.ts'
 import type { Invocation } from '../command.ts'
 
 export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {

@@ -9,7 +9,7 @@ import {
   locateWorkspace,
 } from '../../course/workspace/learner.ts'
 import type { Workspace } from '../../course/workspace/workspace.ts'
-import { formatPath } from '../../ui/text/text.ts'
+import { formatPath } from '../../ui/format/text.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
 

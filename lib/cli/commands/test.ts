@@ -1,4 +1,4 @@
-import { getExitReason } from '../../grading/grade/exit-reason.ts'
+import { getExitReason } from '../../grading/report/exit-reason.ts'
 import { explainTestRun } from '../../grading/workloads/explain.ts'
 import { buildTestPlan } from '../../grading/workloads/plan.ts'
 import { computeTestResults } from '../../grading/workloads/results.ts'

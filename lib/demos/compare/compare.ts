@@ -1,6 +1,6 @@
 import path from 'node:path'
 import { Run } from '../../grading/checks/run.ts'
-import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Comparison, ComparisonChartData, ComparisonResult, Contender } from './comparison.ts'

@@ -1,6 +1,6 @@
 import { Run } from '../../grading/checks/run.ts'
 import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
-import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'

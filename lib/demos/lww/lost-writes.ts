@@ -1,9 +1,5 @@
 import type { Run } from '../../grading/checks/run.ts'
-import {
-  dominates,
-  isVersionVector,
-  type VersionVector,
-} from '../../grading/checks/versions/version-vector.ts'
+import { dominates, isVersionVector, type VersionVector } from '../../grading/checks/version-vector.ts'
 import type { ConflictMode } from '../../grading/checks/versions/versions.ts'
 import { definePlans } from '../../grading/scenarios/define-plans.ts'
 import { nodeIds } from '../../grading/scenarios/topologies.ts'

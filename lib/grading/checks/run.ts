@@ -11,8 +11,8 @@ import {
   type SentMessage,
   type TraceIndex,
 } from '../../simulator/trace/trace-index.ts'
-import { findPartitionIntervals, findPartitionOnLink, type PartitionInterval } from './network/partitions.ts'
-import { ReplicaHistory } from './values/replica-history.ts'
+import { findPartitionIntervals, findPartitionOnLink, type PartitionInterval } from './partitions.ts'
+import { ReplicaHistory } from './replica-history.ts'
 
 /** A client request that arrived at `at`, and got its `_ok` reply in time. */
 export type Exchange = {

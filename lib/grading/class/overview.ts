@@ -1,4 +1,4 @@
-import type { Report } from '../grade/report.ts'
+import type { Report } from '../report/report.ts'
 import type { ClassManifest, ClassRecord } from './records.ts'
 import { isInShard } from './shard.ts'
 import { type SkippedFile, skipReasons } from './skipped.ts'

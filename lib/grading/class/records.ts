@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { reportSchema, taskNumberSchema } from '../grade/report-schema.ts'
+import { reportSchema, taskNumberSchema } from '../report/report-schema.ts'
 import { skipReasons } from './skipped.ts'
 
 const outcomeSchema = z.discriminatedUnion('kind', [

@@ -13,7 +13,7 @@ import {
 } from '../../runtime/isolation/go-toolchain.ts'
 import { runWithBudget } from '../../runtime/isolation/run-with-budget.ts'
 import { getRunnerEnvironment } from '../../runtime/sandbox/runner-process.ts'
-import { loadGrader } from '../grade/load-grader.ts'
+import { loadGrader } from '../grader/load-grader.ts'
 import { parseWorkerReply, type WorkerJob, type WorkerReply } from './worker-protocol.ts'
 
 /** The totals for building, grading and rendering one submission. */

@@ -1,8 +1,8 @@
 import { z } from 'zod'
-import { uniqueById } from '../grade/evaluate.ts'
-import type { Grader } from '../grade/grader.ts'
-import type { Report } from '../grade/report.ts'
-import { reportSchema } from '../grade/report-schema.ts'
+import { uniqueById } from '../evaluate/evaluate.ts'
+import type { Grader } from '../grader/grader.ts'
+import type { Report } from '../report/report.ts'
+import { reportSchema } from '../report/report-schema.ts'
 
 /** The worker's only argument, as JSON. `file` is under `root`, and reports call it `displayPath`. */
 export type WorkerJob = { task: string; seed: number; root: string; file: string; displayPath: string }

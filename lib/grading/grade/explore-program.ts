@@ -1,17 +1,17 @@
-import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
-import type { ExploreOptions } from './explore.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
+import type { ExploreOptions } from '../explore/explore.ts'
 import {
   type Exploration,
   type ExplorationProgress,
   exploreSizes,
   listSearchSizes,
   type RequestedSearchSize,
-} from './explore-sizes.ts'
+} from '../explore/explore-sizes.ts'
+import { searchCheckId } from '../grader/grader.ts'
+import { adaptGrader } from '../grader/integer-grader.ts'
+import { planRuns } from '../grader/planned-runs.ts'
+import type { Diagnosis } from '../report/report.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
-import { searchCheckId } from './grader.ts'
-import { adaptGrader } from './integer-grader.ts'
-import { planRuns } from './planned-runs.ts'
-import type { Diagnosis } from './report.ts'
 
 type ExploreProgramOptions = GradeOptions & Pick<ExploreOptions, 'grader' | 'sandbox' | 'signal'>
 

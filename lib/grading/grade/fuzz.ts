@@ -1,12 +1,12 @@
-import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
-import { evaluateRun, hasFailed } from './evaluate.ts'
+import { evaluateRun, hasFailed } from '../evaluate/evaluate.ts'
+import type { Scenario } from '../grader/grader.ts'
+import { adaptGrader } from '../grader/integer-grader.ts'
+import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from '../grader/planned-runs.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
-import type { Scenario } from './grader.ts'
-import { adaptGrader } from './integer-grader.ts'
-import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from './planned-runs.ts'
 
 export type FuzzLimit = { runs: number } | { seconds: number }
 

@@ -1,28 +1,16 @@
 import { solutionFile } from '../../course/track/solutions.ts'
-import type { Bundle } from '../../runtime/sandbox/source-location.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
 import { defaultCaps, type Fault, type Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { isStorm } from '../checks/network/storms.ts'
+import { isHeavyTraffic } from '../checks/network/storms.ts'
 import { Run } from '../checks/run.ts'
-import { evaluateRun, getRunSize, hasFailed } from './evaluate.ts'
-import { nodeReduction } from './plan-reductions.ts'
-import type { GradingContext } from './restrict-grader.ts'
-import { runBundle, runPlans } from './run-plans.ts'
+import { evaluateRun, getRunSize, hasFailed } from '../evaluate/evaluate.ts'
+import type { GradingContext } from '../grader/restrict-grader.ts'
+import { runBundle, runPlans } from '../grader/run-plans.ts'
+import { nodeReduction } from '../shrink/plan-reductions.ts'
 
 /** A run of this size takes about ten seconds and 400 MB. A plan's own caps are lower, to stop storms early. */
 const maxCaps = { messages: 300_000, events: 1_500_000, bytes: 100_000_000, logFlood: 1_500_000 }
-
-/** Whether finite traffic stopped the run, as opposed to a storm or to a loop in one handler. */
-export function isHeavyTraffic(run: Run): boolean {
-  const { end } = run.trace
-  const messages = run.index.serverMessages
-  if (end.kind !== 'capped') return false
-  const isTraffic = ['events', 'log-lines'].includes(end.cap)
-    ? 20 * messages.length > end.limit
-    : ['messages', 'bytes'].includes(end.cap)
-  const [middle, last] = [messages[messages.length >> 1]?.event, messages.at(-1)?.event]
-  return isTraffic && (middle?.at !== last?.at || middle?.src !== last?.src) && !isStorm(run)
-}
 
 /**
  * Reruns a plan that heavy traffic stopped, so that its correctness can still be judged: with higher caps, and then

@@ -1,13 +1,13 @@
-import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { canSearch, exploreSchedules, isExplorable } from './explore.ts'
+import { canSearch, exploreSchedules, isExplorable } from '../explore/explore.ts'
+import { seedToSearchSize } from '../explore/schedule-plan.ts'
+import { adaptGrader } from '../grader/integer-grader.ts'
+import { buildSeededPlan } from '../grader/planned-runs.ts'
+import { restrictGraderToPlan } from '../grader/restrict-grader.ts'
+import type { RunId } from '../report/run-id.ts'
 import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
-import { adaptGrader } from './integer-grader.ts'
-import { buildSeededPlan } from './planned-runs.ts'
-import { restrictGraderToPlan } from './restrict-grader.ts'
-import type { RunId } from './run-id.ts'
-import { seedToSearchSize } from './schedule-plan.ts'
 
 /**
  * Grades the program on a single run, using the saved plan or else rebuilding it from the run ID. Shrinking depends on

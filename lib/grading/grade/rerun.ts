@@ -1,12 +1,12 @@
-import type { Bundle } from '../../runtime/sandbox/source-location.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
-import { buildFailedResult, evaluateRun, uniqueById } from './evaluate.ts'
-import type { GradeEvent } from './grade-event.ts'
-import { type GradingContext, restrictGraderToPlan } from './restrict-grader.ts'
-import { runIdForPlan } from './run-id.ts'
-import { runBundle } from './run-plans.ts'
+import { buildFailedResult, evaluateRun, uniqueById } from '../evaluate/evaluate.ts'
+import { type GradingContext, restrictGraderToPlan } from '../grader/restrict-grader.ts'
+import { runBundle } from '../grader/run-plans.ts'
+import type { GradeEvent } from '../report/grade-event.ts'
+import { runIdForPlan } from '../report/run-id.ts'
 
 /** Runs a previously failing plan against the current version of the program. */
 export async function rerunAndEvaluate(

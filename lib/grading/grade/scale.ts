@@ -1,7 +1,7 @@
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { createRng } from '../../simulator/random.ts'
-import type { ScalingSpec } from './grader.ts'
-import { runPlans } from './run-plans.ts'
+import type { ScalingSpec } from '../grader/grader.ts'
+import { runPlans } from '../grader/run-plans.ts'
 
 /** A failure detector's performance at one cluster size. */
 export type ScalePoint = {

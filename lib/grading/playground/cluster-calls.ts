@@ -3,7 +3,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { roundToMicrosecond } from '../../simulator/trace/clock.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { Grader } from '../grade/grader.ts'
+import type { Grader } from '../grader/grader.ts'
 import { applyAction, type LiveAction, tickMs } from '../scenarios/live-plan.ts'
 import { listActions, type TimedAction } from './actions.ts'
 import { advanceWithTraffic, sendRequest } from './requests.ts'

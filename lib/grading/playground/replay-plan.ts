@@ -1,14 +1,14 @@
 import type { Task } from '../../course/track/task.ts'
-import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import type { Bundle } from '../../runtime/sandbox/source-location.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import { observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace, type ValueReplicas } from '../../simulator/trace/trace-index.ts'
 import { Run } from '../checks/run.ts'
-import { explainBuildError, explainExit, type FatalError } from '../grade/fatal-error.ts'
-import { runBundle } from '../grade/run-plans.ts'
+import { runBundle } from '../grader/run-plans.ts'
+import { explainBuildError, explainExit, type FatalError } from '../report/fatal-error.ts'
 
 /** How long replicas have to converge after the last request or fault. */
 export const settleMs = 5000

@@ -2,8 +2,8 @@ import type { FieldKind } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import { getEpochMs } from '../../simulator/trace/clock.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { Grader, RequestDefaultsContext } from '../grade/grader.ts'
-import { buildSeededPlan } from '../grade/planned-runs.ts'
+import type { Grader, RequestDefaultsContext } from '../grader/grader.ts'
+import { buildSeededPlan } from '../grader/planned-runs.ts'
 import { getClockOffset } from '../scenarios/active-faults.ts'
 
 /** The request that deletes an element, in every task that has one. */

@@ -1,7 +1,7 @@
 import type { Body } from '../../simulator/protocol/message.ts'
 import { createRng } from '../../simulator/random.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { Grader } from '../grade/grader.ts'
+import type { Grader } from '../grader/grader.ts'
 import { getNodeState } from '../scenarios/active-faults.ts'
 import {
   advancePlan,

@@ -8,7 +8,7 @@ import {
   findMaximalVersions,
   mergeVectors,
   type VersionVector,
-} from '../checks/versions/version-vector.ts'
+} from '../checks/version-vector.ts'
 import type { ConflictMode } from '../checks/versions/versions.ts'
 import type { PlanSetup } from './define-plans.ts'
 

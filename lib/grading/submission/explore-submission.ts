@@ -3,13 +3,17 @@ import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { UserSession } from '../../course/workspace/learner.ts'
 import type { TaskSubmission } from '../../course/workspace/submission.ts'
-import { bundleProgram } from '../../runtime/sandbox/bundle.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { type ExplorableGrader, isExplorable } from '../grade/explore.ts'
+import { type ExplorableGrader, isExplorable } from '../explore/explore.ts'
+import {
+  type ExplorationProgress,
+  maxSearchNodes,
+  type RequestedSearchSize,
+} from '../explore/explore-sizes.ts'
 import { exploreProgram, type ProgramExploration } from '../grade/explore-program.ts'
-import { type ExplorationProgress, maxSearchNodes, type RequestedSearchSize } from '../grade/explore-sizes.ts'
-import { loadGrader } from '../grade/load-grader.ts'
+import { loadGrader } from '../grader/load-grader.ts'
 import { saveRuns } from './saved-runs.ts'
 
 const defaultSeconds = 10

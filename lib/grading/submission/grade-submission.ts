@@ -7,7 +7,7 @@ import type { TaskSubmission } from '../../course/workspace/submission.ts'
 import { tryRefreshTypes } from '../../course/workspace/try-refresh-types.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { GradeOptions, GradeResult } from '../grade/grade.ts'
-import type { Report } from '../grade/report.ts'
+import type { Report } from '../report/report.ts'
 import { saveRuns } from './saved-runs.ts'
 
 /** Fixed, so that the same program always gets the same verdict. */
@@ -24,7 +24,7 @@ export async function gradeSubmission(
 ): Promise<GradeResult> {
   const [{ grade }, { loadGrader }, { listPassedPrograms }] = await Promise.all([
     import('../grade/grade.ts'),
-    import('../grade/load-grader.ts'),
+    import('../grader/load-grader.ts'),
     import('../lesson/programs.ts'),
   ])
   const grader = await loadGrader(findPackageRoot(), task)

@@ -6,7 +6,7 @@ import type { TaskSubmission } from '../../course/workspace/submission.ts'
 import type { Workspace } from '../../course/workspace/workspace.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { GradeResult } from '../grade/grade.ts'
-import { runIdForPlan } from '../grade/run-id.ts'
+import { runIdForPlan } from '../report/run-id.ts'
 
 /** Runs are saved in the submission's workspace, or else in the current one. */
 export function findWorkspaceForRuns(

@@ -7,7 +7,7 @@ import { describeLoggedError } from '../checks/requests/logged-error.ts'
 import { Run } from '../checks/run.ts'
 import { step } from '../checks/steps.ts'
 import { explainMissingValue } from '../checks/values/missing-values.ts'
-import { toFailureDetails } from '../grade/failure-details.ts'
+import { toFailureDetails } from '../report/failure-details.ts'
 import {
   explainDuplicateId,
   explainFailedSetup,

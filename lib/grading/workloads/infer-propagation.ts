@@ -2,7 +2,7 @@ import { type Body, isClient, type Json, type Value } from '../../simulator/prot
 import type { TraceEvent } from '../../simulator/trace/event.ts'
 import { renumberEvents } from '../../simulator/trace/renumber-events.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { findValuesInBody } from '../checks/values/values-in-message.ts'
+import { findValuesInBody } from '../checks/values-in-message.ts'
 import type { SetRequests } from './set-checker.ts'
 
 /**

@@ -3,7 +3,7 @@ import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
 import { fail, type Violation } from '../checks/finding.ts'
 import { formatTime, formatValue, pluralize } from '../checks/format.ts'
 import { step } from '../checks/steps.ts'
-import { findPayloadValues } from '../checks/values/values-in-message.ts'
+import { findPayloadValues } from '../checks/values-in-message.ts'
 
 /** Detects a program that is merely slow: a `lost` value did reach a node, but only after the final reads. */
 export function explainSlowPropagation(

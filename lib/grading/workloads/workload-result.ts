@@ -1,5 +1,5 @@
 import type { Json } from '../../simulator/protocol/message.ts'
-import type { FailureDetails } from '../grade/failure-details.ts'
+import type { FailureDetails } from '../report/failure-details.ts'
 
 /** 'unknown' means that the history had too little to check. */
 export type Validity = boolean | 'unknown'

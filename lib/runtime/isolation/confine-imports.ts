@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Loader } from 'esbuild'
-import type { Confinement } from '../sandbox/bundle.ts'
+import type { Confinement } from '../build/bundle.ts'
 import { isWithin } from './files.ts'
 
 /**

@@ -18,8 +18,8 @@ import {
   parseGoErrors,
   readGoSettings,
   toBundleResult,
-} from '../sandbox/go/build.ts'
-import type { BundleResult } from '../sandbox/source-location.ts'
+} from '../build/go-build.ts'
+import type { BundleResult } from '../program/source-location.ts'
 import { isWithin } from './files.ts'
 
 export type GoBuildResult =

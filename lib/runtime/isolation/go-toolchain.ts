@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, readdirSync, realpathSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { compileWasm, findModuleRoot, go, readGoSettings, wasmTarget } from '../sandbox/go/build.ts'
+import { compileWasm, findModuleRoot, go, readGoSettings, wasmTarget } from '../build/go-build.ts'
 import type { Mounts } from './bubblewrap.ts'
 import { isWithin, readBounded } from './files.ts'
 

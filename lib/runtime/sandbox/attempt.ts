@@ -3,10 +3,10 @@ import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import type { RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import { defaultCaps, type Plan } from '../../simulator/trace/plan.ts'
 import { describeExit } from '../process/subprocess.ts'
+import type { ProbedStep } from '../program/probe-api.ts'
 import { EventUnpacker } from './event-packing.ts'
 import type { RunnerMessage, RunnerStep, UnhandledRejection, WatchMode } from './ipc.ts'
 import { memoryLimitBytes } from './limits.ts'
-import type { ProbedStep } from './recording/probe-api.ts'
 import { type RunnerExit, type RunnerProcess, wasKilled } from './runner-process.ts'
 
 const tickMs = 100

@@ -3,9 +3,9 @@ import type { CandidateSchedule, SearchStats } from '../../simulator/model-check
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import type { ProbedStep } from '../program/probe-api.ts'
+import type { Environment } from '../realm/bridge.ts'
 import type { PackedEvents } from './event-packing.ts'
-import type { Environment } from './realm/bridge.ts'
-import type { ProbedStep } from './recording/probe-api.ts'
 
 /** Parent to runner, one JSON line each. `program` must come first. */
 export type RunnerCommand =

@@ -1,9 +1,9 @@
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import type { Bundle } from '../program/source-location.ts'
 import type { WatchMode } from './ipc.ts'
 import { findPlanExtension } from './plan-extension.ts'
 import type { RunnerProcess } from './runner-process.ts'
-import type { Bundle } from './source-location.ts'
 import { runTrial } from './trial.ts'
 
 /** A run whose plan keeps changing, as in the playground. */

@@ -1,9 +1,9 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
+import type { Environment } from '../realm/bridge.ts'
 import type { RunnerCommand, RunnerMessage, WatchMode } from './ipc.ts'
 import { memoryLimitMb } from './limits.ts'
-import type { Environment } from './realm/bridge.ts'
 
 const stderrLimit = 16_384
 /** A runner flushes its events every 100 ms, so ordinary lines are far shorter. */

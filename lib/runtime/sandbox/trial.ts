@@ -3,13 +3,13 @@ import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { type ExitSite, type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
+import { locateLogs } from '../program/locate-logs.ts'
+import { type Bundle, resolveStack } from '../program/source-location.ts'
+import { explainUnsupportedEnd } from '../program/unsupported.ts'
 import { type AttemptOptions, type AttemptResult, maxResidentBytes, runAttempt } from './attempt.ts'
-import { locateLogs } from './console/locate-logs.ts'
 import type { RunnerStep, WatchMode } from './ipc.ts'
 import { memoryLimitBytes, memoryLimitMb } from './limits.ts'
 import type { RunnerProcess } from './runner-process.ts'
-import { type Bundle, resolveStack } from './source-location.ts'
-import { explainUnsupportedEnd } from './unsupported.ts'
 
 /** CPU time without a message after which the run is repeated in watch mode. */
 const suspectAfterMs = 500
@@ -135,7 +135,7 @@ async function locateAllocation(
 async function locateInfiniteLoop(stack: string, step: RunnerStep, options: TrialOptions): Promise<ExitSite> {
   const { bundle } = options
   const sampled = resolveStack(stack, bundle)
-  const code = (await import('./loop-guards.ts')).insertLoopGuards(bundle.code, stack)
+  const code = (await import('../program/loop-guards.ts')).insertLoopGuards(bundle.code, stack)
   if (code === undefined) return sampled
   const [guarded, runner] = await rerunWatched({ ...options, bundle: { ...bundle, code } }, 'steps')
   runner.kill()

@@ -1,4 +1,4 @@
-import type { GossipParams } from '../gossip-params.ts'
+import type { GossipParams } from '../exact/gossip-params.ts'
 
 /**
  * The probability that uninformed nodes escape infection by one sender. For N nodes, fanout K and loss p, let

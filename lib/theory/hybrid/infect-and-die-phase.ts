@@ -1,6 +1,6 @@
-import { countLiveNodes, type GossipParams } from '../gossip-params.ts'
-import { buildTransitionMatrix } from '../transition-matrix.ts'
-import { UninformedDistribution } from '../uninformed-distribution.ts'
+import { countLiveNodes, type GossipParams } from '../exact/gossip-params.ts'
+import { buildTransitionMatrix } from '../exact/transition-matrix.ts'
+import { UninformedDistribution } from '../exact/uninformed-distribution.ts'
 import { type ExactPhase, getExactPhaseLimit, scaleLimitForRounds } from './exact-phase.ts'
 import type { MomentAccumulator } from './moment-accumulator.ts'
 

@@ -1,4 +1,4 @@
-import type { ReachStats } from '../gossip-params.ts'
+import type { ReachStats } from '../exact/gossip-params.ts'
 import type { EscapeProbabilities } from './escape.ts'
 
 /**

@@ -1,5 +1,5 @@
-import { countLiveNodes, type GossipParams, type ReachStats } from '../gossip-params.ts'
-import { createConstantReach } from '../infect-forever.ts'
+import { countLiveNodes, type GossipParams, type ReachStats } from '../exact/gossip-params.ts'
+import { createConstantReach } from '../exact/infect-forever.ts'
 import { computeEscapeProbabilities } from './escape.ts'
 import { type ExactPhase, getExactPhaseLimit } from './exact-phase.ts'
 import { InfectAndDiePhase } from './infect-and-die-phase.ts'

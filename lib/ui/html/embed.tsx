@@ -1,4 +1,4 @@
-import { sanitize } from '../text/text.ts'
+import { sanitize } from '../format/text.ts'
 import { RunPlayer } from './player/player.tsx'
 import type { RunData } from './player/run-data.ts'
 

@@ -1,5 +1,5 @@
 import type { ClassRecord } from '../../grading/class/records.ts'
-import { escapeMarkup } from '../text/markup.ts'
+import { escapeMarkup } from '../format/markup.ts'
 import { renderReportPage } from './report-page.ts'
 
 export function renderLearnerPage(learner: string, records: ClassRecord[]): string {

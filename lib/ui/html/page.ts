@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { escapeMarkup } from '../text/markup.ts'
+import { escapeMarkup } from '../format/markup.ts'
 import { stylesheet } from './stylesheet.ts'
 
 /** `styles` adds to the shared stylesheet. Both it and `script` are trusted, and are inlined as they are. */

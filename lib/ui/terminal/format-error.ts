@@ -1,7 +1,7 @@
 import { localizeCommands } from '../../course/launcher.ts'
 import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { sanitize } from '../text/text.ts'
+import { sanitize } from '../format/text.ts'
 
 /** Expected errors are shown as they are. Anything else is labeled as a bug in the workbench. */
 export function formatError(error: unknown): string {

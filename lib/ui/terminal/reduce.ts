@@ -1,6 +1,6 @@
 import type { Task } from '../../course/track/task.ts'
-import type { GradeEvent } from '../../grading/grade/grade-event.ts'
-import type { KnownMistake } from '../../grading/grade/known-mistakes.ts'
+import type { KnownMistake } from '../../grading/grader/known-mistakes.ts'
+import type { GradeEvent } from '../../grading/report/grade-event.ts'
 import type { TrackEntry } from '../text/track-text.ts'
 import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
 import { listHints } from './hints/state.ts'

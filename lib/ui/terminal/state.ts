@@ -1,5 +1,5 @@
 import type { Subtrack } from '../../course/track/task.ts'
-import type { KnownMistake } from '../../grading/grade/known-mistakes.ts'
+import type { KnownMistake } from '../../grading/grader/known-mistakes.ts'
 import { excludeOptionalTasks, type TrackEntry } from '../text/track-text.ts'
 import type { FanoutState } from './fanout/state.ts'
 import type { LwwState } from './lww/state.ts'

@@ -1,4 +1,4 @@
-import type { ConfusionMatrix, ConfusionRow } from '../../grading/grade/confusion-matrix.ts'
+import type { ConfusionMatrix, ConfusionRow } from '../../grading/audit/confusion-matrix.ts'
 
 /** One row per program and one column per mistake. A cell is the rank of that diagnosis, starting at 1. */
 export function renderConfusionMatrix({ task, slugs, rows }: ConfusionMatrix): string[] {

@@ -1,5 +1,5 @@
 import { formatMetric } from '../../grading/checks/format.ts'
-import type { RenderOptions } from './render-options.ts'
+import type { RenderOptions } from '../format/render-options.ts'
 
 const maxWidth = 72
 

@@ -1,8 +1,8 @@
 import { relative } from 'node:path'
-import type { DevCheckReport } from '../../grading/grade/dev-check.ts'
+import type { DevCheckReport } from '../../grading/audit/dev-check.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { pluralize, wrapIndented } from '../format/text.ts'
 import { renderConfusionMatrix } from './confusion-matrix.ts'
-import type { RenderOptions } from './render-options.ts'
-import { pluralize, wrapIndented } from './text.ts'
 
 /** `detail` is shown only on failure. */
 type Assertion = { ok: boolean; title: string; detail?: string }

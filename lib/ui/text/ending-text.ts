@@ -1,9 +1,9 @@
 import { isOptional } from '../../course/track/task.ts'
 import type { OwnComparison } from '../../demos/compare/own-programs.ts'
 import { formatFullList } from '../../grading/checks/format.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { formatInlineCommand, wrap, wrapIndented } from '../format/text.ts'
 import { renderOwnComparison } from './comparison/own-comparison.ts'
-import type { RenderOptions } from './render-options.ts'
-import { formatInlineCommand, wrap, wrapIndented } from './text.ts'
 import type { TrackEntry } from './track-text.ts'
 
 /** `entries` covers every task, and `maxStars` is how many stars a task offers. */

@@ -1,8 +1,12 @@
 import { formatDuration, formatFullList, formatSearchSize, pluralize } from '../../grading/checks/format.ts'
-import type { CompletedSearch, Exploration, ExplorationProgress } from '../../grading/grade/explore-sizes.ts'
-import type { SearchSize } from '../../grading/grade/schedule-plan.ts'
-import type { RenderOptions } from './render-options.ts'
-import { sanitize, wrap, wrapIndented } from './text.ts'
+import type {
+  CompletedSearch,
+  Exploration,
+  ExplorationProgress,
+} from '../../grading/explore/explore-sizes.ts'
+import type { SearchSize } from '../../grading/explore/schedule-plan.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { sanitize, wrap, wrapIndented } from '../format/text.ts'
 
 /** The model checker's result. Only sizes that were searched exhaustively are reported as verified. */
 export function renderExploration(

@@ -1,9 +1,9 @@
 import { formatNumber, formatTime } from '../../grading/checks/format.ts'
 import type { FuzzProgress, FuzzResult } from '../../grading/grade/fuzz.ts'
 import type { FaultType } from '../../grading/grade/fuzz-coverage.ts'
-import type { RenderOptions } from './render-options.ts'
-import { renderSuggestedCommand } from './suggested-command.ts'
-import { padEnd, pluralize, wrap, wrapIndented } from './text.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { renderSuggestedCommand } from '../format/suggested-command.ts'
+import { padEnd, pluralize, wrap, wrapIndented } from '../format/text.ts'
 
 const faultLabels: Record<FaultType, string> = {
   partition: 'Partitions',

@@ -1,7 +1,7 @@
 import stringWidth from 'string-width'
+import type { RenderOptions } from '../format/render-options.ts'
+import { padEnd, padStart, wrapPlain } from '../format/text.ts'
 import { markerStyles } from './network/legend.ts'
-import type { RenderOptions } from './render-options.ts'
-import { padEnd, padStart, wrapPlain } from './text.ts'
 
 /** Only `label` may contain ANSI styles. */
 type HelpRow = { label: string; text: string }

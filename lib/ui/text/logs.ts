@@ -1,13 +1,13 @@
 import { formatNumber } from '../../grading/checks/format.ts'
 import { memoizeFold } from '../../grading/checks/memoize-per-run.ts'
-import { runIdForPlan } from '../../grading/grade/run-id.ts'
+import { runIdForPlan } from '../../grading/report/run-id.ts'
 import type { EventOf } from '../../simulator/trace/event.ts'
 import { foldEventsOfKind } from '../../simulator/trace/incremental.ts'
 import { defaultCaps } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import type { RenderOptions } from './render-options.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { padEnd, sanitize, wrap } from '../format/text.ts'
 import { renderTimeCell, timeWidth } from './space-time/row.ts'
-import { padEnd, sanitize, wrap } from './text.ts'
 
 export const listLogs = memoizeFold(() => foldEventsOfKind('log'))
 

@@ -9,12 +9,20 @@ import {
 } from '../../grading/playground/replay-plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace } from '../../simulator/trace/trace-index.ts'
-import { describeAction } from './actions.ts'
+import { describeAction } from '../format/actions.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import {
+  formatDuration,
+  formatPath,
+  pluralize,
+  sanitize,
+  truncate,
+  wrap,
+  wrapIndented,
+} from '../format/text.ts'
 import { buildNetworkView, toPlaygroundView } from './network/network.ts'
 import { renderFinalState } from './propagation/render.ts'
-import type { RenderOptions } from './render-options.ts'
 import { describeVerdict, renderProblem } from './report/report-text.ts'
-import { formatDuration, formatPath, pluralize, sanitize, truncate, wrap, wrapIndented } from './text.ts'
 
 /** More consecutive requests than this are shown as a count. */
 const maxListedRequests = 5

@@ -1,6 +1,6 @@
 import type { ProblemProgram, ProblemRun } from '../../grading/lesson/run-problem.ts'
-import type { RenderOptions } from './render-options.ts'
-import { sanitize, wrapIndented } from './text.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { sanitize, wrapIndented } from '../format/text.ts'
 
 export function formatProblemProgram(program: ProblemProgram): string {
   switch (program.kind) {

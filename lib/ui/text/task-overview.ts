@@ -1,7 +1,7 @@
 import stringWidth from 'string-width'
 import type { CheckDescription } from '../../course/track/task-sections.ts'
-import type { RenderOptions } from './render-options.ts'
-import { wrapIndented } from './text.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { wrapIndented } from '../format/text.ts'
 
 /** A heading across the whole width, for one part of a task: its problem, goal or checks. */
 export function renderTaskHeading(title: string, { symbols, paint, width }: RenderOptions): string {

@@ -1,9 +1,9 @@
 import type { Track } from '../../course/track/load.ts'
 import { isOptional, type Task } from '../../course/track/task.ts'
-import type { Tone } from './paint.ts'
-import type { RenderOptions } from './render-options.ts'
-import { fitsOnOneLine, justifySimple, wrapIndentedSimple } from './simple-line.ts'
-import type { Symbols } from './symbols.ts'
+import type { Tone } from '../format/paint.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { fitsOnOneLine, justifySimple, wrapIndentedSimple } from '../format/simple-line.ts'
+import type { Symbols } from '../format/symbols.ts'
 
 export type TaskStatus = 'new' | 'started' | 'passed'
 

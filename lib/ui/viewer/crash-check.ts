@@ -1,5 +1,5 @@
 import { step } from '../../grading/checks/steps.ts'
-import type { CheckResult, Report } from '../../grading/grade/report.ts'
+import type { CheckResult, Report } from '../../grading/report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { describeVerdict } from '../text/report/report-text.ts'
 

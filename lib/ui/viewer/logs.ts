@@ -1,9 +1,9 @@
 import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { padEnd, sanitize, truncate, wrapPlain } from '../format/text.ts'
 import { formatLogLocation, listLogs } from '../text/logs.ts'
 import type { NetworkView } from '../text/network/network.ts'
-import type { RenderOptions } from '../text/render-options.ts'
 import { renderTimeCell, timeWidth } from '../text/space-time/row.ts'
-import { padEnd, sanitize, truncate, wrapPlain } from '../text/text.ts'
 import { getHighlightStart, type RunViewerState } from './state.ts'
 
 type LogRow = {

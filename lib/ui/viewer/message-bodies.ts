@@ -1,9 +1,9 @@
 import { inspect } from 'node:util'
 import type { EventOf } from '../../simulator/trace/event.ts'
-import type { RenderOptions } from '../text/render-options.ts'
+import type { RenderOptions } from '../format/render-options.ts'
+import { pluralize, sanitize } from '../format/text.ts'
 import type { DiagramEvent } from '../text/space-time/events.ts'
 import { formatExactTime } from '../text/space-time/row.ts'
-import { pluralize, sanitize } from '../text/text.ts'
 import type { RunViewerState } from './state.ts'
 
 type ShownMessage = { send: EventOf<'send'>; outcome: DiagramEvent }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { CheckResult } from '../../grading/grade/report.ts'
-import type { CodeLine } from '../../runtime/sandbox/recording/code-recording.ts'
+import type { CheckResult } from '../../grading/report/report.ts'
+import type { CodeLine } from '../../runtime/program/code-recording.ts'
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { createRunChart } from '../text/chart/chart.ts'

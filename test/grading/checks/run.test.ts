@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { applyRule, fail, skip } from '../../../lib/grading/checks/finding.ts'
-import { check, defineGrader } from '../../../lib/grading/grade/define-grader.ts'
+import { check, defineGrader } from '../../../lib/grading/grader/define-grader.ts'
 import { createTestGrader } from '../../support/grader.ts'
 import { sendOnceProgram } from '../../support/programs.ts'
 import { broadcast, read, request, simulateProgram } from '../../support/run.ts'

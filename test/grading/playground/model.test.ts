@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Run } from '../../../lib/grading/checks/run.ts'
-import { buildSeededPlan } from '../../../lib/grading/grade/planned-runs.ts'
+import { buildSeededPlan } from '../../../lib/grading/grader/planned-runs.ts'
 import { listActions } from '../../../lib/grading/playground/actions.ts'
 import { branchFromTrace, listInFlight } from '../../../lib/grading/playground/messages.ts'
 import { advanceWithTraffic, listRequests, sendRequest } from '../../../lib/grading/playground/requests.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { buildSeededPlan } from '../../../lib/grading/grade/planned-runs.ts'
+import { buildSeededPlan } from '../../../lib/grading/grader/planned-runs.ts'
 import type { FaultModel } from '../../../lib/grading/scenarios/fault-model.ts'
 import { drawRequestBursts, generatedScenario } from '../../../lib/grading/scenarios/generated.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'

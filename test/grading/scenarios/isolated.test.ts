@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { broadcastDefaults, definePlans } from '../../../lib/grading/scenarios/index.ts'
+import { broadcastDefaults, definePlans } from '../../../lib/grading/entry-points/scenarios.ts'
 import {
   type HistoryRequest,
   isolatedSetup,

@@ -1,7 +1,7 @@
 import { chmodSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { buildGo, parseGoErrors } from '../../../lib/runtime/sandbox/go/build.ts'
+import { buildGo, parseGoErrors } from '../../../lib/runtime/build/go-build.ts'
 import { createTempDir } from '../../cli/workbench.ts'
 
 afterEach(() => vi.unstubAllEnvs())

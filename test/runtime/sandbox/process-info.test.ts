@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { selectGoEnvironment } from '../../../lib/runtime/sandbox/go/environment.ts'
+import { selectGoEnvironment } from '../../../lib/runtime/realm/go-environment.ts'
 import { epochMs } from '../../../lib/simulator/trace/clock.ts'
 import { createPlan } from '../../support/run.ts'
 import { getLogs, setUpHarness } from './harness.ts'

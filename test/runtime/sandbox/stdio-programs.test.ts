@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, it } from 'vitest'
-import { builtInModuleNames } from '../../../lib/runtime/sandbox/node-js/names.ts'
+import { builtInModuleNames } from '../../../lib/runtime/program/node-js-names.ts'
 import { failedInit, protocolViolation } from '../../../lib/simulator/protocol/parse-line.ts'
 import { getHandlerLabel } from '../../../lib/simulator/trace/event.ts'
 import { createPlan, request } from '../../support/run.ts'

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { StreamingRecorder } from '../../../lib/runtime/sandbox/runner/streaming-recorder.ts'
+import { StreamingRecorder } from '../../../lib/runtime/runner/streaming-recorder.ts'
 import { createPlan } from '../../support/run.ts'
 
 it('shortens log lines after 20 million characters', () => {

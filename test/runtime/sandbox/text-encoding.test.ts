@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { Utf8Decoder, Utf8Encoder } from '../../../lib/runtime/sandbox/realm/text-encoding.ts'
+import { Utf8Decoder, Utf8Encoder } from '../../../lib/runtime/realm/text-encoding.ts'
 
 const encoder = new Utf8Encoder()
 const decoder = new Utf8Decoder()

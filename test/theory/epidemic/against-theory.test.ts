@@ -3,7 +3,7 @@ import { createRng } from '../../../lib/simulator/random.ts'
 import type { EpidemicConfig } from '../../../lib/theory/epidemic/epidemic.ts'
 import { iterateEpidemic, runEpidemic } from '../../../lib/theory/epidemic/run-epidemic.ts'
 import { addTrials } from '../../../lib/theory/epidemic/trials.ts'
-import { computeExpectedRounds } from '../../../lib/theory/expected-rounds.ts'
+import { computeExpectedRounds } from '../../../lib/theory/exact/expected-rounds.ts'
 import { solveExact } from '../solve-exact.ts'
 
 /** A correct simulation exceeds this z-score in fewer than 1 in 10⁹ tests. */

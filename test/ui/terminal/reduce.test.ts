@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { GradeEvent } from '../../../lib/grading/grade/grade-event.ts'
+import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import { type AppAction, reduce } from '../../../lib/ui/terminal/reduce.ts'
 import { type AppState, initialState } from '../../../lib/ui/terminal/state.ts'
 import { passedReport, violatedReport } from '../text/report/reports.ts'

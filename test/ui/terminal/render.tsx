@@ -3,11 +3,11 @@ import { Text } from 'ink'
 import { render } from 'ink-testing-library'
 import { act, type ReactElement } from 'react'
 import { onTestFinished } from 'vitest'
+import { paintPlain } from '../../../lib/ui/format/paint.ts'
+import { unicodeSymbols } from '../../../lib/ui/format/symbols.ts'
 import { App } from '../../../lib/ui/terminal/app.tsx'
 import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
 import { createSession } from '../../../lib/ui/terminal/session.ts'
-import { paintPlain } from '../../../lib/ui/text/paint.ts'
-import { unicodeSymbols } from '../../../lib/ui/text/symbols.ts'
 import { toKeys } from './start-session.ts'
 
 const defaultSize = { columns: 80, rows: 24 }

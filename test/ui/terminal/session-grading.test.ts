@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { GradeEvent } from '../../../lib/grading/grade/grade-event.ts'
+import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/track/state.ts'

@@ -1,5 +1,5 @@
-import type { GradeEvent } from '../../../lib/grading/grade/grade-event.ts'
-import type { Report } from '../../../lib/grading/grade/report.ts'
+import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
+import type { Report } from '../../../lib/grading/report/report.ts'
 import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
 import { createSession, type LeaveRequest, type TuiSession } from '../../../lib/ui/terminal/session.ts'
 import { fakeServices } from './fakes.ts'

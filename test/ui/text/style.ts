@@ -1,6 +1,6 @@
-import { paintPlain } from '../../../lib/ui/text/paint.ts'
-import type { RenderOptions } from '../../../lib/ui/text/render-options.ts'
-import { unicodeSymbols } from '../../../lib/ui/text/symbols.ts'
+import { paintPlain } from '../../../lib/ui/format/paint.ts'
+import type { RenderOptions } from '../../../lib/ui/format/render-options.ts'
+import { unicodeSymbols } from '../../../lib/ui/format/symbols.ts'
 
 export function plainStyle(width: number): RenderOptions {
   return { width, paint: paintPlain, symbols: unicodeSymbols }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { formatDuration, formatTime, formatTimestamp } from '../../../lib/grading/checks/format.ts'
-import { formatStepTime } from '../../../lib/grading/grade/failure-details.ts'
+import { formatStepTime } from '../../../lib/grading/report/failure-details.ts'
 import { formatShortTime } from '../../../lib/ui/text/propagation/describe.ts'
 import { formatExactTime } from '../../../lib/ui/text/space-time/row.ts'
 

@@ -2,8 +2,8 @@ import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
-import { paintAnsi } from '../../../lib/ui/text/paint.ts'
-import { asciiSymbols } from '../../../lib/ui/text/symbols.ts'
+import { paintAnsi } from '../../../lib/ui/format/paint.ts'
+import { asciiSymbols } from '../../../lib/ui/format/symbols.ts'
 import {
   formatTrackSummary,
   renderTaskLine,

@@ -5,7 +5,7 @@ import { cite } from '../evidence.ts'
 import { formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { findSearchToken } from '../store/explain.ts'
-import { findValuesInBody } from '../values/values-in-message.ts'
+import { findValuesInBody } from '../values-in-message.ts'
 import type { Mistake } from './mistake.ts'
 
 /** The run must continue this long after the last forward, or a retry might still have been due. */

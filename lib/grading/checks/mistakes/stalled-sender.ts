@@ -5,7 +5,7 @@ import { cite } from '../evidence.ts'
 import { formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { isLost } from '../values/link-traffic.ts'
-import { findValuesInBody } from '../values/values-in-message.ts'
+import { findValuesInBody } from '../values-in-message.ts'
 import type { Mistake } from './mistake.ts'
 
 /** A background loop that is still running sends its pending values within this time. */

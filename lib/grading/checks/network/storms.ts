@@ -1,6 +1,7 @@
 import { withoutIds } from '../../../simulator/protocol/message.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
+import type { Run } from '../run.ts'
 
 /**
  * Whether the traffic feeds itself, however much of it there is: most forwards repeat a node's response to a message
@@ -24,3 +25,15 @@ export const isStorm = memoizePerRun((run) => {
   }
   return repeats > run.forwards().length / 2
 })
+
+/** Whether finite traffic stopped the run, as opposed to a storm or to a loop in one handler. */
+export function isHeavyTraffic(run: Run): boolean {
+  const { end } = run.trace
+  const messages = run.index.serverMessages
+  if (end.kind !== 'capped') return false
+  const isTraffic = ['events', 'log-lines'].includes(end.cap)
+    ? 20 * messages.length > end.limit
+    : ['messages', 'bytes'].includes(end.cap)
+  const [middle, last] = [messages[messages.length >> 1]?.event, messages.at(-1)?.event]
+  return isTraffic && (middle?.at !== last?.at || middle?.src !== last?.src) && !isStorm(run)
+}

@@ -2,7 +2,7 @@ import { isRecord, type Value } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type IndexedTrace, memoizePerRun } from '../memoize-per-run.ts'
 import type { Version } from '../state-comparison.ts'
-import { isVersionVector } from '../versions/version-vector.ts'
+import { isVersionVector } from '../version-vector.ts'
 import { getWritesByEntry } from './history.ts'
 
 /** `isMerge` means that the client chose the timestamp, so the entry may well lose. */

@@ -1,7 +1,7 @@
 import { isClient, type Value } from '../../../simulator/protocol/message.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
-import { findValuesInBody } from './values-in-message.ts'
+import { findValuesInBody } from '../values-in-message.ts'
 
 /** A shorter value could appear inside a string by coincidence. The values of a shrunk run are this short. */
 const minSubstringLength = 4

@@ -1,9 +1,9 @@
 import { isClient, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
+import { findValuesInBody } from '../values-in-message.ts'
 import { getWrittenValues } from './forwarded-values.ts'
 import { broadcastWorkload } from './set-workload.ts'
-import { findValuesInBody } from './values-in-message.ts'
 
 /** How a value first reached a node. Assumes that nodes never lose values. */
 export type FirstArrival = {

@@ -1,8 +1,8 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
+import { findPayloadValues } from '../values-in-message.ts'
 import { findWrites, type SetWorkload } from './set-workload.ts'
-import { findPayloadValues } from './values-in-message.ts'
 
 /** A forward and the broadcast values that it carries. */
 export type ValueForward = { forward: SentMessage; values: Value[] }

@@ -3,7 +3,7 @@ import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { groupBy, pairwise } from '../collections.ts'
 import type { Run } from '../run.ts'
-import { findPayloadValues } from './values-in-message.ts'
+import { findPayloadValues } from '../values-in-message.ts'
 
 /** `from` had a value, and `to` didn't get it between the event `since` and the time `until`. */
 export type StalledLink = {

@@ -4,6 +4,7 @@ import { containsValue, type SentMessage } from '../../../simulator/trace/trace-
 import { formatList, formatTime, formatValue, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
+import { findPayloadValues } from '../values-in-message.ts'
 import { customEncodingNote } from './encoded-values.ts'
 import {
   carriesValues,
@@ -18,7 +19,6 @@ import {
   isLost,
   type StalledLink,
 } from './link-traffic.ts'
-import { findPayloadValues } from './values-in-message.ts'
 
 /**
  * Tells what happened on the link: the last attempt to send the value, the other messages that were lost for good, and

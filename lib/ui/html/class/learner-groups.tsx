@@ -1,6 +1,6 @@
 import { Fragment } from 'react'
 import type { ClassOverview } from '../../../grading/class/overview.ts'
-import { pluralize } from '../../text/text.ts'
+import { pluralize } from '../../format/text.ts'
 import { Prose } from '../player/panel.tsx'
 import { LearnerLink } from './learner-link.tsx'
 

@@ -1,5 +1,5 @@
 import { pageFile } from '../../../grading/class/report-folder.ts'
-import { sanitize } from '../../text/text.ts'
+import { sanitize } from '../../format/text.ts'
 
 /** `bdi` keeps a right-to-left name from reordering the text around it. */
 export function LearnerLink({ learner, task }: { learner: string; task?: string }) {

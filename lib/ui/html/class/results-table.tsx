@@ -5,9 +5,9 @@ import {
   countStars,
   type StandingCategory,
 } from '../../../grading/class/totals.ts'
+import { unicodeSymbols } from '../../format/symbols.ts'
+import { pluralize, sanitize } from '../../format/text.ts'
 import { getStandingBadge } from '../../text/class/standing.ts'
-import { unicodeSymbols } from '../../text/symbols.ts'
-import { pluralize, sanitize } from '../../text/text.ts'
 import { getLearnerUrl, LearnerLink } from './learner-link.tsx'
 
 type Results = Pick<ClassOverview, 'tasks' | 'learners'>

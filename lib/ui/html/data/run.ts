@@ -1,5 +1,5 @@
 import { formatTime } from '../../../grading/checks/format.ts'
-import type { Bundle } from '../../../runtime/sandbox/source-location.ts'
+import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { ChartPlot } from '../../text/chart/run-chart.ts'
 import { formatClockSkew } from '../../text/network/faults.ts'
 import { listHolders } from '../../text/propagation/propagation.ts'

@@ -1,7 +1,7 @@
 import { basename, dirname, join, resolve, sep } from 'node:path'
 
 import { findPackageRoot } from '../../../course/track/root.ts'
-import type { Bundle } from '../../../runtime/sandbox/source-location.ts'
+import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { PageSource, PageStep } from '../player/run-data.ts'
 import { clip } from './sampling.ts'
 

@@ -1,5 +1,5 @@
 import { Text } from 'ink'
-import { padEnd, sanitize } from '../../text/text.ts'
+import { padEnd, sanitize } from '../../format/text.ts'
 import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ChoiceList, SearchField } from '../components/select-list.tsx'

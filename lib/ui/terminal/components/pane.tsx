@@ -1,6 +1,6 @@
 import { Box, type BoxProps, Text } from 'ink'
 import type { ReactNode } from 'react'
-import { unicodeSymbols } from '../../text/symbols.ts'
+import { unicodeSymbols } from '../../format/symbols.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 
 type PaneProps = BoxProps & {

@@ -1,5 +1,5 @@
 import { Box } from 'ink'
-import type { Canvas } from '../../text/render-options.ts'
+import type { Canvas } from '../../format/render-options.ts'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { Lines } from './lines.tsx'

@@ -1,6 +1,6 @@
 import { Box, Text } from 'ink'
 import { type ReactNode, useMemo } from 'react'
-import type { RenderOptions } from '../../text/render-options.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
 import { type BoxSize, useBoxSize } from '../hooks/use-box-size.ts'
 import { type ScrollOptions, useScroll } from '../hooks/use-scroll.ts'
 import { useTheme } from '../hooks/use-theme.ts'

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
-import type { RenderOptions } from '../../text/render-options.ts'
-import { padEnd, truncate } from '../../text/text.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { padEnd, truncate } from '../../format/text.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { ScrollText } from './scroll-view.tsx'
 

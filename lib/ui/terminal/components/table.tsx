@@ -1,4 +1,4 @@
-import { formatTable, type TableData } from '../../text/table.ts'
+import { formatTable, type TableData } from '../../format/table.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { Lines } from './lines.tsx'
 

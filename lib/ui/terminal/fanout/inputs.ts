@@ -1,4 +1,4 @@
-import { formatMetric } from '../../text/text.ts'
+import { formatMetric } from '../../format/text.ts'
 import type { FanoutSettings } from './results.ts'
 
 export const fields = ['target', 'nodes', 'rounds', 'loss', 'model'] as const

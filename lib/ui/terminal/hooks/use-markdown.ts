@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { MarkdownRenderer } from '../../text/markdown.ts'
+import type { MarkdownRenderer } from '../../format/markdown.ts'
 
 /** The import blocks the main thread, so Ink needs time to draw the measured frame first. */
 const loadDelayMs = 100
@@ -7,7 +7,7 @@ const loadDelayMs = 100
 let loaded: MarkdownRenderer | undefined
 
 export async function preloadMarkdown(): Promise<void> {
-  const { loadMarkdownRenderer } = await import('../../text/markdown.ts')
+  const { loadMarkdownRenderer } = await import('../../format/markdown.ts')
   loaded ??= await loadMarkdownRenderer()
 }
 

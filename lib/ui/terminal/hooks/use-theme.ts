@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react'
-import { type Paint, paintPlain } from '../../text/paint.ts'
-import { type Symbols, unicodeSymbols } from '../../text/symbols.ts'
+import { type Paint, paintPlain } from '../../format/paint.ts'
+import { type Symbols, unicodeSymbols } from '../../format/symbols.ts'
 
 /** Colors and glyphs. With a width added, it's the `RenderOptions` of the plot and text renderers. */
 export type Theme = { paint: Paint; symbols: Symbols }

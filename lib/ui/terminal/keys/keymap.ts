@@ -1,4 +1,4 @@
-import type { Symbols } from '../../text/symbols.ts'
+import type { Symbols } from '../../format/symbols.ts'
 import type { PlaygroundFormat } from '../play/services.ts'
 import type { AppAction } from '../reduce.ts'
 import type { AppState } from '../state.ts'

@@ -1,6 +1,8 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { fastClockNode } from '../../../demos/lww/config.ts'
 import { capitalize, formatDuration, formatTimestamp } from '../../../grading/checks/format.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { sanitize } from '../../format/text.ts'
 import { formatReplicaStates, strategyNames } from '../../text/lww/format.ts'
 import { findDroppedWrites, renderReplicas } from '../../text/lww/replicas.ts'
 import { describeRaceStep } from '../../text/lww/steps.ts'
@@ -12,8 +14,6 @@ import {
   renderWriteOutcomeTable,
 } from '../../text/lww/summary.ts'
 import { renderRaceTimeline } from '../../text/lww/timeline.ts'
-import type { RenderOptions } from '../../text/render-options.ts'
-import { sanitize } from '../../text/text.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { Screen, StatusLine } from '../components/screen.tsx'

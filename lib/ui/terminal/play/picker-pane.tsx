@@ -1,5 +1,5 @@
 import { Text } from 'ink'
-import { sanitize } from '../../text/text.ts'
+import { sanitize } from '../../format/text.ts'
 import { Pane } from '../components/pane.tsx'
 import { Paragraph } from '../components/paragraph.tsx'
 import { ScrollView } from '../components/scroll-view.tsx'

@@ -1,6 +1,6 @@
 import { Box, Text } from 'ink'
+import { measureWidth } from '../../format/text.ts'
 import { formatExactTime } from '../../text/space-time/row.ts'
-import { measureWidth } from '../../text/text.ts'
 import { buildTimeline } from '../../text/timeline/timeline.ts'
 import { Footer } from '../components/footer.tsx'
 import { Screen, StatusLine } from '../components/screen.tsx'

@@ -1,5 +1,5 @@
 import type { Task } from '../../../course/track/task.ts'
-import type { Grader } from '../../../grading/grade/grader.ts'
+import type { Grader } from '../../../grading/grader/grader.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { PlaygroundSetup, PlayState, SavedFile } from './state.ts'

@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import type { Task } from '../../../course/track/task.ts'
-import type { Grader } from '../../../grading/grade/grader.ts'
+import type { Grader } from '../../../grading/grader/grader.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'

@@ -1,4 +1,4 @@
-import type { CodeLine, CodeRecording } from '../../../runtime/sandbox/recording/code-recording.ts'
+import type { CodeLine, CodeRecording } from '../../../runtime/program/code-recording.ts'
 import { buildCodeView, type CodeView } from '../../viewer/code/view.ts'
 import type { AppState } from '../state.ts'
 import { type CodeRecordingState, getActiveTab, type RunState } from './state.ts'

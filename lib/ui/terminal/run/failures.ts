@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import type { CheckResult, Diagnosis } from '../../../grading/grade/report.ts'
+import type { CheckResult, Diagnosis } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { failedChecks } from '../../text/report/check-text.ts'
 import { createCrashCheck } from '../../viewer/crash-check.ts'

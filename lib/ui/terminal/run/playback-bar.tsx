@@ -1,6 +1,6 @@
 import { Box, Text } from 'ink'
+import { pluralize, sanitize } from '../../format/text.ts'
 import { formatExactTime } from '../../text/space-time/row.ts'
-import { pluralize, sanitize } from '../../text/text.ts'
 import { renderTimeAxis } from '../../text/timeline/axis.ts'
 import { listTimelineMarkers } from '../../text/timeline/render.ts'
 import { timeToPosition } from '../../text/timeline/timeline.ts'

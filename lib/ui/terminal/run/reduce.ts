@@ -1,5 +1,5 @@
-import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
-import type { CheckResult } from '../../../grading/grade/report.ts'
+import type { GradeEvent } from '../../../grading/report/grade-event.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import {
   type CodeAction,

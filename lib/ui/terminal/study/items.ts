@@ -1,10 +1,10 @@
-import type { Concept } from '../../../course/track/study/concepts.ts'
-import type { InterviewQuestion } from '../../../course/track/study/interview.ts'
-import type { Prerequisite } from '../../../course/track/study/prerequisites.ts'
-import type { ReadingItem } from '../../../course/track/study/reading.ts'
+import type { Concept } from '../../../course/study/concepts.ts'
+import type { InterviewQuestion } from '../../../course/study/interview.ts'
+import type { Prerequisite } from '../../../course/study/prerequisites.ts'
+import type { ReadingItem } from '../../../course/study/reading.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { Comparison } from '../../../demos/compare/comparison.ts'
-import type { KnownMistake } from '../../../grading/grade/known-mistakes.ts'
+import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
 
 export type StudyTexts = {
   interview: InterviewQuestion[]

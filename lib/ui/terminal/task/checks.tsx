@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import type { CheckDescription } from '../../../course/track/task-sections.ts'
-import type { CheckResult, Report } from '../../../grading/grade/report.ts'
+import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import { Field } from '../components/field.tsx'
 import { type Theme, useTheme } from '../hooks/use-theme.ts'
 

@@ -1,5 +1,5 @@
 import { Box, Text } from 'ink'
-import { pluralize } from '../../text/text.ts'
+import { pluralize } from '../../format/text.ts'
 import { excludeOptionalTasks, formatTrackSummary, type TrackEntry } from '../../text/track-text.ts'
 import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'

@@ -1,6 +1,6 @@
+import type { Canvas } from '../../format/render-options.ts'
+import { formatDuration, formatMetric, padEnd, truncate } from '../../format/text.ts'
 import { pickLevelGlyph } from '../curve.ts'
-import type { Canvas } from '../render-options.ts'
-import { formatDuration, formatMetric, padEnd, truncate } from '../text.ts'
 
 /** A time series over 0 to `until` ms, drawn up to `at`. `markerAt` returns a glyph for the time axis. */
 type AreaChart = {

@@ -1,9 +1,9 @@
 import { formatNumber } from '../../../grading/checks/format.ts'
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { ChartConfig } from '../../../simulator/trace/plan.ts'
+import { padEnd } from '../../format/text.ts'
 import type { NetworkView } from '../network/network.ts'
 import { healthAt } from '../propagation/propagation.ts'
-import { padEnd } from '../text.ts'
 import { renderAreaChart } from './area.ts'
 import { getChartEnd, type RunChart } from './run-chart.ts'
 

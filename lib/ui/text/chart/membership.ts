@@ -3,11 +3,11 @@ import {
   type MembershipEntry,
   membershipEntryAt,
 } from '../../../grading/checks/membership.ts'
+import type { Tone } from '../../format/paint.ts'
+import type { Canvas, RenderOptions } from '../../format/render-options.ts'
+import { formatDuration, justify, truncate } from '../../format/text.ts'
 import type { NetworkView } from '../network/network.ts'
-import type { Tone } from '../paint.ts'
 import { healthAt } from '../propagation/propagation.ts'
-import type { Canvas, RenderOptions } from '../render-options.ts'
-import { formatDuration, justify, truncate } from '../text.ts'
 import { getChartEnd, type RunChart } from './run-chart.ts'
 
 const states = ['alive', 'suspect', 'dropped']

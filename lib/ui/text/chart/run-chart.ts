@@ -1,5 +1,5 @@
+import type { Canvas } from '../../format/render-options.ts'
 import type { NetworkView } from '../network/network.ts'
-import type { Canvas } from '../render-options.ts'
 
 /** A whole chart as data, for the HTML report. Each point or state holds until the next one. */
 export type ChartPlot = { title: string } & (

@@ -2,8 +2,8 @@ import papaparse from 'papaparse'
 import { withDefaultLauncher } from '../../../course/launcher.ts'
 import type { ClassRecord } from '../../../grading/class/records.ts'
 import type { SkippedFile } from '../../../grading/class/skipped.ts'
+import { sanitize } from '../../format/text.ts'
 import { buildJunitSuite, type JunitSuite, renderJunitSuites } from '../reporters/junit.ts'
-import { sanitize } from '../text.ts'
 import { skipReasonText } from './skip-reasons.ts'
 
 /** One row for each learner and task. */

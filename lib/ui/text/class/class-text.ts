@@ -1,6 +1,6 @@
 import type { ClassOverview, Standing } from '../../../grading/class/overview.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../text.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import { skipReasonText } from './skip-reasons.ts'
 import { getStandingBadge } from './standing.ts'
 

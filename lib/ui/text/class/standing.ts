@@ -1,7 +1,7 @@
 import type { Standing } from '../../../grading/class/overview.ts'
-import type { Tone } from '../paint.ts'
+import type { Tone } from '../../format/paint.ts'
+import type { Symbols } from '../../format/symbols.ts'
 import { formatVerdictLabel } from '../report/verdict-label.ts'
-import type { Symbols } from '../symbols.ts'
 
 export function getStandingBadge(
   standing: Standing,

@@ -1,6 +1,6 @@
 import type { Comparison } from '../../../demos/compare/comparison.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple, wrapSimple } from '../simple-line.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
 
 export function renderComparisonList(
   comparisons: readonly Comparison[],

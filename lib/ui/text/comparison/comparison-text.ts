@@ -4,10 +4,10 @@ import type {
   ComparisonTrialResult,
 } from '../../../demos/compare/comparison.ts'
 import { capitalize, formatDuration, formatFullList, formatMetric } from '../../../grading/checks/format.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple, wrapSimple } from '../simple-line.ts'
-import { renderTable } from '../simple-table.ts'
-import { renderSuggestedCommand } from '../suggested-command.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
+import { renderTable } from '../../format/simple-table.ts'
+import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { renderCountChart } from './count-chart.ts'
 
 type Metric = ComparisonTrialResult['metrics'][number]

@@ -1,6 +1,6 @@
 import type { ComparisonChartData } from '../../../demos/compare/comparison.ts'
 import { formatDuration } from '../../../grading/checks/format.ts'
-import type { RenderOptions } from '../render-options.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
 
 const rows = 10
 const maxPlotWidth = 60

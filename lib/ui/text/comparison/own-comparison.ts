@@ -1,8 +1,8 @@
 import { type OwnComparison, type OwnProgramRow, ownWorkload } from '../../../demos/compare/own-programs.ts'
 import { formatBytes, formatPercent } from '../../../grading/checks/format.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { renderTable } from '../simple-table.ts'
-import { formatDuration, formatMetric, padEnd, padStart, wrap } from '../text.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { renderTable } from '../../format/simple-table.ts'
+import { formatDuration, formatMetric, padEnd, padStart, wrap } from '../../format/text.ts'
 
 const plotRows = 13
 const axisWidth = 9

@@ -1,6 +1,6 @@
 import type { ScalePoint } from '../../../grading/grade/scale.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrap } from '../text.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrap } from '../../format/text.ts'
 
 export type ScaleSeries = { title: string; points: ScalePoint[] }
 

@@ -2,10 +2,10 @@ import { pluralize } from '../../../grading/checks/format.ts'
 import type { RumorMetric } from '../../../theory/epidemic/demers.ts'
 import type { ComparedTable, PaperComparison } from '../../../theory/epidemic/paper-comparison.ts'
 import { computeRumorResidue } from '../../../theory/residue.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrapSimple } from '../simple-line.ts'
-import { renderTable } from '../simple-table.ts'
-import type { Symbols } from '../symbols.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrapSimple } from '../../format/simple-line.ts'
+import { renderTable } from '../../format/simple-table.ts'
+import type { Symbols } from '../../format/symbols.ts'
 
 type Reproduction = {
   nodes: number

@@ -1,10 +1,10 @@
 import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 import type { EpidemicConfig, EpidemicResult, GossipMode } from '../../../theory/epidemic/epidemic.ts'
-import { computeExpectedRounds } from '../../../theory/expected-rounds.ts'
+import { computeExpectedRounds } from '../../../theory/exact/expected-rounds.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
+import { renderTable } from '../../format/simple-table.ts'
 import { renderRoundCurve } from '../curve.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrapIndentedSimple, wrapSimple } from '../simple-line.ts'
-import { renderTable } from '../simple-table.ts'
 import { formatClusterSize, formatLossClause } from './cluster-text.ts'
 
 const maxListedNodes = 40

@@ -1,7 +1,7 @@
 import { formatFullList, formatMetric } from '../../../grading/checks/format.ts'
 import { type ReachCurve, targetProbability } from '../../../theory/reach-curves.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrapSimple } from '../simple-line.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrapSimple } from '../../format/simple-line.ts'
 import { renderReachChart } from './reach-chart.ts'
 
 /** Asks how fanout scales with cluster size, grades the guess, and charts the answer. */

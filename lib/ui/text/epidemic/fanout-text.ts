@@ -1,16 +1,16 @@
 import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 import { type ErrorBounds, getErrorBounds } from '../../../theory/accuracy.ts'
 import type { DeliveryStats, InfectionModel, RoundLimit } from '../../../theory/delivery.ts'
-import type { GossipParams } from '../../../theory/gossip-params.ts'
-import { computeReachWithSampling } from '../../../theory/peer-sampling.ts'
+import type { GossipParams } from '../../../theory/exact/gossip-params.ts'
+import { computeReachWithSampling } from '../../../theory/exact/peer-sampling.ts'
 import {
   computeIndependentMiss,
   computeTextbookEstimates,
   type TextbookEstimate,
 } from '../../../theory/textbook.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrapSimple } from '../simple-line.ts'
-import { renderTable } from '../simple-table.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrapSimple } from '../../format/simple-line.ts'
+import { renderTable } from '../../format/simple-table.ts'
 import { formatClusterSize, formatLossClause } from './cluster-text.ts'
 import { type FanoutRow, fanoutChartTitle, renderFanoutChart } from './fanout-chart.ts'
 import { formatProbability, formatProbabilityDelta, formatSmallProbability } from './probability.ts'

@@ -1,9 +1,9 @@
 import { formatMetric } from '../../../grading/checks/format.ts'
 import type { ReachCurve } from '../../../theory/reach-curves.ts'
+import type { Tone } from '../../format/paint.ts'
+import type { Canvas } from '../../format/render-options.ts'
+import type { Symbols } from '../../format/symbols.ts'
 import { Plotter } from '../network/plotter.ts'
-import type { Tone } from '../paint.ts'
-import type { Canvas } from '../render-options.ts'
-import type { Symbols } from '../symbols.ts'
 
 /** The x-axis, where K is the fanout and N is the cluster size. */
 export type ReachChartAxis = 'K' | 'K - ln N'

@@ -1,10 +1,10 @@
 import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
 import type { RumorConfig, RumorResult } from '../../../theory/epidemic/rumor.ts'
 import { computeRumorResidue } from '../../../theory/residue.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrapSimple } from '../../format/simple-line.ts'
+import { renderTable } from '../../format/simple-table.ts'
 import { renderRoundCurve } from '../curve.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrapSimple } from '../simple-line.ts'
-import { renderTable } from '../simple-table.ts'
 import { formatSmallProbability } from './probability.ts'
 
 /** Limits the table only. The curve shows every cycle. */

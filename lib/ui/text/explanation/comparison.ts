@@ -1,9 +1,9 @@
 import { formatTime, formatValue } from '../../../grading/checks/format.ts'
 import type { StateComparison, StateReason, StateRow } from '../../../grading/checks/state-comparison.ts'
-import { formatVector } from '../../../grading/checks/versions/version-vector.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { formatTable } from '../table.ts'
-import { measureWidth, sanitize, truncate, wrapIndented } from '../text.ts'
+import { formatVector } from '../../../grading/checks/version-vector.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { formatTable } from '../../format/table.ts'
+import { measureWidth, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 
 export const reasonLabels: Record<StateReason, string> = {
   concurrent: 'concurrent: neither dominates',

@@ -1,7 +1,7 @@
 import { formatFullList, pluralize } from '../../../grading/checks/format.ts'
 import type { StateChange, Step } from '../../../grading/checks/steps.ts'
-import type { Symbols } from '../symbols.ts'
-import { truncate } from '../text.ts'
+import type { Symbols } from '../../format/symbols.ts'
+import { truncate } from '../../format/text.ts'
 
 const maxKeyWidth = 24
 const maxValueWidth = 40

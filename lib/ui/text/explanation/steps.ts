@@ -1,5 +1,5 @@
 import { findCauseStep, getSubject, type Step } from '../../../grading/checks/steps.ts'
-import type { CheckResult } from '../../../grading/grade/report.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
 import { valueKey } from '../../../simulator/protocol/message.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import type { FocusedLink, NetworkView } from '../network/network.ts'

@@ -1,8 +1,8 @@
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { RaceStep } from '../../../demos/lww/steps.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { sanitize, wrap, wrapIndented } from '../text.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { sanitize, wrap, wrapIndented } from '../../format/text.ts'
 import { formatVersions } from './format.ts'
 import { describeRaceStep } from './steps.ts'
 

@@ -2,9 +2,9 @@ import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { RaceOutcome, RaceWrite, WriteOutcome } from '../../../demos/lww/outcome.ts'
 import { formatDuration, formatFullList, formatTimestamp, pluralize } from '../../../grading/checks/format.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrapSimple } from '../simple-line.ts'
-import { renderTable } from '../simple-table.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrapSimple } from '../../format/simple-line.ts'
+import { renderTable } from '../../format/simple-table.ts'
 import { formatVersion, strategyNames } from './format.ts'
 
 /** Explains which writes each strategy lost and how the conflict was resolved. */

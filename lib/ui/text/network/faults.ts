@@ -1,8 +1,8 @@
-import { findPartitionOnLink } from '../../../grading/checks/network/partitions.ts'
+import { findPartitionOnLink } from '../../../grading/checks/partitions.ts'
 import type { Latency, Plan } from '../../../simulator/trace/plan.ts'
-import { formatLatency, formatOffset, formatPercent } from '../actions.ts'
+import { formatLatency, formatOffset, formatPercent } from '../../format/actions.ts'
+import { pluralize } from '../../format/text.ts'
 import { healthAt } from '../propagation/propagation.ts'
-import { pluralize } from '../text.ts'
 import type { NetworkView } from './network.ts'
 
 /** If `isOneWay` is set, only messages from `from` to `to` are blocked. */

@@ -1,6 +1,6 @@
 import { distancesFrom } from '../../../grading/checks/network/graph.ts'
-import type { Canvas } from '../render-options.ts'
-import { padEnd, pluralize, truncate } from '../text.ts'
+import type { Canvas } from '../../format/render-options.ts'
+import { padEnd, pluralize, truncate } from '../../format/text.ts'
 import { markerStyles, renderNetworkLegend } from './legend.ts'
 import {
   getNodeMarker,

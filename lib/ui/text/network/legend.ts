@@ -1,6 +1,6 @@
 import stringWidth from 'string-width'
-import type { Tone } from '../paint.ts'
-import type { Canvas, RenderOptions } from '../render-options.ts'
+import type { Tone } from '../../format/paint.ts'
+import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import type { NodeMarker } from './network.ts'
 
 /** `stray` marks a message between nodes that aren't neighbors. */

@@ -1,6 +1,6 @@
 import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import { areNeighbors } from '../../../grading/checks/network/edges.ts'
-import { findPartitionIntervals, type PartitionInterval } from '../../../grading/checks/network/partitions.ts'
+import { findPartitionIntervals, type PartitionInterval } from '../../../grading/checks/partitions.ts'
 import { getTopologyInUse } from '../../../grading/checks/values/missing-values.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, foldEventsOfKind } from '../../../simulator/trace/incremental.ts'

@@ -1,5 +1,5 @@
-import type { Paint, Tone } from '../paint.ts'
-import type { Symbols } from '../symbols.ts'
+import type { Paint, Tone } from '../../format/paint.ts'
+import type { Symbols } from '../../format/symbols.ts'
 
 export type Point = { x: number; y: number }
 export type Stroke = 'idle' | 'used' | 'missing'

@@ -1,6 +1,8 @@
 import { formatJson } from '../../../grading/checks/format.ts'
 import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { padEnd, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import { listLogs } from '../logs.ts'
 import type { NetworkView, ValueFlow } from '../network/network.ts'
 import { describeDelivery } from '../propagation/describe.ts'
@@ -13,9 +15,7 @@ import {
   presenceAt,
   valuesAt,
 } from '../propagation/propagation.ts'
-import type { RenderOptions } from '../render-options.ts'
 import { formatExactTime } from '../space-time/row.ts'
-import { padEnd, sanitize, truncate, wrapIndented } from '../text.ts'
 
 /** Lists the values that a node has, lacks and has dropped at time `at`, and its latest log line. */
 export function renderNodeDetails(

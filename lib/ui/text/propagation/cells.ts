@@ -1,7 +1,7 @@
-import type { Tone } from '../paint.ts'
-import type { RenderOptions } from '../render-options.ts'
-import type { Symbols } from '../symbols.ts'
-import { makeNonBreaking, truncate, truncateStart, wrap } from '../text.ts'
+import type { Tone } from '../../format/paint.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import type { Symbols } from '../../format/symbols.ts'
+import { makeNonBreaking, truncate, truncateStart, wrap } from '../../format/text.ts'
 import type { CellState, PropagationCell } from './model.ts'
 
 /** From widest to narrowest. `short` omits the longer names of states, and `glyph` omits all text. */

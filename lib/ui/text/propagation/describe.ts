@@ -1,9 +1,9 @@
 import { formatFixedSeconds } from '../../../grading/checks/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { DropReason } from '../../../simulator/trace/event.ts'
+import { pluralize } from '../../format/text.ts'
 import type { NetworkView } from '../network/network.ts'
 import { formatExactTime } from '../space-time/row.ts'
-import { pluralize } from '../text.ts'
 import { type PresenceInterval, type PropagatedValue, presenceAt } from './propagation.ts'
 import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from './traffic.ts'
 

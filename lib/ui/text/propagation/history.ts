@@ -1,11 +1,11 @@
 import { getMemberHistory } from '../../../grading/checks/membership.ts'
+import type { Tone } from '../../format/paint.ts'
+import type { Canvas } from '../../format/render-options.ts'
+import { formatTable } from '../../format/table.ts'
+import { sanitize, truncate, truncateStart } from '../../format/text.ts'
 import { reasonLabels } from '../explanation/comparison.ts'
 import type { NetworkView } from '../network/network.ts'
-import type { Tone } from '../paint.ts'
-import type { Canvas } from '../render-options.ts'
 import { formatExactTime } from '../space-time/row.ts'
-import { formatTable } from '../table.ts'
-import { sanitize, truncate, truncateStart } from '../text.ts'
 import { findRemoval, getOriginTime } from './describe.ts'
 import {
   formatStored,

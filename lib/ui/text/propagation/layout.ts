@@ -1,5 +1,5 @@
 import stringWidth from 'string-width'
-import type { TableColumn } from '../table.ts'
+import type { TableColumn } from '../../format/table.ts'
 import type { CellDensity } from './cells.ts'
 import type { PropagationModel } from './model.ts'
 

@@ -1,7 +1,7 @@
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
+import { pluralize, sanitize } from '../../format/text.ts'
 import type { NetworkView } from '../network/network.ts'
 import { formatExactTime } from '../space-time/row.ts'
-import { pluralize, sanitize } from '../text.ts'
 import { listMemberEvents } from './history.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'
 import { healthAt } from './propagation.ts'

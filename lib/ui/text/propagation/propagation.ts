@@ -1,7 +1,7 @@
 import { formatValue } from '../../../grading/checks/format.ts'
 import type { Body, Value } from '../../../simulator/protocol/message.ts'
 import type { ReplicaRecord } from '../../../simulator/trace/event.ts'
-import { sanitize } from '../text.ts'
+import { sanitize } from '../../format/text.ts'
 
 /** Which nodes had which values over the course of a run. Times are simulated ms, in ascending order. */
 export type Propagation = {

@@ -1,8 +1,8 @@
+import type { RenderOptions } from '../../format/render-options.ts'
+import { formatTable } from '../../format/table.ts'
+import { justify } from '../../format/text.ts'
 import { createRunChart } from '../chart/chart.ts'
 import type { NetworkView } from '../network/network.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { formatTable } from '../table.ts'
-import { justify } from '../text.ts'
 import { buildPropagationView, hasPropagation } from './view.ts'
 
 const chartHeight = 12

@@ -1,6 +1,6 @@
 import stringWidth from 'string-width'
+import { pluralize, sanitize, truncateStart } from '../../format/text.ts'
 import type { NetworkView } from '../network/network.ts'
-import { pluralize, sanitize, truncateStart } from '../text.ts'
 import { describeDelivery, getOriginTime } from './describe.ts'
 import { listOverwrites, listWrites } from './history.ts'
 import { describeLostWrite, findLostWrite } from './lost-write.ts'

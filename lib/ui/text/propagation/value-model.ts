@@ -1,6 +1,6 @@
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { pluralize } from '../../format/text.ts'
 import type { NetworkView } from '../network/network.ts'
-import { pluralize } from '../text.ts'
 import { describeDelivery, findRemoval, formatShortTime, getOriginTime } from './describe.ts'
 import { listValueEvents } from './history.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './model.ts'

@@ -1,8 +1,8 @@
 import type { IndexedTrace } from '../../../grading/checks/memoize-per-run.ts'
 import { orderVersions, type VersionOrder } from '../../../grading/checks/state-comparison.ts'
 import { getWriteVersion } from '../../../grading/checks/store/write-order.ts'
-import { formatVector } from '../../../grading/checks/versions/version-vector.ts'
-import { sanitize } from '../text.ts'
+import { formatVector } from '../../../grading/checks/version-vector.ts'
+import { sanitize } from '../../format/text.ts'
 import type { PropagatedValue, Propagation } from './propagation.ts'
 
 export const getVersion = (network: IndexedTrace, { record, value }: PropagatedValue) =>

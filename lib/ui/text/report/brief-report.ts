@@ -1,8 +1,8 @@
 import { formatNumber } from '../../../grading/checks/format.ts'
-import type { CheckResult, Diagnosis, Report } from '../../../grading/grade/report.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { renderSuggestedCommand } from '../suggested-command.ts'
-import { pluralize, sanitize, wrap, wrapIndented } from '../text.ts'
+import type { CheckResult, Diagnosis, Report } from '../../../grading/report/report.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { renderSuggestedCommand } from '../../format/suggested-command.ts'
+import { pluralize, sanitize, wrap, wrapIndented } from '../../format/text.ts'
 import {
   failedChecks,
   formatReplayCommand,

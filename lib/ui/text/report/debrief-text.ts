@@ -1,11 +1,11 @@
 import { localizeCommands } from '../../../course/launcher.ts'
 import { formatBytes, formatPercent } from '../../../grading/checks/format.ts'
-import type { CheckResult, Report } from '../../../grading/grade/report.ts'
-import type { Debrief, DebriefTable } from '../../../grading/lesson/lesson.ts'
-import { paintCodeSpans } from '../paint.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { renderTable } from '../simple-table.ts'
-import { formatDuration, formatMetric, padEnd, sanitize, wrap, wrapIndented } from '../text.ts'
+import type { Debrief, DebriefTable } from '../../../grading/grader/lesson.ts'
+import type { CheckResult, Report } from '../../../grading/report/report.ts'
+import { paintCodeSpans } from '../../format/paint.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { renderTable } from '../../format/simple-table.ts'
+import { formatDuration, formatMetric, padEnd, sanitize, wrap, wrapIndented } from '../../format/text.ts'
 
 /** Leaves one row of a 24-row terminal for the prompt. */
 export const maxDebriefLines = 23

@@ -1,8 +1,8 @@
 import type { ChallengeDifferences } from '../../../grading/challenges/challenge.ts'
-import type { Report } from '../../../grading/grade/report.ts'
+import type { Report } from '../../../grading/report/report.ts'
 import { quoteForShell } from '../../../simulator/protocol/quote-for-shell.ts'
-import { renderSuggestedCommand } from '../suggested-command.ts'
-import { formatPath, sanitize, wrap, wrapIndented } from '../text.ts'
+import { renderSuggestedCommand } from '../../format/suggested-command.ts'
+import { formatPath, sanitize, wrap, wrapIndented } from '../../format/text.ts'
 import type { ReportRenderOptions } from './check-text.ts'
 
 /** Tells the author of a Maelstrom node that it broke rules that the original challenge doesn't have. */

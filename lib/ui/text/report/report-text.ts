@@ -1,8 +1,7 @@
-import type { CheckResult, Diagnosis, Report } from '../../../grading/grade/report.ts'
-import type { Tone } from '../paint.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { formatMistakeCommand } from '../study/mistake-text.ts'
-import { renderSuggestedCommand } from '../suggested-command.ts'
+import type { CheckResult, Diagnosis, Report } from '../../../grading/report/report.ts'
+import type { Tone } from '../../format/paint.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import {
   formatDuration,
   formatMetric,
@@ -14,7 +13,8 @@ import {
   truncate,
   wrap,
   wrapIndented,
-} from '../text.ts'
+} from '../../format/text.ts'
+import { formatMistakeCommand } from '../study/mistake-text.ts'
 import {
   failedChecks,
   formatFailureCount,

@@ -1,6 +1,6 @@
-import type { GradeEvent } from '../../../grading/grade/grade-event.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { sanitize, wrapIndented } from '../text.ts'
+import type { GradeEvent } from '../../../grading/report/grade-event.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { sanitize, wrapIndented } from '../../format/text.ts'
 
 /** Reports whether a previously failing run passes now. */
 export function renderRerunResult(

@@ -1,8 +1,8 @@
 import type { Task } from '../../../course/track/task.ts'
-import type { Report } from '../../../grading/grade/report.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { renderSuggestedCommand } from '../suggested-command.ts'
-import { justify, wrap } from '../text.ts'
+import type { Report } from '../../../grading/report/report.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { renderSuggestedCommand } from '../../format/suggested-command.ts'
+import { justify, wrap } from '../../format/text.ts'
 import { formatFailureCount } from './check-text.ts'
 import { formatBudgetLabel, formatVerdictLabel } from './verdict-label.ts'
 

@@ -1,6 +1,6 @@
-import type { UninjectedFaults } from '../../../grading/grade/report.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrap } from '../text.ts'
+import type { UninjectedFaults } from '../../../grading/report/report.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrap } from '../../format/text.ts'
 
 /** Warns that a real-time result says nothing about these faults. */
 export function renderUninjectedFaults(faults: UninjectedFaults, { width }: RenderOptions): string[] {

@@ -1,4 +1,4 @@
-import type { Report, Verdict } from '../../../grading/grade/report.ts'
+import type { Report, Verdict } from '../../../grading/report/report.ts'
 
 const labels: { readonly [V in Verdict]: string } = {
   passed: 'passed',

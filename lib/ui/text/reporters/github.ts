@@ -1,5 +1,5 @@
+import { sanitize } from '../../format/text.ts'
 import { describeVerdict } from '../report/report-text.ts'
-import { sanitize } from '../text.ts'
 import { buildTestCases, type ReporterInput, type ReporterTestCase } from './test-cases.ts'
 
 /**

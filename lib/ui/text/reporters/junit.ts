@@ -1,7 +1,7 @@
-import { escapeMarkup } from '../markup.ts'
-import { paintPlain } from '../paint.ts'
+import { escapeMarkup } from '../../format/markup.ts'
+import { paintPlain } from '../../format/paint.ts'
+import { unicodeSymbols } from '../../format/symbols.ts'
 import { renderReportDetails } from '../report/report-text.ts'
-import { unicodeSymbols } from '../symbols.ts'
 import { buildTestCases, type ReporterInput, type ReporterTestCase } from './test-cases.ts'
 
 export type JunitSuite = {

@@ -1,11 +1,11 @@
 import { posix } from 'node:path'
 import { findCauseStep, type Step } from '../../../grading/checks/steps.ts'
-import type { CheckResult, Report } from '../../../grading/grade/report.ts'
-import { paintPlain } from '../paint.ts'
+import type { CheckResult, Report } from '../../../grading/report/report.ts'
+import { paintPlain } from '../../format/paint.ts'
+import { unicodeSymbols } from '../../format/symbols.ts'
+import { sanitize } from '../../format/text.ts'
 import { renderCheck } from '../report/check-text.ts'
 import { renderProblem } from '../report/report-text.ts'
-import { unicodeSymbols } from '../symbols.ts'
-import { sanitize } from '../text.ts'
 
 export type ReporterInput = {
   report: Report

@@ -1,6 +1,6 @@
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { pluralize, wrapIndented } from '../text.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { pluralize, wrapIndented } from '../../format/text.ts'
 import { buildDiagramEvents, type DiagramEvent } from './events.ts'
 import {
   involvesClients,

@@ -10,8 +10,8 @@ import {
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { createTraceReader, type TraceFold } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { formatOffset } from '../actions.ts'
-import { formatDuration, pluralize } from '../text.ts'
+import { formatOffset } from '../../format/actions.ts'
+import { formatDuration, pluralize } from '../../format/text.ts'
 
 /** One row of a space-time diagram. */
 export type DiagramEvent = {

@@ -1,8 +1,8 @@
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { paintPlain } from '../paint.ts'
+import { paintPlain } from '../../format/paint.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { sanitize, truncate } from '../../format/text.ts'
 import type { PropagatedValue } from '../propagation/propagation.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { sanitize, truncate } from '../text.ts'
 import { buildDiagramEvents, type DiagramEvent } from './events.ts'
 import {
   type DiagramGrid,

@@ -1,9 +1,9 @@
 import { formatExactTime } from '../../../grading/checks/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
-import type { Tone } from '../paint.ts'
-import type { RenderOptions } from '../render-options.ts'
-import type { Symbols } from '../symbols.ts'
-import { padEnd, padStart, sanitize, truncate, wrapPlain } from '../text.ts'
+import type { Tone } from '../../format/paint.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import type { Symbols } from '../../format/symbols.ts'
+import { padEnd, padStart, sanitize, truncate, wrapPlain } from '../../format/text.ts'
 import type { DiagramEvent } from './events.ts'
 
 /** With no columns, each row has a labeled arrow instead of lifelines. */

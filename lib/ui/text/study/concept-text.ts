@@ -1,5 +1,5 @@
-import type { Concept } from '../../../course/track/study/concepts.ts'
-import { padEnd, wrapIndented } from '../text.ts'
+import type { Concept } from '../../../course/study/concepts.ts'
+import { padEnd, wrapIndented } from '../../format/text.ts'
 import {
   formatTaskNumbers,
   renderEntryHeader,

@@ -1,8 +1,8 @@
 import type { Task } from '../../../course/track/task.ts'
-import type { KnownMistake } from '../../../grading/grade/known-mistakes.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { renderSuggestedCommand } from '../suggested-command.ts'
-import { padEnd, wrap, wrapIndented } from '../text.ts'
+import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { renderSuggestedCommand } from '../../format/suggested-command.ts'
+import { padEnd, wrap, wrapIndented } from '../../format/text.ts'
 import { renderEntryHeader, renderPlainSection, renderSection, type StudyRenderOptions } from './sections.ts'
 
 export function renderMistake(mistake: KnownMistake, style: StudyRenderOptions): string[] {

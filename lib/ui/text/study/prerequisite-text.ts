@@ -1,4 +1,4 @@
-import type { Prerequisite } from '../../../course/track/study/prerequisites.ts'
+import type { Prerequisite } from '../../../course/study/prerequisites.ts'
 import {
   renderEntryHeader,
   renderIndented,

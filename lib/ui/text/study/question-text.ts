@@ -1,4 +1,4 @@
-import type { InterviewQuestion } from '../../../course/track/study/interview.ts'
+import type { InterviewQuestion } from '../../../course/study/interview.ts'
 import {
   formatTaskNumbers,
   renderEntryHeader,

@@ -1,4 +1,4 @@
-import type { ReadingItem } from '../../../course/track/study/reading.ts'
+import type { ReadingItem } from '../../../course/study/reading.ts'
 import {
   formatTaskNumbers,
   renderEntryHeader,

@@ -1,7 +1,7 @@
-import type { SourceLink } from '../../../course/track/study/references.ts'
-import type { MarkdownRenderer } from '../markdown.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { wrap, wrapIndented } from '../text.ts'
+import type { SourceLink } from '../../../course/study/references.ts'
+import type { MarkdownRenderer } from '../../format/markdown.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { wrap, wrapIndented } from '../../format/text.ts'
 
 export type StudyRenderOptions = RenderOptions & { render: MarkdownRenderer }
 

@@ -1,7 +1,7 @@
 import { findDependencies } from '../../../course/track/dependencies.ts'
 import { isOptional, type Task } from '../../../course/track/task.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { padEnd, wrap, wrapIndented } from '../text.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { padEnd, wrap, wrapIndented } from '../../format/text.ts'
 
 /** One line per task, with its dependencies. */
 export function renderTaskOrder(tasks: readonly Task[], style: RenderOptions): string[] {

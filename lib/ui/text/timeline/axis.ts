@@ -1,5 +1,5 @@
-import type { Tone } from '../paint.ts'
-import type { RenderOptions } from '../render-options.ts'
+import type { Tone } from '../../format/paint.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
 
 /** A point on the axis, or an interval if `to` is greater than `from`. Positions run from 0 to 1. */
 export type TimelineMark = { from: number; to: number; glyph: string; tone: Tone; label: string }

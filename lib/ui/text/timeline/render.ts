@@ -1,8 +1,8 @@
+import type { Tone } from '../../format/paint.ts'
+import type { Symbols } from '../../format/symbols.ts'
 import type { FailureExplanation } from '../explanation/steps.ts'
 import type { NetworkView, ValueFlow } from '../network/network.ts'
-import type { Tone } from '../paint.ts'
 import { getCheckBadge } from '../report/check-text.ts'
-import type { Symbols } from '../symbols.ts'
 import type { Timeline } from './timeline.ts'
 
 export type TimelineView = {

@@ -2,8 +2,8 @@ import { describeSchemaViolation } from '../../../grading/workloads/reply-schema
 import type { StricterCheck, TestResults } from '../../../grading/workloads/results.ts'
 import type { TestWarning } from '../../../grading/workloads/warnings.ts'
 import type { TestFailureReason } from '../../../grading/workloads/workload-result.ts'
-import type { RenderOptions } from '../render-options.ts'
-import { formatDuration, formatMetric, pluralize, sanitize, wrap } from '../text.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { formatDuration, formatMetric, pluralize, sanitize, wrap } from '../../format/text.ts'
 
 /** Renders the paragraphs that qualify a test's verdict. */
 export function renderTestNotes(

@@ -1,14 +1,22 @@
-import type { UninjectedFaults } from '../../../grading/grade/report.ts'
+import type { UninjectedFaults } from '../../../grading/report/report.ts'
 import type { TestResults } from '../../../grading/workloads/results.ts'
 import type { TestSettings } from '../../../grading/workloads/settings.ts'
 import type { TestFailureReason } from '../../../grading/workloads/workload-result.ts'
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { TimedTrace } from '../../../simulator/trace/trace.ts'
-import type { RenderOptions } from '../render-options.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { renderTable } from '../../format/simple-table.ts'
+import {
+  formatDuration,
+  formatMetric,
+  pluralize,
+  sanitize,
+  truncate,
+  wrap,
+  wrapIndented,
+} from '../../format/text.ts'
 import { renderSteps } from '../report/check-text.ts'
 import { renderUninjectedFaults } from '../report/uninjected-faults.ts'
-import { renderTable } from '../simple-table.ts'
-import { formatDuration, formatMetric, pluralize, sanitize, truncate, wrap, wrapIndented } from '../text.ts'
 import { renderTestNotes } from './notes-text.ts'
 
 type TestRunDetails = {

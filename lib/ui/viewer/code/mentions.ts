@@ -1,4 +1,4 @@
-import type { CodeLine, CodeStep } from '../../../runtime/sandbox/recording/code-recording.ts'
+import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
 
 // The recording doesn't say which line touched a variable, so this searches the text. A match only orders the variables
 // and places the cursor.

@@ -1,6 +1,6 @@
-import type { VariableChange } from '../../../runtime/sandbox/recording/code-recording.ts'
-import type { RenderOptions } from '../../text/render-options.ts'
-import { sanitize, truncate, wrapPlain } from '../../text/text.ts'
+import type { VariableChange } from '../../../runtime/program/code-recording.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { sanitize, truncate, wrapPlain } from '../../format/text.ts'
 import type { CodeVariable, VariableTree } from './variables.ts'
 
 const maxRemovedWidth = 60

@@ -1,4 +1,4 @@
-import { dropImpliedChanges, type VariableChange } from '../../../runtime/sandbox/recording/code-recording.ts'
+import { dropImpliedChanges, type VariableChange } from '../../../runtime/program/code-recording.ts'
 import { createMentionTest } from './mentions.ts'
 import type { CodeView } from './view.ts'
 

@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import type { CodeLine, CodeRecording, CodeStep } from '../../../runtime/sandbox/recording/code-recording.ts'
+import type { CodeLine, CodeRecording, CodeStep } from '../../../runtime/program/code-recording.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { NetworkView } from '../../text/network/network.ts'

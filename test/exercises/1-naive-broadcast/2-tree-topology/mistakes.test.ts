@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/2-tree-topology/grader.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
-import { evaluateRun } from '../../../../lib/grading/grade/evaluate.ts'
+import { evaluateRun } from '../../../../lib/grading/evaluate/evaluate.ts'
 import { fullMeshTopology, gridTopology, lineTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Topology } from '../../../../lib/simulator/trace/plan.ts'
 import batchingProgram from '../../../../solutions/1-naive-broadcast/2-tree-topology/variants/kruskal-batches.ts'

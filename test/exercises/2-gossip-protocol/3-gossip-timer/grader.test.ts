@@ -6,7 +6,7 @@ import {
 } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/3-gossip-timer/grader.ts'
 import { loss } from '../../../../exercises/2-gossip-protocol/3-gossip-timer/scenarios.ts'
-import { solveInfectForever } from '../../../../lib/theory/infect-forever.ts'
+import { solveInfectForever } from '../../../../lib/theory/exact/infect-forever.ts'
 import noTimer from '../../../../solutions/2-gossip-protocol/3-gossip-timer/mistakes/no-timer.ts'
 import oneWay from '../../../../solutions/2-gossip-protocol/3-gossip-timer/variants/one-way.ts'
 import { createGossiper } from '../../../support/gossiper.ts'

@@ -5,7 +5,7 @@ import { findMergeViolation } from '../../../../lib/grading/checks/values/merge-
 import { convergeWithinMs, replicaLossRate } from '../../../../lib/grading/scenarios/replicas.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
-import { solveInfectForever } from '../../../../lib/theory/infect-forever.ts'
+import { solveInfectForever } from '../../../../lib/theory/exact/infect-forever.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/1-gset/solution.ts'
 import eagerPush from '../../../../solutions/4-epidemic-crdts/1-gset/variants/news-and-digests.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

@@ -4,7 +4,7 @@ import grader from '../../../../exercises/5-beyond-the-track/4-last-seat/grader.
 import stub from '../../../../exercises/5-beyond-the-track/4-last-seat/stub.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
-import { requestReduction } from '../../../../lib/grading/grade/plan-reductions.ts'
+import { requestReduction } from '../../../../lib/grading/shrink/plan-reductions.ts'
 import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/no-rebalancing.ts'
 import majority from '../../../../solutions/5-beyond-the-track/4-last-seat/references/majority.ts'
 import ledger from '../../../../solutions/5-beyond-the-track/4-last-seat/variants/gossiped-ledger.ts'

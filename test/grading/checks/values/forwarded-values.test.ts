@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { findValueForwards } from '../../../../lib/grading/checks/values/forwarded-values.ts'
-import { findPayloadValues } from '../../../../lib/grading/checks/values/values-in-message.ts'
+import { findPayloadValues } from '../../../../lib/grading/checks/values-in-message.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, simulateProgram, workload } from '../../../support/run.ts'

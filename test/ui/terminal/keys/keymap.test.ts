@@ -1,7 +1,7 @@
 import { assert, beforeAll, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
-import type { Report } from '../../../../lib/grading/grade/report.ts'
 import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.ts'
+import type { Report } from '../../../../lib/grading/report/report.ts'
 import { listActions } from '../../../../lib/ui/terminal/actions/list.ts'
 import { getKeymap } from '../../../../lib/ui/terminal/keys/current-keymap.ts'
 import { keyTable } from '../../../../lib/ui/terminal/keys/key-table.ts'

@@ -1,6 +1,6 @@
 import stringWidth from 'string-width'
 import { describe, expect, it, vi } from 'vitest'
-import type { CodeRecording } from '../../../../lib/runtime/sandbox/recording/code-recording.ts'
+import type { CodeRecording } from '../../../../lib/runtime/program/code-recording.ts'
 import { getCodeLine } from '../../../../lib/ui/terminal/run/code.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
 import type { TerminalSize } from '../../../../lib/ui/terminal/state.ts'

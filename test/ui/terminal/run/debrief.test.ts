@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { CheckResult, Report } from '../../../../lib/grading/grade/report.ts'
-import type { Debrief } from '../../../../lib/grading/lesson/lesson.ts'
+import type { Debrief } from '../../../../lib/grading/grader/lesson.ts'
+import type { CheckResult, Report } from '../../../../lib/grading/report/report.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
 import { debrief, debriefedReport, fakeServices, gradeEvents } from '../fakes.ts'
 import { renderApp } from '../render.tsx'

@@ -1,5 +1,5 @@
 import { assert, expect, it } from 'vitest'
-import type { GradeEvent } from '../../../../lib/grading/grade/grade-event.ts'
+import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { type RunAction, reduceRun, startRun } from '../../../../lib/ui/terminal/run/reduce.ts'
 import { listTabs } from '../../../../lib/ui/terminal/run/state.ts'

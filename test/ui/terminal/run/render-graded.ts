@@ -1,4 +1,4 @@
-import type { GradeEvent } from '../../../../lib/grading/grade/grade-event.ts'
+import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
 import type { TerminalSize } from '../../../../lib/ui/terminal/state.ts'
 import { fakeServices, manualClock } from '../fakes.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { CheckResult } from '../../../../lib/grading/grade/report.ts'
+import type { CheckResult } from '../../../../lib/grading/report/report.ts'
 import { failedChecks } from '../../../../lib/ui/text/report/check-text.ts'
 import { broadcast, floodTrace, ring } from '../../text/flood.ts'
 import { brokenReport, passedReport, violatedReport } from '../../text/report/reports.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { type Step, step } from '../../../../lib/grading/checks/steps.ts'
-import type { CheckResult } from '../../../../lib/grading/grade/report.ts'
+import type { CheckResult } from '../../../../lib/grading/report/report.ts'
 import type { Operation, SentMessage } from '../../../../lib/simulator/trace/trace-index.ts'
 import { buildExplanation } from '../../../../lib/ui/text/explanation/steps.ts'
 import { buildNetworkView } from '../../../../lib/ui/text/network/network.ts'

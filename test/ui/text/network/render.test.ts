@@ -2,14 +2,14 @@ import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { fullMeshTopology, starTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Plan, Topology } from '../../../../lib/simulator/trace/plan.ts'
+import type { Canvas } from '../../../../lib/ui/format/render-options.ts'
+import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
 import {
   buildNetworkView,
   buildValueFlow,
   type NetworkCursor,
 } from '../../../../lib/ui/text/network/network.ts'
 import { renderNetwork } from '../../../../lib/ui/text/network/render.ts'
-import type { Canvas } from '../../../../lib/ui/text/render-options.ts'
-import { asciiSymbols } from '../../../../lib/ui/text/symbols.ts'
 import { broadcast, floodTrace, grid, line, ring } from '../flood.ts'
 import { plainStyle } from '../style.ts'
 

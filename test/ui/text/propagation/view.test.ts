@@ -1,7 +1,9 @@
 import stringWidth from 'string-width'
 import { expect, it } from 'vitest'
+import { paintPlain } from '../../../../lib/ui/format/paint.ts'
+import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
+import { formatTable } from '../../../../lib/ui/format/table.ts'
 import { buildNetworkView, type NetworkView } from '../../../../lib/ui/text/network/network.ts'
-import { paintPlain } from '../../../../lib/ui/text/paint.ts'
 import { renderFinalState } from '../../../../lib/ui/text/propagation/render.ts'
 import { hasRounds, listRounds } from '../../../../lib/ui/text/propagation/rounds.ts'
 import { buildRoundsView } from '../../../../lib/ui/text/propagation/rounds-view.ts'
@@ -11,8 +13,6 @@ import {
   buildPropagationView,
   hasPropagation,
 } from '../../../../lib/ui/text/propagation/view.ts'
-import { asciiSymbols } from '../../../../lib/ui/text/symbols.ts'
-import { formatTable } from '../../../../lib/ui/text/table.ts'
 import { runPlan, simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 import { broadcast, floodTrace, ring } from '../flood.ts'

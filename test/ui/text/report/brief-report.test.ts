@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Report } from '../../../../lib/grading/grade/report.ts'
+import type { Report } from '../../../../lib/grading/report/report.ts'
 import { renderBriefReport } from '../../../../lib/ui/text/report/brief-report.ts'
 import { findOverflowingLines } from '../overflow.ts'
 import { plainStyle } from '../style.ts'

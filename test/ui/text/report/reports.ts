@@ -1,5 +1,5 @@
 import { step } from '../../../../lib/grading/checks/steps.ts'
-import type { CheckResult, Report } from '../../../../lib/grading/grade/report.ts'
+import type { CheckResult, Report } from '../../../../lib/grading/report/report.ts'
 
 export function createCheck(id: string, name: string, overrides: Partial<CheckResult> = {}): CheckResult {
   return { id, name, status: 'passed', required: true, message: '', ...overrides }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { GradeEvent } from '../../../../lib/grading/grade/grade-event.ts'
+import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
 import { renderRerunResult } from '../../../../lib/ui/text/report/rerun-text.ts'
 import { broadcast, floodTrace, ring } from '../flood.ts'
 import { plainStyle } from '../style.ts'

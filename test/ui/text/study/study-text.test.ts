@@ -1,16 +1,13 @@
 import { describe, expect, it } from 'vitest'
+import { loadConcepts } from '../../../../lib/course/study/concepts.ts'
+import { type InterviewQuestion, loadInterviewQuestions } from '../../../../lib/course/study/interview.ts'
+import { loadPrerequisites, type Prerequisite } from '../../../../lib/course/study/prerequisites.ts'
+import { loadReadingList } from '../../../../lib/course/study/reading.ts'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
-import { loadConcepts } from '../../../../lib/course/track/study/concepts.ts'
-import {
-  type InterviewQuestion,
-  loadInterviewQuestions,
-} from '../../../../lib/course/track/study/interview.ts'
-import { loadPrerequisites, type Prerequisite } from '../../../../lib/course/track/study/prerequisites.ts'
-import { loadReadingList } from '../../../../lib/course/track/study/reading.ts'
-import { loadKnownMistakes } from '../../../../lib/grading/grade/known-mistakes.ts'
-import { loadMarkdownRenderer } from '../../../../lib/ui/text/markdown.ts'
-import { paintAnsi } from '../../../../lib/ui/text/paint.ts'
+import { loadKnownMistakes } from '../../../../lib/grading/grader/known-mistakes.ts'
+import { loadMarkdownRenderer } from '../../../../lib/ui/format/markdown.ts'
+import { paintAnsi } from '../../../../lib/ui/format/paint.ts'
 import { renderConcept, renderConceptList } from '../../../../lib/ui/text/study/concept-text.ts'
 import { renderMistake, renderMistakeOverview } from '../../../../lib/ui/text/study/mistake-text.ts'
 import { renderPrerequisite } from '../../../../lib/ui/text/study/prerequisite-text.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { VariableChange } from '../../../../lib/runtime/sandbox/recording/code-recording.ts'
+import type { VariableChange } from '../../../../lib/runtime/program/code-recording.ts'
 import { findChangingLine } from '../../../../lib/ui/viewer/code/mentions.ts'
 
 /** Every line runs, except those that are indented. */

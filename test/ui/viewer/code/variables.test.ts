@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { VariableChange } from '../../../../lib/runtime/sandbox/recording/code-recording.ts'
-import { paintPlain } from '../../../../lib/ui/text/paint.ts'
-import { unicodeSymbols } from '../../../../lib/ui/text/symbols.ts'
+import type { VariableChange } from '../../../../lib/runtime/program/code-recording.ts'
+import { paintPlain } from '../../../../lib/ui/format/paint.ts'
+import { unicodeSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { layoutVariables } from '../../../../lib/ui/viewer/code/render-variables.ts'
 import { listVariables } from '../../../../lib/ui/viewer/code/variables.ts'
 

@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { Box, Text } from 'ink'
+import { sanitize, truncate } from '../../../format/text.ts'
 import { formatExactTime } from '../../../text/space-time/row.ts'
-import { sanitize, truncate } from '../../../text/text.ts'
 import { describeCodeStep, layoutSource } from '../../../viewer/code/render-source.ts'
 import { layoutVariables } from '../../../viewer/code/render-variables.ts'
 import { listVariables } from '../../../viewer/code/variables.ts'

@@ -1,7 +1,8 @@
 import { Box, useIsScreenReaderEnabled } from 'ink'
-import type { Report } from '../../../../grading/grade/report.ts'
-import type { Debrief } from '../../../../grading/lesson/lesson.ts'
-import type { RenderOptions } from '../../../text/render-options.ts'
+import type { Debrief } from '../../../../grading/grader/lesson.ts'
+import type { Report } from '../../../../grading/report/report.ts'
+import type { RenderOptions } from '../../../format/render-options.ts'
+import { padEnd, sanitize, wrap, wrapIndented } from '../../../format/text.ts'
 import {
   fitSections,
   listMissedStars,
@@ -9,7 +10,6 @@ import {
   renderNotes,
 } from '../../../text/report/debrief-text.ts'
 import { renderVerdict } from '../../../text/report/report-text.ts'
-import { padEnd, sanitize, wrap, wrapIndented } from '../../../text/text.ts'
 import { Lines } from '../../components/lines.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'

@@ -1,8 +1,8 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { useMemo } from 'react'
+import type { RenderOptions } from '../../../format/render-options.ts'
 import { listLogs } from '../../../text/logs.ts'
 import { formatValueLabel } from '../../../text/propagation/propagation.ts'
-import type { RenderOptions } from '../../../text/render-options.ts'
 import {
   describeDiagramRows,
   layoutDiagramLines,

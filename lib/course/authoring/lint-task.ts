@@ -1,0 +1,68 @@
+import { existsSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import { loadConcepts } from '../study/concepts.ts'
+import { loadInterviewQuestions } from '../study/interview.ts'
+import { loadPrerequisites } from '../study/prerequisites.ts'
+import type { Track } from '../track/load.ts'
+import { listPrograms, solutionsFolder } from '../track/solutions.ts'
+import type { Task } from '../track/task.ts'
+import { findHeadingMismatches, readTaskSections } from '../track/task-sections.ts'
+import { readTaskHints, readTaskText } from '../track/task-text.ts'
+import { buildTaskScaffold } from './scaffold.ts'
+import { findUnverifiedNumbers } from './unverified-numbers.ts'
+
+const maxWords = 800
+/** Besides "Follows the protocol". */
+const maxRequiredChecks = 5
+const minHints = 3
+const minVariants = 2
+
+/** Lists what a task's author still has to write. Doesn't run any programs. */
+export function lintTask(
+  root: string,
+  track: Track,
+  task: Task,
+  {
+    checks,
+    problem,
+    debrief,
+  }: { checks: { name: string; isStar?: boolean }[]; problem?: object; debrief?: object },
+): string[] {
+  const coversTask = (entries: { tasks: string[] }[]) =>
+    entries.some(({ tasks }) => tasks.includes(task.number))
+  const toRelative = (folder: string) => path.relative(root, folder)
+  const unchanged = [...buildTaskScaffold(root, task)]
+    .filter(([file, text]) => existsSync(file) && readFileSync(file, 'utf8') === text)
+    .map(([file]) => toRelative(file))
+  const hints = readTaskHints(task).length
+  const variants = listPrograms(task, 'variants')
+  const unverified = findUnverifiedNumbers(root, task)
+  const sections = readTaskSections(task)
+  const words = readTaskText(task).trim().split(/\s+/).length
+  return [
+    (sections.problem === '' || sections.goal === '') &&
+      'task.md needs a "## Problem" and a "## Goal" section.',
+    words > maxWords && `task.md has ${words} words. Shorten it to at most ${maxWords}.`,
+    sections.checks.filter(({ isStar }) => !isStar).length > maxRequiredChecks + 1 &&
+      `The task has more than ${maxRequiredChecks} required checks. Remove some, or make them stars.`,
+    problem === undefined && 'Set `problem` in grader.ts: a run in which an earlier design falls short.',
+    debrief === undefined && 'Set `debrief` in grader.ts: what a passing program shows.',
+    unchanged.length > 0 && `Replace or delete the unchanged template files: ${unchanged.join(', ')}.`,
+    hints < minHints &&
+      `hints.md needs at least ${minHints} hints but has ${hints}. Add a more specific "## Hint ${hints + 1}".`,
+    variants.length < minVariants &&
+      `${toRelative(solutionsFolder(task))}/variants needs at least ${minVariants} programs but has ${variants.length}. Add one that passes with a different approach.`,
+    !variants.some((file) => file.endsWith('.js')) &&
+      "Add a JavaScript variant for learners who don't use TypeScript.",
+    listPrograms(task, 'mistakes').length === 0 && 'Add a mistake: a plausible program that fails.',
+    !coversTask(loadInterviewQuestions(root, track)) &&
+      `Add ${task.number} to the "tasks" of a new or existing question in exercises/study/interview.md.`,
+    !coversTask(loadConcepts(root, track)) &&
+      `Add ${task.number} to the "tasks" of each concept it uses in exercises/study/concepts.md.`,
+    !coversTask(loadPrerequisites(root, track)) &&
+      `The task has no prerequisites. Add a line such as "builds: 1.1" to the front matter of task.md, or add ${task.number} to a "from" in exercises/study/prerequisites.md.`,
+    unverified.length > 0 &&
+      `task.md has numbers that aren't in its grader: ${unverified.join(', ')}. Verify them in test/course/track/task-numbers.test.ts.`,
+    ...findHeadingMismatches(sections, checks),
+  ].filter((problem) => problem !== false)
+}

@@ -1,0 +1,59 @@
+import { type Body, isHeader, type Json, type Value } from '../../simulator/protocol/message.ts'
+
+/** Like `containsValue`, but tests all the candidates in one pass over the body. */
+export function findValuesInBody(body: Body, candidates: ReadonlySet<Json | undefined>): Set<Value> {
+  const found = new Set<Value>()
+  collectValues(body, candidates, found)
+  return found
+}
+
+/** Like `findValuesInBody`, but also finds long strings inside other strings or field names. */
+export function findEmbeddedValues(body: Body, candidates: ReadonlySet<Value>): Set<Value> {
+  const found = findValuesInBody(body, candidates)
+  const strings = [...candidates].filter(
+    (value) => typeof value === 'string' && value.length >= minSubstringLength,
+  )
+  const json = JSON.stringify(body)
+  for (const text of strings)
+    if (json.includes(escapeJson(text)) || json.includes(escapeJson(escapeJson(text)))) found.add(text)
+  return found
+}
+
+/**
+ * The values that a message carries. A scalar field such as an ID can equal a value by coincidence,
+ * so if several values match, only those inside arrays or objects count.
+ */
+export function findPayloadValues(body: Body, values: ReadonlySet<Value>): Value[] {
+  const scalars = new Set<Value>()
+  const nested = new Set<Value>()
+  for (const field in body) {
+    if (isHeader(field)) continue
+    const content = body[field] ?? null
+    collectValues(content, values, typeof content === 'object' ? nested : scalars)
+  }
+  const all = new Set([...scalars, ...nested])
+  return [...(all.size > 1 ? nested : all)]
+}
+
+/** A shorter string could appear inside another by coincidence. */
+const minSubstringLength = 20
+
+function escapeJson(value: Value): string {
+  return JSON.stringify(value).slice(1, -1)
+}
+
+function collectValues(
+  part: Body | Json | undefined,
+  candidates: ReadonlySet<Json | undefined>,
+  found: Set<Value>,
+): void {
+  if (typeof part === 'string' || typeof part === 'number') {
+    if (candidates.has(part)) found.add(part)
+  } else if (Array.isArray(part)) {
+    for (const item of part) collectValues(item, candidates, found)
+  } else if (typeof part === 'object' && part !== null) {
+    for (const field of Object.keys(part)) {
+      if (!isHeader(field)) collectValues(part[field], candidates, found)
+    }
+  }
+}

@@ -1,0 +1,46 @@
+import { isRecord } from '../../simulator/protocol/message.ts'
+/** The number of writes from each client that a version has seen. A missing entry means 0. */
+export type VersionVector = { [client: string]: number }
+
+/** Whether `a` is at least `b` in every entry. Equal vectors dominate each other. */
+export function dominates(a: VersionVector, b: VersionVector): boolean {
+  return Object.keys(b).every((client) => getVectorEntry(a, client) >= getVectorEntry(b, client))
+}
+
+export function areVectorsEqual(a: VersionVector, b: VersionVector): boolean {
+  return dominates(a, b) && dominates(b, a)
+}
+
+/** The element-wise maximum. */
+export function mergeVectors(vectors: readonly VersionVector[]): VersionVector {
+  const merged = new Map<string, number>()
+  for (const vector of vectors) {
+    for (const client of Object.keys(vector))
+      merged.set(client, Math.max(merged.get(client) ?? 0, getVectorEntry(vector, client)))
+  }
+  return Object.fromEntries(merged)
+}
+
+/** The versions that no other version strictly dominates. */
+export function findMaximalVersions<T extends { vc: VersionVector }>(versions: readonly T[]): T[] {
+  return versions.filter(({ vc }) =>
+    versions.every((other) => !dominates(other.vc, vc) || dominates(vc, other.vc)),
+  )
+}
+
+export function getVectorEntry(vector: VersionVector, client: string): number {
+  return Object.hasOwn(vector, client) ? (vector[client] ?? 0) : 0
+}
+
+/** For example, `{c1:2, c2:1}`. */
+export function formatVector(vector: VersionVector): string {
+  const entries = Object.keys(vector)
+    .sort()
+    .map((client) => `${client}:${JSON.stringify(vector[client])}`)
+  return `{${entries.join(', ')}}`
+}
+
+export function isVersionVector(value: unknown): value is VersionVector {
+  if (!isRecord(value)) return false
+  return Object.values(value).every((entry) => Number.isInteger(entry) && (entry as number) >= 0)
+}

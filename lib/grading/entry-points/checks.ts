@@ -1,0 +1,15 @@
+// `#checks`, the entry point that every grader uses. CONTRIBUTING.md lists these names.
+
+export { groupBy, maxBy, pairwise, sum } from '../checks/collections.ts'
+export { cite } from '../checks/evidence.ts'
+export { applyRule, earliest, fail, failRequest, type Rule, skip, type Violation } from '../checks/finding.ts'
+export { format } from '../checks/format.ts'
+export { memoizePerRun } from '../checks/memoize-per-run.ts'
+export type { Mistake } from '../checks/mistakes/mistake.ts'
+export { checkAvailability } from '../checks/requests/availability.ts'
+export { checkReplies } from '../checks/requests/replies.ts'
+export { checkScript } from '../checks/requests/script.ts'
+export { type Exchange, Run } from '../checks/run.ts'
+export { type Step, step } from '../checks/steps.ts'
+export { type CheckOptions, check, defineGrader, star } from '../grader/define-grader.ts'
+export type { DebriefSpec, Problem } from '../grader/lesson.ts'

@@ -1,0 +1,15 @@
+// `#mistakes`, an entry point for exercises: the mistakes that several tasks share.
+
+export { divisionByZero } from '../checks/mistakes/division-by-zero.ts'
+export { echoesToSender } from '../checks/mistakes/echoes-to-sender.ts'
+export { evictsPeers } from '../checks/mistakes/evicts-peers.ts'
+export { fireAndForget, hasResent } from '../checks/mistakes/fire-and-forget.ts'
+export { fixedPeers } from '../checks/mistakes/fixed-peers.ts'
+export { missingReply } from '../checks/mistakes/missing-reply.ts'
+export { neverForwards } from '../checks/mistakes/never-forwards.ts'
+export { noDedup } from '../checks/mistakes/no-dedup.ts'
+export { noTimer } from '../checks/mistakes/no-timer.ts'
+export { sendsToSelf } from '../checks/mistakes/sends-to-self.ts'
+export { sequentialRpcs } from '../checks/mistakes/sequential-rpcs.ts'
+export { stalledSender } from '../checks/mistakes/stalled-sender.ts'
+export { typeCoercion } from '../checks/mistakes/type-coercion.ts'

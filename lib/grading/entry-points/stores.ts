@@ -1,0 +1,30 @@
+// `#stores`, an entry point for tasks that replicate a key-value store.
+
+export { describeDeviation } from '../checks/deviation.ts'
+export { compareKey } from '../checks/state-comparison.ts'
+export {
+  describeStoreChange,
+  describeWrite,
+  explainMissingWrite,
+  findSearchToken,
+  formatKeyValue,
+} from '../checks/store/explain.ts'
+export {
+  type EntrySpan,
+  getStoreHistory,
+  getWritesByEntry,
+  type StoreEntry,
+} from '../checks/store/history.ts'
+export { findUnreadableStore, isKeyNotFound } from '../checks/store/replies.ts'
+export { checkCausalPaths } from '../checks/values/causal-paths.ts'
+export {
+  areVectorsEqual,
+  dominates,
+  findMaximalVersions,
+  formatVector,
+  getVectorEntry,
+  isVersionVector,
+  mergeVectors,
+  type VersionVector,
+} from '../checks/version-vector.ts'
+export { type ConflictMode, parseReadVersions, type VersionedValue } from '../checks/versions/versions.ts'

@@ -1,0 +1,70 @@
+import type { Evidence } from '../checks/evidence.ts'
+import type { Violation } from '../checks/finding.ts'
+import type { Mistake } from '../checks/mistakes/mistake.ts'
+import type { Run } from '../checks/run.ts'
+import type { Check } from '../grader/grader.ts'
+import type { Diagnosis } from '../report/report.ts'
+import { getRunSize, tryOr } from './evaluate.ts'
+import { createRelevanceTest } from './failure-history.ts'
+
+/** A failed check in a run or, without a finding, the run's abnormal end. */
+export type RunFailure = { run: Run; finding?: Violation | undefined }
+
+/**
+ * Returns the first mistake, in the grader's order, that has evidence about one of the failures, and the first such
+ * failure. Any of `runs` can refute a mistake.
+ */
+export function findMistake<Failure extends RunFailure>(
+  mistakes: Mistake[],
+  failures: Failure[],
+  runs: { failed: Run[]; passed: Run[] },
+): { mistake: Mistake; failure: Failure } | undefined {
+  for (const mistake of mistakes) {
+    const failure = failures.find((candidate) => findEvidence(mistake, candidate) !== undefined)
+    const refutes = (hasFailed: boolean) => (run: Run) =>
+      tryOr(true, () => mistake.isRefutedBy?.(run, hasFailed))
+    if (failure !== undefined && !runs.failed.some(refutes(true)) && !runs.passed.some(refutes(false)))
+      return { mistake, failure }
+  }
+  return undefined
+}
+
+const relevanceTests = new WeakMap<RunFailure, (evidence: Evidence) => boolean>()
+
+/** The detector's first observation that is about this failure. Every diagnosis goes through this function. */
+export function findEvidence(mistake: Mistake, failure: RunFailure): Evidence | undefined {
+  const { run, finding } = failure
+  // A run that crashed or hung stops mid-handler, so a missing event in it proves nothing.
+  const { kind } = run.trace.end
+  if (kind !== 'finished' && kind !== 'capped' && mistake.explainsCrashes !== true) return undefined
+  if (mistake.reasons?.includes(finding?.reason ?? kind) === false) return undefined
+  return tryOr(undefined, () => {
+    const isRelevant = relevanceTests.get(failure) ?? createRelevanceTest(run, finding)
+    relevanceTests.set(failure, isRelevant)
+    for (const evidence of mistake.evidence(run, finding))
+      if (isRelevant(evidence))
+        // A shrunk run can refute a mistake that the original runs didn't.
+        return mistake.isRefutedBy?.(run, true) ? undefined : evidence
+    return undefined
+  })
+}
+
+/** `check` is undefined for an abnormal end. Returns undefined if the failure has no evidence for the mistake. */
+export function buildDiagnosis(mistake: Mistake, failure: RunFailure, check?: Check): Diagnosis | undefined {
+  const evidence = findEvidence(mistake, failure)
+  if (evidence === undefined) return undefined
+  const { slug, title, cause, fix } = mistake
+  const { scenario, seed } = failure.run.trace.plan
+  return {
+    slug,
+    title,
+    evidence: evidence.text,
+    eventIds: [...new Set(evidence.events.map(({ id }) => id))].sort((a, b) => a - b),
+    cause,
+    fix,
+    ...(check && { check: check.id }),
+    scenario,
+    seed,
+    size: getRunSize(failure.run),
+  }
+}

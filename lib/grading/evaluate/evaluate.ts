@@ -1,0 +1,176 @@
+import type { RunSize } from '../../simulator/trace/plan.ts'
+import { addContextSteps } from '../checks/context-steps.ts'
+import { type Finding, fail, skip, type Violation } from '../checks/finding.ts'
+import { isStorm } from '../checks/network/storms.ts'
+import { afterMalformedReply } from '../checks/requests/replies.ts'
+import type { Run } from '../checks/run.ts'
+import { step } from '../checks/steps.ts'
+import { type Check, type Grader, searchCheckId } from '../grader/grader.ts'
+import { explainNotApplicable } from '../grader/integer-grader.ts'
+import { toFailureDetails } from '../report/failure-details.ts'
+import type { CheckResult } from '../report/report.ts'
+import { runIdForPlan } from '../report/run-id.ts'
+
+/** The findings of all checks that apply to one run. */
+export type RunEvaluation = {
+  run: Run
+  findings: { check: Check; finding: Finding }[]
+}
+
+export function canEvaluate({ scenarios, modes }: Check, { trace: { plan, end } }: Run): boolean {
+  return (
+    scenarios.includes(plan.scenario) &&
+    (end.kind === 'finished' || (end.kind === 'capped' && modes.includes('partial-runs')))
+  )
+}
+
+/** Runs the applicable checks in order. A failure that would make later checks misleading skips them. */
+export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
+  const checks = grader.checks.filter((check) => canEvaluate(check, run))
+  let skipped: Finding | undefined
+  const findings = checks.map((check) => {
+    const finding = skipped ?? evaluateCheck(check, run)
+    if (finding.kind === 'fails' && finding.skipsLaterChecks) skipped = skip(finding.skipsLaterChecks)
+    return { check, finding }
+  })
+  return { run, findings }
+}
+
+/** A program can produce a trace that a check's author didn't foresee. That must not abort grading. */
+export function evaluateCheck(check: Check, run: Run): Finding {
+  try {
+    const finding = check.evaluate(run)
+    return finding.kind === 'fails' ? addContextSteps(run, finding) : finding
+  } catch (error) {
+    const message = `The check couldn't interpret this run (${error}). Make sure that your messages have the documented fields. If they do, please report this as a bug in the workbench.`
+    return { ...failWholeRun(run, 'uninterpretable-run', message), skipsLaterChecks: afterMalformedReply }
+  }
+}
+
+/** Guards other code that interprets a program's messages, such as a mistake detector. */
+export function tryOr<Result>(fallback: Result, interpret: () => Result): Result {
+  try {
+    return interpret()
+  } catch {
+    return fallback
+  }
+}
+
+/** Reports a missed coverage goal as a failure of the last required check that applies to the run. */
+export function findMissedGoal(grader: Grader, run: Run): FailedCheck | undefined {
+  const scenario = grader.scenarios.find(({ name }) => name === run.trace.plan.scenario)
+  const goal = scenario?.coverageGoals?.find(({ isMet }) => !tryOr(false, () => isMet(run)))
+  const check = grader.checks.findLast(
+    (other) => !other.isStar && !explainNotApplicable(grader, other) && canEvaluate(other, run),
+  )
+  if (goal === undefined || check === undefined) return undefined
+  const message = `This run can't count as a pass, because it never reached the situation that it tests: ${goal.name}. Make sure that your nodes communicate as the task describes.`
+  return { check, failingRun: { run, finding: failWholeRun(run, 'coverage-goal-missed', message) } }
+}
+
+/** Every node runs the same program, so the step points at the first one. */
+function failWholeRun({ trace: { plan, end } }: Run, reason: string, message: string): Violation {
+  const steps = [step.missing(end.at, 'The run ended without a result.', { node: plan.nodes[0] as string })]
+  return fail({ reason, message, steps })
+}
+
+/** One check's results across runs. `evaluated` and `planned` are run counts. */
+export type CheckTally = {
+  evaluated: number
+  skipReasons: string[]
+  planned: number
+  failingRuns: FailingRun[]
+}
+
+export type FailingRun = { run: Run; finding: Violation }
+
+export type FailedCheck = { check: Check; failingRun: FailingRun }
+
+export function summarizeCheck(
+  check: Check,
+  task: string,
+  { evaluated, skipReasons, planned, failingRuns }: CheckTally,
+): CheckResult {
+  const [smallest] = sortBySize(failingRuns)
+  if (smallest !== undefined) return buildFailedResult(check, task, smallest)
+  const skip = (message: string) => buildResult(check, 'skipped', message)
+  if (evaluated < planned || evaluated === 0) {
+    if (check.id === searchCheckId)
+      return skip('Not checked: the schedule search needs a full, simulated grading run.')
+    if (planned === 0) return skip('Not checked: it applies to other scenarios.')
+    return skip('Not checked: the program stopped before all runs finished.')
+  }
+  if (skipReasons.length === evaluated) return skip(skipReasons[0] as string)
+  return buildResult(check, 'passed', evaluated === 1 ? 'Held in 1 run.' : `Held in all ${evaluated} runs.`)
+}
+
+/** Keeps the first part of each check, in order. */
+export function uniqueById<Entry extends { id: string }>(parts: Entry[]): Entry[] {
+  return parts.filter(({ id }, index) => parts.findIndex((other) => other.id === id) === index)
+}
+
+export function buildResult(
+  { id, name, isStar }: Check,
+  status: CheckResult['status'],
+  message: string,
+): CheckResult {
+  return { id, name, required: isStar !== true, status, message }
+}
+
+export function buildFailedResult(check: Check, task: string, { run, finding }: FailingRun): CheckResult {
+  const { scenario, seed, shrunkFrom } = run.trace.plan
+  const { actual: measured, expected: limit } = finding
+  const hasNumbers = typeof measured === 'number' && typeof limit === 'number'
+  return {
+    ...buildResult(check, 'failed', finding.message),
+    ...(check.rule !== undefined && { rule: check.rule }),
+    ...toFailureDetails(finding),
+    ...(isTrafficRule(check) && { traffic: hasNumbers ? { measured, limit } : {} }),
+    scenario,
+    seed,
+    size: getRunSize(run),
+    ...(shrunkFrom && { shrunkFrom }),
+    replay: runIdForPlan(task, run.trace.plan),
+  }
+}
+
+export function isRequiredFailure({ check, finding }: RunEvaluation['findings'][number]): boolean {
+  return check.isStar !== true && finding.kind === 'fails'
+}
+
+/** Whether the run ended abnormally or failed a required check. */
+export function hasFailed({ run, findings }: RunEvaluation): boolean {
+  return run.trace.end.kind !== 'finished' || findings.some(isRequiredFailure)
+}
+
+export const isTrafficRule = ({ modes }: Check) => modes.includes('traffic')
+
+/** Whether the run finished and broke traffic rules, but no other required check. A storm is a bug, not a cost. */
+export function isOnlyOverBudget({ run, findings }: RunEvaluation): boolean {
+  const failures = findings.filter(isRequiredFailure)
+  const isCost = ({ check, finding }: (typeof failures)[number]) =>
+    isTrafficRule(check) && finding.kind === 'fails' && !finding.skipsLaterChecks
+  const isOverBudget = failures.length > 0 && failures.every(isCost)
+  return isOverBudget && run.trace.end.kind === 'finished' && !isStorm(run)
+}
+
+/** Smallest first. Ties keep their order, because graders list their simplest scenarios first. */
+export function sortBySize(failing: FailingRun[]): FailingRun[] {
+  return failing.toSorted((a, b) => getComplexity(a.run) - getComplexity(b.run))
+}
+
+export function getRunSize({ trace, index }: Run): RunSize {
+  const { nodes, operations, faults } = trace.plan
+  return {
+    nodes: nodes.length,
+    requests: operations.filter(({ isSetup }) => !isSetup).length,
+    faults: faults.length,
+    messages: index.serverMessages.length,
+  }
+}
+
+/** A sort key: node count first, then fault count. */
+function getComplexity({ trace }: Run): number {
+  const { nodes, faults } = trace.plan
+  return nodes.length * 1e6 + faults.length
+}

@@ -1,0 +1,102 @@
+import { solutionFile } from '../../course/track/solutions.ts'
+import type { Task } from '../../course/track/task.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
+import type { Bundle, BundleResult } from '../../runtime/program/source-location.ts'
+import type { ProgramRunner, Sandbox } from '../../runtime/sandbox/sandbox.ts'
+import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
+import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import { Run } from '../checks/run.ts'
+import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
+import type { Grader, ScheduleSpace } from '../grader/grader.ts'
+import { runBundle } from '../grader/run-plans.ts'
+import { buildSearchConfig, type SearchSize, scheduleToPlan } from './schedule-plan.ts'
+
+type Searcher = Pick<Sandbox, 'run' | 'search'>
+
+export type ExplorableGrader = Grader & { schedules: ScheduleSpace }
+
+export type ExploreOptions = {
+  task: Task
+  grader: ExplorableGrader
+  program: Bundle
+  sandbox: Searcher
+  size: SearchSize
+  /** A deterministic limit on the search's work, as an alternative to a timeout. */
+  maxEffort?: number
+  onProgress?: (progress: { runs: number; histories: number }) => void
+  signal?: AbortSignal
+}
+
+export type ExploreResult =
+  /** No counterexample was found. `stats` says whether the search was exhaustive. */
+  | { kind: 'holds'; stats: SearchStats }
+  /** A counterexample: the program fails on this schedule, and the reference solution passes. */
+  | { kind: 'counterexample'; evaluation: RunEvaluation }
+  | { kind: 'aborted' }
+  /** The search itself crashed or hung. */
+  | { kind: 'error'; problem: string }
+
+export function isExplorable(grader: Grader): grader is ExplorableGrader {
+  return grader.schedules !== undefined
+}
+
+/** False for real-time runners. */
+export function canSearch(sandbox: ProgramRunner): sandbox is Searcher {
+  return sandbox.search !== undefined
+}
+
+/**
+ * Searches all schedules of one size. The model checker reports one candidate per distinct observable outcome, which is
+ * then replayed in the simulator and evaluated with the task's checks.
+ */
+export async function exploreSchedules(options: ExploreOptions): Promise<ExploreResult> {
+  const { grader, program, sandbox, size, maxEffort = Number.MAX_SAFE_INTEGER, onProgress, signal } = options
+  const { schedules } = grader
+  const controller = new AbortController()
+  const stop = () => controller.abort()
+  signal?.addEventListener('abort', stop, { once: true })
+  if (signal?.aborted) stop()
+  let counterexample: RunEvaluation | undefined
+  let reference: BundleResult | undefined
+  let evaluationQueue = Promise.resolve()
+  const evaluateCandidate = async (candidate: CandidateSchedule) => {
+    if (counterexample !== undefined || signal?.aborted) return
+    const plan = scheduleToPlan(schedules, size, candidate)
+    const failure = await findFailure(options, program, plan)
+    if (failure === undefined) return
+    reference ??= await bundleProgram(solutionFile(options.task))
+    if (reference.kind === 'build-error') throw new HarnessFailure(reference.problem.message)
+    if ((await findFailure(options, reference.bundle, plan)) !== undefined) return
+    counterexample = failure
+    controller.abort()
+  }
+  const result = await sandbox.search(program, {
+    config: buildSearchConfig(schedules, size),
+    maxCost: maxEffort,
+    onCandidate(candidate) {
+      evaluationQueue = evaluationQueue.then(() => evaluateCandidate(candidate))
+      // Stop searching on an error. The `await` below rethrows it.
+      evaluationQueue.catch(() => controller.abort())
+    },
+    ...(onProgress && { onProgress }),
+    signal: controller.signal,
+  })
+  signal?.removeEventListener('abort', stop)
+  await evaluationQueue
+  if (counterexample !== undefined) return { kind: 'counterexample', evaluation: counterexample }
+  // An abort may have skipped some candidates even though the search finished.
+  if (signal?.aborted) return { kind: 'aborted' }
+  return result.kind === 'searched' ? { kind: 'holds', stats: result.stats } : result
+}
+
+async function findFailure(
+  { grader, sandbox }: ExploreOptions,
+  program: Bundle,
+  plan: Plan,
+): Promise<RunEvaluation | undefined> {
+  const [trace] = await runBundle(sandbox, program, [plan])
+  if (trace === undefined) return undefined
+  const evaluation = evaluateRun(grader, new Run(trace))
+  return hasFailed(evaluation) ? evaluation : undefined
+}

@@ -1,0 +1,47 @@
+import { isStdioProgram } from '../../runtime/program/script.ts'
+import type { BundleResult } from '../../runtime/program/source-location.ts'
+import { hasValueFields, toIntegerPlan, toIntegerRequest } from '../../simulator/trace/integer-values.ts'
+import { holds } from '../checks/finding.ts'
+import type { Check, Grader } from './grader.ts'
+
+export function isStdioBundle(bundled: BundleResult): boolean {
+  return bundled.kind === 'built' && isStdioProgram(bundled.bundle.code)
+}
+
+/** Maelstrom sends only integers, so nodes that were written for it usually can't parse any other value. */
+export function adaptGrader<Adapted extends Grader>(grader: Adapted, bundled: BundleResult): Adapted {
+  return isStdioBundle(bundled) ? toIntegerGrader(grader) : grader
+}
+
+/** Makes every scenario and schedule search use integer values. Applying it twice changes nothing. */
+export function toIntegerGrader<Adapted extends Grader>(grader: Adapted): Adapted {
+  const { contract, scenarios, checks, schedules } = grader
+  if (!hasValueFields(contract)) return grader
+  return {
+    ...grader,
+    scenarios: scenarios.map((scenario) => ({
+      ...scenario,
+      plan: (rng, seed) => toIntegerPlan(scenario.plan(rng, seed)),
+    })),
+    integersOnly: true,
+    // The value-type script also tests replies and duplicates, so it still runs and can fail.
+    checks: checks.map((check) =>
+      check.modes.includes('long-strings') ? { ...check, evaluate: () => holds } : check,
+    ),
+    ...(schedules && {
+      schedules: {
+        ...schedules,
+        requests: schedules.requests.map((request) => toIntegerRequest(contract, request)),
+        plan: (nodes, requests, faultFreeAt) => toIntegerPlan(schedules.plan(nodes, requests, faultFreeAt)),
+      },
+    }),
+  } satisfies Grader
+}
+
+/** Why a check doesn't apply to this kind of program. It's reported as skipped, unless it's the only one that fails. */
+export function explainNotApplicable({ integersOnly }: Grader, { modes }: Check): string | undefined {
+  if (!integersOnly) return undefined
+  const reason = 'stdin/stdout nodes receive only integers, as in Maelstrom'
+  if (modes.includes('long-strings')) return `Not checked: it needs long strings, but ${reason}.`
+  return modes.includes('string-values') ? `Not checked: ${reason}.` : undefined
+}

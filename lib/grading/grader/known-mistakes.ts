@@ -1,0 +1,49 @@
+import { type KeyMistake, mistakeFile } from '../../course/study/key-mistakes.ts'
+import type { Task } from '../../course/track/task.ts'
+import { loadGrader } from './load-grader.ts'
+
+export type KnownMistake = {
+  /** The task that has the example program. */
+  task: Task
+  /** The numbers of all tasks whose graders recognize it. */
+  tasks: string[]
+  slug: string
+  title: string
+  cause: string
+  fix: string
+  /** Absolute path of an example program that makes this mistake. */
+  program: string
+  /** Why it matters, in Markdown. Only set for the track's key mistakes. */
+  whyItMatters?: string
+}
+
+/** Lists each mistake once, in the order of the examples' tasks. */
+export async function loadKnownMistakes(
+  root: string,
+  tasks: readonly Task[],
+  keyMistakes: readonly KeyMistake[],
+): Promise<KnownMistake[]> {
+  const graders = await Promise.all(
+    tasks.map(async (task) => ({ task, grader: await loadGrader(root, task) })),
+  )
+  const findTasks = (slug: string) =>
+    graders.flatMap(({ task, grader }) =>
+      grader.mistakes.some((other) => other.slug === slug) ? task.number : [],
+    )
+  return graders.flatMap(({ task, grader }) =>
+    grader.mistakes.flatMap(({ slug, title, cause, fix, exampleTask = task.number }) => {
+      if (exampleTask !== task.number) return []
+      const keyMistake = keyMistakes.find((entry) => entry.slug === slug)
+      const mistake = {
+        task,
+        tasks: findTasks(slug),
+        slug,
+        title,
+        cause,
+        fix,
+        program: mistakeFile(task, slug),
+      }
+      return keyMistake ? { ...mistake, whyItMatters: keyMistake.whyItMatters } : mistake
+    }),
+  )
+}

@@ -1,0 +1,140 @@
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
+import { Run } from '../checks/run.ts'
+import { findMistake } from '../evaluate/diagnose.ts'
+import { evaluateRun, isOnlyOverBudget, isRequiredFailure, type RunEvaluation } from '../evaluate/evaluate.ts'
+import type { Grader } from '../grader/grader.ts'
+
+/** Runs the plans concurrently. */
+export type RunPlansInRealTime = (plans: Plan[]) => Promise<TimedTrace[]>
+
+/** Scheduling lag above this could cause a failure. It's half the tightest reply deadline of any task. */
+const defaultSlackMs = 50
+const looseSlackMs = 250
+const maxAttempts = 4
+/** After this many inconclusive runs, assume that the machine is overloaded. */
+const maxUndecided = 3
+/** A single plan may exceed this limit. */
+const maxConcurrentNodes = 12
+
+/**
+ * Yields a trace per plan, up to the first confirmed failure that isn't just a traffic rule. A correct program can fail
+ * in real time by bad luck, so a failing plan is retried alone. A failure is confirmed once the same check has failed
+ * twice, at least once without lag that could explain it. Inconclusive plans are skipped, and throw a UserError unless
+ * a later failure is confirmed.
+ */
+export async function* runAndConfirmFailures(
+  grader: Grader,
+  plans: Plan[],
+  run: RunPlansInRealTime,
+): AsyncGenerator<Trace> {
+  const undecided: UserError[] = []
+  /** The traffic rules whose failure is confirmed, and needs no more retries. */
+  const exceeded = new Set<string>()
+  for (const batch of batchPlans(plans)) {
+    const firstAttempts = await run(batch)
+    for (const [index, plan] of batch.entries()) {
+      const retry = async () => (await run([plan]))[0] as TimedTrace
+      const outcome = await confirmOutcome(grader, firstAttempts[index] as TimedTrace, retry, exceeded)
+      switch (outcome.kind) {
+        case 'holds':
+        case 'over-budget':
+          yield outcome.trace
+          break
+        case 'fails':
+          yield outcome.trace
+          return
+        case 'undecided':
+          if (undecided.push(outcome.error) === maxUndecided) throw undecided[0]
+      }
+    }
+  }
+  if (undecided.length > 0 && exceeded.size === 0) throw undecided[0]
+}
+
+type Outcome =
+  | { kind: 'holds' | 'over-budget' | 'fails'; trace: Trace }
+  | { kind: 'undecided'; error: UserError }
+
+/** `failed` lists check IDs. */
+type FailedAttempt = TimedTrace & { evaluation: RunEvaluation; failed: string[] }
+
+async function confirmOutcome(
+  grader: Grader,
+  first: TimedTrace,
+  retry: () => Promise<TimedTrace>,
+  exceeded: Set<string>,
+): Promise<Outcome> {
+  const attempts: FailedAttempt[] = []
+  for (let timed = first; ; timed = await retry()) {
+    const { trace } = timed
+    // Lag can't cause a crash, a protocol violation or a message storm.
+    if (trace.end.kind !== 'finished') return { kind: 'fails', trace }
+    const evaluation = evaluateRun(grader, new Run(trace))
+    const failures = evaluation.findings.filter(isRequiredFailure)
+    if (failures.length === 0) return { kind: 'holds', trace }
+    if (failures.every(({ check }) => exceeded.has(check.id))) return { kind: 'over-budget', trace }
+    attempts.push({ ...timed, evaluation, failed: failures.map(({ check }) => check.id) })
+    const confirmed = findConfirmedFailure(attempts, grader)
+    if (confirmed !== undefined && isOnlyOverBudget(confirmed.evaluation)) {
+      for (const id of confirmed.failed) exceeded.add(id)
+      return { kind: 'over-budget', trace: confirmed.trace }
+    }
+    if (confirmed !== undefined) return { kind: 'fails', trace: confirmed.trace }
+    if (attempts.length === maxAttempts) {
+      const lateMs = Math.round(Math.max(...attempts.map((attempt) => attempt.lateMs.max)))
+      const [lastFailure = ''] = failures.flatMap(({ finding }) =>
+        finding.kind === 'fails' ? finding.message : [],
+      )
+      return {
+        kind: 'undecided',
+        error: new UserError('too-busy', formatBusyError(trace.plan.scenario, lastFailure, lateMs), 3),
+      }
+    }
+  }
+}
+
+function findConfirmedFailure(attempts: FailedAttempt[], grader: Grader): FailedAttempt | undefined {
+  return attempts.findLast(({ trace, lateMs, evaluation, failed }) => {
+    const failureCount = Math.max(
+      ...failed.map((id) => attempts.filter((attempt) => attempt.failed.includes(id)).length),
+    )
+    if (failureCount < 2) return false
+    const slacks = evaluation.findings
+      .filter(isRequiredFailure)
+      .map(({ check }) => (check.modes.includes('loose-timing') ? looseSlackMs : defaultSlackMs))
+    if (lateMs.max <= Math.min(...slacks)) return true
+    const repliedOnTime = evaluation.run.index.operations.every(
+      ({ invokedAt, reply }) => reply !== undefined && reply.at - invokedAt <= 2 * defaultSlackMs,
+    )
+    // If every reply was on time, lag explains neither a single-node failure nor a known mistake that fails every attempt.
+    const isKnownMistake = () => failureCount === maxAttempts && showsKnownMistake(grader, evaluation)
+    return repliedOnTime && (trace.plan.nodes.length === 1 || isKnownMistake())
+  })
+}
+
+function showsKnownMistake({ mistakes }: Grader, { run, findings }: RunEvaluation): boolean {
+  const finding = findings.find(isRequiredFailure)?.finding
+  return (
+    finding?.kind === 'fails' &&
+    findMistake(mistakes, [{ run, finding }], { failed: [run], passed: [] }) !== undefined
+  )
+}
+
+function batchPlans(plans: Plan[]): Plan[][] {
+  const batches: Plan[][] = []
+  let nodes = Number.POSITIVE_INFINITY
+  for (const plan of plans) {
+    nodes += plan.nodes.length
+    if (nodes > maxConcurrentNodes) {
+      batches.push([])
+      nodes = plan.nodes.length
+    }
+    batches.at(-1)?.push(plan)
+  }
+  return batches
+}
+
+const formatBusyError = (scenario: string, lastFailure: string, lateMs: number) =>
+  `No verdict: scenario ${scenario} failed ${maxAttempts} times, but this machine was busy and ran up to ${lateMs} ms late. Grade again when it's idle. If nothing else was running, your nodes need more CPU time than it has: send fewer messages, or use an optimized build. Last failure: ${lastFailure}`

@@ -1,0 +1,58 @@
+import { readFile } from 'node:fs/promises'
+import path from 'node:path'
+import type { Task } from '../../course/track/task.ts'
+import { type BuildError, type Bundle, readCodeFrame } from '../../runtime/program/source-location.ts'
+import { isHeavyTraffic, isStorm } from '../checks/network/storms.ts'
+import type { Run } from '../checks/run.ts'
+import { describeExitContext } from './exit-context.ts'
+import { getExitReason } from './exit-reason.ts'
+import type { Report } from './report.ts'
+import { runIdForPlan } from './run-id.ts'
+
+/** A build error or an abnormal exit, as the fields of a report. */
+export type FatalError = Pick<
+  Report,
+  'verdict' | 'problem' | 'line' | 'sourceLine' | 'frame' | 'endedIn' | 'isUnsupported'
+>
+
+export function explainBuildError({ message, location, frame }: BuildError, file: string): FatalError {
+  return {
+    verdict: 'build-error',
+    problem: message,
+    ...(location?.file === file && { line: location.line }),
+    ...(frame !== undefined && { frame }),
+  }
+}
+
+export async function explainExit(
+  run: Run | undefined,
+  bundle: Bundle,
+  { task, file }: { task: Task; file: string },
+  isRealTime: boolean,
+): Promise<FatalError | undefined> {
+  if (run === undefined) return undefined
+  const { trace } = run
+  const reason = getExitReason(trace.end, file, { isRealTime, isStorm: isStorm(run) })
+  if (reason === undefined) return undefined
+  if (isHeavyTraffic(run))
+    reason.problem += " That's too much traffic to tell whether the program is correct."
+  const { plan, end } = trace
+  const endedIn = {
+    scenario: plan.scenario,
+    seed: plan.seed,
+    replay: runIdForPlan(task.number, plan),
+    circumstances: reason.isUnsupported ? [] : describeExitContext(trace),
+  }
+  // Only the entry file gets a code frame. A location in an imported file appears in `problem`.
+  if (!('location' in end) || end.location.file !== path.basename(bundle.file)) return { ...reason, endedIn }
+  const { line, column } = end.location
+  const frame = await readCodeFrame({ file: bundle.file, line, column })
+  const source = await readFile(bundle.file, 'utf8').catch(() => undefined)
+  return {
+    ...reason,
+    endedIn,
+    ...(bundle.file === file && { line }),
+    ...(frame !== undefined && { frame }),
+    sourceLine: source?.split('\n')[line - 1]?.trim(),
+  }
+}

@@ -1,0 +1,156 @@
+import { z } from 'zod'
+import { maxStars } from '../../course/workspace/journal-entry.ts'
+import { type StateRow, stateReasons } from '../checks/state-comparison.ts'
+import type { StateChange, Step } from '../checks/steps.ts'
+import type { Debrief } from '../grader/lesson.ts'
+import { maxMs } from '../scenarios/live-plan.ts'
+import type { CheckResult, Diagnosis, Report } from './report.ts'
+
+/** Makes a new field of the type a compile error until the schema has it too. */
+type Fields<Type> = Record<keyof Type, z.ZodType>
+
+const string = z.string()
+const strings = z.array(string)
+const count = z.int().min(0)
+const time = z.number().min(0).max(maxMs)
+const value = z.union([string, z.number()])
+const run = { scenario: string, seed: count }
+const runSize = z.object({ nodes: count, requests: count, faults: count, messages: count })
+
+export const taskNumberSchema = string.regex(/^\d{1,3}\.\d{1,3}$/)
+
+const sourceLine = z.object({ file: string, line: count })
+
+const stateChange = z.object({
+  path: strings,
+  from: string.optional(),
+  to: string.optional(),
+  isMember: z.literal(true).optional(),
+} satisfies Fields<StateChange>)
+
+const effect = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('changed'), node: string, changes: z.array(stateChange), omitted: count }),
+  z.object({ kind: z.literal('unchanged'), node: string, lastLine: sourceLine }),
+])
+
+const stateRow = z.object({
+  role: z.enum(['had', 'received', 'expected', 'has', 'assigned']),
+  value: z.json().optional(),
+  vc: z.record(string, z.number()).optional(),
+  ts: z.number().optional(),
+  tsAbove: z.number().optional(),
+  clock: z.number().optional(),
+  node: string.optional(),
+  element: z.enum(['present', 'absent', 'add', 'remove']).optional(),
+  tag: z.object({ node: string, at: time }).optional(),
+  reason: z.enum(stateReasons).optional(),
+} satisfies Fields<StateRow>)
+
+const step = z.object({
+  kind: string,
+  text: string,
+  at: time,
+  eventId: count.optional(),
+  node: string.optional(),
+  link: z.object({ from: string, to: string }).optional(),
+  value: value.optional(),
+  isCause: z.literal(true).optional(),
+  comparison: z.object({ node: string, subject: value, rows: z.array(stateRow) }).optional(),
+  source: sourceLine.optional(),
+  effect: effect.optional(),
+  passesIf: z.enum(['delivered', 'lost', 'removed']).optional(),
+} satisfies Fields<Step>)
+
+const check = z.object({
+  id: string,
+  name: string,
+  status: z.enum(['passed', 'failed', 'skipped']),
+  required: z.boolean(),
+  notApplicable: z.literal(true).optional(),
+  rule: string.optional(),
+  message: string,
+  reason: string.optional(),
+  value: value.optional(),
+  steps: z.array(step).optional(),
+  traffic: z.object({ measured: z.number().optional(), limit: z.number().optional() }).optional(),
+  scenario: string.optional(),
+  seed: count.optional(),
+  shrunkFrom: runSize.optional(),
+  size: runSize.optional(),
+  replay: string.optional(),
+  at: time.optional(),
+} satisfies Fields<CheckResult>)
+
+const diagnosis = z.object({
+  slug: string,
+  title: string,
+  evidence: string,
+  eventIds: z.array(count).optional(),
+  cause: string,
+  fix: string,
+  check: string.optional(),
+  ...run,
+  size: runSize,
+} satisfies Fields<Diagnosis>)
+
+const table = z.object({
+  columns: z.array(z.object({ heading: string, unit: z.enum(['ms', 'bytes', 'fraction']).optional() })),
+  rows: z.array(z.array(value.nullable())),
+})
+
+const debrief = z.object({
+  findings: z.discriminatedUnion('kind', [
+    z.object({ kind: z.literal('measured'), summary: string, table, limitation: string }),
+    z.object({ kind: z.literal('unmeasured'), reason: string }),
+  ]),
+  question: string,
+  isComparable: z.boolean(),
+  completesTrack: z.boolean(),
+  next: z.object({ number: taskNumberSchema, title: string }).optional(),
+} satisfies Fields<Debrief>)
+
+const uninjectedFaults = z.array(z.enum(['pause', 'clock-skew', 'crash-after-sending']))
+
+/** Every renderer can handle a report that this accepts. It doesn't limit the length of strings or arrays. */
+export const reportSchema = z.object({
+  task: taskNumberSchema,
+  slug: string,
+  file: string.regex(/^[^\0]*$/),
+  programHash: string,
+  verdict: z.enum([
+    'passed',
+    'violated',
+    'build-error',
+    'threw',
+    'stuck',
+    'out-of-memory',
+    'budget-exceeded',
+  ]),
+  problem: string,
+  line: count.optional(),
+  sourceLine: string.optional(),
+  frame: string.optional(),
+  endedIn: z.object({ ...run, replay: string.optional(), circumstances: strings }).optional(),
+  isUnsupported: z.literal(true).optional(),
+  stars: count.max(maxStars),
+  isReplay: z.literal(true).optional(),
+  isStub: z.literal(true).optional(),
+  durationMs: time,
+  realTime: z.object({ scenarios: count, of: count, uninjectedFaults }).optional(),
+  checks: z.array(check),
+  mistakes: z.array(diagnosis),
+  differences: z
+    .object({
+      challenge: string,
+      rules: z.array(z.object({ id: string, message: string })),
+      explainsAll: z.boolean(),
+      testOptions: string,
+      commandLine: strings.optional(),
+    })
+    .optional(),
+  overBudget: z.object({ isCorrect: z.boolean() }).optional(),
+  notes: z.array(z.object({ id: z.enum(['endless-retries', 'smaller-runs']), message: string })).optional(),
+  metrics: z.record(string, z.number()),
+  measured: z.object(run).optional(),
+  debrief: debrief.optional(),
+} satisfies Fields<Report>) as z.ZodType<Report>

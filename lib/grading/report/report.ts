@@ -1,0 +1,110 @@
+import type { UnsupportedFault } from '../../runtime/process/unsupported-faults.ts'
+import type { Value } from '../../simulator/protocol/message.ts'
+import type { RunSize } from '../../simulator/trace/plan.ts'
+import type { ChallengeDifferences } from '../challenges/challenge.ts'
+import type { Step } from '../checks/steps.ts'
+import type { Debrief } from '../grader/lesson.ts'
+
+/** The result of grading one program. The terminal, `--json`, JUnit, TAP and HTML output all derive from it. */
+export type Report = {
+  /** Task number, such as "1.1". */
+  task: string
+  slug: string
+  /** Absolute path of the graded file. */
+  file: string
+  /** Detects whether the program has changed since it was graded; see `hashBundle`. */
+  programHash: string
+  verdict: Verdict
+  /** The build error or fatal error, with its location. Empty for "passed" and "violated". */
+  problem: string
+  /** The problem's line number in `file`, the code on that line, and a code frame around it. */
+  line?: number
+  sourceLine?: string | undefined
+  frame?: string
+  /** The run with the fatal error. `circumstances` comes from `describeExitContext`. */
+  endedIn?: { scenario: string; seed: number; replay?: string; circumstances: string[] }
+  /** Set if the fatal error is a limit of the sandbox, so that the program may be correct. */
+  isUnsupported?: true
+  stars: number
+  /** Set if only one run was graded, so that a pass says nothing about the task. */
+  isReplay?: true
+  /** Set if the file is the unedited stub, so that its failures mean only that the task isn't started. */
+  isStub?: true
+  /** 0 if timing was omitted to keep the report reproducible. */
+  durationMs: number
+  /** Set for real-time grading: how many of the task's scenarios ran. These runs can't be replayed. */
+  realTime?: { scenarios: number; of: number; uninjectedFaults: UninjectedFaults }
+  /** In declaration order. */
+  checks: CheckResult[]
+  /** At most one: the likely cause of the fatal error or, without one, of the first failed check. */
+  mistakes: Diagnosis[]
+  /** Set for a stdin/stdout node whose first failure breaks a rule that the original Maelstrom challenge doesn't have. */
+  differences?: ChallengeDifferences
+  /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every scenario. */
+  overBudget?: { isCorrect: boolean }
+  /** Observations that don't affect the verdict, about a program with no correctness failure. */
+  notes?: { id: 'endless-retries' | 'smaller-runs'; message: string }[]
+  metrics: { [name: string]: number }
+  /** The run that `metrics` describes. */
+  measured?: { scenario: string; seed: number }
+  /** Set after a pass, if the caller asked for one. */
+  debrief?: Debrief
+}
+
+/** Faults that a task or `--nemesis` calls for, but that can't be injected into real processes on this platform. */
+export type UninjectedFaults = UnsupportedFault[]
+
+export type Verdict =
+  | 'passed'
+  | 'violated'
+  | 'build-error'
+  | 'threw'
+  | 'stuck'
+  | 'out-of-memory'
+  | 'budget-exceeded'
+
+export type CheckResult = {
+  id: string
+  name: string
+  status: 'passed' | 'failed' | 'skipped'
+  /** False for a star, which never fails the task. */
+  required: boolean
+  /** Set on a skipped check that never applies to this kind of program, and so doesn't prevent a pass. */
+  notApplicable?: true
+  /** The rule that a failed check enforces, quoted from the task description. */
+  rule?: string
+  message: string
+  /** From a failed check's `Violation`. */
+  reason?: string | undefined
+  value?: Value | undefined
+  steps?: Step[]
+  /** Set if the failed check is a traffic rule. A rule that counts something has both numbers. */
+  traffic?: { measured?: number; limit?: number }
+  /** The smallest failing run. */
+  scenario?: string
+  seed?: number
+  /** The run's size before shrinking, if it was shrunk. */
+  shrunkFrom?: RunSize
+  size?: RunSize
+  /** The ID to pass to `workbench replay`. */
+  replay?: string
+  /** When the run first broke the rule, in simulated ms. */
+  at?: number
+}
+
+/** A known mistake that was detected in a trace. */
+export type Diagnosis = {
+  slug: string
+  title: string
+  /** What was observed, and the trace events that show it. */
+  evidence: string
+  eventIds?: number[]
+  cause: string
+  fix: string
+  /** The ID of the failed check that it explains. Absent if it explains a fatal error. */
+  check?: string
+  /** The run of that failure. */
+  scenario: string
+  seed: number
+  size: RunSize
+}

@@ -1,0 +1,37 @@
+import { isDeepStrictEqual } from 'node:util'
+import { valueKey } from '../../simulator/protocol/message.ts'
+import type { PlannedOperation } from '../../simulator/trace/plan.ts'
+import { containsValue } from '../../simulator/trace/trace-index.ts'
+import type { FailingRun } from '../evaluate/evaluate.ts'
+
+/** The requests that a step points at, directly or through the reply, or that contain one of the failure's values. */
+export function findInvolvedRequests({ run: { trace, index }, finding }: FailingRun): PlannedOperation[] {
+  const { steps } = finding
+  const values = [finding, ...steps]
+    .flatMap(({ value }) => value ?? [])
+    // A request contains a store entry's key and value, not its ID.
+    .flatMap((value) => Object.values(index.replicaState.get(valueKey(value))?.record ?? { value }))
+    .filter((value) => typeof value === 'string' || typeof value === 'number')
+  const messages = steps.flatMap(({ eventId = -1 }) => {
+    const event = trace.events[eventId]
+    return event && 'message' in event ? index.sent[event.message] : []
+  })
+  const operations = index.operations.filter(({ sent }) =>
+    messages.some((message) => message === sent || message === sent.reply),
+  )
+  return trace.plan.operations.filter(
+    (planned) =>
+      values.some((value) => containsValue(planned.body, value)) ||
+      operations.some(
+        ({ client, node, request: { msg_id: _, ...body } }) =>
+          client === planned.client && node === planned.node && isDeepStrictEqual(body, planned.body),
+      ),
+  )
+}
+
+/** The nodes that the failure refers to. For a failure detector, the value can be a node ID too. */
+export function findInvolvedNodes({ run, finding }: FailingRun): string[] {
+  const { steps } = finding
+  const ids = steps.flatMap(({ node, link, value }) => [node, link?.from, link?.to, value])
+  return run.trace.plan.nodes.filter((node) => node === finding.value || ids.includes(node))
+}

@@ -1,0 +1,216 @@
+import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
+import type { FieldKind } from '../../simulator/protocol/contract.ts'
+import { type Body, isClient, isRecord, type Json } from '../../simulator/protocol/message.ts'
+import { epochMs } from '../../simulator/trace/clock.ts'
+import type { Fault, Plan } from '../../simulator/trace/plan.ts'
+import type { Run } from '../checks/run.ts'
+import { findValuesInBody } from '../checks/values-in-message.ts'
+import type { Grader } from '../grader/grader.ts'
+import { times } from '../scenarios/sampling.ts'
+
+/** Makes a plan easier to read without changing its structure. Returns an equal plan if there is nothing to change. */
+export type Renaming = (plan: Plan) => Plan
+
+/** A renaming, and narrower ones to try if the failure depends on something that it changes. */
+export type NameReduction = { rename: Renaming; fallbacks?: Renaming[] }
+
+// Explanations and detectors search messages for a value, so it must not look like a counter or an ID, even when the run
+// is replayed with another program. Like `findSearchToken`, we require at least four digits or letters.
+const shortStrings = 'apple berry cherry grape lemon mango olive peach quince'.split(' ')
+const shortKeys = ['x', 'y', 'z', 'k1', 'k2', 'k3']
+
+/** Timestamps in seconds then read 1000.5, and stay positive in the past or on a slow clock. */
+const shortEpochMs = 1_000_000
+
+/** The ways to rename the parts of this run. They are independent, so any subset can be applied. */
+export function listNameReductions(run: Run, grader: Grader): NameReduction[] {
+  const { ids, keys, values } = listNames(run.plan)
+  const longValues = values.filter((value) => !isPlainValue(value))
+  const strings = longValues.filter((value) => typeof value === 'string').sort()
+  const numbers = longValues.filter((value) => typeof value === 'number').sort((a, b) => a - b)
+  const nonStrings = [...numbers, ...longValues.filter((value) => typeof value === 'object')]
+  const oddKeys = keys.filter((key) => !/^[a-z]{1,6}\d?$/.test(key)).sort()
+  const outsiders = ids.filter((id) => !isClient(id) && !run.nodes.includes(id))
+  return [
+    {
+      rename: (plan) => renumberNodes(plan, outsiders, []),
+      // Outsiders, such as the writers of merged entries, may matter by name: "n10" sorts before "n9".
+      fallbacks: [(plan) => renumberNodes(plan, [], outsiders)],
+    },
+    { rename: renumberClients },
+    replaceNames('value', [
+      ...assignNames(run, strings, shortStrings),
+      ...assignNames(run, nonStrings, listShortNumbers(nonStrings.length)),
+    ]),
+    replaceNames(
+      'key',
+      assignNames(
+        run,
+        oddKeys,
+        shortKeys.filter((key) => !keys.includes(key)),
+      ),
+    ),
+    ...(grader.shiftTimestamps || hasTimestamps(run)
+      ? [{ rename: (plan: Plan) => shortenTimestamps(plan, grader) }]
+      : []),
+  ]
+}
+
+function listShortNumbers(count: number): number[] {
+  return count <= 9 ? times(9, (index) => 1111 * (index + 1)) : times(2 * count, (index) => 1001 + index)
+}
+
+function isPlainValue(value: Json): boolean {
+  if (typeof value === 'string') return /^([a-z]{0,8}( [a-z]{1,8})?|.{1,3})$/i.test(value)
+  return typeof value === 'object' && value !== null
+    ? canonicalJson(value).length <= 3
+    : !(Math.abs(Number(value)) >= 1000)
+}
+
+/** The JSON of a name, and its replacement. */
+type Replacement = [string, Json]
+
+/** Keeps the names in order, because a bug may depend on it, and skips candidates that a message already contains. */
+function assignNames(run: Run, names: Json[], candidates: Json[]): Replacement[] {
+  if (names.length === 0) return []
+  const unused = new Set(candidates)
+  for (const { body } of run.events('send'))
+    for (const used of findValuesInBody(body, unused)) unused.delete(used)
+  return [...unused].slice(0, names.length).map((name, index) => [canonicalJson(names[index] as Json), name])
+}
+
+function replaceNames(role: 'key' | 'value', replacements: Replacement[]): NameReduction {
+  const toRenaming = (some: Replacement[]): Renaming => {
+    const names = new Map(some)
+    return (plan) => mapNames(plan, { [role]: (name: Json) => names.get(canonicalJson(name)) ?? name })
+  }
+  const singles = replacements.map((replacement) => toRenaming([replacement]))
+  return { rename: toRenaming(replacements), fallbacks: singles.length > 1 ? singles : [] }
+}
+
+/** Numbers the cluster from n1, then `outsiders`. The `kept` outsiders change only if the cluster takes their IDs. */
+function renumberNodes(plan: Plan, outsiders: string[], kept: string[]): Plan {
+  const ids = new Map([...plan.nodes, ...outsiders.toSorted()].map((id, index) => [id, `n${index + 1}`]))
+  const taken = new Set(ids.values())
+  const freed = plan.nodes.filter((id) => !taken.has(id))
+  for (const id of kept) if (taken.has(id)) ids.set(id, freed.shift() as string)
+  const renamed = mapNames(plan, { id: (id) => ids.get(id) ?? id })
+  const moved = plan.nodes.filter((id) => ids.get(id) !== id)
+  return moved.length === 0
+    ? renamed
+    : { ...renamed, rngIds: Object.fromEntries(moved.map((id) => [ids.get(id), id])) }
+}
+
+/** Reports rarely show setup requests, so their clients come last. */
+function renumberClients(plan: Plan): Plan {
+  const setupClients = new Set(plan.operations.filter(({ isSetup }) => isSetup).map(({ client }) => client))
+  const isSetup = (id: string) => Number(setupClients.has(id))
+  const clients = listNames(plan).ids.filter(isClient)
+  clients.sort((a, b) => isSetup(a) - isSetup(b) || Number(a.slice(1)) - Number(b.slice(1)))
+  const ids = new Map(clients.map((id, index) => [id, `c${index + 1}`]))
+  return mapNames(plan, { id: (id) => ids.get(id) ?? id })
+}
+
+/** Clock readings from around the time of the run start with the same digits, in seconds or in milliseconds. */
+function hasTimestamps(run: Run): boolean {
+  return run.events('send').some(({ body }) => JSON.stringify(body).includes(String(epochMs).slice(0, 6)))
+}
+
+function shortenTimestamps(plan: Plan, { shiftTimestamps = (request) => request }: Grader): Plan {
+  const operations = plan.operations.map((operation) => ({
+    ...operation,
+    body: shiftTimestamps(operation.body, shortEpochMs),
+  }))
+  return { ...plan, operations, epochMs: shortEpochMs }
+}
+
+/** The distinct IDs, keys and values in a plan's requests. */
+function listNames(plan: Plan): { ids: string[]; keys: string[]; values: Json[] } {
+  const [ids, keys, values] = [new Set<string>(), new Set<string>(), new Map<string, Json>()]
+  const collect: NameMappers = {
+    id: (id) => ids.add(id) && id,
+    key: (key) => keys.add(key) && key,
+    value: (value) => values.set(canonicalJson(value), value) && value,
+  }
+  for (const { client, body } of plan.operations) {
+    ids.add(client)
+    mapRequest(plan, body, collect)
+  }
+  return { ids: [...ids], keys: [...keys], values: [...values.values()] }
+}
+
+type NameMappers = { id(id: string): string; key(key: string): string; value(value: Json): Json }
+
+function mapNames(plan: Plan, mappers: Partial<NameMappers>): Plan {
+  const names: NameMappers = { id: (id) => id, key: (key) => key, value: (value) => value, ...mappers }
+  const { id, key } = names
+  const mapIds = (text: string) => text.replace(/\b[nc]\d+\b/g, (match) => id(match))
+  // Settings for a node that shrinking removed must not pass to the node that takes its ID.
+  const isInCluster = (text: string) => text.match(/\bn\d+\b/g)?.every((node) => plan.nodes.includes(node))
+  const mapSettings = <Setting>(settings: Record<string, Setting>) =>
+    Object.fromEntries(
+      Object.entries(settings).flatMap(([name, setting]) =>
+        isInCluster(name) ? [[mapIds(name), setting]] : [],
+      ),
+    )
+  const mapFault = (fault: Fault): Fault[] => {
+    if ('node' in fault) return [{ ...fault, node: id(fault.node) }]
+    if ('message' in fault)
+      return isInCluster(fault.message) ? [{ ...fault, message: mapIds(fault.message) }] : []
+    if (fault.kind !== 'partition') return [fault]
+    const links = fault.links.map(({ from, to }) => ({ from: from.map(id), to: to.map(id) }))
+    return [{ ...fault, name: mapIds(fault.name), links }]
+  }
+  const { topology, links, deliveryDelays, skew, polls, observe } = plan
+  return {
+    ...plan,
+    nodes: plan.nodes.map(id),
+    faults: plan.faults.flatMap(mapFault),
+    operations: plan.operations.map((operation) => ({
+      ...operation,
+      client: id(operation.client),
+      node: id(operation.node),
+      body: mapRequest(plan, operation.body, names),
+    })),
+    ...(topology && { topology: mapEntries(topology, (node, others) => [id(node), others.map(id)]) }),
+    ...(links && { links: mapSettings(links) }),
+    ...(deliveryDelays && { deliveryDelays: mapSettings(deliveryDelays) }),
+    ...(skew && { skew: mapSettings(skew) }),
+    ...(polls && {
+      polls: polls.map((poll) => ({
+        ...poll,
+        rounds: poll.rounds.map((round) => round.map((body) => mapRequest(plan, body, names))),
+      })),
+    }),
+    ...(observe &&
+      'keys' in observe && { observe: { ...observe, keys: [...new Set(observe.keys.map(key))] } }),
+  }
+}
+
+/** The contract tells values from settings, such as a fanout or a counter's delta, which must not change. */
+function mapRequest({ contract }: Plan, request: Body, { id, key, value }: NameMappers): Body {
+  const mapId = (item: Json) => (typeof item === 'string' && /^n\d+$/.test(item) ? id(item) : item)
+  const mapEntry = (entry: Json) =>
+    isRecord(entry)
+      ? mapEntries(entry, (field, item) => [field, field === 'value' ? value(item) : mapId(item)])
+      : entry
+  const mapField = (kind: FieldKind | undefined, field: Json): Json => {
+    if (kind === 'value' || kind === 'any') return value(field)
+    if (Array.isArray(field)) return field.map(kind?.startsWith('values') ? value : mapId)
+    if (!isRecord(field)) return mapId(field)
+    if (kind === 'topology')
+      return mapEntries(field, (node, others) => [id(node), mapField('strings', others)])
+    // Either a version vector, or a store's entries by key.
+    return mapEntries(field, (name, entry) => [isClient(name) ? id(name) : key(name), mapEntry(entry)])
+  }
+  return mapEntries(request as Record<string, Json>, (name, field) => [
+    name,
+    name === 'key' && typeof field === 'string'
+      ? key(field)
+      : mapField(contract[request.type]?.[name], field),
+  ]) as Body
+}
+
+function mapEntries<Item>(record: Record<string, Item>, map: (name: string, item: Item) => [string, Item]) {
+  return Object.fromEntries(Object.entries(record).map(([name, item]) => map(name, item)))
+}

@@ -1,0 +1,207 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { Plan, RunSize } from '../../simulator/trace/plan.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import type { Mistake } from '../checks/mistakes/mistake.ts'
+import { Run } from '../checks/run.ts'
+import { findEvidence } from '../evaluate/diagnose.ts'
+import { canEvaluate, evaluateCheck, type FailingRun, getRunSize } from '../evaluate/evaluate.ts'
+import type { Check, Grader } from '../grader/grader.ts'
+import { isGeneratedPlan } from '../grader/planned-runs.ts'
+import { runBundle } from '../grader/run-plans.ts'
+import { findInvolvedNodes, findInvolvedRequests } from './failure-scope.ts'
+import { listNameReductions, type Renaming } from './name-reductions.ts'
+import { nodeReduction, reductions, requestReduction, simplifyNetwork } from './plan-reductions.ts'
+import type { PlanReduction } from './reduction.ts'
+import { timeReduction } from './time-reduction.ts'
+
+export type ShrinkOptions = {
+  grader: Grader
+  check: Check
+  failingRun: FailingRun
+  /** The diagnosed mistake. A smaller run must still have evidence for it. */
+  mistake?: Mistake | undefined
+  program: Bundle
+  /** The reference solution. A smaller plan is only accepted if the reference passes the check on it. */
+  reference: Bundle
+  sandbox: ProgramRunner
+  /** Called with the initial run, and then with each smaller one. */
+  onShrink(failingRun: FailingRun): void
+  /** Stops shrinking early and keeps the smallest counterexample found so far. */
+  shrinkSignal?: AbortSignal | undefined
+}
+
+/** Counted in simulated events instead of seconds, so that shrinking is deterministic. */
+const eventBudget = 100_000
+/** Renaming has its own budget, so that it also happens after shrinking has used up the other one. */
+const renamingBudget = 20_000
+/** The fixed cost of a run, in events. */
+const runOverhead = 500
+
+/**
+ * Shrinks a failing run while it still fails the same check with the same reason and diagnosis. Uses delta debugging
+ * (Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", 2002): remove halves, then quarters,
+ * and so on. Then shortens the IDs, values, keys and timestamps that are left.
+ */
+export async function shrinkFailure(options: ShrinkOptions): Promise<FailingRun> {
+  if (options.failingRun.run.trace.end.kind !== 'finished' || options.check.modes.includes('no-shrink'))
+    return options.failingRun
+  options.onShrink(options.failingRun)
+  const shrinker = new Shrinker(options)
+  await shrinker.focus()
+  // Isolated nodes don't affect each other, but their dropped gossip would use up the event budget.
+  if (areNodesIsolated(shrinker.best.run)) await shrinker.reduce(nodeReduction)
+  for (let improved = true; improved; ) {
+    improved = false
+    for (const reduction of shrinker.isGenerated ? [...reductions, timeReduction] : reductions)
+      if (await shrinker.reduce(reduction)) improved = true
+    if (await shrinker.simplifyNetwork()) improved = true
+  }
+  await shrinker.simplifyNames()
+  return shrinker.best
+}
+
+class Shrinker {
+  best: FailingRun
+  readonly #options: ShrinkOptions
+  /** Generated runs are longer than hand-written ones, and their timing is arbitrary. */
+  readonly isGenerated: boolean
+  #eventBudget: number
+  readonly #shrunkFrom: RunSize
+  #eventsUsed = 0
+
+  constructor(options: ShrinkOptions) {
+    this.#options = options
+    this.best = options.failingRun
+    this.isGenerated = isGeneratedPlan(options.grader, this.#plan)
+    this.#eventBudget = this.isGenerated ? 4 * eventBudget : eventBudget
+    this.#shrunkFrom = getRunSize(options.failingRun.run)
+  }
+
+  get #plan(): Plan {
+    return this.best.run.trace.plan
+  }
+
+  get #shouldStop(): boolean {
+    return this.#eventsUsed >= this.#eventBudget || this.#options.shrinkSignal?.aborted === true
+  }
+
+  /** A shortcut: most failures involve one value among many, so first try dropping everything else. */
+  async focus(): Promise<void> {
+    const requests = findInvolvedRequests(this.best)
+    const nodes = new Set(findInvolvedNodes(this.best))
+    await this.#tryKeeping(
+      requestReduction,
+      this.#plan.operations.map((request) => requests.includes(request)),
+    )
+    for (const { node } of this.#plan.operations) nodes.add(node)
+    await this.#tryKeeping(
+      nodeReduction,
+      this.#plan.nodes.map((node) => nodes.has(node)),
+    )
+  }
+
+  async #tryKeeping({ keep }: PlanReduction, mask: boolean[]): Promise<void> {
+    if (mask.includes(false)) await this.#tryPlans(keep(this.#plan, (part) => mask[part] === true))
+  }
+
+  /** Removes as many parts as possible, testing two chunks at a time in parallel. */
+  async reduce({ count, keep }: PlanReduction): Promise<boolean> {
+    let improved = false
+    for (
+      let size = Math.ceil(count(this.#plan) / 2);
+      size >= 1;
+      size = size === 1 ? 0 : Math.ceil(size / 2)
+    ) {
+      for (let start = 0; start < count(this.#plan) && !this.#shouldStop; ) {
+        const removeChunk = (from: number) => keep(this.#plan, (part) => part < from || part >= from + size)
+        const first = removeChunk(start)
+        const second = start + size < count(this.#plan) ? removeChunk(start + size) : []
+        const accepted = await this.#tryPlans([...first, ...second])
+        if (accepted === undefined) start += 2 * size
+        else if (accepted >= first.length) start += size
+        if (accepted !== undefined) improved = true
+      }
+    }
+    return improved
+  }
+
+  async simplifyNetwork(): Promise<boolean> {
+    return (await this.#tryPlans(simplifyNetwork(this.#plan))) !== undefined
+  }
+
+  /** Names rarely matter, so this first tries changing all of them at once. */
+  async simplifyNames(): Promise<void> {
+    if (this.best.run.trace.events.length > renamingBudget) return
+    this.#eventBudget = this.#eventsUsed + renamingBudget
+    const reductions = listNameReductions(this.best.run, this.#options.grader)
+    if (await this.#tryRenaming((plan) => reductions.reduce((result, { rename }) => rename(result), plan)))
+      return
+    for (const { rename, fallbacks = [] } of reductions)
+      if (!(await this.#tryRenaming(rename)))
+        for (const fallback of fallbacks) await this.#tryRenaming(fallback)
+  }
+
+  async #tryRenaming(rename: Renaming): Promise<boolean> {
+    const plan = rename(this.#plan)
+    if (isDeepStrictEqual(plan, this.#plan)) return true
+    const outline = outlineFailure(this.best, this.#options.mistake)
+    const hasSameOutline = (failingRun: FailingRun) =>
+      isDeepStrictEqual(outlineFailure(failingRun, this.#options.mistake), outline)
+    return (await this.#tryPlans([plan], hasSameOutline)) !== undefined
+  }
+
+  /** Accepts the first plan that reproduces the failure, and returns its index. */
+  async #tryPlans(plans: Plan[], isAcceptable = (_: FailingRun) => true): Promise<number | undefined> {
+    const { sandbox, program, grader } = this.#options
+    if (this.#shouldStop) return undefined
+    const candidates = plans.map((plan) => ({
+      ...(grader.repairPlan?.(plan) ?? plan),
+      shrunkFrom: this.#shrunkFrom,
+    }))
+    const traces = await runBundle(sandbox, program, candidates)
+    this.#eventsUsed += traces.reduce((sum, { events }) => sum + events.length + runOverhead, 0)
+    // Give up after a storm, hang or crash: further attempts would be slow and no easier to read.
+    if (traces.some(({ end }) => end.kind !== 'finished')) this.#eventsUsed = this.#eventBudget
+    for (const [index, trace] of traces.entries()) {
+      const failingRun = await this.#confirmFailure(trace)
+      if (failingRun === undefined || !isAcceptable(failingRun)) continue
+      this.best = failingRun
+      this.#options.onShrink(failingRun)
+      return index
+    }
+    return undefined
+  }
+
+  async #confirmFailure(trace: Trace): Promise<FailingRun | undefined> {
+    const { check, mistake, sandbox, reference } = this.#options
+    const run = new Run(trace)
+    if (!canEvaluate(check, run)) return undefined
+    const finding = evaluateCheck(check, run)
+    if (finding.kind !== 'fails' || finding.reason !== this.best.finding.reason) return undefined
+    if (mistake !== undefined && findEvidence(mistake, { run, finding }) === undefined) return undefined
+    const [referenceTrace] = await runBundle(sandbox, reference, [trace.plan])
+    if (referenceTrace?.end.kind !== 'finished') return undefined
+    return check.evaluate(new Run(referenceTrace)).kind === 'holds' ? { run, finding } : undefined
+  }
+}
+
+/**
+ * What happened when and where, with nodes identified by position. A renaming that changes this has either changed the
+ * program's behavior, or made a search for a value match the wrong messages.
+ */
+function outlineFailure({ run, finding }: FailingRun, mistake: Mistake | undefined) {
+  const steps = finding.steps.map(({ kind, at, node, link, isCause }) => ({
+    kind,
+    at,
+    isCause,
+    nodes: [node, link?.from, link?.to].map((id) => run.nodes.indexOf(id ?? '')),
+  }))
+  const evidence = mistake && findEvidence(mistake, { run, finding })?.events.map(({ at }) => at)
+  return { steps, evidence }
+}
+
+function areNodesIsolated({ index: { serverMessages } }: Run): boolean {
+  return serverMessages.length > 0 && serverMessages.every(({ deliveries }) => deliveries.length === 0)
+}

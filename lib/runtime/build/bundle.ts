@@ -1,0 +1,199 @@
+import { createHash } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import { createRequire, isBuiltin } from 'node:module'
+import path from 'node:path'
+import { unescape as decodePath } from 'node:querystring'
+import type { Message as BuildMessage, BuildOptions, Plugin } from 'esbuild'
+import { builtInModuleNames, commonModuleNames } from '../program/node-js-names.ts'
+import { compileScript, nodeJsHeader } from '../program/script.ts'
+import { programScriptName } from '../program/script-names.ts'
+import {
+  type BuildError,
+  type Bundle,
+  type BundleResult,
+  formatLocation,
+  parseStackLocations,
+  readCodeFrame,
+  type SourceLocation,
+} from '../program/source-location.ts'
+import { describeUnsupported, findPackageName } from '../program/unsupported.ts'
+import { createNodeJsBuildOptions, mayReadStdin, shimModules } from './node-js-build.ts'
+
+/** Keeps a build to one folder: `plugin` loads every file, and an error may quote only the files that `mayQuote` accepts. */
+export type Confinement = { plugin: Plugin; mayQuote(file: string): boolean }
+
+/**
+ * Bundles the learner's file and its local imports into one script, without type checking. A program that reads stdin,
+ * like a Maelstrom node, is bundled for the Node.js shim.
+ */
+export async function bundleProgram(file: string, confinement?: Confinement): Promise<BundleResult> {
+  if (file.endsWith('.go')) return (await import('./go-build.ts')).buildGo(file)
+  const bundled = await bundleWith(
+    file,
+    {
+      entryPoints: [file],
+      format: 'iife',
+      globalName: '__program',
+      plugins: [shimModules(commonModuleNames)],
+      // Without `global`, packages such as lodash find the global object by evaluating a string, which is blocked.
+      define: { global: 'globalThis' },
+    },
+    confinement,
+  )
+  if (bundled.kind === 'built' && !mayReadStdin(bundled.bundle.code)) return bundled
+  const withShim = await bundleWith(file, createNodeJsBuildOptions(file), confinement, nodeJsHeader)
+  // If both builds fail, don't report a missing module that the shim provides.
+  if (withShim.kind === 'build-error') return needsBuiltInModule(bundled) ? withShim : bundled
+  return mayReadStdin(withShim.bundle.code) ? withShim : bundled
+}
+
+function needsBuiltInModule(bundled: BundleResult): boolean {
+  const name = bundled.kind === 'build-error' ? bundled.problem.unresolvedImport : undefined
+  return name !== undefined && builtInModuleNames.includes(name.replace(/^node:/, ''))
+}
+
+/** Loads esbuild lazily with `require`, because `import` spends 20 ms scanning it for exports. */
+async function bundleWith(
+  file: string,
+  options: BuildOptions,
+  confinement: Confinement | undefined,
+  header = '',
+): Promise<BundleResult> {
+  const { build } = createRequire(import.meta.url)('esbuild') as typeof import('esbuild')
+  try {
+    const result = await build({
+      ...options,
+      absWorkingDir: path.dirname(file),
+      platform: 'neutral',
+      mainFields: ['module', 'main'],
+      bundle: true,
+      write: false,
+      outfile: 'program.js',
+      target: 'es2022',
+      sourcemap: 'external',
+      sourcesContent: true,
+      logLevel: 'silent',
+      // A real import() would leave the node's realm.
+      supported: { 'dynamic-import': false },
+      tsconfigRaw: '{}',
+      plugins: [
+        typesOnly,
+        rejectUrlImports,
+        ...(options.plugins ?? []),
+        ...(confinement ? [confinement.plugin] : []),
+      ],
+    })
+    const [map, code] = ['.map', '.js'].map((extension) =>
+      result.outputFiles?.find((out) => out.path.endsWith(extension)),
+    )
+    const bundle = {
+      file,
+      // A shebang is invalid inside a function. Keep its empty line so that the source map still matches.
+      code: header + (code?.text ?? '').replace(/^#!.*/, ''),
+      sourceMap: JSON.parse(map?.text ?? '{}') as Bundle['sourceMap'],
+    }
+    // esbuild percent-encodes these paths.
+    bundle.sourceMap.sources = bundle.sourceMap.sources.map((source) => decodePath(source))
+    const problem = await findSyntaxError(bundle)
+    return problem === undefined ? { kind: 'built', bundle } : { kind: 'build-error', problem }
+  } catch (error) {
+    const [first] = (error as { errors?: BuildMessage[] }).errors ?? []
+    if (first === undefined) throw error
+    const quoted = first.location && path.resolve(path.dirname(file), first.location.file)
+    if (quoted && confinement?.mayQuote(quoted) === false)
+      return { kind: 'build-error', problem: await createBuildError(undefined, 'an import is invalid', file) }
+    return { kind: 'build-error', problem: await toBuildError(first, file) }
+  }
+}
+
+/** Hashes the bundled code, which includes imports but not comments or formatting, or else the build error. */
+export function hashBundle(bundled: BundleResult): string {
+  const text = bundled.kind === 'built' ? bundled.bundle.code : bundled.problem.message
+  return createHash('sha256').update(text).digest('hex').slice(0, 16)
+}
+
+/** The learner API has only types, so it resolves to an empty module. */
+const typesOnly: Plugin = {
+  name: 'types-only',
+  setup(build) {
+    build.onResolve({ filter: /^gossip-workbench$/ }, () => ({
+      path: 'gossip-workbench',
+      namespace: 'types-only',
+    }))
+    build.onLoad({ filter: /.*/, namespace: 'types-only' }, () => ({ contents: 'module.exports = {}' }))
+  },
+}
+
+/** esbuild would otherwise treat URL imports as external. */
+const rejectUrlImports: Plugin = {
+  name: 'reject-url-imports',
+  setup(build) {
+    build.onResolve({ filter: /^(https?:)?\/\// }, ({ path: url }) => ({
+      errors: [{ text: 'URL import', detail: url }],
+    }))
+  },
+}
+
+/** Finds syntax errors that esbuild accepts but V8 rejects, such as an invalid regular expression. */
+async function findSyntaxError(bundle: Bundle): Promise<BuildError | undefined> {
+  try {
+    compileScript(bundle.code)
+    return undefined
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error
+    // The stack starts with three lines: "file:line", the source, and a caret under the column.
+    const [, line, marker = ''] = /^.*:(\d+)\n.*\n(\s*\^)/.exec(error.stack ?? '') ?? []
+    const [location] = parseStackLocations(`at ${programScriptName}:${line}:${marker.length}`, bundle)
+    return createBuildError(location, error.message.replace(/\.$/, ''), bundle.file)
+  }
+}
+
+async function toBuildError({ text, location, detail }: BuildMessage, file: string): Promise<BuildError> {
+  // esbuild counts lines from 1 and columns from 0.
+  const sourceLocation = location && {
+    file: path.resolve(path.dirname(file), location.file),
+    line: location.line,
+    column: location.column + 1,
+  }
+  const unresolvedImport =
+    typeof detail === 'string' ? detail : /^Could not resolve "([^"]+)"/.exec(text)?.[1]
+  if (unresolvedImport !== undefined) {
+    const error = await createBuildError(
+      sourceLocation ?? undefined,
+      describeUnresolvedImport(unresolvedImport, location?.file ?? '', sourceLocation?.file ?? file),
+      file,
+    )
+    return { ...error, unresolvedImport }
+  }
+  const reason = text.startsWith('Top-level await')
+    ? "top-level await isn't supported. Move it into the exported function"
+    : text
+  return createBuildError(sourceLocation ?? undefined, reason, file)
+}
+
+async function createBuildError(
+  location: SourceLocation | undefined,
+  reason: string,
+  file: string,
+): Promise<BuildError> {
+  if (location === undefined) return { message: `${path.basename(file)} does not build: ${reason}.` }
+  const frame = await readCodeFrame(location)
+  return {
+    message: `${formatLocation(location)}: ${reason}.`,
+    location,
+    ...(frame === undefined ? {} : { frame }),
+  }
+}
+
+/** `importer` is the importing file, and `importerName` is its path from the program's folder. */
+function describeUnresolvedImport(name: string, importerName: string, importer: string): string {
+  if (/^(\.|\/(?!\/))/.test(name)) return `the file "${name}" was not found`
+  const user = findPackageName(importerName)
+  if (isBuiltin(name) || /^(\w+:|\/\/|#)/.test(name)) return describeUnsupported(`"${name}"`, user)
+  const packageName = findPackageName(`node_modules/${name}`) ?? name
+  const folders = createRequire(importer).resolve.paths(name) ?? []
+  if (folders.some((folder) => existsSync(path.join(folder, packageName))))
+    return `the package "${packageName}" is installed, but the sandbox found no module "${name}" in it. Check the name, or run a stdin/stdout node as a real process`
+  const neededBy = user === undefined ? '' : `, which "${user}" needs,`
+  return `the package "${packageName}"${neededBy} isn't installed. Run \`npm install\`, or \`npm install ${packageName}\` if package.json doesn't list it`
+}

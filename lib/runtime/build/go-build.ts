@@ -1,0 +1,164 @@
+import type { ChildProcessWithoutNullStreams } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { once } from 'node:events'
+import { existsSync } from 'node:fs'
+import { readdir, readFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { text } from 'node:stream/consumers'
+import spawn from 'cross-spawn'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import { findExecutable } from '../process/find-executable.ts'
+import { encodeGoProgram } from '../program/go-code.ts'
+import {
+  type BuildError,
+  type BundleResult,
+  emptySourceMap,
+  formatLocation,
+  readCodeFrame,
+} from '../program/source-location.ts'
+
+const minGoMinorVersion = 21
+
+/** Compiles the file's package to WebAssembly with the local Go toolchain, which caches its builds. */
+export async function buildGo(file: string): Promise<BundleResult> {
+  const folder = path.dirname(file)
+  try {
+    const settings = await readGoSettings(folder, wasmTarget)
+    const name = `${createHash('sha256').update(file).digest('hex').slice(0, 16)}.wasm`
+    const output = path.join(settings.GOCACHE, 'gossip-workbench', name)
+    const code = await compileWasm(await findBuildTarget(file), folder, output, settings, wasmTarget)
+    return toBundleResult(file, code, findModuleRoot(folder))
+  } catch (error) {
+    return { kind: 'build-error', problem: await toBuildError(error, file) }
+  }
+}
+
+export function hasGoToolchain(): Promise<boolean> {
+  return go(['version'], tmpdir(), { GOTOOLCHAIN: 'local' }).then(
+    () => true,
+    () => false,
+  )
+}
+
+type GoSettings = Record<'GOROOT' | 'GOCACHE' | 'GOMODCACHE' | 'GOPROXY' | 'GOVERSION', string>
+
+export async function readGoSettings(cwd: string, env: object): Promise<GoSettings> {
+  return JSON.parse(
+    await go(['env', '-json', 'GOROOT', 'GOCACHE', 'GOMODCACHE', 'GOPROXY', 'GOVERSION'], cwd, env),
+  )
+}
+
+/** Builds `target`, a package or file, into the file `output` and returns the code for a bundle. */
+export async function compileWasm(
+  target: string,
+  cwd: string,
+  output: string,
+  settings: GoSettings,
+  env: object,
+): Promise<string> {
+  // Older versions have a different interface to JavaScript.
+  if (Number(/^go1\.(\d+)/.exec(settings.GOVERSION)?.[1]) < minGoMinorVersion)
+    throw new UserError(
+      'old-go',
+      `The simulator needs Go 1.${minGoMinorVersion} or later, but found ${settings.GOVERSION}. Install a newer version from https://go.dev/dl, or build the program and pass the executable with --bin.`,
+    )
+  await go(['build', '-o', output, target], cwd, env)
+  const script = await readFile(
+    ['lib', 'misc'].map((top) => path.join(settings.GOROOT, top, 'wasm/wasm_exec.js')).find(existsSync) ?? '',
+    'utf8',
+  )
+  return encodeGoProgram(await readFile(output), script)
+}
+
+/** Stack frames below `sourceRoot` count as the learner's code. */
+export function toBundleResult(file: string, code: string, sourceRoot: string): BundleResult {
+  return { kind: 'built', bundle: { file, code, sourceMap: { ...emptySourceMap, sourceRoot } } }
+}
+
+/** Builds a native executable at the path `program`. */
+export async function buildNative(file: string, program: string): Promise<BuildError | undefined> {
+  try {
+    await go(['build', '-o', program, await findBuildTarget(file)], path.dirname(file), {})
+    return undefined
+  } catch (error) {
+    return toBuildError(error, file)
+  }
+}
+
+async function toBuildError(error: unknown, file: string): Promise<BuildError> {
+  if (error instanceof UserError) return { message: error.message }
+  const { code, stderr } = error as { code?: unknown; stderr?: string }
+  if (code === 'ENOENT')
+    return {
+      message: `Can't build ${path.basename(file)}: \`go\` isn't on your PATH. Install it from https://go.dev/dl.`,
+    }
+  if (stderr === undefined) throw error
+  return parseGoErrors(stderr, file)
+}
+
+export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
+
+/** Resolves to the command's stdout. A failure has `stderr`, or the code ENOENT if Go isn't installed. */
+export async function go(args: string[], cwd: string, overrides: object): Promise<string> {
+  const env = { ...process.env, ...overrides }
+  // Windows would otherwise prefer a go.exe in `cwd`, which may be a submission's folder.
+  const program = findExecutable('go', env)
+  if (program === undefined) throw Object.assign(new Error("go isn't on the PATH."), { code: 'ENOENT' })
+  const child = spawn(program, args, { cwd, env, windowsHide: true }) as ChildProcessWithoutNullStreams
+  const [stdout, stderr, [code]] = await Promise.all([
+    text(child.stdout),
+    text(child.stderr),
+    once(child, 'close'),
+  ])
+  if (code === 0) return stdout
+  throw Object.assign(new Error(`go ${args.join(' ')} failed: ${stderr}`), { code, stderr })
+}
+
+/** The whole package, or only the file if its folder has several programs or isn't in a module. */
+async function findBuildTarget(file: string): Promise<string> {
+  const folder = path.dirname(file)
+  return (await findPrograms(folder)).length > 1 || findModuleRoot(folder) === '' ? file : '.'
+}
+
+/** The names of the files in `folder` that declare `func main`. */
+export async function findPrograms(folder: string): Promise<string[]> {
+  const names = (await readdir(folder, { withFileTypes: true }))
+    .filter((entry) => !entry.isDirectory())
+    .map(({ name }) => name)
+    .filter((name) => name.endsWith('.go') && !name.endsWith('_test.go'))
+  const sources = await Promise.all(names.map((name) => readFile(path.join(folder, name), 'utf8')))
+  return names.filter((_, index) => /^func main\(\)/m.test(sources[index] ?? ''))
+}
+
+/** Returns an empty string if `folder` isn't in a Go module. */
+export function findModuleRoot(folder: string): string {
+  if (existsSync(path.join(folder, 'go.mod'))) return folder
+  const parent = path.dirname(folder)
+  return parent === folder ? '' : findModuleRoot(parent)
+}
+
+/** Parses the toolchain's errors. The first one gets a location and a code frame if `mayRead` accepts its file. */
+export async function parseGoErrors(
+  stderr: string,
+  file: string,
+  mayRead = (_source: string) => true,
+): Promise<BuildError> {
+  const lines = stderr.trim().split('\n')
+  // Indented lines continue an error, such as with the `go get` command that fixes it.
+  const unwrapped = stderr.replace(/:\n\t/g, ': ').replace(/\n\t+(?=(have|want) )/g, '; ')
+  const [first = [], ...others] = unwrapped.matchAll(/^(?:vet: )?(.+\.go):(\d+):(\d+): (.*)/gm)
+  const [, name, line, column, reason] = first
+  if (name === undefined || reason === undefined)
+    return { message: `${path.basename(file)} does not build: ${lines.join(' ')}` }
+  const location = {
+    file: path.resolve(path.dirname(file), name),
+    line: Number(line),
+    column: Number(column),
+  }
+  const otherErrors = others.map(([text]) => ` Also ${text.replace(/^\.\//, '')}.`).join('')
+  const message = `${formatLocation(location)}: ${reason}.${otherErrors}`
+  if (!mayRead(location.file)) return { message }
+  const frame = await readCodeFrame(location)
+  return { message, location, ...(frame === undefined ? {} : { frame }) }
+}

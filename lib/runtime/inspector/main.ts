@@ -1,0 +1,96 @@
+import { readFileSync, writeSync } from 'node:fs'
+import inspector from 'node:inspector'
+import { isDeepStrictEqual } from 'node:util'
+import type { NodeProgram } from '../../simulator/cluster/program.ts'
+import type { Recorder } from '../../simulator/cluster/recorder.ts'
+import { simulate } from '../../simulator/cluster/simulate.ts'
+import { RealmPool } from '../runner/realm-pool.ts'
+import { RealmProgram } from '../runner/realm-program.ts'
+import type { RunnerStep } from '../sandbox/ipc.ts'
+import { BreakpointControl } from './breakpoints.ts'
+import { toDebuggableBundle } from './debuggable-bundle.ts'
+import type { InspectorJob, InspectorMessage, InspectorOutcome } from './ipc.ts'
+
+// Entry point of the inspector process, which runs one plan under the user's debugger. It reads its job from stdin.
+
+const job = JSON.parse(readFileSync(0, 'utf8')) as InspectorJob
+const bundle = toDebuggableBundle(job.bundle)
+const program = new RealmProgram(bundle.code, new RealmPool(), { lineOffset: 0 })
+const breakpoints = new BreakpointControl()
+let hasAttached = false
+/** Whether the debugger may stop in the code that is running. */
+let isSelected = false
+
+function send(message: InspectorMessage): void {
+  writeSync(1, `${JSON.stringify(message)}\n`)
+}
+
+function exit(outcome: InspectorOutcome): never {
+  send(outcome)
+  // Otherwise, Node.js waits for the user to detach.
+  inspector.close()
+  process.exit(0)
+}
+
+function finish(): never {
+  exit({ kind: hasAttached ? 'finished' : 'no-such-step' })
+}
+
+function waitForDebugger(step: RunnerStep): void {
+  inspector.open(job.port, '127.0.0.1')
+  const url = inspector.url()
+  if (url === undefined) exit({ kind: 'port-unavailable' })
+  send({ kind: 'waiting', url, step })
+  inspector.waitForDebugger()
+  send({ kind: 'attached' })
+  hasAttached = true
+  breakpoints.pauseAtNextLine(bundle)
+}
+
+let eventCount = 0
+const recorder: Recorder = {
+  record(event) {
+    if (event.kind === 'log' && isSelected)
+      inspector.console.log('%s', `[${event.node} ${(event.at / 1000).toFixed(3)} s] ${event.text}`)
+    return eventCount++
+  },
+  end() {},
+  heartbeat(node, during, at) {
+    isSelected = (job.node ?? node) === node && at >= job.fromMs
+    if (isSelected && !hasAttached) waitForDebugger({ node, during, at })
+    // No watchdog would end this step, and the debugger couldn't pause it.
+    if (!isSelected && isDeepStrictEqual({ node, during, at }, job.endlessStep)) finish()
+  },
+}
+
+const guard = <Result>(call: () => Result) =>
+  hasAttached ? breakpoints.run({ canPause: isSelected }, call) : call()
+
+const guardedProgram: NodeProgram = {
+  create(host) {
+    const instance = program.create(host)
+    return {
+      ...instance,
+      start: () => guard(instance.start),
+      receive: (...args) => guard(() => instance.receive(...args)),
+      fireTimer: (timer) => guard(() => instance.fireTimer(timer)),
+      drainMicrotasks: () => guard(instance.drainMicrotasks),
+      query(...args) {
+        // The observer's read ends a step. Its microtasks must stay hidden too, so only the next step resets this.
+        isSelected = false
+        guard(() => instance.query(...args))
+      },
+    }
+  },
+}
+
+// The runner detects a program that modifies a shared realm and starts over, which a debugging session can't do.
+program.isolateRealms()
+// A debugger doesn't see the script until it's loaded, and each later load would duplicate the user's breakpoints.
+program.preload(job.incarnations)
+program.skipStackTraces = false
+// Pauses are disabled by default, so stepping out of a handler doesn't lead into the simulator.
+breakpoints.run({ canPause: false }, () =>
+  program.withPromiseTracking(() => simulate(job.plan, guardedProgram, recorder)),
+)
+finish()

@@ -1,0 +1,78 @@
+import type { NodePort } from '../../simulator/node/port.ts'
+import type { NodeRuntime } from '../../simulator/node/runtime.ts'
+import { StdioNode } from '../../simulator/node/stdio-node.ts'
+import { protocolViolation, truncateLine } from '../../simulator/protocol/parse-line.ts'
+import { getHandlerLabel, startupLabel } from '../../simulator/trace/event.ts'
+import type { LoadedProgram, ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
+import { resolveDefaultExport } from '../realm/default-export.ts'
+import { runGo } from './go.ts'
+import { startProcess } from './process.ts'
+
+export { loadModule } from './modules.ts'
+
+// Entry point of the Node.js shim. It's bundled into one script and evaluated for each node incarnation.
+
+/** Split evenly among the nodes. Maelstrom programs log every message, which would dominate the run time. */
+const maxClusterLogLines = 1000
+
+/** Runs the program over stdin and stdout, unless it exports a function and doesn't read stdin. */
+export function run(
+  program: ProgramFactory,
+  port: NodePort,
+  runtime: NodeRuntime,
+  wasm: WasmContext | undefined,
+  processInfo: ProcessInfo,
+): LoadedProgram {
+  const maxLogLines = maxClusterLogLines / port.nodeIds.length
+  if (wasm !== undefined)
+    return { kind: 'stdio', receiver: runGo(program, port, runtime, { wasm, maxLogLines, processInfo }) }
+  let exported: unknown
+  let logLineCount = 0
+  let activity = startupLabel
+  const runGuarded = (task: () => void) => {
+    try {
+      task()
+    } catch (error) {
+      port.fail(error, activity)
+    }
+  }
+  const nodeJs = startProcess({
+    id: port.id,
+    processInfo,
+    onStdoutLine: (line) => node.handleLine(line),
+    log: port.log,
+    shouldLog: () => logLineCount++ < maxLogLines,
+    defer: (task) => queueMicrotask(() => runGuarded(task)),
+    exit(call) {
+      const error = new Error(`called ${call}, but a node must keep running`)
+      port.fail({ message: `${port.id} ${error.message}`, stack: error.stack }, protocolViolation)
+      throw error
+    },
+  })
+  const { input, output, globals } = nodeJs
+  const writeLine = (line: string, type: string) => {
+    activity = getHandlerLabel(type)
+    if (input.isClosed)
+      port.fail({ message: `${port.id} closed stdin while messages were still arriving` }, protocolViolation)
+    else runGuarded(() => input.push(`${line}\n`))
+  }
+  const describeSilence = () => {
+    if (!input.hasReader) return ". It isn't reading stdin"
+    return output.partialLine === ''
+      ? ''
+      : `. It wrote ${truncateLine(output.partialLine)} without a trailing newline`
+  }
+  const after = (ms: number, task: () => void) => runtime.setTimer(ms, task, false, 'init')
+  const node = new StdioNode(port, { writeLine, after, describeSilence })
+  const running = program({
+    ...globals,
+    __exported(value: unknown) {
+      exported = value
+    },
+  })
+  void (running as Promise<void>).catch((error) => port.fail(error, startupLabel))
+  if (typeof resolveDefaultExport(exported) === 'function' && !input.hasReader)
+    return { kind: 'exports', exported }
+  node.start()
+  return { kind: 'stdio', receiver: node }
+}

@@ -1,0 +1,131 @@
+import { unsupportedGlobalNames, virtualEntryPath } from '../program/node-js-names.ts'
+import type { ProcessInfo } from '../realm/bridge.ts'
+import { createConsole } from '../realm/console.ts'
+import { EventEmitter } from './events.ts'
+import { createFsShim } from './fs.ts'
+import { host, packageProcess } from './host.ts'
+import { loadModule, moduleFactories } from './modules.ts'
+import { createNanosecondClock } from './nanosecond-clock.ts'
+import { createReadlineModule } from './readline.ts'
+import { StdinShim, WritableShim } from './streams.ts'
+import { timers } from './timers.ts'
+
+type ProcessOptions = {
+  id: string
+  processInfo: ProcessInfo
+  onStdoutLine(line: string): void
+  log(text: string): void
+  /** Counts a log line, and returns false once the limit is reached. */
+  shouldLog(): boolean
+  /** Runs `task` as a microtask and reports any error it throws. */
+  defer(task: () => void): void
+  /** `call` names the API that the program used, such as "process.exit(1)". */
+  exit(call: string): never
+}
+
+/** The modules and globals that only a stdin/stdout program has. */
+export function startProcess(options: ProcessOptions): {
+  globals: object
+  input: StdinShim
+  output: WritableShim
+} {
+  const input = new StdinShim()
+  const output = new WritableShim(1, options.onStdoutLine)
+  const stderr = new WritableShim(2, options.log)
+  const console = createConsole({
+    stdout: (render) => output.write(`${render()}\n`),
+    stderr: (render) => options.shouldLog() && stderr.write(`${render()}\n`),
+    getInspector: host.getInspector,
+    uptime: performance.now,
+  })
+  Object.assign(packageProcess, {
+    stdin: input.stream,
+    stdout: output.stream,
+    stderr: stderr.stream,
+    nextTick: (task: (...args: unknown[]) => unknown, ...args: unknown[]) =>
+      options.defer(() => task(...args)),
+  })
+  Object.assign(moduleFactories, {
+    console: () => console,
+    fs: () => createFsShim([output, stderr]),
+    'fs/promises': () => ({ writeFile: async () => {}, appendFile: async () => {}, mkdir: async () => {} }),
+    os: () => createOs(options.id),
+    process: () => createProcess(options),
+    readline: () => createReadlineModule(input),
+    'readline/promises': () => loadModule('readline'),
+    tty: () => ({ isatty: () => false }),
+  })
+  const globals = {
+    process: loadModule('process'),
+    console,
+    global: globalThis,
+    ...timers,
+    ...Object.fromEntries(unsupportedGlobalNames.map((name) => [name, createGlobalStub(name)])),
+    __filename: virtualEntryPath,
+    __dirname: '/',
+    __builtIn: loadModule,
+    __meta: { url: `file://${virtualEntryPath}`, filename: virtualEntryPath, dirname: '/', main: true },
+  }
+  return { input, output, globals }
+}
+
+/** Rejects every use except `instanceof`, which is false. */
+function createGlobalStub(name: string): object {
+  const reject = () => host.rejectFeature(name)
+  return new Proxy(class {}, {
+    apply: reject,
+    construct: reject,
+    get: (target, key) =>
+      typeof key === 'symbol' || key === 'prototype' ? Reflect.get(target, key) : reject(),
+  })
+}
+
+function createProcess({ exit, log, processInfo: { pid, env } }: ProcessOptions): EventEmitter {
+  return Object.assign(new EventEmitter(), {
+    ...packageProcess,
+    hrtime: createHrtime(pid),
+    platform: 'linux',
+    arch: 'x64',
+    version: 'v20.0.0',
+    argv: ['node', virtualEntryPath],
+    argv0: 'node',
+    execArgv: [],
+    env,
+    exitCode: undefined,
+    title: 'node',
+    versions: { node: '20.0.0' },
+    pid,
+    release: { name: 'node' },
+    emitWarning: (warning: unknown) => log(`${warning}`),
+    uptime: () => performance.now() / 1000,
+    memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
+    exit: (code = 0) => exit(`process.exit(${code})`),
+    abort: () => exit('process.abort()'),
+  })
+}
+
+/** Counts from an arbitrary point before the node's start, such as the machine's boot. */
+function createHrtime(pid: number) {
+  const originMs = performance.timeOrigin % 1e9
+  const readClock = createNanosecondClock(pid, () => originMs + Math.floor(performance.now()))
+  const readNanos = () => {
+    const { ms, nanos } = readClock()
+    return ms * 1e6 + nanos
+  }
+  const hrtime = ([seconds, nanos]: [number, number] = [0, 0]) => {
+    const elapsed = readNanos() - seconds * 1e9 - nanos
+    return [Math.floor(elapsed / 1e9), elapsed % 1e9]
+  }
+  return Object.assign(hrtime, { bigint: () => BigInt(readNanos()) })
+}
+
+const createOs = (hostname: string) => ({
+  EOL: '\n',
+  hostname: () => hostname,
+  platform: () => 'linux',
+  type: () => 'Linux',
+  tmpdir: () => '/tmp',
+  homedir: () => '/',
+  cpus: () => [{}],
+  availableParallelism: () => 1,
+})

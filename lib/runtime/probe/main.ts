@@ -1,0 +1,125 @@
+import type { Probe, ProbeControl, ProbeHost } from '../program/probe-api.ts'
+import { formatValue, isObject, readOwn } from './values.ts'
+import { createVariableTracker } from './variables.ts'
+
+// Entry point of the probe, which instrumented code reports to. It's bundled into one script and evaluated in the
+// program's realm. The methods of `Probe` never call the host, whose stack overflow errors must not reach the program.
+
+const { create } = Object
+const { apply } = Reflect
+
+/** How many passed values are remembered. An async handler's reply is sent a few microtasks after its return. */
+const recentCount = 64
+const maxCaughtPerStep = 100
+
+type Table<T> = { [index: number]: T }
+
+export function createProbe(host: ProbeHost): ProbeControl {
+  const { isProxy, onLine, onCaught, onEnd } = host
+  const tracker = createVariableTracker(host)
+  const counts: Table<number> = create(null)
+  const order: Table<number> = create(null)
+  const recentSites: Table<number> = create(null)
+  const recentValues: Table<object> = create(null)
+  const caught: Table<{ site: number; error: unknown }> = create(null)
+  let siteCount = 0
+  let passedCount = 0
+  let caughtCount = 0
+  let lastSite = -1
+  let hasTrackedWrite = false
+  let hasHiddenEffect = false
+  let wasChangedByObserver = false
+
+  function noteWrite(isTracked: boolean): void {
+    if (isTracked) hasTrackedWrite = true
+    else hasHiddenEffect = true
+  }
+
+  const probe: Probe = {
+    isStarting: true,
+    variable: (name, read) => (probe.isStarting ? tracker.variable(name, read) : tracker.noteUntracked(name)),
+    privateField: tracker.privateField,
+    assigning: (name) => noteWrite(tracker.tracksVariable(name)),
+    writing(object) {
+      noteWrite(tracker.findTrackedKind(object) !== undefined)
+      return object
+    },
+    mutating(collection) {
+      // Other objects, such as a WeakMap, may keep their entries where the tracker can't see them.
+      noteWrite((tracker.findTrackedKind(collection) ?? 'object') !== 'object')
+      return collection
+    },
+    hiding: () => noteWrite(false),
+    ran(site) {
+      lastSite = site
+      const count = counts[site] ?? 0
+      if (count === 0) order[siteCount++] = site
+      counts[site] = count + 1
+    },
+    passed(site, value) {
+      if (isObject(value)) {
+        recentSites[passedCount % recentCount] = site
+        recentValues[passedCount++ % recentCount] = value
+      }
+      return value
+    },
+    threw(site, error) {
+      probe.passed(site, { type: 'error' })
+      return error
+    },
+    caught(site, error) {
+      if (caughtCount < maxCaughtPerStep) caught[caughtCount++] = { site, error }
+    },
+    catching(site, handler) {
+      if (typeof handler !== 'function') return handler
+      return function (this: unknown, ...args: unknown[]) {
+        probe.caught(site, args[0])
+        return apply(handler, this, args)
+      }
+    },
+    instance(name, object) {
+      if (probe.isStarting) tracker.variable(name, () => object)
+      return object
+    },
+  }
+
+  return {
+    probe,
+    beginStep() {
+      for (let index = 0; index < siteCount; index++) counts[order[index] as number] = 0
+      siteCount = 0
+      passedCount = 0
+      caughtCount = 0
+      lastSite = -1
+      wasChangedByObserver = hasTrackedWrite
+      hasHiddenEffect = false
+    },
+    endStep() {
+      probe.isStarting = false
+      for (let index = 0; index < siteCount; index++) {
+        const site = order[index] as number
+        onLine(site, counts[site] as number)
+      }
+      for (let index = 0; index < caughtCount; index++) {
+        const { site, error } = caught[index] as (typeof caught)[number]
+        onCaught(site, formatValue(error, isProxy))
+      }
+      const { inspected, isComplete } = tracker.reportChanges()
+      onEnd(
+        lastSite,
+        wasChangedByObserver ? 'mixed' : isComplete && !hasHiddenEffect ? 'complete' : 'partial',
+      )
+      hasTrackedWrite = false
+      return inspected
+    },
+    findMessageSite(type) {
+      for (let index = passedCount - 1; index >= 0 && index >= passedCount - recentCount; index--) {
+        const value = recentValues[index % recentCount] as object
+        if (!isProxy(value) && readOwn(value, 'type') === type)
+          return recentSites[index % recentCount] as number
+      }
+      return -1
+    },
+    getLastSite: () => lastSite,
+  }
+}

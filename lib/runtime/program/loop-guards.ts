@@ -1,0 +1,71 @@
+import { type Node, parse } from 'acorn'
+import { ancestor } from 'acorn-walk'
+import { isGoProgram } from './go-code.ts'
+import { nodeJsHeader } from './script.ts'
+import { programScriptName } from './script-names.ts'
+
+/** Includes nested loops. Most infinite loops reach this in well under a second. */
+const maxIterations = 1_000_000
+
+/** `start` includes the loop's labels. */
+type Loop = { start: number; node: Node & { body: Node } }
+
+/**
+ * Instruments `code` to locate an infinite loop, since a sampled stack often points at a harmless inner loop. Each loop
+ * around a frame of `stack` throws after too many iterations, with its own stack frame as the error message. If the
+ * stack is empty (after a V8 crash, say), all loops are guarded. Returns undefined if there is no loop to guard.
+ */
+export function insertLoopGuards(code: string, stack: string): string | undefined {
+  const header = code.startsWith(nodeJsHeader) ? nodeJsHeader : ''
+  const source = code.slice(header.length)
+  const lines = [...stack.matchAll(new RegExp(`${programScriptName}:(\\d+)`, 'g'))].map(([, line]) =>
+    Number(line),
+  )
+  const loops = isGoProgram(code) ? [] : findLoops(source)
+  const isSuspect = ({ node: { loc } }: Loop) =>
+    lines.length === 0 || lines.some((line) => loc && loc.start.line <= line && line <= loc.end.line)
+  if (!loops.some(isSuspect)) return undefined
+
+  const insertions = loops.flatMap((loop) => {
+    const { body, end, loc } = loop.node
+    const frame = `at ${programScriptName}:${loc?.start.line}:${(loc?.start.column ?? 0) + 1}`
+    const guard = isSuspect(loop)
+      ? `if (++__iterations > __limit) throw new Error("${frame}");`
+      : '__iterations++;'
+    return [
+      { at: loop.start, text: `{ const __limit = __iterations + ${maxIterations};` },
+      { at: body.start, text: `{ ${guard}` },
+      { at: body.end, text: '}' },
+      { at: end, text: '}' },
+    ]
+  })
+  const pieces = insertions
+    .sort((a, b) => a.at - b.at)
+    .map(({ at, text }, index, all) => text + source.slice(at, all[index + 1]?.at))
+  return `${header}var __iterations = 0;${source.slice(0, insertions[0]?.at)}${pieces.join('')}`
+}
+
+/** Outer loops come before those inside them. */
+function findLoops(source: string): Loop[] {
+  const loops: Loop[] = []
+  const add = (node: Loop['node'], _state: unknown, path: Node[]) => {
+    const parent = path.findLastIndex(
+      (enclosing) => enclosing !== node && enclosing.type !== 'LabeledStatement',
+    )
+    loops.push({ start: (path[parent + 1] ?? node).start, node })
+  }
+  const tree = parse(source, {
+    ecmaVersion: 'latest',
+    locations: true,
+    allowAwaitOutsideFunction: true,
+    allowReturnOutsideFunction: true,
+  })
+  ancestor(tree, {
+    WhileStatement: add,
+    DoWhileStatement: add,
+    ForStatement: add,
+    ForInStatement: add,
+    ForOfStatement: add,
+  })
+  return loops.sort((a, b) => a.start - b.start)
+}

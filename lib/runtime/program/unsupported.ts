@@ -1,0 +1,28 @@
+import { type RunEnd, unsupportedFeatureLabel } from '../../simulator/trace/event.ts'
+import { injectedGlobalNames, unsupportedGlobalNames } from './node-js-names.ts'
+
+/** The innermost npm package on a file's path. */
+export function findPackageName(file: string): string | undefined {
+  return /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file.replaceAll('\\', '/'))?.[1]
+}
+
+export function describeUnsupported(feature: string, packageName: string | undefined): string {
+  const neededBy = packageName === undefined ? '' : `, and the package "${packageName}" needs it`
+  return `${feature} isn't available in the sandbox${neededBy}. Do without it, or run a stdin/stdout node as a real process, with \`test --real\` or \`grade --bin node <file>\``
+}
+
+/** Explains the end of a simulated run, if the cause was a limit of the sandbox rather than a bug in the program. */
+export function explainUnsupportedEnd(end: RunEnd): string | undefined {
+  if (end.kind !== 'threw') return undefined
+  const feature = end.while === unsupportedFeatureLabel ? end.error : findMissingFeature(end.error)
+  return feature && describeUnsupported(feature, end.packageName)
+}
+
+/** V8 and esbuild throw these errors, so their text is all that we have. */
+function findMissingFeature(error: string): string | undefined {
+  if (error.startsWith('EvalError: Code generation')) return 'code generation (`eval` or `new Function`)'
+  const [, name = ''] = /^ReferenceError: (\w+) is not defined$/.exec(error) ?? []
+  if (unsupportedGlobalNames.includes(name) || injectedGlobalNames.includes(name)) return name
+  const [, module] = /^Error: Dynamic require of (".*") is not supported$/.exec(error) ?? []
+  return module && `loading ${module} at run time`
+}

@@ -1,0 +1,130 @@
+import type { NodePort } from '../../simulator/node/port.ts'
+import type { NodeRuntime } from '../../simulator/node/runtime.ts'
+import type { JsonFactory } from '../../simulator/protocol/json-copy.ts'
+import type { Body, Message } from '../../simulator/protocol/message.ts'
+import type { Inspector } from './inspector.ts'
+
+export type Environment = { readonly [name: string]: string | undefined }
+
+/** What the operating system would tell a stdin/stdout program about itself. */
+export type ProcessInfo = { pid: number; env: Environment }
+
+/**
+ * The host functions that a realm calls. Pass only primitives and host objects: reading a program's object could run
+ * its getters or proxy traps and leak host objects to it. Never expose these functions or their errors to the program,
+ * because their constructors lead to the host's globals. A returned string is an error for the realm to throw.
+ */
+export type HostBridge = {
+  id: string
+  nodeIds: string[]
+  incarnation: number
+  env: Environment
+  maxMessageBytes: number
+  /** See `NodePort`. */
+  skipStackTraces: boolean
+  /** Creates the host objects that message bodies are copied into. */
+  jsonFactory: JsonFactory
+  send(
+    dest: string,
+    body: Body,
+    size: number,
+    msgId: number | undefined,
+    inReplyTo: number | undefined,
+  ): string | undefined
+  reportOversizedMessage(): string | undefined
+  setTimer(timer: number, ms: number): string | undefined
+  clearTimer(timer: number): void
+  now(): number
+  uptime(): number
+  random(): number
+  /** `stack` is the stack trace of the call. */
+  log(text: string, stack?: string): string | undefined
+  keepsLogs(): boolean
+  loadLibrary: LibraryLoader
+  fail(activity: string, error: string, stack: string): void
+  dropMessage(reason: 'filter' | 'unhandled'): void
+}
+
+/** The npm packages behind the Node.js modules. bin/build/modules.mjs bundles them. */
+export type PackageName =
+  | 'assert'
+  | 'buffer'
+  | 'event-target-shim'
+  | 'path-browserify'
+  | 'readable-stream'
+  | 'string_decoder'
+  | 'util'
+  | 'whatwg-url'
+
+export type LibraryName = 'inspector' | 'node-js' | PackageName
+
+/** Returns a function of the realm that evaluates the library. */
+export type LibraryLoader = (name: LibraryName) => (...parameters: unknown[]) => unknown
+
+/** Evaluates the learner's program. `globals` comes from the Node.js or Go shim. Other programs get `__builtIn`. */
+export type ProgramFactory = (globals?: object) => unknown
+
+/** Implemented by the node runtime and by the stdio adapter. */
+export type MessageReceiver = {
+  receive(message: Message, contractViolation: string | undefined): void
+  /** `reply` is undefined until the node is initialized. */
+  query(requests: readonly Body[], onReply: (index: number, reply: object | undefined) => void): void
+}
+
+/** A compiled module and the realm's WebAssembly API, which is hidden from programs. */
+export type WasmContext = {
+  WebAssembly: { Instance: new (module: object, imports: object) => object }
+  module: object
+  /** Reuses an idle instance of the module, or creates one. */
+  acquireMachine(create: () => object): object
+}
+
+/** The exports of node-js/main.ts. */
+export type NodeJsModule = {
+  run(
+    program: ProgramFactory,
+    port: NodePort,
+    runtime: NodeRuntime,
+    wasm: WasmContext | undefined,
+    processInfo: ProcessInfo,
+  ): LoadedProgram
+  loadModule(name: string): object
+}
+
+/** What the realm gives to node-js/main.ts. */
+export type NodeJsHost = {
+  loadLibrary: LibraryLoader
+  loadModule(name: string): object
+  getInspector(): Inspector
+  /** Ends the run, because the program needs something that the sandbox lacks. */
+  rejectFeature(feature: string): never
+}
+
+export type LoadedProgram =
+  | { kind: 'stdio'; receiver: MessageReceiver }
+  | { kind: 'exports'; exported: unknown }
+
+/** The host's handle to one node incarnation. Arguments are host objects, which the realm must only read. */
+export type RealmInstance = {
+  /** Returns an error message if the program's default export is invalid. */
+  start(
+    program: ProgramFactory,
+    nodeJs?: (host: NodeJsHost) => NodeJsModule,
+    module?: object,
+  ): string | undefined
+  receive(message: Message, contractViolation: string | undefined): void
+  fireTimer(timer: number): void
+  query(requests: readonly Body[], onReply: (index: number, reply: Body | string | undefined) => void): void
+  captureStack(): string
+}
+
+/** The exports of realm/main.ts. */
+export type RealmModule = {
+  boot(bridge: HostBridge): RealmInstance
+  /** Releases all incarnations and their resources. */
+  reset(): void
+  getHiddenIntrinsics(): object[]
+  reportBuffers(report: (bytes: number, stack: string) => void): void
+  ownsPromise(promise: object): boolean
+  describeRejection(reason: unknown): { error: string; stack: string }
+}

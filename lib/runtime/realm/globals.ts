@@ -1,0 +1,189 @@
+import type { NodePort } from '../../simulator/node/port.ts'
+import type { NodeRuntime } from '../../simulator/node/runtime.ts'
+import type { NodeJsHost } from './bridge.ts'
+import type { NodeConsole } from './console.ts'
+import { labelOpaqueObjects } from './inspector.ts'
+import { structuredClonePolyfill } from './structured-clone.ts'
+import { Utf8Decoder, Utf8Encoder } from './text-encoding.ts'
+
+/** The per-incarnation state behind the realm's globals. */
+export type IncarnationContext = Pick<NodeJsHost, 'loadModule' | 'rejectFeature'> & {
+  port: NodePort
+  runtime: NodeRuntime
+  nodeConsole: NodeConsole
+  /** The wall clock. */
+  now(): number
+  uptime(): number
+  startedAt: number
+}
+
+const { apply } = Reflect
+const { then } = Promise.prototype
+const resolvePromise = Promise.resolve.bind(Promise)
+
+/**
+ * Installs globals backed by simulated time and the seeded RNG, and removes those that expose real time, garbage
+ * collection or threads. `current` returns the incarnation that is executing.
+ */
+export function installGlobals(current: () => IncarnationContext): void {
+  for (const name of [
+    'Temporal',
+    'Intl',
+    'WeakRef',
+    'FinalizationRegistry',
+    'SharedArrayBuffer',
+    'Atomics',
+    'WebAssembly',
+  ]) {
+    delete (globalThis as Record<string, unknown>)[name]
+  }
+  delete (Date.prototype as { toTemporalInstant?: unknown }).toTemporalInstant
+  // esbuild's transform of `using` needs these symbols, which older V8 versions lack.
+  for (const name of ['dispose', 'asyncDispose']) {
+    if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`Symbol.${name}`) })
+  }
+  const random = () => current().port.random()
+  labelOpaqueObjects()
+  Math.random = random
+  const globals = {
+    Date: createDate(() => current().now()),
+    performance: {
+      ...Object.fromEntries(
+        ['mark', 'measure', 'clearMarks', 'clearMeasures', 'getEntries', 'getEntriesByName', 'timerify'].map(
+          (name) => [name, () => current().rejectFeature(`performance.${name}`)],
+        ),
+      ),
+      now: () => current().uptime(),
+      get timeOrigin() {
+        return current().startedAt
+      },
+    },
+    crypto: createCrypto(random, (feature) => current().rejectFeature(feature)),
+    console: createConsoleGlobal(() => current().nodeConsole),
+    structuredClone: structuredClonePolyfill,
+    TextEncoder: Utf8Encoder,
+    TextDecoder: class TextDecoder extends Utf8Decoder {
+      constructor(label = 'utf-8', options = {}) {
+        super(label, options)
+        if (!/^utf-?8$/i.test(label)) current().rejectFeature(`TextDecoder's encoding "${label}"`)
+      }
+    },
+    ...createTimerGlobals(() => current().runtime),
+  }
+  for (const [name, value] of Object.entries(globals)) {
+    defineGlobal(name, value)
+  }
+  for (const [module, names] of Object.entries(lazyGlobalNames)) {
+    for (const name of names)
+      Object.defineProperty(globalThis, name, {
+        get: () => Reflect.get(current().loadModule(module), name),
+        set: (value) => defineGlobal(name, value),
+        configurable: true,
+      })
+  }
+}
+
+/** Globals by the module that exports them. Each incarnation loads its own copy on first use. */
+const lazyGlobalNames = {
+  'abort-controller': [
+    'AbortController',
+    'AbortSignal',
+    'CustomEvent',
+    'DOMException',
+    'Event',
+    'EventTarget',
+  ],
+  buffer: ['Buffer', 'atob', 'btoa'],
+  url: ['URL', 'URLSearchParams'],
+}
+
+function defineGlobal(name: string, value: unknown): void {
+  Object.defineProperty(globalThis, name, { value, writable: true, configurable: true, enumerable: false })
+}
+
+function createCrypto(random: () => number, rejectFeature: (feature: string) => never): object {
+  const subtleNames =
+    `decrypt deriveBits deriveKey digest encrypt exportKey generateKey importKey sign unwrapKey
+    verify wrapKey`.split(/\s+/)
+  return {
+    randomUUID: () => randomUUID(random),
+    getRandomValues(view: ArrayBufferView) {
+      const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength)
+      for (let index = 0; index < bytes.length; index++) bytes[index] = random() * 256
+      return view
+    },
+    subtle: Object.fromEntries(
+      subtleNames.map((name) => [name, () => rejectFeature(`crypto.subtle.${name}`)]),
+    ),
+  }
+}
+
+function createConsoleGlobal(current: () => NodeConsole): object {
+  const names = `log info debug warn error trace dir dirxml table assert group groupCollapsed groupEnd
+    count countReset time timeLog timeEnd clear`.split(/\s+/) as (keyof NodeConsole)[]
+  return Object.fromEntries(
+    names.map((name) => [name, (...args: unknown[]) => apply(current()[name], undefined, args)]),
+  )
+}
+
+type Callback = (...args: unknown[]) => unknown
+
+function createTimerGlobals(runtime: () => NodeRuntime): { [name: string]: unknown } {
+  const start = (repeat: boolean, name: string, callback: Callback, ms: unknown, args: unknown[]) => {
+    const task = args.length === 0 ? () => callback() : () => apply(callback, undefined, args)
+    return runtime().setTimer(ms as number, typeof callback === 'function' ? task : callback, repeat, name)
+  }
+  const stop = (timer: unknown) => {
+    if (typeof timer === 'number') runtime().clearTimer(timer)
+  }
+  return {
+    setTimeout: (callback: Callback, ms?: number, ...args: unknown[]) =>
+      start(false, 'setTimeout', callback, ms, args),
+    setInterval: (callback: Callback, ms?: number, ...args: unknown[]) =>
+      start(true, 'setInterval', callback, ms, args),
+    setImmediate: (callback: Callback, ...args: unknown[]) => start(false, 'setImmediate', callback, 0, args),
+    clearTimeout: stop,
+    clearInterval: stop,
+    clearImmediate: stop,
+    // An async function would resume without a stack frame, so an infinite microtask loop couldn't be located.
+    queueMicrotask(callback: () => void) {
+      if (typeof callback !== 'function')
+        throw new TypeError(`queueMicrotask needs a function, not ${typeof callback}`)
+      apply(then, resolvePromise(), [callback])
+    },
+  }
+}
+
+/** A Date class that reads the current time from `now`. */
+function createDate(now: () => number): DateConstructor {
+  const NativeDate = Date
+  const construct = Reflect.construct
+  function SimulatedDate(this: unknown, ...args: unknown[]): unknown {
+    if (new.target === undefined) return new NativeDate(now()).toString()
+    return construct(NativeDate, args.length === 0 ? [now()] : args, new.target)
+  }
+  SimulatedDate.now = now
+  SimulatedDate.parse = NativeDate.parse
+  SimulatedDate.UTC = NativeDate.UTC
+  SimulatedDate.prototype = NativeDate.prototype
+  Object.defineProperty(SimulatedDate, 'name', { value: 'Date' })
+  Object.defineProperty(SimulatedDate, 'length', { value: 7 })
+  Object.defineProperty(NativeDate.prototype, 'constructor', {
+    value: SimulatedDate,
+    writable: true,
+    configurable: true,
+  })
+  return SimulatedDate as unknown as DateConstructor
+}
+
+/** A version 4 UUID (RFC 9562). */
+function randomUUID(random: () => number): string {
+  let text = ''
+  for (let index = 0; index < 36; index++) {
+    if (index === 8 || index === 13 || index === 18 || index === 23) text += '-'
+    else if (index === 14) text += '4'
+    else if (index === 19) text += '89ab'[Math.floor(random() * 4)]
+    else text += '0123456789abcdef'[Math.floor(random() * 16)]
+  }
+  return text
+}

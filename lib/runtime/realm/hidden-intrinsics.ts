@@ -1,0 +1,23 @@
+import { createNodeError } from '../../simulator/node/node-error.ts'
+
+/** Throwaway objects that lead to built-ins unreachable from any global, such as the generator prototype. */
+export function getHiddenIntrinsics(): object[] {
+  const array = [1]
+  const { Iterator } = globalThis as { Iterator?: { from(iterator: object): object } }
+  const { values } = array as { values(): { map?(mapper: () => 0): object } }
+  return [
+    async () => {},
+    function* () {},
+    async function* () {},
+    array.values(),
+    new Map().keys(),
+    new Set().keys(),
+    ''[Symbol.iterator](),
+    ''.matchAll(/a/g),
+    new Error(),
+    createNodeError(0, ''),
+    ...(Iterator === undefined
+      ? []
+      : [Iterator.from({ next() {} }), values.call(array).map?.(() => 0) ?? {}]),
+  ]
+}

@@ -1,0 +1,215 @@
+import { SourceMap } from 'node:module'
+import path from 'node:path'
+import { type AnyNode, type CallExpression, type Identifier, type Pattern, parse } from 'acorn'
+import { full, fullAncestor } from 'acorn-walk'
+import type { CodeLine } from '../program/code-recording.ts'
+import { probeName as probe } from '../program/probe-api.ts'
+import { nodeJsHeader } from '../program/script.ts'
+import type { Bundle } from '../program/source-location.ts'
+import { findEffect } from './effects.ts'
+
+/** `sites` gives each probe's line. A line can have several entries, because each `ran` call has its own counter. */
+export type InstrumentedProgram = { code: string; sites: CodeLine[]; sources: { [file: string]: string } }
+
+/** Inserts calls to the `Probe` into the learner's own files. Packages and the bundler's helpers are left alone. */
+export function instrument(bundle: Bundle, { auditsWrites = false } = {}): InstrumentedProgram {
+  const header = bundle.code.startsWith(nodeJsHeader) ? nodeJsHeader : ''
+  const code = bundle.code.slice(header.length)
+  const { sites, sources, findSite, findName } = createSiteTable(bundle)
+  /** At one position, inner nodes close first and outer nodes open first. */
+  const insertions: { at: number; rank: number; text: string }[] = []
+  const tree = parse(code, { ecmaVersion: 'latest', locations: true, allowAwaitOutsideFunction: true })
+
+  const countRun = (site: number) => `${probe}.ran(${sites.push(sites[site] as CodeLine) - 1})`
+
+  fullAncestor(tree, (node, _state, ancestors) => {
+    if (ancestors.some(isModuleGlue)) return
+    const depth = ancestors.length
+    const insert = (at: number, text: string, rank = depth) => insertions.push({ at, rank, text })
+    const wrap = (part: AnyNode, before: (site: number) => string, after: string, site = findSite(part)) => {
+      if (site === undefined) return
+      insert(part.start, before(site))
+      insert(part.end, after, -depth)
+    }
+    const wrapValue = (part: AnyNode, method: string, site = findSite(node)) =>
+      wrap(part, () => ` ${probe}.${method}(${site},(`, '))', site)
+    const wrapBody = (part: AnyNode | null | undefined) => {
+      if (part && part.type !== 'BlockStatement') wrap(part, (site) => `{${countRun(site)};`, '}')
+    }
+    const markStatements = (parts: AnyNode[]) => {
+      let previousSite =
+        ancestors.at(-2)?.type === 'IfStatement' ? findSite(ancestors.at(-2) as AnyNode) : undefined
+      for (const part of parts.filter(isExecutable)) {
+        const site = findSite(part)
+        // Consecutive statements on one line need only one counter.
+        if (site !== undefined && site !== previousSite) insert(part.start, `${countRun(site)};`)
+        previousSite = site
+      }
+    }
+    const effect = auditsWrites ? findEffect(node, ancestors) : undefined
+    if (effect?.kind === 'writing' || effect?.kind === 'mutating')
+      wrap(effect.part, () => ` ${probe}.${effect.kind}((`, '))')
+    else if (effect !== undefined) {
+      const name = effect.kind === 'assigning' ? JSON.stringify(findName(effect.variable)) : ''
+      wrap(effect.part, () => `(${probe}.${effect.kind}(${name}),`, ')')
+    }
+    switch (node.type) {
+      case 'Program':
+      case 'BlockStatement': {
+        const first = node.body.find((statement) => !('directive' in statement))
+        const isModule = ancestors.filter(({ type }) => type === 'BlockStatement').length <= (header ? 0 : 1)
+        const calls = findStateVariables(node, isModule)
+          .filter((id) => findSite(id) !== undefined)
+          .map((id) => `${probe}.variable(${JSON.stringify(findName(id))},()=>${id.name});`)
+        if (first && calls.length > 0) insert(first.start, calls.join(''))
+        return markStatements(node.body)
+      }
+      case 'SwitchCase':
+        return markStatements(node.consequent)
+      case 'IfStatement':
+        for (const branch of [node.consequent, node.alternate])
+          if (branch && findSite(branch) !== findSite(node)) wrapBody(branch)
+        return
+      case 'ForStatement':
+      case 'ForInStatement':
+      case 'ForOfStatement':
+      case 'WhileStatement':
+      case 'DoWhileStatement':
+        return wrapBody(node.body)
+      case 'ReturnStatement':
+        return node.argument && wrapValue(node.argument, 'passed')
+      case 'ThrowStatement':
+        return wrapValue(node.argument, 'threw')
+      case 'ArrowFunctionExpression':
+        if (node.expression) wrap(node.body, (site) => `(${countRun(site)},${probe}.passed(${site},(`, ')))')
+        return
+      case 'CallExpression': {
+        const { name, site } = describeCallee(node, findSite)
+        const [first, second] = node.arguments
+        const handler = name === 'catch' ? first : name === 'then' ? second : undefined
+        if (handler && handler.type !== 'SpreadElement') wrapValue(handler, 'catching', site)
+        // `send`, `rpc` and `reply` all take the body second, and may be called under any name.
+        else if (second && !/Spread|Literal|Function/.test(second.type)) wrapValue(second, 'passed', site)
+        return
+      }
+      case 'CatchClause': {
+        const site = findSite(node)
+        if (site === undefined) return
+        const report = `${probe}Error){${probe}.caught(${site},${probe}Error);`
+        // Rethrowing into the original clause preserves its binding, which may be a pattern.
+        if (node.param) insert(node.param.start, `${report}try{throw ${probe}Error}catch(`)
+        else insert(node.body.start, `(${report}`)
+        return insert(node.end, '}', -depth)
+      }
+      case 'PropertyDefinition':
+        if (node.key.type === 'PrivateIdentifier' && findSite(node) !== undefined) {
+          const name = `#${node.key.name}`
+          insert(node.start, `static{${probe}.privateField("${name}",o=>${name} in o,o=>o.${name})}`)
+        }
+        return
+      case 'NewExpression': {
+        const isUnnamed = /^(ExpressionStatement|Member|Arrow|Return|Unary)/.test(
+          ancestors.at(-2)?.type ?? '',
+        )
+        if (isUnnamed && node.callee.type === 'Identifier' && !(node.callee.name in globalThis)) {
+          const name = JSON.stringify(findName(node.callee))
+          wrap(node, () => `${probe}.instance(${name},`, ')')
+        }
+        return
+      }
+    }
+  })
+
+  insertions.sort((a, b) => a.at - b.at || a.rank - b.rank)
+  const pieces = insertions.map(({ at, text }, index) => text + code.slice(at, insertions[index + 1]?.at))
+  return { code: header + code.slice(0, insertions[0]?.at) + pieces.join(''), sites, sources }
+}
+
+function createSiteTable({ file: entryFile, sourceMap }: Bundle) {
+  const map = new SourceMap(sourceMap)
+  const files = new Map<string, string>()
+  const sources: InstrumentedProgram['sources'] = {}
+  for (const [index, source] of sourceMap.sources.entries()) {
+    const file = path.resolve(path.dirname(entryFile), source)
+    const text = sourceMap.sourcesContent[index] ?? ''
+    const isGenerated = /^[\w-]{2,}:/.test(source) || (source === 'entry.js' && text.includes('__exported('))
+    if (isGenerated || /(^|\/)node_modules\//.test(source)) continue
+    files.set(source, file)
+    sources[file] = text
+  }
+  const sites: CodeLine[] = []
+  const indexes = new Map<string, number>()
+
+  function findOrigin({ loc }: AnyNode) {
+    if (!loc) return undefined
+    const entry = map.findEntry(loc.start.line - 1, loc.start.column)
+    // For the bundler's own code, the map returns the last entry before it.
+    return 'originalLine' in entry && entry.generatedLine === loc.start.line - 1 ? entry : undefined
+  }
+
+  function findSite(node: AnyNode): number | undefined {
+    const origin = findOrigin(node)
+    const file = origin && files.get(origin.originalSource)
+    if (origin === undefined || file === undefined) return undefined
+    const line = origin.originalLine + 1
+    const key = `${line}:${file}`
+    if (!indexes.has(key)) indexes.set(key, sites.push({ file, line }) - 1)
+    return indexes.get(key)
+  }
+
+  /** The bundler renames variables that shadow others. */
+  function findName(id: Identifier): string {
+    const { name } = (findOrigin(id) ?? {}) as { name?: string }
+    return name !== undefined && id.name.includes(name) ? name : id.name
+  }
+
+  return { sites, sources, findSite, findName }
+}
+
+function isExecutable(statement: AnyNode): boolean {
+  return statement.type !== 'FunctionDeclaration' && !('directive' in statement) && !isModuleGlue(statement)
+}
+
+/** The bundler's code for imports and exports. The source map attributes it to an import, or to a file's first line. */
+function isModuleGlue(node: AnyNode): boolean {
+  const isNamed = (id: AnyNode, pattern: RegExp) => id.type === 'Identifier' && pattern.test(id.name)
+  if (node.type === 'VariableDeclaration')
+    return node.kind === 'var' && node.declarations.every(({ id }) => isNamed(id, /^import_|_exports\d*$/))
+  const call =
+    node.type === 'ExpressionStatement' ? node.expression : node.type === 'ReturnStatement' && node.argument
+  return !!call && call.type === 'CallExpression' && isNamed(call.callee, /^__(export|reExport|toCommonJS)$/)
+}
+
+/** In a method chain that spans lines, the site is the line of the method's name. */
+function describeCallee({ callee }: CallExpression, findSite: (node: AnyNode) => number | undefined) {
+  const target = callee.type === 'MemberExpression' && !callee.computed ? callee.property : callee
+  return { name: target !== callee && 'name' in target ? target.name : undefined, site: findSite(target) }
+}
+
+/** The variables of a block that may outlive it: all of a module's, and otherwise those that a closure mentions. */
+function findStateVariables(block: AnyNode & { body: AnyNode[] }, isModule: boolean): Identifier[] {
+  const declarators = block.body.flatMap((part) =>
+    part.type === 'VariableDeclaration' ? part.declarations : [],
+  )
+  if (declarators.length === 0) return []
+  const captured = new Set<string>()
+  if (!isModule)
+    fullAncestor(block, (node, _state, ancestors) => {
+      if (node.type === 'Identifier' && ancestors.some(({ type }) => type.includes('Function')))
+        captured.add(node.name)
+    })
+  return declarators
+    .filter(({ init }) => !/Function|Class/.test(init?.type ?? ''))
+    .flatMap(({ id, init }) =>
+      listBindings(id).filter(({ name }) => isModule || captured.has(name) || init?.type === 'NewExpression'),
+    )
+    .filter(({ name }) => !/^(__|import_)|_exports$/.test(name))
+}
+
+function listBindings(pattern: Pattern): Identifier[] {
+  const bindings: Identifier[] = []
+  full(pattern, (node) => {
+    if (node.type === 'Identifier') bindings.push(node)
+  })
+  return bindings
+}

@@ -1,0 +1,96 @@
+import { isDeepStrictEqual } from 'node:util'
+import { startupLabel, type TraceEvent } from '../../simulator/trace/event.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import type { CodeLine, CodeRecording, CodeStep, VariableChange } from '../program/code-recording.ts'
+import { isGoProgram } from '../program/go-code.ts'
+import type { ProbedStep } from '../program/probe-api.ts'
+import type { Bundle } from '../program/source-location.ts'
+import type { ProgramRunner } from '../sandbox/sandbox.ts'
+import { type InstrumentedProgram, instrument } from './instrument.ts'
+
+/**
+ * Reruns a trace's plan with instrumentation, and returns what the program's code did in each step. A run that threw or
+ * exceeded a cap is recorded up to that point. `auditsWrites` adds `end` to the steps.
+ */
+export async function recordCode(
+  sandbox: ProgramRunner,
+  bundle: Bundle,
+  trace: Trace,
+  { auditsWrites = false } = {},
+): Promise<CodeRecording> {
+  if (sandbox.record === undefined || isGoProgram(bundle.code))
+    return { kind: 'unavailable', reason: 'unsupported-language' }
+  if (trace.end.kind === 'stuck' || trace.end.kind === 'out-of-memory')
+    return { kind: 'unavailable', reason: 'did-not-finish' }
+  // The parent cuts off a message storm, so the runner wouldn't stop at the same event.
+  if (trace.end.kind === 'capped' && ['repeats', 'send-loop', 'trace-size'].includes(trace.end.cap))
+    return { kind: 'unavailable', reason: 'too-large' }
+  const instrumented = tryInstrument(bundle, auditsWrites)
+  if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
+  const { code, sites, sources } = instrumented
+  const attempt = await sandbox.record(code, trace.plan)
+  if (attempt.kind !== 'ended')
+    return { kind: 'unavailable', reason: attempt.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
+  const { events, end, rejection } = attempt
+  const isSameRun =
+    (rejection === undefined ? end.kind : 'threw') === trace.end.kind &&
+    events.length === trace.events.length &&
+    trace.events.every((event, id) => isSameEvent(event, events[id] as TraceEvent))
+  if (!isSameRun) return { kind: 'unavailable', reason: 'program-changed' }
+  return { kind: 'recorded', sources, steps: resolveSteps(attempt.codeSteps, sites, auditsWrites) }
+}
+
+/** V8 accepts some programs that acorn doesn't, because their syntax is newer or nested too deeply. */
+function tryInstrument(bundle: Bundle, auditsWrites: boolean): InstrumentedProgram | undefined {
+  try {
+    return instrument(bundle, { auditsWrites })
+  } catch (error) {
+    if (error instanceof SyntaxError || error instanceof RangeError) return undefined
+    throw error
+  }
+}
+
+/** Instrumentation shifts the columns in stack traces, which a log may have after its first line. */
+function isSameEvent(a: TraceEvent, b: TraceEvent): boolean {
+  if (a.kind !== 'log' || b.kind !== 'log') return isDeepStrictEqual(a, b)
+  return a.node === b.node && a.at === b.at && a.text.split('\n', 1)[0] === b.text.split('\n', 1)[0]
+}
+
+function resolveSteps(steps: ProbedStep[], sites: CodeLine[], auditsWrites: boolean): CodeStep[] {
+  const valuesByNode = new Map<string, Map<string, string>>()
+  return steps.map(({ end, ...step }) => {
+    const values = valuesByNode.get(step.node) ?? new Map<string, string>()
+    valuesByNode.set(step.node, values)
+    const lost = step.activity === startupLabel ? [...values.keys()].reverse() : []
+    const changes = [...lost.map((path) => [path, null] as const), ...step.changes]
+    // The sites of one line share a `CodeLine` object.
+    const counts = new Map<CodeLine, number>()
+    for (let index = 0; index < step.lines.length; index += 2) {
+      const site = sites[step.lines[index] as number]
+      if (site) counts.set(site, Math.max(counts.get(site) ?? 0, step.lines[index + 1] as number))
+    }
+    const lastLine = auditsWrites && end && sites[end.site]
+    return {
+      ...step,
+      ...(lastLine && { end: { line: lastLine, accuracy: end.accuracy } }),
+      lines: Array.from(counts, ([{ file, line }, count]) => ({ file, line, count })),
+      sends: step.sends.map(([eventId, site]) =>
+        sites[site] ? { eventId, line: sites[site] } : { eventId },
+      ),
+      changes: changes.map(([path, value]) => applyChange(values, path, value)),
+      caught: step.caught.flatMap(([site, error]) => (sites[site] ? [{ error, line: sites[site] }] : [])),
+    }
+  })
+}
+
+function applyChange(values: Map<string, string>, path: string, to: string | null): VariableChange {
+  const change: VariableChange = { path: JSON.parse(path) as string[] }
+  const from = values.get(path)
+  if (from !== undefined) change.from = from
+  if (to === null) values.delete(path)
+  else {
+    change.to = to
+    values.set(path, to)
+  }
+  return change
+}

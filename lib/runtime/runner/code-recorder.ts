@@ -1,0 +1,139 @@
+import { types } from 'node:util'
+import vm from 'node:vm'
+import probeSource from 'virtual:probe'
+import type { NewEvent, Recorder } from '../../simulator/cluster/recorder.ts'
+import type { Body } from '../../simulator/protocol/message.ts'
+import type { RunEnd } from '../../simulator/trace/event.ts'
+import type { Probe, ProbeControl, ProbedStep, ProbeHost, ProbeModule } from '../program/probe-api.ts'
+import { realmScriptName } from '../program/script-names.ts'
+import { sendToParent } from './streaming-recorder.ts'
+
+const stepsPerBatch = 500
+/** Bounds the parent's memory. A step, line, send or change counts as 1, plus 1 per 100 characters. */
+const maxSize = 1_500_000
+/** Bounds the time spent on comparing variables to a few seconds. */
+const maxInspected = 40_000_000
+
+let probeScript: vm.Script | undefined
+/** Evaluated once per realm, before any instrumented program, so that it captures the original built-ins. */
+const modules = new WeakMap<vm.Context, ProbeModule>()
+
+/** Passes a run's events on to `next`, and sends the parent what the instrumented program did in each step. */
+export class CodeRecorder implements Recorder {
+  readonly #next: Recorder
+  readonly #usesStdio: boolean
+  readonly #controls = new Map<string, ProbeControl>()
+  #batch: ProbedStep[] = []
+  /** The latest step. It's kept after its code returns, because the observer may be the first to record its timer event. */
+  #step: ProbedStep | undefined
+  #isRunning = false
+  #triggerId: number | undefined
+  #size = 0
+  #inspected = 0
+
+  constructor(next: Recorder, usesStdio: boolean) {
+    this.#next = next
+    this.#usesStdio = usesStdio
+  }
+
+  /** Creates the probe for a node's new incarnation. */
+  attach(node: string, context: vm.Context): Probe {
+    probeScript ??= new vm.Script(`(function () { "use strict"; ${probeSource}\nreturn __probe })()`, {
+      filename: realmScriptName,
+    })
+    const module = modules.get(context) ?? (probeScript.runInContext(context) as ProbeModule)
+    modules.set(context, module)
+    const control = module.createProbe(this.#host)
+    this.#controls.set(node, control)
+    return control.probe
+  }
+
+  heartbeat(node: string, activity: string, at: number): void {
+    this.endStep()
+    if (this.#batch.length >= stepsPerBatch) this.#flush()
+    this.#next.heartbeat(node, activity, at)
+    this.#step = { node, at, activity, lines: [], sends: [], changes: [], caught: [] }
+    if (this.#triggerId !== undefined) this.#step.eventId = this.#triggerId
+    this.#triggerId = undefined
+    this.#batch.push(this.#step)
+    this.#size++
+    this.#isRunning = true
+    this.#controls.get(node)?.beginStep()
+  }
+
+  /** Call after the step's microtasks, and before the observer reads the node's state. */
+  endStep(): void {
+    if (!this.#isRunning || this.#step === undefined) return
+    this.#isRunning = false
+    try {
+      this.#inspected += this.#controls.get(this.#step.node)?.endStep() ?? 0
+    } catch {
+      // The program tampered with its probe, or the run ended with the stack almost full. Never read the error.
+    }
+  }
+
+  record(event: NewEvent): number {
+    const step = this.#step
+    const isOwnSend = event.kind === 'send' && this.#isRunning && event.src === step?.node
+    const site = isOwnSend ? this.#findSendSite(event.src, event.body) : undefined
+    const id = this.#next.record(event)
+    if (site !== undefined) step?.sends.push([id, site])
+    if (event.kind === 'timer' && step !== undefined) step.eventId = id
+    // A step that such an event triggers starts right after it.
+    const isTrigger = event.kind === 'start' || (event.kind === 'deliver' && this.#controls.has(event.dest))
+    this.#triggerId = isTrigger ? id : undefined
+    return id
+  }
+
+  end(end: RunEnd): void {
+    this.endStep()
+    this.#flush()
+    this.#next.end(end)
+  }
+
+  #findSendSite(node: string, body: Body): number {
+    this.#size++
+    const control = this.#controls.get(node)
+    const site = control?.findMessageSite(body.type)
+    // The runtime sends some replies on its own, so the last line may have nothing to do with a reply.
+    const canUseLastSite = this.#usesStdio || body.in_reply_to === undefined
+    const found = site === -1 && canUseLastSite ? control?.getLastSite() : site
+    return typeof found === 'number' ? found : -1
+  }
+
+  get #isTooLarge(): boolean {
+    return this.#size > maxSize || this.#inspected > maxInspected
+  }
+
+  #flush(): void {
+    sendToParent(this.#isTooLarge ? { kind: 'code-too-large' } : { kind: 'code', steps: this.#batch })
+    this.#batch = []
+  }
+
+  #reserve(characters: number): boolean {
+    this.#size += 1 + characters / 100
+    return !this.#isTooLarge
+  }
+
+  /** The program can call its probe with anything, so only primitives are accepted. */
+  readonly #host: ProbeHost = {
+    isProxy: types.isProxy,
+    onLine: (site, count) => {
+      if (typeof site === 'number' && typeof count === 'number' && this.#reserve(0))
+        this.#step?.lines.push(site, count)
+    },
+    onCaught: (site, error) => {
+      if (typeof site === 'number' && typeof error === 'string' && this.#reserve(error.length))
+        this.#step?.caught.push([site, error])
+    },
+    onEnd: (site, accuracy) => {
+      if (this.#step && typeof site === 'number' && typeof accuracy === 'string')
+        this.#step.end = { site, accuracy }
+    },
+    onChange: (path, value) => {
+      const text = typeof value === 'string' ? value : null
+      if (typeof path === 'string' && this.#reserve(path.length + (text?.length ?? 0)))
+        this.#step?.changes.push([path, text])
+    },
+  }
+}

@@ -1,0 +1,170 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
+import { type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
+import type { Environment } from '../realm/bridge.ts'
+import type { RunnerCommand, UnhandledRejection } from '../sandbox/ipc.ts'
+import { isOverBufferLimit, watchBuffers } from './buffers.ts'
+import { freezeBuiltIns } from './built-ins.ts'
+import { watchPromiseLoops } from './promise-loops.ts'
+import { RealmPool } from './realm-pool.ts'
+import { RealmProgram } from './realm-program.ts'
+import { ScheduleSearch } from './schedule-search.ts'
+import { StreamingRecorder, sendToParent } from './streaming-recorder.ts'
+
+// Entry point of the runner process, which executes learners' programs. It exchanges JSON lines with its parent over
+// stdin and stdout; see ../ipc.ts.
+
+type TrialCommand = RunnerCommand & { kind: 'trial' }
+
+const realms = new RealmPool()
+/** Cached by code, because shrinking alternates between the learner's program and the reference solution. */
+const programs = new Map<string, RealmProgram>()
+const maxCachedPrograms = 4
+let code = ''
+let env: Environment = {}
+let program: RealmProgram | undefined
+let rejection: UnhandledRejection | undefined
+/** The live trial that `extend` continues, with its whole plan so far. */
+let openTrial: { command: TrialCommand; program: RealmProgram } | undefined
+
+async function handleCommand(command: RunnerCommand): Promise<void> {
+  switch (command.kind) {
+    case 'program':
+      code = command.code
+      env = command.env
+      break
+    case 'trial':
+      closeOpenTrial({ reusable: true })
+      await runTrial(command)
+      break
+    case 'extend':
+      await extendTrial(command.extension)
+      break
+    case 'search':
+      closeOpenTrial({ reusable: true })
+      await runSearch(command)
+      break
+  }
+}
+
+async function runTrial(command: TrialCommand): Promise<void> {
+  const { trial, watch, isInstrumented } = command
+  // A program without any statement has the same code when it's instrumented.
+  const key = isInstrumented ? `instrumented ${code}` : code
+  program =
+    programs.get(key) ??
+    new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms, {
+      isInstrumented,
+      env,
+    })
+  if (watch !== undefined) program.isolateRealms()
+  programs.set(key, program)
+  for (const oldest of programs.keys()) if (programs.size > maxCachedPrograms) programs.delete(oldest)
+  program.skipStackTraces = watch === undefined
+  let end = await runOnce(program, command)
+  const rerun = (target: RealmProgram) => {
+    sendToParent({ kind: 'restart', trial })
+    return runOnce(target, command)
+  }
+  if (program.isShared && program.hasModifiedRealm) {
+    program.isolateRealms()
+    end = await rerun(program)
+  }
+  if (program.skipStackTraces && (end.kind === 'threw' || rejection !== undefined)) {
+    program.skipStackTraces = false
+    // Attributing a rejection to a node requires one realm per node.
+    if (rejection === undefined) program.release({ reusable: false })
+    else program.isolateRealms()
+    end = await rerun(program)
+  }
+  sendToParent({
+    kind: 'done',
+    trial,
+    isOverBufferLimit: isOverBufferLimit(),
+    ...(rejection === undefined ? {} : { rejection }),
+  })
+  const isClean = end.kind === 'finished' && rejection === undefined
+  if (isClean && command.isLive) openTrial = { command, program }
+  // Clean up last, in parallel with the parent's checks.
+  else program.release({ reusable: isClean })
+}
+
+async function extendTrial(extension: PlanExtension): Promise<void> {
+  if (openTrial === undefined) throw new Error('There is no open trial to extend')
+  const { command, program } = openTrial
+  const { trial, plan } = command
+  command.plan = { ...plan, ...extension, operations: plan.operations.concat(extension.operations) }
+  const end = program.extend(extension)
+  await nextTurn()
+  if (end.kind === 'finished' && rejection === undefined && !(program.isShared && program.hasModifiedRealm)) {
+    sendToParent({ kind: 'done', trial, isOverBufferLimit: isOverBufferLimit() })
+    return
+  }
+  // Starting over gives exactly the result of an ordinary trial, including its stack traces.
+  closeOpenTrial({ reusable: false })
+  sendToParent({ kind: 'restart', trial })
+  await runTrial(command)
+}
+
+function closeOpenTrial(options: { reusable: boolean }): void {
+  openTrial?.program.release(options)
+  openTrial = undefined
+}
+
+async function runOnce(program: RealmProgram, { trial, plan, watch }: TrialCommand): Promise<RunEnd> {
+  const now = () => performance.now()
+  const recorder = new StreamingRecorder(trial, plan, now, watch !== undefined)
+  rejection = undefined
+  const stopWatching = watch === 'steps' ? watchPromiseLoops(() => recorder.lastSentAt, now) : () => {}
+  const end = program.run(plan, recorder)
+  stopWatching()
+  recorder.heartbeat('', unhandledRejectionLabel, end.at)
+  // Node.js reports unhandled rejections only after the stack unwinds.
+  await nextTurn()
+  return end
+}
+
+async function runSearch({ config, maxCost }: RunnerCommand & { kind: 'search' }): Promise<void> {
+  const search = new ScheduleSearch(code, env, realms, config, () => performance.now())
+  program = search.program
+  rejection = undefined
+  const stats = search.run(maxCost)
+  await nextTurn()
+  sendToParent({ kind: 'searched', stats, ...(rejection === undefined ? {} : { rejection }) })
+  program.release({ reusable: rejection === undefined && !program.hasModifiedRealm })
+}
+
+/** Handles commands one at a time, in order. */
+function listen(): void {
+  let partialLine = ''
+  let queue = Promise.resolve()
+  process.stdin.setEncoding('utf8')
+  process.stdin.on('data', (chunk: string) => {
+    // A Go program is a multi-megabyte line, so scan only the new chunk.
+    const lines = chunk.split('\n')
+    lines[0] = partialLine + lines[0]
+    partialLine = lines.pop() ?? ''
+    for (const line of lines)
+      queue = queue.then(() => handleCommand(JSON.parse(line) as RunnerCommand)).catch(exitWithError)
+  })
+  process.stdin.on('end', () => queue.then(() => process.exit(0)))
+}
+
+function exitWithError(error: unknown): void {
+  sendToParent({
+    kind: 'internal-error',
+    detail: error instanceof Error ? `${error.stack}` : 'an error escaped from the program',
+  })
+  process.exit(70)
+}
+
+process.on('uncaughtException', exitWithError)
+process.on('unhandledRejection', (reason, promise) => {
+  // A rejected host promise is a bug in the runner, not in the program.
+  if (program === undefined || Object.getPrototypeOf(promise) === Promise.prototype) exitWithError(reason)
+  else rejection ??= program.describeRejection(promise, reason)
+})
+freezeBuiltIns()
+listen()
+sendToParent({ kind: 'ready' })
+realms.warm()

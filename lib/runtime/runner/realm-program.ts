@@ -1,0 +1,254 @@
+import { promiseHooks, setFlagsFromString } from 'node:v8'
+import vm from 'node:vm'
+import nodeJsSource from 'virtual:node-js'
+import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
+import {
+  type NodeHost,
+  type NodeProgram,
+  type ProgramInstance,
+  RunAborted,
+} from '../../simulator/cluster/program.ts'
+import type { Recorder } from '../../simulator/cluster/recorder.ts'
+import { Simulation } from '../../simulator/cluster/simulate.ts'
+import { defaultJsonFactory } from '../../simulator/protocol/json-copy.ts'
+import type { RunEnd } from '../../simulator/trace/event.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import { decodeGoProgram, isGoProgram } from '../program/go-code.ts'
+import { compileScript, isStdioProgram, type ScriptOptions } from '../program/script.ts'
+import { programScriptName, realmScriptName } from '../program/script-names.ts'
+import type {
+  Environment,
+  HostBridge,
+  NodeJsHost,
+  NodeJsModule,
+  ProgramFactory as Script,
+} from '../realm/bridge.ts'
+import { selectGoEnvironment } from '../realm/go-environment.ts'
+import type { UnhandledRejection } from '../sandbox/ipc.ts'
+import { CodeRecorder } from './code-recorder.ts'
+import type { PooledRealm, RealmPool } from './realm-pool.ts'
+import { maxErrorLength, truncateStack, truncateText } from './truncate.ts'
+
+type Factories = [program: Script, nodeJs?: (host: NodeJsHost) => NodeJsModule]
+
+/** A sentinel that unwinds the program after its run ends. It's a string because host errors can't enter a realm. */
+const runAbortedCode = 'ERR_RUN_ABORTED'
+
+const { Module } = (globalThis as unknown as { WebAssembly: { Module: new (code: Buffer) => object } })
+  .WebAssembly
+const programFrame = new RegExp(`${programScriptName}:\\d{1,9}:\\d{1,9}`)
+const emptyScript = new vm.Script('')
+const nodeJs = new vm.Script(`(function (__host) { ${nodeJsSource}\nreturn __nodeJs })`, {
+  filename: realmScriptName,
+})
+
+/**
+ * A learner's program, evaluated once per node incarnation so that nodes don't share module state. Incarnations share
+ * a realm, because V8 optimizes code per realm, unless the program modifies `globalThis` or a built-in.
+ */
+export class RealmProgram implements NodeProgram {
+  /** The program, followed by the Node.js shim if it needs one. */
+  readonly #scripts: vm.Script[]
+  /** Go programs only. */
+  readonly #wasmModule: object | undefined
+  readonly #env: Environment
+  readonly #pool: RealmPool
+  readonly #inUse: { node: string; realm: PooledRealm }[] = []
+  #isShared = true
+  /** Weak, so that discarded realms can be garbage collected. */
+  readonly #factories = new WeakMap<PooledRealm, Factories>()
+  /** Microtask draining is skipped until the program creates its first promise. */
+  #usesPromises = false
+  /** Stack traces are expensive, and only needed for a run that throws. */
+  skipStackTraces = true
+  readonly #isInstrumented: boolean
+  /** The current run's recorder, if the program is instrumented. */
+  #codeRecorder: CodeRecorder | undefined
+  #simulation: Simulation | undefined
+
+  constructor(
+    code: string,
+    pool: RealmPool,
+    { env = {}, ...scriptOptions }: ScriptOptions & { env?: Environment } = {},
+  ) {
+    this.#isInstrumented = scriptOptions.isInstrumented === true
+    const readsInput = isStdioProgram(code)
+    this.#scripts = [compileScript(code, scriptOptions), ...(readsInput ? [nodeJs] : [])]
+    const wasm = isGoProgram(code) ? decodeGoProgram(code).wasm : undefined
+    this.#wasmModule = wasm && compileWasmModule(wasm)
+    this.#env = wasm ? selectGoEnvironment(wasm, env) : env
+    this.#pool = pool
+  }
+
+  run(plan: Plan, recorder: Recorder): RunEnd {
+    if (this.#isInstrumented) this.#codeRecorder = new CodeRecorder(recorder, this.#scripts.length > 1)
+    const simulation = new Simulation(plan, this, this.#codeRecorder ?? recorder)
+    this.#simulation = simulation
+    return this.withPromiseTracking(() => simulation.run())
+  }
+
+  /** Continues the last run, which must have finished and not been released. */
+  extend(extension: PlanExtension): RunEnd {
+    return this.withPromiseTracking(() => (this.#simulation as Simulation).extend(extension))
+  }
+
+  /** Runs `call` and records whether it creates a promise. */
+  withPromiseTracking<Result>(call: () => Result): Result {
+    if (this.#usesPromises) return call()
+    const stopListening = promiseHooks.onInit(() => {
+      this.#usesPromises = true
+      stopListening()
+    }) as () => void
+    const result = call()
+    stopListening()
+    return result
+  }
+
+  get isShared(): boolean {
+    return this.#isShared
+  }
+
+  /** If true, nodes could have shared state through the realm during the last run. */
+  get hasModifiedRealm(): boolean {
+    return this.#inUse.some(({ realm }) => !this.#pool.isPristine(realm))
+  }
+
+  /** Gives each future incarnation its own realm. */
+  isolateRealms(): void {
+    this.#isShared = false
+    this.#inUse.length = 0
+  }
+
+  /** Loads the script into `count` realms ahead of a run, without running any of the learner's code. */
+  preload(count: number): void {
+    const realms = Array.from({ length: count }, () => this.#pool.acquire())
+    for (const realm of realms) this.#getFactories(realm)
+    this.#pool.release(realms)
+  }
+
+  describeRejection(promise: object, reason: unknown): UnhandledRejection | undefined {
+    const owner = this.#inUse.find(({ realm }) => realm.ownsPromise(promise))
+    const description = (owner ?? this.#inUse[0])?.realm.describeRejection(reason)
+    if (description?.error.endsWith(runAbortedCode)) return undefined
+    return (
+      description && {
+        node: owner?.node ?? '',
+        error: truncateText(description.error, maxErrorLength),
+        stack: truncateStack(description.stack),
+      }
+    )
+  }
+
+  /** Call after each run. Realms aren't `reusable` after an aborted step, which may have left microtasks queued. */
+  release({ reusable }: { reusable: boolean }): void {
+    this.#simulation = undefined
+    const realms = this.#inUse.map(({ realm }) => realm)
+    this.#inUse.length = 0
+    if (reusable) this.#pool.release(realms.filter((realm) => this.#isShared || this.#pool.isPristine(realm)))
+  }
+
+  /** Call when one incarnation ends while the run continues. */
+  releaseNode(node: string): void {
+    if (this.#isShared) return
+    const [ended] = this.#inUse.splice(
+      this.#inUse.findIndex((entry) => entry.node === node),
+      1,
+    )
+    if (ended !== undefined && this.#pool.isPristine(ended.realm)) this.#pool.release([ended.realm])
+  }
+
+  create(host: NodeHost): ProgramInstance {
+    const realm = this.#acquireRealm(host.id)
+    const instance = realm.boot(createBridge(host, realm, this.#env, this.skipStackTraces))
+    return {
+      start: () => {
+        const [program, shim] = this.#getFactories(realm)
+        const probe = this.#codeRecorder?.attach(host.id, realm.context)
+        return instance.start(probe ? (program(probe) as Script) : program, shim, this.#wasmModule)
+      },
+      receive: instance.receive,
+      fireTimer: instance.fireTimer,
+      query: instance.query,
+      captureStack: instance.captureStack,
+      drainMicrotasks: () => {
+        if (this.#usesPromises) emptyScript.runInContext(realm.context)
+        this.#codeRecorder?.endStep()
+      },
+    }
+  }
+
+  #acquireRealm(node: string): PooledRealm {
+    const [shared] = this.#inUse
+    if (this.#isShared && shared !== undefined) return shared.realm
+    const realm = this.#pool.acquire()
+    this.#inUse.push({ node, realm })
+    return realm
+  }
+
+  /** Cached, so that V8's optimizations carry over between runs. */
+  #getFactories(realm: PooledRealm): Factories {
+    const existing = this.#factories.get(realm)
+    if (existing !== undefined) return existing
+    // Frozen, because a stack trace's call sites can reveal a factory, and all the realm's nodes share it.
+    const factories = this.#scripts.map((script) =>
+      Object.freeze(script.runInContext(realm.context)),
+    ) as Factories
+    this.#factories.set(realm, factories)
+    return factories
+  }
+}
+
+/** Removes the module's prototype, which would expose host objects to the program. */
+function compileWasmModule(wasm: Buffer): object {
+  // Delay optimization: most runs end before it pays off.
+  setFlagsFromString('--wasm-tiering-budget=10000000')
+  return Object.setPrototypeOf(new Module(wasm), null)
+}
+
+function createBridge(
+  host: NodeHost,
+  realm: PooledRealm,
+  env: Environment,
+  skipStackTraces: boolean,
+): HostBridge {
+  return {
+    skipStackTraces,
+    id: host.id,
+    nodeIds: host.nodeIds,
+    incarnation: host.incarnation,
+    env,
+    maxMessageBytes: host.maxMessageBytes,
+    jsonFactory: defaultJsonFactory,
+    send: (dest, body, size, msgId, inReplyTo) =>
+      catchHostError(() => host.send(dest, body, size, msgId, inReplyTo)),
+    reportOversizedMessage: () => catchHostError(host.reportOversizedMessage),
+    setTimer: (timer, ms) => catchHostError(() => host.setTimer(timer, ms)),
+    clearTimer: host.clearTimer,
+    now: host.now,
+    uptime: host.uptime,
+    random: host.random,
+    log: (text, stack) =>
+      catchHostError(() => host.log(text, stack && (programFrame.exec(stack)?.[0] ?? ''))),
+    keepsLogs: host.keepsLogs,
+    loadLibrary: realm.loadLibrary,
+    fail: (during, error, stack) =>
+      host.fail({
+        during: truncateText(during, maxErrorLength),
+        error: truncateText(error, maxErrorLength),
+        stack: truncateStack(stack),
+      }),
+    dropMessage: host.dropMessage,
+  }
+}
+
+/** Converts a host error to a string for the realm to throw. The program's own errors pass through. */
+function catchHostError(action: () => void): string | undefined {
+  try {
+    action()
+    return undefined
+  } catch (error) {
+    if (error instanceof RunAborted) return runAbortedCode
+    if (error instanceof Error) return error.message
+    throw error
+  }
+}

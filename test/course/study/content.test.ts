@@ -1,0 +1,123 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { commands } from '../../../lib/cli/commands.ts'
+import { optionSpecs } from '../../../lib/cli/options.ts'
+import { loadConcepts } from '../../../lib/course/study/concepts.ts'
+import { findConcept } from '../../../lib/course/study/find-concept.ts'
+import { findFeaturedQuestion, loadInterviewQuestions } from '../../../lib/course/study/interview.ts'
+import { loadKeyMistakes } from '../../../lib/course/study/key-mistakes.ts'
+import { loadPrerequisites } from '../../../lib/course/study/prerequisites.ts'
+import { loadReadingList } from '../../../lib/course/study/reading.ts'
+import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../../lib/course/track/root.ts'
+import { loadKnownMistakes } from '../../../lib/grading/grader/known-mistakes.ts'
+import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
+
+const root = findPackageRoot()
+const track = loadTrack(root)
+const questions = loadInterviewQuestions(root, track)
+const collapseWhitespace = (text: string) => text.split(/\s+/).join(' ')
+const readStudyText = (name: string) =>
+  collapseWhitespace(readFileSync(join(root, 'exercises', 'study', name), 'utf8'))
+
+describe('the interview', () => {
+  it('asks at least 24 questions, at least five about each part of the track', () => {
+    expect(questions.length).toBeGreaterThanOrEqual(24)
+    const countQuestions = (part: number) =>
+      questions.filter(({ tasks }) => tasks.some((task) => task.startsWith(`${part}.`))).length
+    const parts = new Set(track.tasks.map(({ subtrack }) => subtrack.number))
+    for (const number of parts) expect(countQuestions(number)).toBeGreaterThanOrEqual(5)
+  })
+
+  it.each(allTasks(track))('has a question about $number that fits two lines of its debrief', (task) => {
+    const featured = findFeaturedQuestion(questions, task)
+    expect(featured?.tasks[0]).toBe(task.number)
+    expect(featured?.question.length).toBeLessThanOrEqual(138)
+  })
+
+  it.each([
+    ['2.1', 'forwards a value once'],
+    ['2.2', 'fanout of 15'],
+    ['2.3', 'push, pull'],
+    ['4.4', 'last-writer-wins lose'],
+  ])('features the idea of %s: %s', (number, idea) => {
+    expect(findFeaturedQuestion(questions, { number })?.question).toContain(idea)
+  })
+
+  it('refers only to concepts in the glossary', () => {
+    const concepts = loadConcepts(root, track)
+    const mentioned = new Set(questions.flatMap(({ concepts }) => concepts))
+    expect([...mentioned].filter((name) => findConcept(concepts, name).kind !== 'found')).toEqual([])
+  })
+})
+
+describe('the glossary and reading list', () => {
+  it('have at least 58 and 4 entries', () => {
+    expect(loadConcepts(root, track).length).toBeGreaterThanOrEqual(58)
+    expect(loadReadingList(root, track).length).toBeGreaterThanOrEqual(4)
+  })
+})
+
+it('every mistake has one definition and one example', async () => {
+  const tasks = allTasks(track)
+  const catalog = await loadKnownMistakes(root, tasks, [])
+  expect(catalog.length).toBeLessThanOrEqual(130)
+  expect(catalog.filter(({ program }) => !existsSync(program))).toEqual([])
+  for (const task of tasks)
+    for (const { slug, title, cause, fix } of (await loadGrader(root, task)).mistakes)
+      expect(catalog.filter((known) => known.slug === slug)).toMatchObject([{ title, cause, fix }])
+})
+
+describe('the key mistakes', () => {
+  it("are declared by their tasks' graders", async () => {
+    const keyMistakes = loadKeyMistakes(root, track)
+    const known = (await loadKnownMistakes(root, track.tasks, keyMistakes)).map(
+      ({ task, slug }) => `${task.number} ${slug}`,
+    )
+    const listed = keyMistakes.flatMap(({ slug, tasks }) => tasks.map((task) => `${task} ${slug}`))
+    expect(listed.filter((name) => !known.includes(name))).toEqual([])
+  })
+})
+
+describe('the prerequisites', () => {
+  const prerequisites = loadPrerequisites(root, track)
+  const getPrerequisites = (number: string) =>
+    prerequisites.filter(({ tasks }) => tasks.includes(number)).map(({ title }) => title)
+
+  it('are minimal for the first tasks', () => {
+    expect(getPrerequisites('0.1')).toEqual(['Reading TypeScript'])
+    expect(getPrerequisites('1.1')).toEqual(['Reading TypeScript', 'JSON requests and replies'])
+  })
+
+  it('suggest the warm-up as practice, and never a task that requires them', () => {
+    const taughtByWarmUp = prerequisites.filter(({ practice }) => practice.includes('0.1'))
+    expect(taughtByWarmUp.map(({ title }) => title)).toEqual(['JSON requests and replies'])
+    const circular = prerequisites.filter(({ tasks, practice }) =>
+      practice.some((task) => tasks.includes(task)),
+    )
+    expect(circular).toEqual([])
+  })
+
+  it("don't reveal the warm-up's solution", () => {
+    expect(readStudyText('prerequisites.md')).not.toContain('echo_ok')
+  })
+})
+
+describe('commands quoted in study files', () => {
+  const files = ['interview.md', 'mistakes.md', 'concepts.md', 'reading.md', 'prerequisites.md']
+
+  it.each(files)('exist and use valid flags in %s', (name) => {
+    const mentioned = [...readStudyText(name).matchAll(/`npx workbench ([^`]*)`/g)].map(
+      ([, line = '']) => line,
+    )
+    const invalid = mentioned.filter((line) => {
+      const command = commands.find(({ name }) => name === line.split(' ')[0])
+      const flags = line.match(/--[a-z]+/g) ?? []
+      const isSupported = (flag: string) =>
+        command?.options.some((option) => optionSpecs[option].flags.split(' ')[0] === flag)
+      return command === undefined || !flags.every(isSupported)
+    })
+    expect(invalid).toEqual([])
+  })
+})

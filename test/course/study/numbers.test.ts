@@ -1,0 +1,221 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { loadConcepts } from '../../../lib/course/study/concepts.ts'
+import { loadInterviewQuestions } from '../../../lib/course/study/interview.ts'
+import { loadKeyMistakes } from '../../../lib/course/study/key-mistakes.ts'
+import { loadTrack } from '../../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../../lib/course/track/root.ts'
+import { loadComparisons } from '../../../lib/demos/compare/load.ts'
+import { computeExpectedRounds } from '../../../lib/theory/exact/expected-rounds.ts'
+import { computeReachDistribution } from '../../../lib/theory/forward-once.ts'
+import { findSingleSenderFanout } from '../../../lib/theory/independent-fanout.ts'
+import { findMinFanout } from '../../../lib/theory/minimum-fanout.ts'
+
+const root = findPackageRoot()
+const track = loadTrack(root)
+const toPlainText = (text: string) =>
+  text
+    .replace(/\]\([^)]*\)/g, ']')
+    .replace(/`[^`]*`/g, '`')
+    .split(/\s+/)
+    .join(' ')
+
+/** Quotes from the study material. Each number is computed here or cited from a source. */
+type Claims = {
+  computed: string[]
+  cited: [sentence: string, source: RegExp][]
+}
+
+const solveOnce = (nodes: number, target = 0.99) =>
+  findMinFanout({ nodes, target, model: 'once', rounds: 'inf', loss: 0, crashed: 0 })
+const solveForever = (rounds: number) =>
+  findMinFanout({ nodes: 25, target: 0.99, model: 'forever', rounds, loss: 0, crashed: 0 })
+const formatPercent = (fraction: number, digits = 0) => `${(100 * fraction).toFixed(digits)}%`
+
+/** Returns the mean reach and the probability of full reach for forward-once gossip on 25 nodes. */
+function formatReach(fanout: number, excludesSource: boolean, digits: [number, number]): [string, string] {
+  const reach = computeReachDistribution({ nodes: 25, fanout, excludesSource })
+  const mean = reach.reduce((sum, p, nodes) => sum + p * nodes, 0)
+  return [formatPercent(mean / 25, digits[0]), formatPercent(reach[25] ?? 0, digits[1])]
+}
+
+const countFloodMessages = (nodes: number, links: number) => 2 * links - (nodes - 1)
+const countMeshLinks = (nodes: number) => (nodes * (nodes - 1)) / 2
+const detectionPeriods = Math.E / (Math.E - 1)
+const merkleHashes = 1 + 16 * 3 * (Math.log(1e6) / Math.log(16))
+
+function computeClaims(): string[] {
+  const [k25, k100, k1000, k10000] = [25, 100, 1000, 10_000].map((nodes) => solveOnce(nodes).minFanout)
+  const lowTarget = solveOnce(1000, 0.7)
+  const fiveRounds = solveForever(5)
+  const [fanout2, fanout3] = [formatReach(2, false, [1, 0]), formatReach(3, false, [1, 0])]
+  const [fanout2NoEcho, fanout3NoEcho] = [formatReach(2, true, [2, 2]), formatReach(3, true, [2, 2])]
+  const [push, pull, pushPull] = (['push', 'pull', 'push-pull'] as const).map((mode) =>
+    computeExpectedRounds(1000, mode).toFixed(2),
+  )
+  return [
+    // npx workbench grade 1.1, and npx workbench compare spreading
+    `With 25 nodes, flooding one value takes ${countFloodMessages(25, 24)} messages in a line, ${countFloodMessages(25, 40)} in a 5×5 grid and ${countFloodMessages(25, countMeshLinks(25))} in a full mesh`,
+    `which is ${countFloodMessages(25, countMeshLinks(25)) / 24} times as many in a full mesh of 25 nodes (${countFloodMessages(25, countMeshLinks(25))} versus 24)`,
+    `one request becomes ${3 ** 3} calls`,
+    // npx workbench fanout --nodes … --model once --rounds inf --target 0.99
+    `gives a fanout of ${k25}. The result is ${k100} for 100 nodes, ${k1000} for 1,000 nodes and ${k10000} for 10,000 nodes`,
+    `with a fanout of 8 instead of ${k1000}, only ${formatPercent(lowTarget.deliveryAt(8).reach.pAll)} of runs reach all 1,000 nodes`,
+    `For c = ${(-Math.log(-Math.log(0.99))).toFixed(1)}, this probability is 0.99`,
+    `raises the fanout by only ln 10 ≈ ${Math.LN10.toFixed(1)}`,
+    // The same command with --loss 0.1
+    `Each sender reaches ${1 - 0.1}·K`,
+    // npx workbench fanout --nodes 25 --target 0.99 --rounds 5 (or --rounds 7)
+    `K = ${fiveRounds.minFanout} informs all 25 nodes in 5 rounds with probability ${fiveRounds.deliveryAt(3).reach.pAll.toFixed(4)}`,
+    `the formula's answer of ${findSingleSenderFanout({ nodes: 25, rounds: 5 }, 0.99)} for comparison`,
+    `Missing at least one of the ${25 - 1} peers is up to ${25 - 1} times`,
+    `Periodic rounds with K = ${solveForever(7).minFanout} inform all 25 nodes within 7 rounds with probability ${solveForever(7).deliveryAt(2).reach.pAll.toFixed(3)}`,
+    // npx workbench fanout --nodes 25 --target 0.01 --rounds inf --model once
+    `With 25 nodes, a value reaches ${fanout2[0]} of them on average, but reaches all of them in only ${fanout2[1]} of runs`,
+    `With three peers, the numbers are ${fanout3[0]} and ${fanout3[1]}`,
+    // The grader for 2.1 checks 2,000 broadcasts against these values.
+    `as in task 2.1, the numbers are ${fanout2NoEcho[0]} and ${fanout2NoEcho[1]} with two peers. With three, they are ${fanout3NoEcho[0]} and ${fanout3NoEcho[1]}`,
+    // npx workbench simulate --nodes 1000 --fanout 1 --model push, pull and push-pull
+    `informing 1,000 nodes takes ${push} rounds with push, ${pull} with pull and ${pushPull} with both`,
+    `For a million leaves, d = 3 and b = 16, that's about ${Math.round(merkleHashes / 10) * 10} hashes`,
+    `e/(e − 1) ≈ ${detectionPeriods.toFixed(2)} periods`,
+    `With a 1 s period, about ${Math.floor(10 - detectionPeriods)} s`,
+    `which is ${4 * Math.log10(1000)} s for 1,000 nodes`,
+    `reached after 8 · ln 10 ≈ ${(8 * Math.LN10).toFixed(1)} mean intervals`,
+    `About ${Math.round(8 * Math.LN10)} s, by the formula above`,
+    `φ = 8 would mean one false alarm in 10⁸ heartbeats`,
+    `A binary tree of 100 nodes is ${spellNumber(Math.floor(Math.log2(100)))} edges deep`,
+  ]
+}
+
+const claims: Claims = {
+  computed: computeClaims(),
+  cited: [
+    ['changed from 0 to 5 in version 4.0', /KIP-1030/],
+    ['Through version 5.0, gossip carried tokens and the schema version. Since 6.0', /CEP-21/],
+    ['Gossip Glomers challenges run 25 nodes at 100 operations per second, with 100 ms per hop', /Glomers/],
+    [
+      'Challenge 3d allows 30 messages per operation, a median latency of 400 ms and a maximum latency of 600 ms',
+      /challenge 3d/,
+    ],
+    ['20 messages, 1 s and 2 s in challenge 3e', /challenge 3e/],
+    ['gossips to 3 peers every 200 ms', /Consul: gossip parameters/],
+    ['Since version 6.0, the sender may also contact a cluster metadata node as a fourth peer', /Gossiper/],
+    ['memberlist waits at least 4·log₁₀ n periods', /memberlist/],
+    ['never more than 2n − 1 periods apart', /SWIM/],
+    ['the default threshold of 8', /FailureDetector/],
+    ['version 2.2 recommends 10 or 12 on Amazon EC2', /DataStax: failure detection/],
+    ['about 6 links per node by default', /gossipsub/],
+    ["Kingsbury's 2013 tests, Riak with last-write-wins lost 30–70% of writes", /Kingsbury/],
+    ['Riak has supported dotted version vectors since version 2.0', /Riak: causal context/],
+  ],
+}
+
+/** Digits that need no verification: names, formulas, versions and the premises of questions. */
+const ignoredPatterns = [
+  /\btasks? \d\.\d(, \d\.\d)*/g,
+  /\bpart 4\b/g,
+  /\bACK2\b/g,
+  /\bn[1-9]\b/g,
+  /\bp99\b/g,
+  /\bHTTP\/(?:1\.1|2)(?!\d)/g,
+  /\{s:\d\}/g,
+  /2P-Set/g,
+  /2E − \(n − 1\)/g,
+  /\bn − 1\b/g,
+  /\(1 − K\/\(N−1\)\)\^[NR]/g,
+  /\blibp2p\b/g,
+  /1 \+ b·d·log_b L/g,
+  /ln 10\b/g,
+  /\bfanout of 2 sometimes reaches\b/g,
+  /\bfanout of 1 or 2 is enough\b/g,
+  /\bin round [12]\b/g,
+  /from 25 to 1,000 nodes/g,
+  /1 from "1", and \[1,2\] from \[12\]/g,
+  /"All 25"/g,
+  /95th percentile/g,
+]
+
+describe('numbers in interview answers', () => {
+  const questions = loadInterviewQuestions(root, track).map(
+    ({ answer, weakAnswerMisses, followUp, sources }) => ({
+      text: toPlainText(`${answer} ${weakAnswerMisses} ${followUp}`),
+      sources,
+    }),
+  )
+  const findQuestions = (sentence: string) => questions.filter(({ text }) => text.includes(sentence))
+
+  it.each(claims.computed)('match the computed value: %s', (sentence) => {
+    expect(findQuestions(sentence)).not.toEqual([])
+  })
+
+  it.each(claims.cited)('cite a source: %s', (sentence, source) => {
+    const hasSource = findQuestions(sentence).map(({ sources }) =>
+      sources.some(({ text }) => source.test(text)),
+    )
+    expect(hasSource).toEqual([true])
+  })
+
+  it('are all verified by this file', () => {
+    const known = [...claims.computed, ...claims.cited.map(([sentence]) => sentence)]
+    const texts = questions.map(({ text }) => text)
+    expect(findUnverified(texts, known), failureHint).toEqual([])
+  })
+})
+
+describe('numbers in the glossary and key mistakes', () => {
+  const known = [
+    // The entries cite sources for these.
+    'every 200 ms on a local network',
+    'In July 2008, Amazon S3',
+    'Bailis and Kingsbury, 2014',
+    // These follow from the definitions.
+    'If nodes resend in every round, a fanout of 1 is enough',
+    'm / (n − 1) − 1, for m payload messages and n nodes. For a tree, the result is zero',
+    'such as 1 and "1"',
+  ]
+  const texts = [
+    ...loadConcepts(root, track).map(({ text }) => toPlainText(text)),
+    ...loadKeyMistakes(root, track).map(({ whyItMatters }) => toPlainText(whyItMatters)),
+  ]
+
+  it.each(known)('still include: %s', (sentence) => {
+    expect(texts.filter((text) => text.includes(sentence))).not.toEqual([])
+  })
+
+  it('are all listed in this file', () => {
+    expect(findUnverified(texts, known), failureHint).toEqual([])
+  })
+})
+
+describe("numbers in a compared program's description appear in its source", async () => {
+  const contenders = (await loadComparisons(root)).flatMap(({ contenders }) => contenders)
+
+  it.each(contenders.map(({ name, description, program }) => [name, description, program]))(
+    '%s: %s',
+    (_, description, program) => {
+      const source = readFileSync(join(root, program), 'utf8')
+      const digits = description.replace('5×5 grid', '').match(/\bn?\d+\b/g) ?? []
+      expect(digits.filter((digit) => !source.includes(digit))).toEqual([])
+    },
+  )
+})
+
+const failureHint = 'Unverified number. Compute it or cite its source in test/course/study/numbers.test.ts'
+
+/** Returns an excerpt around the first unverified digit in each text. */
+function findUnverified(texts: string[], known: readonly string[]): string[] {
+  return texts.flatMap((text) => stripVerified(text, known).match(/.{0,50}\d.{0,50}/)?.[0] ?? [])
+}
+
+function stripVerified(text: string, sentences: readonly string[]): string {
+  const stripped = [...sentences]
+    .sort((a, b) => b.length - a.length)
+    .reduce((rest, sentence) => rest.replaceAll(sentence, ' '), text)
+  return ignoredPatterns.reduce((rest, pattern) => rest.replace(pattern, ' '), stripped)
+}
+
+function spellNumber(number: number): string {
+  return ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'][number] ?? String(number)
+}
