@@ -1,8 +1,31 @@
+import { readdirSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import path from 'node:path'
-import { defineConfig } from 'vitest/config'
+import { defaultExclude, defineConfig } from 'vitest/config'
 import { root, virtualSources } from './bin/build/modules.mjs'
 import { v8Flags } from './test/support/v8-flags.ts'
+
+/** `npm run test:slow` runs the files whose paths match, and `npm test` runs all others. Add a file that takes over 5 s. */
+const slowTests = [
+  // Sweeps over many programs, screens or sessions.
+  /\/(regressions|lessons|mutated-programs|saved-sessions|any-screen|keymap)\.test/,
+  /\/(challenges\/|viewer\/selection|run\/layout)/,
+  // Programs that attack the sandbox or run into its limits.
+  /attacks|isolation\.test|realm-boundary|live-run|message-storm|untrusted-output|test-limits/,
+  // Real terminals, browsers, shells, debuggers and Go.
+  /\/e2e\/|terminal\.test|accessibility|-page\.test|completion|inspect\.test|\bgo\.test|other-languages/,
+  // Installs, builds, whole classes and long searches.
+  /tarball|launcher|dev-new|cli\/.*(\bclass\b|packages|explore|fuzz)/,
+]
+
+/** bin/test.mjs sets TEST_SUITE. Without it, vitest finds every test. */
+function listOtherSuite(suite = process.env.TEST_SUITE): string[] {
+  if (suite !== 'fast' && suite !== 'slow') return []
+  return readdirSync(path.join(root, 'test'), { recursive: true, encoding: 'utf8' })
+    .map((file) => `test/${file.replaceAll(path.sep, '/')}`)
+    .filter((file) => /\.test\.tsx?$/.test(file))
+    .filter((file) => slowTests.some((pattern) => pattern.test(file)) !== (suite === 'slow'))
+}
 
 /** These tests measure their own process's peak memory and count its children, so they can't share it. */
 const isolatedTests = ['test/runtime/sandbox/attacks.test.ts']
@@ -23,6 +46,7 @@ export default defineConfig({
     },
   ],
   test: {
+    exclude: [...defaultExclude, ...listOtherSuite()],
     // The default leaves one core idle, but many of these tests mostly wait for child processes.
     maxWorkers: Math.max(2, availableParallelism()),
     // Some tests install and run the whole package, possibly on slow machines.

@@ -1,64 +1,77 @@
 #!/usr/bin/env node
 // @ts-check
-// `npm test`: runs every check in the repository and prints the totals. `--no-build` uses the existing dist/.
+// Runs the checks and prints the totals. Usage: node bin/test.mjs <fast|slow|all> [--no-build]
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { setPriority, tmpdir } from 'node:os'
 import path from 'node:path'
+import { text } from 'node:stream/consumers'
+import { parseArgs } from 'node:util'
 import { resolvePackageBin, root } from './build/modules.mjs'
+import { clearProgress } from './test-progress.mjs'
 
 /** @typedef {{ passed: number, failed: number, skipped: number }} Tally */
 
-/** @typedef {{ title: string, run: () => Promise<Tally> }} Step */
+/** @typedef {{ title: string, suite?: 'fast' | 'slow', run: () => Promise<Tally> }} Step */
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { 'no-build': { type: 'boolean' } },
+})
+const [suite = ''] = positionals
+if (positionals.length !== 1 || !['fast', 'slow', 'all'].includes(suite)) {
+  console.error(
+    'Expected one suite: fast, slow or all. To run some test files, use `npx vitest run <filter>`.',
+  )
+  process.exit(2)
+}
 
 /**
- * Groups run in sequence. Steps within a group run in parallel, since no single step uses every core.
+ * Groups run in sequence. Steps within a group run in parallel, since no single step uses every core. A step without a
+ * `suite` is part of both.
  * @type {Step[][]}
  */
 const groups = [
   [
     {
       title: 'format and lint',
+      suite: 'fast',
       run: () => runCommand(resolvePackageBin('@biomejs/biome', 'biome'), 'check', '--error-on-warnings'),
     },
-    { title: 'types', run: () => runCommand(resolvePackageBin('typescript', 'tsc'), '-p', '.') },
-    { title: 'dead code', run: () => runCommand(resolvePackageBin('knip'), '--no-progress') },
+    {
+      title: 'types',
+      suite: 'fast',
+      run: () => runCommand(resolvePackageBin('typescript', 'tsc'), '-p', '.'),
+    },
+    { title: 'dead code', suite: 'fast', run: () => runCommand(resolvePackageBin('knip'), '--no-progress') },
+    ...(values['no-build'] ? [] : [{ title: 'build', run: () => runCommand('bin/build.mjs') }]),
   ],
-  ...(process.argv.includes('--no-build')
-    ? []
-    : [[{ title: 'build', run: () => runCommand('bin/build.mjs') }]]),
   [
-    { title: 'package', run: () => runCommand(resolvePackageBin('publint'), '--strict') },
     { title: 'tests', run: runTests },
-    { title: 'exercises', run: checkExercises },
+    { title: 'package', suite: 'slow', run: () => runCommand(resolvePackageBin('publint'), '--strict') },
+    { title: 'example programs', suite: 'slow', run: checkExercises },
   ],
 ]
 
 /** @returns {Promise<Tally>} */
 async function runCommand(/** @type {string[]} */ ...argv) {
-  const { status, output } = await spawnNode(argv, 'pipe')
-  process.stdout.write(output)
+  const { status, stdout, stderr } = await waitForOutput(spawnNode(argv))
+  if (status !== 0) process.stdout.write(stdout + stderr)
   return toTally(status === 0)
 }
 
-/**
- * @param {string[]} argv
- * @param {'pipe' | 'inherit'} stderr 'pipe' captures it as part of the output
- * @returns {Promise<{ status: number | null, output: string }>}
- */
-function spawnNode(argv, stderr) {
-  const child = spawn(process.execPath, argv, { cwd: root, stdio: ['ignore', 'pipe', stderr] })
-  // Run `dev check` at low priority so that it doesn't starve the tests.
-  if (argv.includes('check') && argv.includes('dev') && child.pid !== undefined) setPriority(child.pid, 10)
-  let output = ''
-  for (const stream of [child.stdout, child.stderr])
-    stream?.setEncoding('utf8').on('data', (text) => {
-      output += text
-    })
-  return new Promise((resolve, reject) => {
-    child.once('error', reject).once('close', (status) => resolve({ status, output }))
-  })
+function spawnNode(/** @type {string[]} */ argv) {
+  return spawn(process.execPath, argv, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] })
+}
+
+async function waitForOutput(/** @type {ReturnType<typeof spawnNode>} */ child) {
+  const [stdout, stderr, [status]] = await Promise.all([
+    text(child.stdout),
+    text(child.stderr),
+    once(child, 'close'),
+  ])
+  return { status, stdout, stderr }
 }
 
 /** @returns {Promise<Tally>} */
@@ -66,9 +79,11 @@ async function runTests() {
   const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-tests-'))
   try {
     const results = path.join(folder, 'results.json')
-    const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${results}`]
-    const run = spawn(process.execPath, [resolvePackageBin('vitest'), 'run', ...reporters], {
+    const reporters = ['minimal', 'json', './bin/test-progress.mjs'].map((name) => `--reporter=${name}`)
+    const argv = [resolvePackageBin('vitest'), 'run', ...reporters, `--outputFile.json=${results}`]
+    const run = spawn(process.execPath, argv, {
       cwd: root,
+      env: { ...process.env, TEST_SUITE: suite },
       stdio: ['ignore', 'inherit', 'inherit'],
     })
     const [status] = await once(run, 'close')
@@ -94,9 +109,12 @@ async function runTests() {
  * @returns {Promise<Tally>}
  */
 async function checkExercises() {
-  const argv = ['dist/workbench.js', 'dev', 'check', '--seeds', '1', '--json']
-  const { status, output } = await spawnNode(argv, 'inherit')
-  const { tasks, stubs, solutions, variants, mistakes, confusion } = JSON.parse(output)
+  const child = spawnNode(['dist/workbench.js', 'dev', 'check', '--seeds', '1', '--json'])
+  // At a low priority, it doesn't starve the tests.
+  if (child.pid !== undefined) setPriority(child.pid, 10)
+  const { status, stdout, stderr } = await waitForOutput(child)
+  if (status !== 0) process.stdout.write(stderr.replace(/^Graded .*\n/gm, ''))
+  const { tasks, stubs, solutions, variants, mistakes, confusion } = JSON.parse(stdout)
   const entries = [...tasks, ...stubs, ...solutions, ...variants, ...mistakes, ...confusion]
   const failures = entries.filter((entry) => {
     const results = Object.values(entry).filter((value) => typeof value === 'boolean')
@@ -136,17 +154,20 @@ function add(/** @type {Tally} */ total, /** @type {Tally} */ { passed, failed, 
 }
 
 const total = { passed: 0, failed: 0, skipped: 0 }
-for (const group of groups) {
-  console.log(`\n== ${group.map(({ title }) => title).join(', ')}`)
+for (const steps of groups) {
+  const group = steps.filter((step) => suite === 'all' || (step.suite ?? suite) === suite)
+  if (group.length > 0) console.log(`\n== ${group.map(({ title }) => title).join(', ')}`)
   await Promise.all(
     group.map(async ({ title, run }) => {
       const outcome = await runStep(run)
+      clearProgress()
       console.log(outcome.failed === 0 ? `ok: ${title}` : `FAILED: ${title}`)
       add(total, outcome)
     }),
   )
 }
 if (total.skipped > 0) console.log(`\nSkipped: ${total.skipped}`)
+if (suite === 'fast') console.log('`npm run test:slow` runs the slow tests.')
 // Scripts parse this line, so it must come last and keep its format.
 console.log(`\n${total.passed} passed, ${total.failed} failed`)
 process.exitCode = total.failed === 0 ? 0 : 1

@@ -29,6 +29,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+      - run: npm run test:slow
 
   # The test suite has never run on these platforms, and these commands have only run under Wine.
   # Remove continue-on-error once the job has passed. See "Platforms" in docs/commands.md.

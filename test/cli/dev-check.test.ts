@@ -2,10 +2,10 @@ import { expect, it } from 'vitest'
 import { runWorkbench } from './in-process.ts'
 
 it('dev check verifies a task, prints the documented JSON and reports progress on stderr', async () => {
-  const { code, stdout, stderr } = await runWorkbench('dev check --task 1.1 --seeds 1 --json')
+  const { code, stdout, stderr } = await runWorkbench('dev check --task 0.1 --seeds 1 --json')
   expect(code).toBe(0)
-  expect(stderr).toContain('1.1 stub')
-  const task = '1.1'
+  expect(stderr).toContain('0.1 stub')
+  const task = '0.1'
   const report = JSON.parse(stdout)
   expect(report).toMatchObject({
     tasks: [{ task, complete: true }],

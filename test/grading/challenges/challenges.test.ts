@@ -93,14 +93,8 @@ describe('a node that accepts only integers', () => {
   })
 
   it('gets integers from the fuzzer', async () => {
-    const { failure } = await fuzz(
-      await createOptions(
-        '2.5',
-        `
-      on.gossip_stats = (body, reply) => reply()`,
-      ),
-      { runs: 1 },
-    )
+    const options = await createOptions('2.5', 'on.gossip_stats = (body, reply) => reply()')
+    const { failure } = await fuzz({ ...options, shrinkSignal: AbortSignal.abort() }, { runs: 1 })
     expect(failure?.report.verdict).toBe('violated')
   })
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { attacksByVerdict, inHandler } from './attacks.ts'
-import { SandboxHarness, setUpHarness } from './harness.ts'
+import { attacksByVerdict } from './attacks.ts'
+import { setUpHarness } from './harness.ts'
 
 const harness = await setUpHarness()
 
@@ -23,13 +23,14 @@ describe('after the attacks', () => {
     expect(process.resourceUsage().maxRSS / 1024).toBeLessThan(300)
   })
 
-  it('no runner is left when the sandbox is closed', async () => {
-    const other = await SandboxHarness.open()
-    await other.grade(inHandler('while (true) {}'))
-    other.close()
-    // Only the shared harness's runner remains.
-    if (process.platform === 'linux') await expect.poll(() => listLiveRunners(process.pid)).toHaveLength(1)
-  })
+  it.runIf(process.platform === 'linux')(
+    'one runner is left, and none once the sandbox is closed',
+    async () => {
+      await expect.poll(() => listLiveRunners(process.pid)).toHaveLength(1)
+      harness.sandbox.close()
+      await expect.poll(() => listLiveRunners(process.pid)).toEqual([])
+    },
+  )
 })
 
 function listLiveRunners(parent: number): string[] {
