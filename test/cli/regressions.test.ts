@@ -1,16 +1,14 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { requireTask } from '../../lib/course/track/resolve-task.ts'
-import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { gradeRuns } from '../../lib/grading/grade/grade.ts'
-import { loadGrader } from '../../lib/grading/grader/load-grader.ts'
 import { planRuns } from '../../lib/grading/grader/planned-runs.ts'
-import { setUpHarness } from '../runtime/sandbox/harness.ts'
+import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
+import { setUpHarness } from '../runtime/sandbox/harness.ts'
 import { gradeAsJson } from './in-process.ts'
-import { createDirWithWorkspace, createTempDir, track } from './workbench.ts'
+import { createDirWithWorkspace, createTempDir } from './workbench.ts'
 
 // Programs that were written from public bug reports, and that an earlier grader judged or explained wrongly.
 // They're stored as text, because learners' code doesn't have to pass our type checks.
@@ -28,13 +26,14 @@ const harness = await setUpHarness()
 
 /** Returns the verdict of the first graded run that doesn't pass. Later runs and shrinking can't turn it into a pass. */
 async function gradeUntilFailure(name: string) {
-  const task = requireTask(track, name.slice(0, 3), '.')
-  const grader = await loadGrader(findPackageRoot(), task)
-  const bundle = await harness.bundle(readFileSync(new URL(`regressions/${name}.txt`, import.meta.url), 'utf8'))
-  const options = { task, grader, file: bundle.file, seed: 1, sandbox: harness.sandbox, now: () => 0 }
-  const bundled = { kind: 'built', bundle } as const
-  for (const run of planRuns(grader, 1)) {
-    const { report } = await gradeRuns({ ...options, bundled }, [run], { shouldShrink: false, shouldCite: false })
+  const source = readFileSync(new URL(`regressions/${name}.txt`, import.meta.url), 'utf8')
+  const options = await harness.createGradeOptions(name.slice(0, 3), source)
+  const bundled = await bundleProgram(options.file)
+  for (const run of planRuns(options.grader, 1)) {
+    const { report } = await gradeRuns({ ...options, bundled }, [run], {
+      shouldShrink: false,
+      shouldCite: false,
+    })
     if (report.verdict !== 'passed') return report.verdict
   }
   return 'passed'

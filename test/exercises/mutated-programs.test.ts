@@ -5,7 +5,7 @@ import { defaultCaps } from '../../lib/simulator/trace/plan.ts'
 import { setUpMutants } from '../support/mutants.ts'
 import { buildScenarioPlan } from '../support/task-grading.ts'
 
-const loadTask = setUpMutants()
+const loadTask = await setUpMutants()
 
 type Mutation = [task: string, slug: string, file: string, from: string, to: string, runs: string]
 

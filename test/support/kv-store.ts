@@ -27,8 +27,6 @@ export type KvStoreStats = {
   writes: number
   sent: number
   rounds: number
-  received: number
-  replies: number
   firstSends: number
   lags: number[]
 }
@@ -37,15 +35,7 @@ export type KvStoreStats = {
 export function createKvStore(overrides: KvStoreOverrides = {}): ProgramMain {
   return (node: Node) => {
     const store = new Map<string, Entry>()
-    const stats: KvStoreStats = {
-      writes: 0,
-      sent: 0,
-      rounds: 0,
-      received: 0,
-      replies: 0,
-      firstSends: 0,
-      lags: [],
-    }
+    const stats: KvStoreStats = { writes: 0, sent: 0, rounds: 0, firstSends: 0, lags: [] }
     const wins =
       overrides.wins ??
       ((incoming, current) =>
@@ -79,8 +69,6 @@ export function createKvStore(overrides: KvStoreOverrides = {}): ProgramMain {
     node.on('tick', () => {})
     node.on('gossip', ({ entry }) => {
       if (merge(entry)) stats.lags.push(node.now() - entry.at)
-      stats.received++
-      if (overrides.acksGossip) stats.replies++
       return { type: 'gossip_ok' }
     })
     node.on('bench_read', ({ key }) => {
@@ -101,7 +89,7 @@ export function createKvStore(overrides: KvStoreOverrides = {}): ProgramMain {
   }
 }
 
-/** The client is a placeholder; `buildStorePlan` gives each request its own. */
+/** The client is a placeholder; `runKvStore` gives each request its own. */
 function buildRequest(at: number, node: string, body: PlannedOperation['body']): PlannedOperation {
   return { at, client: 'c', node, body }
 }
@@ -111,27 +99,23 @@ export const readKey = (at: number, node: string, key: string) =>
   buildRequest(at, node, { type: 'bench_read', key })
 export const reportRequest = (at: number, node: string) => buildRequest(at, node, { type: 'bench_report' })
 
-/** A plan for three nodes that observes every key used in `operations`. */
-export function buildStorePlan(operations: PlannedOperation[], overrides: Partial<Plan> = {}): Partial<Plan> {
-  const keys = [
-    ...new Set(operations.flatMap(({ body }) => (typeof body.key === 'string' ? [body.key] : []))),
-  ]
-  return {
-    nodes: ['n1', 'n2', 'n3'],
-    contract: {},
-    observe: { request: { type: 'bench_read' }, reply: 'bench_read_ok', field: 'value', keys },
-    operations: operations.map((operation, index) => ({ ...operation, client: `c${index + 1}` })),
-    until: 12_000,
-    ...overrides,
-  }
-}
-
+/** Runs three nodes and observes every key used in `operations`. */
 export function runKvStore(
   overrides: KvStoreOverrides,
   operations: PlannedOperation[],
   plan?: Partial<Plan>,
 ) {
-  return simulateProgram(createKvStore(overrides), buildStorePlan(operations, plan))
+  const keys = [
+    ...new Set(operations.flatMap(({ body }) => (typeof body.key === 'string' ? [body.key] : []))),
+  ]
+  return simulateProgram(createKvStore(overrides), {
+    nodes: ['n1', 'n2', 'n3'],
+    contract: {},
+    observe: { request: { type: 'bench_read' }, reply: 'bench_read_ok', field: 'value', keys },
+    operations: operations.map((operation, index) => ({ ...operation, client: `c${index + 1}` })),
+    until: 12_000,
+    ...plan,
+  })
 }
 
 export function isolateN3(from: number, to: number): Plan['faults'] {

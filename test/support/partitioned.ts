@@ -1,19 +1,13 @@
 import type { Run } from '../../lib/grading/checks/run.ts'
-import { partitionBetween } from '../../lib/grading/scenarios/partitions.ts'
+import { partition, partitionBetween } from '../../lib/grading/scenarios/partitions.ts'
 import type { Node, Timer } from '../../lib/simulator/node/api.ts'
 import type { Value } from '../../lib/simulator/protocol/message.ts'
-import type { Fault, Plan } from '../../lib/simulator/trace/plan.ts'
+import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import type { ProgramMain } from './in-process-program.ts'
 import { installBroadcastHandlers } from './programs.ts'
 import { broadcast, simulateProgram } from './run.ts'
 
-export const twoNodePartition: Fault = {
-  kind: 'partition',
-  name: 'halves',
-  from: 1000,
-  to: 6000,
-  links: partitionBetween(['n1'], ['n2']),
-}
+export const twoNodePartition = partition('halves', 1000, 6000, partitionBetween(['n1'], ['n2']))
 
 /** Broadcasts a value at n1 while it is partitioned from n2. */
 export function runPartitioned(main: ProgramMain, plan: Partial<Plan> = {}): Run {

@@ -32,3 +32,14 @@ export function lineNeighbors(node: Node, topology: Topology): string[] {
   const index = ids.indexOf(node.id)
   return [ids[index - 1], ids[index + 1]].filter((id) => id !== undefined)
 }
+
+/** Also acks each forwarded value, with a message that contains the value and isn't a reply. */
+export const withValueAcks = (main: (node: Node) => unknown) => (node: Node) => {
+  main(node)
+  node.on('ack', () => {})
+  node.filter(({ src, body }) => {
+    if (body.type === 'broadcast' && src.startsWith('n'))
+      node.send(src, { type: 'ack', message: body.message })
+    return true
+  })
+}

@@ -8,9 +8,8 @@ import {
 import { isolateNode } from '../../../lib/grading/scenarios/partitions.ts'
 import { envelopeBytes } from '../../../lib/simulator/trace/metrics.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
-import { createFullStateProgram } from '../../simulator/model-checker/programs.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
-import { sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
+import { createFullStateProgram, sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, simulateProgram } from '../../support/run.ts'
 
 const nodes = ['n1', 'n2', 'n3', 'n4']

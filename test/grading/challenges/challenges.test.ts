@@ -1,13 +1,10 @@
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
 import { isExplorable } from '../../../lib/grading/explore/explore.ts'
 import { exploreProgram } from '../../../lib/grading/grade/explore-program.ts'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
-import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import { formatChallengeCommand } from '../../../lib/ui/text/report/difference-text.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
@@ -44,12 +41,8 @@ require('readline').createInterface({ input: process.stdin }).on('line', (line) 
 `
 const gossips = 'gossipEvery(1000, () => ids)'
 
-async function createOptions(number: string, changes: string) {
-  const task = resolveTask(number, { cwd: process.cwd() })
-  const bundle = await harness.bundle(`${baseNode};${changes}`, 'node.cjs')
-  const grader = await loadGrader(findPackageRoot(), task)
-  return { task, grader, file: bundle.file, seed: 1, sandbox: harness.sandbox, now: () => 0 }
-}
+const createOptions = (number: string, changes: string) =>
+  harness.createGradeOptions(number, `${baseNode};${changes}`, 'node.cjs')
 
 /** Grades one run of each scenario. */
 async function gradeOn(number: string, scenarios: string[], changes: string) {

@@ -1,13 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
-import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import { failedChecks } from '../../../lib/ui/text/report/check-text.ts'
 import { describeVerdict } from '../../../lib/ui/text/report/report-text.ts'
-import { setUpHarness } from '../../runtime/sandbox/harness.ts'
+import { loadTask, setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()
 const read = (name: string) => readFileSync(new URL(`${name}.txt`, import.meta.url), 'utf8')
@@ -17,13 +14,10 @@ const noAck = read('no-ack-for-repeat-neighbors')
 
 /** Grades the first `seeds` runs of these scenarios, or of all. */
 async function gradeOn(number: string, source: string, scenarios?: string[], seeds = 1) {
-  const task = resolveTask(number, { cwd: process.cwd() })
-  const grader = await loadGrader(findPackageRoot(), task)
-  const { file } = await harness.bundle(source, 'node.cjs')
-  const runs = planRuns(grader, 1).filter(
+  const options = await harness.createGradeOptions(number, source, 'node.cjs')
+  const runs = planRuns(options.grader, 1).filter(
     ({ plan }) => plan.seed <= 1000 + seeds && (scenarios?.includes(plan.scenario) ?? true),
   )
-  const options = { task, grader, file, seed: 1, sandbox: harness.sandbox, now: () => 0 }
   return (await gradeRuns(options, runs, { shouldShrink: false, shouldCite: false })).report
 }
 
@@ -40,7 +34,7 @@ it('calls a flood to all nodes correct, with the numbers and every difference', 
 
 it('finds a correctness failure in a later seed, and leads with it', async () => {
   const scenarios = ['ring-of-6']
-  const grader = await loadGrader(findPackageRoot(), resolveTask('1.1', { cwd: process.cwd() }))
+  const { grader } = await loadTask('1.1')
   const later = planRuns(grader, 1).findLast(({ plan }) => plan.scenario === scenarios[0])
   const lost = later?.plan.operations.find(({ body }) => body.type === 'broadcast')?.body.message
   const source = flood.replace('peer !== src', `peer !== src && body.message !== ${lost}`)

@@ -1,33 +1,29 @@
 import { describe, expect, it } from 'vitest'
-import { partitionOneWay } from '../../../lib/grading/scenarios/partitions.ts'
+import { partition, partitionOneWay } from '../../../lib/grading/scenarios/partitions.ts'
 import type { Fault } from '../../../lib/simulator/trace/plan.ts'
 import { storeOnlyProgram } from '../../support/programs.ts'
 import { simulateProgram } from '../../support/run.ts'
 
-const partition = (name: string, from: number, to: number): Fault => ({
-  kind: 'partition',
-  name,
-  from,
-  to,
-  links: partitionOneWay(['n1'], ['n2']),
-})
+const block = (name: string, from: number, to: number) =>
+  partition(name, from, to, partitionOneWay(['n1'], ['n2']))
+
 const simulatePartitions = (...faults: Fault[]) => simulateProgram(storeOnlyProgram, { faults, until: 5000 })
 
 describe('partitions', () => {
   it('lists partitions by start time, with their links', () => {
-    expect(simulatePartitions(partition('a', 0, 1000), partition('b', 2000, 3000)).partitions).toEqual([
+    expect(simulatePartitions(block('a', 0, 1000), block('b', 2000, 3000)).partitions).toEqual([
       { name: 'a', from: 0, to: 1000, links: new Set(['n1>n2']) },
       { name: 'b', from: 2000, to: 3000, links: new Set(['n1>n2']) },
     ])
   })
 
   it('gives an unhealed partition an infinite end', () => {
-    expect(simulatePartitions(partition('a', 1000, 9000)).partitions[0]?.to).toBe(Number.POSITIVE_INFINITY)
+    expect(simulatePartitions(block('a', 1000, 9000)).partitions[0]?.to).toBe(Number.POSITIVE_INFINITY)
   })
 })
 
 describe('active partitions', () => {
-  const run = simulatePartitions(partition('a', 1000, 2000))
+  const run = simulatePartitions(block('a', 1000, 2000))
 
   it.each([
     [999, undefined],
@@ -46,11 +42,11 @@ describe('active partitions', () => {
 
 describe('healedAt', () => {
   it('returns the latest heal', () => {
-    expect(simulatePartitions(partition('a', 0, 3000), partition('b', 1000, 2000)).healedAt).toBe(3000)
+    expect(simulatePartitions(block('a', 0, 3000), block('b', 1000, 2000)).healedAt).toBe(3000)
   })
 
   it('is undefined if there is no partition or one never heals', () => {
     expect(simulatePartitions().healedAt).toBeUndefined()
-    expect(simulatePartitions(partition('a', 0, 1000), partition('b', 2000, 9000)).healedAt).toBeUndefined()
+    expect(simulatePartitions(block('a', 0, 1000), block('b', 2000, 9000)).healedAt).toBeUndefined()
   })
 })

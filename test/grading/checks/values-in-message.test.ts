@@ -10,6 +10,7 @@ it.each<[string, Body, Value[]]>([
   ['an array', { type: 'a', messages: ['7', 8, 9] }, ['7', 8]],
   ['a nested object', { type: 'a', byNode: { n1: { list: [{ value: 'eight' }] } } }, ['eight']],
   ['substrings and field names', { type: 'a', text: 'eighteen', eight: 1 }, []],
+  ['null', { type: 'a', message: null }, []],
   ['headers', { type: 'eight', msg_id: 7, in_reply_to: 8 }, []],
 ])('findValuesInBody agrees with containsValue on %s', (_, body, expected) => {
   expect([...findValuesInBody(body, values)]).toEqual(expected)

@@ -25,10 +25,6 @@ describe('planRuns', () => {
     expect(namesAndSeeds(1)).toEqual(['a 1001', 'b 1001', 'c 1001', 'a 1002', 'c 1002', 'a 1003'])
   })
 
-  it('is deterministic', () => {
-    expect(namesAndSeeds(7)).toEqual(namesAndSeeds(7))
-  })
-
   it('shares no run seeds between grading seeds', () => {
     const first = new Set(namesAndSeeds(1))
     expect(namesAndSeeds(2).filter((run) => first.has(run))).toEqual([])

@@ -1,38 +1,25 @@
-import { readdirSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
+import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import { Run } from '../../../lib/grading/checks/run.ts'
 import type { Grader } from '../../../lib/grading/grader/grader.ts'
-import { bundleProgram } from '../../../lib/runtime/build/bundle.ts'
+import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { withSandbox } from '../../../lib/testing/shared-sandbox.ts'
+import { bundleOrThrow, loadTask } from '../../runtime/sandbox/harness.ts'
 
 type SolvedTask = { number: string; grader: Grader; runSolution(plan: Plan): Promise<Run> }
 
-const root = new URL('../../../', import.meta.url)
-const listNumbered = (folder: string) => readdirSync(new URL(folder, root)).filter((name) => /^\d/.test(name))
-
-async function loadTask(part: string, task: string): Promise<SolvedTask> {
-  const { default: grader } = await import(new URL(`exercises/${part}/${task}/grader.ts`, root).href)
-  const built = await bundleProgram(fileURLToPath(new URL(`solutions/${part}/${task}/solution.ts`, root)))
-  if (built.kind !== 'built') throw new Error(built.problem.message)
-  return {
-    number: `${Number.parseInt(part, 10)}.${Number.parseInt(task, 10)}`,
-    grader,
-    // Several solutions are asynchronous, so they can't run in this process.
-    async runSolution(plan) {
-      const traces: Trace[] = []
-      await withSandbox((sandbox) => sandbox.run(built.bundle, [plan], (trace) => traces.push(trace)))
-      const trace = traces[0] as Trace
-      return new Run(trace)
-    },
-  }
-}
-
 export const tasks = await Promise.all(
-  listNumbered('exercises').flatMap((part) =>
-    listNumbered(`exercises/${part}`).map((task) => loadTask(part, task)),
-  ),
+  allTasks(loadTrack()).map(async (task): Promise<SolvedTask> => {
+    const bundle = await bundleOrThrow(solutionFile(task))
+    // Several solutions are asynchronous, so they can't run in this process.
+    const runSolution = async (plan: Plan) => {
+      const [trace] = await withSandbox((sandbox) => runBundle(sandbox, bundle, [plan]))
+      return new Run(trace as Trace)
+    }
+    return { number: task.number, grader: (await loadTask(task.number)).grader, runSolution }
+  }),
 )
 
 export function getTask(number: string): SolvedTask {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { countEdges } from '../../../lib/grading/checks/network/edges.ts'
+import { partition } from '../../../lib/grading/scenarios/partitions.ts'
 import {
   fullMeshTopology,
   gridTopology,
@@ -22,13 +23,7 @@ const complexPlan = createPlan({
   loss: 0.1,
   duplicate: 0.1,
   faults: [
-    {
-      kind: 'partition',
-      name: 'split',
-      from: 100,
-      to: 200,
-      links: [{ from: ['n1', 'n2'], to: ['n8', 'n9'] }],
-    },
+    partition('split', 100, 200, [{ from: ['n1', 'n2'], to: ['n8', 'n9'] }]),
     { kind: 'crash', node: 'n5', at: 300 },
     { kind: 'loss', from: 0, to: 100, probability: 0.5 },
   ],

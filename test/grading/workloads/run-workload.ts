@@ -4,7 +4,7 @@ import type { TestSettings, WorkloadName } from '../../../lib/grading/workloads/
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import { installBroadcastHandlers } from '../../support/programs.ts'
+import { createFullStateProgram } from '../../support/programs.ts'
 import { runPlan } from '../../support/run.ts'
 
 export function simulateWorkload(
@@ -35,18 +35,4 @@ export function runWorkload(...args: Parameters<typeof simulateWorkload>): TestR
   return computeTestResults(simulateWorkload(...args))
 }
 
-/** Periodically sends its full set to every neighbor. */
-export function gossip(node: Node): void {
-  const seen = installBroadcastHandlers(node)
-  let neighbors: string[] = []
-  node.on('topology', ({ topology }) => {
-    neighbors = (topology as { [id: string]: string[] })[node.id] ?? []
-    return { type: 'topology_ok' }
-  })
-  node.on('gossip', ({ messages }) => {
-    for (const message of messages as number[]) seen.add(message)
-  })
-  node.every(200, () => {
-    for (const peer of neighbors) node.send(peer, { type: 'gossip', messages: [...seen] as number[] })
-  })
-}
+export const gossip = createFullStateProgram(200)

@@ -1,20 +1,15 @@
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import path from 'node:path'
-import { afterAll, describe, expect, it, vi } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import type { RealTimeOptions } from '../../../lib/runtime/process/real-time-run.ts'
 import { RealTimeRunner } from '../../../lib/runtime/process/real-time-runner.ts'
 import { createClockReader } from '../../../lib/simulator/trace/clock.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
+import { createTempDir } from '../../cli/workbench.ts'
 import { isWindows } from '../../support/platform.ts'
 import { realTime } from '../../support/real-time.ts'
 import { broadcast, createPlan, read, request } from '../../support/run.ts'
-
-const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-process-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Excludes zombies (state Z). On Windows, only finds the group leaders. */
 function listLiveProcesses(groups: number[]): string[] {
@@ -53,19 +48,16 @@ const afterBroadcast = (code: string) =>
 /** A patch that runs `code` instead of handling a broadcast. */
 const onBroadcast = (code: string) => `handle = (m) => m.body.type === 'broadcast' ? ${code} : baseHandle(m)`
 
-let fileCount = 0
-
 /** Runs the node with `patch` appended, and asserts that no process outlives the run. */
 async function runNode(
   patch: string,
   overrides: Partial<Plan> = {},
   options: RealTimeOptions = {},
 ): Promise<Trace> {
-  const file = path.join(folder, `${++fileCount}.js`)
-  writeFileSync(file, `${nodeSource}${patch}`)
+  const cwd = createTempDir({ 'node.cjs': `${nodeSource}${patch}` })
   const groups: number[] = []
   const runner = new RealTimeRunner(
-    { program: process.execPath, args: [file], cwd: folder },
+    { program: process.execPath, args: ['node.cjs'], cwd },
     { ...realTime, onSpawn: (group) => groups.push(group as number) },
   )
   const operations = [broadcast(0, 'n1', 7), read(20, 'n1', 'c1')]

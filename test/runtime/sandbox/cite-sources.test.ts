@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { Run } from '../../../lib/grading/checks/run.ts'
-import { step } from '../../../lib/grading/checks/steps.ts'
+import { type Step, step } from '../../../lib/grading/checks/steps.ts'
 import { citeSources } from '../../../lib/grading/explain/cite-sources.ts'
 import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
-import type { CheckResult } from '../../../lib/grading/report/report.ts'
 import { runIdForPlan } from '../../../lib/grading/report/run-id.ts'
+import type { Bundle } from '../../../lib/runtime/program/source-location.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { broadcast, createPlan } from '../../support/run.ts'
@@ -26,23 +26,35 @@ export default function (node: any) {
   })
 }`)
 
+/** Runs the plan, and returns the cited steps of a failed check that has these steps. */
+async function citeSteps(
+  bundle: Bundle,
+  plan: Plan,
+  getSteps: (trace: Trace) => Step[],
+  replay = runIdForPlan('1.1', plan),
+) {
+  const { sandbox } = harness
+  const [trace] = (await runBundle(sandbox, bundle, [plan])) as [Trace]
+  expect(trace.end.kind).toBe('finished')
+  const check = { id: '', name: '', status: 'failed', required: true, message: '', replay } as const
+  const [cited] = await citeSources([{ ...check, steps: getSteps(trace) }], {
+    task: '1.1',
+    sandbox,
+    bundle,
+    trace,
+  })
+  return cited?.steps
+}
+
 /** Returns the citations for a check that has a step for each message event. */
 async function cite(requests: number, replay?: string) {
   const plan = createPlan({ operations: Array.from({ length: requests }, () => broadcast(0, 'n1', 7)) })
-  const [trace] = (await runBundle(harness.sandbox, bundle, [plan])) as [Trace]
-  const check: CheckResult = {
-    id: 'check',
-    name: '',
-    status: 'failed',
-    required: true,
-    message: '',
-    replay: replay ?? runIdForPlan('1.1', plan),
-    steps: trace.events.flatMap((event) =>
+  const getSteps = ({ events }: Trace) =>
+    events.flatMap((event) =>
       'src' in event ? step.event(event, `${event.kind} ${event.src}>${event.dest}`) : [],
-    ),
-  }
-  const [cited] = await citeSources([check], { task: '1.1', sandbox: harness.sandbox, bundle, trace })
-  return cited?.steps?.flatMap(({ text, source }) => (source ? [[text, source.file, source.line]] : []))
+    )
+  const steps = await citeSteps(bundle, plan, getSteps, replay)
+  return steps?.flatMap(({ text, source }) => (source ? [[text, source.file, source.line]] : []))
 }
 
 describe('steps', () => {
@@ -78,27 +90,11 @@ async function findEffect(declarations: string, handler: string, overrides: Part
   })
 }`)
   const plan = createPlan({ operations: [broadcast(100, 'n1', 7)], ...overrides })
-  const [trace] = (await runBundle(harness.sandbox, program, [plan])) as [Trace]
-  expect(trace.end.kind).toBe('finished')
-  const steps = new Run(trace).index.serverMessages.map((message) => step.received(message, 7))
-  const replay = runIdForPlan('1.1', plan)
-  const check: CheckResult = {
-    id: '',
-    name: '',
-    status: 'failed',
-    required: true,
-    message: '',
-    replay,
-    steps,
-  }
-  const [cited] = await citeSources([check], {
-    task: '1.1',
-    sandbox: harness.sandbox,
-    bundle: program,
-    trace,
-  })
-  expect(cited?.steps?.[0]?.source).toBeDefined()
-  return cited?.steps?.[0]?.effect
+  const steps = await citeSteps(program, plan, (trace) =>
+    new Run(trace).index.serverMessages.map((message) => step.received(message, 7)),
+  )
+  expect(steps?.[0]?.source).toBeDefined()
+  return steps?.[0]?.effect
 }
 
 describe('the effect of a message', () => {

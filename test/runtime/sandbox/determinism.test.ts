@@ -1,17 +1,12 @@
 import { createHash } from 'node:crypto'
 import path from 'node:path'
 import { expect, it } from 'vitest'
-import { loadTrack } from '../../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
-import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
-import { bundleOrThrow, openSandbox } from './harness.ts'
+import { bundleOrThrow, loadTask, openSandbox } from './harness.ts'
 
-const root = findPackageRoot()
-const task = loadTrack(root).tasks.find(({ number }) => number === '1.1')
-if (task === undefined) throw new Error('Task 1.1 is missing')
+const { task, grader } = await loadTask('1.1')
 // This variant uses promises, timers and RPCs, so it has the most potential for nondeterminism.
 const program = path.join(solutionsFolder(task), 'variants/async-rpc.ts')
 
@@ -36,7 +31,6 @@ function addFaults(plan: Plan): Plan {
 }
 
 async function hashTraces(runners: number): Promise<string> {
-  const grader = await loadGrader(root, task as NonNullable<typeof task>)
   // One run per scenario.
   const plans = planRuns(grader, 1)
     .slice(0, grader.scenarios.filter((scenario) => scenario.seeds !== 0).length)

@@ -1,5 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
@@ -9,20 +8,18 @@ import type { Bundle } from '../../../lib/runtime/program/source-location.ts'
 import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { indexTrace } from '../../../lib/simulator/trace/trace-index.ts'
+import { createTempDir } from '../../cli/workbench.ts'
 import { broadcast, createPlan, read, request } from '../../support/run.ts'
 import { bundleOrThrow } from './harness.ts'
 
-const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-go-'))
+const folder = createTempDir()
 /** Either of the first two would crash the Go runtime. */
 const env = { GOMAXPROCS: '4', HUGE: 'x'.repeat(20_000), MODE: 'ids' }
 let sandbox: Sandbox
 beforeAll(() => {
   sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1, env)
 })
-afterAll(() => {
-  sandbox.close()
-  rmSync(folder, { recursive: true, force: true })
-})
+afterAll(() => sandbox.close())
 
 const source = `package main
 

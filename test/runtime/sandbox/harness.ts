@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, onTestFinished } from 'vitest'
-import { loadTrack } from '../../../lib/course/track/load.ts'
+import { resolveTask } from '../../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../lib/course/track/task.ts'
@@ -10,6 +10,7 @@ import { Run } from '../../../lib/grading/checks/run.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import type { Grader } from '../../../lib/grading/grader/grader.ts'
 import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
+import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
 import { bundleProgram } from '../../../lib/runtime/build/bundle.ts'
 import type { Bundle } from '../../../lib/runtime/program/source-location.ts'
 import { type ProgramRunner, Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
@@ -26,6 +27,12 @@ export async function bundleOrThrow(file: string): Promise<Bundle> {
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
   return bundled.bundle
+}
+
+/** Loads a task and its built grader. */
+export async function loadTask(number: string): Promise<{ task: Task; grader: Grader }> {
+  const task = resolveTask(number, { cwd: process.cwd() })
+  return { task, grader: await loadGrader(findPackageRoot(), task) }
 }
 
 /** Opens a sandbox that closes after the current test. */
@@ -56,9 +63,7 @@ export class SandboxHarness {
   }
 
   static async open(runners = 1): Promise<SandboxHarness> {
-    const task = loadTrack(findPackageRoot()).tasks.find(({ number }) => number === '1.1')
-    if (task === undefined) throw new Error('Task 1.1 is missing')
-    const grader = await loadGrader(findPackageRoot(), task)
+    const { task, grader } = await loadTask('1.1')
     // Sandbox behavior shows up in any run, so one seed of each small scenario is enough.
     const small = grader.scenarios.filter(({ name }) => !/-5x5$|-25$|again/.test(name))
     const scenarios = small.map((scenario) => ({ ...scenario, seeds: 1 }))
@@ -113,6 +118,13 @@ export class SandboxHarness {
     )
   }
 
+  /** Options for grading this source code, or the reference solution, against any task. */
+  async createGradeOptions(number: string, program?: string, name?: string) {
+    const { task, grader } = await loadTask(number)
+    const file = program === undefined ? solutionFile(task) : (await this.bundle(program, name)).file
+    return { task, grader, file, seed: 1, sandbox: this.sandbox, now: () => 0 }
+  }
+
   /** Runs the plans without checking them. */
   async run(program: string, ...plans: Plan[]): Promise<Trace[]> {
     return this.#run(program, 'program.ts', plans)
@@ -124,10 +136,7 @@ export class SandboxHarness {
   }
 
   async #run(program: string, name: string, plans: Plan[]): Promise<Trace[]> {
-    const bundle = await this.bundle(program, name)
-    const traces: Trace[] = []
-    await this.sandbox.run(bundle, plans, (trace) => traces.push(trace), { stopAtFailure: false })
-    return traces
+    return runBundle(this.sandbox, await this.bundle(program, name), plans)
   }
 
   write(name: string, text: string): void {

@@ -1,11 +1,7 @@
 import fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
-import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
-import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
-import type { Task } from '../../../lib/course/track/task.ts'
 import type { Grader, Scenario } from '../../../lib/grading/grader/grader.ts'
-import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
 import { buildSeededPlan, getGeneratedScenarios } from '../../../lib/grading/grader/planned-runs.ts'
 import { listInFlight } from '../../../lib/grading/playground/messages.ts'
 import { advanceWithTraffic, listRequests } from '../../../lib/grading/playground/requests.ts'
@@ -20,10 +16,7 @@ import type { Body } from '../../../lib/simulator/protocol/message.ts'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import { bundleOrThrow, openSandbox } from './harness.ts'
-
-const root = findPackageRoot()
-const tasks = allTasks(loadTrack(root))
+import { bundleOrThrow, loadTask, openSandbox } from './harness.ts'
 
 /** Latencies, timers and polls are multiples of this, so acting on the same grid produces ties. */
 const gridMs = 100
@@ -113,8 +106,7 @@ function createStartPlan(grader: Grader, seed: number, cutPercent: number | unde
 it.each(['1.5', '3.2', '4.3', '4.4', '5.2'])(
   'matches a run from scratch with the solution of %s',
   async (number) => {
-    const task = tasks.find((candidate) => candidate.number === number) as Task
-    const grader = await loadGrader(root, task)
+    const { task, grader } = await loadTask(number)
     const bundle = await bundleOrThrow(solutionFile(task))
     const sandbox = openSandbox(2)
     const live = sandbox.openLiveRun(bundle)

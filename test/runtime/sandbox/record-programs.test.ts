@@ -1,5 +1,5 @@
 import path from 'node:path'
-import { afterAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../../lib/course/track/solutions.ts'
@@ -7,13 +7,11 @@ import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
 import { type PlannedRun, planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
 import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
-import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import { bundleOrThrow } from './harness.ts'
+import { bundleOrThrow, setUpHarness } from './harness.ts'
 
 const root = findPackageRoot()
-const sandbox = new Sandbox(path.join(root, 'dist'), 1)
-afterAll(() => sandbox.close())
+const { sandbox } = await setUpHarness()
 
 /** By default, only a sample is tested. Set ALL_PROGRAMS=1 to test every solution, variant and mistake. */
 const sampleInterval = process.env.ALL_PROGRAMS === '1' ? 1 : 30

@@ -1,26 +1,22 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { build } from 'esbuild'
-import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import type { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
+import { createTempDir } from '../../cli/workbench.ts'
 import { isWindows } from '../../support/platform.ts'
 import { createPlan } from '../../support/run.ts'
 import { bundleOrThrow, openSandbox } from './harness.ts'
 
 const dist = path.join(findPackageRoot(), 'dist')
-const folder = mkdtempSync(path.join(tmpdir(), 'gossip-workbench-processes-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
-
-async function bundleSource(source: string) {
-  const file = path.join(folder, 'program.ts')
-  writeFileSync(file, source)
-  return bundleOrThrow(file)
-}
+const folder = createTempDir()
+const bundleSource = (source: string) =>
+  bundleOrThrow(path.join(createTempDir({ 'program.ts': source }), 'program.ts'))
 
 const correct = await bundleSource('export default function () {}')
 
@@ -155,9 +151,7 @@ describe('a faulty runner', () => {
 })
 
 function createSandbox(runnerSource: string): Sandbox {
-  const distFolder = mkdtempSync(path.join(folder, 'runner-'))
-  writeFileSync(path.join(distFolder, 'runner.cjs'), runnerSource)
-  return openSandbox(1, distFolder)
+  return openSandbox(1, createTempDir({ 'runner.cjs': runnerSource }))
 }
 
 it.skipIf(isWindows)('kills only the watched processes when the workbench is killed', async () => {

@@ -219,11 +219,15 @@ describe('reports the error when a stdio program', () => {
   })
 })
 
+async function collectLogs(program: string): Promise<string[]> {
+  const [trace] = await harness.run(program, createPlan({ nodes: ['n1'], operations: [], until: 100 }))
+  return getLogs(trace)
+}
+
 it('provides every listed built-in module', async () => {
   const modules = builtInModuleNames.map((name) => `require('node:${name}')`).join(', ')
   const program = `const all = [${modules}]\nconsole.error(JSON.stringify(all.map((value) => typeof value)))\nprocess.stdin.on('data', () => {})`
-  const [trace] = await harness.run(program, createPlan({ nodes: ['n1'], until: 10 }))
-  const [log] = getLogs(trace)
+  const [log] = await collectLogs(program)
   expect(JSON.parse(log ?? '')).not.toContain('undefined')
 })
 
@@ -248,14 +252,8 @@ setInterval(() => console.error(os.hostname(), process.pid, randomUUID(), random
 it('fills every byte of a typed array with random values', async () => {
   const program = `console.error(Math.max(...require('crypto').getRandomValues(new Uint32Array(8))))
 process.stdin.on('data', () => {})`
-  const [trace] = await harness.run(program, createPlan({ nodes: ['n1'], until: 10 }))
-  expect(Number(getLogs(trace)[0])).toBeGreaterThan(2 ** 24)
+  expect(Number((await collectLogs(program))[0])).toBeGreaterThan(2 ** 24)
 })
-
-async function collectLogs(program: string): Promise<string[]> {
-  const [trace] = await harness.run(program, createPlan({ nodes: ['n1'], operations: [], until: 100 }))
-  return getLogs(trace)
-}
 
 it.each(['md5', 'sha1', 'sha256'])('computes the same %s digest as Node.js', async (name) => {
   const program = `const digest = require('crypto').createHash('${name}').update('a').update('ü').digest('base64')

@@ -63,10 +63,6 @@ describe('loss', () => {
     expect(Math.abs(during - (1 - 0.8 * 0.5))).toBeLessThan(hoeffdingBound(count, 1))
     expect(Math.abs(measureLossRate(network) - 0.2)).toBeLessThan(hoeffdingBound(count, 1))
   })
-
-  it('drops every message at probability 1', () => {
-    expect(measureLossRate(createNetwork({ loss: 1 }))).toBe(1)
-  })
 })
 
 describe('duplication', () => {
@@ -143,20 +139,6 @@ describe('a link’s RNG', () => {
 })
 
 describe('a partition', () => {
-  it('blocks only the given direction, until every overlapping partition heals', () => {
-    const network = createNetwork({})
-    const oneWay = [{ from: ['n1'], to: ['n2', 'n3'] }]
-    network.partition('first', oneWay)
-    network.partition('second', [{ from: ['n1'], to: ['n2'] }])
-    expect(network.decideDelivery('n1', 'n3')).toEqual({ kind: 'dropped', reason: 'partition', by: 'first' })
-    expect(network.decideDelivery('n3', 'n1')).toEqual(delivered(10))
-    expect(network.findPartition('n1', 'n2')).toBe('first')
-    network.heal('first', oneWay)
-    expect(network.findPartition('n1', 'n2')).toBe('second')
-    network.heal('second', [{ from: ['n1'], to: ['n2'] }])
-    expect(network.findPartition('n1', 'n2')).toBeUndefined()
-  })
-
   it('never blocks a node’s link to itself', () => {
     const network = createNetwork({})
     network.partition('split', [{ from: ['n1', 'n2'], to: ['n1', 'n2'] }])

@@ -1,10 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../lib/simulator/node/api.ts'
-import type { Fault } from '../../../lib/simulator/trace/plan.ts'
 import { deliveryTimes, eventsOfKind, getLogs, simulateProgram } from '../../support/run.ts'
-import { crash, sendNotesAt } from '../fixtures.ts'
-
-const pause = (node: string, from: number, to: number): Fault => ({ kind: 'pause', node, from, to })
+import { crash, pause, sendNotesAt } from '../fixtures.ts'
 
 /** Sends n2 a numbered note on each "go", and logs the notes that it receives. */
 function numberedNoteSender(node: Node): void {

@@ -3,10 +3,12 @@ import { HistoryCache } from '../../../lib/simulator/model-checker/history-cache
 import type { Schedule } from '../../../lib/simulator/model-checker/schedule.ts'
 import { type CandidateSchedule, ModelChecker } from '../../../lib/simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../../lib/simulator/model-checker/state-space.ts'
+import type { Node } from '../../../lib/simulator/node/api.ts'
+import type { Value } from '../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { createInProcessProgram, type ProgramMain } from '../../support/in-process-program.ts'
+import { createFullStateProgram, installBroadcastHandlers } from '../../support/programs.ts'
 import { createPlan, simulateProgram } from '../../support/run.ts'
-import { createFullStateProgram, unnumberedAckProgram } from './programs.ts'
 
 const faultyNetwork = {
   latencyMs: 10,
@@ -25,6 +27,31 @@ const config: SearchConfig = {
   maxMessagesPerLink: 2,
   settleMs: 5000,
   replyWithinMs: 100,
+}
+
+/**
+ * Resends each batch until it is acked. Deliberately buggy: acks have no sequence number, so a late or
+ * duplicate ack can acknowledge a batch that never arrived.
+ */
+function unnumberedAckProgram(node: Node): void {
+  const links = new Map(node.peers.map((peer) => [peer, { waiting: [] as Value[], sent: [] as Value[] }]))
+  const seen = installBroadcastHandlers(node, (message, src) => {
+    for (const [peer, { waiting }] of links) if (peer !== src) waiting.push(message)
+  })
+  node.on('batch', ({ messages }, { src }) => {
+    for (const message of messages) seen.add(message)
+    node.send(src, { type: 'ack' })
+  })
+  node.on('ack', (_, { src }) => {
+    const link = links.get(src)
+    if (link !== undefined) link.sent = []
+  })
+  node.every(200, () => {
+    for (const [peer, link] of links) {
+      if (link.sent.length === 0) link.sent = link.waiting.splice(0)
+      if (link.sent.length > 0) node.send(peer, { type: 'batch', messages: link.sent })
+    }
+  })
 }
 
 describe('ModelChecker', () => {

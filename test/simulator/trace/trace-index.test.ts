@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Node } from '../../../lib/simulator/node/api.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
-import { containsValue, indexTrace, isForward } from '../../../lib/simulator/trace/trace-index.ts'
+import { indexTrace, isForward } from '../../../lib/simulator/trace/trace-index.ts'
 import { noteSender, sendOnceProgram, storeOnlyProgram } from '../../support/programs.ts'
 import { broadcast, read, request, simulateProgram } from '../../support/run.ts'
 import { crash } from '../fixtures.ts'
@@ -157,29 +157,4 @@ it('the index is unchanged after a JSON round trip of the trace', () => {
     loss: 0.5,
   })
   expect(indexTrace(JSON.parse(JSON.stringify(trace)))).toEqual(index)
-})
-
-describe('containsValue', () => {
-  it.each<[string, object]>([
-    ['as a field', { message: 42 }],
-    ['in an array', { messages: [1, 42] }],
-    ['in a nested object', { batch: [{ entry: { value: [[42]] } }] }],
-  ])('finds a value %s', (_, fields) => {
-    expect(containsValue({ type: 'x', ...fields }, 42)).toBe(true)
-  })
-
-  it.each<[string, object]>([
-    ['a numeric string', { message: '42' }],
-    ['a substring', { text: 'it is 42' }],
-    ['a field name', { 42: true }],
-    ['msg_id', { msg_id: 42 }],
-    ['in_reply_to', { in_reply_to: 42 }],
-    ['null', { message: null }],
-  ])('ignores %s', (_, fields) => {
-    expect(containsValue({ type: 'x', ...fields }, 42)).toBe(false)
-  })
-
-  it('ignores the message type', () => {
-    expect(containsValue({ type: 'broadcast' }, 'broadcast')).toBe(false)
-  })
 })

@@ -6,17 +6,10 @@ import solution from '../../../../solutions/0-warm-up/1-echo/solution.ts'
 import manualReplyProgram from '../../../../solutions/0-warm-up/1-echo/variants/by-hand.ts'
 import plainProgram from '../../../../solutions/0-warm-up/1-echo/variants/plain.js'
 import { simulateProgram } from '../../../support/run.ts'
-import {
-  buildScenarioPlan,
-  diagnoseProgram,
-  findFailedChecks,
-  loadBuggyPrograms,
-  testScenarios,
-} from '../../../support/task-grading.ts'
+import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
 import { repliesWithLatest } from './echoer.ts'
 
 testScenarios(grader, {
-  'the solution': solution,
   'a program that replies manually': manualReplyProgram,
   'a program that copies the request body': plainProgram,
 })
@@ -34,14 +27,4 @@ describe('the one-client scenario', () => {
 it('fails a program whose concurrent requests share a variable', () => {
   const run = simulateProgram(repliesWithLatest, buildScenarioPlan(grader, 'ten-clients'))
   expect(findFailedChecks(grader, run)).toEqual(['concurrency'])
-})
-
-// Stricter than `dev check`, which allows secondary diagnoses.
-describe('diagnosis', async () => {
-  const buggyProgram = await loadBuggyPrograms('0-warm-up/1-echo')
-  const scenarios = grader.scenarios.map(({ name }) => name)
-
-  it.each(grader.mistakes.map(({ slug }) => slug))('detects only %s', (slug) => {
-    expect(diagnoseProgram(grader, scenarios, buggyProgram(slug))).toEqual([slug])
-  })
 })

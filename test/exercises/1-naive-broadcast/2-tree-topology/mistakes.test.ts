@@ -15,7 +15,7 @@ import {
   findFailedChecks,
   loadBuggyPrograms,
 } from '../../../support/task-grading.ts'
-import { allNeighbors, createForwardingProgram } from '../../../support/tree-programs.ts'
+import { allNeighbors, createForwardingProgram, withValueAcks } from '../../../support/tree-programs.ts'
 
 const buggyProgram = await loadBuggyPrograms('1-naive-broadcast/2-tree-topology')
 const evidence = createEvidenceFinder(grader)
@@ -105,15 +105,7 @@ describe('diagnosis does not report', () => {
   })
 
   it('echoes-to-sender for an ack that contains the value', () => {
-    const run = simulate((node) => {
-      flood(node)
-      node.on('ack', () => {})
-      node.filter(({ src, body }) => {
-        if (body.type === 'broadcast' && src.startsWith('n'))
-          node.send(src, { type: 'ack', message: body.message })
-        return true
-      })
-    }, lineTopology(2))
+    const run = simulate(withValueAcks(flood), lineTopology(2))
     expect(evidence('echoes-to-sender', run)).toBeUndefined()
   })
 })

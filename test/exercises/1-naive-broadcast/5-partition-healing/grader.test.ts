@@ -2,35 +2,15 @@ import { expect, it } from 'vitest'
 import { forwardRateLimit } from '../../../../exercises/1-naive-broadcast/3-random-gossip/checks.ts'
 import { retryLimit } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
 import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
-import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
-import { solutionFile } from '../../../../lib/course/track/solutions.ts'
 import { grade } from '../../../../lib/grading/grade/grade.ts'
-import type { Node } from '../../../../lib/simulator/node/api.ts'
-import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import fireAndForget from '../../../../solutions/1-naive-broadcast/5-partition-healing/mistakes/fire-and-forget.ts'
 import { setUpHarness } from '../../../runtime/sandbox/harness.ts'
-import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { createFullStateProgram } from '../../../support/programs.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
 
 /** The slowest correct program (see `messageLossUntil` in scenarios.ts): it sends its state only once a second. */
-const slowestProgram: ProgramMain = (node: Node) => {
-  let neighbors: string[] = []
-  const seen = installBroadcastHandlers(node)
-  node.on('topology', ({ topology }) => {
-    neighbors = topology[node.id]
-    return { type: 'topology_ok' }
-  })
-  node.on('sync', ({ messages }: { messages: Value[] }) => {
-    for (const message of messages) seen.add(message)
-  })
-  node.after(1000 * node.random(), () => {
-    node.every(1000, () => {
-      for (const neighbor of neighbors) node.send(neighbor, { type: 'sync', messages: [...seen] })
-    })
-  })
-}
+const slowestProgram = createFullStateProgram(1000, { isStaggered: true })
 
 const seeds = [1, 2]
 const clusterScenarios = grader.scenarios.filter(({ seeds }) => seeds !== 0)
@@ -41,12 +21,11 @@ testScenarios(
   { scenarios: clusterScenarios, seeds },
 )
 
-const { sandbox } = await setUpHarness()
+const harness = await setUpHarness()
 
 it("passes task 1.3's solution", async () => {
-  const task = resolveTask('1.5', { cwd: process.cwd() })
-  const file = solutionFile(resolveTask('1.3', { cwd: process.cwd() }))
-  const { report } = await grade({ task, grader, file, seed: 1, sandbox, now: () => 0 })
+  const { file } = await harness.createGradeOptions('1.3')
+  const { report } = await grade({ ...(await harness.createGradeOptions('1.5')), file })
   expect(report).toMatchObject({ verdict: 'passed', mistakes: [] })
 }, 120_000)
 

@@ -26,15 +26,3 @@ export function simulateTree(
     ...overrides,
   })
 }
-
-export const crash = (node: string, at: number, restartAt?: number): Fault =>
-  restartAt === undefined ? { kind: 'crash', node, at } : { kind: 'crash', node, at, restartAt }
-
-export const pause = (node: string, from: number, to: number): Fault => ({ kind: 'pause', node, from, to })
-
-export const crashAfterAck = (node: string, from = 1000): Fault => ({
-  kind: 'crash-after-sending',
-  node,
-  type: 'broadcast_ack',
-  from,
-})

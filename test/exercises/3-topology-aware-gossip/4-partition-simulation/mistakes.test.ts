@@ -5,6 +5,7 @@ import { findMistake } from '../../../../lib/grading/evaluate/diagnose.ts'
 import { evaluateRun, isRequiredFailure } from '../../../../lib/grading/evaluate/evaluate.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
+import type { PlannedOperation } from '../../../../lib/simulator/trace/plan.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
@@ -12,7 +13,6 @@ import { findFailedChecks } from '../../../support/task-grading.ts'
 import {
   acceptUnlessBlocked,
   broadcast,
-  bugs,
   createProgram,
   heal,
   oneWayBlock,
@@ -35,11 +35,6 @@ const changingLists = [
   broadcast(1500, 'n2', 4711),
   partition(2000, 'n1'),
 ]
-const isolatedNode = [
-  partition(1000, 'n1', 'n2', 'n3', 'n4'),
-  broadcast(1500, 'n2', 4711),
-  heal(3000.5, 'n1'),
-]
 
 /** Forwards each value once, with no anti-entropy. */
 const sendsOnce = (node: Node) => {
@@ -55,31 +50,14 @@ const rejectsClients: ProgramOverrides = {
     acceptUnlessBlocked(state, message) &&
     (state.blocked.size === 0 || state.node.peers.includes(message.src)),
 }
-const accumulatesLists: ProgramOverrides = {
-  onPartition(state, blocked) {
-    for (const peer of blocked) state.blocked.add(peer)
-  },
-}
 const ignoresEmptyList: ProgramOverrides = {
   onPartition(state, blocked) {
     if (blocked.length > 0) state.blocked = new Set(blocked)
   },
 }
 
-const simulateBug = (bug: ProgramOverrides, operations = isolatedNode) =>
+const simulateBug = (bug: ProgramOverrides, operations: PlannedOperation[]) =>
   simulate(createProgram(bug), operations, fourNodes)
-
-/** A run that exhibits each mistake. */
-const runs: { [slug: string]: () => Run } = {
-  'blocklist-not-replaced': () => simulateBug(accumulatesLists, changingLists),
-  'blocks-outgoing-only': () => simulateBug(bugs.acceptsAll),
-  'no-merge-after-heal': () =>
-    simulate(sendsOnce, [partition(1000, 'n1', 'n2'), broadcast(1500, 'n2', 4711), heal(3000, 'n1')]),
-}
-
-it.each(Object.entries(runs))('diagnoses %s in its run', (slug, simulateRun) => {
-  expect(diagnose(simulateRun())).toBe(slug)
-})
 
 describe('a program that resends old values once, on heal', () => {
   it("isn't diagnosed as no-merge-after-heal", () => {

@@ -6,7 +6,6 @@ import { convergeWithinMs, replicaLossRate } from '../../../../lib/grading/scena
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import { solveInfectForever } from '../../../../lib/theory/exact/infect-forever.ts'
-import solution from '../../../../solutions/4-epidemic-crdts/1-gset/solution.ts'
 import eagerPush from '../../../../solutions/4-epidemic-crdts/1-gset/variants/news-and-digests.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
@@ -18,7 +17,7 @@ import {
 } from '../../../support/task-grading.ts'
 import { createGSet } from './g-set.ts'
 
-testScenarios(grader, { 'the solution': solution, 'an eager-push variant': eagerPush })
+testScenarios(grader, { 'an eager-push variant': eagerPush })
 
 const runScenario = (main: ProgramMain, name: string, seed = 1) =>
   simulateProgram(main, buildScenarioPlan(grader, name, seed))
@@ -103,18 +102,6 @@ it('catches a set that shrinks, and a merge that depends on order', () => {
   })
   expect(gradeScenario(intersects, 'script')).toContain('grow-only')
   expect(gradeScenario(createGSet({ capacity: 2 }), 'permutations')).toContain('merge-laws')
-})
-
-it('catches a reply that waits for peers', () => {
-  const waitsForPeers = (node: Node) => {
-    node.on('add', async () => {
-      await Promise.allSettled(node.peers.map((peer) => node.rpc(peer, { type: 'merge', elements: [] })))
-      return { type: 'add_ok' }
-    })
-    node.on('merge', () => ({ type: 'merge_ok' }))
-    node.on('read', () => ({ type: 'read_ok', elements: [] }))
-  }
-  expect(gradeScenario(waitsForPeers, 'partition')).toContain('available')
 })
 
 it('sets a deadline that fanout 1 meets with 200 ms rounds, but not with 1 s rounds', () => {

@@ -1,15 +1,13 @@
 import { expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/2-twopset/grader.ts'
-import type { Node } from '../../../../lib/simulator/node/api.ts'
 import dropsEarlyTombstones from '../../../../solutions/4-epidemic-crdts/2-twopset/mistakes/drops-early-tombstones.ts'
-import solution from '../../../../solutions/4-epidemic-crdts/2-twopset/solution.ts'
 import log from '../../../../solutions/4-epidemic-crdts/2-twopset/variants/log-of-updates.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
 import { createTwoPhaseSet } from './two-phase-set.ts'
 
-testScenarios(grader, { 'the solution': solution, 'a program that keeps a log': log })
+testScenarios(grader, { 'a program that keeps a log': log })
 
 const gradeScenario = (main: ProgramMain, name: string) =>
   findFailedChecks(grader, simulateProgram(main, buildScenarioPlan(grader, name)))
@@ -25,16 +23,4 @@ it('catches gossip that stops after an update when no writes follow a partition'
     'convergence',
     'convergence',
   ])
-})
-
-it('catches a slow reply', () => {
-  const repliesLate = (node: Node) => {
-    node.on('add', (_, message) => void node.after(200, () => node.reply(message, { type: 'add_ok' })))
-    node.on('read', () => ({ type: 'read_ok', elements: [] }))
-  }
-  const plan = buildScenarioPlan(grader, 'partition')
-  const operations = plan.operations.filter(({ body }) => body.type === 'add')
-  expect(findFailedChecks(grader, simulateProgram(repliesLate, { ...plan, operations }))).toContain(
-    'available',
-  )
 })

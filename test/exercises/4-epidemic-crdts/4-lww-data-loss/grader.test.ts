@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/grader.ts'
+import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import correctStore from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/variants/push-to-all.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
+import { rewriteReplies } from '../../../support/rewrite-replies.ts'
 import { simulateProgram } from '../../../support/run.ts'
 import {
   buildScenarioPlan,
@@ -35,16 +37,10 @@ it('catches a write that is never stored, even if no client reads it', () => {
 })
 
 it('catches a store that treats siblings with equal values as one', () => {
-  const mergesEqualValues: ProgramMain = (node) =>
-    correctStore({
-      ...node,
-      on: (type: string, handler: (...args: unknown[]) => unknown) =>
-        node.on(type, (...args) => {
-          const reply = handler(...args) as { type: string; values?: { value: unknown }[] }
-          if (reply?.values === undefined) return reply
-          return { ...reply, values: [...new Map(reply.values.map((v) => [v.value, v])).values()] }
-        }),
-    } as typeof node)
+  const mergesEqualValues = rewriteReplies(correctStore, 'vv_read', (reply) => {
+    const versions = reply.values as { value: Json }[]
+    return { ...reply, values: [...new Map(versions.map((version) => [version.value, version])).values()] }
+  })
   const plan = buildScenarioPlan(grader, 'script-vv')
   expect(findFailedChecks(grader, simulateProgram(mergesEqualValues, plan))).toEqual(['siblings'])
 })

@@ -3,11 +3,9 @@ import grader from '../../../../exercises/5-beyond-the-track/5-pn-counter/grader
 import solution from '../../../../solutions/5-beyond-the-track/5-pn-counter/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 import { setUpMutants } from '../../../support/mutants.ts'
-import { findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
+import { findFailedChecks } from '../../../support/task-grading.ts'
 
-const loadTask = setUpMutants()
-
-testScenarios(grader, { 'two G-Counters': solution })
+const loadTask = await setUpMutants()
 
 // biome-ignore format: one row per line
 const bugs: [bug: string, check: string, scenario: string, file: string, from: string, to: string][] = [

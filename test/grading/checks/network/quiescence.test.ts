@@ -4,7 +4,7 @@ import { ringTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import noDedup from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/mistakes/no-dedup.ts'
 import { expectFailure } from '../../../support/finding.ts'
-import { installBroadcastHandlers, sendOnceProgram } from '../../../support/programs.ts'
+import { installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, read, simulateProgram } from '../../../support/run.ts'
 
 /** n1 resends its values to n2 every 500 ms. */
@@ -19,10 +19,6 @@ function gossipForever(node: Node): void {
 const plan = { operations: [broadcast(100, 'n1', 42)], until: 4000 }
 
 describe('checkQuiescence passes', () => {
-  it('when each value is sent once', () => {
-    expect(checkQuiescence(simulateProgram(sendOnceProgram, plan), 2000)).toEqual({ kind: 'holds' })
-  })
-
   it('when a later request extends the deadline', () => {
     const late = { ...plan, operations: [...plan.operations, read(1900, 'n2', 'c2')] }
     expect(checkQuiescence(simulateProgram(gossipForever, { ...late, until: 3900 }), 2000)).toEqual({

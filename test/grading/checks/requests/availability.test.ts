@@ -4,7 +4,7 @@ import { broadcastReplySchemas } from '../../../../lib/grading/scenarios/broadca
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { blockingProgram, createRetryingProgram, runPartitioned } from '../../../support/partitioned.ts'
-import { installBroadcastHandlers, storeOnlyProgram } from '../../../support/programs.ts'
+import { ignoresBroadcasts, installBroadcastHandlers, storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast } from '../../../support/run.ts'
 
 const check = (main: ProgramMain, plan: Parameters<typeof runPartitioned>[1] = {}) =>
@@ -47,11 +47,7 @@ describe('checkAvailability fails', () => {
   })
 
   it('when there is no reply', () => {
-    const neverReply = (node: Node) => {
-      storeOnlyProgram(node)
-      node.on('broadcast', () => {})
-    }
-    expect(check(neverReply)).toMatchObject({ reason: 'no-reply' })
+    expect(check(ignoresBroadcasts)).toMatchObject({ reason: 'no-reply' })
   })
 
   it('when the reply is an error, and quotes it', () => {

@@ -3,7 +3,7 @@ import { checkScript, type ScriptStep } from '../../../../lib/grading/checks/req
 import { broadcastStep, readStep } from '../../../../lib/grading/scenarios/broadcast.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { expectFailure } from '../../../support/finding.ts'
-import { storeOnlyProgram } from '../../../support/programs.ts'
+import { ignoresBroadcasts, storeOnlyProgram } from '../../../support/programs.ts'
 import { simulateProgram } from '../../../support/run.ts'
 
 const writeOne = broadcastStep(1)
@@ -82,11 +82,7 @@ describe('checkScript fails', () => {
   })
 
   it('when there is no reply', () => {
-    const neverReply = (node: Node) => {
-      storeOnlyProgram(node)
-      node.on('broadcast', () => {})
-    }
-    expect(check([writeOne, expectRead()], neverReply)).toMatchObject({
+    expect(check([writeOne, expectRead()], ignoresBroadcasts)).toMatchObject({
       reason: 'no-reply',
       steps: [{ kind: 'missing', node: 'n1' }],
     })

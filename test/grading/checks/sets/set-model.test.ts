@@ -2,9 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { orSet as setSpec } from '../../../../exercises/5-beyond-the-track/3-orset/checks.ts'
 import { checkSetConvergence } from '../../../../lib/grading/checks/sets/set-checks.ts'
 import { judgeElements } from '../../../../lib/grading/checks/sets/set-model.ts'
-import { partitionBetween } from '../../../../lib/grading/scenarios/partitions.ts'
+import { partition, partitionBetween } from '../../../../lib/grading/scenarios/partitions.ts'
 import { elementsObserver as observe } from '../../../../lib/grading/scenarios/replicas.ts'
-import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
 import removesConcurrentAdds from '../../../../solutions/5-beyond-the-track/3-orset/mistakes/removes-concurrent-adds.ts'
 import orSet from '../../../../solutions/5-beyond-the-track/3-orset/solution.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
@@ -12,13 +11,7 @@ import { simulateProgram } from '../../../support/run.ts'
 
 type Update = [at: number, node: string, type: 'add' | 'remove']
 
-const partition: Fault = {
-  kind: 'partition',
-  name: 'p',
-  from: 7000,
-  to: 8000,
-  links: partitionBetween(['n1'], ['n2']),
-}
+const split = partition('p', 7000, 8000, partitionBetween(['n1'], ['n2']))
 
 function simulate(main: ProgramMain, updates: Update[], until = 14_000) {
   const operations = updates.map(([at, node, type], index) => ({
@@ -27,7 +20,7 @@ function simulate(main: ProgramMain, updates: Update[], until = 14_000) {
     client: `c${index + 1}`,
     body: { type, element: 7 },
   }))
-  return simulateProgram(main, { operations, faults: [partition], contract: {}, observe, until })
+  return simulateProgram(main, { operations, faults: [split], contract: {}, observe, until })
 }
 
 const concurrentAdd: Update[] = [

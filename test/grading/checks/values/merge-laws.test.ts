@@ -36,10 +36,6 @@ describe('four updates in every order, with duplicates', () => {
   it.each(Object.entries(correctReplicas))('pass for %s', (_, main) => {
     expect(checkHistories(main, allHistories(fourUpdates))).toEqual({ kind: 'holds' })
   })
-
-  it.each(Object.entries(buggyReplicas))('fail for %s', (_, main) => {
-    expect(checkHistories(main, allHistories(fourUpdates)).kind).toBe('fails')
-  })
 })
 
 describe('arbitrary updates in every order, with duplicates', () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { checkNoLostValues } from '../../../../lib/grading/checks/values/set-workload.ts'
+import { partition } from '../../../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
@@ -23,13 +24,7 @@ const onNewValue = (forward: (node: Node, message: Value) => void) => (node: Nod
   installBroadcastHandlers(node, (message) => forward(node, message))
 }
 
-const partition: Plan['faults'][number] = {
-  kind: 'partition',
-  name: 'partition',
-  from: 105,
-  to: 200,
-  links: [{ from: ['n1'], to: ['n2'] }],
-}
+const split = partition('partition', 105, 200, [{ from: ['n1'], to: ['n2'] }])
 
 describe('explainMissingValue explains', () => {
   it('a node that sends nothing', () => {
@@ -101,7 +96,7 @@ describe('explainMissingValue explains', () => {
 
   it.each<[string, Partial<Plan>, string]>([
     ['a lost message', { loss: 1 }, '100 missing n1 n1>n2'],
-    ['a missing retry after a heal', { faults: [partition] }, '200 missing n1 n1>n2'],
+    ['a missing retry after a heal', { faults: [split] }, '200 missing n1 n1>n2'],
     [
       'a missing retry after the receiver restarts',
       { faults: [{ kind: 'crash', node: 'n2', at: 105, restartAt: 200 }] },
@@ -125,7 +120,7 @@ describe('explainMissingValue explains', () => {
       node.on('ack', () => {})
       if (node.id === 'n2') node.after(95, () => node.send('n1', { type: 'ack' }))
     }
-    expect(explain(main, { faults: [partition] })).toEqual([
+    expect(explain(main, { faults: [split] })).toEqual([
       '100 send n1 n1>n2',
       '105 deliver n1 n2>n1',
       '200 heal undefined',
@@ -158,7 +153,7 @@ describe('explainMissingValue explains', () => {
   })
 
   it('a sender that crashed, without expecting it to retry', () => {
-    const faults: Plan['faults'] = [partition, { kind: 'crash', node: 'n1', at: 150 }]
+    const faults: Plan['faults'] = [split, { kind: 'crash', node: 'n1', at: 150 }]
     expect(explain(sendOnceProgram, { faults })).toEqual([
       '100 send n1 n1>n2',
       '150 crash n1',
@@ -192,7 +187,7 @@ describe('explainMissingValue explains', () => {
     const plan: Partial<Plan> = {
       duplicate: 1,
       latency: { kind: 'uniform', min: 1, max: 100 },
-      faults: [{ ...partition, from: 150, to: 300 }],
+      faults: [partition('partition', 150, 300, [{ from: ['n1'], to: ['n2'] }])],
     }
     // Find a seed where one copy arrives and the partition drops the other.
     const seed = [1, 2, 3, 4, 5, 6, 7, 8].find((candidate) => {

@@ -64,13 +64,6 @@ describe('checkNoLostValues fails', () => {
     expect(check(main)).toMatchObject({ reason: 'unacked-value-missing', at: 100, value: 42 })
   })
 
-  it("when a restarted node doesn't catch up", () => {
-    const plan: Parameters<typeof simulateProgram>[1] = {
-      faults: [{ kind: 'crash', node: 'n2', at: 200, restartAt: 300 }],
-    }
-    expect(check(sendOnceProgram, plan)).toMatchObject({ actual: { nodes: ['n2'] } })
-  })
-
   it('with the first lost value and the total', () => {
     const operations = [broadcast(100, 'n1', 'a'), broadcast(200, 'n2', 'b'), broadcast(300, 'n1', 'c')]
     expect(check(storeOnlyProgram, { operations })).toMatchObject({

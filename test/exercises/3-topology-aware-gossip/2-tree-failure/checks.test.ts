@@ -15,11 +15,12 @@ import type { Fault } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/solution.ts'
 import heartbeats from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/heartbeats.js'
 import waitsForSubtree from '../../../../solutions/3-topology-aware-gossip/2-tree-failure/variants/waits-for-subtree.ts'
+import { crash, pause } from '../../../simulator/fixtures.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { encodesValues, installBroadcastHandlers } from '../../../support/programs.ts'
 import { detectMistakes, findFailedChecks } from '../../../support/task-grading.ts'
-import { crash, crashAfterAck, pause, simulateTree, type TimedBroadcast } from './fixtures.ts'
+import { simulateTree, type TimedBroadcast } from './fixtures.ts'
 
 /** The solution, without the messages that `isDropped` selects. */
 const dropSends =
@@ -32,6 +33,13 @@ const dropSends =
   }
 const acksMissing = dropSends((_, { type }) => type === 'broadcast_ack')
 const toDeadChild = dropSends((dest, { type }) => type === 'direct' && dest !== 'n2')
+
+const crashAfterAck = (node: string): Fault => ({
+  kind: 'crash-after-sending',
+  node,
+  type: 'broadcast_ack',
+  from: 1000,
+})
 
 const values: TimedBroadcast[] = [
   [1100, 'n1', 4242],
@@ -143,12 +151,6 @@ describe('cost checks', () => {
   })
 
   it('detect a value that is encoded in a string', () => {
-    const encodesValues: ProgramMain = (node) => {
-      const seen = installBroadcastHandlers(node, (message) => {
-        for (const peer of node.peers) node.send(peer, { type: 'encoded', text: `=${message}` })
-      })
-      node.on('encoded', ({ text }) => void seen.add(Number(text.slice(1))))
-    }
     expect(applyRule(crossesEachEdgeOnce, simulateTree(encodesValues, values))).toMatchObject({
       reason: 'encoded-value',
     })

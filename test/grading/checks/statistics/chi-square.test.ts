@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { chiSquareTail } from '../../../../lib/grading/checks/statistics/chi-square.ts'
+import { chiSquareTail, pearsonChiSquare } from '../../../../lib/grading/checks/statistics/chi-square.ts'
 import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
 import { gammaTail } from '../../../../lib/grading/checks/statistics/gamma-tail.ts'
 
@@ -78,5 +78,17 @@ describe('the upper tail of χ²', () => {
     for (const probability of [0, 1, -1, Number.NaN]) {
       expect(() => chiSquareCriticalValue(3, probability)).toThrow(RangeError)
     }
+  })
+})
+
+describe("Pearson's statistic", () => {
+  it("matches the textbook result for Mendel's peas", () => {
+    const expected = [9, 3, 3, 1].map((part) => (part / 16) * 556)
+    expect(pearsonChiSquare([315, 101, 108, 32], expected)).toBeCloseTo(0.47, 3)
+  })
+
+  it('rejects mismatched lengths and an expected count of zero', () => {
+    expect(() => pearsonChiSquare([1, 2], [1])).toThrow(RangeError)
+    expect(() => pearsonChiSquare([1, 2], [3, 0])).toThrow(RangeError)
   })
 })

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { limitsRetryRate } from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
+import {
+  findBusiestWindow,
+  limitsPartitionTraffic,
+  limitsRetryRate,
+} from '../../../../exercises/1-naive-broadcast/5-partition-healing/checks.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { partitionOneWay } from '../../../../lib/grading/scenarios/partitions.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
@@ -9,7 +13,7 @@ import { createRetryingProgram, runPartitioned, twoNodePartition } from '../../.
 import { storeOnlyProgram } from '../../../support/programs.ts'
 import { broadcast } from '../../../support/run.ts'
 
-const check = (main: ProgramMain, plan: Partial<Plan> = {}) =>
+const checkRate = (main: ProgramMain, plan: Partial<Plan> = {}) =>
   applyRule(limitsRetryRate, runPartitioned(main, plan))
 
 /** n1 periodically sends n2 a message that carries no value. */
@@ -43,13 +47,13 @@ describe('limitsRetryRate accepts', () => {
     ['any rate after the heal', createRetryingProgram(10), { operations: [broadcast(6000, 'n1', 1)] }],
     ['any number of replies', pullsOften, oneWay],
   ])('%s', (_, main, plan = {}) => {
-    expect(check(main, plan)).toEqual({ kind: 'holds' })
+    expect(checkRate(main, plan)).toEqual({ kind: 'holds' })
   })
 })
 
 describe('limitsRetryRate rejects', () => {
   it('21 sends of a value in one second', () => {
-    expect(check(createRetryingProgram(49))).toMatchObject({
+    expect(checkRate(createRetryingProgram(49))).toMatchObject({
       reason: 'retry-rate-exceeded',
       at: 2980,
       value: 4711,
@@ -64,10 +68,55 @@ describe('limitsRetryRate rejects', () => {
       storeOnlyProgram(node)
       if (node.id === 'n1') node.every(49, () => node.send('n2', { type: 'sync', messages: [1, 4711] }))
     }
-    expect(check(main)).toMatchObject({ value: 4711, actual: 21 })
+    expect(checkRate(main)).toMatchObject({ value: 4711, actual: 21 })
   })
 
   it('21 identical messages without a value in one second', () => {
-    expect(check(pingEvery(49))).toMatchObject({ reason: 'probe-rate-exceeded', expected: 20, actual: 21 })
+    expect(checkRate(pingEvery(49))).toMatchObject({
+      reason: 'probe-rate-exceeded',
+      expected: 20,
+      actual: 21,
+    })
   })
+})
+
+/** Simultaneous broadcasts at n1. The partition heals at 6 s. */
+const createBurst = (count: number, at = 2000) =>
+  Array.from({ length: count }, (_, index) => broadcast(at, 'n1', 9000 + index, `c${index + 1}`))
+
+const checkTraffic = (main: ProgramMain, operations = createBurst(11)) =>
+  applyRule(limitsPartitionTraffic, runPartitioned(main, { operations }))
+
+describe('limitsPartitionTraffic', () => {
+  const laterWrites = [broadcast(3500, 'n1', 1, 'c20'), broadcast(5000, 'n1', 2, 'c21')]
+
+  it.each([
+    ['at the limit', createBurst(10)],
+    ['while writes keep arriving', [...createBurst(11), ...laterWrites]],
+    ['after the heal', createBurst(11, 7000)],
+  ])('accepts traffic %s', (_, operations) => {
+    expect(checkTraffic(createRetryingProgram(1000), operations)).toEqual({ kind: 'holds' })
+  })
+
+  it('rejects a separate retry for each of 11 pending values', () => {
+    expect(checkTraffic(createRetryingProgram(1000))).toMatchObject({
+      reason: 'traffic-during-partition',
+      at: 4000,
+      expected: 10,
+      actual: 11,
+      steps: [{ at: 2000 }, { link: { from: 'n1', to: 'n2' } }],
+    })
+  })
+})
+
+const sentAt = (times: number[]) => times.map((at) => ({ event: { at } }))
+
+it.each([
+  ['excludes a message at the end of the window', [0, 500, 1000], [0, 500]],
+  ['includes a message just before the end', [0, 500, 999], [0, 500, 999]],
+  ['can start at any message', [0, 900, 1000, 1100, 1800], [900, 1000, 1100, 1800]],
+  ['prefers the earliest window in a tie', [100, 5000], [100]],
+  ['returns an empty window for no messages', [], []],
+])('findBusiestWindow %s', (_, times, busiest) => {
+  expect(findBusiestWindow(sentAt(times), 1000)).toEqual(sentAt(busiest))
 })

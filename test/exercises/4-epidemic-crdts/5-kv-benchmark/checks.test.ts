@@ -1,15 +1,30 @@
 import { describe, expect, it } from 'vitest'
 import {
   converges,
+  findPercentile,
   neverReverts,
   readsMatchStore,
+  reportsExactCounts,
+  reportsLag,
   storesOnlyWrittenValues,
   writesAreVisible,
 } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks.ts'
+import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
+import omitsSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/uncounted-message-type.ts'
 import { expectFailure } from '../../../support/finding.ts'
-import { isolateN3, type KvStoreOverrides, readKey, runKvStore, write } from '../../../support/kv-store.ts'
+import {
+  isolateN3,
+  type KvStoreOverrides,
+  type KvStoreStats,
+  readKey,
+  reportRequest,
+  runKvStore,
+  write,
+} from '../../../support/kv-store.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { buildScenarioPlan, createEvidenceFinder } from '../../../support/task-grading.ts'
 
 const twoWrites = [write(1000, 'n1', 'x', 1001), write(1100, 'n2', 'x', 1002)]
 const partitioned = { faults: isolateN3(500, 2000) }
@@ -151,4 +166,154 @@ describe('readsMatchStore', () => {
     }
     expect(check(empty)).toMatchObject({ reason: 'unreadable-state' })
   })
+})
+
+const findEvidence = createEvidenceFinder(grader)
+
+const nodes = ['n1', 'n2', 'n3']
+const countedRequests = [
+  ...nodes.map((node) => reportRequest(10, node)),
+  write(100, 'n1', 'x', 1001),
+  reportRequest(105, 'n1'),
+  write(200, 'n1', 'x', 1002),
+  write(300, 'n2', 'y', 1003),
+  ...nodes.map((node) => reportRequest(1010, node)),
+]
+const runStore = (overrides: KvStoreOverrides) =>
+  runKvStore({ resendAfterMs: 400, acksGossip: true, ...overrides }, countedRequests)
+const checkCounts = (overrides: KvStoreOverrides) => applyRule(reportsExactCounts, runStore(overrides))
+const withReport = (overrideReport: (stats: KvStoreStats) => object): KvStoreOverrides => ({ overrideReport })
+
+describe('reportsExactCounts', () => {
+  it('counts retries but not replies', () => {
+    expect(checkCounts({})).toEqual({ kind: 'holds' })
+  })
+
+  it('lists the messages that it counted', () => {
+    const { steps } = expectFailure(checkCounts(withReport(() => ({ total_gossip_msgs: 0 }))))
+    const sends = steps.filter(({ link }) => link !== undefined)
+    expect(sends.map(({ link }) => link)).toEqual([
+      { from: 'n1', to: 'n2' },
+      { from: 'n1', to: 'n3' },
+    ])
+  })
+
+  it('ignores messages that a node sends to itself', () => {
+    expect(checkCounts({ sendsToSelf: true })).toEqual({ kind: 'holds' })
+  })
+
+  it('allows a 1% rounding error in the ratio', () => {
+    const rounding = withReport(({ writes, sent }) => ({ msgs_per_write: writes && (sent / writes) * 1.009 }))
+    expect(checkCounts(rounding)).toEqual({ kind: 'holds' })
+    expect(
+      checkCounts(withReport(({ writes, sent }) => ({ msgs_per_write: writes && (sent / writes) * 1.02 })))
+        .kind,
+    ).toBe('fails')
+  })
+
+  it.each([
+    ['total_writes', 7, 'wrong-total-writes'],
+    ['total_gossip_msgs', 3, 'wrong-total-gossip-msgs'],
+    ['keys_stored', 1, 'wrong-keys-stored'],
+    ['msgs_per_write', 1, 'wrong-msgs-per-write'],
+    ['total_writes', '0', 'wrong-total-writes'],
+  ])('rejects %s: %j', (field, actual, reason) => {
+    expect(checkCounts(withReport(() => ({ [field]: actual })))).toMatchObject({
+      reason,
+      expected: 0,
+      actual,
+    })
+  })
+})
+
+describe('counting mistakes', () => {
+  const cases: [string, KvStoreOverrides][] = [
+    ['uncounted-retries', withReport(({ firstSends }) => ({ total_gossip_msgs: firstSends }))],
+    ['counts-rounds', withReport(({ rounds }) => ({ total_gossip_msgs: rounds }))],
+    ['counts-replicated-writes', withReport(({ writes, lags }) => ({ total_writes: writes + lags.length }))],
+  ]
+
+  it.each(cases)('detects %s', (slug, overrides) => {
+    expect(checkCounts(overrides).kind).toBe('fails')
+    expect(findEvidence(slug, runStore(overrides))).toBeDefined()
+  })
+
+  it.each(cases)('does not report %s for other programs', (slug) => {
+    expect(findEvidence(slug, runStore({}))).toBeUndefined()
+    for (const [other, overrides] of cases) {
+      if (other === slug) continue
+      expect([other, findEvidence(slug, runStore(overrides))]).toEqual([other, undefined])
+    }
+  })
+
+  it('detects division by zero', () => {
+    const dividesByZero = withReport(({ writes, sent }) => ({ msgs_per_write: sent / writes }))
+    expect(findEvidence('division-by-zero', runStore(dividesByZero))).toBeDefined()
+    const formatsZero = withReport(() => ({ msgs_per_write: '0.00' }))
+    expect(findEvidence('division-by-zero', runStore(formatsZero))).toBeUndefined()
+  })
+
+  it('detects an uncounted message type', () => {
+    const run = simulateProgram(omitsSummaries, buildScenarioPlan(grader, 'replicas-5-loss'))
+    expect(findEvidence('uncounted-message-type', run)).toBeDefined()
+  })
+})
+
+const writes = Array.from({ length: 20 }, (_, index) => write(100 + 50 * index, 'n1', `k${index}`, index))
+const lagRequests = [
+  reportRequest(10, 'n2'),
+  ...writes,
+  reportRequest(505, 'n2'),
+  reportRequest(2000, 'n1'),
+  reportRequest(2000, 'n2'),
+]
+const checkLag = (overrideReport: (stats: KvStoreStats) => object) =>
+  applyRule(
+    reportsLag,
+    runKvStore({ overrideReport }, lagRequests, { latency: { kind: 'uniform', min: 5, max: 40 } }),
+  )
+const summarize = ({ lags }: KvStoreStats) => ({
+  p50: findPercentile(lags, 50),
+  p95: findPercentile(lags, 95),
+  max: findPercentile(lags, 100),
+})
+
+describe('reportsLag', () => {
+  it('accepts the true lag of writes from other nodes', () => {
+    expect(checkLag((stats) => ({ convergence_ms: summarize(stats) }))).toEqual({ kind: 'holds' })
+  })
+
+  it('allows an error of 2 ms, and of one rank for percentiles', () => {
+    const upperMedian = ({ lags }: KvStoreStats) =>
+      lags.toSorted((a, b) => a - b)[Math.floor(0.5 * lags.length)] ?? 0
+    const approximate = (stats: KvStoreStats) => ({
+      ...summarize(stats),
+      p50: upperMedian(stats),
+      max: Math.round(summarize(stats).max),
+    })
+    expect(checkLag((stats) => ({ convergence_ms: approximate(stats) }))).toEqual({ kind: 'holds' })
+  })
+
+  it.each(['p50', 'p95', 'max'] as const)('rejects a wrong %s', (field) => {
+    const wrong = (stats: KvStoreStats) => ({
+      ...summarize(stats),
+      [field]: stats.lags.length === 0 ? 0 : 300,
+    })
+    const finding = checkLag((stats) => ({ convergence_ms: wrong(stats) }))
+    expect(finding).toMatchObject({ reason: `wrong-lag-${field}`, at: 505, actual: 300 })
+  })
+
+  it('rejects zero lag once writes have arrived', () => {
+    const zeros = { p50: 0, p95: 0, max: 0 }
+    const failure = expectFailure(checkLag(() => ({ convergence_ms: zeros })))
+    expect(failure).toMatchObject({ reason: 'wrong-lag-p50', at: 505, actual: 0 })
+    expect(failure.expected).toBeGreaterThan(5)
+  })
+
+  it.each([{}, { convergence_ms: 3 }, { convergence_ms: [1, 2, 3] }, { convergence_ms: { p50: 0, p95: 0 } }])(
+    'rejects the malformed report %j',
+    (fields) => {
+      expect(checkLag(() => fields).kind).toBe('fails')
+    },
+  )
 })

@@ -10,7 +10,6 @@ import { rejectsRemovesOfAbsentElements } from '../../../../exercises/shared/set
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import type { Run } from '../../../../lib/grading/checks/run.ts'
 import { checkSetModel } from '../../../../lib/grading/checks/sets/set-checks.ts'
-import { checkAckedValuesAfterHeal } from '../../../../lib/grading/checks/values/convergence-after-heal.ts'
 import { checkReads } from '../../../../lib/grading/checks/values/reads.ts'
 import { checkNoLostValues } from '../../../../lib/grading/checks/values/set-workload.ts'
 import { permutations } from '../../../../lib/grading/scenarios/isolated.ts'
@@ -59,19 +58,6 @@ const simulateOneNode = (options: SetOptions, operations: PlannedOperation[]) =>
   simulate(options, operations, { nodes: ['n1'], until: 1000 })
 
 describe('removal checks', () => {
-  it('pass when both sets are gossiped', () => {
-    const run = simulate()
-    const findings = [
-      rejectsRemovesOfAbsentElements.evaluate(run),
-      applyRule(staysRemoved, run),
-      applyRule(removalsConverge, run),
-      checkReads(run, workload),
-      checkNoLostValues(run, workload),
-    ]
-    expect(findings).toEqual(findings.map(() => ({ kind: 'holds' })))
-    expect(checkAckedValuesAfterHeal(run, workload, 1000)).toEqual({ kind: 'holds' })
-  })
-
   it('require an error for an absent element', () => {
     expect(rejectsRemovesOfAbsentElements.evaluate(simulate({}, [request(10, 'remove', 1)]))).toEqual({
       kind: 'holds',

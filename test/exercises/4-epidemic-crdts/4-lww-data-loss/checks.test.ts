@@ -90,12 +90,6 @@ describe('assignsVectors', () => {
 })
 
 describe('read checks', () => {
-  it('accept a correct store', () => {
-    expect(applyRule(readsWrittenVersions, runScript(correctStore))).toEqual(holds)
-    expect(applyRule(readsSiblings, runScript(correctStore))).toEqual(holds)
-    expect(applyRule(readsConsistently, runScript(correctStore))).toEqual(holds)
-  })
-
   it('reject a missing sibling', () => {
     expect(applyRule(readsSiblings, runScript(overwrites))).toMatchObject({
       reason: 'missing-sibling',

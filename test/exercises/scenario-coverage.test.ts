@@ -2,10 +2,16 @@ import { expect, it } from 'vitest'
 import { isRequiredFailure } from '../../lib/grading/evaluate/evaluate.ts'
 import { setUpMutants } from '../support/mutants.ts'
 
-const loadTask = setUpMutants()
+const loadTask = await setUpMutants()
 
 // biome-ignore format: one row per line
 it.each([
+  ['1.3', 'gossips its last 100 values', 'restart', 'variants/push-forever.ts', "'gossip', messages: [...seen]", "'gossip', messages: [...seen].slice(-100)"],
+  ['1.3', 'stops gossiping after 20 s', 'after-idle', 'solution.ts', 'stale.length === 0', 'node.now() - (globalThis.startedAt ??= node.now()) > 20_000 || stale.length === 0'],
+  ['1.5', 'queues 100 values per link', 'partitioned-at-startup', 'solution.ts', 'link.unacked.add(', 'if (link.unacked.size < 100) link.unacked.add('],
+  ['2.3', 'gossips its last 50 values', 'isolated', 'solution.ts', "[...seen].filter((value) => !remoteValues.has(value))\n    learn(messages)", '[]; learn(messages.slice(-50))'],
+  ['3.3', 'announces its last 100 IDs', 'backlog', 'solution.ts', "'i_have', ids }", "'i_have', ids: ids.slice(-100) }"],
+  ['3.4', 'accepts 100 values from peers', 'replaced-list', 'solution.ts', 'of messages) seen.add(message)', 'of messages) if (seen.size < 100) seen.add(message)'],
   ['4.1', 'sends only its 50 newest elements', 'backlog', 'solution.ts', "'merge', elements: [...elements]", "'merge', elements: [...elements].slice(-50)"],
   ['4.1', 'stops gossiping after 20 s', 'backlog', 'solution.ts', 'for (const peer', 'if (performance.now() < 20_000) for (const peer'],
   ['4.2', 'sends only its 50 newest tombstones', 'backlog', 'solution.ts', '[...removed]', '[...removed].slice(-50)'],
@@ -26,3 +32,23 @@ it.each([
   const [result] = await gradeMutant(file, from, to, runs)
   expect(result?.findings.some(isRequiredFailure)).toBe(true)
 })
+
+// The task allows gossip that never stops, so it doesn't limit traffic after a heal.
+it('1.5 accepts a program that forwards duplicates forever, at one batch per link per second', async () => {
+  const { gradeMutant } = await loadTask('1.5')
+  const evaluations = await gradeMutant('solution.ts', 'if (seen.has(value)) return', '', 'partitioned-mesh')
+  expect(
+    evaluations.flatMap(({ findings }) => findings.filter(({ finding }) => finding.kind === 'fails')),
+  ).toEqual([])
+})
+
+it.each(['4.1', '4.2', '5.3'])(
+  '%s fails a program that waits for its peers before it acks an add',
+  async (task) => {
+    const { gradeMutant } = await loadTask(task)
+    const waits =
+      "'add', async ({ element }) => { for (const peer of node.peers) await node.rpc(peer, { type: 'read' })"
+    const [result] = await gradeMutant('solution.ts', "'add', ({ element }) => {", waits, 'partition')
+    expect(result?.findings.filter(isRequiredFailure).map(({ check }) => check.id)).toContain('available')
+  },
+)

@@ -16,7 +16,7 @@ import solution from '../../../../solutions/3-topology-aware-gossip/1-tree-broad
 import batching from '../../../../solutions/3-topology-aware-gossip/1-tree-broadcast/variants/invited-batches.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
-import { installBroadcastHandlers } from '../../../support/programs.ts'
+import { encodesValues, installBroadcastHandlers } from '../../../support/programs.ts'
 import { broadcast, request, simulateProgram } from '../../../support/run.ts'
 import { diagnoseProgram } from '../../../support/task-grading.ts'
 
@@ -110,13 +110,6 @@ describe('missing copies', () => {
   })
 
   it("doesn't count a value encoded in a string as a copy", () => {
-    const encodesValues = (node: Node) => {
-      const seen = installBroadcastHandlers(node, (message) => {
-        for (const peer of node.peers) node.send(peer, { type: 'encoded', text: `=${message}` })
-      })
-      node.on('encoded', ({ text }) => void seen.add(Number(text.slice(1))))
-      node.on('tree_info', () => ({ type: 'tree_info_ok', neighbors: node.peers }))
-    }
     expect(applyRule(sendsOneCopyPerNode, simulate(encodesValues, 2))).toMatchObject({
       reason: 'missing-copy',
       steps: [{ link: { from: 'n1', to: 'n2' } }, { kind: 'learn', node: 'n2', at: 210 }],

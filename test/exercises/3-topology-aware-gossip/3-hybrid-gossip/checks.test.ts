@@ -122,13 +122,6 @@ describe('latency and cost checks', () => {
     expect(applyRule(treeBeatsGossip, run)).toMatchObject({ reason: 'low-tree-share', actual: 0 })
   })
 
-  it('accept the reference solution', () => {
-    const run = simulateHybrid(solution, 4)
-    const rules = [spreadsAtTreeSpeed, treeBeatsGossip, limitsTreeMessages, limitsPayload]
-    const findings = rules.map((rule) => applyRule(rule, run))
-    expect(findings).toEqual(findings.map(() => ({ kind: 'holds' })))
-  })
-
   it('reject a path one hop over the limit', () => {
     const simulateChain = (size: number) => simulateHybrid(createChainProgram({}), size)
     // A chain of 13 nodes takes 12 hops, and the limit is 4 × ⌈log₂ 13⌉ = 16.

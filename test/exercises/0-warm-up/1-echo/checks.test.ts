@@ -62,11 +62,6 @@ describe('echoesEachValue', () => {
   })
 })
 
-describe('isJsonEqual', () => {
-  it('ignores key order, but not array order or types', () => {
-    expect(isJsonEqual({ a: 1, b: 2 }, { b: 2, a: 1 })).toBe(true)
-    expect(isJsonEqual([1, 2], [2, 1])).toBe(false)
-    expect(isJsonEqual(1, '1')).toBe(false)
-    expect(isJsonEqual(null, undefined)).toBe(false)
-  })
+it("doesn't take a missing value for null", () => {
+  expect(isJsonEqual(null, undefined)).toBe(false)
 })
