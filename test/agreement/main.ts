@@ -7,8 +7,11 @@ import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
 import type { Task } from '../../lib/course/track/task.ts'
 import { gradeRuns } from '../../lib/grading/grade/grade.ts'
 import { loadGrader } from '../../lib/grading/grader/load-grader.ts'
-import { gradeInRealTime } from '../../lib/grading/real-time/grade-in-real-time.ts'
-import { planRealTimeRuns, toRealTimeGrader } from '../../lib/grading/real-time/real-time-runs.ts'
+import {
+  gradeInRealTime,
+  planRealTimeRuns,
+  toRealTimeGrader,
+} from '../../lib/grading/real-time/grade-in-real-time.ts'
 import type { Report } from '../../lib/grading/report/report.ts'
 import { RealTimeRunner } from '../../lib/runtime/process/real-time-runner.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import { chiSquareCriticalValue } from '../../grading/checks/statistics/chi-square-critical-value.ts'
+import { chiSquareCriticalValue } from '../../grading/checks/statistics/chi-square.ts'
 import { createRng } from '../../simulator/random.ts'
 import { demersPaper, RumorExperiment, type RumorMetric, rumorMetrics } from '../../theory/epidemic/demers.ts'
 import {

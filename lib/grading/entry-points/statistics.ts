@@ -3,6 +3,5 @@
 export { lgamma } from 'mathjs/number'
 export { binomialBounds } from '../checks/statistics/binomial-bounds.ts'
 export { chernoffBound } from '../checks/statistics/chernoff-bound.ts'
-export { chiSquareTail, pearsonChiSquare } from '../checks/statistics/chi-square.ts'
-export { chiSquareCriticalValue } from '../checks/statistics/chi-square-critical-value.ts'
+export { chiSquareCriticalValue, chiSquareTail, pearsonChiSquare } from '../checks/statistics/chi-square.ts'
 export { gammaTail } from '../checks/statistics/gamma-tail.ts'

@@ -9,11 +9,20 @@ import type { SpawnCommand } from '../../runtime/process/subprocess.ts'
 import type { BuildError } from '../../runtime/program/source-location.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
 import { getExitReason } from '../report/exit-reason.ts'
-import { createCutoffFinder } from './cutoff.ts'
-import { maxRunBytes, maxSimulatedGoNodes } from './memory-budget.ts'
+import {
+  estimateEventBytes,
+  estimatePlanBytes,
+  maxRunBytes,
+  maxSimulatedGoNodes,
+  traceLimitBytes,
+  traceLimitMb,
+} from './memory-budget.ts'
+import { findStormCutoff } from './message-storm.ts'
+import { findSendLoopCutoff } from './send-loop.ts'
 
 type TestContext = {
   cwd: string
@@ -128,3 +137,31 @@ async function buildCommand(file: string, { onExit }: TestContext): Promise<stri
 
 const toUserError = ({ message, location }: BuildError) =>
   new UserError('build-error', location ? `The program doesn't build. ${message}` : message)
+
+type Cutoff = { length: number; end: RunEnd }
+
+/** Returns a function that scans each new batch of events, which starts at `from`, for a reason to stop the test. */
+export function createCutoffFinder(plan: Plan, { isRealTime }: { isRealTime: boolean }) {
+  let bytes = 0
+  const findMemoryCutoff = (events: TraceEvent[], from: number): Cutoff | undefined => {
+    // The sandbox may start a run over.
+    if (from === 0) bytes = estimatePlanBytes(plan.operations.length)
+    for (let index = from; index < events.length; index++) {
+      const event = events[index] as TraceEvent
+      bytes += estimateEventBytes(event)
+      if (bytes <= traceLimitBytes) continue
+      const site = { at: event.at, node: '', while: '', stack: '' }
+      return { length: index + 1, end: { kind: 'capped', cap: 'trace-size', limit: traceLimitMb, ...site } }
+    }
+    return undefined
+  }
+  return (events: TraceEvent[], from: number): Cutoff | undefined =>
+    [
+      findSendLoopCutoff(events, from),
+      isRealTime ? undefined : findStormCutoff(events, from, plan),
+      findMemoryCutoff(events, from),
+    ]
+      .filter((cutoff) => cutoff !== undefined)
+      // Taking the earliest makes the result independent of how events are batched.
+      .sort((a, b) => a.length - b.length)[0]
+}

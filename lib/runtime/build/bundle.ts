@@ -17,7 +17,6 @@ import {
   type SourceLocation,
 } from '../program/source-location.ts'
 import { describeUnsupported, findPackageName } from '../program/unsupported.ts'
-import { createNodeJsBuildOptions, mayReadStdin, shimModules } from './node-js-build.ts'
 
 /** Keeps a build to one folder: `plugin` loads every file, and an error may quote only the files that `mayQuote` accepts. */
 export type Confinement = { plugin: Plugin; mayQuote(file: string): boolean }
@@ -197,3 +196,38 @@ function describeUnresolvedImport(name: string, importerName: string, importer: 
   const neededBy = user === undefined ? '' : `, which "${user}" needs,`
   return `the package "${packageName}"${neededBy} isn't installed. Run \`npm install\`, or \`npm install ${packageName}\` if package.json doesn't list it`
 }
+
+/** A heuristic: looks for `stdin`, readline, or a read of file descriptor 0. */
+function mayReadStdin(code: string): boolean {
+  return /\bstdin\b|__builtIn\("readline|\bread(File)?Sync\(0\b/.test(code)
+}
+
+/** Build options for the Node.js shim, which supplies built-in modules through `__builtIn`. */
+function createNodeJsBuildOptions(file: string): BuildOptions {
+  return {
+    // The bundle becomes a function body, so this wrapper keeps `export` statements out of it.
+    stdin: {
+      contents: `import * as program from ${JSON.stringify(`./${path.basename(file)}`)}; __exported(program)`,
+      resolveDir: path.dirname(file),
+      sourcefile: 'entry.js',
+    },
+    format: 'esm',
+    conditions: ['node'],
+    define: { 'require.main': 'module', 'import.meta': '__meta' },
+    plugins: [shimModules(builtInModuleNames)],
+  }
+}
+
+/** Resolves the Node.js modules in `names` to calls of `__builtIn`. */
+const shimModules = (names: string[]): Plugin => ({
+  name: 'shim-built-ins',
+  setup(build) {
+    build.onResolve({ filter: new RegExp(`^(node:)?(${names.join('|')})$`) }, ({ path: name }) => ({
+      path: name.replace('node:', ''),
+      namespace: 'node-js',
+    }))
+    build.onLoad({ filter: /.*/, namespace: 'node-js' }, ({ path: name }) => ({
+      contents: `module.exports = __builtIn(${JSON.stringify(name)})`,
+    }))
+  },
+})

@@ -16,13 +16,11 @@ import type {
   RealmInstance,
   WasmContext,
 } from './bridge.ts'
-import { countBuffers } from './buffers.ts'
 import { type ConsoleStream, createConsole } from './console.ts'
 import { resolveDefaultExport } from './default-export.ts'
 import { captureShortStack, describeError, getStack } from './errors.ts'
 import { type IncarnationContext, installGlobals } from './globals.ts'
 import { type Inspector, loadInspector } from './inspector.ts'
-import { assignPid, chooseHeadStartMs } from './process-start.ts'
 import { createReplyCache } from './reply-cache.ts'
 
 export { getHiddenIntrinsics } from './hidden-intrinsics.ts'
@@ -308,4 +306,39 @@ function copyIn(value: Json): Json {
     else copy[name] = item
   }
   return copy
+}
+
+/** Reports the size and stack trace of every buffer allocation, since the heap limit doesn't cover buffers. */
+function countBuffers(report: (bytes: number, stack: string) => void): void {
+  const globals = globalThis as unknown as { [name: string]: new (...args: unknown[]) => ArrayBufferView }
+  for (const name of Object.getOwnPropertyNames(globalThis)) {
+    if (!/.Array$|^ArrayBuffer$/.test(name)) continue
+    globals[name] = new Proxy(globals[name] as (typeof globals)[string], {
+      construct(target, args, newTarget) {
+        const buffer = Reflect.construct(target, args, newTarget)
+        report(buffer.byteLength, `${new Error().stack}`)
+        return buffer
+      },
+    })
+  }
+}
+
+type NodeIdentity = Pick<HostBridge, 'id' | 'nodeIds' | 'incarnation'>
+
+const firstPid = 1000
+const startIntervalMs = 4
+
+/** Unique among all incarnations of all nodes, as on a single machine. */
+function assignPid({ id, nodeIds, incarnation }: NodeIdentity): number {
+  return firstPid + (incarnation - 1) * nodeIds.length + nodeIds.indexOf(id)
+}
+
+/**
+ * How many milliseconds before the run the node's process started. Real processes start at different times, and
+ * programs rely on that when they seed an RNG from the clock. A restarted node starts on time, so that its clock never
+ * goes backward.
+ */
+function chooseHeadStartMs({ id, nodeIds, incarnation }: NodeIdentity, random: number): number {
+  if (incarnation > 1) return 0
+  return Math.ceil((nodeIds.length - nodeIds.indexOf(id) - random) * startIntervalMs)
 }

@@ -1,8 +1,10 @@
-import type { Plan } from '../../simulator/trace/plan.ts'
+import { isDeepStrictEqual } from 'node:util'
+import { type Micros, toMicros } from '../../simulator/cluster/event-queue.ts'
+import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
+import { type Fault, faultTimeFields, type Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Bundle } from '../program/source-location.ts'
 import type { WatchMode } from './ipc.ts'
-import { findPlanExtension } from './plan-extension.ts'
 import type { RunnerProcess } from './runner-process.ts'
 import { runTrial } from './trial.ts'
 
@@ -85,4 +87,33 @@ export function createLiveRun(bundle: Bundle, acquireRunner: (watch?: WatchMode)
       killRunners()
     },
   }
+}
+
+/** Returns what `next` adds to `previous`, or undefined if it could change anything before `previous.until`. */
+function findPlanExtension(previous: Plan, next: Plan): PlanExtension | undefined {
+  const { until: oldUntil, faults: oldFaults, operations: oldOperations, ...oldSetup } = previous
+  const { until, faults, operations, ...setup } = next
+  const now = toMicros(oldUntil)
+  const added = operations.slice(oldOperations.length)
+  const isExtension =
+    // A run that stopped at time 0 hasn't started its clients yet.
+    now > 0 &&
+    until >= oldUntil &&
+    isDeepStrictEqual(setup, oldSetup) &&
+    isDeepStrictEqual(listPastFaults(faults, now), listPastFaults(oldFaults, now)) &&
+    oldOperations.every(
+      (old, index) => old === operations[index] || isDeepStrictEqual(old, operations[index]),
+    ) &&
+    added.every(({ at, notAfter = at }) => toMicros(Math.min(at, notAfter)) >= now)
+  return isExtension ? { until, faults, operations: added } : undefined
+}
+
+/** The faults that have had an effect before `now`, without their later times. */
+function listPastFaults(faults: Fault[], now: Micros): object[] {
+  return faults.flatMap((fault) => {
+    const past = Object.entries(fault).filter(
+      ([field, value]) => !faultTimeFields.includes(field) || toMicros(value as number) < now,
+    )
+    return past.some(([field]) => faultTimeFields.includes(field)) ? [Object.fromEntries(past)] : []
+  })
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type StepProblem, validateSteps } from '../../../lib/grading/audit/validate-steps.ts'
+import { type StepProblem, validateSteps } from '../../../lib/grading/audit/verify-programs.ts'
 import { type Step, step } from '../../../lib/grading/checks/steps.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { createPlan } from '../../support/run.ts'

@@ -9,7 +9,7 @@ import {
   findUninjectedFaults,
   planRealTimeRuns,
   toRealTimeGrader,
-} from '../../../lib/grading/real-time/real-time-runs.ts'
+} from '../../../lib/grading/real-time/grade-in-real-time.ts'
 
 it('plans at least one real-time run for every task', async () => {
   for (const task of allTasks(loadTrack(findPackageRoot())))

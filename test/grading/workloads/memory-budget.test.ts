@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { createCutoffFinder } from '../../../lib/grading/workloads/cutoff.ts'
 import { fitToMemory, traceLimitMb } from '../../../lib/grading/workloads/memory-budget.ts'
+import { createCutoffFinder } from '../../../lib/grading/workloads/run-test.ts'
 import type { TestSettings } from '../../../lib/grading/workloads/settings.ts'
 import type { TraceEvent } from '../../../lib/simulator/trace/event.ts'
 import { createPlan } from '../../support/run.ts'

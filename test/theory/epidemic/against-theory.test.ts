@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createRng } from '../../../lib/simulator/random.ts'
 import type { EpidemicConfig } from '../../../lib/theory/epidemic/epidemic.ts'
-import { iterateEpidemic, runEpidemic } from '../../../lib/theory/epidemic/run-epidemic.ts'
-import { addTrials } from '../../../lib/theory/epidemic/trials.ts'
+import { addTrials, iterateEpidemic, runEpidemic } from '../../../lib/theory/epidemic/run-epidemic.ts'
 import { computeExpectedRounds } from '../../../lib/theory/exact/expected-rounds.ts'
 import { solveExact } from '../solve-exact.ts'
 

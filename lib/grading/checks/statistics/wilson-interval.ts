@@ -1,4 +1,4 @@
-import { chiSquareCriticalValue } from './chi-square-critical-value.ts'
+import { chiSquareCriticalValue } from './chi-square.ts'
 
 export type ConfidenceInterval = { low: number; high: number }
 

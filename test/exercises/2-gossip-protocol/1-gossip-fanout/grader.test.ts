@@ -5,8 +5,10 @@ import {
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { pearsonChiSquare } from '../../../../lib/grading/checks/statistics/chi-square.ts'
-import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
+import {
+  chiSquareCriticalValue,
+  pearsonChiSquare,
+} from '../../../../lib/grading/checks/statistics/chi-square.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'

@@ -5,8 +5,10 @@ import {
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
 import { sum } from '../../../../lib/grading/checks/collections.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import { pearsonChiSquare } from '../../../../lib/grading/checks/statistics/chi-square.ts'
-import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
+import {
+  chiSquareCriticalValue,
+  pearsonChiSquare,
+} from '../../../../lib/grading/checks/statistics/chi-square.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import { computeMoments } from '../../../support/moments.ts'
 import { type PeerSelector, peersExcept, runLoad, selectRandom } from './forwarder.ts'

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { chiSquareTail } from '../../../../lib/grading/checks/statistics/chi-square.ts'
-import { chiSquareCriticalValue } from '../../../../lib/grading/checks/statistics/chi-square-critical-value.ts'
+import {
+  chiSquareCriticalValue,
+  chiSquareTail,
+} from '../../../../lib/grading/checks/statistics/chi-square.ts'
 import { gammaTail } from '../../../../lib/grading/checks/statistics/gamma-tail.ts'
 
 const relativeError = (actual: number, expected: number) => Math.abs(actual - expected) / Math.abs(expected)
