@@ -24,11 +24,18 @@ describe('the README', () => {
     const script = readCodeBlocks('README.md', 'sh').join('')
     let output = ''
     for (const [command] of script.matchAll(/(?<=npx workbench )[^#\n]+/g)) {
-      // The README shows the report for the tutorial's buggy program.
-      const isGrade = command.startsWith('grade')
-      if (isGrade) copyFileSync(join(folder, 'tour.ts'), join(folder, learnerProgramPath))
+      // The README grades the tutorial's buggy program on 1.1, and a solution on 1.2.
+      const isBuggy = command === 'grade 1.1'
+      if (isBuggy) copyFileSync(join(folder, 'tour.ts'), join(folder, learnerProgramPath))
+      if (command === 'grade 1.2') {
+        const task = '1-naive-broadcast/2-tree-topology'
+        copyFileSync(
+          join(repository, 'solutions', task, 'solution.ts'),
+          join(folder, 'gossip-workspace', `${task}.ts`),
+        )
+      }
       const { status, stdout, stderr } = runCommand(command)
-      expect(status, `${command}: ${stderr}`).toBe(isGrade ? 1 : 0)
+      expect(status, `${command}: ${stderr}`).toBe(isBuggy ? 1 : 0)
       output += stdout
     }
     for (const transcript of readCodeBlocks('README.md', 'text')) expect(output).toContain(transcript)
