@@ -86,6 +86,7 @@ const specs = {
     help: 'number of crashed nodes; peers still contact them but get no reply',
     integer: { min: 0, max: maxNodes },
   },
+  diagram: { flags: '--diagram', help: 'print the whole run as a space-time diagram' },
   duplicate: { flags: '--duplicate <p>', help: 'probability of duplicating a message', decimal: probability },
   fanout: {
     flags: '--fanout <k>',
@@ -185,7 +186,6 @@ const specs = {
     integer: { min: 0, max: maxSeed },
   },
   seeds: { flags: '--seeds <n>', help: 'number of seeds per program', integer: { min: 1, max: 100_000 } },
-  shard: { flags: '--shard <i/n>', help: 'grade only shard i of n, such as 3/8; combine with `class merge`' },
   skew: {
     flags: '--skew <ms>',
     help: "how far the last replica's clock runs ahead",

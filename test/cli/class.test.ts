@@ -2,8 +2,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSyn
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { readTree } from './class-fixtures.ts'
-import { expectSuccess, expectUsageError, runWorkbench } from './in-process.ts'
+import { expectUsageError, runWorkbench } from './in-process.ts'
 import {
   type CommandResult,
   collapseWhitespace,
@@ -24,7 +23,6 @@ const listRecordInodes = (report: string) => {
   const names = existsSync(records) ? readdirSync(records).filter((name) => name.endsWith('.json')) : []
   return names.map((name) => `${name} ${statSync(join(records, name)).ino}`)
 }
-const readReport = (report: string) => readTree(join(cwd, report))
 
 describe('class', () => {
   let recordsBeforeKill: string[]
@@ -60,22 +58,11 @@ describe('class', () => {
     expect(recordsBeforeKill).toHaveLength(1)
     expect(listRecordInodes('out')).toEqual(expect.arrayContaining(recordsBeforeKill))
   })
-
-  it('produces an identical report from merged shards', async () => {
-    const shards = ['1/2', '2/2'].map((shard, index) =>
-      runWorkbench([...classArgs, `parts/${index}`, '--shard', shard], { cwd }),
-    )
-    await Promise.all(shards)
-    await expectSuccess('class merge parts/0 parts/1 --report merged', { cwd })
-    expect(readReport('merged')).toEqual(readReport('out'))
-  })
 })
 
 it.each([
   [['nowhere'], 'no-folder'],
-  [['in', '--shard', '3/2'], 'no-shard'],
   [['in', '--task', '9.9'], 'unknown-task'],
-  [['merge', 'in'], 'no-report'],
 ])('class rejects %j with %s', async (args, errorCode) => {
   await expectUsageError(['class', ...args], errorCode, cwd)
 })

@@ -73,8 +73,8 @@ describe.concurrent('a plan file', () => {
     expect(collapseWhitespace(result.stdout)).toMatch(output)
   })
 
-  it('is drawn by trace', async () => {
-    const result = await runWorkbench(['trace', 'partition.plan.json', '--file', floods], { cwd })
+  it('is drawn by --diagram', async () => {
+    const result = await runWorkbench(['replay', 'partition.plan.json', '--diagram', '--file', floods], { cwd })
     expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('Network: n1-n2') })
   })
 
@@ -85,7 +85,7 @@ describe.concurrent('a plan file', () => {
     expect(readFileSync(join(cwd, 'partition.html'), 'utf8')).toContain('1.1')
   })
 
-  it.each(['replay', 'trace', 'report'])('is a usage error for %s if it is invalid', async (command) => {
+  it.each(['replay', 'report'])('is a usage error for %s if it is invalid', async (command) => {
     const result = await runWorkbench([command, 'bad.plan.json', '--file', floods], { cwd })
     expect(result).toMatchObject({ code: 2, stdout: '', errorCode: 'invalid-plan-file' })
   })

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, solutionPath } from './workbench.ts'
 
-/** Grades a buggy program. Returns its shrunk run's ID, with helpers to replace the program and to open that run. */
+/** Grades a buggy program. Returns its shrunk run's ID, with helpers to replace the program and to replay that run. */
 async function gradeBuggyProgram(folder: string, { file }: { file?: string } = {}) {
   const path = join(folder, file ?? learnerProgramPath)
   const setProgram = (name: string) => copyFileSync(solutionPath(name), path)
@@ -15,7 +15,7 @@ async function gradeBuggyProgram(folder: string, { file }: { file?: string } = {
   return {
     id,
     setProgram,
-    openRun: (command: string) => runWorkbench([command, id, ...fileArgs], { cwd: folder }),
+    replay: (...options: string[]) => runWorkbench(['replay', id, ...options, ...fileArgs], { cwd: folder }),
   }
 }
 
@@ -24,16 +24,16 @@ describe.concurrent('a shrunk run', () => {
     ['the workspace file', {}],
     ['another file', { file: 'tour.ts' }],
   ])('is rerun with a warning after %s changes', async (_, options) => {
-    const { setProgram, openRun } = await gradeBuggyProgram(await createDirWithWorkspace(), options)
-    const before = await openRun('trace')
-    expect(before).toMatchObject({ code: 0, stderr: '' })
+    const { setProgram, replay } = await gradeBuggyProgram(await createDirWithWorkspace(), options)
+    const before = await replay('--diagram')
+    expect(before).toMatchObject({ code: 1, stderr: '' })
     setProgram('solution.ts')
-    const after = await openRun('trace')
+    const after = await replay('--diagram')
     expect(after.stderr).toContain('changed')
     const network = /^Network: .*$/m.exec(before.stdout)?.[0]
     expect(network).toBe('Network: n1-n2')
     expect(after.stdout).toContain(network)
-    const replayed = await openRun('replay')
+    const replayed = await replay()
     expect(replayed).toMatchObject({ code: 0, stderr: after.stderr })
     expect(replayed.stdout).toMatch(/1 of 1 value on all nodes.*✓ 1\.1/s)
   })
@@ -50,16 +50,16 @@ describe.concurrent('a shrunk run', () => {
 
   it("is shrunk again with a warning if it isn't saved", async () => {
     const folder = await createDirWithWorkspace()
-    const { id, openRun } = await gradeBuggyProgram(folder)
-    const before = await openRun('trace')
+    const { id, replay } = await gradeBuggyProgram(folder)
+    const before = await replay('--diagram')
     rmSync(join(folder, 'gossip-workspace', '.workbench', 'runs'), { recursive: true })
-    const after = await openRun('trace')
-    expect(after).toMatchObject({ code: 0, stdout: before.stdout })
+    const after = await replay('--diagram')
+    expect(after).toMatchObject({ code: 1, stdout: before.stdout })
     expect(after.stderr).toContain(id)
   })
 
   it('suggests creating a workspace if there is none', async () => {
-    const { openRun } = await gradeBuggyProgram(createTempDir(), { file: 'tour.ts' })
-    expect((await openRun('replay')).stderr).toContain('`npx workbench start`')
+    const { replay } = await gradeBuggyProgram(createTempDir(), { file: 'tour.ts' })
+    expect((await replay()).stderr).toContain('`npx workbench start`')
   })
 })

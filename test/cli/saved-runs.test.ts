@@ -59,7 +59,7 @@ it.each<[string, () => void]>([
 
 it('rebuilds a discarded run from its ID', async () => {
   restore()
-  const { stdout } = await runWorkbench(['trace', runId], { cwd })
+  const { stdout } = await runWorkbench(['replay', runId, '--diagram'], { cwd })
   saveChanged(runId, saved.run, '"events":[', '"events":[null,')
-  expect(await runWorkbench(['trace', runId], { cwd })).toMatchObject({ code: 0, stdout })
+  expect(await runWorkbench(['replay', runId, '--diagram'], { cwd })).toMatchObject({ code: 1, stdout })
 })

@@ -11,7 +11,6 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
-import { scaling } from './scaling.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
 /** Failures aren't shrunk, because a smaller cluster would behave differently throughout. */
@@ -61,6 +60,5 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
-  scaling,
   playground: { latency: { kind: 'uniform', min: 10, max: 50 } },
 })

@@ -20,7 +20,7 @@ export const contract: Contract = { members: {} }
 export const replySchemas: ReplySchemas = {
   members: { type: 'members_ok', fields: { members: 'objects' }, items: { members: columns } },
 }
-export const observe = { request: { type: 'members' }, reply: 'members_ok', field: 'members', columns }
+const observe = { request: { type: 'members' }, reply: 'members_ok', field: 'members', columns }
 
 const latency = { kind: 'uniform', min: 10, max: 50 } as const
 export const plan = definePlans({ contract, observe, latency, chart: { kind: 'members' }, lingerMs: 200 })

@@ -6,11 +6,8 @@ import { loadTrack } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { gradeClass } from '../../grading/class/grade-class.ts'
 import { readMapping } from '../../grading/class/mapping.ts'
-import { mergeShards } from '../../grading/class/merge.ts'
 import { planClass } from '../../grading/class/plan-class.ts'
-import type { ClassManifest } from '../../grading/class/records.ts'
 import { ReportFolder } from '../../grading/class/report-folder.ts'
-import { parseShard } from '../../grading/class/shard.ts'
 import { WorkerLauncher } from '../../grading/class/worker-launcher.ts'
 import { defaultSeed } from '../../grading/submission/grade-submission.ts'
 import { hasGoToolchain } from '../../runtime/build/go-build.ts'
@@ -23,36 +20,16 @@ import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
 import { createStatusLine } from '../status-line.ts'
 
-export async function run({ args, options, context }: Invocation): Promise<number> {
+export async function run({ args: [folder = ''], options, context }: Invocation): Promise<number> {
   const { cwd, signal } = context
-  const openReport = (name: string) => new ReportFolder(resolveSymlinks(resolve(cwd, name)))
-  const report = openReport(options.report ?? 'class-report')
-  const [first = '', ...rest] = args
   const { tasks, map, seed, cpuLimit, requireIsolation } = options
-  if (
-    first === 'merge' &&
-    (tasks ?? map ?? options.shard ?? seed ?? cpuLimit ?? requireIsolation) !== undefined
-  )
-    throw new UserError(
-      'merge-options',
-      '`class merge` takes only --report. Use the other options when you grade the shards.',
-    )
-  if (first === 'merge') return publish(report, mergeShards(rest.map(openReport), report), context)
-  if (rest.length > 0)
-    throw new UserError('one-folder', 'Specify one folder, with a subfolder or file for each learner.')
-  const shard = parseShard(options.shard ?? '1/1')
-  if (shard === undefined)
-    throw new UserError(
-      'no-shard',
-      `"${options.shard}" isn't a shard. For the third of eight, use --shard 3/8.`,
-    )
-
+  const report = new ReportFolder(resolveSymlinks(resolve(cwd, options.report ?? 'class-report')))
   const track = loadTrack()
   const findTask = (name: string) => requireTask(track, name, cwd)
   const tempFolder = createTempFolder(context)
   const isolation = await detectIsolation(context.env)
   const { manifest, submissions } = await planClass({
-    folder: resolveSymlinks(resolve(cwd, first)),
+    folder: resolveSymlinks(resolve(cwd, folder)),
     tasks: tasks?.map(findTask),
     mapping: map === undefined ? [] : readMapping(resolve(cwd, map), findTask),
     seed: seed ?? defaultSeed,
@@ -61,7 +38,6 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
     tempFolder,
     track,
     version,
-    shard,
   })
   checkIsolation(isolation, requireIsolation === true, context)
   report.begin(manifest)
@@ -69,21 +45,15 @@ export async function run({ args, options, context }: Invocation): Promise<numbe
   context.onExit(() => workers.close())
   const onProgress = showProgress(submissions.length, context)
   await gradeClass(submissions, { manifest, report, workers, tempFolder, signal, onProgress })
-  const exitCode = publish(report, manifest, context)
+  const overview = writeClassReport(report, manifest)
+  context.print(...renderClassOverview(overview, context.style), '')
+  context.print(`Report: ${formatPath(join(report.path, 'index.html'), cwd)}`)
   const needsGo = submissions.some((entry) => entry.kind === 'program' && entry.program.file.endsWith('.go'))
   if (needsGo && !(await hasGoToolchain()))
     throw new UserError(
       'no-go',
       "Go submissions weren't graded: `go` isn't on your PATH. Install it from https://go.dev/dl and run this command again.",
     )
-  return exitCode
-}
-
-/** Writes and prints the report, and returns the exit code. */
-function publish(report: ReportFolder, manifest: ClassManifest, context: CliContext): number {
-  const overview = writeClassReport(report, manifest)
-  context.print(...renderClassOverview(overview, context.style), '')
-  context.print(`Report: ${formatPath(join(report.path, 'index.html'), context.cwd)}`)
   return overview.learners.some(({ standings }) => standings.some(({ kind }) => kind === 'broke')) ? 3 : 0
 }
 

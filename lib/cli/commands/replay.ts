@@ -11,6 +11,8 @@ import { renderProblemOutcome } from '../../ui/text/problem-text.ts'
 import { renderFinalState } from '../../ui/text/propagation/render.ts'
 import { renderSteps } from '../../ui/text/report/check-text.ts'
 import { renderReport } from '../../ui/text/report/report-text.ts'
+import { renderSpaceTime } from '../../ui/text/space-time/diagram.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Invocation } from '../command.ts'
 import { inspectReplay } from '../inspect-replay.ts'
 import { loadProblem } from '../load-problem.ts'
@@ -30,7 +32,7 @@ export async function run(invocation: Invocation): Promise<number> {
   const { report, featuredRun } = await (options.inspect
     ? inspectReplay(resolved, invocation)
     : resolved.rerun())
-  if (options.logs && featuredRun) context.print(...renderLogs(report.task, featuredRun, context.style), '')
+  if (featuredRun) printDetails(report.task, featuredRun, invocation)
   const finalState = featuredRun ? renderFinalState(buildNetworkView(featuredRun), context.style) : []
   if (finalState.length > 0) context.print(...finalState, '')
   context.print(...renderReport(report, { ...context.style, base: context.cwd, fileArg: options.file }))
@@ -38,7 +40,8 @@ export async function run(invocation: Invocation): Promise<number> {
 }
 
 /** The run is expected to fall short, so this succeeds. */
-async function replayProblem(name: string, { options, context }: Invocation): Promise<number> {
+async function replayProblem(name: string, invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
   const { style, print } = context
   if (options.inspect || options.file !== undefined)
     throw new UserError(
@@ -48,7 +51,7 @@ async function replayProblem(name: string, { options, context }: Invocation): Pr
   const task = resolveTask(name, context)
   const problem = await loadProblem(task, locateWorkspace(context.cwd), openSandbox(context))
   const { trace, failure } = problem
-  if (options.logs) print(...renderLogs(task.number, trace, style), '')
+  printDetails(task.number, trace, invocation)
   const finalState = renderFinalState(buildNetworkView(trace), style)
   if (finalState.length > 0) print(...finalState, '')
   print(...renderProblemOutcome(problem, style), '', ...renderSteps(failure.steps ?? [], style.width))
@@ -61,7 +64,12 @@ async function replayPlanFile(invocation: Invocation): Promise<number> {
   const result = await (options.inspect ? inspectReplay(resolved, invocation) : resolved.rerun())
   const { task, file } = resolved
   const { featuredRun } = result
-  if (options.logs && featuredRun) context.print(...renderLogs(task.number, featuredRun, context.style), '')
+  if (featuredRun) printDetails(task.number, featuredRun, invocation)
   context.print(...renderPlanReplay({ task, file, result }, { ...context.style, base: context.cwd }))
   return isFailedOutcome(result.outcome) ? 1 : 0
+}
+
+function printDetails(task: string, trace: Trace, { options, context: { print, style } }: Invocation): void {
+  if (options.logs) print(...renderLogs(task, trace, style), '')
+  if (options.diagram) print(...renderSpaceTime(trace, { ...style, maxEvents: Number.POSITIVE_INFINITY }), '')
 }

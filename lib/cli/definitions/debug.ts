@@ -10,25 +10,13 @@ export const debugCommands: CliCommand[] = [
       'replay 1.1-ring-of-6-s1001 --file a.js': 'with another file',
       'replay 1.2-problem': "a task's problem",
       'replay run.plan.json': 'a playground plan',
+      'replay <run> --diagram': 'draw every message',
       'replay <run> --inspect --node n3': 'debug n3 in VS Code',
     },
     description:
       "Replays a saved run with your current program, checks the result, and shows how the values propagated. An unchanged program produces exactly the same events. If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID. A plan file isn't graded: the command exits with code 1 if your program fails with an error, or if replicas still differ 5 s after the last request or fault.",
-    options: ['file', 'logs', 'inspect', 'node', 'at', 'port'],
+    options: ['file', 'logs', 'diagram', 'inspect', 'node', 'at', 'port'],
     load: () => import('../commands/replay.ts'),
-  },
-  {
-    name: 'trace',
-    arguments: '<run>',
-    summary: 'draw a run as a space-time diagram',
-    examples: {
-      'trace 1.1-ring-of-6-s1001-min': 'a run from a report',
-      'trace 1.1-ring-of-6-s1001 --file a.js': 'with another file',
-    },
-    description:
-      'Draws a run with one column per node, time flowing down, and an arrow for each delivered or dropped message. Takes a run ID or a plan file. If your program has changed since the run was saved, the run is repeated with the new version first.',
-    options: ['file'],
-    load: () => import('../commands/trace.ts'),
   },
   {
     name: 'report',
@@ -68,7 +56,7 @@ export const debugCommands: CliCommand[] = [
       'explore 4.1 --file a.js': 'another file',
     },
     description:
-      'Grading samples a few schedules. This command tries all of them, smallest clusters first: every ordering of messages, drops, delays, duplicates, partitions and client requests. If it finds a failure, it prints the shortest failing schedule and exits with code 1. Open that schedule with `replay` or `trace`. Otherwise, it prints the sizes it verified and exits with code 0.',
+      'Grading samples a few schedules. This command tries all of them, smallest clusters first: every ordering of messages, drops, delays, duplicates, partitions and client requests. If it finds a failure, it prints the shortest failing schedule and exits with code 1. Open that schedule with `replay`. Otherwise, it prints the sizes it verified and exits with code 0.',
     options: ['nodes', 'values', 'faults', 'seconds', 'file', 'json'],
     optionOverrides: { nodes: { help: 'number of nodes' } },
     load: () => import('../commands/explore.ts'),

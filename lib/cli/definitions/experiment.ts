@@ -77,20 +77,6 @@ export const experimentCommands: CliCommand[] = [
     load: () => import('../commands/compare.ts'),
   },
   {
-    name: 'scale',
-    arguments: '<task>',
-    summary: 'chart crash detection time by cluster size',
-    examples: {
-      'scale 5.1': 'your SWIM, with 10 to 200 nodes',
-      'scale 5.1 --nodes 50': 'a quicker run, up to 50 nodes',
-    },
-    description:
-      'Crashes nodes in clusters of increasing size. Charts how long it takes for a crash to be suspected, first by one node and then by all nodes. Compares your program with all-to-all heartbeats.',
-    options: ['nodes', 'seed', 'file', 'json'],
-    optionOverrides: { nodes: { help: 'largest cluster size to measure' } },
-    load: () => import('../commands/scale.ts'),
-  },
-  {
     name: 'lww-demo',
     summary: 'watch last-writer-wins lose a write',
     examples: {

@@ -3,17 +3,15 @@ import type { CliCommand } from '../command.ts'
 export const teachCommands: CliCommand[] = [
   {
     name: 'class',
-    arguments: '<folder...>',
+    arguments: '<folder>',
     summary: 'grade a whole class',
     examples: {
       'class submissions --task 1.1': 'one task',
       'class submissions --report out': 'every submitted task',
-      'class submissions --shard 3/8': 'on one of eight machines',
-      'class merge out/* --report all': 'merge the shards',
     },
     description:
       'Grades a folder with one subfolder or file per learner, as exported by GitHub Classroom, Moodle or Canvas. Writes a page for each learner, plus an overview page, a CSV and a JUnit file. Run it again to resume after an interruption. Each submission runs in its own processes, which bubblewrap isolates on Linux.',
-    options: ['tasks', 'report', 'map', 'shard', 'seed', 'requireIsolation', 'cpuLimit'],
+    options: ['tasks', 'report', 'map', 'seed', 'requireIsolation', 'cpuLimit'],
     load: () => import('../commands/class.ts'),
   },
 ]

@@ -1,6 +1,5 @@
 import type { Report } from '../report/report.ts'
 import type { ClassManifest, ClassRecord } from './records.ts'
-import { isInShard } from './shard.ts'
 import { type SkippedFile, skipReasons } from './skipped.ts'
 
 /** Each learner's results, the most common mistakes, and where learners are stuck. */
@@ -52,10 +51,10 @@ export function summarizeClass(
   }
 }
 
-function listSkipped(records: ClassRecord[], { files, shard }: ClassManifest): SkippedFile[] {
+function listSkipped(records: ClassRecord[], { files }: ClassManifest): SkippedFile[] {
   const used = new Set(records.flatMap(({ inputs = [] }) => inputs))
   return files
-    .filter(({ path, learner }) => !used.has(path) && (learner === undefined || isInShard(shard, learner)))
+    .filter(({ path }) => !used.has(path))
     .sort((a, b) => skipReasons.indexOf(a.reason) - skipReasons.indexOf(b.reason))
 }
 

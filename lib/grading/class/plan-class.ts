@@ -9,7 +9,6 @@ import { applyMapping, type MappingRow } from './mapping.ts'
 import { type ClassManifest, sectionFormat } from './records.ts'
 import type { ReportFolder } from './report-folder.ts'
 import { readRoster } from './roster.ts'
-import { isInShard } from './shard.ts'
 import {
   type ClassSubmission,
   findSubmittedTasks,
@@ -17,7 +16,7 @@ import {
   selectSubmissions,
 } from './submissions.ts'
 
-export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation' | 'shard'> & {
+export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation'> & {
   /** The real path of the class folder. */
   folder: string
   report: ReportFolder
@@ -28,11 +27,11 @@ export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation' 
   mapping: MappingRow[]
 }
 
-/** Decides what this shard grades. Throws a UserError if the folders or options are unusable. */
+/** Decides what to grade. Throws a UserError if the folders or options are unusable. */
 export async function planClass(
   options: ClassOptions,
 ): Promise<{ manifest: ClassManifest; submissions: ClassSubmission[] }> {
-  const { folder, report, tempFolder, track, version, seed, isolation, shard } = options
+  const { folder, report, tempFolder, track, version, seed, isolation } = options
   checkFolders(folder, report)
   const roster = await readRoster(folder, report.path, tempFolder)
   applyMapping(roster, options.mapping, folder, tempFolder)
@@ -52,13 +51,11 @@ export async function planClass(
       sectionFormat,
       seed,
       isolation,
-      shard,
       tasks: tasks.map(({ number }) => number),
       learners: roster.learners.map(({ name }) => name).sort(),
       files: [...roster.skipped, ...roster.learners.flatMap(listSkipCandidates)],
     },
     submissions: roster.learners
-      .filter(({ name }) => isInShard(shard, name))
       .flatMap((learner) => selectSubmissions(learner, tasks, track)),
   }
 }

@@ -27,16 +27,13 @@ export const recordSchema = z.object({
 /** Increase this when saved sections no longer fit the page's styles or script, so that they're rendered again. */
 export const sectionFormat = 2
 
-/** Describes the run that wrote a report folder. `learners` and `files` cover the whole class, even in a shard. */
+/** Describes the run that wrote a report folder. */
 export const manifestSchema = z.object({
   format: z.literal('gossip-workbench-class/1'),
   version: z.string(),
-  /** Absent in format 1. */
-  sectionFormat: z.int().optional(),
+  sectionFormat: z.int(),
   seed: z.int(),
-  /** For merged shards, the weakest that any of them used. */
   isolation: z.enum(['bubblewrap', 'processes']),
-  shard: z.object({ part: z.int().min(1), of: z.int().max(9999) }).refine(({ part, of }) => part <= of),
   tasks: z.array(taskNumberSchema).min(1),
   learners: z.array(z.string().min(1)),
   /** Every file, with the reason to report if no record lists it as an input. */

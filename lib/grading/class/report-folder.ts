@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { existsSync, lstatSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { lstatSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ZodType } from 'zod'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
@@ -13,14 +13,8 @@ import {
   type RecordKey,
   recordSchema,
 } from './records.ts'
-import { isInShard } from './shard.ts'
 
-export type LoadResult<Data> =
-  | { kind: 'valid'; data: Data; checksum: string }
-  | { kind: 'missing' }
-  | { kind: 'invalid'; problem: string }
-
-export const manifestFile = 'class.json'
+const manifestFile = 'class.json'
 const recordsFolder = 'graded'
 const summaryFiles = ['index.html', 'grades.csv', 'skipped.csv', 'junit.xml']
 const maxJsonBytes = 256 * 2 ** 20
@@ -38,21 +32,14 @@ export class ReportFolder {
    * Throws a UserError, before changing anything, if the run would overwrite a file that we didn't write.
    */
   begin(manifest: ClassManifest): void {
-    const loaded = this.load(manifestFile, manifestSchema)
-    const { shard, checksums = {} } = loaded.kind === 'valid' ? loaded.data : manifest
-    if (manifest.shard.of > 1 && shard.of === 1)
-      throw new UserError(
-        'whole-report',
-        `${this.path} has the whole class's report. Give the shard its own --report folder.`,
-      )
-    const isSameFormat = loaded.kind === 'valid' && loaded.data.sectionFormat === manifest.sectionFormat
+    const previous = this.#load(manifestFile, manifestSchema)?.data
     const isStale = (name: string) => {
-      if (!isSameFormat) return name.startsWith(`${recordsFolder}/`)
-      const record = name in checksums && this.load(name, recordSchema)
-      return record && record.kind === 'valid' && record.checksum !== checksums[name]
+      if (previous?.sectionFormat !== manifest.sectionFormat) return name.startsWith(`${recordsFolder}/`)
+      const checksum = previous.checksums?.[name]
+      return checksum !== undefined && checksum !== this.#load(name, recordSchema)?.checksum
     }
     const owned = this.listOwnedFiles()
-    const needed = new Set([manifestFile, ...listOutputs(listRecordKeys(manifest))])
+    const needed = listOutputs(manifest)
     withDiskErrors(this.path, () => {
       for (const name of needed) {
         const file = join(this.path, name)
@@ -66,7 +53,7 @@ export class ReportFolder {
       for (const name of owned)
         if (!needed.has(name) || isStale(name)) rmSync(join(this.path, name), { force: true })
     })
-    this.write(manifestFile, JSON.stringify({ ...manifest, checksums: undefined }))
+    this.write(manifestFile, JSON.stringify(manifest))
   }
 
   finish(manifest: ClassManifest): void {
@@ -79,49 +66,27 @@ export class ReportFolder {
 
   /** The files that an earlier run wrote here, relative to the folder. */
   listOwnedFiles(): Set<string> {
-    const manifest = this.load(manifestFile, manifestSchema)
-    if (manifest.kind === 'valid')
-      return new Set([manifestFile, ...listOutputs(listRecordKeys(manifest.data))])
-    // Reports from earlier releases have records but no manifest.
-    const keys = this.listRecordFiles().flatMap((name) => {
-      const record = this.load(name, recordSchema)
-      return record.kind === 'valid' ? [{ learner: record.data.learner, task: record.data.task }] : []
-    })
-    return new Set(keys.length === 0 ? [] : [manifestFile, ...listOutputs(keys)])
-  }
-
-  listRecordFiles(): string[] {
-    try {
-      const names = readdirSync(join(this.path, recordsFolder))
-      return names.filter((name) => /^[^.].*\.json$/.test(name)).map((name) => `${recordsFolder}/${name}`)
-    } catch {
-      return []
-    }
+    const manifest = this.#load(manifestFile, manifestSchema)
+    return manifest ? listOutputs(manifest.data) : new Set()
   }
 
   /** Returns undefined if the record is missing or invalid. */
   readRecord(key: RecordKey): ClassRecord | undefined {
-    const record = this.load(recordFile(key), recordSchema)
-    return record.kind === 'valid' ? record.data : undefined
+    return this.#load(recordFile(key), recordSchema)?.data
   }
 
   saveRecord(record: ClassRecord): void {
     this.write(recordFile(record), JSON.stringify(record))
   }
 
-  load<Data>(name: string, schema: ZodType<Data>): LoadResult<Data> {
-    const file = join(this.path, name)
-    if (!existsSync(file)) return { kind: 'missing' }
+  /** Returns undefined if the file is missing or invalid. */
+  #load<Data>(name: string, schema: ZodType<Data>): { data: Data; checksum: string } | undefined {
     try {
-      const bytes = readBounded(file, maxJsonBytes)
+      const bytes = readBounded(join(this.path, name), maxJsonBytes)
       const data = JSON.parse(bytes.toString())
-      const [issue] = schema.safeParse(data).error?.issues ?? []
-      // Zod's copy has its keys reordered, and a merged report should match an unsharded one byte for byte.
-      if (issue === undefined) return { kind: 'valid', data, checksum: sha256(bytes) }
-      return { kind: 'invalid', problem: `${issue.path.join('.') || 'top level'}: ${issue.message}` }
-    } catch (error) {
-      const problem = error instanceof SyntaxError ? 'truncated or not JSON' : (error as Error).message
-      return { kind: 'invalid', problem }
+      return schema.safeParse(data).success ? { data, checksum: sha256(bytes) } : undefined
+    } catch {
+      return undefined
     }
   }
 
@@ -136,13 +101,12 @@ export class ReportFolder {
 }
 
 /** The records that a finished run must have written. */
-export function listRecordKeys({ learners, tasks, shard }: ClassManifest): RecordKey[] {
+function listRecordKeys({ learners, tasks }: ClassManifest): RecordKey[] {
   return learners
-    .filter((learner) => isInShard(shard, learner))
     .flatMap((learner) => tasks.map((task) => ({ learner, task })))
 }
 
-export const recordFile = ({ learner, task }: RecordKey) =>
+const recordFile = ({ learner, task }: RecordKey) =>
   `${recordsFolder}/${toFileName(learner)}_${task}.json`
 export const pageFile = (learner: string) => `${toFileName(learner)}.html`
 
@@ -158,8 +122,9 @@ function toFileName(learner: string): string {
   return `${slug.slice(0, 60) || 'learner'}-${sha256(learner).slice(0, 8)}`
 }
 
-function listOutputs(keys: RecordKey[]): string[] {
-  return [...summaryFiles, ...keys.flatMap((key) => [recordFile(key), pageFile(key.learner)])]
+function listOutputs(manifest: ClassManifest): Set<string> {
+  const records = listRecordKeys(manifest).map(recordFile)
+  return new Set([manifestFile, ...summaryFiles, ...records, ...manifest.learners.map(pageFile)])
 }
 
 const sha256 = (data: string | Buffer) => createHash('sha256').update(data).digest('hex')

@@ -3,7 +3,7 @@
 export { createRng, type Rng } from '../../simulator/random.ts'
 export type { ReplySchemas } from '../checks/requests/replies.ts'
 export type { ScriptStep } from '../checks/requests/script.ts'
-export type { CoverageGoal, ScalingSpec, Scenario, ScheduleSpace } from '../grader/grader.ts'
+export type { CoverageGoal, Scenario, ScheduleSpace } from '../grader/grader.ts'
 export {
   broadcastContract,
   broadcastDefaults,

@@ -29,7 +29,6 @@ export type Grader = {
   problem?: Problem
   debrief?: DebriefSpec
   schedules?: ScheduleSpace
-  scaling?: ScalingSpec
   playground?: PlaygroundSpec
   /** The ID of the check that the stub should fail. Omit it if the stub replies with a "Not written yet" error. */
   expectedStubFailure?: string
@@ -88,16 +87,6 @@ export type ScheduleSpace = {
   /** How long the cluster has to converge after the last fault. */
   settleMs: number
   replyWithinMs: number
-}
-
-/** What `workbench scale` measures: failure detection in clusters of increasing size. */
-export type ScalingSpec = {
-  sizes: number[]
-  plans(rng: Rng, size: number): PlanDraft[]
-  /** `program` is a file name, without extension, in the solution's `references` folder. */
-  reference: { program: string; title: string; plans: ScalingSpec['plans'] }
-  /** For each crash, the ms until the first node suspects it and until all do. Infinity if the run ended first. */
-  detections(run: Run): { firstMs: number; allMs: number }[]
 }
 
 export type Scenario = {

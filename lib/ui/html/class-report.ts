@@ -1,7 +1,6 @@
 import { type ClassOverview, summarizeClass } from '../../grading/class/overview.ts'
 import type { ClassManifest, ClassRecord } from '../../grading/class/records.ts'
 import { pageFile, type ReportFolder } from '../../grading/class/report-folder.ts'
-import { isInShard } from '../../grading/class/shard.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { renderClassJunit, renderGradesCsv, renderSkippedCsv } from '../text/class/class-files.ts'
 import { formatVerdictLabel } from '../text/report/verdict-label.ts'
@@ -10,8 +9,7 @@ import { renderLearnerPage } from './learner-page.ts'
 
 /** Writes the learners' pages and the teacher's summaries from the saved records. The output is deterministic. */
 export function writeClassReport(folder: ReportFolder, manifest: ClassManifest): ClassOverview {
-  const learners = manifest.learners.filter((learner) => isInShard(manifest.shard, learner))
-  const records = learners.flatMap((learner) => {
+  const records = manifest.learners.flatMap((learner) => {
     const learnerRecords = manifest.tasks.map((task) => {
       const record = folder.readRecord({ learner, task })
       if (record !== undefined) return record

@@ -34,7 +34,6 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
     version: '',
     seed: 1,
     isolation: 'bubblewrap',
-    shard: { part: 1, of: 1 },
     tasks: [],
     learners: [],
     files: [],

@@ -17,7 +17,6 @@ export function renderClassPage(overview: ClassOverview): string {
 }
 
 function ClassPage({ tasks, learners, mistakes, stuck, skipped, isolation }: ClassOverview) {
-  if (learners.length === 0) return <p>This shard has no learners.</p>
   const { passed, failed, missing, ungraded } = countStandings(learners.flatMap(({ standings }) => standings))
   return (
     <>

@@ -10,7 +10,6 @@ export function renderClassOverview(
   style: RenderOptions,
 ): string[] {
   const { paint, width, symbols } = style
-  if (learners.length === 0) return ['This shard has no learners.']
   const nameWidth = Math.min(
     Math.floor(width / 2),
     Math.max(...learners.map(({ learner }) => learner.length)),

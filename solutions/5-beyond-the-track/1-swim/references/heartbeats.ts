@@ -21,9 +21,9 @@ export default function (node: Node) {
     lastHeartbeatAt.set(src, performance.now())
   })
 
-  node.on('members', ({ only = node.nodeIds }) => ({
+  node.on('members', () => ({
     type: 'members_ok',
-    members: only.map((id: string) => ({
+    members: node.nodeIds.map((id) => ({
       node: id,
       state: suspects.has(id) ? 'suspect' : 'alive',
       incarnation: 0,
