@@ -40,7 +40,7 @@ export async function buildCommandLine() {
     ...commandLineOptions,
     entryPoints: [
       { in: 'bin/workbench.ts', out: 'workbench' },
-      { in: 'lib/cli/class-worker.ts', out: 'class-worker' },
+      { in: 'lib/cli/commands/class/worker.ts', out: 'class-worker' },
       { in: 'lib/testing/main.ts', out: 'testing' },
       ...(await findExerciseEntryPoints()),
     ],

@@ -1,17 +1,17 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import { defaultLauncher, localizeCommands } from '../course/launcher.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
-import { type CliCommand, getOptionSpec, type UsageExamples } from './command.ts'
+import { type CliCommand, getOptionSpec, type UsageExamples } from './commands/definition.ts'
+import type { CliOptions, OptionName, OptionSpec } from './commands/shared-options.ts'
 import { commands, helpGroups } from './commands.ts'
-import type { CliContext } from './context.ts'
 import { devCommands } from './definitions/dev.ts'
-import type { CliOptions, OptionName, OptionSpec } from './options.ts'
+import type { CliContext } from './process/context.ts'
 
 /** Parses the arguments, runs the command and resolves to its exit code. */
 export async function runCommandLine(argv: string[], version: string, context: CliContext): Promise<number> {
   // The shell completion scripts call this on every Tab press.
   if (argv[0] === 'complete' && argv[1] === '--') {
-    const { listCompletions } = await import('./completion/candidates.ts')
+    const { listCompletions } = await import('./commands/completion/candidates.ts')
     context.print(...listCompletions(argv.slice(2), context.cwd))
     return 0
   }
@@ -51,7 +51,7 @@ export async function runCommandLine(argv: string[], version: string, context: C
     configureHelp(command, definition.examples, context)
     command.action(async () => {
       rejectEmptyArguments(command, definition)
-      if (definition.runsPrograms) (await import('./open-sandbox.ts')).prewarmSandbox(context)
+      if (definition.runsPrograms) (await import('./programs/open-sandbox.ts')).prewarmSandbox(context)
       const { run } = await definition.load()
       exitCode = await run({ args: command.args, options: command.opts<CliOptions>(), context })
     })

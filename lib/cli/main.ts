@@ -1,10 +1,10 @@
 import { version } from '../../package.json'
 import { setLauncher } from '../course/launcher.ts'
 import { runCommandLine } from './command-line.ts'
-import { createContext } from './context.ts'
-import { detectLauncher } from './detect-launcher.ts'
-import { InterruptedError, listenForInterrupts } from './interruption.ts'
-import { OutputStream } from './output.ts'
+import { createContext } from './process/context.ts'
+import { detectLauncher } from './process/detect-launcher.ts'
+import { InterruptedError, listenForInterrupts } from './process/interruption.ts'
+import { OutputStream } from './process/output.ts'
 
 // Keep static imports to a minimum: they add to the startup time of every command.
 
@@ -34,7 +34,7 @@ export async function main(argv: string[], entry: string): Promise<number> {
   if (status.message !== undefined) stderr.write(`${status.message}\n`)
   const writeError = await stdout.flush()
   if (writeError !== undefined) {
-    const { toWriteFailure } = await import('./failure.ts')
+    const { toWriteFailure } = await import('./process/failure.ts')
     status = toWriteFailure(writeError)
     stderr.write(`${status.message}\n`)
   }
@@ -58,7 +58,7 @@ async function getExitStatus(
     if (!signal.aborted) await new Promise((resolve) => setTimeout(resolve, 20))
     const cause: unknown = signal.reason ?? error
     if (cause instanceof InterruptedError) return { exitCode: cause.exitCode, message: interruptedMessage }
-    const { toCliFailure } = await import('./failure.ts')
+    const { toCliFailure } = await import('./process/failure.ts')
     return toCliFailure(error, { version, argv })
   }
 }

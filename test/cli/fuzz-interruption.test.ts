@@ -1,11 +1,11 @@
 import { tmpdir } from 'node:os'
 import { Writable } from 'node:stream'
 import { expect, it, onTestFinished } from 'vitest'
-import type { Invocation } from '../../lib/cli/command.ts'
-import { run } from '../../lib/cli/commands/fuzz.ts'
-import { createContext } from '../../lib/cli/context.ts'
-import { InterruptedError } from '../../lib/cli/interruption.ts'
-import { OutputStream } from '../../lib/cli/output.ts'
+import type { Invocation } from '../../lib/cli/commands/definition.ts'
+import { run } from '../../lib/cli/commands/fuzz/run.ts'
+import { createContext } from '../../lib/cli/process/context.ts'
+import { InterruptedError } from '../../lib/cli/process/interruption.ts'
+import { OutputStream } from '../../lib/cli/process/output.ts'
 import { createCleanEnv, programPath } from './workbench.ts'
 
 /** Presses Ctrl-C when the status line first reports a run. Returns the standard output. */

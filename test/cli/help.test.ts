@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { optionSpecs } from '../../lib/cli/commands/shared-options.ts'
 import { commands, helpGroups } from '../../lib/cli/commands.ts'
 import { devCommands } from '../../lib/cli/definitions/dev.ts'
-import { optionSpecs } from '../../lib/cli/options.ts'
 import { runWorkbench } from './in-process.ts'
 import { escapeSequence, spawnWorkbench, version } from './workbench.ts'
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { listCompletions } from '../../lib/cli/completion/candidates.ts'
+import { listCompletions } from '../../lib/cli/commands/completion/candidates.ts'
 import { serializePlanFile } from '../../lib/grading/playground/plan-file.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import { runWorkbench } from './in-process.ts'
@@ -74,7 +74,9 @@ describe.concurrent('a plan file', () => {
   })
 
   it('is drawn by --diagram', async () => {
-    const result = await runWorkbench(['replay', 'partition.plan.json', '--diagram', '--file', floods], { cwd })
+    const result = await runWorkbench(['replay', 'partition.plan.json', '--diagram', '--file', floods], {
+      cwd,
+    })
     expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('Network: n1-n2') })
   })
 

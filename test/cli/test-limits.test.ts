@@ -58,7 +58,7 @@ it('rejects a test that is too large before it starts', async () => {
 it.skipIf(process.platform === 'win32')(
   'turns Ctrl-C during synchronous work into exit code 130',
   async () => {
-    const contents = `import { listenForInterrupts, runInterruptible } from '../../lib/cli/interruption.ts'
+    const contents = `import { listenForInterrupts, runInterruptible } from '../../lib/cli/process/interruption.ts'
     runInterruptible(listenForInterrupts(process).signal, () => {
       process.kill(process.pid, 'SIGINT')
       for (const end = Date.now() + 10_000; Date.now() < end; );

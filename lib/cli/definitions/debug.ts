@@ -1,4 +1,4 @@
-import type { CliCommand } from '../command.ts'
+import type { CliCommand } from '../commands/definition.ts'
 
 export const debugCommands: CliCommand[] = [
   {
@@ -16,7 +16,7 @@ export const debugCommands: CliCommand[] = [
     description:
       "Replays a saved run with your current program, checks the result, and shows how the values propagated. An unchanged program produces exactly the same events. If the run wasn't saved, it's rebuilt from the task, scenario and seed in its ID. A plan file isn't graded: the command exits with code 1 if your program fails with an error, or if replicas still differ 5 s after the last request or fault.",
     options: ['file', 'logs', 'diagram', 'inspect', 'node', 'at', 'port'],
-    load: () => import('../commands/replay.ts'),
+    load: () => import('../commands/replay/run.ts'),
   },
   {
     name: 'report',
@@ -30,7 +30,7 @@ export const debugCommands: CliCommand[] = [
     description:
       'Writes a self-contained HTML file with the verdict, the explanation, an animation of the run, and your source code. Takes a run ID, a plan file or a task, and defaults to the task you graded last.',
     options: ['out', 'file'],
-    load: () => import('../commands/report.ts'),
+    load: () => import('../commands/report/run.ts'),
   },
   {
     name: 'fuzz',
@@ -44,7 +44,7 @@ export const debugCommands: CliCommand[] = [
     description:
       "Grading includes a few runs whose cluster size, faults and requests are drawn at random from the task's fault model. This command keeps drawing such runs. If one fails, it prints the shrunk failure and exits with code 1. Otherwise, it prints what the runs covered and exits with code 0.",
     options: ['runs', 'seconds', 'seed', 'file', 'verbose', 'json'],
-    load: () => import('../commands/fuzz.ts'),
+    load: () => import('../commands/fuzz/run.ts'),
   },
   {
     name: 'explore',
@@ -59,6 +59,6 @@ export const debugCommands: CliCommand[] = [
       'Grading samples a few schedules. This command tries all of them, smallest clusters first: every ordering of messages, drops, delays, duplicates, partitions and client requests. If it finds a failure, it prints the shortest failing schedule and exits with code 1. Open that schedule with `replay`. Otherwise, it prints the sizes it verified and exits with code 0.',
     options: ['nodes', 'values', 'faults', 'seconds', 'file', 'json'],
     optionOverrides: { nodes: { help: 'number of nodes' } },
-    load: () => import('../commands/explore.ts'),
+    load: () => import('../commands/explore/run.ts'),
   },
 ]

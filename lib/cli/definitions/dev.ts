@@ -1,4 +1,4 @@
-import type { CliCommand } from '../command.ts'
+import type { CliCommand } from '../commands/definition.ts'
 
 export const devCommands: CliCommand[] = [
   {
@@ -11,7 +11,7 @@ export const devCommands: CliCommand[] = [
     description:
       'Lists what each task is missing. Verifies that stubs fail as expected, solutions and variants pass, and known mistakes fail with the right diagnosis.',
     options: ['task', 'seeds', 'json'],
-    load: () => import('../commands/dev-check.ts'),
+    load: () => import('../commands/dev-check/run.ts'),
   },
   {
     name: 'power',
@@ -24,7 +24,7 @@ export const devCommands: CliCommand[] = [
     description:
       'Grades each known mistake, or the given files, with many seeds. Reports how often each one passes, with an upper confidence bound on that rate.',
     options: ['task', 'seeds', 'json'],
-    load: () => import('../commands/dev-power.ts'),
+    load: () => import('../commands/dev-power/run.ts'),
   },
   {
     name: 'new',
@@ -33,6 +33,6 @@ export const devCommands: CliCommand[] = [
     examples: { 'dev new 1.6 unique-ids': 'create a small working task' },
     description: "Creates a task's folders in exercises/ and solutions/, with an example of each file.",
     options: [],
-    load: () => import('../commands/dev-new.ts'),
+    load: () => import('../commands/dev-new/run.ts'),
   },
 ]

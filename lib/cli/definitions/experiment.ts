@@ -1,6 +1,6 @@
 import { maxPlaygroundNodes } from '../../grading/playground/limits.ts'
-import type { CliCommand } from '../command.ts'
-import { fanoutQueryOptions } from '../options.ts'
+import type { CliCommand } from '../commands/definition.ts'
+import { fanoutQueryOptions } from '../commands/shared-options.ts'
 
 export const experimentCommands: CliCommand[] = [
   {
@@ -17,7 +17,7 @@ export const experimentCommands: CliCommand[] = [
       'Runs a cluster in the terminal. Send requests, partition the network, crash nodes, skew clocks and drop messages, then rewind and try something else. Saving your file replays the same actions with the new code. Takes a task or a saved plan file. Without a workspace or --file, it runs the reference solution.',
     options: ['file', 'nodes', 'seed', 'reference'],
     optionOverrides: { nodes: { help: 'number of nodes', integer: { min: 1, max: maxPlaygroundNodes } } },
-    load: () => import('../commands/play.ts'),
+    load: () => import('../commands/play/run.ts'),
   },
   {
     name: 'fanout',
@@ -30,7 +30,7 @@ export const experimentCommands: CliCommand[] = [
     description:
       'Calculates the smallest fanout that reaches every live node with the target probability, and compares it with textbook formulas. The result is exact unless an error bound is shown. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
     options: ['guess', ...fanoutQueryOptions],
-    load: () => import('../commands/fanout.ts'),
+    load: () => import('../commands/fanout/run.ts'),
   },
   {
     name: 'simulate',
@@ -57,7 +57,7 @@ export const experimentCommands: CliCommand[] = [
       'trials',
       'json',
     ],
-    load: () => import('../commands/simulate.ts'),
+    load: () => import('../commands/simulate/run.ts'),
   },
   {
     name: 'compare',
@@ -74,7 +74,7 @@ export const experimentCommands: CliCommand[] = [
       'Runs alternative designs through the same requests and faults, and prints their cost and fault tolerance. Each comparison runs on your machine and takes a few seconds. Choose from spreading, push-pull, anti-entropy, forwarding, registry, crdt-sets, lww-vv and seats.',
     options: ['mine', 'all', 'seed', 'json'],
     optionOverrides: { mine: { help: "compare your programs for the broadcast tasks that you've passed" } },
-    load: () => import('../commands/compare.ts'),
+    load: () => import('../commands/compare/run.ts'),
   },
   {
     name: 'lww-demo',
@@ -87,6 +87,6 @@ export const experimentCommands: CliCommand[] = [
     description:
       'Clients write concurrently to partitioned replicas. The same requests go to a last-writer-wins store and a version-vector store. The results show which acknowledged writes are lost and why. The demo then measures the loss rate over many runs. You can also step through the race in `npx workbench start`.',
     options: ['clients', 'writes', 'replicas', 'skew', 'seed', 'trials', 'mine', 'json'],
-    load: () => import('../commands/lww-demo.ts'),
+    load: () => import('../commands/lww-demo/run.ts'),
   },
 ]

@@ -1,4 +1,4 @@
-import type { CliCommand } from '../command.ts'
+import type { CliCommand } from '../commands/definition.ts'
 
 export const learnCommands: CliCommand[] = [
   {
@@ -11,7 +11,7 @@ export const learnCommands: CliCommand[] = [
     description:
       'Opens the current workspace in the interactive UI. If there is no workspace, it creates ./gossip-workspace. When not run in a terminal, it prints the task list instead.',
     options: ['inline'],
-    load: () => import('../commands/start.ts'),
+    load: () => import('../commands/start/run.ts'),
   },
   {
     name: 'list',
@@ -22,7 +22,7 @@ export const learnCommands: CliCommand[] = [
     },
     description: 'Lists the tasks in order, with your progress in this workspace.',
     options: ['json'],
-    load: () => import('../commands/list.ts'),
+    load: () => import('../commands/list/run.ts'),
   },
   {
     name: 'show',
@@ -36,7 +36,7 @@ export const learnCommands: CliCommand[] = [
       "Prints a task's problem, goal and checks. The problem is a real run of an earlier design, on your own code if you've passed that task. With --all, it also explains each check and lists real-world uses of the technique.",
     options: ['all'],
     runsPrograms: true,
-    load: () => import('../commands/show.ts'),
+    load: () => import('../commands/show/run.ts'),
   },
   {
     name: 'grade',
@@ -55,7 +55,7 @@ export const learnCommands: CliCommand[] = [
       "Runs your program on simulated clusters in all of the task's scenarios, and explains the first failure. A pass gets a debrief. With --all, it prints one line per task. With --watch, it regrades on every save, starting with the run that failed. Exits with code 0 if the program passes and 1 if it fails.",
     options: ['all', 'file', 'bin', 'seed', 'watch', 'verbose', 'logs', 'json', 'reporter'],
     runsPrograms: true,
-    load: () => import('../commands/grade.ts'),
+    load: () => import('../commands/grade/run.ts'),
   },
   {
     name: 'hint',
@@ -68,7 +68,7 @@ export const learnCommands: CliCommand[] = [
     description:
       "Shows a hint you haven't seen. If your last attempt failed, hints about the failed checks come first. The final hint gives away most of the solution.",
     options: ['level', 'json'],
-    load: () => import('../commands/hint.ts'),
+    load: () => import('../commands/hint/run.ts'),
   },
   {
     name: 'status',
@@ -76,7 +76,7 @@ export const learnCommands: CliCommand[] = [
     examples: { status: 'attempts, hints and stars for each task' },
     description: 'Summarizes your progress in the current workspace.',
     options: [],
-    load: () => import('../commands/status.ts'),
+    load: () => import('../commands/status/run.ts'),
   },
   {
     name: 'solution',
@@ -88,7 +88,7 @@ export const learnCommands: CliCommand[] = [
     },
     description: 'Prints the reference solution. You must pass the task first, or use --spoil.',
     options: ['spoil', 'variants'],
-    load: () => import('../commands/solution.ts'),
+    load: () => import('../commands/solution/run.ts'),
   },
   {
     name: 'reset',
@@ -98,6 +98,6 @@ export const learnCommands: CliCommand[] = [
     description:
       'Replaces your file with the original stub, or with a copy of your code for another task, plus a placeholder for each new handler. Saves a backup of your version in the same folder. Your progress is unaffected.',
     options: ['from'],
-    load: () => import('../commands/reset.ts'),
+    load: () => import('../commands/reset/run.ts'),
   },
 ]

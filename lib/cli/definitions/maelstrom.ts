@@ -1,5 +1,5 @@
-import type { CliCommand } from '../command.ts'
-import { maelstromOptionNames } from '../maelstrom-options.ts'
+import type { CliCommand } from '../commands/definition.ts'
+import { maelstromOptionNames } from '../commands/test/maelstrom-options.ts'
 
 export const maelstromCommands: CliCommand[] = [
   {
@@ -34,7 +34,7 @@ export const maelstromCommands: CliCommand[] = [
       'open',
       'json',
     ],
-    load: () => import('../commands/test.ts'),
+    load: () => import('../commands/test/run.ts'),
   },
   {
     name: 'node',
@@ -47,6 +47,6 @@ export const maelstromCommands: CliCommand[] = [
     description:
       "Runs your program in real time for any harness that uses Maelstrom's protocol: one JSON message per line on stdin and stdout, with logs on stderr. The program is not sandboxed: it can access your files, environment and network.",
     options: ['file'],
-    load: () => import('../commands/node.ts'),
+    load: () => import('../commands/node/run.ts'),
   },
 ]

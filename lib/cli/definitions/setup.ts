@@ -1,4 +1,4 @@
-import type { CliCommand } from '../command.ts'
+import type { CliCommand } from '../commands/definition.ts'
 
 export const setupCommands: CliCommand[] = [
   {
@@ -8,7 +8,7 @@ export const setupCommands: CliCommand[] = [
     description:
       "Tests everything the workbench depends on and suggests fixes. Exits with code 3 if a requirement isn't met.",
     options: [],
-    load: () => import('../commands/doctor.ts'),
+    load: () => import('../commands/doctor/run.ts'),
   },
   {
     name: 'completion',
@@ -22,6 +22,6 @@ export const setupCommands: CliCommand[] = [
     description:
       'Sets up tab completion for commands, options, tasks and run IDs in bash, zsh and fish. The command lists the files that it changes.',
     options: ['install', 'uninstall'],
-    load: () => import('../commands/completion.ts'),
+    load: () => import('../commands/completion/run.ts'),
   },
 ]

@@ -1,4 +1,4 @@
-import type { CliCommand } from '../command.ts'
+import type { CliCommand } from '../commands/definition.ts'
 
 export const studyCommands: CliCommand[] = [
   {
@@ -12,7 +12,7 @@ export const studyCommands: CliCommand[] = [
     },
     description: "Shows a term's definition, related tasks and further reading.",
     options: ['task', 'all', 'json'],
-    load: () => import('../commands/concepts.ts'),
+    load: () => import('../commands/concepts/run.ts'),
   },
   {
     name: 'interview',
@@ -25,7 +25,7 @@ export const studyCommands: CliCommand[] = [
     description:
       'Shows an interview question with a model answer, common omissions, a follow-up question and sources.',
     options: ['task', 'all', 'practice', 'json'],
-    load: () => import('../commands/interview.ts'),
+    load: () => import('../commands/interview/run.ts'),
   },
   {
     name: 'mistakes',
@@ -40,7 +40,7 @@ export const studyCommands: CliCommand[] = [
     description:
       'Lists the mistakes that the graders can diagnose. Specify a mistake or a task to see causes and fixes. Add --run to grade an example program that makes the mistake. If several tasks share the mistake, choose one with --task.',
     options: ['task', 'run', 'seed', 'json'],
-    load: () => import('../commands/mistakes.ts'),
+    load: () => import('../commands/mistakes/run.ts'),
   },
   {
     name: 'reading',
@@ -51,7 +51,7 @@ export const studyCommands: CliCommand[] = [
     },
     description: 'Lists recommended papers and documentation, with reading notes for each.',
     options: ['task', 'json'],
-    load: () => import('../commands/reading.ts'),
+    load: () => import('../commands/reading/run.ts'),
   },
   {
     name: 'prerequisites',
@@ -63,6 +63,6 @@ export const studyCommands: CliCommand[] = [
     description:
       'Lists the background topics for the course, with advice on whether and how to study each one. Also shows how the tasks build on each other.',
     options: ['task', 'json'],
-    load: () => import('../commands/prerequisites.ts'),
+    load: () => import('../commands/prerequisites/run.ts'),
   },
 ]

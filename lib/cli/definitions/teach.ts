@@ -1,4 +1,4 @@
-import type { CliCommand } from '../command.ts'
+import type { CliCommand } from '../commands/definition.ts'
 
 export const teachCommands: CliCommand[] = [
   {
@@ -12,6 +12,6 @@ export const teachCommands: CliCommand[] = [
     description:
       'Grades a folder with one subfolder or file per learner, as exported by GitHub Classroom, Moodle or Canvas. Writes a page for each learner, plus an overview page, a CSV and a JUnit file. Run it again to resume after an interruption. Each submission runs in its own processes, which bubblewrap isolates on Linux.',
     options: ['tasks', 'report', 'map', 'seed', 'requireIsolation', 'cpuLimit'],
-    load: () => import('../commands/class.ts'),
+    load: () => import('../commands/class/run.ts'),
   },
 ]

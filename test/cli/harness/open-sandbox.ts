@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { Sandbox } from '../../../lib/runtime/sandbox/sandbox.ts'
 
-// Replaces lib/cli/open-sandbox.ts in the test bundle, so that all commands reuse one warm sandbox.
+// Replaces lib/cli/programs/open-sandbox.ts in the test bundle, so that all commands reuse one warm sandbox.
 
 let shared: Sandbox | undefined
 

@@ -1,0 +1,48 @@
+// Entry point of the process that builds, grades and renders one submission for `class`. See WorkerLauncher.
+
+import path from 'node:path'
+import { allTasks, loadTrack } from '../../../course/track/load.ts'
+import { findPackageRoot } from '../../../course/track/root.ts'
+import type { WorkerJob, WorkerReply } from '../../../grading/class/worker-protocol.ts'
+import { grade } from '../../../grading/grade/grade.ts'
+import { loadGrader } from '../../../grading/grader/load-grader.ts'
+import { bundleProgram } from '../../../runtime/build/bundle.ts'
+import { confineImports } from '../../../runtime/isolation/confine-imports.ts'
+import { Sandbox } from '../../../runtime/sandbox/sandbox.ts'
+import { renderReportSection } from '../../../ui/html/report-section.tsx'
+
+async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> {
+  const { root, seed } = job
+  const file = path.join(root, job.file)
+  const inputs = new Set<string>()
+  const bundled = file.endsWith('.go')
+    ? await (await import('../../../runtime/isolation/go-build.ts')).buildSubmittedGo(file, root)
+    : await bundleProgram(
+        file,
+        confineImports(root, (input) => inputs.add(path.relative(root, input))),
+      )
+  if (bundled.kind === 'missing-modules' || bundled.kind === 'disk-full') return bundled
+  const task = allTasks(loadTrack()).find(({ number }) => number === job.task)
+  if (task === undefined) throw new Error(`there is no task ${job.task}`)
+  const grader = await loadGrader(findPackageRoot(), task)
+  // With a stopped clock, the same program gets the same report on every machine.
+  const graded = await grade({ task, grader, file, bundled, seed, sandbox, now: () => 0 })
+  const report = { ...graded.report, file: job.displayPath }
+  const section = renderReportSection({
+    title: task.title,
+    report,
+    featuredRun: report.verdict === 'passed' ? undefined : graded.featuredRun,
+    bundle: bundled.kind === 'built' ? bundled.bundle : undefined,
+  })
+  return { kind: 'graded', report, section, inputs: [...inputs] }
+}
+
+const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)
+const reply = await gradeJob(JSON.parse(process.argv[2] ?? ''), sandbox).catch(
+  (error: Error): WorkerReply => ({
+    kind: 'failed',
+    detail: error.message.trim().replace(/\s+/g, ' ').slice(0, 500),
+  }),
+)
+sandbox.close()
+process.stdout.write(JSON.stringify(reply), () => process.exit(0))

@@ -1,0 +1,99 @@
+import { findClosestMatches } from '../../../course/track/closest-matches.ts'
+import { didYouMean } from '../../../course/track/did-you-mean.ts'
+import { findPackageRoot } from '../../../course/track/root.ts'
+import { requireWorkspace } from '../../../course/workspace/learner.ts'
+import { runComparison } from '../../../demos/compare/compare.ts'
+import type { Comparison, ComparisonResult } from '../../../demos/compare/comparison.ts'
+import { loadComparisons } from '../../../demos/compare/load.ts'
+import { compareOwnPrograms } from '../../../demos/compare/own-programs.ts'
+import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
+import { renderComparisonList } from '../../../ui/text/comparison/comparison-list.ts'
+import { renderComparison } from '../../../ui/text/comparison/comparison-text.ts'
+import { renderOwnComparison } from '../../../ui/text/comparison/own-comparison.ts'
+import { openSandbox } from '../../programs/open-sandbox.ts'
+import type { Invocation } from '../definition.ts'
+
+export async function run(invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
+  const { seed = 1, json = false } = options
+  if (options.mine) return compareMine(invocation)
+  const root = findPackageRoot()
+  const all = await loadComparisons(root)
+  const selected = selectComparisons(all, invocation)
+  if (selected.length === 0) {
+    context.print(...renderComparisonList(all, context.style))
+    context.notify(`\nRun one (takes a few seconds): npx workbench compare ${all[0]?.slug}`)
+    context.notify('Run all of them: npx workbench compare --all')
+    context.notify('Compare your own programs: npx workbench compare --mine')
+    return 0
+  }
+  const sandbox = openSandbox(context)
+  const results: ComparisonResult[] = []
+  for (const comparison of selected) {
+    const result = await runComparison({ comparison, root, seed, sandbox })
+    context.signal.throwIfAborted()
+    results.push(result)
+    if (json) continue
+    const separator =
+      results.length === 1 ? [] : ['', context.style.symbols.rule.repeat(context.style.width), '']
+    context.print(...separator, ...renderComparison(result, context.style))
+  }
+  if (json) context.printJson(results.map(toJson))
+  return 0
+}
+
+async function compareMine({ args, options, context }: Invocation): Promise<number> {
+  if (options.all || args.length > 0)
+    throw new UserError('names-and-mine', 'Specify comparisons or --mine, not both.')
+  const passed = listPassedPrograms(requireWorkspace(context))
+  const comparison = await compareOwnPrograms(passed, openSandbox(context), options.seed)
+  context.signal.throwIfAborted()
+  if (comparison.rows.length === 0)
+    throw new UserError(
+      'nothing-passed',
+      "You haven't passed a broadcast task yet. Start with `npx workbench show 1.1`.",
+    )
+  if (options.json) context.printJson(comparison)
+  else context.print(...renderOwnComparison(comparison, context.style))
+  return 0
+}
+
+/** Without names, selects nothing unless --all or --json is set, because running every comparison is slow. */
+function selectComparisons(all: Comparison[], { args, options }: Invocation): Comparison[] {
+  if (options.all && args.length > 0)
+    throw new UserError('names-and-all', 'Specify comparisons or --all, not both.')
+  if (args.length === 0) return options.all || options.json ? all : []
+  return [...new Set(args)].map((name) => requireComparison(all, name))
+}
+
+function requireComparison(all: Comparison[], name: string): Comparison {
+  const query = name.trim().toLowerCase()
+  const found = all.find(({ slug }) => slug === query)
+  if (found) return found
+  const slugs = all.map(({ slug }) => slug)
+  const suggestions = findClosestMatches(query, slugs, (slug) => [slug]).slice(0, 1)
+  const advice = didYouMean(suggestions, `Choose from ${slugs.join(', ')}.`)
+  throw new UserError('unknown-comparison', `Unknown comparison "${name}". ${advice}`)
+}
+
+/** A metric is null if it has no value, such as the convergence time of a run that never converged. */
+function toJson({ slug, title, question, seed, contenders, trials }: ComparisonResult) {
+  return {
+    slug,
+    title,
+    question,
+    seed,
+    contenders,
+    trials: trials.map(({ name, title, metrics, rows, chart }) => ({
+      name,
+      title,
+      metrics: metrics.map(({ id, heading, unit }) => ({ id, heading, unit })),
+      results: rows.map((row, index) => ({
+        contender: contenders[index]?.name,
+        ...Object.fromEntries(metrics.map(({ id }, column) => [id, row[column] ?? null])),
+      })),
+      chart,
+    })),
+  }
+}

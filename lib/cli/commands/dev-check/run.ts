@@ -1,0 +1,37 @@
+import { existsSync } from 'node:fs'
+import { allTasks, loadTrack } from '../../../course/track/load.ts'
+import { requireTask } from '../../../course/track/resolve-task.ts'
+import { findPackageRoot } from '../../../course/track/root.ts'
+import { runDevCheck } from '../../../grading/audit/dev-check.ts'
+import { graderFile } from '../../../grading/grader/load-grader.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
+import { renderDevCheck } from '../../../ui/text/dev-check-text.ts'
+import { openSandbox } from '../../programs/open-sandbox.ts'
+import type { Invocation } from '../definition.ts'
+
+export async function run({ options, context }: Invocation): Promise<number> {
+  const { cwd, now, notify, print, signal } = context
+  const root = findPackageRoot()
+  const track = loadTrack(root)
+  const tasks = options.task === undefined ? allTasks(track) : [requireTask(track, options.task, cwd)]
+  const { seeds = 3 } = options
+  const unbuilt = tasks.find((task) => !existsSync(graderFile(root, task)))
+  if (unbuilt !== undefined)
+    throw new UserError(
+      'not-built',
+      `The grader for task ${unbuilt.number} isn't built. Run \`npm run build\` whenever you change a grader.`,
+    )
+  const report = await runDevCheck({
+    root,
+    sandbox: openSandbox(context),
+    track,
+    tasks,
+    seeds,
+    now,
+    onProgram: (program) => notify(`Graded ${program}.`),
+  })
+  signal.throwIfAborted()
+  if (options.json) context.printJson(report)
+  else print(...renderDevCheck(report, root, context.style))
+  return report.ok ? 0 : 1
+}

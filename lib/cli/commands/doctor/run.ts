@@ -1,0 +1,60 @@
+import type { HealthStatus } from '../../../grading/health-checks.ts'
+import {
+  checkEditor,
+  checkInstallation,
+  checkIsolation,
+  checkNodeVersion,
+  checkSandbox,
+  checkWorkspace,
+} from '../../../grading/health-checks.ts'
+import { paintPlain } from '../../../ui/format/paint.ts'
+import { pluralize, wrapIndented } from '../../../ui/format/text.ts'
+import type { CliContext } from '../../process/context.ts'
+import { openSandbox } from '../../programs/open-sandbox.ts'
+import type { Invocation } from '../definition.ts'
+
+const minTerminalSize = { columns: 40, rows: 12 }
+
+export async function run({ context }: Invocation): Promise<number> {
+  const { paint, width, symbols } = context.style
+  const labels = { ok: paint('good', 'ok    '), note: paint('warn', 'note  '), error: paint('bad', 'not ok') }
+  let errors = 0
+  const report = ({ kind, text }: HealthStatus) => {
+    if (kind === 'error') errors++
+    context.print(...wrapIndented(`${labels[kind]}  `, text, width))
+  }
+  report(checkNodeVersion())
+  report(checkInstallation())
+  report(await checkSandbox(() => openSandbox(context), context.now))
+  report(await checkIsolation(context.env))
+  report(checkWorkspace(context.cwd))
+  report(checkEditor(context.env))
+  report(checkTerminal(context))
+  report(checkColor(context))
+  report({
+    kind: 'ok',
+    text: `Glyphs: ${symbols.passed} ${symbols.failed} ${symbols.star} ${symbols.shades.join('')}`,
+  })
+  context.print('', errors === 0 ? 'No problems found.' : `${pluralize(errors, 'problem')} found.`)
+  return errors === 0 ? 0 : 3
+}
+
+function checkTerminal({ interactive, env }: CliContext): HealthStatus {
+  if (!interactive) {
+    const reason = env.CI ? 'CI is set' : "This isn't an interactive terminal"
+    return { kind: 'note', text: `${reason}, so \`npx workbench start\` only prints the task list.` }
+  }
+  const { columns, rows } = process.stdout
+  const size = `The terminal has ${columns} columns and ${rows} rows.`
+  if (columns >= minTerminalSize.columns && rows >= minTerminalSize.rows) return { kind: 'ok', text: size }
+  return {
+    kind: 'note',
+    text: `${size} Make it at least ${minTerminalSize.columns} by ${minTerminalSize.rows}.`,
+  }
+}
+
+function checkColor({ style, env }: CliContext): HealthStatus {
+  if (style.paint !== paintPlain) return { kind: 'ok', text: 'Color is on.' }
+  const reason = env.NO_COLOR || env.TERM === 'dumb' ? 'you disabled it' : "the output isn't a terminal"
+  return { kind: 'ok', text: `Color is off because ${reason}.` }
+}

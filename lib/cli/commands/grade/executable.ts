@@ -1,0 +1,58 @@
+import { createHash } from 'node:crypto'
+import { existsSync, readFileSync, statSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { resolveTask } from '../../../course/track/resolve-task.ts'
+import { findPackageRoot } from '../../../course/track/root.ts'
+import { loadGrader } from '../../../grading/grader/load-grader.ts'
+import { gradeInRealTime } from '../../../grading/real-time/grade-in-real-time.ts'
+import { defaultSeed, isPassed } from '../../../grading/submission/grade-submission.ts'
+import type { SpawnCommand } from '../../../runtime/process/subprocess.ts'
+import { emptySourceMap } from '../../../runtime/program/source-location.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
+import { showProgress } from '../../printing/grading-progress.ts'
+import { printReport } from '../../printing/print-report.ts'
+import { openProcesses } from '../../programs/open-processes.ts'
+import { describeProgramWarning, resolveExecutable } from '../../programs/resolve-program.ts'
+import type { Invocation } from '../definition.ts'
+import { createReporter } from './reporter.ts'
+
+/** Grades a `--bin` program in real time. The attempt isn't recorded, because it isn't a workspace file. */
+export async function gradeExecutable(invocation: Invocation, commandLine: string[]): Promise<number> {
+  const { args, options, context } = invocation
+  // Arguments after "--" belong to the program.
+  const [name, ...programArgs] = args
+  if (name === undefined)
+    throw new UserError('no-task', 'Specify the task first: npx workbench grade 1.1 --bin ./node')
+  const task = resolveTask(name, context)
+  const { command, warning } = resolveExecutable([...commandLine, ...programArgs], context)
+  if (warning) context.notify(describeProgramWarning(warning, '--file'))
+  const { seed = defaultSeed } = options
+  const reporter = createReporter(invocation)
+  const processes = openProcesses(command, context)
+  const job = {
+    task,
+    grader: await loadGrader(findPackageRoot(), task),
+    seed,
+    commandLine: [...commandLine, ...programArgs],
+    now: context.now,
+    date: Date.now,
+    ...identifyProgram(command),
+    onEvent: await showProgress(context, { silent: reporter !== undefined }),
+  }
+  const result = await gradeInRealTime(job, (plans) => processes.run(plans, { isGraded: true }))
+  context.signal.throwIfAborted()
+  const { report, featuredRun } = result
+  await reporter?.add(result)
+  if (reporter === undefined) await printReport(report, featuredRun, options, context)
+  else await reporter.print()
+  return isPassed(report) ? 0 : 1
+}
+
+/** Guesses the source file (node.py in `python3 node.py`) and wraps its hash in a placeholder bundle. */
+function identifyProgram({ program, args, cwd }: SpawnCommand) {
+  const file =
+    args.map((arg) => resolve(cwd, arg)).find((path) => existsSync(path) && statSync(path).isFile()) ??
+    program
+  const code = createHash('sha256').update(readFileSync(file)).update(JSON.stringify(args)).digest('hex')
+  return { file, bundled: { kind: 'built' as const, bundle: { file, code, sourceMap: emptySourceMap } } }
+}

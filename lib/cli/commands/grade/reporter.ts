@@ -1,0 +1,61 @@
+import type { GradeResult } from '../../../grading/grade/grade.ts'
+import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
+import { formatPath } from '../../../ui/format/text.ts'
+import type { ReporterInput } from '../../../ui/text/reporters/test-cases.ts'
+import { escapeOutput } from '../../process/escape-output.ts'
+import type { Invocation } from '../definition.ts'
+
+/** Collects results and prints them at the end, in a machine-readable format. */
+type Reporter = {
+  add(result: GradeResult): Promise<void>
+  print(): Promise<void>
+}
+
+/** Returns undefined unless --json or --reporter is set. */
+export function createReporter({ options, context }: Invocation): Reporter | undefined {
+  const { seed = defaultSeed, json, reporter } = options
+  if (json) {
+    const reports: object[] = []
+    return {
+      async add({ report }) {
+        reports.push(report)
+      },
+      async print() {
+        context.printJson({ version: 1, seed, reports })
+      },
+    }
+  }
+  if (reporter === undefined) return undefined
+  const inputs: ReporterInput[] = []
+  // CI tools resolve paths relative to the checkout.
+  const base = context.env.GITHUB_WORKSPACE || context.cwd
+  return {
+    async add({ report }) {
+      inputs.push({
+        report,
+        path: formatPath(report.file, base).replaceAll('\\', '/'),
+        fileArg: options.file,
+      })
+    },
+    async print() {
+      const render = await loadRenderer(reporter)
+      for (const line of render(inputs)) {
+        // Only the prefix of our own annotations is exempt from escaping.
+        if (reporter === 'github' && line.startsWith('::'))
+          context.printRaw(`::${escapeOutput(line.slice(2))}`)
+        else context.print(line)
+      }
+    },
+  }
+}
+
+async function loadRenderer(name: string): Promise<(reports: ReporterInput[]) => string[]> {
+  switch (name) {
+    case 'junit':
+      return (await import('../../../ui/text/reporters/junit.ts')).renderJunit
+    case 'tap':
+      return (await import('../../../ui/text/reporters/tap.ts')).renderTap
+    default:
+      return (await import('../../../ui/text/reporters/github.ts')).renderGithubAnnotations
+  }
+}

@@ -1,0 +1,185 @@
+import { once } from 'node:events'
+import { loadTrack, type Track } from '../../../course/track/load.ts'
+import { requireTask } from '../../../course/track/resolve-task.ts'
+import type { Task } from '../../../course/track/task.ts'
+import { resolveSubmission, type TaskSubmission } from '../../../course/workspace/submission.ts'
+import { watchChanges } from '../../../course/workspace/watch.ts'
+import type { GradeResult } from '../../../grading/grade/grade.ts'
+import { mapInOrder } from '../../../grading/grade/map-in-order.ts'
+import type { GradeEvent } from '../../../grading/report/grade-event.ts'
+import type { Report } from '../../../grading/report/report.ts'
+import {
+  defaultSeed,
+  gradeSubmission,
+  isPassed,
+  recordGrading,
+} from '../../../grading/submission/grade-submission.ts'
+import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
+import { renderVerdict } from '../../../ui/text/report/report-text.ts'
+import { renderRerunResult } from '../../../ui/text/report/rerun-text.ts'
+import { renderResultLine, renderResultTotals } from '../../../ui/text/report/result-lines.ts'
+import { showProgress } from '../../printing/grading-progress.ts'
+import { printReport } from '../../printing/print-report.ts'
+import type { CliContext } from '../../process/context.ts'
+import { openSandbox } from '../../programs/open-sandbox.ts'
+import type { Invocation } from '../definition.ts'
+import { createReporter } from './reporter.ts'
+
+export async function run(invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
+  const { seed = defaultSeed } = options
+  if (options.bin !== undefined)
+    return (await import('./executable.ts')).gradeExecutable(invocation, options.bin)
+  const submissions = selectSubmissions(invocation)
+  const sandbox = openSandbox(context)
+  if (options.watch && submissions[0]) return watchAndGrade(sandbox, submissions[0], seed, invocation)
+  const reporter = createReporter(invocation)
+  const isSummary = options.all && !options.verbose && !options.logs && reporter === undefined
+  const reports: Report[] = []
+  const recordErrors: unknown[] = []
+  const progress = await showProgress(context, { silent: reporter !== undefined })
+  const results = mapInOrder(submissions, taskLookahead, async (submission) => {
+    const onEvent = (event: GradeEvent) => {
+      // Show progress only for the task that will be printed next.
+      if (submission === submissions[reports.length]) progress(event)
+    }
+    const result = await gradeSubmission(sandbox.reserve(), submission, context, {
+      seed,
+      onEvent,
+      skipDebrief: options.all === true,
+    })
+    context.signal.throwIfAborted()
+    return { submission, result }
+  })
+  for await (const { submission, result } of results) {
+    const recordError = tryToRecord(submission, result, seed, context)
+    if (recordError !== undefined) recordErrors.push(recordError)
+    const { report } = result
+    if (isSummary) context.print(renderResultLine(submission.task, report, context.style))
+    else if (reporter === undefined) {
+      if (reports.length > 0) context.print('', context.style.symbols.rule.repeat(context.style.width), '')
+      await printResult(submission, result, sandbox, invocation)
+    }
+    reports.push(report)
+    await reporter?.add(result)
+  }
+  if (isSummary) context.print('', ...renderResultTotals(reports, context.style))
+  await reporter?.print()
+  // Thrown last, so that the learner sees the verdict even if the disk is full.
+  if (recordErrors.length > 0) throw recordErrors[0]
+  return reports.every(isPassed) ? 0 : 1
+}
+
+function selectSubmissions({ args, options, context }: Invocation): TaskSubmission[] {
+  const tasks = selectTasks(loadTrack(), args, options.all === true, context)
+  if (tasks.length !== 1 && options.file !== undefined)
+    throw new UserError('one-task', '--file requires exactly one task.')
+  if (tasks.length !== 1 && options.watch)
+    throw new UserError('one-task', '--watch requires exactly one task.')
+  return tasks.map((task) => resolveSubmission(task, options.file, context))
+}
+
+function selectTasks(track: Track, names: string[], all: boolean, { cwd }: CliContext): Task[] {
+  if (all && names.length > 0) throw new UserError('tasks-and-all', 'Specify tasks or --all, not both.')
+  if (all) return track.tasks
+  if (names.length === 0)
+    throw new UserError('no-task', 'Specify a task, such as `npx workbench grade 1.1`, or use --all.')
+  return [...new Set(names.map((name) => requireTask(track, name, cwd)))]
+}
+
+async function printResult(
+  { workspace }: TaskSubmission,
+  { report, featuredRun }: GradeResult,
+  sandbox: ProgramRunner,
+  { options, context }: Invocation,
+): Promise<void> {
+  await printReport(report, featuredRun, options, context)
+  if (report.debrief?.completesTrack && workspace !== undefined)
+    await (await import('../../printing/print-ending.ts')).printEnding(workspace, context, sandbox)
+}
+
+/** Records the attempt, and returns any error instead of throwing it. */
+function tryToRecord(...args: Parameters<typeof recordGrading>): unknown {
+  try {
+    recordGrading(...args)
+    return undefined
+  } catch (recordError) {
+    return recordError
+  }
+}
+
+/** Starting the next tasks early keeps all cores busy during a task's slowest run. */
+const taskLookahead = 2
+
+/**
+ * Regrades on every save until the user quits or stdout closes. A UserError doesn't stop it, since the next save may
+ * fix it.
+ */
+async function watchAndGrade(
+  sandbox: ProgramRunner,
+  submission: TaskSubmission,
+  seed: number,
+  invocation: Invocation,
+): Promise<number> {
+  const { context } = invocation
+  const progress = await showProgress(context)
+  const quit = listenForQuit(context)
+  let passed = false
+  /** The most recent failing run, which is rerun first after a save. */
+  let failingPlan: Plan | undefined
+  const onEvent = (event: GradeEvent) => {
+    if (quit.aborted) return
+    progress(event)
+    if (event.kind === 'rerun') context.print(...renderRerunResult(event, context.style))
+  }
+
+  async function gradeOnce(): Promise<void> {
+    resolveSubmission(submission.task, submission.file, context)
+    const result = await gradeSubmission(sandbox, submission, context, {
+      seed,
+      onEvent,
+      ...(failingPlan && { rerunPlan: failingPlan }),
+    })
+    context.signal.throwIfAborted()
+    quit.throwIfAborted()
+    const recordError = tryToRecord(submission, result, seed, context)
+    const { report, featuredRun } = result
+    await printResult(submission, result, sandbox, invocation)
+    // A long report scrolls its first line off the screen.
+    if (context.interactive) context.print('', ...renderVerdict(report, context.style))
+    passed = isPassed(report)
+    failingPlan = passed ? undefined : (featuredRun?.plan ?? failingPlan)
+    if (recordError !== undefined) throw recordError
+  }
+
+  const hasQuit = once(quit, 'abort')
+  if (!context.interactive)
+    context.notify(`Watching ${submission.file}. Save to regrade, or press Ctrl-C to quit.`)
+  for await (const _ of watchChanges(submission.file, quit)) {
+    if (context.interactive) console.clear()
+    try {
+      await Promise.race([gradeOnce(), hasQuit])
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error
+      context.notify(error.message)
+    }
+    if (quit.aborted || context.isStdoutClosed()) break
+    context.notify(context.interactive ? 'Watching. Save to regrade, or press q to quit.' : '')
+  }
+  return passed ? 0 : 1
+}
+
+/** Aborts when the user presses q. Without a terminal, it never aborts. */
+function listenForQuit({ interactive, onExit }: CliContext): AbortSignal {
+  const controller = new AbortController()
+  if (!interactive) return controller.signal
+  process.stdin.setRawMode(true).on('data', (keys) => {
+    // Raw mode turns Ctrl-C into an ordinary key.
+    if (keys.includes('\x03')) process.emit('SIGINT', 'SIGINT')
+    else if (keys.includes('q')) controller.abort()
+  })
+  onExit(() => process.stdin.setRawMode(false).pause())
+  return controller.signal
+}

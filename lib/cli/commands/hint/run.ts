@@ -1,0 +1,61 @@
+import { orderHints, pickNextHint } from '../../../course/track/next-hint.ts'
+import { resolveTask } from '../../../course/track/resolve-task.ts'
+import type { Task } from '../../../course/track/task.ts'
+import { type Hint, readTaskHints } from '../../../course/track/task-text.ts'
+import { findLearner, type Learner } from '../../../course/workspace/learner.ts'
+import { getTaskProgress } from '../../../course/workspace/progress.ts'
+import { recordHint } from '../../../course/workspace/record.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
+import { loadLastResult } from '../../../grading/submission/load-runs.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
+import { loadMarkdownRenderer } from '../../../ui/format/markdown.ts'
+import { wrap, wrapIndented } from '../../../ui/format/text.ts'
+import type { CliContext } from '../../process/context.ts'
+import type { Invocation } from '../definition.ts'
+
+export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+  const task = resolveTask(name, context)
+  const hints = readTaskHints(task)
+  const learner = findLearner(context)
+  const seen = learner === undefined ? [] : getTaskProgress(learner.progress, task).hintsSeen
+  const failed = loadFailedChecks(task, learner)
+  const level = options.level ?? pickNextHint(hints, seen, failed)?.level ?? 1
+  const hint = hints.find((candidate) => candidate.level === level)
+  if (hint === undefined)
+    throw new UserError('no-such-hint', `--level must be from 1 to ${hints.length} for task ${task.number}.`)
+  if (options.json) context.printJson({ task: task.number, level, of: hints.length, text: hint.text })
+  else {
+    const relatedCheck = failed.find(({ id }) => hint.checks.includes(id))
+    const nowSeen = [...seen, hint.level]
+    // Without a workspace there's no reading order to number the hints by.
+    const number = learner ? orderHints(hints, nowSeen, failed).indexOf(hint) + 1 : level
+    const heading = `Hint ${number} of ${hints.length} for ${task.number} ${task.title}`
+    await printHint(heading, hint, relatedCheck, context)
+    const isLast = hints.every(({ level }) => nowSeen.includes(level))
+    const levelOption = learner ? '' : ` --level ${pickNextHint(hints, nowSeen, failed)?.level}`
+    const nextCommand = `npx workbench hint ${task.number}${levelOption}`
+    context.notify(isLast ? '\nThat was the last hint.' : `\nNext hint: ${nextCommand}`)
+  }
+  if (learner !== undefined) {
+    recordHint(learner.workspace, { task: task.number, at: context.date(), level: hint.level })
+  }
+  return 0
+}
+
+function loadFailedChecks({ number }: Task, learner: Learner | undefined): CheckResult[] {
+  const last = learner && loadLastResult(number, learner.workspace)
+  return last?.report.checks.filter(({ status }) => status === 'failed') ?? []
+}
+
+async function printHint(
+  heading: string,
+  { text }: Hint,
+  relatedCheck: CheckResult | undefined,
+  { style, print }: CliContext,
+): Promise<void> {
+  const render = await loadMarkdownRenderer()
+  print(...wrap(style.paint('title', heading), style.width))
+  if (relatedCheck !== undefined)
+    print(...wrapIndented(`For ${style.symbols.failed} `, relatedCheck.name, style.width))
+  print('', ...render(text, style))
+}

@@ -1,0 +1,33 @@
+import type { InterviewQuestion } from '../../../course/study/interview.ts'
+import { pluralize } from '../../../ui/format/text.ts'
+import { renderAnswer, renderQuestion } from '../../../ui/text/study/question-text.ts'
+import { loadStudyStyle } from '../../printing/study.ts'
+import type { CliContext } from '../../process/context.ts'
+import { createLineReader } from './line-reader.ts'
+
+/** Asks the questions in order, and reveals each answer on Enter. Stops on "q" or end of input. */
+export async function runPracticeSession(
+  questions: readonly InterviewQuestion[],
+  context: CliContext,
+): Promise<void> {
+  const style = await loadStudyStyle(context)
+  const readLine = createLineReader(context)
+  const shouldContinue = async () => (await readLine()) !== undefined
+  let answered = 0
+  for (const [index, question] of questions.entries()) {
+    context.print(
+      style.paint('quiet', `Question ${index + 1} of ${questions.length}`),
+      ...renderQuestion(question, style),
+    )
+    context.notify(
+      `\n${index === 0 ? 'Answer aloud or type here. ' : ''}Press Enter for the answer, or q and Enter to quit.`,
+    )
+    if (!(await shouldContinue())) break
+    context.print(...renderAnswer(question, style), '')
+    answered++
+    if (answered === questions.length) break
+    context.notify('Press Enter for the next question, or q and Enter to quit.')
+    if (!(await shouldContinue())) break
+  }
+  context.notify(`Practiced ${answered} of ${pluralize(questions.length, 'question')}.`)
+}

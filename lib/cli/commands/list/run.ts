@@ -1,0 +1,35 @@
+import { allTasks, loadTrack, type Track } from '../../../course/track/load.ts'
+import {
+  buildTrackEntries,
+  findLearner,
+  type Learner,
+  noWorkspaceMessage,
+} from '../../../course/workspace/learner.ts'
+import { taskFilePath } from '../../../course/workspace/workspace.ts'
+import { renderTrack } from '../../../ui/text/track-text.ts'
+import type { Invocation } from '../definition.ts'
+
+export async function run({ options, context }: Invocation): Promise<number> {
+  const track = loadTrack()
+  const learner = findLearner(context)
+  if (options.json) context.printJson(toJson(track, learner))
+  else {
+    context.print(...renderTrack(track, buildTrackEntries(allTasks(track), learner), context.style))
+    if (learner === undefined) context.notify(noWorkspaceMessage)
+  }
+  return 0
+}
+
+/** `file` is null outside of a workspace. */
+function toJson(track: Track, learner: Learner | undefined) {
+  return buildTrackEntries(track.tasks, learner).map(({ task, status, stars }) => ({
+    task: task.number,
+    slug: task.slug,
+    title: task.title,
+    subtrack: task.subtrack.slug,
+    level: task.level,
+    status,
+    stars,
+    file: learner === undefined ? null : taskFilePath(learner.workspace, task),
+  }))
+}

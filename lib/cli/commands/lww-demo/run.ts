@@ -1,0 +1,71 @@
+import { loadTrack } from '../../../course/track/load.ts'
+import { requireLearner } from '../../../course/workspace/learner.ts'
+import { defaultRaceConfig, type RaceConfig } from '../../../demos/lww/config.ts'
+import { type LwwDemo, measureLostWrites, runRace, StoreFailedError } from '../../../demos/lww/demo.ts'
+import type { LostWriteStats } from '../../../demos/lww/lost-writes.ts'
+import { getLearnerStores, getReferenceStore, lwwTask, versionVectorTask } from '../../../demos/lww/stores.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
+import { renderLossRates, renderLwwDemo } from '../../../ui/text/lww/lww-text.ts'
+import { openSandbox } from '../../programs/open-sandbox.ts'
+import type { Invocation } from '../definition.ts'
+import type { CliOptions } from '../shared-options.ts'
+
+/** Runs per combination of client count and skew. Enough to estimate loss rates within a few percent. */
+const defaultTrials = 10
+/** With three replicas, some writes propagate indirectly. */
+const lossReplicas = 3
+const lossWrites = 4
+
+export async function run({ options, context }: Invocation): Promise<number> {
+  const { trials = defaultTrials, json = false, mine = false } = options
+  const config = parseRaceConfig(options)
+  const sandbox = openSandbox(context)
+  const track = loadTrack()
+  const reference = getReferenceStore(track)
+  const stores = mine
+    ? getLearnerStores(track, reference, requireLearner(context))
+    : { lww: reference, vv: reference }
+  try {
+    const demo = await runRace(config, stores, sandbox)
+    context.signal.throwIfAborted()
+    if (!json) context.print(...renderLwwDemo(demo, context.style), '')
+    const lossStats = await measureLostWrites(
+      { replicas: lossReplicas, writes: lossWrites, seed: config.seed },
+      trials,
+      reference,
+      sandbox,
+    )
+    context.signal.throwIfAborted()
+    if (json) context.printJson(toJson(demo, lossStats, trials))
+    else context.print(...renderLossRates(lossStats, trials, lossReplicas, context.style))
+  } catch (error) {
+    if (!(error instanceof StoreFailedError && error.store.isSubmission)) throw error
+    const task = error.store.protocol === 'versions' ? versionVectorTask : lwwTask
+    throw new UserError(
+      'store-failed',
+      `Can't run the demo on ${error.store.file}: ${error.message}. For details: npx workbench grade ${task}`,
+    )
+  }
+  return 0
+}
+
+function parseRaceConfig({ clients, writes, replicas, skew, seed }: CliOptions): RaceConfig {
+  return {
+    clients: clients ?? defaultRaceConfig.clients,
+    writes: writes ?? defaultRaceConfig.writes,
+    replicas: replicas ?? defaultRaceConfig.replicas,
+    skewMs: skew ?? defaultRaceConfig.skewMs,
+    seed: seed ?? defaultRaceConfig.seed,
+  }
+}
+
+/** Times are in simulated milliseconds. */
+function toJson({ config, stores, outcomes }: LwwDemo, lossStats: LostWriteStats[], trials: number) {
+  const { lww, vv } = outcomes
+  return {
+    ...config,
+    files: { lww: stores.lww.file, vv: stores.vv.file },
+    race: { lww, vv },
+    losses: { trials, replicas: lossReplicas, writesPerClient: lossWrites, cells: lossStats },
+  }
+}

@@ -1,0 +1,74 @@
+import path from 'node:path'
+import { loadKeyMistakes } from '../../../course/study/key-mistakes.ts'
+import { findClosestMatches } from '../../../course/track/closest-matches.ts'
+import { didYouMean } from '../../../course/track/did-you-mean.ts'
+import { allTasks } from '../../../course/track/load.ts'
+import type { Task } from '../../../course/track/task.ts'
+import { type KnownMistake, loadKnownMistakes } from '../../../grading/grader/known-mistakes.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
+import {
+  renderExampleNotice,
+  renderMistake,
+  renderMistakeOverview,
+} from '../../../ui/text/study/mistake-text.ts'
+import { loadStudyStyle, printEntries, resolveStudyScope } from '../../printing/study.ts'
+import type { Invocation } from '../definition.ts'
+import { gradeMistake } from './grade-mistake.ts'
+
+export async function run(invocation: Invocation): Promise<number> {
+  const { args, options, context } = invocation
+  const { root, track, task } = resolveStudyScope(invocation)
+  const catalog = await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track))
+  const all = catalog.filter(({ tasks }) => task === undefined || tasks.includes(task.number))
+  const [slug] = args
+  const selected = slug === undefined ? all : selectBySlug(all, slug, task)
+  if (options.run) await runAndPrint(requireSingle(selected, slug), invocation)
+  else if (options.json) context.printJson(selected.map(toJson))
+  else if (slug !== undefined || task !== undefined) await printEntries(selected, renderMistake, invocation)
+  else {
+    context.print(...renderMistakeOverview(all, await loadStudyStyle(context)))
+    context.notify(usageTips)
+  }
+  return 0
+}
+
+async function runAndPrint(mistake: KnownMistake, invocation: Invocation): Promise<void> {
+  const { style, cwd, print } = invocation.context
+  const program = path.relative(cwd, mistake.program)
+  if (invocation.options.json) {
+    const report = await gradeMistake(mistake, invocation)
+    return invocation.context.printJson([{ ...toJson(mistake), report }])
+  }
+  // The report says "your program", so first explain that this is an example.
+  print(...renderExampleNotice({ ...mistake, program }, style), '')
+  const report = await gradeMistake(mistake, invocation)
+  const { renderReport } = await import('../../../ui/text/report/report-text.ts')
+  print(...renderReport(report, { ...style, base: cwd, fileArg: program }))
+}
+
+function selectBySlug(all: KnownMistake[], name: string, task: Task | undefined): KnownMistake[] {
+  const query = name.trim().toLowerCase()
+  const found = all.filter(({ slug }) => slug === query)
+  if (found.length > 0) return found
+  const slugs = new Set(all.map(({ slug }) => slug))
+  const suggestions = findClosestMatches(query, [...slugs], (slug) => [slug])
+  const advice = didYouMean(suggestions, '`npx workbench mistakes` lists them all.')
+  const scope = task ? ` for task ${task.number}` : ''
+  throw new UserError('unknown-mistake', `Unknown mistake "${name}"${scope}. ${advice}`)
+}
+
+function requireSingle(selected: KnownMistake[], slug: string | undefined): KnownMistake {
+  const [mistake] = selected
+  if (slug === undefined || mistake === undefined)
+    throw new UserError('no-mistake', 'Specify a mistake, such as `npx workbench mistakes no-dedup --run`.')
+  return mistake
+}
+
+function toJson({ task, tasks, slug, title, cause, fix, whyItMatters, program }: KnownMistake) {
+  return { task: task.number, tasks, slug, title, cause, fix, whyItMatters: whyItMatters ?? null, program }
+}
+
+const usageTips = `
+Cause and fix: npx workbench mistakes no-dedup
+Mistakes for a task: npx workbench mistakes --task 2.1
+Run an example: npx workbench mistakes no-dedup --run`

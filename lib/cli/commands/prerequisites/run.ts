@@ -1,0 +1,36 @@
+import { loadPrerequisites } from '../../../course/study/prerequisites.ts'
+import { findDependencies } from '../../../course/track/dependencies.ts'
+import { allTasks, type Track } from '../../../course/track/load.ts'
+import { isOptional, type Task } from '../../../course/track/task.ts'
+import { renderPrerequisite } from '../../../ui/text/study/prerequisite-text.ts'
+import { renderDependencies, renderTaskOrder } from '../../../ui/text/study/task-order-text.ts'
+import { filterByTask, printEntries, resolveStudyScope } from '../../printing/study.ts'
+import type { Invocation } from '../definition.ts'
+
+export async function run(invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
+  const { style, print } = context
+  const scope = resolveStudyScope(invocation)
+  const { root, track, task } = scope
+  const prerequisites = filterByTask(loadPrerequisites(root, track), scope)
+  if (options.json) {
+    const tasks = (task === undefined ? allTasks(track) : [task]).map((entry) => taskToJson(entry, track))
+    context.printJson({ prerequisites, tasks })
+    return 0
+  }
+  await printEntries(prerequisites, renderPrerequisite, invocation)
+  const tasks = allTasks(track)
+  print(
+    '',
+    '',
+    ...(task === undefined ? renderTaskOrder(tasks, style) : renderDependencies(task, tasks, style)),
+  )
+  return 0
+}
+
+/** `buildsOn` lists the direct dependencies, and `ground` the transitive ones. */
+function taskToJson(task: Task, track: Track) {
+  const { number, slug, title, builds } = task
+  const dependencies = findDependencies(task, allTasks(track))
+  return { task: number, slug, title, optional: isOptional(task), buildsOn: builds, ground: dependencies }
+}

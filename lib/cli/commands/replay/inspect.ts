@@ -1,0 +1,87 @@
+import { join } from 'node:path'
+import { findPackageRoot } from '../../../course/track/root.ts'
+import { defaultInspectorPort, ensureLaunchConfig } from '../../../course/workspace/launch-config.ts'
+import { locateWorkspace } from '../../../course/workspace/learner.ts'
+import { formatTime } from '../../../grading/checks/format.ts'
+import { bundleProgram } from '../../../runtime/build/bundle.ts'
+import { inspectRun } from '../../../runtime/inspector/inspect-run.ts'
+import type { RunnerStep } from '../../../runtime/sandbox/ipc.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { formatPath } from '../../../ui/format/text.ts'
+import type { Invocation } from '../definition.ts'
+
+/** Replays a run in the sandbox, then again under a debugger. The debugger can't affect the returned result. */
+export async function inspectReplay<Result extends { featuredRun?: Trace | undefined }>(
+  run: { id: string; file: string; rerun(): Promise<Result> },
+  { options, context }: Invocation,
+): Promise<Result> {
+  const { node, at = '0ms', port = defaultInspectorPort } = options
+  const fromMs = parseStartTime(at)
+  if (run.file.endsWith('.go'))
+    throw new UserError(
+      'not-inspectable',
+      '--inspect supports only TypeScript and JavaScript. To debug a Go program, log to stderr and replay the run with --logs instead.',
+    )
+  const result = await run.rerun()
+  const trace = result.featuredRun
+  const bundled = await bundleProgram(run.file)
+  if (trace === undefined || bundled.kind === 'build-error') return result
+  const { nodes } = trace.plan
+  if (node !== undefined && !nodes.includes(node))
+    throw new UserError('unknown-node', `${run.id} has no node "${node}". It has ${nodes.join(', ')}.`)
+  const workspace = locateWorkspace(context.cwd)
+  for (const file of workspace ? ensureLaunchConfig(workspace) : [])
+    context.notify(`Added missing file ${formatPath(file, context.cwd)}.`)
+
+  const outcome = await inspectRun(trace, {
+    distFolder: join(findPackageRoot(), 'dist'),
+    bundle: bundled.bundle,
+    node,
+    fromMs,
+    port,
+    onExit: context.onExit,
+    onProgress: (message) =>
+      context.notify(
+        message.kind === 'waiting' ? formatInstructions(message.url, message.step) : 'Debugger attached.\n',
+      ),
+  })
+  switch (outcome.kind) {
+    case 'finished':
+      return result
+    case 'port-unavailable':
+      throw new UserError(
+        'port-unavailable',
+        `Can't listen on port ${port}: it's in use or reserved. Stop the other debugging session, or choose a port with --port.`,
+      )
+    case 'no-such-step':
+      throw new UserError(
+        'no-such-step',
+        `${node === undefined ? 'No node runs any' : `${node} runs no`} code from ${at} on. The run's last event is at ${formatTime(trace.events.at(-1)?.at ?? 0)}. Choose an earlier --at or another --node.`,
+      )
+  }
+}
+
+/** Reports round their times, so this returns the earliest time that a report could print as `text`. */
+function parseStartTime(text: string): number {
+  const [, number, decimals = '', unit] = /^(\d+(?:\.(\d+))?) ?(ms|s)$/.exec(text) ?? []
+  if (number === undefined)
+    throw new UserError('invalid-time', `--at expects a time such as 4.5s or 300ms, but got "${text}".`)
+  if (unit === 'ms') return Number(number) - 0.05
+  return Number(number) * 1000 - (decimals.length > 2 ? 0.5 : 5)
+}
+
+function formatInstructions(url: string, { node, during, at }: RunnerStep): string {
+  const { port } = new URL(url)
+  const [vsCodeSetup, chromeSetup] =
+    Number(port) === defaultInspectorPort
+      ? ['open your workspace folder', '']
+      : [`set the port in .vscode/launch.json to ${port}`, `, add 127.0.0.1:${port} under Configure,`]
+  return `Waiting for a debugger at ${url}
+Next step: ${node} at ${formatTime(at)} (${during})
+
+  VS Code  ${vsCodeSetup} and press F5
+  Chrome   open chrome://inspect${chromeSetup} and click "inspect"
+
+This mode isn't sandboxed. Press Ctrl-C to quit.`
+}

@@ -1,0 +1,75 @@
+import { resolveTask } from '../../../course/track/resolve-task.ts'
+import { locateWorkspace } from '../../../course/workspace/learner.ts'
+import { isPlanFilePath } from '../../../grading/playground/plan-file.ts'
+import { isFailedOutcome } from '../../../grading/playground/replay-plan.ts'
+import { isPassed } from '../../../grading/submission/grade-submission.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { renderLogs } from '../../../ui/text/logs.ts'
+import { buildNetworkView } from '../../../ui/text/network/network.ts'
+import { renderPlanReplay } from '../../../ui/text/plan-replay.ts'
+import { renderProblemOutcome } from '../../../ui/text/problem-text.ts'
+import { renderFinalState } from '../../../ui/text/propagation/render.ts'
+import { renderSteps } from '../../../ui/text/report/check-text.ts'
+import { renderReport } from '../../../ui/text/report/report-text.ts'
+import { renderSpaceTime } from '../../../ui/text/space-time/diagram.ts'
+import { loadProblem } from '../../programs/load-problem.ts'
+import { openSandbox } from '../../programs/open-sandbox.ts'
+import { resolvePlanFile } from '../../programs/resolve-plan-file.ts'
+import { resolveRun } from '../../programs/resolve-run.ts'
+import type { Invocation } from '../definition.ts'
+import { inspectReplay } from './inspect.ts'
+
+export async function run(invocation: Invocation): Promise<number> {
+  const { args, options, context } = invocation
+  const inspectOption = (['node', 'at', 'port'] as const).find((name) => options[name] !== undefined)
+  if (inspectOption !== undefined && !options.inspect)
+    throw new UserError('needs-inspect', `--${inspectOption} applies only to the debugger. Add --inspect.`)
+  if (isPlanFilePath(args[0] ?? '')) return replayPlanFile(invocation)
+  const [, problemTask] = /^(.+)-problem$/.exec(args[0] ?? '') ?? []
+  if (problemTask !== undefined) return replayProblem(problemTask, invocation)
+  const resolved = await resolveRun(invocation)
+  const { report, featuredRun } = await (options.inspect
+    ? inspectReplay(resolved, invocation)
+    : resolved.rerun())
+  if (featuredRun) printDetails(report.task, featuredRun, invocation)
+  const finalState = featuredRun ? renderFinalState(buildNetworkView(featuredRun), context.style) : []
+  if (finalState.length > 0) context.print(...finalState, '')
+  context.print(...renderReport(report, { ...context.style, base: context.cwd, fileArg: options.file }))
+  return isPassed(report) ? 0 : 1
+}
+
+/** The run is expected to fall short, so this succeeds. */
+async function replayProblem(name: string, invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
+  const { style, print } = context
+  if (options.inspect || options.file !== undefined)
+    throw new UserError(
+      'problem-options',
+      "A task's problem runs an earlier program, so --file and --inspect don't apply.",
+    )
+  const task = resolveTask(name, context)
+  const problem = await loadProblem(task, locateWorkspace(context.cwd), openSandbox(context))
+  const { trace, failure } = problem
+  printDetails(task.number, trace, invocation)
+  const finalState = renderFinalState(buildNetworkView(trace), style)
+  if (finalState.length > 0) print(...finalState, '')
+  print(...renderProblemOutcome(problem, style), '', ...renderSteps(failure.steps ?? [], style.width))
+  return 0
+}
+
+async function replayPlanFile(invocation: Invocation): Promise<number> {
+  const { options, context } = invocation
+  const resolved = await resolvePlanFile(invocation)
+  const result = await (options.inspect ? inspectReplay(resolved, invocation) : resolved.rerun())
+  const { task, file } = resolved
+  const { featuredRun } = result
+  if (featuredRun) printDetails(task.number, featuredRun, invocation)
+  context.print(...renderPlanReplay({ task, file, result }, { ...context.style, base: context.cwd }))
+  return isFailedOutcome(result.outcome) ? 1 : 0
+}
+
+function printDetails(task: string, trace: Trace, { options, context: { print, style } }: Invocation): void {
+  if (options.logs) print(...renderLogs(task, trace, style), '')
+  if (options.diagram) print(...renderSpaceTime(trace, { ...style, maxEvents: Number.POSITIVE_INFINITY }), '')
+}

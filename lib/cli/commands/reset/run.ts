@@ -1,0 +1,19 @@
+import { resolveTask } from '../../../course/track/resolve-task.ts'
+import { requireWorkspace } from '../../../course/workspace/learner.ts'
+import { resetTask } from '../../../course/workspace/reset.ts'
+import { tryRefreshTypes } from '../../../course/workspace/try-refresh-types.ts'
+import { formatPath } from '../../../ui/format/text.ts'
+import type { Invocation } from '../definition.ts'
+
+export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+  const { cwd, print } = context
+  const task = resolveTask(name, context)
+  const from = options.from === undefined ? undefined : resolveTask(options.from, context)
+  const workspace = requireWorkspace(context)
+  const { file, backup } = resetTask(workspace, task, from)
+  // The new stub may use types that an earlier release didn't declare.
+  tryRefreshTypes(workspace)
+  print(`Reset ${formatPath(file, cwd)} to ${from ? `a copy of your code for ${from.number}` : 'the stub'}.`)
+  if (backup !== undefined) print(`Saved your version as ${formatPath(backup, cwd)}.`)
+  return 0
+}

@@ -1,0 +1,45 @@
+import { allTasks, loadTrack } from '../../../course/track/load.ts'
+import { requireTask } from '../../../course/track/resolve-task.ts'
+import { readTaskSections } from '../../../course/track/task-sections.ts'
+import { locateWorkspace } from '../../../course/workspace/learner.ts'
+import { findStartingPoint } from '../../../course/workspace/reset.ts'
+import { loadMarkdownRenderer } from '../../../ui/format/markdown.ts'
+import { renderSuggestedCommand } from '../../../ui/format/suggested-command.ts'
+import { wrap } from '../../../ui/format/text.ts'
+import { renderProblemOutcome } from '../../../ui/text/problem-text.ts'
+import { renderCheckNames, renderTaskHeading } from '../../../ui/text/task-overview.ts'
+import { loadProblem } from '../../programs/load-problem.ts'
+import { openSandbox } from '../../programs/open-sandbox.ts'
+import type { Invocation } from '../definition.ts'
+
+export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+  const { style, print, notify } = context
+  const track = loadTrack()
+  const task = requireTask(track, name, context.cwd)
+  const sections = readTaskSections(task)
+  const workspace = locateWorkspace(context.cwd)
+  const [render, problem] = await Promise.all([
+    loadMarkdownRenderer(),
+    // The task must stay readable on a machine that can't run programs. `replay` reports the error.
+    loadProblem(task, workspace, openSandbox(context)).catch(() => undefined),
+  ])
+  const legend = sections.checks.some(({ isStar }) => isStar)
+    ? ` (${style.symbols.noStar} is an optional star)`
+    : ''
+  print(
+    ...wrap(style.paint('title', `${task.number} ${task.title} (${task.level})`), style.width),
+    renderTaskHeading('Problem', style),
+    ...render(sections.problem, style),
+    ...(problem ? renderProblemOutcome(problem, style) : []),
+    ...renderSuggestedCommand('  Watch it:', `npx workbench replay ${task.number}-problem`, style),
+    renderTaskHeading('Goal', style),
+    ...render(sections.goal, style),
+    renderTaskHeading(`Checks${legend}`, style),
+    ...renderCheckNames(sections.checks, style),
+  )
+  if (options.all) print('', ...render(sections.details, style))
+  else notify(`\nDetails and background: npx workbench show ${task.number} --all`)
+  const from = workspace && findStartingPoint(workspace, task, allTasks(track))
+  if (from) notify(`Start from your own code: npx workbench reset ${task.number} --from ${from.number}`)
+  return 0
+}

@@ -1,0 +1,68 @@
+import { join } from 'node:path'
+import { allTasks, loadTrack, type Track } from '../../../course/track/load.ts'
+import { findPackageRoot } from '../../../course/track/root.ts'
+import { createWorkspace, ensureWorkspace } from '../../../course/workspace/create.ts'
+import {
+  buildTrackEntries,
+  defaultWorkspaceName,
+  findLearner,
+  locateWorkspace,
+} from '../../../course/workspace/learner.ts'
+import type { Workspace } from '../../../course/workspace/workspace.ts'
+import { formatPath } from '../../../ui/format/text.ts'
+import type { CliContext } from '../../process/context.ts'
+import type { Invocation } from '../definition.ts'
+
+export async function run({ options, context }: Invocation): Promise<number> {
+  const root = findPackageRoot()
+  const track = loadTrack(root)
+  const workspace = openWorkspace(root, track, context)
+  const learner = findLearner(context)
+  if (!context.interactive) {
+    const { renderTrack } = await import('../../../ui/text/track-text.ts')
+    context.print(
+      ...renderTrack(track, buildTrackEntries(allTasks(track), learner), context.style),
+      '',
+      `Your programs are in ${workspace.folder}`,
+    )
+    return 0
+  }
+  const [{ runApp }, { createServices }] = await Promise.all([
+    import('../../../ui/terminal/run-app.ts'),
+    import('../../terminal-ui/services.ts'),
+  ])
+  const { stdin, stdout, stderr } = process
+  // Hold notices until the terminal UI exits.
+  const notices: string[] = []
+  const services = createServices(
+    { ...context, notify: (message) => notices.push(message) },
+    track,
+    workspace,
+  )
+  // The UI handles signals itself, because it must restore the terminal first.
+  context.releaseSignalHandlers()
+  const exitCode = await runApp(services, {
+    stdin,
+    stdout,
+    stderr,
+    env: context.env,
+    signals: process,
+    inline: options.inline === true,
+  })
+  for (const notice of notices) context.notify(notice)
+  return exitCode
+}
+
+/** Creates a workspace, or restores any files missing from the existing one. */
+function openWorkspace(root: string, track: Track, { cwd, notify }: CliContext): Workspace {
+  const source = { types: join(root, 'dist', 'types', 'gossip-workbench.d.ts') }
+  const workspace = locateWorkspace(cwd)
+  if (workspace === undefined) {
+    const created = createWorkspace(join(cwd, defaultWorkspaceName), track, source)
+    notify(`Created a workspace in ${created.folder}`)
+    return created
+  }
+  for (const file of ensureWorkspace(workspace, track, source))
+    notify(`Added missing file ${formatPath(file, cwd)}.`)
+  return workspace
+}

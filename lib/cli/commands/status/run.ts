@@ -1,0 +1,45 @@
+import { loadTrack } from '../../../course/track/load.ts'
+import type { Task } from '../../../course/track/task.ts'
+import { readTaskHints } from '../../../course/track/task-text.ts'
+import { buildTrackEntries, type Learner, requireLearner } from '../../../course/workspace/learner.ts'
+import { getTaskProgress } from '../../../course/workspace/progress.ts'
+import { readAttempts } from '../../../course/workspace/record.ts'
+import { taskFilePath } from '../../../course/workspace/workspace.ts'
+import { formatInlineCommand, formatPath, pluralize, wrapIndented } from '../../../ui/format/text.ts'
+import { formatVerdictLabel } from '../../../ui/text/report/verdict-label.ts'
+import { formatTrackSummary, renderTaskLine, type TrackEntry } from '../../../ui/text/track-text.ts'
+import type { CliContext } from '../../process/context.ts'
+import type { Invocation } from '../definition.ts'
+
+export async function run({ context }: Invocation): Promise<number> {
+  const { style, print } = context
+  const track = loadTrack()
+  const learner = requireLearner(context)
+  const entries = buildTrackEntries(track.tasks, learner)
+  print(...wrapIndented('Workspace: ', learner.workspace.folder, style.width))
+  print(...wrapIndented('', formatTrackSummary(entries), style.width), '')
+  for (const entry of entries) {
+    print(renderTaskLine(entry, style))
+    for (const line of describeProgress(entry.task, learner, context))
+      print(...wrapIndented('      ', line, style.width))
+  }
+  const next = entries.find(({ status }) => status !== 'passed')
+  if (next === undefined)
+    await (await import('../../printing/print-ending.ts')).printEnding(learner.workspace, context)
+  else print('', ...wrapIndented('Next: ', suggestCommand(next), style.width))
+  return 0
+}
+
+function describeProgress(task: Task, { workspace, progress }: Learner, { cwd }: CliContext): string[] {
+  const { attempts, hintsSeen } = getTaskProgress(progress, task)
+  const last = readAttempts(workspace, task.number).at(-1)
+  const outcome = last === undefined ? '' : ` (latest: ${formatVerdictLabel(last.verdict)})`
+  return [
+    formatPath(taskFilePath(workspace, task), cwd),
+    `${pluralize(attempts, 'attempt')}${outcome}; ${hintsSeen.length} of ${pluralize(readTaskHints(task).length, 'hint')} seen`,
+  ]
+}
+
+function suggestCommand({ task: { number }, status }: TrackEntry): string {
+  return formatInlineCommand(`npx workbench ${status === 'new' ? 'show' : 'grade'} ${number}`)
+}

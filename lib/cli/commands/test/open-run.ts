@@ -1,0 +1,71 @@
+import { loadTrack } from '../../../course/track/load.ts'
+import type { ExitReason } from '../../../grading/report/exit-reason.ts'
+import type { CheckResult, Report } from '../../../grading/report/report.ts'
+import type { TestResults } from '../../../grading/workloads/results.ts'
+import type { TestFailureReason } from '../../../grading/workloads/workload-result.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { runApp } from '../../../ui/terminal/run-app.ts'
+import type { TuiServices } from '../../../ui/terminal/services.ts'
+import type { CliContext } from '../../process/context.ts'
+import { createServices } from '../../terminal-ui/services.ts'
+
+type CompletedTest = {
+  trace: Trace
+  results: TestResults
+  reason?: TestFailureReason
+  exitReason: ExitReason
+  /** The program, unless it ran in real time. */
+  file: string | undefined
+}
+
+/** Opens a Maelstrom test in the run screen. Resolves to the UI's exit code. */
+export function openTestRun(test: CompletedTest, context: CliContext): Promise<number> {
+  const shared = createServices(context, loadTrack(), { folder: context.cwd })
+  // Tests run outside any workspace, so there is no progress to watch.
+  const services: TuiServices = {
+    ...shared,
+    watchRecord: () => () => {},
+    recordCode: async (_file, trace) =>
+      test.file === undefined
+        ? { kind: 'unavailable', reason: 'unsupported-language' }
+        : shared.recordCode(test.file, trace),
+  }
+  const { stdin, stdout, stderr } = process
+  context.releaseSignalHandlers()
+  return runApp(services, {
+    stdin,
+    stdout,
+    stderr,
+    env: context.env,
+    signals: process,
+    inline: false,
+    only: { report: toReport(test), featuredRun: test.trace },
+  })
+}
+
+function toReport({ trace, results, reason, exitReason }: CompletedTest): Report {
+  const { scenario, seed } = trace.plan
+  const isValid = results.valid === true
+  const name = exitReason ? 'The run completes' : 'The client history is valid'
+  const check: CheckResult = {
+    id: 'valid',
+    name,
+    required: true,
+    scenario,
+    seed,
+    status: isValid ? 'passed' : 'failed',
+    ...(reason ?? { message: 'The results are printed when you leave this screen.' }),
+  }
+  return {
+    task: scenario,
+    slug: scenario,
+    file: '',
+    programHash: '',
+    stars: 0,
+    durationMs: 0,
+    mistakes: [],
+    ...(exitReason ?? { verdict: isValid ? 'passed' : 'violated', problem: '' }),
+    checks: exitReason === undefined || reason !== undefined ? [check] : [],
+    metrics: { operations: results.ops.invoked, msgsPerOp: results.net.servers.msgsPerOp },
+  }
+}

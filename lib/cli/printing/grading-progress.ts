@@ -1,0 +1,70 @@
+import type { GradeEvent } from '../../grading/report/grade-event.ts'
+import type { CheckResult } from '../../grading/report/report.ts'
+import { pluralize } from '../../ui/format/text.ts'
+import type { GradingSnapshot } from '../../ui/terminal/table/live-grading.tsx'
+import type { CliContext } from '../process/context.ts'
+import { createStatusLine } from './status-line.ts'
+
+/**
+ * Shows grading progress on stderr, and erases it when grading ends. An interactive terminal also gets the
+ * propagation table and the first failure, unless `silent` is set.
+ */
+export async function showProgress(
+  context: CliContext,
+  { silent = false } = {},
+): Promise<(event: GradeEvent) => void> {
+  if (!context.stderrIsTty) return () => {}
+  const display = await openDisplay(context, silent)
+  context.onExit(display.clear)
+  let snapshot: GradingSnapshot | undefined
+  return (event) => {
+    if (context.signal.aborted) return
+    snapshot = applyEvent(snapshot, event, context.style.symbols.arrows.right)
+    if (snapshot) display.show(snapshot)
+    else display.clear()
+  }
+}
+
+/** Ink is slow to load, so pipes and machine-readable formats get a plain status line. */
+async function openDisplay(context: CliContext, silent: boolean) {
+  if (context.interactive && !silent && context.env.INK_SCREEN_READER !== 'true') {
+    const { createLiveGrading } = await import('../../ui/terminal/table/live-grading.tsx')
+    return createLiveGrading(process.stderr, context.style)
+  }
+  const showStatus = createStatusLine(context)
+  return { show: ({ status }: GradingSnapshot) => showStatus(status), clear: () => showStatus('') }
+}
+
+/** Returns undefined if the command is about to print. A failure stays unchanged so that the user can read it. */
+function applyEvent(
+  snapshot: GradingSnapshot | undefined,
+  event: GradeEvent,
+  arrow: string,
+): GradingSnapshot | undefined {
+  switch (event.kind) {
+    case 'planned':
+      return { status: `${pluralize(event.runs, 'run')} queued` }
+    case 'run': {
+      const status = `${event.done} of ${pluralize(event.runs, 'run')} done`
+      if (snapshot?.failure) return { ...snapshot, status }
+      return { status, trace: event.trace, failure: event.failed.find(({ required }) => required) }
+    }
+    case 'shrinking': {
+      const status = formatShrinkStatus(event.failed, arrow)
+      if (snapshot?.failure?.id === event.failed.id) return { ...snapshot, status }
+      return { status, trace: event.trace, failure: event.failed }
+    }
+    case 'rerun':
+    case 'done':
+      return undefined
+  }
+}
+
+/** For example, "Shrinking: 100 → 12 nodes, 20 → 1 request". */
+function formatShrinkStatus({ size, shrunkFrom = size }: CheckResult, arrow: string): string {
+  if (size === undefined || shrunkFrom === undefined) return ''
+  const change = (before: number, after: number, noun: string) =>
+    `${before === after ? '' : `${before} ${arrow} `}${pluralize(after, noun)}`
+  const nodes = change(shrunkFrom.nodes, size.nodes, 'node')
+  return `Shrinking: ${nodes}, ${change(shrunkFrom.requests, size.requests, 'request')}`
+}

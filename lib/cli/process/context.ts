@@ -1,0 +1,73 @@
+import { isatty } from 'node:tty'
+import { localizeCommands } from '../../course/launcher.ts'
+import type { UserSession } from '../../course/workspace/learner.ts'
+import { paintAnsi, paintPlain, shouldUseColor } from '../../ui/format/paint.ts'
+import type { RenderOptions } from '../../ui/format/render-options.ts'
+import { detectSymbols } from '../../ui/format/symbols.ts'
+import type { InterruptListener } from './interruption.ts'
+import type { OutputStream } from './output.ts'
+
+/** A command's access to the process: environment, output streams and signals. */
+export type CliContext = UserSession & {
+  env: NodeJS.ProcessEnv
+  /** Whether the terminal UI can draw and read keys. */
+  interactive: boolean
+  /** The width, colors and glyphs that stdout supports. */
+  style: RenderOptions
+  stderrIsTty: boolean
+  /** The terminal height, in rows. */
+  height: number
+  print(...lines: string[]): void
+  printJson(data: unknown): void
+  /** Prints a line of a machine protocol. Unlike the other methods, this bypasses `escapeOutput`. */
+  printRaw(line: string): void
+  /** Writes without adding a newline. On a terminal, the text may redraw a status line. */
+  writeStderr(text: string): void
+  isStdoutClosed(): boolean
+  releaseSignalHandlers: InterruptListener['releaseSignalHandlers']
+  /** Registers a cleanup that runs when the command finishes, throws or is interrupted. */
+  onExit(cleanUp: () => void): void
+}
+
+export function createContext(
+  { env, cwd, stdout }: Pick<NodeJS.Process, 'env' | 'cwd' | 'stdout'>,
+  io: {
+    out: OutputStream
+    err: OutputStream
+    interruption: InterruptListener
+    onExit: CliContext['onExit']
+  },
+): CliContext {
+  const { out, err, interruption, onExit } = io
+  const [stdinIsTty, stdoutIsTty, stderrIsTty] = [isatty(0), isatty(1), isatty(2)]
+  return {
+    cwd: cwd(),
+    env,
+    // Ink draws only the final frame when CI is set, and a dumb terminal can't move the cursor.
+    interactive: stdinIsTty && stdoutIsTty && !env.CI && env.TERM !== 'dumb',
+    style: {
+      width: (stdoutIsTty && stdout.columns) || getWidthFromEnv(env),
+      paint: stdoutIsTty && shouldUseColor(env) ? paintAnsi : paintPlain,
+      symbols: detectSymbols(env),
+    },
+    stderrIsTty: stderrIsTty && env.TERM !== 'dumb',
+    height: (stdoutIsTty && stdout.rows) || 24,
+    print: (...lines) =>
+      out.write(lines.map((line) => `${line}\n`).join(''), stdoutIsTty ? 'colors' : 'none'),
+    printJson: (data) => out.write(`${JSON.stringify(data, null, 2)}\n`),
+    printRaw: (line) => out.writeRaw(`${line}\n`),
+    notify: (message) => err.write(`${localizeCommands(message)}\n`, stdoutIsTty ? 'colors' : 'none'),
+    writeStderr: (text) => err.write(text, stderrIsTty ? 'progress' : 'none'),
+    isStdoutClosed: () => out.isClosed,
+    signal: interruption.signal,
+    releaseSignalHandlers: interruption.releaseSignalHandlers,
+    onExit,
+    now: () => performance.now(),
+    date: () => new Date().toISOString(),
+  }
+}
+
+function getWidthFromEnv({ COLUMNS = '' }: NodeJS.ProcessEnv): number {
+  const columns = Number(COLUMNS)
+  return /^\d+$/.test(COLUMNS) && columns >= 20 && columns <= 500 ? columns : 80
+}

@@ -1,0 +1,19 @@
+import { findPackageRoot } from '../../course/track/root.ts'
+import type { Task } from '../../course/track/task.ts'
+import type { Workspace } from '../../course/workspace/workspace.ts'
+import { loadGrader } from '../../grading/grader/load-grader.ts'
+import { listPassedPrograms } from '../../grading/lesson/programs.ts'
+import { type ProblemRun, runProblem } from '../../grading/lesson/run-problem.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+
+/** Runs a task's problem, on the learner's own program where possible. */
+export async function loadProblem(
+  task: Task,
+  workspace: Workspace | undefined,
+  sandbox: ProgramRunner,
+): Promise<ProblemRun> {
+  const { problem } = await loadGrader(findPackageRoot(), task)
+  if (problem === undefined) throw new UserError('no-problem', `Task ${task.number} has no problem run.`)
+  return runProblem(task, problem, { passed: listPassedPrograms(workspace), sandbox })
+}

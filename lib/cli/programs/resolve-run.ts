@@ -1,0 +1,60 @@
+import { resolveTask } from '../../course/track/resolve-task.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
+import { resolveSubmission } from '../../course/workspace/submission.ts'
+import type { GradeResult } from '../../grading/grade/grade.ts'
+import { replay } from '../../grading/grade/replay.ts'
+import { loadGrader } from '../../grading/grader/load-grader.ts'
+import { parseRunId } from '../../grading/report/run-id.ts'
+import { loadSavedRun } from '../../grading/submission/load-runs.ts'
+import { findWorkspaceForRuns } from '../../grading/submission/saved-runs.ts'
+import { bundleProgram, hashBundle } from '../../runtime/build/bundle.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import type { Invocation } from '../commands/definition.ts'
+import { openSandbox } from './open-sandbox.ts'
+
+export type ResolvedRun = {
+  id: string
+  /** The program's absolute path. */
+  file: string
+  /** Undefined if the run wasn't saved or the program has changed since. */
+  savedTrace: Trace | undefined
+  /** Repeats the run with the current program. */
+  rerun(): Promise<GradeResult>
+}
+
+/** Loads a saved run, or rebuilds it from its ID. Warns if the result may differ from the graded run. */
+export async function resolveRun({ args: [id = ''], options, context }: Invocation): Promise<ResolvedRun> {
+  const run = parseRunId(id)
+  if (run === undefined)
+    throw new UserError(
+      'not-a-run',
+      `"${id}" isn't a run ID. Copy one from a report, such as 1.1-ring-of-6-s1001, or specify a .plan.json file.`,
+    )
+  const submission = resolveSubmission(resolveTask(run.task, context), options.file, context)
+  const { task, file } = submission
+  const saved = loadSavedRun(submission, id, context)
+  const isUpToDate = saved !== undefined && saved.programHash === hashBundle(await bundleProgram(file))
+  if (saved !== undefined && !isUpToDate)
+    context.notify('The program has changed since this run was saved. Rerunning it with the current version.')
+  if (saved === undefined && run.shrunk) {
+    const advice = findWorkspaceForRuns(submission, context)
+      ? 'Grade the program again to save its runs.'
+      : 'To save runs, create a workspace with `npx workbench start`.'
+    context.notify(
+      `${id} isn't saved, so it will be shrunk again. The result may differ if the program has changed. ${advice}`,
+    )
+  }
+  return {
+    id,
+    file,
+    savedTrace: isUpToDate ? saved : undefined,
+    async rerun() {
+      const grader = await loadGrader(findPackageRoot(), task)
+      const job = { task, grader, file, seed: run.seed, sandbox: openSandbox(context), now: context.now }
+      const result = await replay(job, run, saved?.plan)
+      context.signal.throwIfAborted()
+      return result
+    },
+  }
+}
