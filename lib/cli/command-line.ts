@@ -1,10 +1,8 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import { defaultLauncher, localizeCommands } from '../course/launcher.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
-import { type CliCommand, getOptionSpec, type UsageExamples } from './commands/definition.ts'
-import type { CliOptions, OptionName, OptionSpec } from './commands/shared-options.ts'
-import { commands, helpGroups } from './commands.ts'
-import { devCommands } from './definitions/dev.ts'
+import type { CliCommand, OptionSpec, RunnableCommand } from './commands/definition.ts'
+import { commands, devCommands, helpGroups } from './commands.ts'
 import type { CliContext } from './process/context.ts'
 
 /** Parses the arguments, runs the command and resolves to its exit code. */
@@ -12,7 +10,7 @@ export async function runCommandLine(argv: string[], version: string, context: C
   // The shell completion scripts call this on every Tab press.
   if (argv[0] === 'complete' && argv[1] === '--') {
     const { listCompletions } = await import('./commands/completion/candidates.ts')
-    context.print(...listCompletions(argv.slice(2), context.cwd))
+    context.print(...listCompletions(commands, argv.slice(2), context.cwd))
     return 0
   }
   // A pasted command may still start with the path to Maelstrom.
@@ -40,20 +38,19 @@ export async function runCommandLine(argv: string[], version: string, context: C
     context,
   )
 
-  function register(parent: Command, definition: CliCommand): void {
+  function register(parent: Command, definition: RunnableCommand): void {
     const command = parent
       .command(definition.name)
       .summary(definition.summary)
       .description(localizeCommands(definition.description))
     if (definition.arguments) command.arguments(definition.arguments)
-    for (const name of definition.options)
-      command.addOption(createOption(name, getOptionSpec(definition, name)))
+    for (const [name, spec] of Object.entries(definition.options)) command.addOption(createOption(name, spec))
     configureHelp(command, definition.examples, context)
     command.action(async () => {
       rejectEmptyArguments(command, definition)
       if (definition.runsPrograms) (await import('./programs/open-sandbox.ts')).prewarmSandbox(context)
       const { run } = await definition.load()
-      exitCode = await run({ args: command.args, options: command.opts<CliOptions>(), context })
+      exitCode = await run({ args: command.args, options: command.opts(), context })
     })
   }
 
@@ -82,28 +79,28 @@ export async function runCommandLine(argv: string[], version: string, context: C
 
 /** An empty string usually comes from an unset shell variable, and as a path it would mean the current folder. */
 function rejectEmptyArguments(command: Command, definition: CliCommand): void {
-  const options = command.opts<CliOptions>()
-  const emptyOption = definition.options.find((name) => {
-    if (name === 'nemesis' || getOptionSpec(definition, name).ignoredBecause) return false
+  const options = command.opts()
+  const emptyOption = Object.entries(definition.options).find(([name, spec]) => {
+    if (name === 'nemesis' || spec.ignoredBecause) return false
     return name === 'bin' ? options.bin?.[0] === '' : [options[name]].flat().includes('')
   })
   // With --bin, the remaining arguments belong to the learner's program.
   if (emptyOption === undefined && (options.bin !== undefined || !command.args.includes(''))) return
-  const subject = emptyOption ? `The value of ${getOptionSpec(definition, emptyOption).flags}` : 'An argument'
+  const subject = emptyOption ? `The value of ${emptyOption[1].flags}` : 'An argument'
   throw new UserError('empty-argument', `${subject} is an empty string. Check for an unset shell variable.`)
 }
 
-function configureHelp(command: Command, examples: UsageExamples, { notify }: CliContext): void {
+function configureHelp(command: Command, examples: CliCommand['examples'], { notify }: CliContext): void {
   command
     .helpOption('-h, --help', 'show this help')
     .addHelpText('before', formatExamples(examples))
     .configureOutput({ outputError: (text) => notify(formatUsageError(text, command)) })
 }
 
-function createOption(name: OptionName, spec: OptionSpec): Option {
+function createOption(name: string, spec: OptionSpec): Option {
   const { flags, help, integer, decimal, choices, unsupported, repeatable, conflicts = [] } = spec
   const option = new Option(flags, help).conflicts([...conflicts]).hideHelp(help === undefined)
-  // Commander derives the name from the flag, but `task` and `tasks` share the flag --task.
+  // Commander derives the name from the flag, but a command may choose another, such as `tasks` for --task.
   option.attributeName = () => name
   // Commander would treat --no-ssh as the negation of an option that is on by default.
   option.negate = false
@@ -141,7 +138,7 @@ function parseDecimal(text: string, { min, max }: NonNullable<OptionSpec['decima
   return number
 }
 
-function formatExamples(examples: UsageExamples): string {
+function formatExamples(examples: CliCommand['examples']): string {
   const width = Math.max(...Object.keys(examples).map((args) => args.length))
   const lines = Object.entries(examples).map(
     ([args, text]) => `  npx workbench ${args.padEnd(width)}  ${text}\n`,
@@ -152,7 +149,7 @@ function formatExamples(examples: UsageExamples): string {
 /** Puts Commander's error on one line, followed by its suggestion or a pointer to the help. */
 function formatUsageError(text: string, command: Command): string {
   const [, message = text, suggestion] = /^error: (.*?)\.?(?:\n\((.*)\))?$/s.exec(text.trim()) ?? []
-  const mayBeProgramFlag = command.opts<CliOptions>().bin && message.startsWith('unknown option')
+  const mayBeProgramFlag = command.opts().bin && message.startsWith('unknown option')
   const tip = mayBeProgramFlag ? 'To pass this option to your program, put -- before it. ' : ''
   const advice = suggestion ?? `${tip}See ${getFullName(command)} --help.`
   return `${message.charAt(0).toUpperCase()}${message.slice(1)}. ${advice}`

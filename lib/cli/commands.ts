@@ -1,20 +1,84 @@
-import { debugCommands } from './definitions/debug.ts'
-import { experimentCommands } from './definitions/experiment.ts'
-import { learnCommands } from './definitions/learn.ts'
-import { maelstromCommands } from './definitions/maelstrom.ts'
-import { setupCommands } from './definitions/setup.ts'
-import { studyCommands } from './definitions/study.ts'
-import { teachCommands } from './definitions/teach.ts'
+import { classCommand } from './commands/class/command.ts'
+import { compareCommand } from './commands/compare/command.ts'
+import { completionCommand } from './commands/completion/command.ts'
+import { conceptsCommand } from './commands/concepts/command.ts'
+import { withHandler } from './commands/definition.ts'
+import { devCheckCommand } from './commands/dev-check/command.ts'
+import { devNewCommand } from './commands/dev-new/command.ts'
+import { devPowerCommand } from './commands/dev-power/command.ts'
+import { doctorCommand } from './commands/doctor/command.ts'
+import { exploreCommand } from './commands/explore/command.ts'
+import { fanoutCommand } from './commands/fanout/command.ts'
+import { fuzzCommand } from './commands/fuzz/command.ts'
+import { gradeCommand } from './commands/grade/command.ts'
+import { hintCommand } from './commands/hint/command.ts'
+import { interviewCommand } from './commands/interview/command.ts'
+import { listCommand } from './commands/list/command.ts'
+import { lwwDemoCommand } from './commands/lww-demo/command.ts'
+import { mistakesCommand } from './commands/mistakes/command.ts'
+import { nodeCommand } from './commands/node/command.ts'
+import { playCommand } from './commands/play/command.ts'
+import { prerequisitesCommand } from './commands/prerequisites/command.ts'
+import { readingCommand } from './commands/reading/command.ts'
+import { replayCommand } from './commands/replay/command.ts'
+import { reportCommand } from './commands/report/command.ts'
+import { resetCommand } from './commands/reset/command.ts'
+import { showCommand } from './commands/show/command.ts'
+import { simulateCommand } from './commands/simulate/command.ts'
+import { solutionCommand } from './commands/solution/command.ts'
+import { startCommand } from './commands/start/command.ts'
+import { statusCommand } from './commands/status/command.ts'
+import { testCommand } from './commands/test/command.ts'
+
+// Every start loads each command.ts, so those import only constants. A run.ts loads only when its command runs.
 
 /** The public commands by heading, in the order that `--help` lists them. */
 export const helpGroups = {
-  Learn: learnCommands,
-  Debug: debugCommands,
-  Experiment: experimentCommands,
-  Study: studyCommands,
-  Teach: teachCommands,
-  Maelstrom: maelstromCommands,
-  Setup: setupCommands,
+  Learn: [
+    withHandler(startCommand, () => import('./commands/start/run.ts')),
+    withHandler(listCommand, () => import('./commands/list/run.ts')),
+    withHandler(showCommand, () => import('./commands/show/run.ts')),
+    withHandler(gradeCommand, () => import('./commands/grade/run.ts')),
+    withHandler(hintCommand, () => import('./commands/hint/run.ts')),
+    withHandler(statusCommand, () => import('./commands/status/run.ts')),
+    withHandler(solutionCommand, () => import('./commands/solution/run.ts')),
+    withHandler(resetCommand, () => import('./commands/reset/run.ts')),
+  ],
+  Debug: [
+    withHandler(replayCommand, () => import('./commands/replay/run.ts')),
+    withHandler(reportCommand, () => import('./commands/report/run.ts')),
+    withHandler(fuzzCommand, () => import('./commands/fuzz/run.ts')),
+    withHandler(exploreCommand, () => import('./commands/explore/run.ts')),
+  ],
+  Experiment: [
+    withHandler(playCommand, () => import('./commands/play/run.ts')),
+    withHandler(fanoutCommand, () => import('./commands/fanout/run.ts')),
+    withHandler(simulateCommand, () => import('./commands/simulate/run.ts')),
+    withHandler(compareCommand, () => import('./commands/compare/run.ts')),
+    withHandler(lwwDemoCommand, () => import('./commands/lww-demo/run.ts')),
+  ],
+  Study: [
+    withHandler(conceptsCommand, () => import('./commands/concepts/run.ts')),
+    withHandler(interviewCommand, () => import('./commands/interview/run.ts')),
+    withHandler(mistakesCommand, () => import('./commands/mistakes/run.ts')),
+    withHandler(readingCommand, () => import('./commands/reading/run.ts')),
+    withHandler(prerequisitesCommand, () => import('./commands/prerequisites/run.ts')),
+  ],
+  Teach: [withHandler(classCommand, () => import('./commands/class/run.ts'))],
+  Maelstrom: [
+    withHandler(testCommand, () => import('./commands/test/run.ts')),
+    withHandler(nodeCommand, () => import('./commands/node/run.ts')),
+  ],
+  Setup: [
+    withHandler(doctorCommand, () => import('./commands/doctor/run.ts')),
+    withHandler(completionCommand, () => import('./commands/completion/run.ts')),
+  ],
 }
 
 export const commands = Object.values(helpGroups).flat()
+
+export const devCommands = [
+  withHandler(devCheckCommand, () => import('./commands/dev-check/run.ts')),
+  withHandler(devPowerCommand, () => import('./commands/dev-power/run.ts')),
+  withHandler(devNewCommand, () => import('./commands/dev-new/run.ts')),
+]

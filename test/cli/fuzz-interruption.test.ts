@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os'
 import { Writable } from 'node:stream'
 import { expect, it, onTestFinished } from 'vitest'
-import type { Invocation } from '../../lib/cli/commands/definition.ts'
+import type { FuzzInvocation } from '../../lib/cli/commands/fuzz/command.ts'
 import { run } from '../../lib/cli/commands/fuzz/run.ts'
 import { createContext } from '../../lib/cli/process/context.ts'
 import { InterruptedError } from '../../lib/cli/process/interruption.ts'
@@ -31,7 +31,7 @@ async function interruptFuzz(program: string, json = false): Promise<string> {
     { out, err: out, interruption, onExit: (cleanUp) => onTestFinished(cleanUp) },
   )
   const writeStderr = () => controller.abort(new InterruptedError('SIGINT'))
-  const invocation: Invocation = {
+  const invocation: FuzzInvocation = {
     args: ['1.5'],
     options: { file: programPath('1.5', program), runs: 2, ...(json && { json }) },
     context: { ...context, stderrIsTty: true, writeStderr },

@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { optionSpecs } from '../../lib/cli/commands/shared-options.ts'
-import { commands, helpGroups } from '../../lib/cli/commands.ts'
-import { devCommands } from '../../lib/cli/definitions/dev.ts'
+import { commands, devCommands, helpGroups } from '../../lib/cli/commands.ts'
 import { runWorkbench } from './in-process.ts'
 import { escapeSequence, spawnWorkbench, version } from './workbench.ts'
 
@@ -45,10 +43,17 @@ describe('--help', () => {
     const unknown = allCommands.flatMap((command) =>
       Object.keys(command.examples)
         .flatMap((args) => args.match(/--[a-z][a-z-]*/g) ?? [])
-        .filter((flag) => !command.options.some((name) => optionSpecs[name].flags.split(' ')[0] === flag)),
+        .filter((flag) => !Object.values(command.options).some(({ flags }) => flags.split(' ')[0] === flag)),
     )
     expect(unknown).toEqual([])
   })
+})
+
+it('declares conflicts only between options of the same command', () => {
+  const unknown = allCommands.flatMap(({ options }) =>
+    Object.values(options).flatMap(({ conflicts = [] }) => conflicts.filter((name) => !(name in options))),
+  )
+  expect(unknown).toEqual([])
 })
 
 describe('--version', () => {

@@ -1,5 +1,4 @@
 import type { CliContext } from '../process/context.ts'
-import { type CliOptions, type OptionName, type OptionSpec, optionSpecs } from './shared-options.ts'
 
 export type CliCommand = {
   name: string
@@ -7,25 +6,66 @@ export type CliCommand = {
   arguments?: string
   /** Shown in the command list. */
   summary: string
-  examples: UsageExamples
+  /** Maps the arguments after `npx workbench` to a short description. */
+  examples: Record<string, string>
   description: string
-  options: OptionName[]
-  /** The command's own help text and range for a shared option. */
-  optionOverrides?: { [Name in OptionName]?: Pick<OptionSpec, 'help' | 'integer'> }
-  /** Starts the sandbox processes while the command's module is still loading. */
+  /** In the order that `--help` lists them. The handler receives each value under the same key. */
+  options: Record<string, OptionSpec>
+  /** Starts the sandbox processes while the command's handler is still loading. */
   runsPrograms?: true
-  /** Imports the handler lazily, to keep startup fast. */
-  load(): Promise<{ run: CommandHandler }>
 }
 
-export function getOptionSpec(command: CliCommand, name: OptionName): OptionSpec {
-  return { ...optionSpecs[name], ...command.optionOverrides?.[name] }
+export type OptionSpec = {
+  flags: string
+  /** An option without help text is hidden. */
+  help?: string
+  /** Accepts an integer in this range, or the keyword. */
+  integer?: { min: number; max: number; keyword?: string }
+  /** Accepts any number in this range. */
+  decimal?: { min: number; max: number }
+  choices?: readonly string[]
+  /** Known but unsupported values, which get a specific error instead of the generic one for a typo. */
+  unsupported?: { values: readonly string[]; describe(value: string): string }
+  /** Collects the value of every occurrence. */
+  repeatable?: true
+  /** Why the option is accepted but has no effect. */
+  ignoredBecause?: string
+  /** The keys of the command's options that can't be combined with this one. */
+  conflicts?: readonly string[]
 }
 
-/** Maps the arguments after `npx workbench` to a short description. */
-export type UsageExamples = Record<string, string>
+export type Invocation<Options = unknown> = { args: string[]; options: Options; context: CliContext }
 
-export type Invocation = { args: string[]; options: CliOptions; context: CliContext }
+export type InvocationOf<Command extends CliCommand> = Invocation<{
+  [Name in keyof Command['options']]?: OptionValue<Command['options'][Name]>
+}>
 
-/** Resolves to 0 on success, or 1 if the learner's program fails. Usage errors are thrown as `UserError`. */
-type CommandHandler = (invocation: Invocation) => Promise<number>
+/** The value that Commander parses for an option. */
+type OptionValue<Spec> = Spec extends { integer: { keyword: infer Keyword } }
+  ? number | Keyword
+  : Spec extends { integer: object } | { decimal: object }
+    ? number
+    : Spec extends { repeatable: true }
+      ? string[]
+      : FlagValue<Spec>
+
+type FlagValue<Spec> = Spec extends { flags: `${string}<${infer Placeholder}>` }
+  ? Placeholder extends `${string}...`
+    ? string[]
+    : string
+  : true
+
+/** `run` resolves to 0 on success, or 1 if the learner's program fails. It throws a `UserError` for a usage error. */
+type HandlerLoader<Command extends CliCommand> = () => Promise<{
+  run: (invocation: InvocationOf<Command>) => Promise<number>
+}>
+
+export type RunnableCommand = CliCommand & { load: HandlerLoader<CliCommand> }
+
+/** Checks at compile time that the handler reads only the options that the command declares. */
+export function withHandler<Command extends CliCommand>(
+  command: Command,
+  load: HandlerLoader<Command>,
+): RunnableCommand {
+  return { ...command, load: load as HandlerLoader<CliCommand> }
+}

@@ -2,14 +2,13 @@ import { formatTime } from '../../grading/checks/format.ts'
 import type { Report } from '../../grading/report/report.ts'
 import { runIdForPlan } from '../../grading/report/run-id.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import type { CliOptions } from '../commands/shared-options.ts'
 import type { CliContext } from '../process/context.ts'
 
 /** Prints a report. With `verbose`, a diagram follows it. */
 export async function printReport(
   report: Report,
   trace: Trace | undefined,
-  { file: fileArg, verbose, logs }: Pick<CliOptions, 'file' | 'verbose' | 'logs'>,
+  { file: fileArg, verbose, logs }: { file?: string; verbose?: true; logs?: true },
   { style, cwd, print }: CliContext,
 ): Promise<void> {
   const { renderReport } = await import('../../ui/text/report/report-text.ts')

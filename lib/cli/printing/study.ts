@@ -10,7 +10,7 @@ import type { CliContext } from '../process/context.ts'
 /** `task` is the --task filter, if any. */
 export type StudyScope = { root: string; track: Track; task: Task | undefined }
 
-export function resolveStudyScope({ options, context }: Invocation): StudyScope {
+export function resolveStudyScope({ options, context }: Invocation<{ task?: string }>): StudyScope {
   const root = findPackageRoot()
   const track = loadTrack(root)
   const task = options.task === undefined ? undefined : requireTask(track, options.task, context.cwd)
@@ -32,7 +32,7 @@ export async function loadStudyStyle({ style }: Pick<CliContext, 'style'>): Prom
 export async function printEntries<Entry>(
   entries: Entry[],
   render: (entry: Entry, style: StudyRenderOptions) => string[],
-  { options, context }: Invocation,
+  { options, context }: Invocation<{ json?: true }>,
 ): Promise<void> {
   if (options.json) return context.printJson(entries)
   const style = await loadStudyStyle(context)

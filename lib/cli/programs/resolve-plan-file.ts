@@ -15,7 +15,7 @@ export async function resolvePlanFile({
   args: [id = ''],
   options,
   context,
-}: Invocation): Promise<ResolvedPlanFile> {
+}: Invocation<{ file?: string }>): Promise<ResolvedPlanFile> {
   const { task: number, plan } = await readPlanFile(resolve(context.cwd, id))
   const { task, file } = resolveSubmission(resolveTask(number, context), options.file, context)
   return {

@@ -24,7 +24,11 @@ export type ResolvedRun = {
 }
 
 /** Loads a saved run, or rebuilds it from its ID. Warns if the result may differ from the graded run. */
-export async function resolveRun({ args: [id = ''], options, context }: Invocation): Promise<ResolvedRun> {
+export async function resolveRun({
+  args: [id = ''],
+  options,
+  context,
+}: Invocation<{ file?: string }>): Promise<ResolvedRun> {
   const run = parseRunId(id)
   if (run === undefined)
     throw new UserError(

@@ -55,8 +55,7 @@ export async function planClass(
       learners: roster.learners.map(({ name }) => name).sort(),
       files: [...roster.skipped, ...roster.learners.flatMap(listSkipCandidates)],
     },
-    submissions: roster.learners
-      .flatMap((learner) => selectSubmissions(learner, tasks, track)),
+    submissions: roster.learners.flatMap((learner) => selectSubmissions(learner, tasks, track)),
   }
 }
 

@@ -102,12 +102,10 @@ export class ReportFolder {
 
 /** The records that a finished run must have written. */
 function listRecordKeys({ learners, tasks }: ClassManifest): RecordKey[] {
-  return learners
-    .flatMap((learner) => tasks.map((task) => ({ learner, task })))
+  return learners.flatMap((learner) => tasks.map((task) => ({ learner, task })))
 }
 
-const recordFile = ({ learner, task }: RecordKey) =>
-  `${recordsFolder}/${toFileName(learner)}_${task}.json`
+const recordFile = ({ learner, task }: RecordKey) => `${recordsFolder}/${toFileName(learner)}_${task}.json`
 export const pageFile = (learner: string) => `${toFileName(learner)}.html`
 
 /** Distinct learners get distinct file names, on case-insensitive file systems too. */

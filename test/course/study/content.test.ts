@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { optionSpecs } from '../../../lib/cli/commands/shared-options.ts'
 import { commands } from '../../../lib/cli/commands.ts'
 import { loadConcepts } from '../../../lib/course/study/concepts.ts'
 import { findConcept } from '../../../lib/course/study/find-concept.ts'
@@ -115,7 +114,7 @@ describe('commands quoted in study files', () => {
       const command = commands.find(({ name }) => name === line.split(' ')[0])
       const flags = line.match(/--[a-z]+/g) ?? []
       const isSupported = (flag: string) =>
-        command?.options.some((option) => optionSpecs[option].flags.split(' ')[0] === flag)
+        Object.values(command?.options ?? {}).some((option) => option.flags.split(' ')[0] === flag)
       return command === undefined || !flags.every(isSupported)
     })
     expect(invalid).toEqual([])

@@ -32,6 +32,7 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
   const manifest: ClassManifest = {
     format: 'gossip-workbench-class/1',
     version: '',
+    sectionFormat: 1,
     seed: 1,
     isolation: 'bubblewrap',
     tasks: [],

@@ -18,9 +18,9 @@ import { writeClassReport } from '../../../ui/html/class-report.ts'
 import { renderClassOverview } from '../../../ui/text/class/class-text.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import type { CliContext } from '../../process/context.ts'
-import type { Invocation } from '../definition.ts'
+import type { ClassInvocation } from './command.ts'
 
-export async function run({ args: [folder = ''], options, context }: Invocation): Promise<number> {
+export async function run({ args: [folder = ''], options, context }: ClassInvocation): Promise<number> {
   const { cwd, signal } = context
   const { tasks, map, seed, cpuLimit, requireIsolation } = options
   const report = new ReportFolder(resolveSymlinks(resolve(cwd, options.report ?? 'class-report')))

@@ -1,5 +1,4 @@
 // Entry point of the process that builds, grades and renders one submission for `class`. See WorkerLauncher.
-
 import path from 'node:path'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'

@@ -12,9 +12,9 @@ import { renderComparisonList } from '../../../ui/text/comparison/comparison-lis
 import { renderComparison } from '../../../ui/text/comparison/comparison-text.ts'
 import { renderOwnComparison } from '../../../ui/text/comparison/own-comparison.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
-import type { Invocation } from '../definition.ts'
+import type { CompareInvocation } from './command.ts'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: CompareInvocation): Promise<number> {
   const { options, context } = invocation
   const { seed = 1, json = false } = options
   if (options.mine) return compareMine(invocation)
@@ -43,7 +43,7 @@ export async function run(invocation: Invocation): Promise<number> {
   return 0
 }
 
-async function compareMine({ args, options, context }: Invocation): Promise<number> {
+async function compareMine({ args, options, context }: CompareInvocation): Promise<number> {
   if (options.all || args.length > 0)
     throw new UserError('names-and-mine', 'Specify comparisons or --mine, not both.')
   const passed = listPassedPrograms(requireWorkspace(context))
@@ -60,7 +60,7 @@ async function compareMine({ args, options, context }: Invocation): Promise<numb
 }
 
 /** Without names, selects nothing unless --all or --json is set, because running every comparison is slow. */
-function selectComparisons(all: Comparison[], { args, options }: Invocation): Comparison[] {
+function selectComparisons(all: Comparison[], { args, options }: CompareInvocation): Comparison[] {
   if (options.all && args.length > 0)
     throw new UserError('names-and-all', 'Specify comparisons or --all, not both.')
   if (args.length === 0) return options.all || options.json ? all : []

@@ -5,24 +5,21 @@ import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { locateWorkspace } from '../../../course/workspace/learner.ts'
 import { statePath } from '../../../course/workspace/workspace.ts'
 import { parseRunId } from '../../../grading/report/run-id.ts'
-import { commands } from '../../commands.ts'
-import { getOptionSpec } from '../definition.ts'
-import { type OptionName, optionSpecs } from '../shared-options.ts'
+import type { CliCommand } from '../definition.ts'
 import { captureConsoleLog } from './capture-console.ts'
 
 /**
  * Completes the last of `words`, in the line format that the shell scripts read. `words` are the arguments after
  * "workbench". The last one is empty when the cursor starts a new word.
  */
-export function listCompletions(words: string[], cwd: string): string[] {
-  if (expectsPath(words)) return [completeFilesDirective]
+export function listCompletions(commands: CliCommand[], words: string[], cwd: string): string[] {
+  const typedCommand = commands.find(({ name }) => name === words[0])
+  if (typedCommand && expectsPath(typedCommand, words)) return [completeFilesDirective]
   const root = new RootCommand()
   const current = words.at(-1) ?? ''
-  for (const definition of commands) {
-    const { name, summary, arguments: operands = '', options } = definition
+  for (const { name, summary, arguments: operands = '', options } of commands) {
     const command = root.command(name, summary)
-    for (const option of options) {
-      const { flags, help, choices: values = [] } = getOptionSpec(definition, option)
+    for (const { flags, help, choices: values = [] } of Object.values(options)) {
       if (help === undefined) continue
       const handler: OptionHandler = (complete) => {
         const candidates = /<task/.test(flags)
@@ -31,8 +28,8 @@ export function listCompletions(words: string[], cwd: string): string[] {
         for (const { value, description } of candidates) complete(value, description)
       }
       // The library treats an option without a handler as a boolean flag.
-      if (flags.includes('<')) command.option(longName(option), help, handler)
-      else command.option(longName(option), help)
+      if (flags.includes('<')) command.option(longName(flags), help, handler)
+      else command.option(longName(flags), help)
     }
     const listCandidates = () => [
       ...(/task|run\]/.test(operands) ? listTasks(current) : []),
@@ -48,7 +45,7 @@ export function listCompletions(words: string[], cwd: string): string[] {
   }
   const lines = captureConsoleLog(() => root.parse([...words]))
   // A word that matches no run may be the start of a path to a plan file.
-  const takesRun = /run/.test(commands.find(({ name }) => name === words[0])?.arguments ?? '')
+  const takesRun = /run/.test(typedCommand?.arguments ?? '')
   const hasCandidates = lines.some((line) => !line.startsWith(':'))
   return takesRun && !hasCandidates && !current.startsWith('-') ? [completeFilesDirective] : lines
 }
@@ -87,16 +84,15 @@ function listPlanFiles(current: string, cwd: string): Candidate[] {
   }
 }
 
-function expectsPath(words: string[]): boolean {
+function expectsPath(command: CliCommand, words: string[]): boolean {
   const [previous = '', current = ''] = words.slice(-2)
-  const command = commands.find(({ name }) => name === words[0])
-  const option = command?.options.find((name) => `--${longName(name)}` === previous)
-  const syntax = option === undefined ? (command?.arguments ?? '') : optionSpecs[option].flags
+  const option = Object.values(command.options).find(({ flags }) => `--${longName(flags)}` === previous)
+  const syntax = option?.flags ?? command.arguments ?? ''
   return words.length > 1 && !current.startsWith('-') && /<(program|file|folder|csv|command)/.test(syntax)
 }
 
-function longName(option: OptionName): string {
-  return /--([\w-]+)/.exec(optionSpecs[option].flags)?.[1] ?? option
+function longName(flags: string): string {
+  return /--([\w-]+)/.exec(flags)?.[1] ?? flags
 }
 
 /** Tells the shell to use its own file name completion. */

@@ -2,11 +2,11 @@ import { basename, join } from 'node:path'
 import { localizeCommands } from '../../../course/launcher.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
-import type { Invocation } from '../definition.ts'
+import type { CompletionInvocation } from './command.ts'
 import { installCompletion, uninstallCompletion } from './install.ts'
 import { buildCompletionScript, shells } from './scripts.ts'
 
-export async function run({ args: [shellArg], options, context }: Invocation): Promise<number> {
+export async function run({ args: [shellArg], options, context }: CompletionInvocation): Promise<number> {
   const { env, print } = context
   const shellName = shellArg ?? basename(env.SHELL ?? '')
   const shell = shells.find((name) => name === shellName)

@@ -5,9 +5,9 @@ import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { wrap } from '../../../ui/format/text.ts'
 import { renderConcept, renderConceptList } from '../../../ui/text/study/concept-text.ts'
 import { filterByTask, loadStudyStyle, printEntries, resolveStudyScope } from '../../printing/study.ts'
-import type { Invocation } from '../definition.ts'
+import type { ConceptsInvocation } from './command.ts'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: ConceptsInvocation): Promise<number> {
   const { args, options, context } = invocation
   const scope = resolveStudyScope(invocation)
   const all = loadConcepts(scope.root, scope.track)
@@ -21,7 +21,7 @@ export async function run(invocation: Invocation): Promise<number> {
   return 0
 }
 
-async function lookUp(all: Concept[], name: string, invocation: Invocation): Promise<void> {
+async function lookUp(all: Concept[], name: string, invocation: ConceptsInvocation): Promise<void> {
   const { options, context } = invocation
   const found = findConcept(all, name)
   switch (found.kind) {

@@ -7,9 +7,9 @@ import { graderFile } from '../../../grading/grader/load-grader.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { renderDevCheck } from '../../../ui/text/dev-check-text.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
-import type { Invocation } from '../definition.ts'
+import type { DevCheckInvocation } from './command.ts'
 
-export async function run({ options, context }: Invocation): Promise<number> {
+export async function run({ options, context }: DevCheckInvocation): Promise<number> {
   const { cwd, now, notify, print, signal } = context
   const root = findPackageRoot()
   const track = loadTrack(root)

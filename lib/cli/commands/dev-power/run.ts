@@ -8,9 +8,9 @@ import { type DetectionPower, measureDetectionPower } from '../../../grading/aud
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { renderTable } from '../../../ui/format/simple-table.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
-import type { Invocation } from '../definition.ts'
+import type { DevPowerInvocation } from './command.ts'
 
-export async function run({ args: files, options, context }: Invocation): Promise<number> {
+export async function run({ args: files, options, context }: DevPowerInvocation): Promise<number> {
   const { cwd, now, notify, print, signal, style } = context
   const root = findPackageRoot()
   const track = loadTrack(root)

@@ -7,9 +7,9 @@ import { formatSearchProgress, renderExploration } from '../../../ui/text/explor
 import { printReport } from '../../printing/print-report.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
-import type { Invocation } from '../definition.ts'
+import type { ExploreInvocation } from './command.ts'
 
-export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+export async function run({ args: [name = ''], options, context }: ExploreInvocation): Promise<number> {
   const task = resolveTask(name, context)
   // Report an unsupported task before complaining about a missing file.
   await loadExplorableGrader(task)

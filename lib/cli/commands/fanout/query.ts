@@ -1,6 +1,6 @@
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { InfectionModel, RoundLimit } from '../../../theory/delivery.ts'
-import type { CliOptions } from '../shared-options.ts'
+import type { FanoutInvocation } from './command.ts'
 
 /** Asks for the minimum fanout given a round limit, or the minimum rounds given a fanout. */
 export type FanoutQuery = {
@@ -19,7 +19,7 @@ export function describeAssumedDefaults({
   rounds,
   solve = 'fanout',
   model,
-}: CliOptions): string | undefined {
+}: FanoutInvocation['options']): string | undefined {
   const options = [
     ...(target === undefined ? [`--target ${defaultTarget}`] : []),
     ...(rounds === undefined && solve === 'fanout' ? [`--rounds ${defaultRounds(model)}`] : []),
@@ -30,7 +30,7 @@ export function describeAssumedDefaults({
 const defaultTarget = 0.99
 const defaultRounds = (model: string | undefined): RoundLimit => (model === 'once' ? 'inf' : 5)
 
-export function parseFanoutQuery(options: CliOptions): FanoutQuery {
+export function parseFanoutQuery(options: FanoutInvocation['options']): FanoutQuery {
   const { nodes, target = defaultTarget, fanout, crashed = 0, loss = 0, solve = 'fanout' } = options
   const { model = 'forever' } = options
   if (model !== 'forever' && model !== 'once')

@@ -6,13 +6,13 @@ import { findMinFanout, listNearbyFanouts, type MinFanoutResult } from '../../..
 import { findMinRounds, type MinRoundsResult } from '../../../theory/minimum-rounds.ts'
 import { computeReachCurves } from '../../../theory/reach-curves.ts'
 import { computeIndependentMiss } from '../../../theory/textbook.ts'
-import type { Invocation } from '../definition.ts'
+import type { FanoutInvocation } from './command.ts'
 import { describeAssumedDefaults, type FanoutQuery, parseFanoutQuery } from './query.ts'
 
 type MinFanoutQuery = Extract<FanoutQuery, { solve: 'fanout' }>
 type MinRoundsQuery = Extract<FanoutQuery, { solve: 'rounds' }>
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: FanoutInvocation): Promise<number> {
   const { guess } = invocation.options
   if (guess !== undefined) {
     const { renderFanoutQuiz } = await import('../../../ui/text/epidemic/fanout-quiz.ts')
@@ -27,7 +27,7 @@ export async function run(invocation: Invocation): Promise<number> {
   return 0
 }
 
-async function solveFanout(query: MinFanoutQuery, invocation: Invocation): Promise<void> {
+async function solveFanout(query: MinFanoutQuery, invocation: FanoutInvocation): Promise<void> {
   const { options, context } = invocation
   const result = findMinFanout(query)
   const fanout = result.minFanout ?? query.nodes - 1
@@ -51,7 +51,7 @@ async function solveFanout(query: MinFanoutQuery, invocation: Invocation): Promi
   )
 }
 
-async function solveRounds(query: MinRoundsQuery, invocation: Invocation): Promise<void> {
+async function solveRounds(query: MinRoundsQuery, invocation: FanoutInvocation): Promise<void> {
   const { options, context } = invocation
   const result = findMinRounds(query, query.maxRounds)
   const trials = await runRequestedTrials(
@@ -70,7 +70,7 @@ async function solveRounds(query: MinRoundsQuery, invocation: Invocation): Promi
 async function runRequestedTrials(
   { nodes, fanout, loss, crashed, model }: FanoutQuery & { fanout: number },
   rounds: RoundLimit,
-  { options, context }: Invocation,
+  { options, context }: FanoutInvocation,
 ): Promise<MonteCarloResult | undefined> {
   if (options.trials === undefined) return undefined
   const { runMonteCarlo } = await import('../../../demos/epidemic/monte-carlo.ts')

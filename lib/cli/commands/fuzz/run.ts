@@ -14,9 +14,9 @@ import { printReport } from '../../printing/print-report.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { InterruptedError } from '../../process/interruption.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
-import type { Invocation } from '../definition.ts'
+import type { FuzzInvocation } from './command.ts'
 
-export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+export async function run({ args: [name = ''], options, context }: FuzzInvocation): Promise<number> {
   const task = resolveTask(name, context)
   // Report an unsupported task before complaining about a missing file.
   await loadFuzzableGrader(task)

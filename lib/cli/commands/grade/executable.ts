@@ -13,11 +13,11 @@ import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
 import { openProcesses } from '../../programs/open-processes.ts'
 import { describeProgramWarning, resolveExecutable } from '../../programs/resolve-program.ts'
-import type { Invocation } from '../definition.ts'
+import type { GradeInvocation } from './command.ts'
 import { createReporter } from './reporter.ts'
 
 /** Grades a `--bin` program in real time. The attempt isn't recorded, because it isn't a workspace file. */
-export async function gradeExecutable(invocation: Invocation, commandLine: string[]): Promise<number> {
+export async function gradeExecutable(invocation: GradeInvocation, commandLine: string[]): Promise<number> {
   const { args, options, context } = invocation
   // Arguments after "--" belong to the program.
   const [name, ...programArgs] = args

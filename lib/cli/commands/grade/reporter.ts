@@ -3,7 +3,7 @@ import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
 import { formatPath } from '../../../ui/format/text.ts'
 import type { ReporterInput } from '../../../ui/text/reporters/test-cases.ts'
 import { escapeOutput } from '../../process/escape-output.ts'
-import type { Invocation } from '../definition.ts'
+import type { GradeInvocation } from './command.ts'
 
 /** Collects results and prints them at the end, in a machine-readable format. */
 type Reporter = {
@@ -12,7 +12,7 @@ type Reporter = {
 }
 
 /** Returns undefined unless --json or --reporter is set. */
-export function createReporter({ options, context }: Invocation): Reporter | undefined {
+export function createReporter({ options, context }: GradeInvocation): Reporter | undefined {
   const { seed = defaultSeed, json, reporter } = options
   if (json) {
     const reports: object[] = []

@@ -24,10 +24,10 @@ import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
 import type { CliContext } from '../../process/context.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
-import type { Invocation } from '../definition.ts'
+import type { GradeInvocation } from './command.ts'
 import { createReporter } from './reporter.ts'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: GradeInvocation): Promise<number> {
   const { options, context } = invocation
   const { seed = defaultSeed } = options
   if (options.bin !== undefined)
@@ -72,7 +72,7 @@ export async function run(invocation: Invocation): Promise<number> {
   return reports.every(isPassed) ? 0 : 1
 }
 
-function selectSubmissions({ args, options, context }: Invocation): TaskSubmission[] {
+function selectSubmissions({ args, options, context }: GradeInvocation): TaskSubmission[] {
   const tasks = selectTasks(loadTrack(), args, options.all === true, context)
   if (tasks.length !== 1 && options.file !== undefined)
     throw new UserError('one-task', '--file requires exactly one task.')
@@ -93,7 +93,7 @@ async function printResult(
   { workspace }: TaskSubmission,
   { report, featuredRun }: GradeResult,
   sandbox: ProgramRunner,
-  { options, context }: Invocation,
+  { options, context }: GradeInvocation,
 ): Promise<void> {
   await printReport(report, featuredRun, options, context)
   if (report.debrief?.completesTrack && workspace !== undefined)
@@ -121,7 +121,7 @@ async function watchAndGrade(
   sandbox: ProgramRunner,
   submission: TaskSubmission,
   seed: number,
-  invocation: Invocation,
+  invocation: GradeInvocation,
 ): Promise<number> {
   const { context } = invocation
   const progress = await showProgress(context)

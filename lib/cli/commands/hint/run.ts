@@ -11,9 +11,9 @@ import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { loadMarkdownRenderer } from '../../../ui/format/markdown.ts'
 import { wrap, wrapIndented } from '../../../ui/format/text.ts'
 import type { CliContext } from '../../process/context.ts'
-import type { Invocation } from '../definition.ts'
+import type { HintInvocation } from './command.ts'
 
-export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+export async function run({ args: [name = ''], options, context }: HintInvocation): Promise<number> {
   const task = resolveTask(name, context)
   const hints = readTaskHints(task)
   const learner = findLearner(context)

@@ -1,9 +1,9 @@
+import { createInterface } from 'node:readline'
 import type { InterviewQuestion } from '../../../course/study/interview.ts'
 import { pluralize } from '../../../ui/format/text.ts'
 import { renderAnswer, renderQuestion } from '../../../ui/text/study/question-text.ts'
 import { loadStudyStyle } from '../../printing/study.ts'
 import type { CliContext } from '../../process/context.ts'
-import { createLineReader } from './line-reader.ts'
 
 /** Asks the questions in order, and reveals each answer on Enter. Stops on "q" or end of input. */
 export async function runPracticeSession(
@@ -30,4 +30,19 @@ export async function runPracticeSession(
     if (!(await shouldContinue())) break
   }
   context.notify(`Practiced ${answered} of ${pluralize(questions.length, 'question')}.`)
+}
+
+/** Returns a function that reads a trimmed, lowercase line from stdin, or undefined on "q" or end of input. */
+function createLineReader(context: Pick<CliContext, 'onExit'>): () => Promise<string | undefined> {
+  // `terminal: false` stops readline from intercepting Ctrl-C.
+  const input = createInterface({ input: process.stdin, terminal: false })
+  context.onExit(() => input.close())
+  const lines = input[Symbol.asyncIterator]()
+  return async () => {
+    const { done, value = '' } = await lines.next()
+    const line = String(value).trim().toLowerCase()
+    if (!done && line !== 'q') return line
+    input.close()
+    return undefined
+  }
 }

@@ -4,9 +4,9 @@ import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { createRng } from '../../../simulator/random.ts'
 import { renderQuestionWithAnswer } from '../../../ui/text/study/question-text.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../../printing/study.ts'
-import type { Invocation } from '../definition.ts'
+import type { InterviewInvocation } from './command.ts'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: InterviewInvocation): Promise<number> {
   const { options, context } = invocation
   const scope = resolveStudyScope(invocation)
   const questions = filterByTask(loadInterviewQuestions(scope.root, scope.track), scope)

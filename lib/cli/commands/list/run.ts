@@ -7,9 +7,9 @@ import {
 } from '../../../course/workspace/learner.ts'
 import { taskFilePath } from '../../../course/workspace/workspace.ts'
 import { renderTrack } from '../../../ui/text/track-text.ts'
-import type { Invocation } from '../definition.ts'
+import type { ListInvocation } from './command.ts'
 
-export async function run({ options, context }: Invocation): Promise<number> {
+export async function run({ options, context }: ListInvocation): Promise<number> {
   const track = loadTrack()
   const learner = findLearner(context)
   if (options.json) context.printJson(toJson(track, learner))

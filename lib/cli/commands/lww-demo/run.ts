@@ -7,8 +7,7 @@ import { getLearnerStores, getReferenceStore, lwwTask, versionVectorTask } from 
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { renderLossRates, renderLwwDemo } from '../../../ui/text/lww/lww-text.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
-import type { Invocation } from '../definition.ts'
-import type { CliOptions } from '../shared-options.ts'
+import type { LwwDemoInvocation } from './command.ts'
 
 /** Runs per combination of client count and skew. Enough to estimate loss rates within a few percent. */
 const defaultTrials = 10
@@ -16,7 +15,7 @@ const defaultTrials = 10
 const lossReplicas = 3
 const lossWrites = 4
 
-export async function run({ options, context }: Invocation): Promise<number> {
+export async function run({ options, context }: LwwDemoInvocation): Promise<number> {
   const { trials = defaultTrials, json = false, mine = false } = options
   const config = parseRaceConfig(options)
   const sandbox = openSandbox(context)
@@ -49,7 +48,13 @@ export async function run({ options, context }: Invocation): Promise<number> {
   return 0
 }
 
-function parseRaceConfig({ clients, writes, replicas, skew, seed }: CliOptions): RaceConfig {
+function parseRaceConfig({
+  clients,
+  writes,
+  replicas,
+  skew,
+  seed,
+}: LwwDemoInvocation['options']): RaceConfig {
   return {
     clients: clients ?? defaultRaceConfig.clients,
     writes: writes ?? defaultRaceConfig.writes,

@@ -5,17 +5,22 @@ import { didYouMean } from '../../../course/track/did-you-mean.ts'
 import { allTasks } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { type KnownMistake, loadKnownMistakes } from '../../../grading/grader/known-mistakes.ts'
+import type { Report } from '../../../grading/report/report.ts'
+import { defaultSeed, gradeSubmission } from '../../../grading/submission/grade-submission.ts'
+import { saveRuns } from '../../../grading/submission/saved-runs.ts'
+import { HarnessFailure } from '../../../simulator/protocol/harness-failure.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import {
   renderExampleNotice,
   renderMistake,
   renderMistakeOverview,
 } from '../../../ui/text/study/mistake-text.ts'
+import { showProgress } from '../../printing/grading-progress.ts'
 import { loadStudyStyle, printEntries, resolveStudyScope } from '../../printing/study.ts'
-import type { Invocation } from '../definition.ts'
-import { gradeMistake } from './grade-mistake.ts'
+import { openSandbox } from '../../programs/open-sandbox.ts'
+import type { MistakesInvocation } from './command.ts'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: MistakesInvocation): Promise<number> {
   const { args, options, context } = invocation
   const { root, track, task } = resolveStudyScope(invocation)
   const catalog = await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track))
@@ -32,7 +37,7 @@ export async function run(invocation: Invocation): Promise<number> {
   return 0
 }
 
-async function runAndPrint(mistake: KnownMistake, invocation: Invocation): Promise<void> {
+async function runAndPrint(mistake: KnownMistake, invocation: MistakesInvocation): Promise<void> {
   const { style, cwd, print } = invocation.context
   const program = path.relative(cwd, mistake.program)
   if (invocation.options.json) {
@@ -72,3 +77,21 @@ const usageTips = `
 Cause and fix: npx workbench mistakes no-dedup
 Mistakes for a task: npx workbench mistakes --task 2.1
 Run an example: npx workbench mistakes no-dedup --run`
+
+/** Grades a mistake's example program. Throws a HarnessFailure if the grader doesn't diagnose the mistake. */
+async function gradeMistake(
+  { task, slug, program }: KnownMistake,
+  { options, context }: MistakesInvocation,
+): Promise<Report> {
+  const { seed = defaultSeed } = options
+  const submission = { task, file: program }
+  const onEvent = await showProgress(context, { silent: options.json === true })
+  const result = await gradeSubmission(openSandbox(context), submission, context, { seed, onEvent })
+  context.signal.throwIfAborted()
+  const { report } = result
+  if (!report.mistakes.some((diagnosis) => diagnosis.slug === slug)) {
+    throw new HarnessFailure(`The grader for task ${task.number} didn't diagnose ${slug} with seed ${seed}.`)
+  }
+  saveRuns(submission, result, context)
+  return report
+}

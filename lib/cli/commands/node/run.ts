@@ -16,10 +16,10 @@ import { resolveDefaultExport } from '../../../runtime/realm/default-export.ts'
 import { describeError, getStack } from '../../../runtime/realm/errors.ts'
 import { quoteForShell } from '../../../simulator/protocol/quote-for-shell.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
-import type { Invocation } from '../definition.ts'
+import type { NodeInvocation } from './command.ts'
 
 /** Runs until stdin closes or the program throws. */
-export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+export async function run({ args: [name = ''], options, context }: NodeInvocation): Promise<number> {
   const task = resolveTask(name, context)
   const { file } = resolveSubmission(task, options.file, context)
   const [{ contract }, bundle] = await Promise.all([loadGrader(findPackageRoot(), task), buildProgram(file)])

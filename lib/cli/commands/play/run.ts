@@ -7,12 +7,12 @@ import { isPlanFilePath, readPlanFile } from '../../../grading/playground/plan-f
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { PlaygroundSetup } from '../../../ui/terminal/play/state.ts'
 import { loadPlayground } from '../../terminal-ui/playground.ts'
-import type { Invocation } from '../definition.ts'
+import type { PlayInvocation } from './command.ts'
 
 /** Its reference solution runs anti-entropy, which recovers from any fault and is slow enough to follow. */
 const demoTask = '2.4'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: PlayInvocation): Promise<number> {
   const { context } = invocation
   const playground = await resolveSetup(invocation)
   if (!context.interactive)
@@ -35,7 +35,7 @@ export async function run(invocation: Invocation): Promise<number> {
   )
 }
 
-async function resolveSetup({ args: [name], options, context }: Invocation): Promise<PlaygroundSetup> {
+async function resolveSetup({ args: [name], options, context }: PlayInvocation): Promise<PlaygroundSetup> {
   const { file, nodes, seed, reference = false } = options
   if (name === undefined && file !== undefined)
     throw new UserError('no-task', '--file needs a task, as in: npx workbench play 1.1 --file a.js')

@@ -5,9 +5,9 @@ import { isOptional, type Task } from '../../../course/track/task.ts'
 import { renderPrerequisite } from '../../../ui/text/study/prerequisite-text.ts'
 import { renderDependencies, renderTaskOrder } from '../../../ui/text/study/task-order-text.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../../printing/study.ts'
-import type { Invocation } from '../definition.ts'
+import type { PrerequisitesInvocation } from './command.ts'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: PrerequisitesInvocation): Promise<number> {
   const { options, context } = invocation
   const { style, print } = context
   const scope = resolveStudyScope(invocation)

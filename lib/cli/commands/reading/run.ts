@@ -2,9 +2,9 @@ import { loadReadingList } from '../../../course/study/reading.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { renderReading } from '../../../ui/text/study/reading-text.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../../printing/study.ts'
-import type { Invocation } from '../definition.ts'
+import type { ReadingInvocation } from './command.ts'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: ReadingInvocation): Promise<number> {
   const scope = resolveStudyScope(invocation)
   const entries = filterByTask(loadReadingList(scope.root, scope.track), scope)
   if (entries.length === 0 && scope.task !== undefined)

@@ -9,12 +9,12 @@ import type { RunnerStep } from '../../../runtime/sandbox/ipc.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { formatPath } from '../../../ui/format/text.ts'
-import type { Invocation } from '../definition.ts'
+import type { ReplayInvocation } from './command.ts'
 
 /** Replays a run in the sandbox, then again under a debugger. The debugger can't affect the returned result. */
 export async function inspectReplay<Result extends { featuredRun?: Trace | undefined }>(
   run: { id: string; file: string; rerun(): Promise<Result> },
-  { options, context }: Invocation,
+  { options, context }: ReplayInvocation,
 ): Promise<Result> {
   const { node, at = '0ms', port = defaultInspectorPort } = options
   const fromMs = parseStartTime(at)

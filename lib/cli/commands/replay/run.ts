@@ -17,10 +17,10 @@ import { loadProblem } from '../../programs/load-problem.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import { resolvePlanFile } from '../../programs/resolve-plan-file.ts'
 import { resolveRun } from '../../programs/resolve-run.ts'
-import type { Invocation } from '../definition.ts'
+import type { ReplayInvocation } from './command.ts'
 import { inspectReplay } from './inspect.ts'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: ReplayInvocation): Promise<number> {
   const { args, options, context } = invocation
   const inspectOption = (['node', 'at', 'port'] as const).find((name) => options[name] !== undefined)
   if (inspectOption !== undefined && !options.inspect)
@@ -40,7 +40,7 @@ export async function run(invocation: Invocation): Promise<number> {
 }
 
 /** The run is expected to fall short, so this succeeds. */
-async function replayProblem(name: string, invocation: Invocation): Promise<number> {
+async function replayProblem(name: string, invocation: ReplayInvocation): Promise<number> {
   const { options, context } = invocation
   const { style, print } = context
   if (options.inspect || options.file !== undefined)
@@ -58,7 +58,7 @@ async function replayProblem(name: string, invocation: Invocation): Promise<numb
   return 0
 }
 
-async function replayPlanFile(invocation: Invocation): Promise<number> {
+async function replayPlanFile(invocation: ReplayInvocation): Promise<number> {
   const { options, context } = invocation
   const resolved = await resolvePlanFile(invocation)
   const result = await (options.inspect ? inspectReplay(resolved, invocation) : resolved.rerun())
@@ -69,7 +69,11 @@ async function replayPlanFile(invocation: Invocation): Promise<number> {
   return isFailedOutcome(result.outcome) ? 1 : 0
 }
 
-function printDetails(task: string, trace: Trace, { options, context: { print, style } }: Invocation): void {
+function printDetails(
+  task: string,
+  trace: Trace,
+  { options, context: { print, style } }: ReplayInvocation,
+): void {
   if (options.logs) print(...renderLogs(task, trace, style), '')
   if (options.diagram) print(...renderSpaceTime(trace, { ...style, maxEvents: Number.POSITIVE_INFINITY }), '')
 }

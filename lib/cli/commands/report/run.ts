@@ -1,6 +1,5 @@
 import { existsSync, statSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
-
 import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
@@ -19,9 +18,9 @@ import { renderReportPage } from '../../../ui/html/report-page.ts'
 import { renderReportSection } from '../../../ui/html/report-section.tsx'
 import { resolvePlanFile } from '../../programs/resolve-plan-file.ts'
 import { resolveRun } from '../../programs/resolve-run.ts'
-import type { Invocation } from '../definition.ts'
+import type { ReportInvocation } from './command.ts'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: ReportInvocation): Promise<number> {
   const { args, options, context } = invocation
   const { out } = options
   if (out !== undefined && !/\.html?$/i.test(out))
@@ -35,7 +34,7 @@ export async function run(invocation: Invocation): Promise<number> {
 
 type NamedPage = { html: string; name: string }
 
-async function renderPlanFile(invocation: Invocation): Promise<NamedPage> {
+async function renderPlanFile(invocation: ReportInvocation): Promise<NamedPage> {
   const { id, task, rerun } = await resolvePlanFile(invocation)
   const { featuredRun: trace, bundle } = await rerun()
   if (trace === undefined)
@@ -44,7 +43,7 @@ async function renderPlanFile(invocation: Invocation): Promise<NamedPage> {
   return { html, name: basename(id).replace(/(\.plan)?\.json$/i, '') }
 }
 
-async function renderResult(invocation: Invocation): Promise<NamedPage> {
+async function renderResult(invocation: ReportInvocation): Promise<NamedPage> {
   const { args, options, context } = invocation
   const { report, featuredRun, bundle } = await loadResult(invocation)
   const { title } = resolveTask(report.task, context)
@@ -56,7 +55,7 @@ async function renderResult(invocation: Invocation): Promise<NamedPage> {
 
 /** Reruns the given run ID, or loads the saved result of the given task. */
 async function loadResult(
-  invocation: Invocation,
+  invocation: ReportInvocation,
 ): Promise<Pick<GradeResult, 'report' | 'featuredRun'> & { bundle: Bundle | undefined }> {
   const { args, options, context } = invocation
   const [name] = args

@@ -3,9 +3,9 @@ import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { resetTask } from '../../../course/workspace/reset.ts'
 import { tryRefreshTypes } from '../../../course/workspace/try-refresh-types.ts'
 import { formatPath } from '../../../ui/format/text.ts'
-import type { Invocation } from '../definition.ts'
+import type { ResetInvocation } from './command.ts'
 
-export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+export async function run({ args: [name = ''], options, context }: ResetInvocation): Promise<number> {
   const { cwd, print } = context
   const task = resolveTask(name, context)
   const from = options.from === undefined ? undefined : resolveTask(options.from, context)

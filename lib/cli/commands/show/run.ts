@@ -10,9 +10,9 @@ import { renderProblemOutcome } from '../../../ui/text/problem-text.ts'
 import { renderCheckNames, renderTaskHeading } from '../../../ui/text/task-overview.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
-import type { Invocation } from '../definition.ts'
+import type { ShowInvocation } from './command.ts'
 
-export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+export async function run({ args: [name = ''], options, context }: ShowInvocation): Promise<number> {
   const { style, print, notify } = context
   const track = loadTrack()
   const task = requireTask(track, name, context.cwd)

@@ -2,7 +2,7 @@ import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { EpidemicConfig, GossipMode } from '../../../theory/epidemic/epidemic.ts'
 import type { RumorConfig } from '../../../theory/epidemic/rumor.ts'
 import { validateCrashed, validateFanout } from '../fanout/query.ts'
-import type { CliOptions } from '../shared-options.ts'
+import type { SimulateInvocation } from './command.ts'
 
 export type SimulationRequest =
   | { kind: 'epidemic'; epidemic: EpidemicConfig }
@@ -19,7 +19,7 @@ const maxRounds = 10_000
 /** Gives narrow confidence intervals in under a minute. */
 const defaultDemersRuns = 2000
 
-export function parseSimulationRequest(options: CliOptions): SimulationRequest {
+export function parseSimulationRequest(options: SimulateInvocation['options']): SimulationRequest {
   if (options.reproduce !== undefined) return { kind: 'demers', runs: options.trials ?? defaultDemersRuns }
   if (options.trials !== undefined)
     throw new UserError(
@@ -44,7 +44,11 @@ export function parseSimulationRequest(options: CliOptions): SimulationRequest {
   return { kind: 'epidemic', epidemic: parseEpidemic(model as GossipMode, nodes, options) }
 }
 
-function parseEpidemic(mode: GossipMode, nodes: number, options: CliOptions): EpidemicConfig {
+function parseEpidemic(
+  mode: GossipMode,
+  nodes: number,
+  options: SimulateInvocation['options'],
+): EpidemicConfig {
   const { fanout = Math.min(2, nodes - 1), loss = 0, crashed = 0, rounds = 'inf', k, pull } = options
   if (k !== undefined || pull)
     throw new UserError('rumors-only', '--k and --pull require a rumor model, such as feedback-counter.')
@@ -56,7 +60,7 @@ function parseEpidemic(mode: GossipMode, nodes: number, options: CliOptions): Ep
 function parseRumor(
   [, feedbackMode, stopRule]: RegExpExecArray,
   nodes: number,
-  options: CliOptions,
+  options: SimulateInvocation['options'],
 ): SimulationRequest {
   const { fanout, loss, crashed, rounds, k = 2, pull } = options
   if ([fanout, loss, crashed, rounds].some((option) => option !== undefined)) {

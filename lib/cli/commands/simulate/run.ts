@@ -8,13 +8,13 @@ import type { RumorConfig } from '../../../theory/epidemic/rumor.ts'
 import { iterateEpidemic } from '../../../theory/epidemic/run-epidemic.ts'
 import { RumorSimulation } from '../../../theory/epidemic/run-rumor.ts'
 import type { CliContext } from '../../process/context.ts'
-import type { Invocation } from '../definition.ts'
+import type { SimulateInvocation } from './command.ts'
 import { parseSimulationRequest } from './request.ts'
 
 /** The JSON output omits per-node details for larger clusters. */
 const maxListedNodes = 1000
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: SimulateInvocation): Promise<number> {
   const simulation = parseSimulationRequest(invocation.options)
   const { seed = 1 } = invocation.options
   if (simulation.kind === 'epidemic') await printEpidemic(simulation.epidemic, seed, invocation)
@@ -23,7 +23,11 @@ export async function run(invocation: Invocation): Promise<number> {
   return 0
 }
 
-async function printEpidemic(epidemic: EpidemicConfig, seed: number, { options, context }: Invocation) {
+async function printEpidemic(
+  epidemic: EpidemicConfig,
+  seed: number,
+  { options, context }: SimulateInvocation,
+) {
   const result = await runToCompletion(iterateEpidemic(epidemic, createRng(seed, 'epidemic')), context)
   if (options.json) context.printJson(epidemicToJson(epidemic, seed, result))
   else {
@@ -32,7 +36,7 @@ async function printEpidemic(epidemic: EpidemicConfig, seed: number, { options, 
   }
 }
 
-async function printRumor(rumor: RumorConfig, seed: number, { options, context }: Invocation) {
+async function printRumor(rumor: RumorConfig, seed: number, { options, context }: SimulateInvocation) {
   const result = await runToCompletion(new RumorSimulation(rumor).cycles(createRng(seed, 'rumor')), context)
   if (options.json) context.printJson({ ...rumor, seed, ...result })
   else {
@@ -41,7 +45,7 @@ async function printRumor(rumor: RumorConfig, seed: number, { options, context }
   }
 }
 
-async function printDemers(runs: number, seed: number, { options, context }: Invocation) {
+async function printDemers(runs: number, seed: number, { options, context }: SimulateInvocation) {
   const rowCount = demersPaper.tables.flatMap(({ rows }) => rows).length
   context.notify(`Simulating ${rowCount} rows of ${runs} runs each. Use --trials to change the run count.`)
   const result = await reproduceDemers(runs, seed, context.signal)

@@ -8,9 +8,9 @@ import { findLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import { recordSolution } from '../../../course/workspace/record.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
-import type { Invocation } from '../definition.ts'
+import type { SolutionInvocation } from './command.ts'
 
-export async function run({ args: [name = ''], options, context }: Invocation): Promise<number> {
+export async function run({ args: [name = ''], options, context }: SolutionInvocation): Promise<number> {
   const task = resolveTask(name, context)
   const learner = findLearner(context)
   const passed = learner !== undefined && getTaskProgress(learner.progress, task).status === 'passed'

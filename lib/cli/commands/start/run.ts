@@ -11,9 +11,9 @@ import {
 import type { Workspace } from '../../../course/workspace/workspace.ts'
 import { formatPath } from '../../../ui/format/text.ts'
 import type { CliContext } from '../../process/context.ts'
-import type { Invocation } from '../definition.ts'
+import type { StartInvocation } from './command.ts'
 
-export async function run({ options, context }: Invocation): Promise<number> {
+export async function run({ options, context }: StartInvocation): Promise<number> {
   const root = findPackageRoot()
   const track = loadTrack(root)
   const workspace = openWorkspace(root, track, context)

@@ -5,7 +5,7 @@ const sshReason = 'nodes run on this machine, without SSH'
  * The less common options of `maelstrom test`, including those it inherits from Jepsen. They exist so that pasted
  * commands work. Options without `help` are left out of --help and tab completion.
  */
-export const maelstromOptionSpecs = {
+export const maelstromOptions = {
   nodeId: { flags: '-n, --node <id>', repeatable: true },
   nodeList: { flags: '--nodes <ids>', help: 'comma-separated node IDs, such as n1,n2' },
   nodesFile: { flags: '--nodes-file <file>' },
@@ -31,5 +31,3 @@ export const maelstromOptionSpecs = {
     ignoredBecause: 'there is no Jepsen log. For JSON results, use --json',
   },
 } as const
-
-export const maelstromOptionNames = Object.keys(maelstromOptionSpecs) as (keyof typeof maelstromOptionSpecs)[]

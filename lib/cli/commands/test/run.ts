@@ -1,25 +1,27 @@
+import { setFlagsFromString } from 'node:v8'
 import { getExitReason } from '../../../grading/report/exit-reason.ts'
 import { explainTestRun } from '../../../grading/workloads/explain.ts'
+import { fitToMemory } from '../../../grading/workloads/memory-budget.ts'
 import { buildTestPlan } from '../../../grading/workloads/plan.ts'
 import { computeTestResults } from '../../../grading/workloads/results.ts'
 import { prepareTest, type TestRunner } from '../../../grading/workloads/run-test.ts'
 import type { TestSettings } from '../../../grading/workloads/settings.ts'
 import { listUnsupportedFaults } from '../../../runtime/process/unsupported-faults.ts'
+import type { Body } from '../../../simulator/protocol/message.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { sanitize } from '../../../ui/format/text.ts'
 import { renderTestResults } from '../../../ui/text/workload/results-text.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
 import { runInterruptible } from '../../process/interruption.ts'
 import { openProcesses } from '../../programs/open-processes.ts'
 import { openTestSandbox } from '../../programs/open-sandbox.ts'
 import { describeProgramWarning, resolveProgram } from '../../programs/resolve-program.ts'
-import type { Invocation } from '../definition.ts'
-import { optionSpecs } from '../shared-options.ts'
-import { limitTestMemory } from './limit-test-memory.ts'
-import { maelstromOptionNames } from './maelstrom-options.ts'
+import type { TestInvocation } from './command.ts'
+import { maelstromOptions } from './maelstrom-options.ts'
 import { parseAvailability, parseSettings } from './settings.ts'
-import { renderTestLog } from './test-log.ts'
 
-export async function run(invocation: Invocation): Promise<number> {
+export async function run(invocation: TestInvocation): Promise<number> {
   const { args, options, context } = invocation
   const { bin = [], json, real = false, open, testCount = 1 } = options
   if (bin.length === 0)
@@ -68,7 +70,7 @@ async function runOnce(
   runTest: TestRunner,
   settings: TestSettings,
   { availability, isLast }: { availability: number | undefined; isLast: boolean },
-  { options, context }: Invocation,
+  { options, context }: TestInvocation,
 ) {
   const startedAt = context.now()
   const { trace, lateMs, file, ...timing } = await runTest(buildTestPlan(settings))
@@ -106,10 +108,41 @@ async function runOnce(
   return { report: { ...results, ...details }, exitCode: uiExitCode || exitCode }
 }
 
-function notifyIgnoredOptions({ options, context }: Invocation): void {
-  for (const name of maelstromOptionNames) {
-    const { flags, ignoredBecause } = optionSpecs[name]
-    if (ignoredBecause !== undefined && options[name] !== undefined)
-      context.notify(`${flags.split(' ')[0]} has no effect: ${ignoredBecause}.`)
+function notifyIgnoredOptions({ options, context }: TestInvocation): void {
+  for (const [name, spec] of Object.entries(maelstromOptions)) {
+    if ('ignoredBecause' in spec && name in options)
+      context.notify(`${spec.flags.split(' ')[0]} has no effect: ${spec.ignoredBecause}.`)
+  }
+}
+
+/** Rejects a test whose requests alone are too large, and keeps this process's heap close to its live size. */
+function limitTestMemory(settings: TestSettings): void {
+  const fitted = fitToMemory(settings)
+  if (fitted !== settings) {
+    const concurrency = fitted.clients === settings.clients ? '' : ` --concurrency ${fitted.clients}`
+    const flags = `--time-limit ${fitted.timeLimitMs / 1000} --rate ${fitted.rate}${concurrency}`
+    throw new UserError(
+      'test-too-large',
+      `This test is too large: its trace wouldn't fit in the 1 GB of memory that a test may use. Run the same command with ${flags}.`,
+    )
+  }
+  // By default, V8 lets the heap grow to four times its live size between collections.
+  setFlagsFromString('--heap-growing-percent=20')
+}
+
+/** Yields the lines that the --log-* options ask for, in the order of their events. */
+function* renderTestLog(
+  { events }: Trace,
+  { logStderr, logNetSend, logNetRecv }: TestInvocation['options'],
+): Generator<string> {
+  const bodies = new Map<number, Body>()
+  for (const event of events) {
+    if (event.kind === 'log' && logStderr) yield `${event.node}: ${sanitize(event.text)}`
+    if (event.kind === 'send' && logNetRecv) bodies.set(event.message, event.body)
+    if ((event.kind === 'send' && logNetSend) || (event.kind === 'deliver' && logNetRecv)) {
+      const { at, kind, message, src, dest } = event
+      const json = JSON.stringify({ src, dest, body: kind === 'send' ? event.body : bodies.get(message) })
+      yield `${(at / 1000).toFixed(3)} s ${kind === 'send' ? 'send' : 'recv'} ${sanitize(json)}`
+    }
   }
 }

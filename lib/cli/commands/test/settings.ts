@@ -9,7 +9,7 @@ import {
 } from '../../../grading/workloads/settings.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
-import { type CliOptions, maxTestNodes } from '../shared-options.ts'
+import { maxTestNodes, type TestInvocation } from './command.ts'
 
 export function parseAvailability(text: string | undefined): number | undefined {
   if (text === undefined) return undefined
@@ -18,7 +18,7 @@ export function parseAvailability(text: string | undefined): number | undefined 
   throw new UserError('bad-availability', `--availability must be "total" or from 0 to 1, but got "${text}".`)
 }
 
-export function parseSettings(options: CliOptions, cwd: string): TestSettings {
+export function parseSettings(options: TestInvocation['options'], cwd: string): TestSettings {
   const { workload, timeLimit = 10, rate = 5, latency = 0, latencyDist = 'constant' } = options
   const { topology = 'grid', nemesis = '', nemesisInterval = 10, seed = 1, loss = 0, duplicate = 0 } = options
   if (workload === undefined)
@@ -49,7 +49,10 @@ export function parseSettings(options: CliOptions, cwd: string): TestSettings {
   }
 }
 
-function parseNodeIds({ nodesFile, nodeList, nodeId = [] }: CliOptions, cwd: string): string[] | undefined {
+function parseNodeIds(
+  { nodesFile, nodeList, nodeId = [] }: TestInvocation['options'],
+  cwd: string,
+): string[] | undefined {
   if (nodesFile === undefined && nodeList === undefined && nodeId.length === 0) return undefined
   const listed = nodesFile === undefined ? '' : readNodesFile(resolve(cwd, nodesFile))
   const ids = [listed, nodeList ?? '', ...nodeId].flatMap((text) => text.match(/[^\s,]+/g) ?? [])

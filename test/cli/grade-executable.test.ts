@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, vi } from 'vitest'
-import { isWindows } from '../../../support/platform.ts'
-import { expectUsageError, runWorkbench } from '../../in-process.ts'
-import { createTempDir, startWorkbench, waitForExit } from '../../workbench.ts'
+import { isWindows } from '../support/platform.ts'
+import { expectUsageError, runWorkbench } from './in-process.ts'
+import { createTempDir, startWorkbench, waitForExit } from './workbench.ts'
 
 /** Creates a folder with a shell-script node that replies only to `init` and spawns a long-lived child. */
 function createShellNode(): string {

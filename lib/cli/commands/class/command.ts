@@ -1,0 +1,34 @@
+import type { CliCommand, InvocationOf } from '../definition.ts'
+import { seed } from '../shared-options.ts'
+
+export const classCommand = {
+  name: 'class',
+  arguments: '<folder>',
+  summary: 'grade a whole class',
+  examples: {
+    'class submissions --task 1.1': 'one task',
+    'class submissions --report out': 'every submitted task',
+  },
+  description:
+    'Grades a folder with one subfolder or file per learner, as exported by GitHub Classroom, Moodle or Canvas. Writes a page for each learner, plus an overview page, a CSV and a JUnit file. Run it again to resume after an interruption. Each submission runs in its own processes, which bubblewrap isolates on Linux.',
+  options: {
+    tasks: {
+      flags: '--task <task...>',
+      help: 'tasks to grade; must come after the folder (default: inferred from file names)',
+    },
+    report: { flags: '--report <folder>', help: 'output folder' },
+    map: {
+      flags: '--map <csv>',
+      help: '"learner,task,file" rows for files that can\'t be identified by name',
+    },
+    seed,
+    requireIsolation: { flags: '--require-isolation', help: 'grade nothing unless bubblewrap works' },
+    cpuLimit: {
+      flags: '--cpu-limit <s>',
+      help: 'CPU seconds for each submission (default: 60, or 300 for Go)',
+      integer: { min: 1, max: 86_400 },
+    },
+  },
+} as const satisfies CliCommand
+
+export type ClassInvocation = InvocationOf<typeof classCommand>

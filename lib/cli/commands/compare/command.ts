@@ -1,0 +1,25 @@
+import type { CliCommand, InvocationOf } from '../definition.ts'
+import { all, json, seed } from '../shared-options.ts'
+
+export const compareCommand = {
+  name: 'compare',
+  arguments: '[comparison...]',
+  summary: 'compare designs side by side',
+  examples: {
+    compare: 'list the comparisons',
+    'compare --mine': 'your own broadcast programs',
+    'compare push-pull': 'push, pull and push-pull',
+    'compare spreading --seed 7': 'with a different seed',
+    'compare --all': 'run every comparison',
+  },
+  description:
+    'Runs alternative designs through the same requests and faults, and prints their cost and fault tolerance. Each comparison runs on your machine and takes a few seconds. Choose from spreading, push-pull, anti-entropy, forwarding, registry, crdt-sets, lww-vv and seats.',
+  options: {
+    mine: { flags: '--mine', help: "compare your programs for the broadcast tasks that you've passed" },
+    all,
+    seed,
+    json,
+  },
+} as const satisfies CliCommand
+
+export type CompareInvocation = InvocationOf<typeof compareCommand>

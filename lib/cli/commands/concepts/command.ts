@@ -1,0 +1,17 @@
+import type { CliCommand, InvocationOf } from '../definition.ts'
+import { all, json, task } from '../shared-options.ts'
+
+export const conceptsCommand = {
+  name: 'concepts',
+  arguments: '[term...]',
+  summary: 'look up a term',
+  examples: {
+    'concepts anti-entropy': 'a definition',
+    concepts: 'list all terms',
+    'concepts --task 2.4': 'the terms for one task',
+  },
+  description: "Shows a term's definition, related tasks and further reading.",
+  options: { task, all: { ...all, conflicts: ['task'] }, json },
+} as const satisfies CliCommand
+
+export type ConceptsInvocation = InvocationOf<typeof conceptsCommand>

@@ -1,0 +1,16 @@
+import type { CliCommand, InvocationOf } from '../definition.ts'
+import { json, seeds, task } from '../shared-options.ts'
+
+export const devCheckCommand = {
+  name: 'check',
+  summary: 'verify the tasks and their graders',
+  examples: {
+    'dev check': 'every task, with a few seeds',
+    'dev check --task 1.1 --seeds 200': 'one task, thoroughly',
+  },
+  description:
+    'Lists what each task is missing. Verifies that stubs fail as expected, solutions and variants pass, and known mistakes fail with the right diagnosis.',
+  options: { task, seeds, json },
+} as const satisfies CliCommand
+
+export type DevCheckInvocation = InvocationOf<typeof devCheckCommand>

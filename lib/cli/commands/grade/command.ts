@@ -1,0 +1,38 @@
+import type { CliCommand, InvocationOf } from '../definition.ts'
+import { all, bin, file, json, logs, seed, verbose } from '../shared-options.ts'
+
+export const gradeCommand = {
+  name: 'grade',
+  arguments: '[task...]',
+  summary: 'grade your program and explain failures',
+  examples: {
+    'grade 1.1': 'your workspace file',
+    'grade 1.1 --watch': 'regrade on every save',
+    'grade 1.1 --verbose': 'the full report',
+    'grade 1.1 --file mine.js': 'another file',
+    'grade 1.1 --bin ./node': 'any executable, in real time',
+    'grade --all --json': 'every task, as JSON',
+    'grade 1.1 --reporter github': 'in CI',
+  },
+  description:
+    "Runs your program on simulated clusters in all of the task's scenarios, and explains the first failure. A pass gets a debrief. With --all, it prints one line per task. With --watch, it regrades on every save, starting with the run that failed. Exits with code 0 if the program passes and 1 if it fails.",
+  options: {
+    all: { ...all, conflicts: ['file'] },
+    file,
+    bin: { ...bin, conflicts: ['all', 'file', 'watch'] },
+    seed,
+    watch: { flags: '--watch', help: 'regrade on every save', conflicts: ['json', 'all'] },
+    verbose,
+    logs: { ...logs, conflicts: ['json', 'reporter'] },
+    json,
+    reporter: {
+      flags: '--reporter <format>',
+      help: 'output format for CI',
+      choices: ['junit', 'tap', 'github'],
+      conflicts: ['json', 'watch'],
+    },
+  },
+  runsPrograms: true,
+} as const satisfies CliCommand
+
+export type GradeInvocation = InvocationOf<typeof gradeCommand>

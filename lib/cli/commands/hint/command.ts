@@ -1,0 +1,24 @@
+import type { CliCommand, InvocationOf } from '../definition.ts'
+import { json } from '../shared-options.ts'
+
+export const hintCommand = {
+  name: 'hint',
+  arguments: '<task>',
+  summary: 'show the next hint',
+  examples: {
+    'hint 1.1': 'the next unseen hint',
+    'hint 1.1 --level 2': 'a specific hint',
+  },
+  description:
+    "Shows a hint you haven't seen. If your last attempt failed, hints about the failed checks come first. The final hint gives away most of the solution.",
+  options: {
+    level: {
+      flags: '--level <n>',
+      help: 'hint level; higher levels reveal more',
+      integer: { min: 1, max: 99 },
+    },
+    json,
+  },
+} as const satisfies CliCommand
+
+export type HintInvocation = InvocationOf<typeof hintCommand>

@@ -1,0 +1,16 @@
+import type { CliCommand, InvocationOf } from '../definition.ts'
+import { json, task } from '../shared-options.ts'
+
+export const prerequisitesCommand = {
+  name: 'prerequisites',
+  summary: 'list the background the tasks assume',
+  examples: {
+    prerequisites: 'background and task dependencies',
+    'prerequisites --task 4.3': 'for one task',
+  },
+  description:
+    'Lists the background topics for the course, with advice on whether and how to study each one. Also shows how the tasks build on each other.',
+  options: { task, json },
+} as const satisfies CliCommand
+
+export type PrerequisitesInvocation = InvocationOf<typeof prerequisitesCommand>

@@ -1,0 +1,15 @@
+import type { CliCommand, InvocationOf } from '../definition.ts'
+import { json, task } from '../shared-options.ts'
+
+export const readingCommand = {
+  name: 'reading',
+  summary: 'list recommended reading',
+  examples: {
+    reading: 'papers and documentation',
+    'reading --task 2.4': 'the reading for one task',
+  },
+  description: 'Lists recommended papers and documentation, with reading notes for each.',
+  options: { task, json },
+} as const satisfies CliCommand
+
+export type ReadingInvocation = InvocationOf<typeof readingCommand>

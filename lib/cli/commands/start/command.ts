@@ -1,0 +1,17 @@
+import type { CliCommand, InvocationOf } from '../definition.ts'
+
+export const startCommand = {
+  name: 'start',
+  summary: 'open the course in the terminal',
+  examples: {
+    start: 'choose, write and grade tasks',
+    'start --inline': 'draw below the prompt',
+  },
+  description:
+    'Opens the current workspace in the interactive UI. If there is no workspace, it creates ./gossip-workspace. When not run in a terminal, it prints the task list instead.',
+  options: {
+    inline: { flags: '--inline', help: 'draw below the prompt and keep the output in the scrollback' },
+  },
+} as const satisfies CliCommand
+
+export type StartInvocation = InvocationOf<typeof startCommand>

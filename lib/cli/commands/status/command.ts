@@ -1,0 +1,9 @@
+import type { CliCommand } from '../definition.ts'
+
+export const statusCommand = {
+  name: 'status',
+  summary: 'show your progress and the next step',
+  examples: { status: 'attempts, hints and stars for each task' },
+  description: 'Summarizes your progress in the current workspace.',
+  options: {},
+} as const satisfies CliCommand
