@@ -6,20 +6,12 @@ import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { collapseWhitespace, createTempDir, programPath } from './workbench.ts'
 
 const gsetProgram = (name: string) => programPath('4.1', `${name}.ts`)
-const explore = (file: string, ...flags: string[]) =>
-  runWorkbench(['explore', '4.1', '--file', file, '--seconds', '100', ...flags])
+const explore = (file: string, flags = '', task = '4.1') =>
+  runWorkbench(['explore', task, '--file', file, ...`--seconds 100 ${flags}`.trim().split(' ')])
 
 describe('explore', () => {
   it('reports the sizes it verified', async () => {
-    const { code, stdout } = await explore(
-      gsetProgram('solution'),
-      '--nodes',
-      '2',
-      '--values',
-      '1',
-      '--faults',
-      '1',
-    )
+    const { code, stdout } = await explore(gsetProgram('solution'), '--nodes 2 --values 1 --faults 1')
     expect(code).toBe(0)
     expect(collapseWhitespace(stdout)).toMatch(/^✓ .*\d+ schedules.*2 nodes.*1 value.*1 fault/)
   })
@@ -49,15 +41,7 @@ describe('explore', () => {
       "gossip(); return { type: 'add_ok' }$1const gossip = $2",
       '4.2',
     )
-    const { stdout } = await runWorkbench([
-      'explore',
-      '4.2',
-      '--file',
-      withoutTimer,
-      '--seconds',
-      '100',
-      '--json',
-    ])
+    const { stdout } = await explore(withoutTimer, '--json', '4.2')
     const { report }: { report: Report } = JSON.parse(stdout)
     expect(report.mistakes.map(({ slug }) => slug)).toEqual(['no-timer'])
   })
@@ -67,10 +51,8 @@ describe('explore', () => {
       'const elements = new Set<Element>()',
       'const elements = (globalThis.state ??= new Set())',
     )
-    const getVerifiedSizes = async (file: string) => {
-      const args = '--nodes 2 --values 1 --faults 0 --seconds 100 --json'.split(' ')
-      return JSON.parse((await runWorkbench(['explore', '4.1', '--file', file, ...args])).stdout).finished
-    }
+    const getVerifiedSizes = async (file: string) =>
+      JSON.parse((await explore(file, '--nodes 2 --values 1 --faults 0 --json')).stdout).finished
     const baseline = await getVerifiedSizes(gsetProgram('solution'))
     expect(baseline).toHaveLength(1)
     expect(await getVerifiedSizes(withGlobalState)).toEqual(baseline)
@@ -78,8 +60,7 @@ describe('explore', () => {
 
   it("doesn't fail a program that sends exactly at the rate limit", async () => {
     const file = programPath('1.5', 'variants/digest.js')
-    const size = '--nodes 3 --values 1 --faults 1 --seconds 100'.split(' ')
-    const { stdout } = await runWorkbench(['explore', '1.5', '--file', file, ...size, '--json'])
+    const { stdout } = await explore(file, '--nodes 3 --values 1 --faults 1 --json', '1.5')
     expect(JSON.parse(stdout)).toMatchObject({ found: null, finished: [{ faults: 0 }, { faults: 1 }] })
   })
 })

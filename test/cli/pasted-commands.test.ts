@@ -29,6 +29,7 @@ for line in sys.stdin:
 })
 
 const echo = 'test -w echo --bin echo.js --time-limit 2'
+const broadcast = ['test', '-w', 'broadcast', '--bin', solutionPath('solution.ts')]
 
 /** Returns the messages that the --log-net options printed. */
 async function logMessages(args: string | string[]) {
@@ -53,14 +54,7 @@ describe("Maelstrom's options", () => {
 
   it('builds the topology from the given IDs', async () => {
     const flags = '--nodes n9,n3,n5 --topology line --time-limit 1 --log-net-recv'.split(' ')
-    const messages = await logMessages([
-      'test',
-      '-w',
-      'broadcast',
-      '--bin',
-      solutionPath('solution.ts'),
-      ...flags,
-    ])
+    const messages = await logMessages([...broadcast, ...flags])
     const links = messages
       .map(({ src, dest }) => [src, dest].sort().join('-'))
       .filter((link) => link[0] === 'n')
@@ -69,14 +63,7 @@ describe("Maelstrom's options", () => {
 
   it('logs a dropped message as sent but not as received', async () => {
     const flags = '--loss 1 --log-net-send --log-net-recv'.split(' ')
-    const messages = await logMessages([
-      'test',
-      '-w',
-      'broadcast',
-      '--bin',
-      solutionPath('solution.ts'),
-      ...flags,
-    ])
+    const messages = await logMessages([...broadcast, ...flags])
     const listActions = (from: string, to: string) =>
       new Set(
         messages.filter(({ src, dest }) => src[0] === from && dest[0] === to).map(({ action }) => action),

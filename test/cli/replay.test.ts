@@ -1,7 +1,7 @@
 import { copyFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { gradeAsJson, runWorkbench } from './in-process.ts'
+import { expectSuccess, gradeAsJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, solutionPath } from './workbench.ts'
 
 /** Grades a buggy program. Returns its shrunk run's ID, with helpers to replace the program and to replay that run. */
@@ -54,7 +54,11 @@ describe.concurrent('a shrunk run', () => {
     const before = await replay('--diagram')
     rmSync(join(folder, 'gossip-workspace', '.workbench', 'runs'), { recursive: true })
     const after = await replay('--diagram')
-    expect(after).toMatchObject({ code: 1, stdout: before.stdout })
+    // The verdict line after the diagram has the elapsed time.
+    const [diagram] = before.stdout.split(/^✗ 1\.1 /m)
+    expect(diagram).toContain('Network: ')
+    expect(after.code).toBe(1)
+    expect(after.stdout.split(/^✗ 1\.1 /m)[0]).toBe(diagram)
     expect(after.stderr).toContain(id)
   })
 
@@ -62,4 +66,9 @@ describe.concurrent('a shrunk run', () => {
     const { replay } = await gradeBuggyProgram(createTempDir(), { file: 'tour.ts' })
     expect((await replay()).stderr).toContain('`npx workbench start`')
   })
+})
+
+it("draws a task's problem only with --diagram", async () => {
+  expect(await expectSuccess('replay 1.2-problem --diagram')).toMatch(/^Network: /m)
+  expect(await expectSuccess('replay 1.2-problem')).not.toMatch(/^Network: /m)
 })

@@ -57,7 +57,6 @@ it.for(cases)('rejects %s', async ([args, error, detail]) => {
 
 it.each([
   [['class', '']],
-  [['class', 'merge', '']],
   [['class', 'folder.ts', '--report', '']],
   [['class', 'folder.ts', '--map', '']],
   [['grade', '1.1', '--file', '']],

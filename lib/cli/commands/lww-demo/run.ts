@@ -48,13 +48,8 @@ export async function run({ options, context }: LwwDemoInvocation): Promise<numb
   return 0
 }
 
-function parseRaceConfig({
-  clients,
-  writes,
-  replicas,
-  skew,
-  seed,
-}: LwwDemoInvocation['options']): RaceConfig {
+function parseRaceConfig(options: LwwDemoInvocation['options']): RaceConfig {
+  const { clients, writes, replicas, skew, seed } = options
   return {
     clients: clients ?? defaultRaceConfig.clients,
     writes: writes ?? defaultRaceConfig.writes,

@@ -20,19 +20,14 @@ export async function run(invocation: PlayInvocation): Promise<number> {
       'no-terminal',
       'The playground needs an interactive terminal. Run it without pipes or redirection, and with CI unset. To run a saved plan in a script, use `npx workbench replay`.',
     )
-  const [{ runApp }, { createServices }] = await Promise.all([
-    import('../../../ui/terminal/run-app.ts'),
+  const [{ runTerminalUi }, { createServices }] = await Promise.all([
+    import('../../terminal-ui/run.ts'),
     import('../../terminal-ui/services.ts'),
   ])
   const workspace = locateWorkspace(context.cwd) ?? { folder: context.cwd }
   const shared = createServices(context, loadTrack(), workspace)
-  const { stdin, stdout, stderr } = process
-  context.releaseSignalHandlers()
-  return runApp(
-    // The playground needs no workspace, and records no progress.
-    { ...shared, watchRecord: () => () => {} },
-    { stdin, stdout, stderr, env: context.env, signals: process, inline: false, playground },
-  )
+  // The playground needs no workspace, and records no progress.
+  return runTerminalUi({ ...shared, watchRecord: () => () => {} }, context, { playground })
 }
 
 async function resolveSetup({ args: [name], options, context }: PlayInvocation): Promise<PlaygroundSetup> {

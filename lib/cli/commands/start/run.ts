@@ -27,11 +27,10 @@ export async function run({ options, context }: StartInvocation): Promise<number
     )
     return 0
   }
-  const [{ runApp }, { createServices }] = await Promise.all([
-    import('../../../ui/terminal/run-app.ts'),
+  const [{ runTerminalUi }, { createServices }] = await Promise.all([
+    import('../../terminal-ui/run.ts'),
     import('../../terminal-ui/services.ts'),
   ])
-  const { stdin, stdout, stderr } = process
   // Hold notices until the terminal UI exits.
   const notices: string[] = []
   const services = createServices(
@@ -39,16 +38,7 @@ export async function run({ options, context }: StartInvocation): Promise<number
     track,
     workspace,
   )
-  // The UI handles signals itself, because it must restore the terminal first.
-  context.releaseSignalHandlers()
-  const exitCode = await runApp(services, {
-    stdin,
-    stdout,
-    stderr,
-    env: context.env,
-    signals: process,
-    inline: options.inline === true,
-  })
+  const exitCode = await runTerminalUi(services, context, { inline: options.inline === true })
   for (const notice of notices) context.notify(notice)
   return exitCode
 }

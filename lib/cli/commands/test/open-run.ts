@@ -4,9 +4,9 @@ import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import type { TestResults } from '../../../grading/workloads/results.ts'
 import type { TestFailureReason } from '../../../grading/workloads/workload-result.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { runApp } from '../../../ui/terminal/run-app.ts'
 import type { TuiServices } from '../../../ui/terminal/services.ts'
 import type { CliContext } from '../../process/context.ts'
+import { runTerminalUi } from '../../terminal-ui/run.ts'
 import { createServices } from '../../terminal-ui/services.ts'
 
 type CompletedTest = {
@@ -30,17 +30,7 @@ export function openTestRun(test: CompletedTest, context: CliContext): Promise<n
         ? { kind: 'unavailable', reason: 'unsupported-language' }
         : shared.recordCode(test.file, trace),
   }
-  const { stdin, stdout, stderr } = process
-  context.releaseSignalHandlers()
-  return runApp(services, {
-    stdin,
-    stdout,
-    stderr,
-    env: context.env,
-    signals: process,
-    inline: false,
-    only: { report: toReport(test), featuredRun: test.trace },
-  })
+  return runTerminalUi(services, context, { only: { report: toReport(test), featuredRun: test.trace } })
 }
 
 function toReport({ trace, results, reason, exitReason }: CompletedTest): Report {
