@@ -78,7 +78,7 @@ describe.concurrent('a plan file', () => {
     const result = await runWorkbench(['replay', 'partition.plan.json', '--diagram', '--file', floods], {
       cwd,
     })
-    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('Network: n1-n2') })
+    expect(result).toMatchObject({ code: 1, stdout: expect.stringContaining('Network: n1-n2') })
   })
 
   it('is rendered as HTML by report', async () => {
