@@ -32,9 +32,9 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
   const manifest: ClassManifest = {
     format: 'gossip-workbench-class/1',
     version: '',
+    sectionFormat: 1,
     seed: 1,
     isolation: 'bubblewrap',
-    shard: { part: 1, of: 1 },
     tasks: [],
     learners: [],
     files: [],
