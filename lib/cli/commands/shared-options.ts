@@ -1,0 +1,70 @@
+// The options that several commands accept. An option of a single command is in that command's command.ts.
+
+/** Run seeds start at 1,000 times this seed, and must remain safe integers. */
+const maxSeed = 999_999_999_999
+
+/** 1,000 times the largest cluster that the formulas were tested with. */
+export const maxNodes = 1_000_000_000
+
+export const all = { flags: '--all', help: 'include everything' } as const
+export const bin = {
+  flags: '--bin <command...>',
+  help: 'a program in any language, with its arguments (put flags after --); programs that run in real time are not sandboxed',
+} as const
+export const crashed = {
+  flags: '--crashed <n>',
+  help: 'number of crashed nodes; peers still contact them but get no reply',
+  integer: { min: 0, max: maxNodes },
+} as const
+export const fanout = {
+  flags: '--fanout <k>',
+  help: 'number of peers each node picks per round',
+  integer: { min: 0, max: maxNodes },
+} as const
+export const file = {
+  flags: '--file <program>',
+  help: 'use this .ts, .js or .go file instead of the workspace file',
+} as const
+export const json = { flags: '--json', help: 'print JSON' } as const
+export const logs = { flags: '--logs', help: "print your program's console output" } as const
+export const loss = {
+  flags: '--loss <p>',
+  help: 'probability of dropping a message',
+  decimal: { min: 0, max: 1 },
+} as const
+export const model = { flags: '--model <name>', help: 'gossip model (see above)' } as const
+export const nodes = {
+  flags: '--nodes <n>',
+  help: 'number of nodes, including the source and crashed nodes',
+  integer: { min: 1, max: maxNodes },
+} as const
+export const rounds = {
+  flags: '--rounds <n>',
+  help: 'number of rounds, or "inf" to run until no node sends',
+  integer: { min: 1, max: 1000, keyword: 'inf' },
+} as const
+export const seconds = {
+  flags: '--seconds <n>',
+  help: 'search time limit',
+  integer: { min: 1, max: 86_400 },
+} as const
+export const seed = {
+  flags: '--seed <n>',
+  help: 'random seed; the same seed gives the same runs',
+  integer: { min: 0, max: maxSeed },
+} as const
+export const seeds = {
+  flags: '--seeds <n>',
+  help: 'number of seeds per program',
+  integer: { min: 1, max: 100_000 },
+} as const
+export const task = { flags: '--task <task>', help: 'limit to one task' } as const
+export const trials = {
+  flags: '--trials <n>',
+  help: 'number of simulated runs',
+  integer: { min: 1, max: 10_000_000 },
+} as const
+export const verbose = {
+  flags: '--verbose',
+  help: 'show details of every check, plus metrics and a diagram',
+} as const
