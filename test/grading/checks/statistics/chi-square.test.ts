@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { chiSquareCriticalValue, chiSquareTail, pearsonChiSquare } from '../../../../lib/grading/checks/statistics/chi-square.ts'
+import {
+  chiSquareCriticalValue,
+  chiSquareTail,
+  pearsonChiSquare,
+} from '../../../../lib/grading/checks/statistics/chi-square.ts'
 import { gammaTail } from '../../../../lib/grading/checks/statistics/gamma-tail.ts'
 
 const relativeError = (actual: number, expected: number) => Math.abs(actual - expected) / Math.abs(expected)
