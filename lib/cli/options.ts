@@ -49,21 +49,6 @@ export const maxTestNodes = 200
 
 const probability = { min: 0, max: 1 }
 
-/** The options of `fanout`, except for --guess. */
-export const fanoutQueryOptions = [
-  'nodes',
-  'target',
-  'rounds',
-  'loss',
-  'crashed',
-  'model',
-  'solve',
-  'fanout',
-  'trials',
-  'seed',
-  'json',
-] as const
-
 const specs = {
   ...maelstromOptionSpecs,
   all: { flags: '--all', help: 'include everything', conflicts: ['file', 'task'] },
@@ -95,12 +80,6 @@ const specs = {
   faults: { flags: '--faults <n>', help: 'maximum faults per schedule', integer: { min: 0, max: 5 } },
   file: { flags: '--file <program>', help: 'use this .ts, .js or .go file instead of the workspace file' },
   from: { flags: '--from <task>', help: 'start from a copy of your code for this task, instead of the stub' },
-  guess: {
-    flags: '--guess <k>',
-    help: 'guess the fanout that 1,000 nodes need, then see the answer',
-    integer: { min: 1, max: maxNodes },
-    conflicts: fanoutQueryOptions,
-  },
   inline: { flags: '--inline', help: 'draw below the prompt and keep the output in the scrollback' },
   inspect: { flags: '--inspect', help: 'wait for VS Code or Chrome DevTools; not sandboxed' },
   latency: { flags: '--latency <ms>', help: 'mean latency between nodes', integer: { min: 0, max: 60_000 } },
@@ -161,7 +140,7 @@ const specs = {
   reporter: {
     flags: '--reporter <format>',
     help: 'output format for CI',
-    choices: ['junit', 'tap', 'github'],
+    choices: ['junit', 'github'],
     conflicts: ['json', 'watch'],
   },
   reproduce: { flags: '--reproduce <paper>', help: "reproduce a paper's tables", choices: ['demers'] },

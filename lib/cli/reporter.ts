@@ -50,12 +50,6 @@ export function createReporter({ options, context }: Invocation): Reporter | und
 }
 
 async function loadRenderer(name: string): Promise<(reports: ReporterInput[]) => string[]> {
-  switch (name) {
-    case 'junit':
-      return (await import('../ui/text/reporters/junit.ts')).renderJunit
-    case 'tap':
-      return (await import('../ui/text/reporters/tap.ts')).renderTap
-    default:
-      return (await import('../ui/text/reporters/github.ts')).renderGithubAnnotations
-  }
+  if (name === 'junit') return (await import('../ui/text/reporters/junit.ts')).renderJunit
+  return (await import('../ui/text/reporters/github.ts')).renderGithubAnnotations
 }

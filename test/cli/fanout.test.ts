@@ -51,20 +51,6 @@ describe('workbench fanout', () => {
     expect(stderr).toBe('Assumed: --rounds inf.\n')
   })
 
-  it('answers --guess with two charts, the second with the curves aligned', async () => {
-    const text = await fanout('--guess 12')
-    expect(text).toMatch(/K = 12\D+7\D+25\D+9\D+100/)
-    const [unaligned = [], aligned = []] = text
-      .split(/^P\(all\) by .*$/m)
-      .slice(1)
-      .map((chart) => chart.split('\n'))
-    // The widest horizontal distance between the curves, in columns.
-    const spread = (lines: string[]) =>
-      Math.max(...lines.slice(3, 10).map((line) => line.slice(2).trim().length))
-    expect(spread(aligned)).toBeLessThan(spread(unaligned) / 3)
-    expect(measureWidth(text)).toBeLessThanOrEqual(80)
-  })
-
   it('prints an exact fraction for a small cluster', async () => {
     expect(await fanout('--nodes 4 --target 0.9 --rounds 2')).toContain('26/27')
   })

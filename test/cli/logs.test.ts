@@ -28,5 +28,5 @@ it('prints the logs of a program that throws, but only with --logs', async () =>
 })
 
 it('rejects --logs with a machine-readable format', async () => {
-  await expectUsageError('grade 1.1 --logs --reporter tap', /--logs/)
+  await expectUsageError('grade 1.1 --logs --reporter junit', /--logs/)
 })

@@ -18,7 +18,6 @@ const grade = ['grade', '0.1', '--file', file]
 
 it.each([
   ['text', grade, /stop/],
-  ['TAP', [...grade, '--reporter', 'tap'], /^not ok/m],
   ['JUnit', [...grade, '--reporter', 'junit'], /<failure/],
   ['annotations', [...grade, '--reporter', 'github'], /^::error file=.*,title=.*::.*stop/m],
   ['logs', ['test', '-w', 'echo', '--bin', file, '--log-stderr'], /^n\d: x/m],

@@ -4,7 +4,6 @@ import type { DeliveryStats, RoundLimit } from '../../theory/delivery.ts'
 import type { EpidemicConfig } from '../../theory/epidemic/epidemic.ts'
 import { findMinFanout, listNearbyFanouts, type MinFanoutResult } from '../../theory/minimum-fanout.ts'
 import { findMinRounds, type MinRoundsResult } from '../../theory/minimum-rounds.ts'
-import { computeReachCurves } from '../../theory/reach-curves.ts'
 import { computeIndependentMiss } from '../../theory/textbook.ts'
 import type { Invocation } from '../command.ts'
 import { describeAssumedDefaults, type FanoutQuery, parseFanoutQuery } from '../fanout-query.ts'
@@ -13,12 +12,6 @@ type MinFanoutQuery = Extract<FanoutQuery, { solve: 'fanout' }>
 type MinRoundsQuery = Extract<FanoutQuery, { solve: 'rounds' }>
 
 export async function run(invocation: Invocation): Promise<number> {
-  const { guess } = invocation.options
-  if (guess !== undefined) {
-    const { renderFanoutQuiz } = await import('../../ui/text/epidemic/fanout-quiz.ts')
-    invocation.context.print(...renderFanoutQuiz(computeReachCurves(), guess, invocation.context.style))
-    return 0
-  }
   const query = parseFanoutQuery(invocation.options)
   const assumptions = describeAssumedDefaults(invocation.options)
   if (assumptions !== undefined) invocation.context.notify(assumptions)

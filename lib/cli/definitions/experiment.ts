@@ -1,6 +1,5 @@
 import { maxPlaygroundNodes } from '../../grading/playground/limits.ts'
 import type { CliCommand } from '../command.ts'
-import { fanoutQueryOptions } from '../options.ts'
 
 export const experimentCommands: CliCommand[] = [
   {
@@ -25,11 +24,22 @@ export const experimentCommands: CliCommand[] = [
     examples: {
       'fanout --nodes 25 --target 0.99 --rounds 5': 'as a table',
       'fanout --nodes 25 --target 0.99 --rounds 5 --json': 'as JSON',
-      'fanout --guess 100': 'a quiz',
     },
     description:
       'Calculates the smallest fanout that reaches every live node with the target probability, and compares it with textbook formulas. The result is exact unless an error bound is shown. With --model forever, informed nodes send in every round. With --model once, they send for one round. --solve rounds finds the number of rounds for a given --fanout.',
-    options: ['guess', ...fanoutQueryOptions],
+    options: [
+      'nodes',
+      'target',
+      'rounds',
+      'loss',
+      'crashed',
+      'model',
+      'solve',
+      'fanout',
+      'trials',
+      'seed',
+      'json',
+    ],
     load: () => import('../commands/fanout.ts'),
   },
   {

@@ -5,7 +5,7 @@ import type { ChallengeDifferences } from '../challenges/challenge.ts'
 import type { Step } from '../checks/steps.ts'
 import type { Debrief } from '../grader/lesson.ts'
 
-/** The result of grading one program. The terminal, `--json`, JUnit, TAP and HTML output all derive from it. */
+/** The result of grading one program. The terminal, `--json`, JUnit and HTML output all derive from it. */
 export type Report = {
   /** Task number, such as "1.1". */
   task: string

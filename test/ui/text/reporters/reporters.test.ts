@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { renderGithubAnnotations } from '../../../../lib/ui/text/reporters/github.ts'
 import { renderJunit } from '../../../../lib/ui/text/reporters/junit.ts'
-import { renderTap } from '../../../../lib/ui/text/reporters/tap.ts'
 import { brokenReport, passedReport, violatedReport } from '../report/reports.ts'
 
 const toInput = (report: typeof passedReport) => ({
@@ -19,8 +18,8 @@ const citedReport = {
 }
 const reports = [passedReport, citedReport, brokenReport].map(toInput)
 
-/** Program output that tries to inject XML, a TAP directive and a workflow command. */
-const hostile = '</failure><script>"&\']]> # SKIP\n::error::100%\u0000\uffff\n  ...\nok 9'
+/** Program output that tries to inject XML and a workflow command. */
+const hostile = '</failure><script>"&\']]>\n::error::100%\u0000\uffff'
 const [first] = violatedReport.checks
 const attack = toInput({
   ...violatedReport,
@@ -45,25 +44,6 @@ describe('JUnit', () => {
     expect(text.match(/<[^>]*>/g)?.filter((tag) => /script/.test(tag.replace(/"[^"]*"/g, '')))).toEqual([])
     // biome-ignore lint/suspicious/noControlCharactersInRegex: XML forbids these even when escaped
     expect(text).not.toMatch(/[\u0000-\u0008\uffff]/)
-  })
-})
-
-describe('TAP', () => {
-  it('numbers the test points and marks failed stars as TODO', () => {
-    const all = renderTap(reports)
-    const points = all.filter((line) => /^(not )?ok /.test(line))
-    expect(all.slice(0, 2)).toEqual(['TAP version 14', `1..${points.length}`])
-    expect(points.map((line) => Number(/\d+/.exec(line)?.[0]))).toEqual(points.map((_, index) => index + 1))
-    expect(points.filter((line) => line.startsWith('not ok') && !line.includes(' # TODO '))).toHaveLength(2)
-  })
-
-  it('prevents program output from injecting test points', () => {
-    const [, plan, ...rest] = renderTap([attack])
-    expect(plan).toBe('1..2')
-    expect(rest.filter((line) => /^(not )?ok /.test(line))).toEqual([
-      'ok 1 - 1.1 The program builds and runs without errors',
-      expect.stringMatching(/^not ok 2 - .*\\# SKIP ::error::100%. \.\.\. ok 9$/),
-    ])
   })
 })
 
