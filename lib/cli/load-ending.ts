@@ -6,7 +6,7 @@ import type { Workspace } from '../course/workspace/workspace.ts'
 import { compareOwnPrograms } from '../demos/compare/own-programs.ts'
 import { listPassedPrograms } from '../grading/lesson/programs.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
-import type { Ending } from '../ui/text/ending-text.ts'
+import type { Ending } from '../ui/text/course/ending-text.ts'
 
 /** Takes a few seconds, because it runs all of the learner's broadcast programs. */
 export async function loadEnding(workspace: Workspace, sandbox: ProgramRunner): Promise<Ending> {

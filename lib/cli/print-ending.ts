@@ -1,6 +1,6 @@
 import type { Workspace } from '../course/workspace/workspace.ts'
 import type { ProgramRunner } from '../runtime/sandbox/sandbox.ts'
-import { renderEnding } from '../ui/text/ending-text.ts'
+import { renderEnding } from '../ui/text/course/ending-text.ts'
 import type { CliContext } from './context.ts'
 import { loadEnding } from './load-ending.ts'
 import { openSandbox } from './open-sandbox.ts'

@@ -14,7 +14,8 @@ export async function printReport(
 ): Promise<void> {
   const { renderReport } = await import('../ui/text/report/report-text.ts')
   const { renderBriefReport, renderNextStep } = await import('../ui/text/report/brief-report.ts')
-  if (logs && trace) print(...(await import('../ui/text/logs.ts')).renderLogs(report.task, trace, style), '')
+  if (logs && trace)
+    print(...(await import('../ui/text/report/logs-text.ts')).renderLogs(report.task, trace, style), '')
   const render = verbose ? renderReport : renderBriefReport
   print(...render(report, { ...style, base: cwd, fileArg }))
   if (!verbose) return
@@ -30,15 +31,15 @@ async function printDiagram(
   const { failedChecks } = await import('../ui/text/report/check-text.ts')
   const [failed] = failedChecks(report)
   if (trace === undefined || (failed === undefined && report.verdict !== 'passed')) return
-  const { renderSpaceTime } = await import('../ui/text/space-time/diagram.ts')
-  const { buildNetworkView } = await import('../ui/text/network/network.ts')
-  const { getDiagramAnchors, buildExplanation } = await import('../ui/text/explanation/steps.ts')
+  const { renderSpaceTime } = await import('../ui/text/space-time/folded-diagram.ts')
+  const { buildNetworkView } = await import('../ui/models/cluster/network-view.ts')
+  const { getDiagramAnchors, buildExplanation } = await import('../ui/models/playback/explanation.ts')
   const { wrap } = await import('../ui/format/text.ts')
   const network = buildNetworkView(trace)
   const explanation = failed && buildExplanation(failed, network)
   const anchors = explanation ? getDiagramAnchors(explanation) : []
   const chart =
-    trace.plan.chart && (await import('../ui/text/chart/chart.ts')).createRunChart(network, explanation)
+    trace.plan.chart && (await import('../ui/text/chart/task-chart.ts')).createRunChart(network, explanation)
   const { at, node = '' } = explanation?.violation ?? { at: trace.end.at }
   const chartLines = chart && [
     ...wrap(`At ${formatTime(at)}, ${chart.summary(at, node)}`, style.width),

@@ -5,7 +5,7 @@ import { findPackageRoot } from '../../course/track/root.ts'
 import { runDevCheck } from '../../grading/audit/dev-check.ts'
 import { graderFile } from '../../grading/grader/load-grader.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { renderDevCheck } from '../../ui/text/dev-check-text.ts'
+import { renderDevCheck } from '../../ui/text/report/dev-check-text.ts'
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
 

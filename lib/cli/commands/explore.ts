@@ -3,7 +3,7 @@ import { resolveSubmission, type TaskSubmission } from '../../course/workspace/s
 import type { ProgramExploration } from '../../grading/grade/explore-program.ts'
 import { runIdForPlan } from '../../grading/report/run-id.ts'
 import { exploreSubmission, loadExplorableGrader } from '../../grading/submission/explore-submission.ts'
-import { formatSearchProgress, renderExploration } from '../../ui/text/exploration-text.ts'
+import { formatSearchProgress, renderExploration } from '../../ui/text/report/exploration-text.ts'
 import type { Invocation } from '../command.ts'
 import { openSandbox } from '../open-sandbox.ts'
 import { printReport } from '../print-report.ts'

@@ -3,13 +3,13 @@ import { resolveSubmission } from '../../course/workspace/submission.ts'
 import type { FuzzProgress, FuzzResult } from '../../grading/grade/fuzz.ts'
 import { fuzzSubmission, loadFuzzableGrader } from '../../grading/submission/fuzz-submission.ts'
 import { defaultSeed } from '../../grading/submission/grade-submission.ts'
+import { formatFileOption } from '../../ui/text/report/check-text.ts'
 import {
   formatFuzzProgress,
   renderFuzzFailure,
   renderFuzzSummary,
   renderInterruptedFuzz,
-} from '../../ui/text/fuzz-text.ts'
-import { formatFileOption } from '../../ui/text/report/check-text.ts'
+} from '../../ui/text/report/fuzz-text.ts'
 import type { Invocation } from '../command.ts'
 import { InterruptedError } from '../interruption.ts'
 import { openSandbox } from '../open-sandbox.ts'

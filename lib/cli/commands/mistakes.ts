@@ -10,7 +10,7 @@ import {
   renderExampleNotice,
   renderMistake,
   renderMistakeOverview,
-} from '../../ui/text/study/mistake-text.ts'
+} from '../../ui/text/course/mistake-text.ts'
 import type { Invocation } from '../command.ts'
 import { gradeMistake } from '../grade-mistake.ts'
 import { loadStudyStyle, printEntries, resolveStudyScope } from '../study.ts'

@@ -6,7 +6,7 @@ import { prepareTest, type TestRunner } from '../../grading/workloads/run-test.t
 import type { TestSettings } from '../../grading/workloads/settings.ts'
 import { listUnsupportedFaults } from '../../runtime/process/unsupported-faults.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { renderTestResults } from '../../ui/text/workload/results-text.ts'
+import { renderTestResults } from '../../ui/text/report/workload-text.ts'
 import type { Invocation } from '../command.ts'
 import { runInterruptible } from '../interruption.ts'
 import { limitTestMemory } from '../limit-test-memory.ts'

@@ -1,6 +1,6 @@
 import { isPlanFilePath } from '../../grading/playground/plan-file.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { renderSpaceTime } from '../../ui/text/space-time/diagram.ts'
+import { renderSpaceTime } from '../../ui/text/space-time/folded-diagram.ts'
 import type { Invocation } from '../command.ts'
 import { resolvePlanFile } from '../resolve-plan-file.ts'
 import { resolveRun } from '../resolve-run.ts'

@@ -1,6 +1,6 @@
 import { renderToString } from 'react-dom/server'
 import { formatList, pluralize } from '../../grading/checks/format.ts'
-import type { ClusterStatus } from '../viewer/live.ts'
+import type { ClusterStatus } from '../models/viewer/live-viewer.ts'
 import { EmbeddedPlayer, sanitizeData } from './embed.tsx'
 import { Prose } from './player/panel.tsx'
 import type { RunData } from './player/run-data.ts'

@@ -1,7 +1,7 @@
 import type { Task } from '../../course/track/task.ts'
 import type { KnownMistake } from '../../grading/grader/known-mistakes.ts'
 import type { GradeEvent } from '../../grading/report/grade-event.ts'
-import type { TrackEntry } from '../text/track-text.ts'
+import type { TrackEntry } from '../text/course/track-text.ts'
 import { type FanoutAction, openFanout, reduceFanout } from './fanout/state.ts'
 import { listHints } from './hints/state.ts'
 import { type LwwAction, openLww, pauseLww, reduceLww } from './lww/state.ts'

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
-import type { TrackEntry } from '../text/track-text.ts'
+import type { TrackEntry } from '../text/course/track-text.ts'
 import { listActions } from './actions/list.ts'
 import { formatError } from './format-error.ts'
 import { revealHint, showHint } from './hints/reveal.ts'

@@ -1,6 +1,6 @@
 import type { Subtrack } from '../../course/track/task.ts'
 import type { KnownMistake } from '../../grading/grader/known-mistakes.ts'
-import { excludeOptionalTasks, type TrackEntry } from '../text/track-text.ts'
+import { excludeOptionalTasks, type TrackEntry } from '../text/course/track-text.ts'
 import type { FanoutState } from './fanout/state.ts'
 import type { LwwState } from './lww/state.ts'
 import type { PlayState } from './play/state.ts'

@@ -1,5 +1,5 @@
-import type { NetworkView } from '../text/network/network.ts'
-import { hasUnusualKey, type PropagatedValue, valuesAt } from '../text/propagation/propagation.ts'
+import type { NetworkView } from '../models/cluster/network-view.ts'
+import { hasUnusualKey, type PropagatedValue, valuesAt } from '../models/cluster/propagation.ts'
 
 /**
  * The most instructive value written by `until`: the first of those that reached the most nodes. If the run has

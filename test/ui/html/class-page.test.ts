@@ -8,7 +8,7 @@ import type { Report } from '../../../lib/grading/report/report.ts'
 import { renderClassPage } from '../../../lib/ui/html/class/class-page.tsx'
 import { createTempDir } from '../../cli/workbench.ts'
 import { findAxeViolations, hasBrowser, measurePhoneOverflow, setUpBrowser } from '../../support/browser.ts'
-import { passedReport, violatedReport } from '../text/report/reports.ts'
+import { passedReport, violatedReport } from '../reports.ts'
 
 const graded = (report: Report): ClassOutcome => ({ kind: 'graded', program: '', section: '', report })
 const passed = graded({ ...passedReport, stars: 0 })

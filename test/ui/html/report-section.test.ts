@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { renderReportPage } from '../../../lib/ui/html/report-page.ts'
 import { renderReportSection } from '../../../lib/ui/html/report-section.tsx'
-import { brokenReport, violatedReport } from '../text/report/reports.ts'
+import { brokenReport, violatedReport } from '../reports.ts'
 
 it('reports a crash once, with its source line', () => {
   const html = renderReportSection({ report: brokenReport })

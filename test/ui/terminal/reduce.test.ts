@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import { type AppAction, reduce } from '../../../lib/ui/terminal/reduce.ts'
 import { type AppState, initialState } from '../../../lib/ui/terminal/state.ts'
-import { passedReport, violatedReport } from '../text/report/reports.ts'
+import { passedReport, violatedReport } from '../reports.ts'
 import { gradeEvents } from './fakes.ts'
 import { basicBroadcast, hints, text, track } from './track.ts'
 

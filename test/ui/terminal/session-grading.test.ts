@@ -3,7 +3,7 @@ import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/track/state.ts'
-import { passedReport, violatedReport } from '../text/report/reports.ts'
+import { passedReport, violatedReport } from '../reports.ts'
 import { debriefedReport, gradeEvents, gradeImmediately, manualClock } from './fakes.ts'
 import { deferGrading, flushPromises, getOutcome, startGraded, startSession } from './start-session.ts'
 

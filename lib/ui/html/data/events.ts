@@ -1,7 +1,7 @@
 import { formatNumber, formatTime } from '../../../grading/checks/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
-import type { DiagramEvent } from '../../text/space-time/events.ts'
-import type { RunViewerState } from '../../viewer/state.ts'
+import type { DiagramEvent } from '../../models/playback/message-events.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { PageEvent } from '../player/run-data.ts'
 import { clip } from './sampling.ts'
 

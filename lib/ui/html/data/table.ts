@@ -1,6 +1,6 @@
-import type { PropagationModel } from '../../text/propagation/model.ts'
-import { buildPropagationModel, hasPropagation } from '../../text/propagation/view.ts'
-import { getTableFailure, type RunViewerState } from '../../viewer/state.ts'
+import type { PropagationModel } from '../../models/table/table-model.ts'
+import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { buildPropagationModel, hasPropagation } from '../../text/table/table-view.ts'
 import type { PageCell, PageTable, TimeSeries } from '../player/run-data.ts'
 import { appendChange, clip, downsample, sortTimes } from './sampling.ts'
 

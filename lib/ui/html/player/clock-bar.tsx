@@ -1,6 +1,6 @@
 import type { KeyboardEvent } from 'react'
 import { formatTime } from '../../../grading/checks/format.ts'
-import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../../text/timeline/timeline.ts'
+import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../../models/playback/timeline.ts'
 import type { RunData } from './run-data.ts'
 import { Band, toX } from './time-plot.tsx'
 import type { ClockControls } from './use-clock.ts'

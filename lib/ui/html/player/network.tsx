@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import type { NodeRow } from '../../text/propagation/rows.ts'
-import { timeToPosition } from '../../text/timeline/timeline.ts'
+import { timeToPosition } from '../../models/playback/timeline.ts'
+import type { NodeRow } from '../../models/table/node-rows.ts'
 import { Panel } from './panel.tsx'
 import { type PageNetwork, type PageStep, type RunData, sampleAt } from './run-data.ts'
 import { appearances, Legend } from './states.tsx'

@@ -1,12 +1,12 @@
 // The code in this folder runs in the browser too, so it can't import anything that needs Node.js.
 
-import type { ChartPlot } from '../../text/chart/run-chart.ts'
-import type { ComparisonTable } from '../../text/explanation/comparison.ts'
-import type { FocusedLink, NodeMarker } from '../../text/network/network.ts'
-import type { CellState } from '../../text/propagation/model.ts'
-import type { NodeRow } from '../../text/propagation/rows.ts'
-import type { DiagramEvent } from '../../text/space-time/events.ts'
-import type { Timeline } from '../../text/timeline/timeline.ts'
+import type { FocusedLink, NodeMarker } from '../../models/cluster/network-view.ts'
+import type { DiagramEvent } from '../../models/playback/message-events.ts'
+import type { ChartPlot } from '../../models/playback/run-chart.ts'
+import type { Timeline } from '../../models/playback/timeline.ts'
+import type { ComparisonTable } from '../../models/report/state-comparison.ts'
+import type { NodeRow } from '../../models/table/node-rows.ts'
+import type { CellState } from '../../models/table/table-model.ts'
 
 /** A value that changes over time. Each entry holds until the next. Times are simulated ms, in ascending order. */
 export type TimeSeries<T> = [at: number, value: T][]

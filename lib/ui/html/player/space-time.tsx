@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { timeToPosition } from '../../text/timeline/timeline.ts'
+import { timeToPosition } from '../../models/playback/timeline.ts'
 import { Panel } from './panel.tsx'
 import type { PageEvent, RunData } from './run-data.ts'
 import { Legend } from './states.tsx'

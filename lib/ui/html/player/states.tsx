@@ -1,4 +1,4 @@
-import type { CellState } from '../../text/propagation/model.ts'
+import type { CellState } from '../../models/table/table-model.ts'
 import type { PageNodeState } from './run-data.ts'
 
 type State = CellState | PageNodeState

@@ -1,5 +1,5 @@
 import { useCallback, useEffect, useState } from 'react'
-import { positionToTime, timeToPosition } from '../../text/timeline/timeline.ts'
+import { positionToTime, timeToPosition } from '../../models/playback/timeline.ts'
 import { browser } from './browser.ts'
 import type { PlayerClock, RunData } from './run-data.ts'
 

@@ -1,4 +1,4 @@
-import { cycle } from '../../viewer/reduce.ts'
+import { cycle } from '../../models/viewer/viewer-actions.ts'
 import { type FanoutField, fields, stepSetting } from './inputs.ts'
 import { computeResults, type FanoutResults, type FanoutSettings } from './results.ts'
 

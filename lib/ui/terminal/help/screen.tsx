@@ -1,5 +1,5 @@
 import { Box, Text } from 'ink'
-import { listRunGlyphs, listStatusGlyphs, renderHelp } from '../../text/help-text.ts'
+import { listRunGlyphs, listStatusGlyphs, renderHelp } from '../../text/viewer/help-text.ts'
 import { Screen } from '../components/screen.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'

@@ -4,7 +4,7 @@ import { formatDuration, formatList, formatMetric } from '../../../grading/check
 import { getExitReason } from '../../../grading/report/exit-reason.ts'
 import { describeAction } from '../../format/actions.ts'
 import { sanitize } from '../../format/text.ts'
-import { formatExactTime } from '../../text/space-time/row.ts'
+import { formatExactTime } from '../../text/space-time/diagram-row.ts'
 import { Pane } from '../components/pane.tsx'
 import { Paragraph } from '../components/paragraph.tsx'
 import { useTheme } from '../hooks/use-theme.ts'

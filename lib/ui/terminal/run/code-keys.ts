@@ -1,6 +1,6 @@
 import { isClient } from '../../../simulator/protocol/message.ts'
-import { type CodeView, findLastChange, getTriggerEvent } from '../../viewer/code/view.ts'
-import { getSelectedRow, type RunViewerState } from '../../viewer/state.ts'
+import { type CodeView, findLastChange, getTriggerEvent } from '../../models/code/code-view.ts'
+import { getSelectedRow, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { bind, bindAction, bindPair, type KeyBinding } from '../keys/keymap.ts'
 import type { AppState } from '../state.ts'
 import { getCodeView, getRecording } from './code.ts'

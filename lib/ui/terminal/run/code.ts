@@ -1,5 +1,5 @@
 import type { CodeLine, CodeRecording } from '../../../runtime/program/code-recording.ts'
-import { buildCodeView, type CodeView } from '../../viewer/code/view.ts'
+import { buildCodeView, type CodeView } from '../../models/code/code-view.ts'
 import type { AppState } from '../state.ts'
 import { type CodeRecordingState, getActiveTab, type RunState } from './state.ts'
 

@@ -1,4 +1,4 @@
-import { hasRounds } from '../../text/propagation/rounds.ts'
+import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
 import { bind, bindAction, bindPair, type KeyBinding, type Keymap, withoutKey } from '../keys/keymap.ts'
 import {
   appKeys,

@@ -6,9 +6,14 @@ import {
   goToExplanationStep,
   goToSelectedMessage,
   reduceCode,
-} from '../../viewer/code/navigate.ts'
-import { advancePlayback, cycle, type RunViewerAction, reduceViewer } from '../../viewer/reduce.ts'
-import { createRerunViewer, createViewer, type RunViewerState } from '../../viewer/state.ts'
+} from '../../models/code/code-actions.ts'
+import {
+  advancePlayback,
+  cycle,
+  type RunViewerAction,
+  reduceViewer,
+} from '../../models/viewer/viewer-actions.ts'
+import { createRerunViewer, createViewer, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { ProblemState } from '../task/state.ts'
 import { getCodeView } from './code.ts'
 import { findRequired, isSameRun, listFailures, listFindings } from './failures.ts'

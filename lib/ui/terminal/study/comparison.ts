@@ -2,7 +2,7 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { sanitize, wrap } from '../../format/text.ts'
 import { renderComparison, renderComparisonIntro } from '../../text/comparison/comparison-text.ts'
 import { renderOwnComparison } from '../../text/comparison/own-comparison.ts'
-import { renderEnding } from '../../text/ending-text.ts'
+import { renderEnding } from '../../text/course/ending-text.ts'
 import type { ComparisonItem } from './items.ts'
 import type { Measurement } from './state.ts'
 

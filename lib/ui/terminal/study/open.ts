@@ -1,4 +1,4 @@
-import { excludeOptionalTasks } from '../../text/track-text.ts'
+import { excludeOptionalTasks } from '../../text/course/track-text.ts'
 import { getDebrief } from '../run/state.ts'
 import type { AppState } from '../state.ts'
 import type { StudyItem } from './items.ts'

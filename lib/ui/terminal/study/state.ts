@@ -1,6 +1,6 @@
 import type { ComparisonResult } from '../../../demos/compare/comparison.ts'
-import type { Ending } from '../../text/ending-text.ts'
-import { cycle } from '../../viewer/reduce.ts'
+import { cycle } from '../../models/viewer/viewer-actions.ts'
+import type { Ending } from '../../text/course/ending-text.ts'
 import {
   isAboutTask,
   isTopMistake,

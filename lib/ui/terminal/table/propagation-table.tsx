@@ -1,12 +1,12 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
-import type { NetworkView } from '../../text/network/network.ts'
-import type { TableCursor } from '../../text/propagation/model.ts'
-import { buildRoundsView } from '../../text/propagation/rounds-view.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
+import type { TableCursor } from '../../models/table/table-model.ts'
+import { buildRoundsView } from '../../text/table/rounds-view.ts'
 import {
   buildPropagationView,
   describePropagation,
   type PropagationView,
-} from '../../text/propagation/view.ts'
+} from '../../text/table/table-view.ts'
 import { Lines } from '../components/lines.tsx'
 import { Table } from '../components/table.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'

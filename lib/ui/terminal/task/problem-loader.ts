@@ -1,4 +1,4 @@
-import { createViewer } from '../../viewer/state.ts'
+import { createViewer } from '../../models/viewer/viewer-state.ts'
 import { formatError } from '../format-error.ts'
 import type { TuiServices } from '../services.ts'
 import type { AppStore } from '../store.ts'

@@ -1,7 +1,7 @@
 import { Box, Spacer, Text } from 'ink'
 import type { Report } from '../../../grading/report/report.ts'
 import { formatPath, pluralize, sanitize, truncateStart } from '../../format/text.ts'
-import { renderTaskHeading } from '../../text/task-overview.ts'
+import { renderTaskHeading } from '../../text/course/task-overview.ts'
 import { Lines } from '../components/lines.tsx'
 import { Markdown, ScrollMarkdown, useMarkdownLines } from '../components/markdown.tsx'
 import { Pane } from '../components/pane.tsx'

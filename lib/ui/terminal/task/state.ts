@@ -2,8 +2,8 @@ import type { Task } from '../../../course/track/task.ts'
 import type { TaskSections } from '../../../course/track/task-sections.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
-import { cycle } from '../../viewer/reduce.ts'
-import type { RunViewerState } from '../../viewer/state.ts'
+import { cycle } from '../../models/viewer/viewer-actions.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { TaskProgressSummary } from '../services.ts'
 
 export const taskPages = ['Problem', 'Goal', 'Details'] as const

@@ -1,6 +1,6 @@
 import { Box, Text } from 'ink'
 import { pluralize } from '../../format/text.ts'
-import { excludeOptionalTasks, formatTrackSummary, type TrackEntry } from '../../text/track-text.ts'
+import { excludeOptionalTasks, formatTrackSummary, type TrackEntry } from '../../text/course/track-text.ts'
 import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'
 import { SearchField, SelectList } from '../components/select-list.tsx'

@@ -1,5 +1,5 @@
 import type { Subtrack } from '../../../course/track/task.ts'
-import type { TrackEntry } from '../../text/track-text.ts'
+import type { TrackEntry } from '../../text/course/track-text.ts'
 
 export type TrackState = {
   subtracks: Subtrack[]

@@ -1,8 +1,8 @@
 import { capitalize } from '../../../grading/checks/format.ts'
 import type { ChartConfig } from '../../../simulator/trace/plan.ts'
-import type { NetworkView } from '../network/network.ts'
-import { renderAreaChart } from './area.ts'
-import { getChartEnd, type RunChart } from './run-chart.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
+import { getChartEnd, type RunChart } from '../../models/playback/run-chart.ts'
+import { renderAreaChart } from './area-chart.ts'
 
 /** Plots the cumulative number of replies of one type against a limit. */
 export function createCountChart(

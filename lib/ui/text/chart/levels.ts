@@ -2,10 +2,10 @@ import { formatNumber } from '../../../grading/checks/format.ts'
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { ChartConfig } from '../../../simulator/trace/plan.ts'
 import { padEnd } from '../../format/text.ts'
-import type { NetworkView } from '../network/network.ts'
-import { healthAt } from '../propagation/propagation.ts'
-import { renderAreaChart } from './area.ts'
-import { getChartEnd, type RunChart } from './run-chart.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
+import { healthAt } from '../../models/cluster/propagation.ts'
+import { getChartEnd, type RunChart } from '../../models/playback/run-chart.ts'
+import { renderAreaChart } from './area-chart.ts'
 
 const minSideBySideWidth = 56
 

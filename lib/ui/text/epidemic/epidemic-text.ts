@@ -4,7 +4,7 @@ import { computeExpectedRounds } from '../../../theory/exact/expected-rounds.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
 import { renderTable } from '../../format/simple-table.ts'
-import { renderRoundCurve } from '../curve.ts'
+import { renderRoundCurve } from '../chart/round-curve.ts'
 import { formatClusterSize, formatLossClause } from './cluster-text.ts'
 
 const maxListedNodes = 40

@@ -1,6 +1,6 @@
 import type { DeliveryStats } from '../../../theory/delivery.ts'
 import type { Canvas } from '../../format/render-options.ts'
-import { pickLevelGlyph } from '../curve.ts'
+import { pickLevelGlyph } from '../chart/round-curve.ts'
 import { formatPercentage } from './probability.ts'
 
 export type FanoutRow = { fanout: number; delivery: DeliveryStats }

@@ -7,7 +7,7 @@ import { computeIndependentMiss } from '../../../theory/textbook.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapSimple } from '../../format/simple-line.ts'
 import { renderTable } from '../../format/simple-table.ts'
-import { renderRoundCurve } from '../curve.ts'
+import { renderRoundCurve } from '../chart/round-curve.ts'
 import { describeAccuracy, renderTrialSummary, type TrialSummary } from './fanout-text.ts'
 import { formatProbability, formatSmallProbability } from './probability.ts'
 

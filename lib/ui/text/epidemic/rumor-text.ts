@@ -4,7 +4,7 @@ import { computeRumorResidue } from '../../../theory/residue.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapSimple } from '../../format/simple-line.ts'
 import { renderTable } from '../../format/simple-table.ts'
-import { renderRoundCurve } from '../curve.ts'
+import { renderRoundCurve } from '../chart/round-curve.ts'
 import { formatSmallProbability } from './probability.ts'
 
 /** Limits the table only. The curve shows every cycle. */

@@ -1,11 +1,16 @@
 import { findPartitionOnLink } from '../../../grading/checks/partitions.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Canvas } from '../../format/render-options.ts'
-import { presenceAt } from '../propagation/propagation.ts'
-import { formatExactTime } from '../space-time/row.ts'
-import type { NodePosition } from './layout.ts'
+import {
+  getNodeMarker,
+  type NetworkCursor,
+  type NetworkView,
+  type ValueFlow,
+} from '../../models/cluster/network-view.ts'
+import type { NodePosition } from '../../models/cluster/node-layout.ts'
+import { presenceAt } from '../../models/cluster/propagation.ts'
+import { formatExactTime } from '../space-time/diagram-row.ts'
 import { markerStyles } from './legend.ts'
-import { getNodeMarker, type NetworkCursor, type NetworkView, type ValueFlow } from './network.ts'
 import { Plotter } from './plotter.ts'
 
 /** Labels a single row of nodes: two lines about its links to go above it, and two about its nodes to go below. */

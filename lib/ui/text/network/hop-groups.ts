@@ -1,14 +1,14 @@
 import { distancesFrom } from '../../../grading/checks/network/graph.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { padEnd, pluralize, truncate } from '../../format/text.ts'
-import { markerStyles, renderNetworkLegend } from './legend.ts'
 import {
   getNodeMarker,
   type NetworkCursor,
   type NetworkView,
   type NodeMarker,
   type ValueFlow,
-} from './network.ts'
+} from '../../models/cluster/network-view.ts'
+import { markerStyles, renderNetworkLegend } from './legend.ts'
 
 /**
  * Draws one cell per node, grouped by hops from the value's origin. Nodes are labeled if there is space, and the

@@ -1,6 +1,6 @@
 import type { Plan } from '../../../simulator/trace/plan.ts'
-import { findLatencyFault } from './faults.ts'
-import type { ValueTransmission } from './transmissions.ts'
+import { findLatencyFault } from '../../models/cluster/active-faults.ts'
+import type { ValueTransmission } from '../../models/cluster/value-flow.ts'
 
 /** An overdue message waits just short of its receiver, which may be paused. */
 const maxEstimatedProgress = 0.9

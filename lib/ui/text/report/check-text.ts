@@ -10,8 +10,8 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { type Symbols, unicodeSymbols } from '../../format/symbols.ts'
 import { padEnd, sanitize, wrap, wrapIndented } from '../../format/text.ts'
-import { renderComparison } from '../explanation/comparison.ts'
-import { describeOutcome } from '../explanation/outcome.ts'
+import { renderComparison } from '../../models/report/state-comparison.ts'
+import { describeOutcome } from '../../models/report/step-outcome.ts'
 
 /** `fileArg` is the user's --file argument, which replay commands must repeat. */
 export type ReportRenderOptions = RenderOptions & { fileArg?: string | undefined }

@@ -14,7 +14,7 @@ import {
   wrap,
   wrapIndented,
 } from '../../format/text.ts'
-import { formatMistakeCommand } from '../study/mistake-text.ts'
+import { formatMistakeCommand } from '../course/mistake-text.ts'
 import {
   failedChecks,
   formatFailureCount,

@@ -3,8 +3,8 @@ import type { Report } from '../../../grading/report/report.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { justify, wrap } from '../../format/text.ts'
+import { formatBudgetLabel, formatVerdictLabel } from '../../models/report/verdict.ts'
 import { formatFailureCount } from './check-text.ts'
-import { formatBudgetLabel, formatVerdictLabel } from './verdict-label.ts'
 
 /** One task's line in `grade --all`. */
 export function renderResultLine(

@@ -6,7 +6,7 @@ import {
   renderIndented,
   renderLinks,
   type StudyRenderOptions,
-} from './sections.ts'
+} from '../course/study-entries.ts'
 
 export function renderConcept({ term, tasks, text, sources }: Concept, style: StudyRenderOptions): string[] {
   return [

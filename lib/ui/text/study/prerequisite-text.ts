@@ -5,7 +5,7 @@ import {
   renderLinks,
   renderSection,
   type StudyRenderOptions,
-} from './sections.ts'
+} from '../course/study-entries.ts'
 
 export function renderPrerequisite(
   { title, from, tasks, practice, about, whoMaySkip, sources }: Prerequisite,

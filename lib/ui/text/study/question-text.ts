@@ -5,7 +5,7 @@ import {
   renderLinks,
   renderSection,
   type StudyRenderOptions,
-} from './sections.ts'
+} from '../course/study-entries.ts'
 
 export function renderQuestionWithAnswer(question: InterviewQuestion, style: StudyRenderOptions): string[] {
   return [...renderQuestion(question, style), '', ...renderAnswer(question, style)]

@@ -5,7 +5,7 @@ import {
   renderIndented,
   renderSection,
   type StudyRenderOptions,
-} from './sections.ts'
+} from '../course/study-entries.ts'
 
 export function renderReading(
   { title, by, year, url, tasks, about, lookFor }: ReadingItem,

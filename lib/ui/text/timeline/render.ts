@@ -1,9 +1,9 @@
 import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import type { FailureExplanation } from '../explanation/steps.ts'
-import type { NetworkView, ValueFlow } from '../network/network.ts'
+import type { NetworkView, ValueFlow } from '../../models/cluster/network-view.ts'
+import type { FailureExplanation } from '../../models/playback/explanation.ts'
+import type { Timeline } from '../../models/playback/timeline.ts'
 import { getCheckBadge } from '../report/check-text.ts'
-import type { Timeline } from './timeline.ts'
 
 export type TimelineView = {
   network: NetworkView

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { startWatching } from '../../../../lib/course/workspace/watch.ts'
 import { runApp } from '../../../../lib/ui/terminal/run-app.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
-import { violatedReport } from '../../text/report/reports.ts'
+import { violatedReport } from '../../reports.ts'
 import { debriefedReport, fakeServices, gradeEvents } from '../fakes.ts'
 
 // Runs the UI with fake services, for the real-terminal tests.

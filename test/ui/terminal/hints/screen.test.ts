@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest'
 import { UserError } from '../../../../lib/simulator/protocol/user-error.ts'
 import { preloadMarkdown } from '../../../../lib/ui/terminal/hooks/use-markdown.ts'
-import { violatedReport } from '../../text/report/reports.ts'
+import { violatedReport } from '../../reports.ts'
 import { fakeServices } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
 

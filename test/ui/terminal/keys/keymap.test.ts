@@ -17,7 +17,7 @@ import { getActiveTab } from '../../../../lib/ui/terminal/run/state.ts'
 import type { AppState } from '../../../../lib/ui/terminal/state.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { runPlan } from '../../../support/run.ts'
-import { violatedReport } from '../../text/report/reports.ts'
+import { violatedReport } from '../../reports.ts'
 import { debriefedReport, gradeEvents } from '../fakes.ts'
 import { flushPromises, startSession, toKeys } from '../start-session.ts'
 

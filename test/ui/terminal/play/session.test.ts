@@ -4,6 +4,8 @@ import { listActions } from '../../../../lib/grading/playground/actions.ts'
 import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.ts'
 import { UserError } from '../../../../lib/simulator/protocol/user-error.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
+import { getClusterStatus } from '../../../../lib/ui/models/viewer/live-viewer.ts'
+import type { RunViewerState } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { getFaults } from '../../../../lib/ui/terminal/play/reduce.ts'
 import type { PlaygroundServices } from '../../../../lib/ui/terminal/play/services.ts'
 import {
@@ -12,8 +14,6 @@ import {
   type PlaygroundSetup,
   type PlayState,
 } from '../../../../lib/ui/terminal/play/state.ts'
-import { getClusterStatus } from '../../../../lib/ui/viewer/live.ts'
-import type { RunViewerState } from '../../../../lib/ui/viewer/state.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import retry from '../../../../solutions/1-naive-broadcast/5-partition-healing/solution.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

@@ -2,8 +2,8 @@ import { step } from '../../../../lib/grading/checks/steps.ts'
 import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
 import type { CodeRecording, CodeStep } from '../../../../lib/runtime/program/code-recording.ts'
 import type { EventOf } from '../../../../lib/simulator/trace/event.ts'
-import { broadcast, floodTrace, ring } from '../../text/flood.ts'
-import { violatedReport } from '../../text/report/reports.ts'
+import { broadcast, floodTrace, ring } from '../../flood.ts'
+import { violatedReport } from '../../reports.ts'
 
 export const mainFile = violatedReport.file
 export const helperFile = '/home/ada/gossip-workspace/forward.ts'

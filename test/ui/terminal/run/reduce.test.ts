@@ -4,8 +4,8 @@ import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { type RunAction, reduceRun, startRun } from '../../../../lib/ui/terminal/run/reduce.ts'
 import { listTabs } from '../../../../lib/ui/terminal/run/state.ts'
 import { failedChecks } from '../../../../lib/ui/text/report/check-text.ts'
-import { broadcast, floodTrace, line, ring } from '../../text/flood.ts'
-import { passedReport, violatedReport } from '../../text/report/reports.ts'
+import { broadcast, floodTrace, line, ring } from '../../flood.ts'
+import { passedReport, violatedReport } from '../../reports.ts'
 import { gradeEvents } from '../fakes.ts'
 
 const toActions = (events: GradeEvent[], autoplay = true) =>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../../../lib/grading/report/report.ts'
 import { failedChecks } from '../../../../lib/ui/text/report/check-text.ts'
-import { broadcast, floodTrace, ring } from '../../text/flood.ts'
-import { brokenReport, passedReport, violatedReport } from '../../text/report/reports.ts'
+import { broadcast, floodTrace, ring } from '../../flood.ts'
+import { brokenReport, passedReport, violatedReport } from '../../reports.ts'
 import { gradeEvents } from '../fakes.ts'
 import { renderGraded } from './render-graded.ts'
 

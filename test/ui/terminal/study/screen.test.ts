@@ -3,7 +3,7 @@ import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.
 import { preloadMarkdown } from '../../../../lib/ui/terminal/hooks/use-markdown.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
 import { getStudyList } from '../../../../lib/ui/terminal/study/state.ts'
-import { violatedReport } from '../../text/report/reports.ts'
+import { violatedReport } from '../../reports.ts'
 import { fakeServices, gradeImmediately } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
 import { flushPromises, startGraded, startSession } from '../start-session.ts'

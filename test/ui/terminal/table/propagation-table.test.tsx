@@ -1,8 +1,8 @@
 import { Box } from 'ink'
 import { expect, it } from 'vitest'
+import { buildNetworkView, type NetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
 import { PropagationTable } from '../../../../lib/ui/terminal/table/propagation-table.tsx'
-import { buildNetworkView, type NetworkView } from '../../../../lib/ui/text/network/network.ts'
-import { broadcast, floodTrace, line } from '../../text/flood.ts'
+import { broadcast, floodTrace, line } from '../../flood.ts'
 import { renderAt } from '../render.tsx'
 
 async function renderTable(network: NetworkView, at: number, node: string, column = 0) {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
 import { renderComparison } from '../../../../lib/ui/text/comparison/comparison-text.ts'
-import { plainStyle } from '../style.ts'
+import { plainStyle } from '../../style.ts'
 
 const messages = {
   id: 'messages',

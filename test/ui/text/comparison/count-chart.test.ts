@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { renderCountChart } from '../../../../lib/ui/text/comparison/count-chart.ts'
-import { plainStyle } from '../style.ts'
+import { plainStyle } from '../../style.ts'
 
 const every = (ms: number, count: number) => Array.from({ length: count }, (_, index) => (index + 1) * ms)
 const chart = {

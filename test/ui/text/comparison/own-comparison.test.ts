@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { OwnProgramRow } from '../../../../lib/demos/compare/own-programs.ts'
 import { renderOwnComparison } from '../../../../lib/ui/text/comparison/own-comparison.ts'
-import { plainStyle } from '../style.ts'
+import { plainStyle } from '../../style.ts'
 
 const createRow = (task: string, messagesPerValue: number, medianMs: number | null): OwnProgramRow => ({
   task,

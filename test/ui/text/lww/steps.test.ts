@@ -8,7 +8,7 @@ import {
   renderWriteOutcomeTable,
 } from '../../../../lib/ui/text/lww/summary.ts'
 import { runRaceInProcess } from '../../../support/race.ts'
-import { plainStyle } from '../style.ts'
+import { plainStyle } from '../../style.ts'
 
 function describeSteps(changes: Partial<RaceConfig> = {}) {
   const demo = runRaceInProcess(changes)

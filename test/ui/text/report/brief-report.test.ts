@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import type { Report } from '../../../../lib/grading/report/report.ts'
 import { renderBriefReport } from '../../../../lib/ui/text/report/brief-report.ts'
+import { brokenReport, createCheck, passedReport, violatedReport } from '../../reports.ts'
+import { plainStyle } from '../../style.ts'
 import { findOverflowingLines } from '../overflow.ts'
-import { plainStyle } from '../style.ts'
-import { brokenReport, createCheck, passedReport, violatedReport } from './reports.ts'
 
 const render = (report: Report, width = 80) =>
   renderBriefReport(report, { ...plainStyle(width), base: '/home/ada' })

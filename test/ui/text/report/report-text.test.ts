@@ -5,9 +5,9 @@ import { paintAnsi, paintPlain } from '../../../../lib/ui/format/paint.ts'
 import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { formatPath } from '../../../../lib/ui/format/text.ts'
 import { describeVerdict, renderReport } from '../../../../lib/ui/text/report/report-text.ts'
+import { brokenReport, passedReport, violatedReport } from '../../reports.ts'
+import { plainStyle } from '../../style.ts'
 import { findOverflowingLines } from '../overflow.ts'
-import { plainStyle } from '../style.ts'
-import { brokenReport, passedReport, violatedReport } from './reports.ts'
 
 const createStyle = (width: number) => ({ ...plainStyle(width), base: '/home/ada' })
 const render = (report: Report, width = 80) => renderReport(report, createStyle(width)).join('\n')

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
 import { renderRerunResult } from '../../../../lib/ui/text/report/rerun-text.ts'
-import { broadcast, floodTrace, ring } from '../flood.ts'
-import { plainStyle } from '../style.ts'
-import { violatedReport } from './reports.ts'
+import { broadcast, floodTrace, ring } from '../../flood.ts'
+import { violatedReport } from '../../reports.ts'
+import { plainStyle } from '../../style.ts'
 
 const trace = floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed: 3 })
 const render = (event: Partial<GradeEvent & { kind: 'rerun' }>) =>

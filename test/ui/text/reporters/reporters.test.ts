@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { renderGithubAnnotations } from '../../../../lib/ui/text/reporters/github.ts'
 import { renderJunit } from '../../../../lib/ui/text/reporters/junit.ts'
-import { brokenReport, passedReport, violatedReport } from '../report/reports.ts'
+import { brokenReport, passedReport, violatedReport } from '../../reports.ts'
 
 const toInput = (report: typeof passedReport) => ({
   report,

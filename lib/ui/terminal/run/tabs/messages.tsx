@@ -1,15 +1,15 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { useMemo } from 'react'
 import type { RenderOptions } from '../../../format/render-options.ts'
-import { listLogs } from '../../../text/logs.ts'
-import { formatValueLabel } from '../../../text/propagation/propagation.ts'
+import { formatValueLabel } from '../../../models/cluster/propagation.ts'
+import { getHighlightStart, getMarkedRow, type RunViewerState } from '../../../models/viewer/viewer-state.ts'
+import { listLogs } from '../../../text/report/logs-text.ts'
 import {
   describeDiagramRows,
   layoutDiagramLines,
   renderDiagramHeader,
-} from '../../../text/space-time/playback.ts'
-import { layoutLogRows, renderLogHeader, renderLogRow } from '../../../viewer/logs.ts'
-import { getHighlightStart, getMarkedRow, type RunViewerState } from '../../../viewer/state.ts'
+} from '../../../text/space-time/scrolling-diagram.ts'
+import { layoutLogRows, renderLogHeader, renderLogRow } from '../../../text/viewer/logs-pane.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Plot } from '../../components/plot.tsx'
 import { ScrollText } from '../../components/scroll-view.tsx'

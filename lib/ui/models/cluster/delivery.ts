@@ -1,0 +1,94 @@
+import { formatFixedSeconds } from '../../../grading/checks/format.ts'
+import { isClient } from '../../../simulator/protocol/message.ts'
+import type { DropReason } from '../../../simulator/trace/event.ts'
+import { pluralize } from '../../format/text.ts'
+import { formatExactTime } from '../../text/space-time/diagram-row.ts'
+import type { NetworkView } from './network-view.ts'
+import { type PresenceInterval, type PropagatedValue, presenceAt } from './propagation.ts'
+import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from './traffic.ts'
+
+/** At most six characters for times under 100 s. */
+export function formatShortTime(ms: number): string {
+  return ms < 999.5 ? `${Math.round(ms)} ms` : formatFixedSeconds(ms, ms < 9995 ? 2 : 1)
+}
+
+/** When the first node stored the value. Latencies count from here, which leaves out the client's own hop. */
+export function getOriginTime({ presence, written }: PropagatedValue): number {
+  const [intervals] = presence.values()
+  return intervals?.[0]?.from ?? written?.at ?? 0
+}
+
+/** How and when a node stopped having a value. */
+export function findRemoval(network: NetworkView, value: PropagatedValue, node: string, at: number) {
+  const interval = value.presence.get(node)?.findLast(({ to }) => to <= at)
+  if (interval === undefined) return undefined
+  const isCrash = network.propagation.health
+    .get(node)
+    ?.some((change) => change.state === 'down' && change.at === interval.to)
+  const isIntended = !isCrash && (supportsRemoval(network) || value.record !== undefined)
+  return {
+    state: isIntended ? 'removed' : 'forgotten',
+    at: interval.to,
+    eventId: interval.endId,
+    isCrash,
+  } as const
+}
+
+/** Explains how a value reached a node, or why it hasn't. */
+export function describeDelivery(
+  network: NetworkView,
+  value: PropagatedValue,
+  { node, at, arrow }: { node: string; at: number; arrow: string },
+): string {
+  const interval = presenceAt(value, node, at)
+  if (interval?.hops === 0)
+    return `${interval.source ?? node} wrote it here at ${formatExactTime(interval.from)}.`
+  if (interval) {
+    const path = tracePath(value, node, interval).join(` ${arrow} `)
+    if (supportsRemoval(network)) return `stored at ${formatExactTime(interval.from)}, ${path}.`
+    return `${pluralize(interval.hops, 'hop')} in ${formatShortTime(interval.from - getOriginTime(value))}, ${path}.`
+  }
+  const removal = findRemoval(network, value, node, at)
+  if (removal?.state === 'removed' && value.record) return `overwritten at ${formatExactTime(removal.at)}.`
+  if (removal)
+    return `${removal.isCrash ? 'lost in a crash at' : 'had it until'} ${formatExactTime(removal.at)}.`
+  if (at < (value.written?.at ?? getOriginTime(value))) return 'not written yet.'
+
+  const attempts = listInbound(network, node, at, value.written?.at).filter((message) =>
+    carriesValue(network, message, value),
+  )
+  const last = attempts.at(-1)
+  if (last === undefined) {
+    return value.written?.node === node
+      ? `${value.written.client} sent it at ${formatExactTime(value.written.at)}. ${node} hasn't stored it.`
+      : `no node has sent it to ${node}.`
+  }
+  const outcomes = {
+    'in flight': "It's in flight.",
+    delivered: `It arrived, but ${node} hasn't stored it.`,
+    dropped: dropExplanations[last.drops[0]?.reason ?? 'loss'],
+  }
+  const count = attempts.filter(({ event }) => event.src === last.event.src).length
+  const attempt = count > 1 ? ` (attempt ${count})` : ''
+  return `${last.event.src} sent it at ${formatExactTime(last.event.at)}${attempt}. ${outcomes[deliveryStatusAt(last, at)]}`
+}
+
+/** The nodes from the origin to `node`. The path starts later if a relay never stored the value. */
+function tracePath(value: PropagatedValue, node: string, { source, from, hops }: PresenceInterval): string[] {
+  if (source === undefined || isClient(source)) return [node]
+  const previous = value.presence
+    .get(source)
+    ?.findLast((interval) => interval.from <= from && interval.hops < hops)
+  return [...(previous ? tracePath(value, source, previous) : [source]), node]
+}
+
+const dropExplanations: Record<DropReason, string> = {
+  loss: 'The network dropped it.',
+  partition: 'The partition dropped it.',
+  manual: 'You dropped it.',
+  crashed: 'The receiver was down.',
+  'sender-crashed': 'The sender crashed before it left.',
+  filter: "The program's filter dropped it.",
+  unhandled: 'The receiver has no handler for it.',
+  'no-such-node': "The receiver doesn't exist.",
+}

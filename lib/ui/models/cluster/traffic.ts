@@ -1,0 +1,84 @@
+import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
+import { isClient, isHeader, type Json, type Value } from '../../../simulator/protocol/message.ts'
+import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
+import { countPrefix } from '../../../simulator/trace/incremental.ts'
+import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import type { NetworkView } from './network-view.ts'
+import { type PropagatedValue, presenceAt } from './propagation.ts'
+import { toPayloadValue } from './value-flow.ts'
+
+/** Counts the messages that a node sent to peers, and the forwards it received that held only known values. */
+export function countTraffic(network: NetworkView, node: string, at: number) {
+  const { sent = [], duplicates = [] } = indexTraffic(network).get(node) ?? {}
+  const count = (events: TraceEvent[]) => countPrefix(events, (event) => event.at <= at)
+  return { sent: count(sent), duplicates: count(duplicates) }
+}
+
+/** The messages that peers sent to `node` from time `from` through `at`, in send order. */
+export function listInbound(network: NetworkView, node: string, at: number, from = 0): SentMessage[] {
+  const inbound = indexTraffic(network).get(node)?.inbound ?? []
+  return inbound.slice(
+    countPrefix(inbound, ({ event }) => event.at < from),
+    countPrefix(inbound, ({ event }) => event.at <= at),
+  )
+}
+
+export function deliveryStatusAt({ deliveries, drops }: SentMessage, at: number) {
+  if (deliveries.some((delivery) => delivery.at <= at)) return 'delivered'
+  return drops.some((drop) => drop.at <= at) ? 'dropped' : 'in flight'
+}
+
+export function carriesValue(
+  network: NetworkView,
+  { event, isReply }: SentMessage,
+  value: PropagatedValue,
+): boolean {
+  if (event.at < (value.written?.at ?? 0)) return false
+  // A tombstone names a value without spreading it, and a count in an ack can equal one by coincidence.
+  const isAmbiguous = isReply || supportsRemoval(network)
+  if (isAmbiguous && !presenceAt(value, event.src, event.at)) return false
+  return containsValue(event.body, toPayloadValue(value))
+}
+
+export const supportsRemoval = ({ trace }: NetworkView) => 'remove' in trace.plan.contract
+
+type NodeTraffic = { sent: EventOf<'send'>[]; inbound: SentMessage[]; duplicates: EventOf<'deliver'>[] }
+
+const indexTraffic = memoizeFold(({ trace, index }) => {
+  const byNode = new Map<string, NodeTraffic>(
+    trace.plan.nodes.map((node) => [node, { sent: [], inbound: [], duplicates: [] }]),
+  )
+  /** The nodes that have stored each value. */
+  const payloads = new Map<Value, Set<string>>()
+  const isDuplicate = (body: Json, node: string) =>
+    containsAny(body, (value) => payloads.has(value)) &&
+    !containsAny(body, (value) => payloads.get(value)?.has(node) === false)
+  function append(event: TraceEvent): void {
+    if (event.kind === 'learn' || event.kind === 'forget') {
+      const payload = toPayloadValue(event)
+      payloads.set(payload, (payloads.get(payload) ?? new Set<string>()).add(event.node))
+      // A delivery counts as a duplicate until it turns out to have changed the node's state.
+      const { duplicates = [] } = byNode.get(event.node) ?? {}
+      const position = countPrefix(duplicates, ({ id }) => id < (event.cause ?? Infinity))
+      if (duplicates[position]?.id === event.cause) duplicates.splice(position, 1)
+    }
+    if ((event.kind !== 'send' && event.kind !== 'deliver') || isClient(event.src) || isClient(event.dest))
+      return
+    const message = index.sent[event.message]
+    if (message === undefined) return
+    if (event.kind === 'send') {
+      byNode.get(event.src)?.sent.push(event)
+      byNode.get(event.dest)?.inbound.push(message)
+    } else if (!message.isReply && isDuplicate(message.event.body as Json, event.dest))
+      byNode.get(event.dest)?.duplicates.push(event)
+  }
+  return { append, read: () => byNode }
+})
+
+function containsAny(json: Json | undefined, matches: (value: Value) => boolean): boolean {
+  if (typeof json === 'string' || typeof json === 'number') return matches(json)
+  if (typeof json !== 'object' || json === null) return false
+  if (Array.isArray(json)) return json.some((item) => containsAny(item, matches))
+  for (const field in json) if (!isHeader(field) && containsAny(json[field], matches)) return true
+  return false
+}

@@ -1,0 +1,49 @@
+import { formatExactTime } from '../../text/space-time/diagram-row.ts'
+import { describeCuts, listCutLinks } from '../cluster/active-faults.ts'
+import type { NetworkView } from '../cluster/network-view.ts'
+
+/** A node ID, or the line between two sides of a partition. */
+export type NodeRow = string | { divider: string }
+
+const maxSides = 3
+
+/** Groups the nodes by side during a partition. If it has no clear sides, one divider goes above all the nodes. */
+export function listNodeRows(network: NetworkView, at: number, formatTime = formatExactTime): NodeRow[] {
+  const {
+    propagation: { nodes },
+    partitions,
+    isLive,
+  } = network
+  const active = partitions.filter(({ from, to }) => from <= at && at < to)
+  const newest = active.at(-1)
+  if (newest === undefined) return nodes
+  const sides = findComponents(
+    nodes,
+    (a, b) => !active.some(({ links }) => links.has(`${a}>${b}`) || links.has(`${b}>${a}`)),
+  )
+  const since = `since ${formatTime(newest.from)}`
+  // The user cut these links, and needs to see which ones and in which direction.
+  const cuts = isLive ? describeCuts(network, at) : undefined
+  if (cuts && (sides.length === 1 || sides.length > maxSides)) return [{ divider: cuts }, ...nodes]
+  if (sides.length === 1)
+    return [{ divider: `${describeCuts(network, at) ?? 'partitioned'} ${since}` }, ...nodes]
+  if (sides.length > maxSides) return [{ divider: `${sides.length}-way partition ${since}` }, ...nodes]
+  const divider =
+    cuts && listCutLinks(network, at).some(({ isOneWay }) => isOneWay) ? cuts : `partitioned ${since}`
+  return sides.flatMap((side) => [{ divider }, ...side]).slice(1)
+}
+
+function findComponents(nodes: string[], areConnected: (a: string, b: string) => boolean): string[][] {
+  const unvisited = new Set(nodes)
+  const components: string[][] = []
+  for (const start of unvisited) {
+    const component = new Set([start])
+    for (const node of component) {
+      unvisited.delete(node)
+      for (const other of unvisited)
+        if (!component.has(other) && areConnected(node, other)) component.add(other)
+    }
+    components.push(nodes.filter((node) => component.has(node)))
+  }
+  return components
+}

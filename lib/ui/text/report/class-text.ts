@@ -1,0 +1,108 @@
+import type { ClassOverview, Standing } from '../../../grading/class/overview.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
+import { getStandingBadge } from '../../models/report/class-wording.ts'
+import { skipReasonText } from '../class/skip-reasons.ts'
+
+/** The teacher's overview: a progress grid, common mistakes, and where learners are stuck. */
+export function renderClassOverview(
+  { tasks, learners, mistakes, stuck, skipped, isolation }: ClassOverview,
+  style: RenderOptions,
+): string[] {
+  const { paint, width, symbols } = style
+  if (learners.length === 0) return ['This shard has no learners.']
+  const nameWidth = Math.min(
+    Math.floor(width / 2),
+    Math.max(...learners.map(({ learner }) => learner.length)),
+  )
+  const row = (name: string, cells: string[]) =>
+    truncate(
+      `${padEnd(truncate(name, nameWidth, symbols.ellipsis), nameWidth)}  ${cells.join(' ')}`.trimEnd(),
+      width,
+      '',
+    )
+  const cell = (standing: Standing) => {
+    const { glyph, tone } = getStandingBadge(standing, symbols)
+    return padEnd(paint(tone, glyph), columnWidth)
+  }
+  const renderSection = (title: string, lines: string[]) =>
+    lines.length === 0 ? [] : ['', paint('title', title), ...lines]
+  const headings = tasks.map(({ task }) => padEnd(task, columnWidth))
+  return [
+    paint('strong', row('', headings)),
+    ...learners.map(({ learner, standings }) => row(sanitize(learner), standings.map(cell))),
+    '',
+    ...tasks.flatMap((task) => renderTaskTotals(task, learners, style)),
+    ...renderSection('Not graded', renderUngraded(learners, width)),
+    ...renderSection('Skipped files', renderSkipped(skipped, width)),
+    ...renderSection(
+      mistakesTitle,
+      mistakes.flatMap((group) => renderGroup(group, group.title, width)),
+    ),
+    ...renderSection(
+      stuckTitle,
+      stuck.flatMap((group) => renderGroup(group, group.firstFailure, width)),
+    ),
+    '',
+    ...wrapIndented('', isolationText[isolation], width),
+  ]
+}
+
+function renderTaskTotals(
+  { task, title }: ClassOverview['tasks'][number],
+  learners: ClassOverview['learners'],
+  { width, symbols }: RenderOptions,
+): string[] {
+  const labels = learners.flatMap(({ standings }) =>
+    standings
+      .filter((standing) => standing.task === task)
+      .map((standing) => getStandingBadge(standing, symbols).label),
+  )
+  const counts = [...new Set(labels)].map(
+    (label) => `${label} (${labels.filter((other) => other === label).length})`,
+  )
+  return wrapIndented(`${padEnd(task, columnWidth)} `, `${title}: ${counts.join(', ')}`, width)
+}
+
+function renderUngraded(learners: ClassOverview['learners'], width: number): string[] {
+  return learners.flatMap(({ learner, standings }) =>
+    standings.flatMap((standing) =>
+      standing.kind === 'refused' || standing.kind === 'broke'
+        ? wrapIndented('  ', `${sanitize(learner)}, ${standing.task}: ${sanitize(standing.why)}`, width)
+        : [],
+    ),
+  )
+}
+
+function renderSkipped(skipped: ClassOverview['skipped'], width: number): string[] {
+  const lines = skipped
+    .slice(0, maxSkippedShown)
+    .map(({ path, reason }) => `${sanitize(path)}: ${skipReasonText[reason]}`)
+  if (skipped.length > maxSkippedShown) lines.push(`See skipped.csv for all ${skipped.length}.`)
+  return lines.flatMap((line) => wrapIndented('  ', line, width))
+}
+
+type Group = { task: string; learners: string[] }
+
+function renderGroup({ task, learners }: Group, description: string, width: number): string[] {
+  const count = `${String(learners.length).padStart(4)}  `
+  return wrapIndented(count, `${task} ${sanitize(description)}: ${formatLearners(learners)}`, width)
+}
+
+function formatLearners(learners: string[]): string {
+  const names = learners.slice(0, maxNamesShown).map(sanitize).join(', ')
+  const others = learners.length - maxNamesShown
+  return others <= 0 ? names : `${names} and ${pluralize(others, 'other')}`
+}
+
+const columnWidth = 4
+const maxSkippedShown = 20
+const maxNamesShown = 5
+export const mistakesTitle = 'Most common mistakes'
+export const stuckTitle = 'Where learners are stuck'
+export const isolationText: Record<ClassOverview['isolation'], string> = {
+  bubblewrap:
+    'Isolation: bubblewrap. Submissions had no network and no access to your files or to each other.',
+  processes:
+    'Isolation: separate processes only. A hostile submission could have used the network, read your files, or interfered with other grades.',
+}

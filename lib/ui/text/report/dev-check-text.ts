@@ -1,0 +1,59 @@
+import { relative } from 'node:path'
+import type { DevCheckReport } from '../../../grading/audit/dev-check.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { pluralize, wrapIndented } from '../../format/text.ts'
+import { renderConfusionMatrix } from '../confusion-matrix.ts'
+
+/** `detail` is shown only on failure. */
+type Assertion = { ok: boolean; title: string; detail?: string }
+
+const legendText =
+  'A 2 marks a second diagnosis, which the learner also sees. If the first mistake explains it, add it to that mistake’s `supersedes`.'
+
+export function renderDevCheck(report: DevCheckReport, root: string, style: RenderOptions): string[] {
+  const { symbols, paint, width } = style
+  const assertions = listAssertions(report, root)
+  const lines = assertions.flatMap(({ ok, title, detail }) => [
+    ...wrapIndented(`${ok ? paint('good', symbols.passed) : paint('bad', symbols.failed)} `, title, width),
+    ...(!ok && detail ? wrapIndented('    ', detail, width) : []),
+  ])
+  const passed = assertions.filter(({ ok }) => ok).length
+  const matrices = report.confusion.flatMap((confusion) => ['', ...renderConfusionMatrix(confusion)])
+  const hasSecondDiagnosis = report.confusion.some(({ rows }) =>
+    rows.some(({ diagnoses }) => diagnoses.length > 1),
+  )
+  const legend = hasSecondDiagnosis ? ['', ...wrapIndented('', legendText, width)] : []
+  return [...lines, ...matrices, ...legend, '', `${passed} of ${assertions.length} verified.`]
+}
+
+function listAssertions(report: DevCheckReport, root: string): Assertion[] {
+  const { tasks, stubs, solutions, variants, mistakes, confusion } = report
+  return [
+    ...tasks.flatMap(({ task, complete, gaps }) =>
+      (complete ? ['the task is complete'] : gaps).map((text) => ({
+        ok: complete,
+        title: `${task}: ${text}`,
+      })),
+    ),
+    ...stubs.map(({ task, failed, failedAsExpected, message }) => ({
+      ok: failed && failedAsExpected,
+      title: `${task}: the stub fails as expected`,
+      detail: failed ? message : 'it passed',
+    })),
+    ...[...solutions, ...variants].map(({ task, file, passed, seeds, message }) => ({
+      ok: passed,
+      title: `${task}: ${relative(root, file)} passes with ${pluralize(seeds, 'seed')}`,
+      detail: message,
+    })),
+    ...mistakes.map(({ task, slug, failed, isDiagnosed, stepsValid, diagnoses, message }) => ({
+      ok: failed && isDiagnosed && stepsValid,
+      title: `${task}: ${slug} fails and is diagnosed`,
+      detail: failed ? `diagnosis: ${diagnoses.join(', ') || 'none'}. ${message}` : message || 'it passed',
+    })),
+    ...confusion.map(({ task, isAllCorrect }) => ({
+      ok: isAllCorrect,
+      title: `${task}: no program is misdiagnosed`,
+      detail: 'see the table below',
+    })),
+  ]
+}

@@ -1,0 +1,131 @@
+import type { Task } from '../../../course/track/task.ts'
+import { formatList, formatTime } from '../../../grading/checks/format.ts'
+import { listActions } from '../../../grading/playground/actions.ts'
+import {
+  isFailedOutcome,
+  type PlanOutcome,
+  type PlanReplay,
+  settleMs,
+} from '../../../grading/playground/replay-plan.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { indexTrace } from '../../../simulator/trace/trace-index.ts'
+import { describeAction } from '../../format/actions.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import {
+  formatDuration,
+  formatPath,
+  pluralize,
+  sanitize,
+  truncate,
+  wrap,
+  wrapIndented,
+} from '../../format/text.ts'
+import { buildNetworkView, toPlaygroundView } from '../../models/cluster/network-view.ts'
+import { renderFinalState } from './final-state.ts'
+import { describeVerdict, renderProblem } from './report-text.ts'
+
+/** More consecutive requests than this are shown as a count. */
+const maxListedRequests = 5
+
+/** The output of `replay` for a plan file: the actions, the final state and the outcome. */
+export function renderPlanReplay(
+  { task, file, result }: { task: Task; file: string; result: PlanReplay },
+  style: RenderOptions & { base: string },
+): string[] {
+  const { paint, symbols, width, base } = style
+  const { outcome, featuredRun: trace } = result
+  const glyph =
+    outcome.kind === 'unsettled' ? symbols.bullet : isFailedOutcome(outcome) ? symbols.failed : symbols.passed
+  const tone = outcome.kind === 'unsettled' ? 'warn' : isFailedOutcome(outcome) ? 'bad' : 'good'
+  const sections = [
+    trace ? renderActions(trace, style) : [],
+    trace ? renderFinalState(toPlaygroundView(buildNetworkView(trace)), style) : [],
+    [
+      ...wrapIndented(
+        paint(tone, `${glyph} ${task.number} `),
+        paint('strong', sanitize(describeOutcome(outcome))),
+        width,
+      ),
+      ...wrap(paint('quiet', formatPath(sanitize(file), base)), width),
+    ],
+    trace ? renderErrorReplies(trace, style) : [],
+    renderDetails(outcome, style),
+  ]
+  return sections
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines))
+}
+
+function renderActions({ plan, end }: Trace, { paint, symbols, width }: RenderOptions): string[] {
+  const endedEarly = end.kind !== 'finished'
+  const actions = listActions(plan).filter(({ at }) => !endedEarly || at <= end.at)
+  const rows: { at: number; text: string }[] = []
+  let requests: typeof actions = []
+  const flushRequests = () => {
+    const [first] = requests
+    const last = formatTime(requests.at(-1)?.at ?? 0)
+    if (first && requests.length > maxListedRequests)
+      rows.push({ at: first.at, text: `${pluralize(requests.length, 'request')}, until ${last}` })
+    else for (const { at, action } of requests) rows.push({ at, text: describeAction(action, plan.nodes) })
+    requests = []
+  }
+  for (const { at, action } of actions) {
+    if (action.kind === 'request') requests.push({ at, action })
+    else {
+      flushRequests()
+      rows.push({ at, text: describeAction(action, plan.nodes) })
+    }
+  }
+  flushRequests()
+  rows.push(
+    endedEarly ? { at: end.at, text: 'The run stops early' } : { at: plan.until, text: 'The plan ends' },
+  )
+  return [
+    paint('title', `${pluralize(plan.nodes.length, 'node')}, seed ${plan.seed}`),
+    ...rows.map(({ at, text }) =>
+      truncate(`${paint('quiet', formatTime(at).padStart(9))}  ${sanitize(text)}`, width, symbols.ellipsis),
+    ),
+  ]
+}
+
+function describeOutcome(outcome: PlanOutcome): string {
+  switch (outcome.kind) {
+    case 'error':
+      return describeVerdict({ verdict: outcome.error.verdict, checks: [], durationMs: 0 })
+    case 'agree':
+      return 'The replicas agree.'
+    case 'unobserved':
+      return 'Your program ran without errors.'
+    case 'unreadable':
+      return `Can't read the state of ${outcome.node}: ${outcome.problem}.`
+    case 'diverged':
+      return `The replicas didn't converge: values are missing on ${formatList(outcome.nodes)}.`
+    case 'unsettled':
+      return `The replicas differ so far: values are missing on ${formatList(outcome.nodes)}.`
+  }
+}
+
+/** Replicas that reject every write, as a stub does, stay empty and therefore agree. */
+function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
+  const rejected = indexTrace(trace).operations.filter(({ reply }) => reply?.body.type === 'error')
+  const text = rejected[0]?.reply?.body.text
+  if (rejected.length === 0) return []
+  const example = typeof text === 'string' ? ` The first error was: ${sanitize(text)}` : ''
+  return wrap(
+    `Your program replied to ${pluralize(rejected.length, 'request')} with an error.${example}`,
+    width,
+  )
+}
+
+function renderDetails(outcome: PlanOutcome, style: RenderOptions): string[] {
+  if (outcome.kind === 'error') {
+    // Passing `endedIn` would suggest replaying a run ID, which a plan file doesn't have.
+    const { problem, frame = '', endedIn } = outcome.error
+    return renderProblem({ problem: [problem, ...(endedIn?.circumstances ?? [])].join(' '), frame }, style)
+  }
+  if (outcome.kind !== 'unsettled') return []
+  return wrap(
+    `This isn't a failure, because the plan ends less than ${formatDuration(settleMs)} after its last request or fault.`,
+    style.width,
+  )
+}

@@ -1,0 +1,58 @@
+import papaparse from 'papaparse'
+import { withDefaultLauncher } from '../../../course/launcher.ts'
+import type { ClassRecord } from '../../../grading/class/records.ts'
+import type { SkippedFile } from '../../../grading/class/skipped.ts'
+import { sanitize } from '../../format/text.ts'
+import { skipReasonText } from '../class/skip-reasons.ts'
+import { buildJunitSuite, type JunitSuite, renderJunitSuites } from './junit.ts'
+
+/** One row for each learner and task. */
+export function renderGradesCsv(records: ClassRecord[]): string {
+  const rows = records.map(({ learner, task, outcome }) => {
+    if (outcome.kind !== 'graded') return [learner, task, outcome.kind, '0', '', '', outcome.why]
+    const { verdict, stars, checks, mistakes, problem } = outcome.report
+    const failed = checks.filter((check) => check.required && check.status === 'failed').map(({ id }) => id)
+    const slugs = mistakes.map(({ slug }) => slug)
+    return [learner, task, verdict, String(stars), failed.join(' '), slugs.join(' '), problem]
+  })
+  return renderCsv([['learner', 'task', 'verdict', 'stars', 'failed', 'mistakes', 'note'], ...rows])
+}
+
+export function renderSkippedCsv(files: SkippedFile[]): string {
+  const rows = files.map(({ learner = '', path, reason }) => [learner, path, reason, skipReasonText[reason]])
+  return renderCsv([['learner', 'file', 'reason', 'note'], ...rows])
+}
+
+/** Cells hold learners' text, so each becomes one line with no terminal escapes, formulas or workflow commands. */
+function renderCsv(rows: string[][]): string {
+  const escapeCell = (cell: string) =>
+    sanitize(cell)
+      .replaceAll('\n', ' ')
+      // In many locales, Excel splits cells at semicolons.
+      .replace(/;(?=[ "]{0,8}[=+\-@])/g, ";'")
+      .replaceAll('##[', '## [')
+  const cells = rows.map((row) => row.map(escapeCell))
+  return `${papaparse.unparse(cells, { escapeFormulae: /^\s*([=+\-@＝＋－＠]|::)/, newline: '\n' })}\n`
+}
+
+/** One test suite for each learner and task. */
+export function renderClassJunit(records: ClassRecord[]): string {
+  return `${renderJunitSuites(withDefaultLauncher(() => records.map(buildSuite))).join('\n')}\n`
+}
+
+function buildSuite({ learner, task, title, outcome }: ClassRecord): JunitSuite {
+  const prefix = `${learner}: `
+  if (outcome.kind === 'graded') {
+    const { report } = outcome
+    return buildJunitSuite({ report, path: report.file, fileArg: undefined }, prefix)
+  }
+  const result = outcome.kind === 'refused' ? ('failed' as const) : ('skipped' as const)
+  const testCase = {
+    name: 'There is a program to grade',
+    outcome: result,
+    message: outcome.why,
+    text: outcome.why,
+    path: '',
+  }
+  return { name: `${prefix}${task} ${title}`, file: '', durationMs: 0, cases: [testCase], systemOut: [] }
+}

@@ -1,0 +1,92 @@
+import stringWidth from 'string-width'
+import type { TableColumn } from '../../format/table.ts'
+import type { PropagationModel } from '../../models/table/table-model.ts'
+import type { CellDensity } from './cells.ts'
+
+type VisibleColumn = { index: number; heading: string; width: number }
+
+export type PropagationLayout = {
+  density: CellDensity
+  labelWidth: number
+  /** The visible columns of the model. */
+  columns: VisibleColumn[]
+  /** The per-node counters that fit: the row total, messages sent and duplicates, in that order. */
+  counters: Required<TableColumn>[]
+}
+
+const maxHeadingWidth = 11
+/** With more columns than this, scrolling through labeled cells would show too little of the run. */
+const maxScrolledColumns = 100
+const minWidthForTraffic = 60
+
+/** Picks the most detailed layout that shows every column. If none does, it shows the columns around the selection. */
+export function chooseLayout(
+  model: PropagationModel,
+  { width, labelWidth, canScroll }: { width: number; labelWidth: number; canScroll: boolean },
+): PropagationLayout {
+  const counters = listCounters(model, 'dups')
+  const create = (density: CellDensity, shown: PropagationLayout['counters']): PropagationLayout => ({
+    density,
+    labelWidth,
+    columns: measureColumns(model, density),
+    counters: shown,
+  })
+  const short = create('short', counters)
+  // A membership matrix is worth seeing whole, even without its row totals.
+  const counterCounts = model.noun === 'member' ? [2, 1, 0] : [3, 2, 1]
+  const complete = [
+    create('text', listCounters(model, 'duplicates')),
+    ...counterCounts.map((count) => ({ ...short, counters: counters.slice(0, count) })),
+  ].find((layout) => measureTable(layout) <= width)
+  if (complete) return complete
+
+  const hasLabels = model.noun === 'key' || (canScroll && model.columns.length <= maxScrolledColumns)
+  const hasTraffic = model.noun === 'value' && width >= minWidthForTraffic
+  const layout = create(hasLabels ? 'short' : 'glyph', hasTraffic ? counters : counters.slice(0, 1))
+  return cropColumns(layout, model.focusColumn, width)
+}
+
+/** The headings of the counters that didn't fit. */
+export function listHiddenCounters(model: PropagationModel, { counters }: PropagationLayout): string[] {
+  return listCounters(model, 'dups')
+    .slice(counters.length)
+    .map(({ heading }) => heading)
+}
+
+export const sumWidths = (columns: { width: number }[]) => columns.reduce((sum, { width }) => sum + width, 0)
+
+const measureTable = ({ labelWidth, columns, counters }: PropagationLayout) =>
+  labelWidth + sumWidths(columns) + sumWidths(counters)
+
+function measureColumns({ columns }: PropagationModel, density: CellDensity): VisibleColumn[] {
+  return columns.map(({ label, textWidth, shortTextWidth }, index) => {
+    if (density === 'glyph') return { index, heading: '', width: 2 }
+    const headingWidth = Math.min(stringWidth(label), maxHeadingWidth)
+    const cellWidth = '* '.length + (density === 'text' ? textWidth : shortTextWidth)
+    return { index, heading: label, width: Math.max(headingWidth, cellWidth) + '[]'.length }
+  })
+}
+
+function listCounters(
+  { totals, columns, noun }: PropagationModel,
+  duplicatesHeading: string,
+): Required<TableColumn>[] {
+  const totalWidth = Math.max(totals.row.length, `${columns.length}/${columns.length}`.length)
+  const counters: Required<TableColumn>[] = [
+    { heading: totals.row, width: totalWidth + 1, align: 'right' },
+    { heading: 'sent', width: 6, align: 'right' },
+    { heading: duplicatesHeading, width: duplicatesHeading.length + 2, align: 'right' },
+  ]
+  // SWIM's probes are useful even when they carry no news, and a counter's messages can't be matched with its values.
+  return noun === 'member' || noun === 'counter' ? counters.slice(0, 2) : counters
+}
+
+/** Drops the columns farthest from `focus` until the table fits. */
+function cropColumns(layout: PropagationLayout, focus: number, width: number): PropagationLayout {
+  let [first, last] = [0, layout.columns.length - 1]
+  for (let excess = measureTable(layout) - width; excess > 0 && first < last; ) {
+    const dropped = focus - first > last - focus ? first++ : last--
+    excess -= layout.columns[dropped]?.width ?? 0
+  }
+  return { ...layout, columns: layout.columns.slice(first, last + 1) }
+}

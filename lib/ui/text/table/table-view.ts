@@ -1,0 +1,198 @@
+import stringWidth from 'string-width'
+import { observesReplicas } from '../../../simulator/trace/plan.ts'
+import type { Canvas } from '../../format/render-options.ts'
+import type { TableData } from '../../format/table.ts'
+import { pluralize, truncate, wrap } from '../../format/text.ts'
+import { formatClockSkew } from '../../models/cluster/active-faults.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
+import { listEventsUntil, renderHistory } from '../../models/table/column-history.ts'
+import { buildCounterModel } from '../../models/table/counter-table.ts'
+import { buildMemberModel } from '../../models/table/member-table.ts'
+import { listNodeRows } from '../../models/table/node-rows.ts'
+import { buildStoreModel } from '../../models/table/store-table.ts'
+import type { PropagationModel, TableCursor } from '../../models/table/table-model.ts'
+import { buildValueModel } from '../../models/table/value-table.ts'
+import { formatExactTime } from '../space-time/diagram-row.ts'
+import { renderLegend } from './cells.ts'
+import { chooseLayout, listHiddenCounters } from './column-layout.ts'
+import { buildNodeTable } from './node-table.ts'
+
+/** The part of a table that fits a canvas. The terminal UI and `replay` both draw it. */
+export type PropagationView = {
+  summary: string
+  /** Counts the hidden rows and columns. Empty if everything is visible. */
+  overflow: string
+  /** The lines between the summary and the table. */
+  caption: string[]
+  table: TableData
+  /** The lines below the table, such as the legend and the selected cell. */
+  notes: string[]
+}
+
+/** Whether the run has observable state. */
+export function hasReplicaState({ trace: { plan }, propagation, isLive }: NetworkView): boolean {
+  return observesReplicas(plan) && (isLive || propagation.values.length > 0)
+}
+
+export function hasPropagation(network: NetworkView): boolean {
+  return network.propagation.nodes.length > 1 && hasReplicaState(network)
+}
+
+export function buildPropagationModel(network: NetworkView, cursor: TableCursor): PropagationModel {
+  const { chart, observe } = network.trace.plan
+  if (chart?.kind === 'members') return buildMemberModel(network, cursor)
+  if (!observe || !('keys' in observe)) return buildValueModel(network, cursor)
+  return observe.isSingle ? buildCounterModel(network, cursor) : buildStoreModel(network, cursor)
+}
+
+/** The summary, the header and the column totals. */
+const fixedRows = 3
+const minHeightForNotes = 11
+const minHistoryRows = 3
+/** The longest legend needs two rows below this width. */
+const maxLegendWidth = 60
+
+export function buildPropagationView(
+  network: NetworkView,
+  cursor: TableCursor,
+  canvas: Canvas,
+): PropagationView {
+  const { width, height, paint, symbols } = canvas
+  const model = buildPropagationModel(network, cursor)
+  const measureLabel = (node: string) =>
+    `${node} x ${formatClockSkew(network, node, cursor.at)}`.trimEnd().length + 1
+  const labelWidth = Math.max(6, ...network.propagation.nodes.map(measureLabel))
+  const layout = chooseLayout(model, { width, labelWidth, canScroll: Number.isFinite(height) })
+  const hasNotes = height >= minHeightForNotes
+  const selection = renderSelection(model, cursor, canvas)
+  const legendRows = width < maxLegendWidth ? 2 : 1
+  const bodyHeight = height - fixedRows - (hasNotes ? 1 + legendRows + selection.length : 0)
+
+  const rows = listNodeRows(network, cursor.at)
+  const { before, visible, after } = sliceAround(
+    rows,
+    rows.indexOf(cursor.node ?? ''),
+    Math.max(1, bodyHeight),
+  )
+  const cells = visible.flatMap((row) =>
+    typeof row === 'string' ? layout.columns.map(({ index }) => model.getCell(row, index)) : [],
+  )
+  const legend = renderLegend(cells, cursor.since, canvas)
+  const freeRows = bodyHeight - visible.length + legendRows - legend.length
+
+  const { up, down, left, right } = symbols.arrows
+  const countNodes = (hidden: typeof rows) => hidden.filter((row) => typeof row === 'string').length
+  const firstColumn = layout.columns[0]?.index ?? 0
+  const hiddenColumns: OverflowSide[] = [
+    [left, firstColumn],
+    [right, model.columns.length - firstColumn - layout.columns.length],
+  ]
+  const hiddenNodes: OverflowSide[] = [
+    [up, countNodes(before)],
+    [down, countNodes(after)],
+  ]
+  // A live table shares its row with the network, and has a tab of its own for the counters.
+  const hiddenCounters = network.isLive ? '' : formatHidden(listHiddenCounters(model, layout))
+  const join = (...parts: string[]) => parts.filter(Boolean).join('  ')
+  const arrows = formatOverflow(undefined, ...hiddenColumns, ...hiddenNodes)
+  const named = join(formatOverflow('column', ...hiddenColumns), formatOverflow('node', ...hiddenNodes))
+  // The summary matters more than the names. If even the arrows would cut it off, the counts replace the caption.
+  const overflow = [join(named, hiddenCounters), join(arrows, hiddenCounters), arrows || hiddenCounters].find(
+    (text) => text === '' || stringWidth(join(model.summary, text)) <= width,
+  )
+  const columns = `Columns: ${layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption}`
+  const caption = paint('quiet', overflow === undefined ? join(named, hiddenCounters) : columns)
+  return {
+    summary: model.summary,
+    overflow: overflow ?? (hasNotes ? '' : arrows),
+    caption: hasNotes ? [truncate(caption, width, symbols.ellipsis)] : [],
+    table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
+    notes: hasNotes
+      ? [...legend, ...appendHistory(selection, model, cursor, { ...canvas, height: freeRows })]
+      : [],
+  }
+}
+
+/** Fills the free rows with the selected column's history. A member's history is short enough for one line. */
+function appendHistory(
+  selection: string[],
+  model: PropagationModel,
+  { at, failure }: TableCursor,
+  canvas: Canvas,
+): string[] {
+  const { width, height, paint, symbols } = canvas
+  const hasSpace = height >= minHistoryRows
+  const canAbbreviate = model.noun === 'member' && selection[0] === ''
+  if (selection.length === 0 || !(hasSpace || canAbbreviate)) return selection
+  const label = model.columns[model.focusColumn]?.label
+  const events = listEventsUntil(model.listEvents(model.focusColumn), at)
+  const verdict = failure && failure.at <= at ? failure : undefined
+  if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas, verdict)]
+  if (events.length === 0) return selection
+  const steps = events.map((event) => `${paint(event.tone, event.label)} ${formatExactTime(event.at)}`)
+  const join = (parts: string[]) =>
+    `${paint('strong', `${label}:`)} ${parts.join(` ${symbols.arrows.right} `)}`
+  // The latest steps explain the current state, so drop the oldest first.
+  let line = join(steps)
+  for (let first = 1; first < steps.length && stringWidth(line) > width; first++)
+    line = join([symbols.ellipsis, ...steps.slice(first)])
+  return [truncate(line, width, symbols.ellipsis), ...selection.slice(1)]
+}
+
+/** A window of at most `size` items that is centered on `focus` where possible. */
+export function sliceAround<Item>(items: Item[], focus: number, size: number) {
+  const first = Math.max(0, Math.min(focus - Math.floor(size / 2), items.length - size))
+  return {
+    before: items.slice(0, first),
+    visible: items.slice(first, first + size),
+    after: items.slice(first + size),
+  }
+}
+
+type OverflowSide = [arrow: string, count: number]
+
+/** For example, "↑ 3 ↓ 12 nodes". */
+export function formatOverflow(noun: string | undefined, ...sides: OverflowSide[]): string {
+  return sides
+    .filter(([, count]) => count > 0)
+    .map(
+      ([arrow, count], index, { length }) =>
+        `${arrow} ${noun && index === length - 1 ? pluralize(count, noun) : count}`,
+    )
+    .join(' ')
+}
+
+/** Names the columns that only a wider window shows. */
+export function formatHidden(headings: string[]): string {
+  return headings.length === 0 ? '' : `${headings.join(', ')} hidden`
+}
+
+/** The table in words, for screen readers. */
+export function describePropagation(network: NetworkView, cursor: TableCursor): string {
+  const model = buildPropagationModel(network, cursor)
+  const { summary, noun, columns, focusColumn } = model
+  const { node } = cursor
+  if (node === undefined || columns.length === 0) return `${summary}.`
+  return `${summary}. ${titles[noun]} ${columns[focusColumn]?.label} at ${node}: ${model.describeCell(node, focusColumn, 'to')}`
+}
+
+const titles = { value: 'Value', key: 'Key', counter: 'Counter', member: 'Member' }
+
+/** Always the same height, so that the table doesn't move when the selection does. */
+function renderSelection(
+  model: PropagationModel,
+  { node }: TableCursor,
+  { width, paint, symbols }: Canvas,
+): string[] {
+  const column = model.columns[model.focusColumn]
+  if (node === undefined || column === undefined) return []
+  const title = paint(
+    'title',
+    `${titles[model.noun]} ${truncate(column.label, 20, symbols.ellipsis)} at ${node}:`,
+  )
+  const [first = '', ...rest] = wrap(
+    `${title} ${model.describeCell(node, model.focusColumn, symbols.arrows.right)}`,
+    width,
+  )
+  return rest.length === 0 ? ['', first] : [first, truncate(rest.join(' '), width, symbols.ellipsis)]
+}

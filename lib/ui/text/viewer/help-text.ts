@@ -1,0 +1,75 @@
+import stringWidth from 'string-width'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { padEnd, padStart, wrapPlain } from '../../format/text.ts'
+import { markerStyles } from '../network/legend.ts'
+
+/** Only `label` may contain ANSI styles. */
+type HelpRow = { label: string; text: string }
+
+const columnGap = 2
+
+/** Puts the glyphs beside the keys if they fit, and otherwise below them. */
+export function renderHelp(keys: HelpRow[], glyphs: HelpRow[], width: number): string[] {
+  const [left, right] = [renderRows(keys, width), renderRows(glyphs, width)]
+  const leftWidth = measureWidest(left) + columnGap
+  if (leftWidth + measureWidest(right) > width) return [...left, '', ...right]
+  return Array.from(
+    { length: Math.max(left.length, right.length) },
+    (_, row) => padEnd(left[row] ?? '', leftWidth) + (right[row] ?? ''),
+  )
+}
+
+const measureWidest = (lines: string[]) => Math.max(...lines.map((line) => stringWidth(line)))
+
+function renderRows(rows: HelpRow[], width: number): string[] {
+  const labelWidth = measureWidest(rows.map(({ label }) => label))
+  return rows.flatMap(({ label, text }) =>
+    wrapPlain(text, width - labelWidth - 2).map(
+      (line, index) => `${padStart(index === 0 ? label : '', labelWidth)}  ${line}`,
+    ),
+  )
+}
+
+/** The status glyphs that the screens share. */
+export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'>): HelpRow[] {
+  return [
+    { label: `${paint('good', symbols.passed)} ${paint('bad', symbols.failed)}`, text: 'Passed, failed' },
+    {
+      label: paint('star', `${symbols.star} ${symbols.noStar}`),
+      text: 'Star earned, not earned',
+    },
+    { label: `${symbols.empty} ${symbols.skipped}`, text: 'Nothing yet, skipped' },
+  ]
+}
+
+const runGlyphs = {
+  origin: 'A client wrote the value here',
+  present: 'The node has the value',
+  fresh: 'The node just learned the value',
+  pending: "The latest value hasn't arrived",
+  never: 'A required value is missing',
+  forgot: 'The node lost the value',
+  removed: 'The node removed the value',
+  replaced: 'The node has another value',
+  lost: 'The message was dropped',
+  unsent: 'A needed message is missing',
+  stray: "The recipient isn't a neighbor",
+  partition: 'The link is partitioned',
+  down: 'The node is down',
+  paused: 'The node is paused',
+}
+
+/** The glyphs of the run screen's table, diagrams and timeline. */
+export function listRunGlyphs({
+  paint,
+  symbols: { network, executed },
+}: Omit<RenderOptions, 'width'>): HelpRow[] {
+  const names = Object.keys(runGlyphs) as (keyof typeof runGlyphs)[]
+  return [
+    ...names.map((name) => ({ label: paint(markerStyles[name].tone, network[name]), text: runGlyphs[name] })),
+    { label: paint('warn', network.arrowheads.right), text: 'The message is in flight' },
+    { label: paint('warn', network.suspect), text: 'The member is suspected' },
+    { label: paint('accent', `& ${network.concurrent}`), text: 'All concurrent values, only some' },
+    { label: paint('good', executed), text: 'The line ran in this step' },
+  ]
+}

@@ -1,0 +1,117 @@
+import { formatJson } from '../../../grading/checks/format.ts'
+import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
+import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { padEnd, sanitize, truncate, wrapIndented } from '../../format/text.ts'
+import { describeDelivery } from '../../models/cluster/delivery.ts'
+import type { NetworkView, ValueFlow } from '../../models/cluster/network-view.ts'
+import {
+  formatValueLabel,
+  hasDroppedValue,
+  healthAt,
+  type PresenceInterval,
+  type PropagatedValue,
+  presenceAt,
+  valuesAt,
+} from '../../models/cluster/propagation.ts'
+import { listLogs } from '../report/logs-text.ts'
+import { formatExactTime } from '../space-time/diagram-row.ts'
+
+/** Lists the values that a node has, lacks and has dropped at time `at`, and its latest log line. */
+export function renderNodeDetails(
+  network: NetworkView,
+  { value: selected }: ValueFlow,
+  { node, at, stateSummary }: { node: string; at: number; stateSummary?: string | undefined },
+  style: RenderOptions,
+): string[] {
+  const { trace, index, propagation } = network
+  const { width, paint, symbols } = style
+  const isStore = trace.plan.observe !== undefined && 'keys' in trace.plan.observe
+  const selectedFirst = valuesAt(propagation, at).sort(
+    (a, b) => Number(b === selected) - Number(a === selected),
+  )
+  const known = selectedFirst.flatMap((value) => {
+    const interval = presenceAt(value, node, at)
+    return interval === undefined ? [] : [formatValueLabel(value) + describeSource(interval)]
+  })
+  const dropped = selectedFirst.filter((value) => hasDroppedValue(value, node, at))
+  const missing = selectedFirst.filter((value) => !value.presence.has(node) || arrivesLater(value, node, at))
+  const renderField = (name: string, text: string) =>
+    text === '' ? [] : wrapIndented(`  ${paint('strong', padEnd(name, 6))} `, text, width)
+  const state = healthAt(propagation, node, at)
+  const describeMissing = (value: PropagatedValue) =>
+    network.isLive || value.presence.has(node)
+      ? formatValueLabel(value)
+      : `${formatValueLabel(value)} (never learns it)`
+  const title = `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` ${healthLabels[state]}`)}`
+  const logs = renderField('logs', formatLastLog(network, node, at))
+  if (stateSummary !== undefined) return [title, ...renderField('holds', sanitize(stateSummary)), ...logs]
+  const reason =
+    selected && missing.includes(selected)
+      ? `${formatValueLabel(selected)}: ${describeDelivery(network, selected, { node, at, arrow: symbols.arrows.right })}`
+      : ''
+  const lacking = isStore ? [] : missing.filter((value) => value !== selected)
+  return [
+    title,
+    // The selected value comes first, because a short pane shows only a few lines.
+    ...renderField('lacks', reason),
+    // Skip this field if the run tracks no values.
+    ...(propagation.values.length === 0
+      ? []
+      : renderField(isStore ? 'holds' : 'knows', joinTruncated(known) || 'nothing')),
+    ...renderField('lacks', paint('bad', joinTruncated(lacking.map(describeMissing)))),
+    ...renderField('had', joinTruncated(dropped.map((value) => describeDropped(value, node, at)))),
+    ...(selected === undefined
+      ? describeLastRequest(index.operations, node, at).flatMap(([name, text]) =>
+          renderField(name, truncate(text, maxMessageLines * (width - 9), symbols.ellipsis)),
+        )
+      : []),
+    ...logs,
+  ]
+}
+
+/** The node's latest client request and its reply, as [label, text] pairs. */
+function describeLastRequest(operations: Operation[], node: string, at: number): [string, string][] {
+  const last = operations.findLast(
+    (operation) => operation.node === node && (operation.sent.deliveries[0]?.at ?? at + 1) <= at,
+  )
+  if (last === undefined) return []
+  const reply = last.sent.reply?.event
+  const formatBody = (body: Body) => {
+    const { type, ...fields } = withoutIds(body)
+    return `${type} ${Object.keys(fields).length === 0 ? '' : formatJson(fields as Body, 1).replace(/\n */g, ' ')}`
+  }
+  const replyFields: [string, string][] =
+    reply === undefined || reply.at > at ? [] : [['reply', sanitize(formatBody(reply.body))]]
+  return [
+    ['client', `${sanitize(formatBody(last.request))} (${last.client}, ${formatExactTime(last.invokedAt)})`],
+    ...replyFields,
+  ]
+}
+
+function arrivesLater({ presence }: PropagatedValue, node: string, at: number): boolean {
+  return (presence.get(node)?.[0]?.from ?? 0) > at
+}
+
+function describeSource({ from, source }: PresenceInterval): string {
+  return ` (${source === undefined ? 'local' : `from ${source}`}, ${formatExactTime(from)})`
+}
+
+function describeDropped(value: PropagatedValue, node: string, at: number): string {
+  const last = value.presence.get(node)?.findLast(({ from }) => from <= at)
+  return `${formatValueLabel(value)}, until ${formatExactTime(last?.to ?? at)}`
+}
+
+function formatLastLog(network: NetworkView, node: string, at: number): string {
+  const logged = listLogs(network).findLast((event) => event.node === node && event.at <= at)
+  return logged === undefined ? '' : sanitize(logged.text).replaceAll('\n', ' ')
+}
+
+function joinTruncated(texts: string[]): string {
+  const joined = texts.slice(0, maxValuesShown).join(', ')
+  return texts.length <= maxValuesShown ? joined : `${joined} and ${texts.length - maxValuesShown} more`
+}
+
+const maxValuesShown = 4
+const maxMessageLines = 3
+const healthLabels = { down: 'is down', paused: 'is paused' }

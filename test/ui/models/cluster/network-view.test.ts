@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest'
+import { contract } from '../../../../exercises/4-epidemic-crdts/2-twopset/checks.ts'
+import type { Node } from '../../../../lib/simulator/node/api.ts'
+import {
+  buildNetworkView,
+  buildValueFlow,
+  getNodeMarker,
+} from '../../../../lib/ui/models/cluster/network-view.ts'
+import { simulateProgram } from '../../../support/run.ts'
+import { broadcast, floodTrace, line, ring } from '../../flood.ts'
+
+/** Any `remove` empties the set, whichever element it names. */
+const clearsOnRemove = (node: Node) => {
+  const elements = new Set<unknown>()
+  node.on('add', ({ element }) => {
+    elements.add(element)
+    return { type: 'add_ok' }
+  })
+  node.on('remove', () => {
+    elements.clear()
+    return { type: 'remove_ok' }
+  })
+  node.on('read', () => ({ type: 'read_ok', elements: [...elements] }))
+}
+
+it('distinguishes an element that a client removed from one that the node lost', () => {
+  const { trace } = simulateProgram(clearsOnRemove, {
+    contract,
+    observe: { request: { type: 'read' }, reply: 'read_ok', field: 'elements' },
+    operations: [
+      { at: 100, client: 'c1', node: 'n1', body: { type: 'add', element: 1 } },
+      { at: 200, client: 'c1', node: 'n1', body: { type: 'add', element: 2 } },
+      { at: 300, client: 'c1', node: 'n1', body: { type: 'remove', element: 1 } },
+    ],
+  })
+  const network = buildNetworkView(trace)
+  const getMarkers = (node: string) =>
+    network.propagation.values.map((value) =>
+      getNodeMarker(network, buildValueFlow(network, value), node, { at: 400, since: 400 }),
+    )
+  expect(getMarkers('n1')).toEqual(['removed', 'forgot'])
+  expect(getMarkers('n2')).toEqual(['removed', 'never'])
+})
+
+it('draws an optional topology only if the program follows it', () => {
+  const trace = floodTrace(ring(4), [broadcast(100, 'n1', 42)])
+  const countEdges = (topology: ReturnType<typeof line>, allowsAnyLink: boolean) =>
+    buildNetworkView({ ...trace, plan: { ...trace.plan, topology, allowsAnyLink } }).shape.edges.length
+  expect(countEdges(line(4), false)).toBe(3)
+  expect(countEdges(line(4), true)).toBe(0)
+  expect(countEdges(ring(4), true)).toBe(4)
+})

@@ -1,0 +1,112 @@
+import stringWidth from 'string-width'
+import { describe, expect, it } from 'vitest'
+import { fullMeshTopology, starTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import type { Plan, Topology } from '../../../../lib/simulator/trace/plan.ts'
+import type { Canvas } from '../../../../lib/ui/format/render-options.ts'
+import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
+import {
+  buildNetworkView,
+  buildValueFlow,
+  type NetworkCursor,
+} from '../../../../lib/ui/models/cluster/network-view.ts'
+import { renderNetwork } from '../../../../lib/ui/text/network/network-graph.ts'
+import { broadcast, floodTrace, grid, line, ring } from '../../flood.ts'
+import { plainStyle } from '../../style.ts'
+
+type DrawOptions = {
+  plan?: Partial<Plan>
+  /** The topology to draw, if it isn't the one that the nodes used. */
+  drawnAs?: Topology
+  hasValue?: boolean
+  cursor?: Partial<NetworkCursor>
+  canvas?: Partial<Canvas>
+}
+
+function draw(topology: Topology, at: number, options: DrawOptions = {}): string[] {
+  const { plan, drawnAs = topology, hasValue = true, cursor, canvas } = options
+  const trace = floodTrace(topology, [broadcast(100, 'n1', 42)], plan)
+  const network = buildNetworkView({ ...trace, plan: { ...trace.plan, topology: drawnAs } })
+  const flow = buildValueFlow(network, hasValue ? network.propagation.values[0] : undefined)
+  const fullCursor = { at, since: at - 8, node: undefined, focus: undefined, ...cursor }
+  return renderNetwork(network, flow, fullCursor, { ...plainStyle(60), height: 16, ...canvas })
+}
+
+describe('renderNetwork', () => {
+  it('shows node states and messages in flight', () => {
+    expect(draw(line(5), 115)).toEqual([
+      expect.stringMatching(/^◆ n1━+\+ n2━+»━+○ n3─+○ n4─+○ n5$/),
+      '» in flight  + new  ◆ origin  ━ delivered  ○ not yet',
+    ])
+  })
+
+  it('marks dropped messages and unreached nodes', () => {
+    const links = [{ from: ['n2'], to: ['n3'] }]
+    const partition = { kind: 'partition', name: 'p', from: 0, to: 5000, links } as const
+    expect(draw(line(3), 130, { plan: { faults: [partition] } })[0]).toMatch(/^◆ n1━+● n2╌+░╌+! n3$/)
+    const crash = { kind: 'crash', node: 'n3', at: 0 } as const
+    expect(draw(line(3), 130, { plan: { faults: [crash] } })[0]).toMatch(/^◆ n1━+● n2╌+×╌+✖ n3$/)
+  })
+
+  it('marks a link on which the value was never sent', () => {
+    // n2 doesn't list n3 as a neighbor.
+    const oneSided = { n1: ['n2'], n2: ['n1'], n3: ['n2'] }
+    expect(draw(oneSided, 130)[0]).toMatch(/^◆ n1━+● n2─+∅─+! n3$/)
+    const focus = { from: 'n1', to: 'n3', unsent: true }
+    expect(draw(fullMeshTopology(3), 50, { cursor: { focus } }).join('')).toContain('∅')
+  })
+
+  it('draws a message outside the topology as a labeled detour', () => {
+    const text = draw(fullMeshTopology(3), 200, { drawnAs: line(3) })
+    expect(text.join('\n')).toMatch(/^◆ n1━+● n2━+● n3\n╰━+≠━+╯/)
+    expect(text.at(-1)).toContain('≠ not a neighbor')
+    const inFlight = draw(fullMeshTopology(3), 101, { drawnAs: line(3) })
+    expect(inFlight[1]).toMatch(/^╰━+»━+≠━+╯$/)
+  })
+
+  it('groups nodes by hop count if messages would obscure the topology', () => {
+    const text = draw(fullMeshTopology(9), 200, { drawnAs: grid(3) })
+    expect(text.slice(0, 2)).toEqual(['origin  ◆n1', '1 hop   ●n2 ●n3 ●n4 ●n5 ●n6 ●n7 ●n8 ●n9'])
+    expect(draw(fullMeshTopology(9), 200, { drawnAs: grid(3), hasValue: false })[0]).toMatch(/^nodes +○n1 /)
+  })
+
+  it('marks partitioned edges until the partition heals', () => {
+    const links = [{ from: ['n4'], to: ['n5'] }]
+    const plan = { faults: [{ kind: 'partition', name: 'p', from: 20, to: 60, links } as const] }
+    expect(draw(line(5), 40, { plan })[0]).toMatch(/n4─+░─+○ n5$/)
+    expect(draw(line(5), 70, { plan })[0]).toMatch(/n4─+○ n5$/)
+  })
+
+  it('keeps node positions stable over time', () => {
+    for (const topology of [ring(6), grid(5), starTopology(7), fullMeshTopology(25), grid(7)]) {
+      const positions = (at: number) =>
+        draw(topology, at).map((text) => [...text.matchAll(/n\d+/g)].map((m) => m.index))
+      expect(positions(125)).toEqual(positions(99))
+    }
+  })
+
+  it('groups a large cluster by distance and labels only the selected node', () => {
+    const text = draw(grid(10), 115, { cursor: { node: 'n57' }, canvas: { height: 12 } })
+    expect(text[1]).toMatch(/^1-2 hops +\+ \+ ○ ○ ○$/)
+    expect(text.join('\n').match(/n\d+/g)).toEqual(['n57'])
+    expect(text.join('').match(/[◆+○](?! new| origin| not)/g)).toHaveLength(100)
+  })
+
+  it.each([
+    { width: 38, height: 9 },
+    { width: 80, height: 12 },
+    { width: 130, height: 30 },
+  ])('fits every node in $width columns and $height lines', (canvas) => {
+    const meshes = [fullMeshTopology(5), fullMeshTopology(25)]
+    for (const topology of [line(25), ring(5), grid(5), starTopology(9), ...meshes]) {
+      const lines = draw(topology, 115, { canvas })
+      expect(lines.length).toBeLessThanOrEqual(canvas.height)
+      expect(Math.max(...lines.map((text) => stringWidth(text)))).toBeLessThanOrEqual(canvas.width)
+      const graph = lines.slice(0, -1).join('')
+      expect(graph.match(/[◆+●○]/g)).toHaveLength(Object.keys(topology).length)
+    }
+  })
+
+  it('supports ASCII-only output', () => {
+    expect(draw(ring(6), 115, { canvas: { symbols: asciiSymbols } }).join('')).toMatch(/^[ -~]*$/)
+  })
+})
