@@ -1,6 +1,6 @@
 import type { InterviewQuestion } from '../course/study/interview.ts'
 import { pluralize } from '../ui/format/text.ts'
-import { renderAnswer, renderQuestion } from '../ui/text/study/question-text.ts'
+import { renderAnswer, renderQuestion } from '../ui/text/course/study-entries.ts'
 import type { CliContext } from './context.ts'
 import { createLineReader } from './line-reader.ts'
 import { loadStudyStyle } from './study.ts'

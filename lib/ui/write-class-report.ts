@@ -4,7 +4,7 @@ import { pageFile, type ReportFolder } from '../grading/class/report-folder.ts'
 import { isInShard } from '../grading/class/shard.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import { renderClassPage } from './html/class/class-page.tsx'
-import { renderLearnerPage } from './html/learner-page.ts'
+import { renderLearnerPage } from './html/report-page.ts'
 import { formatVerdictLabel } from './models/report/verdict.ts'
 import { renderClassJunit, renderGradesCsv, renderSkippedCsv } from './text/reporters/class-files.ts'
 

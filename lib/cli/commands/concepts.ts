@@ -3,7 +3,7 @@ import { findConcept } from '../../course/study/find-concept.ts'
 import { didYouMean } from '../../course/track/did-you-mean.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { wrap } from '../../ui/format/text.ts'
-import { renderConcept, renderConceptList } from '../../ui/text/study/concept-text.ts'
+import { renderConcept, renderConceptList } from '../../ui/text/course/study-entries.ts'
 import type { Invocation } from '../command.ts'
 import { filterByTask, loadStudyStyle, printEntries, resolveStudyScope } from '../study.ts'
 

@@ -3,7 +3,7 @@ import { resolveSubmission } from '../../course/workspace/submission.ts'
 import type { FuzzProgress, FuzzResult } from '../../grading/grade/fuzz.ts'
 import { fuzzSubmission, loadFuzzableGrader } from '../../grading/submission/fuzz-submission.ts'
 import { defaultSeed } from '../../grading/submission/grade-submission.ts'
-import { formatFileOption } from '../../ui/text/report/check-text.ts'
+import { formatFileOption } from '../../ui/models/report/commands.ts'
 import {
   formatFuzzProgress,
   renderFuzzFailure,

@@ -2,7 +2,7 @@ import { findFeaturedQuestion, loadInterviewQuestions } from '../../course/study
 import { toShuffled } from '../../grading/scenarios/sampling.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { createRng } from '../../simulator/random.ts'
-import { renderQuestionWithAnswer } from '../../ui/text/study/question-text.ts'
+import { renderQuestionWithAnswer } from '../../ui/text/course/study-entries.ts'
 import type { Invocation } from '../command.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../study.ts'
 

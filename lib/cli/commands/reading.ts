@@ -1,6 +1,6 @@
 import { loadReadingList } from '../../course/study/reading.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { renderReading } from '../../ui/text/study/reading-text.ts'
+import { renderReading } from '../../ui/text/course/study-entries.ts'
 import type { Invocation } from '../command.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../study.ts'
 

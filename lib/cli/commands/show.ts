@@ -6,8 +6,11 @@ import { findStartingPoint } from '../../course/workspace/reset.ts'
 import { loadMarkdownRenderer } from '../../ui/format/markdown.ts'
 import { renderSuggestedCommand } from '../../ui/format/suggested-command.ts'
 import { wrap } from '../../ui/format/text.ts'
-import { renderCheckNames, renderTaskHeading } from '../../ui/text/course/task-overview.ts'
-import { renderProblemOutcome } from '../../ui/text/problem-text.ts'
+import {
+  renderCheckNames,
+  renderProblemOutcome,
+  renderTaskHeading,
+} from '../../ui/text/course/task-overview.ts'
 import type { Invocation } from '../command.ts'
 import { loadProblem } from '../load-problem.ts'
 import { openSandbox } from '../open-sandbox.ts'

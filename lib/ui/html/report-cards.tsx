@@ -5,13 +5,16 @@ import type { CheckResult, Diagnosis, Report } from '../../grading/report/report
 import { paintPlain } from '../format/paint.ts'
 import { renderTable } from '../format/simple-table.ts'
 import { unicodeSymbols } from '../format/symbols.ts'
+import { describeRun, failedChecks, getCheckBadge } from '../models/report/check-wording.ts'
+import {
+  formatChallengeCommand,
+  formatMistakeCommand,
+  formatReplayCommand,
+} from '../models/report/commands.ts'
+import { formatDebriefTable, listMetrics } from '../models/report/metrics.ts'
 import { tabulateComparison } from '../models/report/state-comparison.ts'
 import { describeOutcome } from '../models/report/step-outcome.ts'
-import { formatMistakeCommand } from '../text/course/mistake-text.ts'
-import { describeRun, failedChecks, formatReplayCommand, getCheckBadge } from '../text/report/check-text.ts'
-import { formatDebriefTable } from '../text/report/debrief-text.ts'
-import { formatChallengeCommand } from '../text/report/difference-text.ts'
-import { describeVerdict, listMetrics } from '../text/report/report-text.ts'
+import { describeVerdict } from '../models/report/verdict.ts'
 import { Comparison } from './player/lists.tsx'
 import { Panel, Prose } from './player/panel.tsx'
 

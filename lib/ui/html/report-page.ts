@@ -1,4 +1,6 @@
 import playerScript from 'virtual:player'
+import type { ClassRecord } from '../../grading/class/records.ts'
+import { escapeMarkup } from '../format/markup.ts'
 import { renderPage } from './page.ts'
 import { reportStyles } from './report-styles.ts'
 
@@ -7,4 +9,15 @@ export function renderReportPage(title: string, sections: string[]): string {
   // A program's text can't match this, because its quotes are escaped.
   const hasPlayer = sections.some((section) => section.includes(' data-player=""'))
   return renderPage(title, sections, { styles: reportStyles, script: hasPlayer ? playerScript : undefined })
+}
+
+export function renderLearnerPage(learner: string, records: ClassRecord[]): string {
+  return renderReportPage(
+    learner,
+    records.map(({ task, title, outcome }) =>
+      outcome.kind === 'graded'
+        ? outcome.section
+        : `<section id="${escapeMarkup(task)}" class="stack report"><h2 class="task">${escapeMarkup(`${task} ${title}`)}</h2><p class="card muted">${escapeMarkup(outcome.why)}</p></section>`,
+    ),
+  )
 }

@@ -9,7 +9,7 @@ import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
-import { formatChallengeCommand } from '../../../lib/ui/text/report/difference-text.ts'
+import { formatChallengeCommand } from '../../../lib/ui/models/report/commands.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()

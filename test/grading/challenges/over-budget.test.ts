@@ -5,8 +5,8 @@ import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
-import { failedChecks } from '../../../lib/ui/text/report/check-text.ts'
-import { describeVerdict } from '../../../lib/ui/text/report/report-text.ts'
+import { failedChecks } from '../../../lib/ui/models/report/check-wording.ts'
+import { describeVerdict } from '../../../lib/ui/models/report/verdict.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()

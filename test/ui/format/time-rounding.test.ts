@@ -1,8 +1,12 @@
 import { expect, it } from 'vitest'
-import { formatDuration, formatTime, formatTimestamp } from '../../../lib/grading/checks/format.ts'
+import {
+  formatDuration,
+  formatExactTime,
+  formatTime,
+  formatTimestamp,
+} from '../../../lib/grading/checks/format.ts'
 import { formatStepTime } from '../../../lib/grading/report/failure-details.ts'
 import { formatShortTime } from '../../../lib/ui/models/cluster/delivery.ts'
-import { formatExactTime } from '../../../lib/ui/text/space-time/diagram-row.ts'
 
 // Floating point stores each of these halves slightly low.
 it.each([

@@ -3,11 +3,10 @@ import { capitalize } from '../../../grading/checks/format.ts'
 import type { ClassOverview } from '../../../grading/class/overview.ts'
 import { countStandings } from '../../../grading/class/totals.ts'
 import { pluralize } from '../../format/text.ts'
-import { isolationText, mistakesTitle, stuckTitle } from '../../text/report/class-text.ts'
+import { isolationText, mistakesTitle, stuckTitle } from '../../models/report/class-wording.ts'
 import { renderPage } from '../page.ts'
 import { LearnerGroups } from './learner-groups.tsx'
 import { ResultsTable } from './results-table.tsx'
-import { sortScript } from './sort-script.ts'
 import { classStyles } from './styles.ts'
 
 /** The teacher's overview, with links to each learner's page. Only sorting needs JavaScript. */
@@ -55,3 +54,25 @@ function ClassPage({ tasks, learners, mistakes, stuck, skipped, isolation }: Cla
 function Count({ count, label, tone }: { count: number; label: string; tone: string }) {
   return count > 0 && <span className={`badge ${tone}`}>{pluralize(count, label, label)}</span>
 }
+
+/**
+ * Makes the results table sortable by each cell's `data-rank`. The script creates the buttons itself, so a page without
+ * JavaScript has no dead controls. Every sort starts from the original order, which keeps ties sorted by name.
+ */
+export const sortScript = `
+const body = document.getElementById('learners')
+const rows = [...(body?.rows ?? [])]
+const headers = [...document.querySelectorAll('#results thead th')]
+for (const [column, header] of headers.entries()) {
+  const button = document.createElement('button')
+  button.append(...header.childNodes)
+  header.append(button)
+  button.addEventListener('click', () => {
+    const direction = header.getAttribute('aria-sort') === 'ascending' ? -1 : 1
+    for (const other of headers) other.removeAttribute('aria-sort')
+    header.setAttribute('aria-sort', direction > 0 ? 'ascending' : 'descending')
+    const getRank = (row) => Number(row.cells[column].dataset.rank)
+    body.append(...[...rows].sort((a, b) => direction * (getRank(a) - getRank(b))))
+  })
+}
+`

@@ -1,7 +1,7 @@
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
 import { listLaggingNodes } from '../../models/cluster/agreement.ts'
-import { getNodeMarker } from '../../models/cluster/network-view.ts'
 import { layoutNodes } from '../../models/cluster/node-layout.ts'
+import { getNodeMarker } from '../../models/cluster/node-marker.ts'
 import { healthAt } from '../../models/cluster/propagation.ts'
 import type { TopologyShape } from '../../models/cluster/topology-shape.ts'
 import { listRivals } from '../../models/cluster/write-order.ts'

@@ -1,6 +1,7 @@
+import { hasPropagation } from '../../models/cluster/network-view.ts'
+import { buildPropagationModel } from '../../models/table/build-table.ts'
 import type { PropagationModel } from '../../models/table/table-model.ts'
 import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { buildPropagationModel, hasPropagation } from '../../text/table/table-view.ts'
 import type { PageCell, PageTable, TimeSeries } from '../player/run-data.ts'
 import { appendChange, clip, downsample, sortTimes } from './sampling.ts'
 

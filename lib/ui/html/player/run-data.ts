@@ -1,12 +1,12 @@
-// The code in this folder runs in the browser too, so it can't import anything that needs Node.js.
-
-import type { FocusedLink, NodeMarker } from '../../models/cluster/network-view.ts'
+import type { FocusedLink, NodeMarker } from '../../models/cluster/node-marker.ts'
 import type { DiagramEvent } from '../../models/playback/message-events.ts'
 import type { ChartPlot } from '../../models/playback/run-chart.ts'
 import type { Timeline } from '../../models/playback/timeline.ts'
 import type { ComparisonTable } from '../../models/report/state-comparison.ts'
 import type { NodeRow } from '../../models/table/node-rows.ts'
 import type { CellState } from '../../models/table/table-model.ts'
+
+// The code in this folder runs in the browser too, so it can't import anything that needs Node.js.
 
 /** A value that changes over time. Each entry holds until the next. Times are simulated ms, in ascending order. */
 export type TimeSeries<T> = [at: number, value: T][]

@@ -2,9 +2,8 @@ import { type IndexedTrace, memoizePerRun } from '../../../grading/checks/memoiz
 import { findGossipRounds } from '../../../grading/checks/rounds/rounds.ts'
 import { solveInfectAndDie } from '../../../theory/exact/infect-and-die.ts'
 import { solveInfectForever } from '../../../theory/exact/infect-forever.ts'
-import { hasPropagation } from '../../text/table/table-view.ts'
 import { getOriginTime } from './delivery.ts'
-import type { NetworkView } from './network-view.ts'
+import { hasPropagation, type NetworkView } from './network-view.ts'
 import type { PropagatedValue } from './propagation.ts'
 import { carriesValue } from './traffic.ts'
 

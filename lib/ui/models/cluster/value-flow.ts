@@ -1,9 +1,13 @@
+import { areNeighbors } from '../../../grading/checks/network/edges.ts'
 import { isClient, type Value } from '../../../simulator/protocol/message.ts'
 import type { DropReason, EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
-import type { TraceFold } from '../../../simulator/trace/incremental.ts'
+import { createTraceReader, type TraceFold } from '../../../simulator/trace/incremental.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { containsValue } from '../../../simulator/trace/trace-index.ts'
-import type { PropagatedValue } from './propagation.ts'
+import { containsValue, type TraceIndex } from '../../../simulator/trace/trace-index.ts'
+import { findLatencyFault } from './active-faults.ts'
+import type { NetworkView } from './network-view.ts'
+import { getFirstAppearance, type PropagatedValue, presenceAt, removesElement } from './propagation.ts'
 
 /** A message between two nodes. `endsAt` is Infinity if it's still in flight when the run ends. */
 export type ValueTransmission = {
@@ -74,4 +78,83 @@ export function foldFlowMessages(value: PropagatedValue | undefined, from: numbe
 export function toPayloadValue({ value, record }: Pick<PropagatedValue, 'value' | 'record'>): Value {
   const stored = record?.value
   return typeof stored === 'string' || typeof stored === 'number' ? stored : value
+}
+
+/** The messages that carry one value, or all messages if `value` is undefined. */
+export type ValueFlow = FlowMessages & {
+  value: PropagatedValue | undefined
+  /** So many links lie outside the topology that drawing them would obscure its shape. */
+  ignoresTopology: boolean
+  /** When a client first removed the value from a set. Infinity if none did. */
+  removedAt: number
+}
+
+/** Only the selected value's flow is kept, because a long run has hundreds of large ones. */
+const lastFlows = new WeakMap<
+  TraceIndex,
+  { value: PropagatedValue | undefined; read(trace: Trace): FlowMessages }
+>()
+
+export function buildValueFlow(
+  { trace, index, shape, isLive }: NetworkView,
+  value: PropagatedValue | undefined,
+): ValueFlow {
+  let last = lastFlows.get(index)
+  if (last === undefined || last.value !== value) {
+    // A live view keeps moving on to new values, and can't afford to search all earlier messages for each.
+    const from = isLive && value ? getFirstAppearance(value) : 0
+    last = { value, read: createTraceReader(foldFlowMessages(value, from)) }
+    lastFlows.set(index, last)
+  }
+  const flow = last.read(trace)
+  const extraEdges = new Set(
+    [...flow.links.values()].map(([first]) => [first?.from, first?.to].sort().join()),
+  )
+  for (const edge of shape.edges) extraEdges.delete(edge.toSorted().join())
+  const ignoresTopology = extraEdges.size > maxExtraEdges
+  return { ...flow, value, ignoresTopology, removedAt: findRemovalTime(index, value) }
+}
+
+function findRemovalTime({ operations }: TraceIndex, tracked: PropagatedValue | undefined): number {
+  if (tracked === undefined) return Number.POSITIVE_INFINITY
+  const removals = operations.filter(
+    ({ request, reply }) => reply?.body.type !== 'error' && removesElement(request, tracked),
+  )
+  return Math.min(...removals.map(({ invokedAt }) => invokedAt))
+}
+
+export function isOutsideTopology(
+  { trace: { plan } }: NetworkView,
+  { from, to }: { from: string; to: string },
+): boolean {
+  return plan.topology !== undefined && !plan.allowsAnyLink && !areNeighbors(plan.topology, from, to)
+}
+
+/** Whether `from` has the value but never sends it to `to`, which never learns it. */
+export function isUnsent({ links, value }: ValueFlow, from: string, to: string, at: number): boolean {
+  if (value === undefined || value.presence.has(to) || links.has(`${from} ${to}`)) return false
+  return presenceAt(value, from, at) !== undefined
+}
+
+/** The number of edges in a full mesh of six nodes. */
+export const maxExtraEdges = 15
+
+export function countInFlight({ transmissions }: ValueFlow, at: number): number {
+  return transmissions.filter(({ sentAt, endsAt }) => sentAt <= at && at < endsAt).length
+}
+
+/** An overdue message waits just short of its receiver, which may be paused. */
+const maxEstimatedProgress = 0.9
+
+/** How far a message has traveled, from 0 to 1. If the trace ends before it arrives, that's an estimate. */
+export function getProgress(plan: Plan, { from, to, sentAt, endsAt }: ValueTransmission, at: number): number {
+  if (Number.isFinite(endsAt)) return at >= endsAt ? 1 : (at - sentAt) / (endsAt - sentAt)
+  const latency = findLatencyFault(plan, sentAt) ?? plan.links?.[`${from}>${to}`] ?? plan.latency
+  const expectedMs =
+    latency.kind === 'uniform'
+      ? (latency.min + latency.max) / 2
+      : latency.kind === 'constant'
+        ? latency.ms
+        : latency.mean
+  return Math.min(maxEstimatedProgress, (at - sentAt) / Math.max(expectedMs, 1))
 }

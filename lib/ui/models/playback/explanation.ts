@@ -2,8 +2,8 @@ import { findCauseStep, getSubject, type Step } from '../../../grading/checks/st
 import type { CheckResult } from '../../../grading/report/report.ts'
 import { valueKey } from '../../../simulator/protocol/message.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
-import type { DiagramAnchor } from '../../text/space-time/folded-diagram.ts'
-import type { FocusedLink, NetworkView } from '../cluster/network-view.ts'
+import type { NetworkView } from '../cluster/network-view.ts'
+import type { FocusedLink } from '../cluster/node-marker.ts'
 import type { PropagatedValue } from '../cluster/propagation.ts'
 
 /** A step, with the time, node, link and value that selecting it shows. */
@@ -97,3 +97,6 @@ function findCarriedValue(
     return (typeof payload === 'string' || typeof payload === 'number') && containsValue(body, payload)
   })
 }
+
+/** A simulated time in ms, optionally narrowed to a message on one link. */
+export type DiagramAnchor = { at: number; link?: { from: string; to: string } | undefined }

@@ -1,4 +1,5 @@
-import type { NetworkView, ValueFlow } from '../cluster/network-view.ts'
+import type { NetworkView } from '../cluster/network-view.ts'
+import type { ValueFlow } from '../cluster/value-flow.ts'
 import type { FailureExplanation } from './explanation.ts'
 import type { Timeline } from './timeline.ts'
 

@@ -1,4 +1,5 @@
 import { formatJson } from '../../../grading/checks/format.ts'
+import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import {
   type Body,
   harnessClientId,
@@ -8,10 +9,10 @@ import {
   withoutIds,
 } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
-import { createTraceReader, type TraceFold } from '../../../simulator/trace/incremental.ts'
+import { createTraceReader, foldEventsOfKind, type TraceFold } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { formatOffset } from '../../format/actions.ts'
-import { formatDuration, pluralize } from '../../format/text.ts'
+import { formatDuration, pluralize, sanitize } from '../../format/text.ts'
 
 /** One row of a space-time diagram. */
 export type DiagramEvent = {
@@ -227,3 +228,10 @@ function abbreviate(value: Json): string {
 
 const maxListedItems = 6
 const maxValueLength = 100
+
+export const listLogs = memoizeFold(() => foldEventsOfKind('log'))
+
+/** "program.ts:12", or an empty string for a language without source lines. */
+export function formatLogLocation({ location }: EventOf<'log'>): string {
+  return location === undefined ? '' : sanitize(`${location.file}:${location.line}`).replaceAll('\n', ' ')
+}

@@ -1,4 +1,5 @@
-import type { Standing } from '../../../grading/class/overview.ts'
+import type { ClassOverview, Standing } from '../../../grading/class/overview.ts'
+import type { SkipReason } from '../../../grading/class/skipped.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { formatVerdictLabel } from './verdict.ts'
@@ -23,4 +24,28 @@ export function getStandingBadge(
     case 'broke':
       return { glyph: '?', label: 'not graded', tone: 'warn' }
   }
+}
+
+export const mistakesTitle = 'Most common mistakes'
+export const stuckTitle = 'Where learners are stuck'
+export const isolationText: Record<ClassOverview['isolation'], string> = {
+  bubblewrap:
+    'Isolation: bubblewrap. Submissions had no network and no access to your files or to each other.',
+  processes:
+    'Isolation: separate processes only. A hostile submission could have used the network, read your files, or interfered with other grades.',
+}
+
+export const skipReasonText: Record<SkipReason, string> = {
+  'not-found': 'named by --map, but not a regular file in the class folder',
+  unreadable: "can't be read",
+  'too-large': 'over the limit on file size, total size or number of files',
+  'bad-archive': 'the zip is corrupt or encrypted, or has unsafe paths or too many entries',
+  symlink: 'a symbolic link',
+  'special-file': 'not a regular file',
+  'no-learner': 'not a program, and its name identifies no learner',
+  superseded: 'replaced by a later upload',
+  unused: 'not chosen for a graded task, and not imported',
+  unsupported: 'not a TypeScript, JavaScript or Go program',
+  hidden: 'hidden or operating system metadata',
+  packages: 'installed packages, read only if imported',
 }

@@ -1,7 +1,7 @@
 import { step } from '../../../grading/checks/steps.ts'
 import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { describeVerdict } from '../../text/report/report-text.ts'
+import { describeVerdict } from './verdict.ts'
 
 export const crashCheckId = 'end'
 

@@ -1,4 +1,6 @@
 import type { Report, Verdict } from '../../../grading/report/report.ts'
+import { formatDuration, pluralize } from '../../format/text.ts'
+import { formatFailureCount } from './check-wording.ts'
 
 const labels: { readonly [V in Verdict]: string } = {
   passed: 'passed',
@@ -16,4 +18,52 @@ export const formatBudgetLabel = ({ isCorrect }: NonNullable<Report['overBudget'
 /** An unknown verdict, such as one saved by a newer version, is shown as is. */
 export function formatVerdictLabel(verdict: string): string {
   return Object.hasOwn(labels, verdict) ? labels[verdict as Verdict] : verdict
+}
+
+export function describeVerdict({
+  verdict,
+  checks,
+  durationMs,
+  realTime,
+  isReplay,
+  isStub,
+  isUnsupported,
+  overBudget,
+  differences,
+}: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
+  if (isStub) return 'Not started: the file is still the stub.'
+  const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
+  const required = checks.filter((check) => check.required && !check.notApplicable)
+  switch (verdict) {
+    case 'passed': {
+      const passedCount = required.filter(({ status }) => status === 'passed').length
+      if (passedCount < required.length) {
+        const skippedCount = required.length - passedCount
+        const summary = `${pluralize(passedCount, 'check')} passed, and ${skippedCount} can only be checked`
+        return realTime === undefined
+          ? `No failures in this run: ${summary} in other runs.${duration}`
+          : `No failures: ${summary} in simulated time.${duration}`
+      }
+      if (isReplay) return `No failures in this run.${duration}`
+      return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
+    }
+    case 'violated':
+      if (overBudget?.isCorrect) return `Correct, but over this task's budget.${duration}`
+      if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
+      if (differences?.explainsAll)
+        return `Not yet: ${formatFailureCount({ checks })}, on rules that this task adds to ${differences.challenge}.${duration}`
+      return `Not yet: ${formatFailureCount({ checks })}.${duration}`
+    case 'build-error':
+      return 'The program does not build.'
+    case 'threw':
+      if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
+      // Also the verdict for a node that exited or broke the protocol, where nothing may have thrown.
+      return 'The program failed with an error.'
+    case 'stuck':
+      return 'The program got stuck.'
+    case 'out-of-memory':
+      return 'The program ran out of memory.'
+    case 'budget-exceeded':
+      return 'The program exceeded a resource limit.'
+  }
 }

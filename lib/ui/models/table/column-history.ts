@@ -1,9 +1,6 @@
 import { getMemberHistory } from '../../../grading/checks/membership.ts'
 import type { Tone } from '../../format/paint.ts'
-import type { Canvas } from '../../format/render-options.ts'
-import { formatTable } from '../../format/table.ts'
-import { sanitize, truncate, truncateStart } from '../../format/text.ts'
-import { formatExactTime } from '../../text/space-time/diagram-row.ts'
+import { truncateStart } from '../../format/text.ts'
 import { findRemoval, getOriginTime } from '../cluster/delivery.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import {
@@ -17,54 +14,10 @@ import {
 import { carriesValue, listInbound, supportsRemoval } from '../cluster/traffic.ts'
 import { formatDecidingFields, orderWrites } from '../cluster/write-order.ts'
 import { reasonLabels } from '../report/state-comparison.ts'
-
-/** An event in the history of the selected column. The tone applies to its label. */
-export type ColumnEvent = {
-  at: number
-  eventId?: number | undefined
-  label: string
-  tone: Tone
-  details: string[]
-}
+import type { ColumnEvent } from './table-model.ts'
 
 /** Leaves room for the fields that follow a value. */
 const maxStoredWidth = 13
-
-/** A title and the latest events that fit. */
-export function renderHistory(
-  subject: string,
-  events: ColumnEvent[],
-  canvas: Canvas,
-  failure?: { at: number; check: string },
-): string[] {
-  const { width, height, paint, symbols } = canvas
-  if (height < 2 || events.length === 0) return []
-  const verdict = failure
-    ? [
-        paint(
-          'bad',
-          `${formatExactTime(failure.at).padStart(8)}  ${symbols.failed} ${sanitize(failure.check)}`,
-        ),
-      ]
-    : []
-  const rows = events
-    .slice(1 + verdict.length - height)
-    .map(({ at, label, tone, details }) => [formatExactTime(at).padStart(8), paint(tone, label), ...details])
-  const columns = Array.from({ length: Math.max(0, ...rows.map(({ length }) => length)) }, () => ({
-    heading: '',
-  }))
-  const laterCount = events
-    .slice(events.length - rows.length)
-    .filter(({ at }) => failure && at > failure.at).length
-  const count = rows.length < events.length ? ` (${events.length - rows.length} earlier hidden)` : ''
-  return [
-    ...(rows.length + verdict.length + 1 < height ? [''] : []),
-    paint('strong', `History of ${subject}`) + count,
-    ...formatTable({ columns, rows }, canvas)
-      .slice(1)
-      .toSpliced(rows.length - laterCount, 0, ...verdict),
-  ].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
-}
 
 type Moment = Pick<ColumnEvent, 'at' | 'eventId'>
 

@@ -1,6 +1,5 @@
 import { groupBy, maxBy } from '../../../grading/checks/collections.ts'
-import { formatList } from '../../../grading/checks/format.ts'
-import { formatExactTime } from '../../text/space-time/diagram-row.ts'
+import { formatExactTime, formatList } from '../../../grading/checks/format.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { formatStored } from '../cluster/propagation.ts'
 import type { PropagationModel, TableCursor } from './table-model.ts'

@@ -1,6 +1,6 @@
+import { formatExactTime } from '../../../grading/checks/format.ts'
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
 import { pluralize, sanitize } from '../../format/text.ts'
-import { formatExactTime } from '../../text/space-time/diagram-row.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { healthAt } from '../cluster/propagation.ts'
 import { listMemberEvents } from './column-history.ts'

@@ -1,5 +1,5 @@
+import type { Tone } from '../../format/paint.ts'
 import type { PropagatedValue, ValueFailure } from '../cluster/propagation.ts'
-import type { ColumnEvent } from './column-history.ts'
 
 /** The clock and the selection. Cells that changed after `since` are new. Times are simulated ms. */
 export type TableCursor = {
@@ -60,4 +60,13 @@ export type PropagationModel = {
   /** In any order. May include events after the clock. */
   listEvents(column: number): ColumnEvent[]
   describeCell(node: string, column: number, arrow: string): string
+}
+
+/** An event in the history of the selected column. The tone applies to its label. */
+export type ColumnEvent = {
+  at: number
+  eventId?: number | undefined
+  label: string
+  tone: Tone
+  details: string[]
 }

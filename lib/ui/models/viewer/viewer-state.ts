@@ -4,24 +4,15 @@ import type { CodeLine } from '../../../runtime/program/code-recording.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { createRunChart } from '../../text/chart/task-chart.ts'
-import {
-  buildDiagram,
-  type DiagramRow,
-  type SpaceTimeDiagram,
-} from '../../text/space-time/scrolling-diagram.ts'
-import { pickFeaturedValue } from '../../viewer/featured.ts'
-import {
-  buildNetworkView,
-  buildValueFlow,
-  type NetworkView,
-  type ValueFlow,
-} from '../cluster/network-view.ts'
-import { type PropagatedValue, presenceAt } from '../cluster/propagation.ts'
+import { buildNetworkView, type NetworkView } from '../cluster/network-view.ts'
+import { hasUnusualKey, type PropagatedValue, presenceAt, valuesAt } from '../cluster/propagation.ts'
 import { supportsRemoval } from '../cluster/traffic.ts'
+import { buildValueFlow, type ValueFlow } from '../cluster/value-flow.ts'
 import { buildExplanation, type FailureExplanation } from '../playback/explanation.ts'
 import { buildLiveTimeline, findKeyframes } from '../playback/keyframes.ts'
 import { buildDiagramEvents, type DiagramEvent } from '../playback/message-events.ts'
 import type { RunChart } from '../playback/run-chart.ts'
+import { buildDiagram, type DiagramRow, type SpaceTimeDiagram } from '../playback/space-time-diagram.ts'
 import {
   buildTimeline,
   findAdjacentKeyframe,
@@ -300,4 +291,32 @@ function findUnreachedNode(explanation: FailureExplanation | undefined): string 
 
 function findLastReceiver(value: PropagatedValue | undefined): string | undefined {
   return value && [...value.presence.keys()].at(-1)
+}
+
+/**
+ * The most instructive value written by `until`: the first of those that reached the most nodes. If the run has
+ * faults, it's the slowest of them instead, because that value had to survive one.
+ */
+export function pickFeaturedValue(
+  { propagation, trace }: NetworkView,
+  until = propagation.end,
+): PropagatedValue | undefined {
+  const ranked = valuesAt(propagation, until)
+    .map((value) => ({
+      value,
+      reach: value.presence.size,
+      latency: trace.plan.faults.length > 0 ? measureLatency(value) : 0,
+    }))
+    .sort(
+      (a, b) =>
+        Number(hasUnusualKey(a.value)) - Number(hasUnusualKey(b.value)) ||
+        b.reach - a.reach ||
+        b.latency - a.latency,
+    )
+  return ranked[0]?.value ?? propagation.values[0]
+}
+
+function measureLatency({ presence }: PropagatedValue): number {
+  const arrivals = [...presence.values()].flat().map(({ from }) => from)
+  return arrivals.length === 0 ? 0 : Math.max(...arrivals) - Math.min(...arrivals)
 }

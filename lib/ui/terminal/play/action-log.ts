@@ -1,8 +1,8 @@
+import { formatExactTime } from '../../../grading/checks/format.ts'
 import { listActions } from '../../../grading/playground/actions.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { describeAction, formatBody } from '../../format/actions.ts'
 import { sanitize } from '../../format/text.ts'
-import { formatExactTime } from '../../text/space-time/diagram-row.ts'
 import type { Theme } from '../hooks/use-theme.ts'
 import { getClock, type PlayState } from './state.ts'
 

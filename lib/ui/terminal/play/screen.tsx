@@ -1,7 +1,7 @@
 import { Box, Text } from 'ink'
+import { formatExactTime } from '../../../grading/checks/format.ts'
 import { measureWidth } from '../../format/text.ts'
 import { buildTimeline } from '../../models/playback/timeline.ts'
-import { formatExactTime } from '../../text/space-time/diagram-row.ts'
 import { Footer } from '../components/footer.tsx'
 import { Screen, StatusLine } from '../components/screen.tsx'
 import { Tabs } from '../components/tabs.tsx'

@@ -4,9 +4,9 @@ import type { Grader } from '../../../grading/grader/grader.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { listLogs } from '../../models/playback/message-events.ts'
 import type { ClusterStatus } from '../../models/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { listLogs } from '../../text/report/logs-text.ts'
 import type { Picker } from './picker.ts'
 
 const playTabs = ['Cluster', 'Table', 'Network', 'Messages', 'Logs', 'Actions'] as const

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { CheckResult, Diagnosis } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { failedChecks } from '../../models/report/check-wording.ts'
 import { createCrashCheck } from '../../models/report/crash-check.ts'
-import { failedChecks } from '../../text/report/check-text.ts'
 import { type CompletedRun, getReport, type RunState } from './state.ts'
 
 type Failure = { check: CheckResult; trace: Trace }

@@ -3,8 +3,8 @@ import type { ProblemProgram } from '../../../grading/lesson/run-problem.ts'
 import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { listLogs } from '../../models/playback/message-events.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { listLogs } from '../../text/report/logs-text.ts'
 
 /** The problem's run has only these, because the others would show the internals of our solution. */
 const problemTabs = ['Why', 'Table', 'Network', 'Messages'] as const

@@ -3,12 +3,15 @@ import { useCallback } from 'react'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { hardWrap } from '../../format/text.ts'
 import { renderCauseAndFix, renderMistake } from '../../text/course/mistake-text.ts'
-import type { StudyRenderOptions } from '../../text/course/study-entries.ts'
+import {
+  renderConcept,
+  renderPrerequisite,
+  renderQuestion,
+  renderQuestionWithAnswer,
+  renderReading,
+  type StudyRenderOptions,
+} from '../../text/course/study-entries.ts'
 import { renderTaskOrder } from '../../text/course/task-order-text.ts'
-import { renderConcept } from '../../text/study/concept-text.ts'
-import { renderPrerequisite } from '../../text/study/prerequisite-text.ts'
-import { renderQuestion, renderQuestionWithAnswer } from '../../text/study/question-text.ts'
-import { renderReading } from '../../text/study/reading-text.ts'
 import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'

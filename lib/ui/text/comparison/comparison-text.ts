@@ -110,3 +110,20 @@ const legends = [
 ] as const
 const describeDisqualified = (disqualified: string[]) =>
   `${capitalize(formatFullList(disqualified))} lost values, and so ${disqualified.length === 1 ? 'is' : 'are'} excluded from the other rankings.`
+
+export function renderComparisonList(
+  comparisons: readonly Comparison[],
+  { width, paint }: RenderOptions,
+): string[] {
+  return comparisons.flatMap(({ slug, title, question, contenders, trials }, index) => [
+    ...(index === 0 ? [] : ['']),
+    ...wrapSimple(`${slug}: ${title}`, width).map((line) => paint('title', line)),
+    ...wrapIndentedSimple('  ', question, width),
+    ...wrapIndentedSimple('  ', formatSize(contenders.length, trials.length), width).map((line) =>
+      paint('quiet', line),
+    ),
+  ])
+}
+
+const formatSize = (programs: number, runs: number) =>
+  `${programs} programs, ${runs === 1 ? 'one run' : `${runs} runs`} each.`

@@ -3,6 +3,7 @@ import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { padEnd, wrap, wrapIndented } from '../../format/text.ts'
+import { formatMistakeCommand } from '../../models/report/commands.ts'
 import {
   renderEntryHeader,
   renderPlainSection,
@@ -81,8 +82,4 @@ export function renderExampleNotice(
     `  ${paint('accent', program)}`,
     ...wrap('Here is how the grader reports it.', width),
   ]
-}
-
-export function formatMistakeCommand(slug: string): string {
-  return `npx workbench mistakes ${slug}`
 }

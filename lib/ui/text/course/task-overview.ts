@@ -1,7 +1,8 @@
 import stringWidth from 'string-width'
 import type { CheckDescription } from '../../../course/track/task-sections.ts'
+import type { ProblemProgram, ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { wrapIndented } from '../../format/text.ts'
+import { sanitize, wrapIndented } from '../../format/text.ts'
 
 /** A heading across the whole width, for one part of a task: its problem, goal or checks. */
 export function renderTaskHeading(title: string, { symbols, paint, width }: RenderOptions): string {
@@ -16,4 +17,24 @@ export function renderCheckNames(
   return checks.flatMap(({ name, isStar }) =>
     wrapIndented(`  ${isStar ? paint('star', symbols.noStar) : paint('quiet', symbols.empty)} `, name, width),
   )
+}
+
+export function formatProblemProgram(program: ProblemProgram): string {
+  switch (program.kind) {
+    case 'own':
+      return `Your program for ${program.task}`
+    case 'solution':
+      return `Our solution to ${program.task}`
+    case 'example':
+      return 'A simple design'
+  }
+}
+
+/** Whose program ran, and how it fell short. */
+export function renderProblemOutcome(
+  { program, failure }: ProblemRun,
+  { width, paint, symbols }: RenderOptions,
+): string[] {
+  const text = `${paint('strong', `${formatProblemProgram(program)}:`)} ${sanitize(failure.message)}`
+  return wrapIndented(`${paint('bad', symbols.failed)} `, text, width)
 }

@@ -11,9 +11,14 @@ import {
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapSimple } from '../../format/simple-line.ts'
 import { renderTable } from '../../format/simple-table.ts'
-import { formatClusterSize, formatLossClause } from './cluster-text.ts'
 import { type FanoutRow, fanoutChartTitle, renderFanoutChart } from './fanout-chart.ts'
-import { formatProbability, formatProbabilityDelta, formatSmallProbability } from './probability.ts'
+import {
+  formatClusterSize,
+  formatLossClause,
+  formatProbability,
+  formatProbabilityDelta,
+  formatSmallProbability,
+} from './probability.ts'
 
 export type FanoutAssumptions = Omit<GossipParams, 'fanout'> & { model: InfectionModel; rounds: RoundLimit }
 

@@ -1,3 +1,5 @@
+import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
+
 /** Six decimals, or more if needed to keep a probability below 1 from rounding up to 1. */
 export function formatProbability(probability: number): string {
   if (probability > 0 && probability < 1e-4) return formatSmallProbability(probability)
@@ -28,3 +30,11 @@ export function formatPercentage(probability: number, target: number): string {
 }
 
 const maxDecimals = 6
+
+export function formatClusterSize({ nodes, crashed }: { nodes: number; crashed: number }): string {
+  return `${pluralize(nodes, 'node')}${crashed === 0 ? '' : `, ${formatMetric(crashed)} of them crashed`}`
+}
+
+export function formatLossClause(loss: number): string {
+  return loss === 0 ? '' : `; each message is lost with probability ${loss}`
+}

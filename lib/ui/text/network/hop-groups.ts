@@ -1,13 +1,9 @@
 import { distancesFrom } from '../../../grading/checks/network/graph.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { padEnd, pluralize, truncate } from '../../format/text.ts'
-import {
-  getNodeMarker,
-  type NetworkCursor,
-  type NetworkView,
-  type NodeMarker,
-  type ValueFlow,
-} from '../../models/cluster/network-view.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
+import { getNodeMarker, type NetworkCursor, type NodeMarker } from '../../models/cluster/node-marker.ts'
+import type { ValueFlow } from '../../models/cluster/value-flow.ts'
 import { markerStyles, renderNetworkLegend } from './legend.ts'
 
 /**

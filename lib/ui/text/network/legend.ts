@@ -1,7 +1,7 @@
 import stringWidth from 'string-width'
 import type { Tone } from '../../format/paint.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
-import type { NodeMarker } from '../../models/cluster/network-view.ts'
+import type { NodeMarker } from '../../models/cluster/node-marker.ts'
 
 /** `stray` marks a message between nodes that aren't neighbors. */
 export type EdgeMarker = 'unsent' | 'lost' | 'partition' | 'stray' | 'inFlight' | 'delivered'

@@ -1,27 +1,25 @@
+import { formatExactTime } from '../../../grading/checks/format.ts'
 import { findPartitionOnLink } from '../../../grading/checks/partitions.ts'
 import { countPrefix } from '../../../simulator/trace/incremental.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { listCutLinks } from '../../models/cluster/active-faults.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
+import { layoutNodes, type NodePosition } from '../../models/cluster/node-layout.ts'
+import { getNodeMarker, type NetworkCursor, type NodeMarker } from '../../models/cluster/node-marker.ts'
+import { healthAt, presenceAt } from '../../models/cluster/propagation.ts'
 import {
-  getNodeMarker,
+  getProgress,
   isOutsideTopology,
   isUnsent,
   maxExtraEdges,
-  type NetworkCursor,
-  type NetworkView,
-  type NodeMarker,
   type ValueFlow,
-} from '../../models/cluster/network-view.ts'
-import { layoutNodes, type NodePosition } from '../../models/cluster/node-layout.ts'
-import { healthAt } from '../../models/cluster/propagation.ts'
-import type { ValueTransmission } from '../../models/cluster/value-flow.ts'
-import { renderAnnotations } from './annotations.ts'
+  type ValueTransmission,
+} from '../../models/cluster/value-flow.ts'
 import { renderHopGroups } from './hop-groups.ts'
 import { countLegendRows, type EdgeMarker, markerStyles, renderNetworkLegend } from './legend.ts'
 import { Plotter, type Point, type Stroke } from './plotter.ts'
-import { getProgress } from './progress.ts'
 
 /**
  * Draws the topology at the cursor's time, with each node's state and the messages in flight. Falls back to
@@ -236,3 +234,45 @@ function findOccupiedCells(positions: Map<string, NodePosition>): Set<string> {
 const minAnnotatedHeight = 7
 const annotationWidth = 19
 const maxGraphNodes = 39
+
+/** Labels a single row of nodes: two lines about its links to go above it, and two about its nodes to go below. */
+export function renderAnnotations(
+  network: NetworkView,
+  flow: ValueFlow,
+  positions: Map<string, NodePosition>,
+  cursor: NetworkCursor,
+  { width, symbols, paint }: Canvas,
+): { above: string[]; below: string[] } {
+  const plotter = new Plotter(width, 4, symbols)
+  const nodes = [...positions]
+  const right = Math.max(...nodes.map(([node, { x }]) => x + `* ${node}`.length))
+  const writeCentered = (center: number, y: number, text: string, tone?: Tone) => {
+    const x = Math.max(0, Math.min(right - text.length, Math.round(center - text.length / 2)))
+    plotter.write({ x, y }, text, tone)
+  }
+  for (const [index, [node, { x }]] of nodes.entries()) {
+    if (flow.value) {
+      const { label, tone } = markerStyles[getNodeMarker(network, flow, node, cursor)]
+      const presence = presenceAt(flow.value, node, cursor.at)
+      writeCentered(x + 2, 2, label, tone)
+      if (presence) writeCentered(x + 2, 3, `at ${formatExactTime(presence.from)}`)
+    }
+    const next = nodes[index + 1]
+    if (next === undefined) continue
+    const [neighbor, position] = next
+    const center = (x + position.x) / 2 + 2
+    const partition = network.partitions.findLast(
+      (interval) =>
+        interval.from <= cursor.at &&
+        (findPartitionOnLink([interval], node, neighbor, interval.from) ??
+          findPartitionOnLink([interval], neighbor, node, interval.from)),
+    )
+    if (partition === undefined) continue
+    const start = formatExactTime(partition.from)
+    const isHealed = partition.to <= cursor.at
+    writeCentered(center, 0, isHealed ? 'partition healed' : 'partitioned', isHealed ? 'good' : 'warn')
+    writeCentered(center, 1, isHealed ? `at ${formatExactTime(partition.to)}` : `since ${start}`)
+  }
+  const lines = plotter.render(paint)
+  return { above: lines.slice(0, 2), below: lines.slice(2) }
+}

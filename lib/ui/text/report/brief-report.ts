@@ -3,16 +3,17 @@ import type { CheckResult, Diagnosis, Report } from '../../../grading/report/rep
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { pluralize, sanitize, wrap, wrapIndented } from '../../format/text.ts'
-import {
-  failedChecks,
-  formatReplayCommand,
-  getCheckBadge,
-  type ReportRenderOptions,
-  renderSteps,
-} from './check-text.ts'
+import { failedChecks, getCheckBadge } from '../../models/report/check-wording.ts'
+import { formatReplayCommand } from '../../models/report/commands.ts'
+import { type ReportRenderOptions, renderSteps } from './check-text.ts'
 import { renderDebrief, renderNotes } from './debrief-text.ts'
-import { renderDifference } from './difference-text.ts'
-import { renderHeader, renderProblem, renderRealTimeNote, renderVerdict } from './report-text.ts'
+import {
+  renderDifference,
+  renderHeader,
+  renderProblem,
+  renderRealTimeNote,
+  renderVerdict,
+} from './report-text.ts'
 
 /** The default output of `grade`. It shows the debrief or only the first failure, so that it usually fits in 24 lines. */
 export function renderBriefReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {

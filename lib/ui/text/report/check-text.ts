@@ -1,16 +1,17 @@
 import stringWidth from 'string-width'
-import { formatTime, pluralize } from '../../../grading/checks/format.ts'
+import type { StateComparison } from '../../../grading/checks/state-comparison.ts'
 import type { Step } from '../../../grading/checks/steps.ts'
 import { formatStepTime } from '../../../grading/report/failure-details.ts'
-import type { CheckResult, Report } from '../../../grading/report/report.ts'
-import { quoteForShell } from '../../../simulator/protocol/quote-for-shell.ts'
-import type { RunSize } from '../../../simulator/trace/plan.ts'
-import { paintPlain, type Tone } from '../../format/paint.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
+import { paintPlain } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
-import { type Symbols, unicodeSymbols } from '../../format/symbols.ts'
-import { padEnd, sanitize, wrap, wrapIndented } from '../../format/text.ts'
-import { renderComparison } from '../../models/report/state-comparison.ts'
+import { unicodeSymbols } from '../../format/symbols.ts'
+import { formatTable } from '../../format/table.ts'
+import { measureWidth, padEnd, sanitize, truncate, wrap, wrapIndented } from '../../format/text.ts'
+import { describeRun, getCheckBadge } from '../../models/report/check-wording.ts'
+import { formatReplayCommand } from '../../models/report/commands.ts'
+import { tabulateComparison } from '../../models/report/state-comparison.ts'
 import { describeOutcome } from '../../models/report/step-outcome.ts'
 
 /** `fileArg` is the user's --file argument, which replay commands must repeat. */
@@ -24,38 +25,6 @@ export function renderCheck(check: CheckResult, style: ReportRenderOptions): str
   const line = `${prefix}${name}  ${paint('quiet', sanitize(check.message))}`
   if (check.status === 'passed' && stringWidth(line) <= width) return [line.trimEnd()]
   return [...wrapIndented(prefix, name, width), ...renderDetails(check, style)]
-}
-
-/** Excludes stars, which can't fail a task. Traffic rules come last, because correctness matters more. */
-export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] {
-  const failed = checks.filter(({ required, status }) => required && status === 'failed')
-  return [...failed.filter(({ traffic }) => !traffic), ...failed.filter(({ traffic }) => traffic)]
-}
-
-/** For example, "1 of 7 checks failed". The total excludes stars, and `isShort` omits it if that needs saying. */
-export function formatFailureCount({ checks }: Pick<Report, 'checks'>, { isShort = false } = {}): string {
-  const total = checks.filter(({ required }) => required).length
-  const failed = failedChecks({ checks }).length
-  if (isShort && total < checks.length) return `${pluralize(failed, 'check')} failed`
-  return `${failed} of ${pluralize(total, total < checks.length ? 'required check' : 'check')} failed`
-}
-
-export function getCheckBadge(
-  { status, required }: Pick<CheckResult, 'status' | 'required'>,
-  symbols: Symbols,
-): { glyph: string; label: string; tone: Tone } {
-  switch (status) {
-    case 'passed':
-      return required
-        ? { glyph: symbols.passed, label: 'passed', tone: 'good' }
-        : { glyph: symbols.star, label: 'star', tone: 'star' }
-    case 'failed':
-      return required
-        ? { glyph: symbols.failed, label: 'FAILED', tone: 'bad' }
-        : { glyph: symbols.noStar, label: 'no star', tone: 'quiet' }
-    case 'skipped':
-      return { glyph: symbols.skipped, label: 'skipped', tone: 'quiet' }
-  }
 }
 
 function renderDetails(check: CheckResult, style: ReportRenderOptions): string[] {
@@ -113,31 +82,29 @@ function renderCheckRule(rule: string, { paint, width }: Pick<RenderOptions, 'pa
   return wrapIndented('Rule: ', rule, width).map((line) => paint('quiet', line))
 }
 
-export function describeRun({ scenario, seed, at, size, shrunkFrom }: CheckResult): string {
-  if (scenario === undefined) return ''
-  const run = seed === undefined ? scenario : `${scenario}, seed ${seed}`
-  const time = at === undefined ? '' : `; fails at ${formatTime(at)}`
-  const shrinkage = formatShrinkage(shrunkFrom, size)
-  const shrunk = shrunkFrom === undefined ? '' : `, shrunk ${shrinkage}`.trimEnd()
-  return `Failing run: ${run}${shrunk}${time}.`
-}
+const minValueWidth = 12
 
-/** Mentions only the counts that shrank: "from 5 nodes to 2, and from 44 requests to 1". */
-export function formatShrinkage(before: RunSize | undefined, after: RunSize | undefined): string {
-  if (!before || !after) return ''
-  return [
-    after.nodes < before.nodes && `from ${pluralize(before.nodes, 'node')} to ${after.nodes}`,
-    after.requests < before.requests && `from ${pluralize(before.requests, 'request')} to ${after.requests}`,
-  ]
-    .filter(Boolean)
-    .join(', and ')
-}
-
-export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
-  return `npx workbench replay ${quoteForShell(sanitize(replay))}${formatFileOption(fileArg)}`
-}
-
-/** The suffix that makes a suggested command use the same file as the current one. */
-export function formatFileOption(fileArg: string | undefined): string {
-  return fileArg === undefined ? '' : ` --file ${quoteForShell(sanitize(fileArg))}`
+/** In a narrow pane, values are shortened and notes move below their rows, so that the deciding fields stay visible. */
+export function renderComparison(comparison: StateComparison, style: RenderOptions): string[] {
+  const { paint, symbols, width } = style
+  const { head, rows } = tabulateComparison(comparison)
+  const widths = head.map((heading, column) =>
+    Math.max(measureWidth(heading), ...rows.map(({ cells }) => measureWidth(cells[column] ?? ''))),
+  )
+  const excess = widths.reduce((sum, column) => sum + column + 2, 0) - width
+  const valueWidth = Math.max(minValueWidth, (widths[1] ?? 0) - excess)
+  const [header = '', ...lines] = formatTable(
+    {
+      columns: head.map((heading) => ({ heading })),
+      rows: rows.map(({ cells }) => cells.with(1, truncate(cells[1] ?? '', valueWidth, symbols.ellipsis))),
+    },
+    style,
+  )
+  const body = rows.flatMap(({ note, isWrong }, index) => {
+    const line = isWrong ? paint('bad', `${symbols.failed} ${lines[index]}`) : `  ${lines[index]}`
+    if (note === '') return line
+    if (measureWidth(`${line}  ${note}`) <= width) return `${line}  ${paint('accent', note)}`
+    return [line, ...wrapIndented(' '.repeat((widths[0] ?? 0) + 4), paint('accent', note), width)]
+  })
+  return [`  ${header}`, ...body].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
 }

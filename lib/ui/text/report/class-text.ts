@@ -1,8 +1,13 @@
 import type { ClassOverview, Standing } from '../../../grading/class/overview.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
-import { getStandingBadge } from '../../models/report/class-wording.ts'
-import { skipReasonText } from '../class/skip-reasons.ts'
+import {
+  getStandingBadge,
+  isolationText,
+  mistakesTitle,
+  skipReasonText,
+  stuckTitle,
+} from '../../models/report/class-wording.ts'
 
 /** The teacher's overview: a progress grid, common mistakes, and where learners are stuck. */
 export function renderClassOverview(
@@ -98,11 +103,3 @@ function formatLearners(learners: string[]): string {
 const columnWidth = 4
 const maxSkippedShown = 20
 const maxNamesShown = 5
-export const mistakesTitle = 'Most common mistakes'
-export const stuckTitle = 'Where learners are stuck'
-export const isolationText: Record<ClassOverview['isolation'], string> = {
-  bubblewrap:
-    'Isolation: bubblewrap. Submissions had no network and no access to your files or to each other.',
-  processes:
-    'Isolation: separate processes only. A hostile submission could have used the network, read your files, or interfered with other grades.',
-}

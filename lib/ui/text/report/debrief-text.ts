@@ -1,11 +1,11 @@
 import { localizeCommands } from '../../../course/launcher.ts'
-import { formatBytes, formatPercent } from '../../../grading/checks/format.ts'
-import type { Debrief, DebriefTable } from '../../../grading/grader/lesson.ts'
+import type { Debrief } from '../../../grading/grader/lesson.ts'
 import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import { paintCodeSpans } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderTable } from '../../format/simple-table.ts'
-import { formatDuration, formatMetric, padEnd, sanitize, wrap, wrapIndented } from '../../format/text.ts'
+import { padEnd, sanitize, wrap, wrapIndented } from '../../format/text.ts'
+import { formatDebriefTable } from '../../models/report/metrics.ts'
 
 /** Leaves one row of a 24-row terminal for the prompt. */
 export const maxDebriefLines = 23
@@ -52,24 +52,6 @@ export function renderFindings({ findings }: Debrief, { width, paint }: RenderOp
     renderTable(formatDebriefTable(findings.table), width, paint),
     wrap(`${paint('warn', 'Still breaks:')} ${format(findings.limitation)}`, width),
   ]
-}
-
-/** A column whose cells are all strings is aligned left. */
-export function formatDebriefTable({ columns, rows }: DebriefTable) {
-  const formatters = { ms: formatDuration, bytes: formatBytes, fraction: formatPercent, count: formatMetric }
-  return {
-    head: columns.map(({ heading }) => heading),
-    rows: rows.map((row) =>
-      row.map((cell, column) =>
-        typeof cell === 'number'
-          ? formatters[columns[column]?.unit ?? 'count'](cell)
-          : sanitize(cell ?? 'never'),
-      ),
-    ),
-    align: columns.map((_, column) =>
-      rows.every((row) => typeof row[column] === 'string') ? 'left' : 'right',
-    ),
-  } as const
 }
 
 export function listMissedStars({ checks }: Report): CheckResult[] {

@@ -1,9 +1,9 @@
 import type { RenderOptions } from '../../format/render-options.ts'
 import { formatTable } from '../../format/table.ts'
 import { justify } from '../../format/text.ts'
-import type { NetworkView } from '../../models/cluster/network-view.ts'
+import { hasPropagation, type NetworkView } from '../../models/cluster/network-view.ts'
 import { createRunChart } from '../chart/task-chart.ts'
-import { buildPropagationView, hasPropagation } from '../table/table-view.ts'
+import { buildPropagationView } from '../table/table-view.ts'
 
 const chartHeight = 12
 

@@ -1,20 +1,11 @@
 import { formatNumber } from '../../../grading/checks/format.ts'
-import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import { runIdForPlan } from '../../../grading/report/run-id.ts'
-import type { EventOf } from '../../../simulator/trace/event.ts'
-import { foldEventsOfKind } from '../../../simulator/trace/incremental.ts'
 import { defaultCaps } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, sanitize, wrap } from '../../format/text.ts'
+import { formatLogLocation } from '../../models/playback/message-events.ts'
 import { renderTimeCell, timeWidth } from '../space-time/diagram-row.ts'
-
-export const listLogs = memoizeFold(() => foldEventsOfKind('log'))
-
-/** "program.ts:12", or an empty string for a language without source lines. */
-export function formatLogLocation({ location }: EventOf<'log'>): string {
-  return location === undefined ? '' : sanitize(`${location.file}:${location.line}`).replaceAll('\n', ' ')
-}
 
 /** The output of `--logs`. Lines aren't wrapped, so that they can be searched with grep. */
 export function renderLogs(task: string, trace: Trace, style: RenderOptions): string[] {

@@ -21,8 +21,9 @@ import {
   wrapIndented,
 } from '../../format/text.ts'
 import { buildNetworkView, toPlaygroundView } from '../../models/cluster/network-view.ts'
+import { describeVerdict } from '../../models/report/verdict.ts'
 import { renderFinalState } from './final-state.ts'
-import { describeVerdict, renderProblem } from './report-text.ts'
+import { renderProblem } from './report-text.ts'
 
 /** More consecutive requests than this are shown as a count. */
 const maxListedRequests = 5

@@ -1,10 +1,8 @@
-import type { CheckResult, Diagnosis, Report } from '../../../grading/report/report.ts'
+import type { CheckResult, Diagnosis, Report, UninjectedFaults } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import {
-  formatDuration,
-  formatMetric,
   formatPath,
   padEnd,
   padStart,
@@ -14,17 +12,16 @@ import {
   wrap,
   wrapIndented,
 } from '../../format/text.ts'
-import { formatMistakeCommand } from '../course/mistake-text.ts'
+import { failedChecks } from '../../models/report/check-wording.ts'
 import {
-  failedChecks,
-  formatFailureCount,
+  formatChallengeCommand,
+  formatMistakeCommand,
   formatReplayCommand,
-  type ReportRenderOptions,
-  renderCheck,
-} from './check-text.ts'
+} from '../../models/report/commands.ts'
+import { listMetrics } from '../../models/report/metrics.ts'
+import { describeVerdict } from '../../models/report/verdict.ts'
+import { type ReportRenderOptions, renderCheck } from './check-text.ts'
 import { renderFindings, renderNotes } from './debrief-text.ts'
-import { renderDifference } from './difference-text.ts'
-import { renderUninjectedFaults } from './uninjected-faults.ts'
 
 /** The full report, with every check and diagnosis. */
 export function renderReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
@@ -98,54 +95,6 @@ export function renderVerdict(report: Report, { width, paint, symbols }: RenderO
   return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
 }
 
-export function describeVerdict({
-  verdict,
-  checks,
-  durationMs,
-  realTime,
-  isReplay,
-  isStub,
-  isUnsupported,
-  overBudget,
-  differences,
-}: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
-  if (isStub) return 'Not started: the file is still the stub.'
-  const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
-  const required = checks.filter((check) => check.required && !check.notApplicable)
-  switch (verdict) {
-    case 'passed': {
-      const passedCount = required.filter(({ status }) => status === 'passed').length
-      if (passedCount < required.length) {
-        const skippedCount = required.length - passedCount
-        const summary = `${pluralize(passedCount, 'check')} passed, and ${skippedCount} can only be checked`
-        return realTime === undefined
-          ? `No failures in this run: ${summary} in other runs.${duration}`
-          : `No failures: ${summary} in simulated time.${duration}`
-      }
-      if (isReplay) return `No failures in this run.${duration}`
-      return `Passed: ${required.length === 1 ? 'the check holds' : `all ${required.length} checks hold`}.${duration}`
-    }
-    case 'violated':
-      if (overBudget?.isCorrect) return `Correct, but over this task's budget.${duration}`
-      if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
-      if (differences?.explainsAll)
-        return `Not yet: ${formatFailureCount({ checks })}, on rules that this task adds to ${differences.challenge}.${duration}`
-      return `Not yet: ${formatFailureCount({ checks })}.${duration}`
-    case 'build-error':
-      return 'The program does not build.'
-    case 'threw':
-      if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
-      // Also the verdict for a node that exited or broke the protocol, where nothing may have thrown.
-      return 'The program failed with an error.'
-    case 'stuck':
-      return 'The program got stuck.'
-    case 'out-of-memory':
-      return 'The program ran out of memory.'
-    case 'budget-exceeded':
-      return 'The program exceeded a resource limit.'
-  }
-}
-
 /** Renders a build error or fatal error, with its code frame and replay command. */
 export function renderProblem(
   { problem, frame = '', endedIn }: Pick<Report, 'problem' | 'frame' | 'endedIn'>,
@@ -183,14 +132,6 @@ function renderDiagnosis(mistake: Diagnosis, style: RenderOptions): string[] {
   ]
 }
 
-export function listMetrics({ metrics }: Report): { name: string; text: string }[] {
-  // Single-node tasks have no network metrics to show.
-  if (Object.entries(metrics).every(([name, value]) => name === 'operations' || value === 0)) return []
-  return Object.entries(metrics)
-    .filter(([name]) => metrics.writes !== 0 || !writeMetrics.includes(name))
-    .map(([name, value]) => formatMetricRow(name, value))
-}
-
 function renderMetrics(report: Report, { width, paint }: RenderOptions): string[] {
   const { measured } = report
   const entries = listMetrics(report)
@@ -207,12 +148,29 @@ function renderMetrics(report: Report, { width, paint }: RenderOptions): string[
   ]
 }
 
-/** Hidden for runs without writes. */
-const writeMetrics = ['writes', 'msgsPerWrite', 'medianPropagationMs', 'maxPropagationMs']
+/** Tells the author of a Maelstrom node that it broke rules that the original challenge doesn't have. */
+export function renderDifference(
+  { differences, file }: Report,
+  style: ReportRenderOptions & { base?: string },
+): string[] {
+  if (differences === undefined) return []
+  const program = style.fileArg ?? (style.base === undefined ? file : formatPath(file, style.base))
+  return [
+    ...wrap(style.paint('warn', `Differs from ${differences.challenge}:`), style.width),
+    ...differences.rules.flatMap(({ message }) => wrapIndented('- ', sanitize(message), style.width)),
+    ...renderSuggestedCommand('Test the original:', formatChallengeCommand(differences, program), style),
+  ]
+}
 
-/** Turns a key such as "medianPropagationMs" into the label "median propagation" and a formatted duration. */
-function formatMetricRow(name: string, value: number): { name: string; text: string } {
-  const words = name.replace(/([a-z0-9])([A-Z])/g, '$1 $2').toLowerCase()
-  if (!words.endsWith(' ms')) return { name: words, text: formatMetric(value) }
-  return { name: words.slice(0, -3), text: formatDuration(value) }
+/** Warns that a real-time result says nothing about these faults. */
+export function renderUninjectedFaults(faults: UninjectedFaults, { width }: RenderOptions): string[] {
+  if (faults.length === 0) return []
+  const reasons = faults.map((fault) => descriptions[fault]).join(' ')
+  return wrap(`${reasons} To test every fault, simulate a JavaScript, TypeScript or Go source file.`, width)
+}
+
+const descriptions: Record<UninjectedFaults[number], string> = {
+  pause: "Pauses weren't injected, because Windows has no signal that pauses a process.",
+  'clock-skew': "Clock skew wasn't injected, because processes share the machine's clock.",
+  'crash-after-sending': "Crashes between two sends weren't injected, because they need exact timing.",
 }

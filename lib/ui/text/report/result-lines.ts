@@ -1,10 +1,11 @@
 import type { Task } from '../../../course/track/task.ts'
+import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
-import { justify, wrap } from '../../format/text.ts'
+import { justify, sanitize, wrap, wrapIndented } from '../../format/text.ts'
+import { formatFailureCount } from '../../models/report/check-wording.ts'
 import { formatBudgetLabel, formatVerdictLabel } from '../../models/report/verdict.ts'
-import { formatFailureCount } from './check-text.ts'
 
 /** One task's line in `grade --all`. */
 export function renderResultLine(
@@ -41,3 +42,16 @@ function renderNextCommand(unfinished: Report[], style: RenderOptions): string[]
 }
 
 const countStars = ({ checks }: Report) => checks.filter(({ required }) => !required).length
+
+/** Reports whether a previously failing run passes now. */
+export function renderRerunResult(
+  { id, trace, failed }: GradeEvent & { kind: 'rerun' },
+  { paint, symbols, width }: RenderOptions,
+): string[] {
+  const run = `The run ${id}`
+  const renderFailure = (message: string) => wrapIndented(paint('bad', `${symbols.failed} `), message, width)
+  if (trace.end.kind !== 'finished') return renderFailure(`${run} now ends with an error.`)
+  const check = failed.find(({ required }) => required)
+  if (check !== undefined) return renderFailure(`${run} still fails. ${sanitize(check.message)}`)
+  return wrapIndented(paint('good', `${symbols.passed} `), `${run} passes now.`, width)
+}

@@ -3,7 +3,7 @@ import { withDefaultLauncher } from '../../../course/launcher.ts'
 import type { ClassRecord } from '../../../grading/class/records.ts'
 import type { SkippedFile } from '../../../grading/class/skipped.ts'
 import { sanitize } from '../../format/text.ts'
-import { skipReasonText } from '../class/skip-reasons.ts'
+import { skipReasonText } from '../../models/report/class-wording.ts'
 import { buildJunitSuite, type JunitSuite, renderJunitSuites } from './junit.ts'
 
 /** One row for each learner and task. */

@@ -1,10 +1,10 @@
 import { formatExactTime } from '../../../grading/checks/format.ts'
-import { isClient } from '../../../simulator/protocol/message.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { padEnd, padStart, sanitize, truncate, wrapPlain } from '../../format/text.ts'
 import type { DiagramEvent } from '../../models/playback/message-events.ts'
+import { clientColumn, columnOf } from '../../models/playback/space-time-diagram.ts'
 
 /** With no columns, each row has a labeled arrow instead of lifelines. */
 export type DiagramGrid = { columns: string[]; cellWidth: number; hiddenNodeCount: number }
@@ -34,25 +34,6 @@ export function layoutGrid(
     nodes,
     columns.length * getCellWidth(columns, gaps[0]) <= available ? gaps[0] : compactGap,
   )
-}
-
-/** In order of first appearance. */
-export function listParticipantColumns(events: Pick<DiagramEvent, 'from' | 'to'>[]): string[] {
-  const columns = new Set<string>()
-  for (const { from, to } of events)
-    for (const name of [columnOf(from), columnOf(to)]) if (name !== undefined) columns.add(name)
-  return [...columns]
-}
-
-export function involvesClients(events: DiagramEvent[]): boolean {
-  return events.some(({ from, to }) => columnOf(from) === clientColumn || columnOf(to) === clientColumn)
-}
-
-/** All clients share one column, because a workload may have hundreds. */
-const clientColumn = 'c*'
-
-function columnOf(name: string | undefined): string | undefined {
-  return name !== undefined && isClient(name) ? clientColumn : name
 }
 
 function createGrid(columns: string[], nodes: string[], gap: number): DiagramGrid {
@@ -119,8 +100,6 @@ export function renderTimeCell(at: number, glyph: string, { paint }: RenderOptio
   const text = time.length < timeWidth - 3 ? `${padStart(time, timeWidth - 3)}  ` : ` ${time} `
   return glyph === '' ? paint('quiet', ` ${text}`) : glyph + text
 }
-
-export { formatExactTime }
 
 function toneOf({ kind }: DiagramEvent): Tone | undefined {
   if (kind === 'arrival') return undefined

@@ -1,24 +1,16 @@
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { pluralize, wrapIndented } from '../../format/text.ts'
+import type { DiagramAnchor } from '../../models/playback/explanation.ts'
 import { buildDiagramEvents, type DiagramEvent } from '../../models/playback/message-events.ts'
-import {
-  involvesClients,
-  layoutGrid,
-  listParticipantColumns,
-  renderEventRow,
-  renderHeaderRow,
-  timeWidth,
-} from './diagram-row.ts'
+import { involvesClients, listParticipantColumns } from '../../models/playback/space-time-diagram.ts'
+import { layoutGrid, renderEventRow, renderHeaderRow, timeWidth } from './diagram-row.ts'
 
 export type SpaceTimeOptions = RenderOptions & {
   /** Events that stay visible when a long run is folded. */
   anchors?: DiagramAnchor[]
   maxEvents: number
 }
-
-/** A simulated time in ms, optionally narrowed to a message on one link. */
-export type DiagramAnchor = { at: number; link?: { from: string; to: string } | undefined }
 
 /**
  * Draws a Lamport space-time diagram with time running downward. Each message is an arrow at the time it was

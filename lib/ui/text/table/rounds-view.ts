@@ -5,9 +5,15 @@ import { formatDuration, truncate, wrap } from '../../format/text.ts'
 import { detectSchedule, listRounds } from '../../models/cluster/gossip-rounds.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import { formatValueLabel } from '../../models/cluster/propagation.ts'
-import { listEventsUntil, listValueEvents, renderHistory } from '../../models/table/column-history.ts'
+import { listEventsUntil, listValueEvents } from '../../models/table/column-history.ts'
 import type { TableCursor } from '../../models/table/table-model.ts'
-import { formatHidden, formatOverflow, type PropagationView, sliceAround } from './table-view.ts'
+import {
+  formatHidden,
+  formatOverflow,
+  type PropagationView,
+  renderHistory,
+  sliceAround,
+} from './table-view.ts'
 
 /** The width of all columns except the bar, with their full headings. */
 const numbersWidth = 53

@@ -1,18 +1,14 @@
 import stringWidth from 'string-width'
-import { observesReplicas } from '../../../simulator/trace/plan.ts'
+import { formatExactTime } from '../../../grading/checks/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
-import type { TableData } from '../../format/table.ts'
-import { pluralize, truncate, wrap } from '../../format/text.ts'
+import { formatTable, type TableData } from '../../format/table.ts'
+import { pluralize, sanitize, truncate, wrap } from '../../format/text.ts'
 import { formatClockSkew } from '../../models/cluster/active-faults.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
-import { listEventsUntil, renderHistory } from '../../models/table/column-history.ts'
-import { buildCounterModel } from '../../models/table/counter-table.ts'
-import { buildMemberModel } from '../../models/table/member-table.ts'
+import { buildPropagationModel } from '../../models/table/build-table.ts'
+import { listEventsUntil } from '../../models/table/column-history.ts'
 import { listNodeRows } from '../../models/table/node-rows.ts'
-import { buildStoreModel } from '../../models/table/store-table.ts'
-import type { PropagationModel, TableCursor } from '../../models/table/table-model.ts'
-import { buildValueModel } from '../../models/table/value-table.ts'
-import { formatExactTime } from '../space-time/diagram-row.ts'
+import type { ColumnEvent, PropagationModel, TableCursor } from '../../models/table/table-model.ts'
 import { renderLegend } from './cells.ts'
 import { chooseLayout, listHiddenCounters } from './column-layout.ts'
 import { buildNodeTable } from './node-table.ts'
@@ -27,22 +23,6 @@ export type PropagationView = {
   table: TableData
   /** The lines below the table, such as the legend and the selected cell. */
   notes: string[]
-}
-
-/** Whether the run has observable state. */
-export function hasReplicaState({ trace: { plan }, propagation, isLive }: NetworkView): boolean {
-  return observesReplicas(plan) && (isLive || propagation.values.length > 0)
-}
-
-export function hasPropagation(network: NetworkView): boolean {
-  return network.propagation.nodes.length > 1 && hasReplicaState(network)
-}
-
-export function buildPropagationModel(network: NetworkView, cursor: TableCursor): PropagationModel {
-  const { chart, observe } = network.trace.plan
-  if (chart?.kind === 'members') return buildMemberModel(network, cursor)
-  if (!observe || !('keys' in observe)) return buildValueModel(network, cursor)
-  return observe.isSingle ? buildCounterModel(network, cursor) : buildStoreModel(network, cursor)
 }
 
 /** The summary, the header and the column totals. */
@@ -195,4 +175,40 @@ function renderSelection(
     width,
   )
   return rest.length === 0 ? ['', first] : [first, truncate(rest.join(' '), width, symbols.ellipsis)]
+}
+
+/** A title and the latest events that fit. */
+export function renderHistory(
+  subject: string,
+  events: ColumnEvent[],
+  canvas: Canvas,
+  failure?: { at: number; check: string },
+): string[] {
+  const { width, height, paint, symbols } = canvas
+  if (height < 2 || events.length === 0) return []
+  const verdict = failure
+    ? [
+        paint(
+          'bad',
+          `${formatExactTime(failure.at).padStart(8)}  ${symbols.failed} ${sanitize(failure.check)}`,
+        ),
+      ]
+    : []
+  const rows = events
+    .slice(1 + verdict.length - height)
+    .map(({ at, label, tone, details }) => [formatExactTime(at).padStart(8), paint(tone, label), ...details])
+  const columns = Array.from({ length: Math.max(0, ...rows.map(({ length }) => length)) }, () => ({
+    heading: '',
+  }))
+  const laterCount = events
+    .slice(events.length - rows.length)
+    .filter(({ at }) => failure && at > failure.at).length
+  const count = rows.length < events.length ? ` (${events.length - rows.length} earlier hidden)` : ''
+  return [
+    ...(rows.length + verdict.length + 1 < height ? [''] : []),
+    paint('strong', `History of ${subject}`) + count,
+    ...formatTable({ columns, rows }, canvas)
+      .slice(1)
+      .toSpliced(rows.length - laterCount, 0, ...verdict),
+  ].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
 }

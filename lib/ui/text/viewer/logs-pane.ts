@@ -2,8 +2,8 @@ import type { TraceIndex } from '../../../simulator/trace/trace-index.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, sanitize, truncate, wrapPlain } from '../../format/text.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
+import { formatLogLocation, listLogs } from '../../models/playback/message-events.ts'
 import { getHighlightStart, type RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { formatLogLocation, listLogs } from '../report/logs-text.ts'
 import { renderTimeCell, timeWidth } from '../space-time/diagram-row.ts'
 
 type LogRow = {

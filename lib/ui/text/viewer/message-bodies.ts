@@ -1,10 +1,10 @@
 import { inspect } from 'node:util'
+import { formatExactTime } from '../../../grading/checks/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { pluralize, sanitize } from '../../format/text.ts'
 import type { DiagramEvent } from '../../models/playback/message-events.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { formatExactTime } from '../space-time/diagram-row.ts'
 
 type ShownMessage = { send: EventOf<'send'>; outcome: DiagramEvent }
 

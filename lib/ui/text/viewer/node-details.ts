@@ -1,10 +1,10 @@
-import { formatJson } from '../../../grading/checks/format.ts'
+import { formatExactTime, formatJson } from '../../../grading/checks/format.ts'
 import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import { describeDelivery } from '../../models/cluster/delivery.ts'
-import type { NetworkView, ValueFlow } from '../../models/cluster/network-view.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
 import {
   formatValueLabel,
   hasDroppedValue,
@@ -14,8 +14,8 @@ import {
   presenceAt,
   valuesAt,
 } from '../../models/cluster/propagation.ts'
-import { listLogs } from '../report/logs-text.ts'
-import { formatExactTime } from '../space-time/diagram-row.ts'
+import type { ValueFlow } from '../../models/cluster/value-flow.ts'
+import { listLogs } from '../../models/playback/message-events.ts'
 
 /** Lists the values that a node has, lacks and has dropped at time `at`, and its latest log line. */
 export function renderNodeDetails(

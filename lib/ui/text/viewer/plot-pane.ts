@@ -1,8 +1,10 @@
 import stringWidth from 'string-width'
+import { formatExactTime } from '../../../grading/checks/format.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { sanitize } from '../../format/text.ts'
 import { describeActiveFaults } from '../../models/cluster/active-faults.ts'
 import { formatValueLabel, listHolders, listRunningNodes } from '../../models/cluster/propagation.ts'
+import { countInFlight } from '../../models/cluster/value-flow.ts'
 import {
   getHighlightStart,
   getStepIndex,
@@ -11,8 +13,6 @@ import {
 } from '../../models/viewer/viewer-state.ts'
 import { countLegendRows } from '../network/legend.ts'
 import { renderNetwork } from '../network/network-graph.ts'
-import { formatExactTime } from '../space-time/diagram-row.ts'
-import { countInFlight } from '../timeline/render.ts'
 import { renderNodeDetails } from './node-details.ts'
 
 /** Draws the task's chart if it has one, and otherwise the network. */

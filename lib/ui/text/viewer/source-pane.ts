@@ -1,5 +1,6 @@
 import { basename } from 'node:path'
 import stringWidth from 'string-width'
+import { formatExactTime } from '../../../grading/checks/format.ts'
 import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { pluralize, sanitize, wrapPlain } from '../../format/text.ts'
@@ -7,7 +8,6 @@ import type { NetworkView } from '../../models/cluster/network-view.ts'
 import { type CodeView, getTriggerEvent } from '../../models/code/code-view.ts'
 import { summarizeBody } from '../../models/playback/message-events.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { formatExactTime } from '../space-time/diagram-row.ts'
 
 /** The screen rows of one source line and its notes. `distance` counts lines to the nearest one that ran. */
 type SourceBlock = { rows: string[]; distance: number; isCursor?: boolean }

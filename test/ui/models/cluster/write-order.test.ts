@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { listLaggingNodes } from '../../../../lib/ui/models/cluster/agreement.ts'
-import {
-  buildNetworkView,
-  buildValueFlow,
-  getNodeMarker,
-} from '../../../../lib/ui/models/cluster/network-view.ts'
+import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { getNodeMarker } from '../../../../lib/ui/models/cluster/node-marker.ts'
+import { buildValueFlow } from '../../../../lib/ui/models/cluster/value-flow.ts'
+import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { listLostWrites } from '../../../../lib/ui/models/table/lost-write.ts'
-import { buildPropagationModel } from '../../../../lib/ui/text/table/table-view.ts'
 import { kvMerge, partitionUntil, runLwwStore } from '../../../support/lww-store.ts'
 
 describe('a write that arrives last and correctly loses a tie', () => {

@@ -3,6 +3,8 @@ import type { LiveAction } from '../../../../lib/grading/scenarios/live-plan.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { describeActiveFaults } from '../../../../lib/ui/models/cluster/active-faults.ts'
+import { getProgress } from '../../../../lib/ui/models/cluster/value-flow.ts'
+import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { listNodeRows } from '../../../../lib/ui/models/table/node-rows.ts'
 import {
   createLiveViewer,
@@ -12,12 +14,7 @@ import {
 } from '../../../../lib/ui/models/viewer/live-viewer.ts'
 import { reduceViewer } from '../../../../lib/ui/models/viewer/viewer-actions.ts'
 import { getHighlightStart, type RunViewerState } from '../../../../lib/ui/models/viewer/viewer-state.ts'
-import { getProgress } from '../../../../lib/ui/text/network/progress.ts'
-import {
-  buildPropagationModel,
-  buildPropagationView,
-  describePropagation,
-} from '../../../../lib/ui/text/table/table-view.ts'
+import { buildPropagationView, describePropagation } from '../../../../lib/ui/text/table/table-view.ts'
 import { layoutLogRows } from '../../../../lib/ui/text/viewer/logs-pane.ts'
 import { renderRunPlot, renderSelectedNode } from '../../../../lib/ui/text/viewer/plot-pane.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'

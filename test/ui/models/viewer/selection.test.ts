@@ -13,8 +13,10 @@ import { isClient } from '../../../../lib/simulator/protocol/message.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { sampleAt } from '../../../../lib/ui/html/player/run-data.ts'
 import { buildReportRun } from '../../../../lib/ui/html/report-section.tsx'
-import { getNodeMarker } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { hasReplicaState } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { getNodeMarker } from '../../../../lib/ui/models/cluster/node-marker.ts'
 import { countTraffic } from '../../../../lib/ui/models/cluster/traffic.ts'
+import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { rewindToStep } from '../../../../lib/ui/models/viewer/rewind.ts'
 import {
   getMarkedRow,
@@ -26,7 +28,6 @@ import { getCodeView } from '../../../../lib/ui/terminal/run/code.ts'
 import { getDiagnosis, listFailures } from '../../../../lib/ui/terminal/run/failures.ts'
 import { reduceRun, startRun } from '../../../../lib/ui/terminal/run/reduce.ts'
 import { getReport, type RunState } from '../../../../lib/ui/terminal/run/state.ts'
-import { buildPropagationModel, hasReplicaState } from '../../../../lib/ui/text/table/table-view.ts'
 import { bundleOrThrow } from '../../../runtime/sandbox/harness.ts'
 
 const root = findPackageRoot()

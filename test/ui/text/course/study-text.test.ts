@@ -9,16 +9,17 @@ import { loadKnownMistakes } from '../../../../lib/grading/grader/known-mistakes
 import { loadMarkdownRenderer } from '../../../../lib/ui/format/markdown.ts'
 import { paintAnsi } from '../../../../lib/ui/format/paint.ts'
 import { renderMistake, renderMistakeOverview } from '../../../../lib/ui/text/course/mistake-text.ts'
-import type { StudyRenderOptions } from '../../../../lib/ui/text/course/study-entries.ts'
-import { renderDependencies, renderTaskOrder } from '../../../../lib/ui/text/course/task-order-text.ts'
-import { renderConcept, renderConceptList } from '../../../../lib/ui/text/study/concept-text.ts'
-import { renderPrerequisite } from '../../../../lib/ui/text/study/prerequisite-text.ts'
 import {
   renderAnswer,
+  renderConcept,
+  renderConceptList,
+  renderPrerequisite,
   renderQuestion,
   renderQuestionWithAnswer,
-} from '../../../../lib/ui/text/study/question-text.ts'
-import { renderReading } from '../../../../lib/ui/text/study/reading-text.ts'
+  renderReading,
+  type StudyRenderOptions,
+} from '../../../../lib/ui/text/course/study-entries.ts'
+import { renderDependencies, renderTaskOrder } from '../../../../lib/ui/text/course/task-order-text.ts'
 import { plainStyle } from '../../style.ts'
 import { findOverflowingLines } from '../overflow.ts'
 

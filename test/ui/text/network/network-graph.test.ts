@@ -4,11 +4,9 @@ import { fullMeshTopology, starTopology } from '../../../../lib/grading/scenario
 import type { Plan, Topology } from '../../../../lib/simulator/trace/plan.ts'
 import type { Canvas } from '../../../../lib/ui/format/render-options.ts'
 import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
-import {
-  buildNetworkView,
-  buildValueFlow,
-  type NetworkCursor,
-} from '../../../../lib/ui/models/cluster/network-view.ts'
+import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
+import type { NetworkCursor } from '../../../../lib/ui/models/cluster/node-marker.ts'
+import { buildValueFlow } from '../../../../lib/ui/models/cluster/value-flow.ts'
 import { renderNetwork } from '../../../../lib/ui/text/network/network-graph.ts'
 import { broadcast, floodTrace, grid, line, ring } from '../../flood.ts'
 import { plainStyle } from '../../style.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
-import { renderRerunResult } from '../../../../lib/ui/text/report/rerun-text.ts'
+import { renderRerunResult } from '../../../../lib/ui/text/report/result-lines.ts'
 import { broadcast, floodTrace, ring } from '../../flood.ts'
 import { violatedReport } from '../../reports.ts'
 import { plainStyle } from '../../style.ts'

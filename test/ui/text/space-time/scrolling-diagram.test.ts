@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest'
+import { buildDiagram, type SpaceTimeDiagram } from '../../../../lib/ui/models/playback/space-time-diagram.ts'
 import {
-  buildDiagram,
   describeDiagramRows,
   layoutDiagramLines,
   renderDiagramHeader,
-  type SpaceTimeDiagram,
 } from '../../../../lib/ui/text/space-time/scrolling-diagram.ts'
 import { broadcast, floodTrace, line, ring } from '../../flood.ts'
 import { plainStyle } from '../../style.ts'

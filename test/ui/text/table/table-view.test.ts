@@ -4,15 +4,16 @@ import { paintPlain } from '../../../../lib/ui/format/paint.ts'
 import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { formatTable } from '../../../../lib/ui/format/table.ts'
 import { hasRounds, listRounds } from '../../../../lib/ui/models/cluster/gossip-rounds.ts'
-import { buildNetworkView, type NetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
+import {
+  buildNetworkView,
+  hasPropagation,
+  type NetworkView,
+} from '../../../../lib/ui/models/cluster/network-view.ts'
 import { countTraffic } from '../../../../lib/ui/models/cluster/traffic.ts'
+import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { renderFinalState } from '../../../../lib/ui/text/report/final-state.ts'
 import { buildRoundsView } from '../../../../lib/ui/text/table/rounds-view.ts'
-import {
-  buildPropagationModel,
-  buildPropagationView,
-  hasPropagation,
-} from '../../../../lib/ui/text/table/table-view.ts'
+import { buildPropagationView } from '../../../../lib/ui/text/table/table-view.ts'
 import { runPlan, simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan } from '../../../support/task-grading.ts'
 import { broadcast, floodTrace, ring } from '../../flood.ts'

@@ -2,8 +2,8 @@ import { Box, Text, useIsScreenReaderEnabled } from 'ink'
 import { useMemo } from 'react'
 import type { RenderOptions } from '../../../format/render-options.ts'
 import { formatValueLabel } from '../../../models/cluster/propagation.ts'
+import { listLogs } from '../../../models/playback/message-events.ts'
 import { getHighlightStart, getMarkedRow, type RunViewerState } from '../../../models/viewer/viewer-state.ts'
-import { listLogs } from '../../../text/report/logs-text.ts'
 import {
   describeDiagramRows,
   layoutDiagramLines,

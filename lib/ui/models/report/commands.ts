@@ -1,0 +1,25 @@
+import type { ChallengeDifferences } from '../../../grading/challenges/challenge.ts'
+import { quoteForShell } from '../../../simulator/protocol/quote-for-shell.ts'
+import { sanitize } from '../../format/text.ts'
+
+export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
+  return `npx workbench replay ${quoteForShell(sanitize(replay))}${formatFileOption(fileArg)}`
+}
+
+/** The suffix that makes a suggested command use the same file as the current one. */
+export function formatFileOption(fileArg: string | undefined): string {
+  return fileArg === undefined ? '' : ` --file ${quoteForShell(sanitize(fileArg))}`
+}
+
+export function formatChallengeCommand(
+  { testOptions, commandLine }: ChallengeDifferences,
+  file: string,
+): string {
+  const [program = file, ...args] = commandLine ?? []
+  const words = [program, ...(args.some((arg) => arg.startsWith('-')) ? ['--'] : []), ...args]
+  return `npx workbench test ${testOptions} --bin ${words.map((word) => quoteForShell(sanitize(word))).join(' ')}`
+}
+
+export function formatMistakeCommand(slug: string): string {
+  return `npx workbench mistakes ${slug}`
+}
