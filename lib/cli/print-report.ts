@@ -28,22 +28,24 @@ async function printDiagram(
   trace: Trace | undefined,
   { style, print }: Pick<CliContext, 'style' | 'print'>,
 ): Promise<void> {
-  const { failedChecks } = await import('../ui/text/report/check-text.ts')
+  const { failedChecks } = await import('../ui/models/report/check-wording.ts')
   const [failed] = failedChecks(report)
   if (trace === undefined || (failed === undefined && report.verdict !== 'passed')) return
   const { renderSpaceTime } = await import('../ui/text/space-time/folded-diagram.ts')
   const { buildNetworkView } = await import('../ui/models/cluster/network-view.ts')
   const { getDiagramAnchors, buildExplanation } = await import('../ui/models/playback/explanation.ts')
+  const { renderRunChart } = await import('../ui/text/chart/task-chart.ts')
   const { wrap } = await import('../ui/format/text.ts')
   const network = buildNetworkView(trace)
   const explanation = failed && buildExplanation(failed, network)
   const anchors = explanation ? getDiagramAnchors(explanation) : []
   const chart =
-    trace.plan.chart && (await import('../ui/text/chart/task-chart.ts')).createRunChart(network, explanation)
+    trace.plan.chart &&
+    (await import('../ui/models/chart/create-chart.ts')).createRunChart(network, explanation)
   const { at, node = '' } = explanation?.violation ?? { at: trace.end.at }
   const chartLines = chart && [
     ...wrap(`At ${formatTime(at)}, ${chart.summary(at, node)}`, style.width),
-    ...chart.render(trace.end.at, node, { ...style, height: diagramRows }),
+    ...renderRunChart(chart, trace.end.at, node, { ...style, height: diagramRows }),
   ]
   print(
     '',

@@ -16,7 +16,18 @@ const allowedImports: Record<string, string[]> = {
   'grading/checks': ['theory', 'simulator/trace', 'simulator/protocol'],
   'grading/scenarios': ['grading/checks', 'simulator/trace', 'simulator/protocol', 'simulator/random'],
   'ui/format': ['grading', 'course', 'simulator'],
-  'ui/text': ['ui/format', 'ui/models', 'demos', 'grading', 'course', 'theory', 'simulator'],
+  'ui/models': ['ui/format', 'grading', 'theory', 'runtime/program', 'simulator'],
+  'ui/html': ['ui/format', 'ui/models', 'grading', 'course', 'runtime/program', 'simulator'],
+  'ui/text': [
+    'ui/format',
+    'ui/models',
+    'demos',
+    'grading',
+    'course',
+    'theory',
+    'runtime/program',
+    'simulator',
+  ],
 }
 
 const importPattern =

@@ -1,8 +1,15 @@
-import stringWidth from 'string-width'
 import type { Paint, Tone } from './paint.ts'
 import type { RenderOptions } from './render-options.ts'
 import type { Symbols } from './symbols.ts'
-import { formatInlineCommand, makeNonBreaking, padEnd, padStart, wrap, wrapIndented } from './text.ts'
+import {
+  formatInlineCommand,
+  makeNonBreaking,
+  measureWidth,
+  padEnd,
+  padStart,
+  wrap,
+  wrapIndented,
+} from './text.ts'
 
 export type MarkdownRenderer = (markdown: string, style: RenderOptions) => string[]
 
@@ -71,7 +78,7 @@ function wrapProse(line: string, width: number, bullet: string): string[] {
 function wrapCode(line: string, width: number): string[] {
   const indent = /^\s*/.exec(line)?.[0] ?? ''
   const text = line.slice(indent.length).replace(/npx workbench( \S+)*/, formatInlineCommand)
-  const isTooDeep = indent.length > width / 2 && stringWidth(line) > width
+  const isTooDeep = indent.length > width / 2 && measureWidth(line) > width
   return wrapIndented(isTooDeep ? indent.slice(0, width / 2) : indent, text, width)
 }
 
@@ -146,7 +153,7 @@ export function renderMarkdownTable(
   paint: Paint,
 ): string {
   const widths = head.map((heading, column) =>
-    Math.max(stringWidth(heading), ...rows.map((row) => stringWidth(row[column] ?? ''))),
+    Math.max(measureWidth(heading), ...rows.map((row) => measureWidth(row[column] ?? ''))),
   )
   const needed = widths.reduce((sum, columnWidth) => sum + columnWidth + gap.length, 0)
   const widest = widths.indexOf(Math.max(...widths))

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util'
 
-// Layout helpers that assume one column per character. Unlike text.ts, they don't need string-width, which is too
-// slow to import for quick commands such as `workbench list`.
+// Layout helpers that assume one column per character. Unlike text.ts, they don't need string-width, and wrap-ansi,
+// which take about 45 ms to load. That's noticeable in quick commands such as `list` and `fanout`.
 
 function width(line: string): number {
   return [...stripVTControlCharacters(line)].length

@@ -1,6 +1,5 @@
-import stringWidth from 'string-width'
 import type { RenderOptions } from './render-options.ts'
-import { padEnd, padStart, truncate } from './text.ts'
+import { measureWidth, padEnd, padStart, truncate } from './text.ts'
 
 /** Give a column a `width` if its cells change over time, so that the table doesn't shift. */
 export type TableColumn = { heading: string; width?: number; align?: 'left' | 'right' }
@@ -18,7 +17,7 @@ export function formatTable(
   const headings = columns.map(({ heading }) => paint('strong', heading))
   const cellRows = [headings, ...rows.filter((row) => Array.isArray(row))]
   const widths = columns.map(
-    ({ width }, index) => width ?? Math.max(...cellRows.map((row) => stringWidth(row[index] ?? ''))),
+    ({ width }, index) => width ?? Math.max(...cellRows.map((row) => measureWidth(row[index] ?? ''))),
   )
   const totalWidth = widths.reduce((sum, width) => sum + width + gap, -gap)
 

@@ -1,6 +1,6 @@
 import { memo } from 'react'
 import { formatMetric } from '../../../grading/checks/format.ts'
-import type { ChartPlot } from '../../models/playback/run-chart.ts'
+import type { ChartPlot } from '../../models/chart/chart-model.ts'
 import { timeToPosition } from '../../models/playback/timeline.ts'
 import { Panel } from './panel.tsx'
 import type { RunData } from './run-data.ts'

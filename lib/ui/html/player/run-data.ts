@@ -1,6 +1,6 @@
+import type { ChartPlot } from '../../models/chart/chart-model.ts'
 import type { FocusedLink, NodeMarker } from '../../models/cluster/node-marker.ts'
 import type { DiagramEvent } from '../../models/playback/message-events.ts'
-import type { ChartPlot } from '../../models/playback/run-chart.ts'
 import type { Timeline } from '../../models/playback/timeline.ts'
 import type { ComparisonTable } from '../../models/report/state-comparison.ts'
 import type { NodeRow } from '../../models/table/node-rows.ts'

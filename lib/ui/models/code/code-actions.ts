@@ -1,5 +1,6 @@
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
+import { findTrigger } from '../playback/explanation.ts'
 import {
   getSelectedRow,
   getStepIndex,
@@ -7,7 +8,7 @@ import {
   seek,
   selectStep,
 } from '../viewer/viewer-state.ts'
-import { type CodeView, findLastChange, findTrigger, getTriggerEvent } from './code-view.ts'
+import { type CodeView, findLastChange, getTriggerEvent } from './code-view.ts'
 import { listVariables } from './variables.ts'
 
 export type CodeAction =

@@ -1,8 +1,7 @@
 import { basename } from 'node:path'
 import type { CodeLine, CodeRecording, CodeStep } from '../../../runtime/program/code-recording.ts'
-import { isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
-import type { NetworkView } from '../cluster/network-view.ts'
+import { findTrigger } from '../playback/explanation.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { findChangingLine } from './mentions.ts'
 
@@ -63,20 +62,6 @@ function findExplainedEvent({
     ?.slice(0, step + 1)
     .findLast((other) => other.eventId !== undefined && other.at === at && other.node === node)
   return findTrigger(network, explained?.eventId)?.id
-}
-
-/**
- * The event under which the recording lists the code for `eventId`. Clients have no code, so their requests lead to the
- * handler, and replies to them lead to the sender.
- */
-export function findTrigger({ trace, index }: NetworkView, eventId = -1): TraceEvent | undefined {
-  const event = trace.events[eventId]
-  if (event === undefined) return undefined
-  if (['learn', 'forget', 'repeat', 'log'].includes(event.kind))
-    return trace.events[event.cause ?? -1] ?? event
-  if (!('message' in event) || (event.kind === 'deliver' && !isClient(event.dest))) return event
-  const sent = index.sent[event.message]
-  return isClient(event.src) ? (sent?.deliveries[0] ?? event) : sent?.event
 }
 
 export function getTriggerEvent({ network }: RunViewerState, view: CodeView): TraceEvent | undefined {

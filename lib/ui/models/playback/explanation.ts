@@ -1,6 +1,7 @@
 import { findCauseStep, getSubject, type Step } from '../../../grading/checks/steps.ts'
 import type { CheckResult } from '../../../grading/report/report.ts'
-import { valueKey } from '../../../simulator/protocol/message.ts'
+import { isClient, valueKey } from '../../../simulator/protocol/message.ts'
+import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import type { FocusedLink } from '../cluster/node-marker.ts'
@@ -100,3 +101,17 @@ function findCarriedValue(
 
 /** A simulated time in ms, optionally narrowed to a message on one link. */
 export type DiagramAnchor = { at: number; link?: { from: string; to: string } | undefined }
+
+/**
+ * The event under which the recording lists the code for `eventId`. Clients have no code, so their requests lead to the
+ * handler, and replies to them lead to the sender.
+ */
+export function findTrigger({ trace, index }: NetworkView, eventId = -1): TraceEvent | undefined {
+  const event = trace.events[eventId]
+  if (event === undefined) return undefined
+  if (['learn', 'forget', 'repeat', 'log'].includes(event.kind))
+    return trace.events[event.cause ?? -1] ?? event
+  if (!('message' in event) || (event.kind === 'deliver' && !isClient(event.dest))) return event
+  const sent = index.sent[event.message]
+  return isClient(event.src) ? (sent?.deliveries[0] ?? event) : sent?.event
+}

@@ -23,7 +23,7 @@ export const reasonLabels: Record<StateReason, string> = {
   'add-wins': 'concurrent: the add wins',
 }
 
-export const columns: Record<string, (row: StateRow) => string | undefined> = {
+const columns: Record<string, (row: StateRow) => string | undefined> = {
   value: ({ value, element }) => element ?? (value === undefined ? 'no value' : formatValue(value)),
   version: ({ vc }) => vc && formatVector(vc),
   ts: ({ ts, tsAbove }) => (tsAbove === undefined ? ts?.toString() : `> ${tsAbove}`),

@@ -1,5 +1,4 @@
-import stringWidth from 'string-width'
-import { pluralize, sanitize, truncateStart } from '../../format/text.ts'
+import { measureWidth, pluralize, sanitize, truncateStart } from '../../format/text.ts'
 import { describeDelivery, getOriginTime } from '../cluster/delivery.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import {
@@ -151,11 +150,11 @@ export function buildStoreModel(
     columns: keys.map(({ key, writes, discarded }) => {
       const widest = Math.min(
         maxValueWidth,
-        Math.max(...writes.map((write) => stringWidth(formatStored(write)))),
+        Math.max(...writes.map((write) => measureWidth(formatStored(write)))),
       )
       const heldWidth = hasSiblings ? Math.min(maxSiblingsWidth, writes.length * (widest + 3) - 3) : widest
-      const missingWidth = lost && writes.includes(lost) ? stringWidth(formatMissingWrite(failure.node)) : 0
-      const width = Math.max(heldWidth, missingWidth, discarded ? stringWidth(formatLoss(discarded)) : 0)
+      const missingWidth = lost && writes.includes(lost) ? measureWidth(formatMissingWrite(failure.node)) : 0
+      const width = Math.max(heldWidth, missingWidth, discarded ? measureWidth(formatLoss(discarded)) : 0)
       return { label: sanitize(JSON.stringify(key)), textWidth: width, shortTextWidth: width }
     }),
     focusColumn: Math.max(

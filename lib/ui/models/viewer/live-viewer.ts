@@ -2,10 +2,10 @@ import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import { countPrefix } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { createRunChart } from '../../text/chart/task-chart.ts'
+import { createRunChart } from '../chart/create-chart.ts'
 import { hasLaggedFor, listLaggingNodes } from '../cluster/agreement.ts'
 import { buildLiveNetworkView, hasReplicaState, type NetworkView } from '../cluster/network-view.ts'
-import { healthAt, listHolders, type PropagatedValue, valuesAt } from '../cluster/propagation.ts'
+import { listHolders, listRunningNodes, type PropagatedValue, valuesAt } from '../cluster/propagation.ts'
 import { foldDiagramEvents } from '../playback/message-events.ts'
 import { findSameValue, type RunViewerState, selectValue } from './viewer-state.ts'
 
@@ -117,7 +117,7 @@ export function getConvergence({
   if (kind === 'differ')
     return hasLaggedFor(network, at, getMaxPropagationMs(network)) ? 'differ' : 'propagating'
   const { propagation } = network
-  const running = propagation.nodes.filter((node) => healthAt(propagation, node, at) !== 'down')
+  const running = listRunningNodes(propagation, at)
   const hasState = propagation.values.some((value) => listHolders(value, at).length > 0)
   return running.length > 1 && hasState ? 'agree' : undefined
 }

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { buildPropagation } from '../cluster/build-propagation.ts'
-import { findTrigger } from '../code/code-view.ts'
+import { findTrigger } from '../playback/explanation.ts'
 import { findSameValue, type RunViewerState } from './viewer-state.ts'
 
 /** Too short to appear in any displayed time. */

@@ -1,4 +1,4 @@
-import { createRunChart } from '../../text/chart/task-chart.ts'
+import { createRunChart } from '../chart/create-chart.ts'
 import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../playback/timeline.ts'
 import {
   getSelectedRow,

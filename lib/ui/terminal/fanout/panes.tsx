@@ -1,7 +1,7 @@
 import { Box, Text } from 'ink'
 import { renderTable } from '../../format/simple-table.ts'
 import { formatMetric, wrap } from '../../format/text.ts'
-import { formatProbability, formatSmallProbability } from '../../text/epidemic/probability.ts'
+import { formatProbability, formatSmallProbability } from '../../text/epidemic/format.ts'
 import { Pane } from '../components/pane.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { useTheme } from '../hooks/use-theme.ts'

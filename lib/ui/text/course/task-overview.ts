@@ -1,13 +1,12 @@
-import stringWidth from 'string-width'
 import type { CheckDescription } from '../../../course/track/task-sections.ts'
 import type { ProblemProgram, ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { sanitize, wrapIndented } from '../../format/text.ts'
+import { measureWidth, sanitize, wrapIndented } from '../../format/text.ts'
 
 /** A heading across the whole width, for one part of a task: its problem, goal or checks. */
 export function renderTaskHeading(title: string, { symbols, paint, width }: RenderOptions): string {
   const label = `${symbols.rule.repeat(2)} ${title} `.trimStart()
-  return paint('quiet', label + symbols.rule.repeat(Math.max(0, width - stringWidth(label))))
+  return paint('quiet', label + symbols.rule.repeat(Math.max(0, width - measureWidth(label))))
 }
 
 export function renderCheckNames(

@@ -5,7 +5,7 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
 import { renderTable } from '../../format/simple-table.ts'
 import { renderRoundCurve } from '../chart/round-curve.ts'
-import { formatClusterSize, formatLossClause } from './probability.ts'
+import { formatClusterSize, formatLossClause } from './format.ts'
 
 const maxListedNodes = 40
 /** Computing the exact expectation is too slow for larger clusters. */

@@ -1,7 +1,7 @@
 import type { DeliveryStats } from '../../../theory/delivery.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { pickLevelGlyph } from '../chart/round-curve.ts'
-import { formatPercentage } from './probability.ts'
+import { formatPercentage } from './format.ts'
 
 export type FanoutRow = { fanout: number; delivery: DeliveryStats }
 

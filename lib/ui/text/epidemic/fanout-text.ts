@@ -18,7 +18,7 @@ import {
   formatProbability,
   formatProbabilityDelta,
   formatSmallProbability,
-} from './probability.ts'
+} from './format.ts'
 
 export type FanoutAssumptions = Omit<GossipParams, 'fanout'> & { model: InfectionModel; rounds: RoundLimit }
 

@@ -9,7 +9,7 @@ import { wrapSimple } from '../../format/simple-line.ts'
 import { renderTable } from '../../format/simple-table.ts'
 import { renderRoundCurve } from '../chart/round-curve.ts'
 import { describeAccuracy, renderTrialSummary, type TrialSummary } from './fanout-text.ts'
-import { formatProbability, formatSmallProbability } from './probability.ts'
+import { formatProbability, formatSmallProbability } from './format.ts'
 
 type RoundsReport = {
   question: GossipParams & { model: InfectionModel; target: number }

@@ -5,7 +5,7 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapSimple } from '../../format/simple-line.ts'
 import { renderTable } from '../../format/simple-table.ts'
 import { renderRoundCurve } from '../chart/round-curve.ts'
-import { formatSmallProbability } from './probability.ts'
+import { formatSmallProbability } from './format.ts'
 
 /** Limits the table only. The curve shows every cycle. */
 const maxRows = 40

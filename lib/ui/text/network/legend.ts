@@ -1,6 +1,6 @@
-import stringWidth from 'string-width'
 import type { Tone } from '../../format/paint.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
+import { measureWidth } from '../../format/text.ts'
 import type { NodeMarker } from '../../models/cluster/node-marker.ts'
 
 /** `stray` marks a message between nodes that aren't neighbors. */
@@ -19,7 +19,7 @@ export function renderNetworkLegend(
   for (const marker of order.filter((candidate) => usedMarkers.has(candidate))) {
     const { label, tone } = markerStyles[marker]
     const entry = `${paint(tone, glyphs[marker])} ${label}`
-    const row = lines.findIndex((line) => stringWidth(`${line}  ${entry}`.trimStart()) <= width)
+    const row = lines.findIndex((line) => measureWidth(`${line}  ${entry}`.trimStart()) <= width)
     if (row !== -1) lines[row] = `${lines[row]}  ${entry}`.trimStart()
   }
   return lines

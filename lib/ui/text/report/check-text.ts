@@ -1,4 +1,3 @@
-import stringWidth from 'string-width'
 import type { StateComparison } from '../../../grading/checks/state-comparison.ts'
 import type { Step } from '../../../grading/checks/steps.ts'
 import { formatStepTime } from '../../../grading/report/failure-details.ts'
@@ -23,7 +22,7 @@ export function renderCheck(check: CheckResult, style: ReportRenderOptions): str
   const prefix = `${paint(tone, `${glyph} ${padEnd(label, 7)}`)} `
   const name = paint('strong', check.name)
   const line = `${prefix}${name}  ${paint('quiet', sanitize(check.message))}`
-  if (check.status === 'passed' && stringWidth(line) <= width) return [line.trimEnd()]
+  if (check.status === 'passed' && measureWidth(line) <= width) return [line.trimEnd()]
   return [...wrapIndented(prefix, name, width), ...renderDetails(check, style)]
 }
 
@@ -34,8 +33,8 @@ function renderDetails(check: CheckResult, style: ReportRenderOptions): string[]
   const innerWidth = Math.max(10, width - indent)
   if (check.status !== 'failed')
     return indentLines(check.message === '' ? [] : wrap(paint('quiet', sanitize(check.message)), innerWidth))
-  const rule = check.rule === undefined ? [] : renderCheckRule(check.rule, { paint, width: innerWidth })
-  const lines = [...rule, ...wrap(sanitize(check.message), innerWidth)]
+  const rule = check.rule === undefined ? [] : wrapIndented('Rule: ', check.rule, innerWidth)
+  const lines = [...rule.map((line) => paint('quiet', line)), ...wrap(sanitize(check.message), innerWidth)]
   const steps = renderSteps(check.steps ?? [], innerWidth, style.symbols, paint)
   return indentLines([...lines, ...steps, ...renderReproduction(check, { ...style, width: innerWidth })])
 }
@@ -76,10 +75,6 @@ function renderReproduction(check: CheckResult, style: ReportRenderOptions): str
     ...lines,
     ...renderSuggestedCommand('Replay it:', formatReplayCommand(check.replay, style.fileArg), style),
   ]
-}
-
-function renderCheckRule(rule: string, { paint, width }: Pick<RenderOptions, 'paint' | 'width'>): string[] {
-  return wrapIndented('Rule: ', rule, width).map((line) => paint('quiet', line))
 }
 
 const minValueWidth = 12

@@ -1,8 +1,9 @@
 import type { RenderOptions } from '../../format/render-options.ts'
 import { formatTable } from '../../format/table.ts'
 import { justify } from '../../format/text.ts'
+import { createRunChart } from '../../models/chart/create-chart.ts'
 import { hasPropagation, type NetworkView } from '../../models/cluster/network-view.ts'
-import { createRunChart } from '../chart/task-chart.ts'
+import { renderRunChart } from '../chart/task-chart.ts'
 import { buildPropagationView } from '../table/table-view.ts'
 
 const chartHeight = 12
@@ -17,7 +18,7 @@ export function renderFinalState(network: NetworkView, style: RenderOptions): st
     const observer = nodes.find((node) => node !== chart.subject) ?? ''
     return [
       paint('strong', chart.summary(end, observer)),
-      ...chart.render(end, observer, { ...style, height: chartHeight }),
+      ...renderRunChart(chart, end, observer, { ...style, height: chartHeight }),
     ]
   }
   const canvas = { ...style, height: Number.POSITIVE_INFINITY }

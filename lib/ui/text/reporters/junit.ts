@@ -62,20 +62,19 @@ function renderTestCase(
       return [
         `${openTag}><failure${formatAttributes({ message })}>${escapeMarkup(text)}</failure></testcase>`,
       ]
-    case 'star-missed':
     case 'skipped':
       return [`${openTag}><skipped${formatAttributes({ message })}/></testcase>`]
   }
 }
 
 function formatCounts(cases: ReporterTestCase[]): string {
-  const count = (...outcomes: ReporterTestCase['outcome'][]) =>
-    String(cases.filter(({ outcome }) => outcomes.includes(outcome)).length)
+  const count = (wanted: ReporterTestCase['outcome']) =>
+    String(cases.filter(({ outcome }) => outcome === wanted).length)
   return formatAttributes({
     tests: String(cases.length),
     failures: count('failed'),
     errors: '0',
-    skipped: count('skipped', 'star-missed'),
+    skipped: count('skipped'),
   })
 }
 

@@ -1,6 +1,6 @@
 import { posix } from 'node:path'
 import { findCauseStep, type Step } from '../../../grading/checks/steps.ts'
-import type { CheckResult, Report } from '../../../grading/report/report.ts'
+import type { Report } from '../../../grading/report/report.ts'
 import { paintPlain } from '../../format/paint.ts'
 import { unicodeSymbols } from '../../format/symbols.ts'
 import { sanitize } from '../../format/text.ts'
@@ -15,10 +15,10 @@ export type ReporterInput = {
   fileArg: string | undefined
 }
 
-/** A format-independent test case. 'star-missed' is a missed star, which doesn't fail the build. */
+/** A format-independent test case. A missed star counts as skipped, so that it doesn't fail the build. */
 export type ReporterTestCase = {
   name: string
-  outcome: 'passed' | 'failed' | 'star-missed' | 'skipped'
+  outcome: 'passed' | 'failed' | 'skipped'
   message: string
   /** The full failure details, without line wrapping. */
   text: string
@@ -45,7 +45,7 @@ export function buildTestCases({ report, path, fileArg }: ReporterInput): Report
     buildAndRun,
     ...report.checks.map((check) => ({
       name: sanitize(check.name),
-      outcome: getOutcome(check),
+      outcome: check.status === 'failed' && !check.required ? 'skipped' : check.status,
       message: sanitize(check.message),
       // Drop the heading, which repeats the name and outcome.
       text: renderCheck(check, style)
@@ -73,8 +73,4 @@ function findCitation(steps: Step[], path: string) {
       stepNumber: steps.indexOf(step) + 1,
     }
   )
-}
-
-function getOutcome({ status, required }: CheckResult): ReporterTestCase['outcome'] {
-  return status === 'failed' && !required ? 'star-missed' : status
 }

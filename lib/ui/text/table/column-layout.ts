@@ -1,5 +1,5 @@
-import stringWidth from 'string-width'
 import type { TableColumn } from '../../format/table.ts'
+import { measureWidth } from '../../format/text.ts'
 import type { PropagationModel } from '../../models/table/table-model.ts'
 import type { CellDensity } from './cells.ts'
 
@@ -61,7 +61,7 @@ const measureTable = ({ labelWidth, columns, counters }: PropagationLayout) =>
 function measureColumns({ columns }: PropagationModel, density: CellDensity): VisibleColumn[] {
   return columns.map(({ label, textWidth, shortTextWidth }, index) => {
     if (density === 'glyph') return { index, heading: '', width: 2 }
-    const headingWidth = Math.min(stringWidth(label), maxHeadingWidth)
+    const headingWidth = Math.min(measureWidth(label), maxHeadingWidth)
     const cellWidth = '* '.length + (density === 'text' ? textWidth : shortTextWidth)
     return { index, heading: label, width: Math.max(headingWidth, cellWidth) + '[]'.length }
   })

@@ -1,8 +1,7 @@
-import stringWidth from 'string-width'
 import { formatExactTime } from '../../../grading/checks/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { formatTable, type TableData } from '../../format/table.ts'
-import { pluralize, sanitize, truncate, wrap } from '../../format/text.ts'
+import { measureWidth, pluralize, sanitize, truncate, wrap } from '../../format/text.ts'
 import { formatClockSkew } from '../../models/cluster/active-faults.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import { buildPropagationModel } from '../../models/table/build-table.ts'
@@ -78,7 +77,7 @@ export function buildPropagationView(
   const named = join(formatOverflow('column', ...hiddenColumns), formatOverflow('node', ...hiddenNodes))
   // The summary matters more than the names. If even the arrows would cut it off, the counts replace the caption.
   const overflow = [join(named, hiddenCounters), join(arrows, hiddenCounters), arrows || hiddenCounters].find(
-    (text) => text === '' || stringWidth(join(model.summary, text)) <= width,
+    (text) => text === '' || measureWidth(join(model.summary, text)) <= width,
   )
   const columns = `Columns: ${layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption}`
   const caption = paint('quiet', overflow === undefined ? join(named, hiddenCounters) : columns)
@@ -114,7 +113,7 @@ function appendHistory(
     `${paint('strong', `${label}:`)} ${parts.join(` ${symbols.arrows.right} `)}`
   // The latest steps explain the current state, so drop the oldest first.
   let line = join(steps)
-  for (let first = 1; first < steps.length && stringWidth(line) > width; first++)
+  for (let first = 1; first < steps.length && measureWidth(line) > width; first++)
     line = join([symbols.ellipsis, ...steps.slice(first)])
   return [truncate(line, width, symbols.ellipsis), ...selection.slice(1)]
 }

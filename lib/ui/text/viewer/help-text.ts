@@ -1,6 +1,5 @@
-import stringWidth from 'string-width'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { padEnd, padStart, wrapPlain } from '../../format/text.ts'
+import { measureWidth, padEnd, padStart, wrapPlain } from '../../format/text.ts'
 import { markerStyles } from '../network/legend.ts'
 
 /** Only `label` may contain ANSI styles. */
@@ -19,7 +18,7 @@ export function renderHelp(keys: HelpRow[], glyphs: HelpRow[], width: number): s
   )
 }
 
-const measureWidest = (lines: string[]) => Math.max(...lines.map((line) => stringWidth(line)))
+const measureWidest = (lines: string[]) => Math.max(...lines.map((line) => measureWidth(line)))
 
 function renderRows(rows: HelpRow[], width: number): string[] {
   const labelWidth = measureWidest(rows.map(({ label }) => label))

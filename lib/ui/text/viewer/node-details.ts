@@ -14,16 +14,16 @@ import {
   presenceAt,
   valuesAt,
 } from '../../models/cluster/propagation.ts'
-import type { ValueFlow } from '../../models/cluster/value-flow.ts'
 import { listLogs } from '../../models/playback/message-events.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 
 /** Lists the values that a node has, lacks and has dropped at time `at`, and its latest log line. */
-export function renderNodeDetails(
-  network: NetworkView,
-  { value: selected }: ValueFlow,
-  { node, at, stateSummary }: { node: string; at: number; stateSummary?: string | undefined },
+export function renderSelectedNode(
+  { network, flow, chart, node, at }: RunViewerState,
   style: RenderOptions,
 ): string[] {
+  const selected = flow.value
+  const stateSummary = chart?.describeState?.(at, node)
   const { trace, index, propagation } = network
   const { width, paint, symbols } = style
   const isStore = trace.plan.observe !== undefined && 'keys' in trace.plan.observe
@@ -43,7 +43,7 @@ export function renderNodeDetails(
     network.isLive || value.presence.has(node)
       ? formatValueLabel(value)
       : `${formatValueLabel(value)} (never learns it)`
-  const title = `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` ${healthLabels[state]}`)}`
+  const title = `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` is ${state}`)}`
   const logs = renderField('logs', formatLastLog(network, node, at))
   if (stateSummary !== undefined) return [title, ...renderField('holds', sanitize(stateSummary)), ...logs]
   const reason =
@@ -114,4 +114,3 @@ function joinTruncated(texts: string[]): string {
 
 const maxValuesShown = 4
 const maxMessageLines = 3
-const healthLabels = { down: 'is down', paused: 'is paused' }

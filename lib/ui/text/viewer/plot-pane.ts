@@ -1,7 +1,6 @@
-import stringWidth from 'string-width'
 import { formatExactTime } from '../../../grading/checks/format.ts'
-import type { Canvas, RenderOptions } from '../../format/render-options.ts'
-import { sanitize } from '../../format/text.ts'
+import type { Canvas } from '../../format/render-options.ts'
+import { measureWidth, sanitize } from '../../format/text.ts'
 import { describeActiveFaults } from '../../models/cluster/active-faults.ts'
 import { formatValueLabel, listHolders, listRunningNodes } from '../../models/cluster/propagation.ts'
 import { countInFlight } from '../../models/cluster/value-flow.ts'
@@ -11,14 +10,14 @@ import {
   getTableFailure,
   type RunViewerState,
 } from '../../models/viewer/viewer-state.ts'
+import { renderRunChart } from '../chart/task-chart.ts'
 import { countLegendRows } from '../network/legend.ts'
 import { renderNetwork } from '../network/network-graph.ts'
-import { renderNodeDetails } from './node-details.ts'
 
 /** Draws the task's chart if it has one, and otherwise the network. */
 export function renderRunPlot(viewer: RunViewerState, canvas: Canvas, isAnnotated = false): string[] {
   const { network, flow, chart, explanation, node, at } = viewer
-  if (chart) return chart.render(at, node, canvas)
+  if (chart) return renderRunChart(chart, at, node, canvas)
   const step = explanation?.steps[getStepIndex(viewer) ?? -1]
   // "Never sent" is true only of the step's own value.
   const focus = (step?.value ?? flow.value) === flow.value ? step?.focus : undefined
@@ -37,18 +36,11 @@ export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas): stri
   const legendRows = countLegendRows(canvas)
   const graph = lines.slice(0, -legendRows)
   const left = Math.min(...graph.map((line) => sanitize(line).search(/\S/)).filter((column) => column >= 0))
-  const right = Math.max(...graph.map((line) => stringWidth(line)))
+  const right = Math.max(...graph.map((line) => measureWidth(line)))
   const indent = ' '.repeat(Math.max(0, (canvas.width - left - right) / 2))
   const top = Math.ceil((canvas.height - lines.length) / 2)
   const rows = Array.from({ length: canvas.height }, (_, row) => indent + (graph[row - top] ?? ''))
   return [...rows.slice(0, -legendRows), ...lines.slice(-legendRows)]
-}
-
-export function renderSelectedNode(
-  { network, flow, chart, node, at }: RunViewerState,
-  style: RenderOptions,
-): string[] {
-  return renderNodeDetails(network, flow, { node, at, stateSummary: chart?.describeState?.(at, node) }, style)
 }
 
 /** For example, "at 120 ms · 3 of 5 know 42 · 2 in flight". */

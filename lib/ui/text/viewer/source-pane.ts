@@ -1,9 +1,8 @@
 import { basename } from 'node:path'
-import stringWidth from 'string-width'
 import { formatExactTime } from '../../../grading/checks/format.ts'
 import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
-import { pluralize, sanitize, wrapPlain } from '../../format/text.ts'
+import { measureWidth, pluralize, sanitize, wrapPlain } from '../../format/text.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import { type CodeView, getTriggerEvent } from '../../models/code/code-view.ts'
 import { summarizeBody } from '../../models/playback/message-events.ts'
@@ -96,7 +95,7 @@ function renderFile(file: string, network: NetworkView, view: CodeView, style: R
     if (count > 1) {
       const label = paint('quiet', `  ran ${count} times`)
       const last = code.pop() ?? ''
-      code.push(...(stringWidth(last + label) <= width ? [last + label] : [last, margin + indent + label]))
+      code.push(...(measureWidth(last + label) <= width ? [last + label] : [last, margin + indent + label]))
     }
     const errors = new Set(caught.filter(isHere).map(({ error }) => `caught ${error}`))
     const notes = [

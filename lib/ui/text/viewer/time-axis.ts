@@ -1,11 +1,8 @@
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import type { NetworkView } from '../../models/cluster/network-view.ts'
-import type { ValueFlow } from '../../models/cluster/value-flow.ts'
-import type { FailureExplanation } from '../../models/playback/explanation.ts'
-import type { Timeline } from '../../models/playback/timeline.ts'
 import { getCheckBadge } from '../../models/report/check-wording.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 
 /** A point on the axis, or an interval if `to` is greater than `from`. Positions run from 0 to 1. */
 export type TimelineMark = { from: number; to: number; glyph: string; tone: Tone; label: string }
@@ -56,20 +53,12 @@ export function renderTimeAxis(
   return cells.with(playhead, paint('selected', paint(tone, `[${glyph}]`))).join('')
 }
 
-export type TimelineView = {
-  network: NetworkView
-  flow: ValueFlow
-  explanation: FailureExplanation | undefined
-  timeline: Timeline
-  at: number
-}
-
 /** `until` is set for an interval. */
 type Marker = { at: number; until?: number; glyph: string; tone: Tone; label: string }
 
 /** Later markers overwrite earlier ones, so the failure comes last. */
 export function listTimelineMarkers(
-  { network, flow, explanation, timeline }: TimelineView,
+  { network, flow, explanation, timeline }: RunViewerState,
   symbols: Symbols,
 ): Marker[] {
   const { network: glyphs } = symbols

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest'
 import type { VariableChange } from '../../../../lib/runtime/program/code-recording.ts'
-import { paintPlain } from '../../../../lib/ui/format/paint.ts'
-import { unicodeSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { listVariables } from '../../../../lib/ui/models/code/variables.ts'
 import { layoutVariables } from '../../../../lib/ui/text/viewer/variables-pane.ts'
+import { plainStyle } from '../../style.ts'
 
 const history: VariableChange[][] = [
   [
@@ -27,8 +26,8 @@ const toStep = (changes: VariableChange[]) => ({
   caught: [],
   changes,
 })
-const steps = history.map(toStep)
-const listAt = (index: number) => listVariables({ sources: {}, line: undefined, steps, index })
+const listAt = (index: number, changesByStep = history) =>
+  listVariables({ sources: {}, line: undefined, steps: changesByStep.map(toStep), index })
 
 it('has no variables before the first step', () => {
   expect(listAt(-1)).toEqual([])
@@ -58,17 +57,8 @@ it.each([
     { path: ['queue', 'n2'], from: 'Array(1)' },
   ]
   const setup = changes.map(({ path, from }) => ({ path, to: from }))
-  const variables = listVariables({
-    sources: {},
-    line: undefined,
-    steps: [setup, changes].map(toStep),
-    index: 1,
-  })
-  const { rows } = layoutVariables(variables, undefined, {
-    width: 99,
-    paint: paintPlain,
-    symbols: unicodeSymbols,
-  })
+  const variables = listAt(1, [setup, changes])
+  const { rows } = layoutVariables(variables, undefined, plainStyle(99))
   expect(rows[1]).toBe(`    └ removed n2: ${preview}`)
 })
 
@@ -98,17 +88,8 @@ it('describes each change once, and shows an added value in full', () => {
     { path: ['links', 'n3'], to: 'Array(1)' },
     { path: ['links', 'n3', '0'], to: '7' },
   ]
-  const variables = listVariables({
-    sources: {},
-    line: undefined,
-    steps: [setup, changes].map(toStep),
-    index: 1,
-  })
-  const { rows } = layoutVariables(variables, 'links', {
-    width: 80,
-    paint: paintPlain,
-    symbols: unicodeSymbols,
-  })
+  const variables = listAt(1, [setup, changes])
+  const { rows } = layoutVariables(variables, 'links', plainStyle(80))
   expect(rows).toEqual([
     '▸ links = Map(2) { n2: Set(0), n3: [7] }',
     '    └ n2: removed "a"',

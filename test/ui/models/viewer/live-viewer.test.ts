@@ -13,10 +13,11 @@ import {
   updateLiveViewer,
 } from '../../../../lib/ui/models/viewer/live-viewer.ts'
 import { reduceViewer } from '../../../../lib/ui/models/viewer/viewer-actions.ts'
-import { getHighlightStart, type RunViewerState } from '../../../../lib/ui/models/viewer/viewer-state.ts'
+import { getTableCursor, type RunViewerState } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { buildPropagationView, describePropagation } from '../../../../lib/ui/text/table/table-view.ts'
 import { layoutLogRows } from '../../../../lib/ui/text/viewer/logs-pane.ts'
-import { renderRunPlot, renderSelectedNode } from '../../../../lib/ui/text/viewer/plot-pane.ts'
+import { renderSelectedNode } from '../../../../lib/ui/text/viewer/node-details.ts'
+import { renderRunPlot } from '../../../../lib/ui/text/viewer/plot-pane.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { createLwwStore, runLwwStore } from '../../../support/lww-store.ts'
 import { createPlan } from '../../../support/run.ts'
@@ -40,11 +41,6 @@ function sliceTrace(trace: Trace, until: number): Trace {
   return { ...trace, plan: { ...trace.plan, until }, events, end: { kind: 'finished', at: until } }
 }
 
-function getCursor(viewer: RunViewerState) {
-  const { at, node, chart } = viewer
-  return { at, node, since: getHighlightStart(viewer), value: viewer.flow.value, member: chart?.subject }
-}
-
 function snapshot(viewer: RunViewerState) {
   const { network, flow, timeline, events, diagram } = viewer
   return {
@@ -54,7 +50,7 @@ function snapshot(viewer: RunViewerState) {
     events: events.map(({ at, kind, text }) => `${at} ${kind} ${text}`),
     rows: diagram.rows.length,
     status: getClusterStatus(viewer),
-    table: buildPropagationView(network, getCursor(viewer), canvas),
+    table: buildPropagationView(network, getTableCursor(viewer), canvas),
     plot: renderRunPlot(viewer, canvas),
     node: renderSelectedNode(viewer, canvas),
     logs: layoutLogRows(network, canvas.width),
@@ -148,7 +144,7 @@ test('a branch replaces the old future, and keeps the selected node', () => {
 test('an empty run has a table, and its clock keeps going', () => {
   const viewer = openFlood(3000)
   expect(viewer.timeline.at(-1)?.at).toBe(3001)
-  expect(describePropagation(viewer.network, getCursor(viewer))).toBe('No values written yet.')
+  expect(describePropagation(viewer.network, getTableCursor(viewer))).toBe('No values written yet.')
   expect(getClusterStatus(viewer)).toEqual({ agreement: { kind: 'agree' }, messagesPerOperation: undefined })
 })
 
@@ -205,7 +201,7 @@ test('steady traffic counts as propagating, and only a stalled value as a differ
 test('a narrow table shortens its scroll indicators to keep its summary whole', () => {
   const viewer = openFlood(...[1, 2, 3, 4, 5].flatMap((value) => [broadcast('n1', value), 700]))
   const getOverflow = (width: number) =>
-    buildPropagationView(viewer.network, getCursor(viewer), { ...canvas, width }).overflow
+    buildPropagationView(viewer.network, getTableCursor(viewer), { ...canvas, width }).overflow
   expect([44, 36].map(getOverflow)).toEqual(['← 2 columns', '← 3'])
 })
 
@@ -234,7 +230,7 @@ test('active faults show in the table and the network, and not before they begin
   ])
   expect(describeActiveFaults(network, 50)).toEqual([])
   expect(listNodeRows(network, at)[0]).toEqual({ divider: 'cut n2 to n1 (one way)' })
-  const { rows } = buildPropagationView(network, getCursor(viewer), canvas).table
+  const { rows } = buildPropagationView(network, getTableCursor(viewer), canvas).table
   expect(rows.slice(1, 4).map((row) => Array.isArray(row) && row[0])).toEqual(['n1 -2 s', 'n2 ‖', 'n3 ✖'])
   expect(renderRunPlot(viewer, canvas)[0]).toContain('←░')
 })
@@ -252,7 +248,10 @@ test("a store's table shows a write that lost to an older one from a fast clock"
   ])
   const inspect = (at: number) => {
     const viewer = createLiveViewer(trace, at)
-    return { model: buildPropagationModel(viewer.network, getCursor(viewer)), ...getClusterStatus(viewer) }
+    return {
+      model: buildPropagationModel(viewer.network, getTableCursor(viewer)),
+      ...getClusterStatus(viewer),
+    }
   }
   const [partitioned, healed] = [inspect(1000), inspect(1500)]
   expect(partitioned.agreement).toEqual({ kind: 'differ', nodes: ['n2', 'n3'] })

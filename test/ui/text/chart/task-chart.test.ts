@@ -4,9 +4,10 @@ import phi from '../../../../exercises/5-beyond-the-track/2-phi-accrual/grader.t
 import seats from '../../../../exercises/5-beyond-the-track/4-last-seat/grader.ts'
 import mergedSet from '../../../../exercises/5-beyond-the-track/4-last-seat/stub.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
+import type { RunChart } from '../../../../lib/ui/models/chart/chart-model.ts'
+import { createRunChart } from '../../../../lib/ui/models/chart/create-chart.ts'
 import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
-import type { RunChart } from '../../../../lib/ui/models/playback/run-chart.ts'
-import { createRunChart } from '../../../../lib/ui/text/chart/task-chart.ts'
+import { renderRunChart } from '../../../../lib/ui/text/chart/task-chart.ts'
 import roundRobin from '../../../../solutions/5-beyond-the-track/1-swim/variants/round-robin.ts'
 import fixedShares from '../../../../solutions/5-beyond-the-track/4-last-seat/mistakes/no-rebalancing.ts'
 import { runPlan } from '../../../support/run.ts'
@@ -16,7 +17,7 @@ import { plainStyle } from '../../style.ts'
 const buildChart = (...run: Parameters<typeof runPlan>) =>
   createRunChart(buildNetworkView(runPlan(...run).trace), undefined) as RunChart
 const render = (chart: RunChart, { at = 1e6, width = 80, height = 14 } = {}) =>
-  chart.render(at, 'n1', { ...plainStyle(width), height })
+  renderRunChart(chart, at, 'n1', { ...plainStyle(width), height })
 
 const membershipChart = buildChart(roundRobin, { ...buildScenarioPlan(swim, 'stall'), until: 15_000 })
 const oversold = buildChart(mergedSet, { ...buildScenarioPlan(seats, 'partition'), until: 9000 })

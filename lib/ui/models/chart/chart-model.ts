@@ -1,5 +1,6 @@
-import type { Canvas } from '../../format/render-options.ts'
+import type { MembershipEntry } from '../../../grading/checks/membership.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
+import type { Propagation } from '../cluster/propagation.ts'
 
 /** A whole chart as data, for the HTML report. Each point or state holds until the next one. */
 export type ChartPlot = { title: string } & (
@@ -12,7 +13,7 @@ export type ChartPlot = { title: string } & (
   | { kind: 'lanes'; lanes: { label: string; states: [at: number, state: string][] }[] }
 )
 
-/** A chart of a run up to the simulated time `at`, in ms. `node` is the selected node. */
+/** A task's own chart. `at` is a simulated time in ms, and `node` is the selected node. */
 export type RunChart = {
   /** The node that the chart follows, if any. */
   subject?: string
@@ -20,10 +21,31 @@ export type RunChart = {
   keyframes: number[]
   summary(at: number, node: string): string
   plot(node: string): ChartPlot
-  /** Returns no lines if the canvas is too small. */
-  render(at: number, node: string, canvas: Canvas): string[]
   /** Replaces the list of values in the node details pane. */
   describeState?(at: number, node: string): string
+} & (AreaChart | MembershipChart)
+
+/** Up to two time series from 0 to `until` ms, on the same scale. */
+export type AreaChart = {
+  kind: 'area'
+  until: number
+  maxValue: number
+  thresholds: number[]
+  listSeries(node: string): AreaSeries[]
+  /** A fault to mark on the time axis. */
+  fault: { kind: 'partition' | 'down'; label: string; isActive(at: number): boolean } | undefined
+}
+
+export type AreaSeries = { label: string; valueAt(at: number): number }
+
+/** Each node's view of `subject` between two times. */
+export type MembershipChart = {
+  kind: 'membership'
+  subject: string
+  from: number
+  to: number
+  history: MembershipEntry[]
+  propagation: Propagation
 }
 
 const liveAxisStepMs = 10_000

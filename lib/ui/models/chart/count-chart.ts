@@ -1,8 +1,7 @@
 import { capitalize } from '../../../grading/checks/format.ts'
 import type { ChartConfig } from '../../../simulator/trace/plan.ts'
-import type { NetworkView } from '../../models/cluster/network-view.ts'
-import { getChartEnd, type RunChart } from '../../models/playback/run-chart.ts'
-import { renderAreaChart } from './area-chart.ts'
+import type { NetworkView } from '../cluster/network-view.ts'
+import { getChartEnd, type RunChart } from './chart-model.ts'
 
 /** Plots the cumulative number of replies of one type against a limit. */
 export function createCountChart(
@@ -15,7 +14,10 @@ export function createCountChart(
   )
   const valueAt = (at: number) => replyTimes.filter((time) => time <= at).length
   const until = getChartEnd(network)
+  const isActive = (at: number) =>
+    at <= network.propagation.end && partitions.some(({ from, to }) => from <= at && at < to)
   return {
+    kind: 'area',
     keyframes: [
       0,
       ...replyTimes,
@@ -32,25 +34,10 @@ export function createCountChart(
         { label: caption, points: replyTimes.toSorted((a, b) => a - b).map((at, count) => [at, count + 1]) },
       ],
     }),
-    render(at, _node, canvas) {
-      const { partition: partitionGlyph } = canvas.symbols.network
-      const markerAt = (time: number) =>
-        time <= network.propagation.end && partitions.some(({ from, to }) => from <= time && time < to)
-          ? partitionGlyph
-          : undefined
-      const legend = partitions.length === 0 ? caption : `${caption}; ${partitionGlyph} partitioned`
-      return renderAreaChart(
-        {
-          valueAt,
-          markerAt,
-          at,
-          until,
-          maxValue: replyTimes.length,
-          thresholds: [limit],
-          caption: legend,
-        },
-        canvas,
-      )
-    },
+    until,
+    maxValue: replyTimes.length,
+    thresholds: [limit],
+    listSeries: () => [{ label: caption, valueAt }],
+    fault: partitions.length > 0 ? { kind: 'partition', label: 'partitioned', isActive } : undefined,
   }
 }

@@ -1,13 +1,9 @@
 import { formatNumber } from '../../../grading/checks/format.ts'
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { ChartConfig } from '../../../simulator/trace/plan.ts'
-import { padEnd } from '../../format/text.ts'
-import type { NetworkView } from '../../models/cluster/network-view.ts'
-import { healthAt } from '../../models/cluster/propagation.ts'
-import { getChartEnd, type RunChart } from '../../models/playback/run-chart.ts'
-import { renderAreaChart } from './area-chart.ts'
-
-const minSideBySideWidth = 56
+import type { NetworkView } from '../cluster/network-view.ts'
+import { healthAt } from '../cluster/propagation.ts'
+import { getChartEnd, type RunChart } from './chart-model.ts'
 
 /**
  * Plots a level, such as phi, that the selected node and an adjacent one report for `subject`. Returns undefined
@@ -33,7 +29,10 @@ export function createLevelsChart(
   const isDown = (node: string, at: number) => healthAt(propagation, node, at) === 'down'
   const valueOn = (node: string, at: number) =>
     isDown(node, at) ? 0 : (points.findLast((point) => point.node === node && point.at <= at)?.value ?? 0)
+  const isActive = (at: number) => at <= propagation.end && isDown(subject, at)
+  const maxValue = 1.25 * Math.max(...thresholds)
   return {
+    kind: 'area',
     subject,
     keyframes: [0, ...points.map(({ at }) => at), propagation.end],
     summary: (at, node) =>
@@ -43,7 +42,7 @@ export function createLevelsChart(
     plot: (node) => ({
       kind: 'lines',
       title: `${field} of ${subject}`,
-      maxValue: 1.25 * Math.max(...thresholds),
+      maxValue,
       thresholds,
       lines: pickObservers(node).map((observer) => ({
         label: `on ${observer}`,
@@ -55,26 +54,16 @@ export function createLevelsChart(
           .map(({ at }) => [at, valueOn(observer, at)]),
       })),
     }),
-    render(at, node, canvas) {
-      const observers = pickObservers(node).slice(0, canvas.width < minSideBySideWidth ? 1 : 2)
-      const width = Math.floor((canvas.width + 2) / observers.length) - 2
-      const { down } = canvas.symbols.network
-      const markerAt = (time: number) => (time <= propagation.end && isDown(subject, time) ? down : undefined)
-      const legend = propagation.health.has(subject) ? `; ${down} ${subject} is down` : ''
-      const scale = {
-        at,
-        until: getChartEnd(network),
-        maxValue: 1.25 * Math.max(...thresholds),
-        thresholds,
-        markerAt,
-      }
-      const [left = [], right = []] = observers.map((observer) =>
-        renderAreaChart(
-          { ...scale, valueAt: (time) => valueOn(observer, time), caption: `on ${observer}${legend}` },
-          { ...canvas, width },
-        ),
-      )
-      return left.map((line, row) => `${padEnd(line, width + 2)}${right[row] ?? ''}`.trimEnd())
-    },
+    until: getChartEnd(network),
+    maxValue,
+    thresholds,
+    listSeries: (node) =>
+      pickObservers(node).map((observer) => ({
+        label: `on ${observer}`,
+        valueAt: (at) => valueOn(observer, at),
+      })),
+    fault: propagation.health.has(subject)
+      ? { kind: 'down', label: `${subject} is down`, isActive }
+      : undefined,
   }
 }
