@@ -144,14 +144,10 @@ function createTheme(paint: Paint) {
 }
 
 /** Cells may contain ANSI styles. */
-export type MarkdownTable = { head: string[]; rows: string[][]; align: (string | null)[] }
+type MarkdownTable = { head: string[]; rows: string[][]; align: (string | null)[] }
 
 /** Wraps the widest column to fit `width`. If that makes it too narrow, prints "heading: cell" pairs instead. */
-export function renderMarkdownTable(
-  { head, rows, align }: MarkdownTable,
-  width: number,
-  paint: Paint,
-): string {
+function renderMarkdownTable({ head, rows, align }: MarkdownTable, width: number, paint: Paint): string {
   const widths = head.map((heading, column) =>
     Math.max(measureWidth(heading), ...rows.map((row) => measureWidth(row[column] ?? ''))),
   )

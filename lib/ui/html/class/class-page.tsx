@@ -59,7 +59,7 @@ function Count({ count, label, tone }: { count: number; label: string; tone: str
  * Makes the results table sortable by each cell's `data-rank`. The script creates the buttons itself, so a page without
  * JavaScript has no dead controls. Every sort starts from the original order, which keeps ties sorted by name.
  */
-export const sortScript = `
+const sortScript = `
 const body = document.getElementById('learners')
 const rows = [...(body?.rows ?? [])]
 const headers = [...document.querySelectorAll('#results thead th')]

@@ -8,6 +8,7 @@ export const memberStates = ['alive', 'suspect', 'dropped']
 export const formatMemberState = (state: string) => (state === 'dropped' ? 'removed' : state)
 /** Shown before the first change and after the last. */
 const marginMs = 2000
+
 /** Each node's view of `subject` over time. Undefined if no membership list was observed. */
 export function createMembershipChart(
   network: NetworkView,

@@ -18,7 +18,7 @@ export type ValueTransmission = {
   outcome: 'arrives' | DropReason
 }
 
-export type FlowMessages = {
+type FlowMessages = {
   /** Message numbers, including client traffic. Undefined means all messages. */
   messages: Set<number> | undefined
   /** Node-to-node messages in send order. */
@@ -28,7 +28,7 @@ export type FlowMessages = {
 }
 
 /** Collects the messages that carry `value` and were sent at `from` or later, or all messages if there's no value. */
-export function foldFlowMessages(value: PropagatedValue | undefined, from: number): TraceFold<FlowMessages> {
+function foldFlowMessages(value: PropagatedValue | undefined, from: number): TraceFold<FlowMessages> {
   const flow: FlowMessages = { messages: value && new Set(), transmissions: [], links: new Map() }
   const payload = value && toPayloadValue(value)
   const undelivered = new Map<number, ValueTransmission>()

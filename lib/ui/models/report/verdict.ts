@@ -20,6 +20,7 @@ export function formatVerdictLabel(verdict: string): string {
   return Object.hasOwn(labels, verdict) ? labels[verdict as Verdict] : verdict
 }
 
+/** A report's headline. */
 export function describeVerdict({
   verdict,
   checks,

@@ -5,6 +5,7 @@ import { buildStoreModel } from './store-table.ts'
 import type { PropagationModel, TableCursor } from './table-model.ts'
 import { buildValueModel } from './value-table.ts'
 
+/** Each kind of table computes its own cells, headline (`summary`) and history. */
 export function buildPropagationModel(network: NetworkView, cursor: TableCursor): PropagationModel {
   const { chart, observe } = network.trace.plan
   if (chart?.kind === 'members') return buildMemberModel(network, cursor)

@@ -2,7 +2,7 @@ import { formatExactTime } from '../../../grading/checks/format.ts'
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
 import { pluralize, sanitize } from '../../format/text.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
-import { healthAt } from '../cluster/propagation.ts'
+import { healthAt, listRunningNodes } from '../cluster/propagation.ts'
 import { listMemberEvents } from './column-history.ts'
 import type { PropagationCell, PropagationModel, TableCursor } from './table-model.ts'
 
@@ -46,7 +46,7 @@ export function buildMemberModel(
   }
 
   const isAlive = (node: string, column: number) => getCell(node, column).state === 'alive'
-  const live = nodes.filter((node) => !isDown(node))
+  const live = listRunningNodes(propagation, at)
   const accurate = live.filter((node) =>
     nodes.every((member, column) => member === node || isAlive(node, column) !== isDown(member)),
   )

@@ -47,6 +47,7 @@ export type PropagationModel = {
   columns: { label: string; textWidth: number; shortTextWidth: number }[]
   /** The selected column, or else the one to keep in view. */
   focusColumn: number
+  /** The headline above the table. */
   summary: string
   /** Says what the columns and the text in the cells stand for. */
   caption: string

@@ -297,7 +297,7 @@ function findLastReceiver(value: PropagatedValue | undefined): string | undefine
  * The most instructive value written by `until`: the first of those that reached the most nodes. If the run has
  * faults, it's the slowest of them instead, because that value had to survive one.
  */
-export function pickFeaturedValue(
+function pickFeaturedValue(
   { propagation, trace }: NetworkView,
   until = propagation.end,
 ): PropagatedValue | undefined {

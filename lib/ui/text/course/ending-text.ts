@@ -1,5 +1,6 @@
 import { isOptional } from '../../../course/track/task.ts'
 import type { OwnComparison } from '../../../demos/compare/own-programs.ts'
+import { sum } from '../../../grading/checks/collections.ts'
 import { formatFullList } from '../../../grading/checks/format.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { formatInlineCommand, wrap, wrapIndented } from '../../format/text.ts'
@@ -22,7 +23,6 @@ export function renderEnding({ entries, comparison }: Ending, style: RenderOptio
   const { width, paint, symbols } = style
   const required = entries.filter(({ task }) => !isOptional(task))
   const subtracks = new Map(required.map(({ task }) => [task.subtrack.number, task.subtrack.title]))
-  const sum = (counts: number[]) => counts.reduce((total, count) => total + count, 0)
   const stars = `${sum(required.map(({ stars, maxStars }) => Math.min(stars, maxStars)))} of ${sum(required.map(({ maxStars }) => maxStars))} stars`
   const missed = required.filter(({ stars, maxStars }) => stars < maxStars).map(({ task }) => task.number)
   const extra = entries.find(

@@ -4,12 +4,7 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { padEnd, wrap, wrapIndented } from '../../format/text.ts'
 import { formatMistakeCommand } from '../../models/report/commands.ts'
-import {
-  renderEntryHeader,
-  renderPlainSection,
-  renderSection,
-  type StudyRenderOptions,
-} from './study-entries.ts'
+import { renderEntryHeader, renderSection, type StudyRenderOptions } from './study-entries.ts'
 
 export function renderMistake(mistake: KnownMistake, style: StudyRenderOptions): string[] {
   const { task, tasks, slug, title, whyItMatters } = mistake
@@ -27,8 +22,9 @@ export function renderMistake(mistake: KnownMistake, style: StudyRenderOptions):
   ]
 }
 
-export function renderCauseAndFix({ cause, fix }: KnownMistake, style: RenderOptions): string[] {
-  return [...renderPlainSection('Cause', cause, style), ...renderPlainSection('Fix', fix, style)]
+export function renderCauseAndFix({ cause, fix }: KnownMistake, { width, paint }: RenderOptions): string[] {
+  const indent = (text: string) => wrap(text, width - 2).map((line) => `  ${line}`)
+  return [paint('strong', 'Cause'), ...indent(cause), paint('strong', 'Fix'), ...indent(fix)]
 }
 
 /** Lists the most important mistakes, then all mistakes by task. */

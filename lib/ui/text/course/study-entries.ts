@@ -22,7 +22,7 @@ export function renderEntryHeader(
 }
 
 /** "Tasks 2.1, 2.2" */
-export function formatTaskNumbers(tasks: readonly string[]): string {
+function formatTaskNumbers(tasks: readonly string[]): string {
   return `${tasks.length === 1 ? 'Task' : 'Tasks'} ${tasks.join(', ')}`
 }
 
@@ -30,24 +30,14 @@ export function renderSection(heading: string, markdown: string, style: StudyRen
   return [style.paint('strong', heading), ...renderIndented(markdown, style)]
 }
 
-export function renderPlainSection(heading: string, text: string, { width, paint }: RenderOptions): string[] {
-  return [paint('strong', heading), ...wrap(text, width - indent.length).map((line) => `${indent}${line}`)]
-}
-
-export function renderIndented(
-  markdown: string,
-  { width, paint, symbols, render }: StudyRenderOptions,
-): string[] {
+function renderIndented(markdown: string, { width, paint, symbols, render }: StudyRenderOptions): string[] {
   return render(markdown, { width: width - indent.length, paint, symbols }).map((line) =>
     line === '' ? '' : `${indent}${line}`,
   )
 }
 
 /** URLs are never wrapped, so they stay clickable. */
-export function renderLinks(
-  links: readonly SourceLink[],
-  { width, paint, symbols }: StudyRenderOptions,
-): string[] {
+function renderLinks(links: readonly SourceLink[], { width, paint, symbols }: StudyRenderOptions): string[] {
   return links.flatMap(({ text, url }) => [
     ...wrapIndented(`${indent}${symbols.bullet} `, text, width),
     `${indent}  ${paint('accent', url)}`,

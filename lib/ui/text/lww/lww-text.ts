@@ -99,7 +99,7 @@ function formatPercent(part: number, whole: number): string {
 export type LwwRow = { at: number; event: string } & { [mode in ConflictMode]: string }
 
 /** The gossip steps before the clients read are collapsed into one row. */
-export function buildLwwRows(demo: LwwDemo): LwwRow[] {
+function buildLwwRows(demo: LwwDemo): LwwRow[] {
   return buildRaceSteps(demo).flatMap((step, index, steps) => buildRow(step, steps[index - 1]?.at ?? 0, demo))
 }
 

@@ -236,7 +236,7 @@ const annotationWidth = 19
 const maxGraphNodes = 39
 
 /** Labels a single row of nodes: two lines about its links to go above it, and two about its nodes to go below. */
-export function renderAnnotations(
+function renderAnnotations(
   network: NetworkView,
   flow: ValueFlow,
   positions: Map<string, NodePosition>,

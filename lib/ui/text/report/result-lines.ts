@@ -1,4 +1,5 @@
 import type { Task } from '../../../course/track/task.ts'
+import { sum } from '../../../grading/checks/collections.ts'
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
@@ -26,9 +27,7 @@ export function renderResultLine(
 
 export function renderResultTotals(reports: Report[], style: RenderOptions): string[] {
   const failed = reports.filter(({ verdict }) => verdict !== 'passed')
-  const sum = (count: (report: Report) => number) =>
-    reports.reduce((total, report) => total + count(report), 0)
-  const totals = `${reports.length - failed.length} of ${reports.length} tasks passed, with ${sum(({ stars }) => stars)} of ${sum(countStars)} stars.`
+  const totals = `${reports.length - failed.length} of ${reports.length} tasks passed, with ${sum(reports.map(({ stars }) => stars))} of ${sum(reports.map(countStars))} stars.`
   return [...wrap(style.paint('strong', totals), style.width), ...renderNextCommand(failed, style)]
 }
 

@@ -126,7 +126,7 @@ function formatStatistic(value: Json | undefined): string {
 }
 
 /** Renders the paragraphs that qualify a test's verdict. */
-export function renderTestNotes(
+function renderTestNotes(
   results: TestResults,
   reason: TestFailureReason | undefined,
   { width, paint }: RenderOptions,

@@ -88,18 +88,7 @@ describe('layoutDiagramLines', () => {
     for (const text of [renderDiagramHeader(marked, plainStyle(width)), ...lines])
       expect(text.length).toBeLessThanOrEqual(width)
   })
-})
 
-describe('describeDiagramRows', () => {
-  it('describes each row in a sentence and flags new events', () => {
-    expect(describeDiagramRows(diagram.rows.slice(2), 110)).toEqual([
-      'At 110 ms, n1 to n2: broadcast 42; n2 learns 42.',
-      'Now, at 120 ms, n2 to n3: broadcast 42; n3 learns 42.',
-    ])
-  })
-})
-
-describe('layoutDiagramLines', () => {
   it('wraps descriptions next to the lifelines', () => {
     expect(layoutDiagramLines(diagram, plainStyle(50)).slice(0, 2)).toEqual([
       '  100 ms  •────→    │    │    c1→n1 broadcast 42;',
@@ -113,5 +102,14 @@ describe('layoutDiagramLines', () => {
     const lines = layout.slice(0, layout.length)
     expect(lines.filter((text) => /─→/.test(text))).toHaveLength(long.rows.length)
     expect(lines.filter((text) => text.startsWith('▸'))).toEqual([lines[layout.cursorLine]])
+  })
+})
+
+describe('describeDiagramRows', () => {
+  it('describes each row in a sentence and flags new events', () => {
+    expect(describeDiagramRows(diagram.rows.slice(2), 110)).toEqual([
+      'At 110 ms, n1 to n2: broadcast 42; n2 learns 42.',
+      'Now, at 120 ms, n2 to n3: broadcast 42; n3 learns 42.',
+    ])
   })
 })
