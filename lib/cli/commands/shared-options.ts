@@ -4,7 +4,7 @@
 const maxSeed = 999_999_999_999
 
 /** 1,000 times the largest cluster that the formulas were tested with. */
-export const maxNodes = 1_000_000_000
+const maxNodes = 1_000_000_000
 
 export const all = { flags: '--all', help: 'include everything' } as const
 export const bin = {
