@@ -45,23 +45,6 @@ describe('workbench simulate', () => {
     expect((await runJson('--nodes 300 --rounds 2 --fanout 2')).byRound).toHaveLength(3)
   })
 
-  it('runs a rumor until no node is spreading it', async () => {
-    for (const model of ['feedback-counter', 'feedback-coin', 'blind-counter', 'blind-coin']) {
-      const result = await runJson(`--nodes 500 --model ${model} --k 2`)
-      expect(result).toMatchObject({ nodes: 500, direction: 'push', k: 2 })
-      expect(`${result.feedbackMode}-${result.stopRule}`).toBe(model)
-      expect(result.spreading.at(-1)).toBe(0)
-      expect(result.residue).toBeCloseTo(1 - result.informed.at(-1) / 500, 12)
-    }
-    expect(await runJson('--nodes 500 --model feedback-counter --pull')).toMatchObject({ direction: 'pull' })
-  })
-
-  it('compares the feedback-coin residue with the textbook formula', async () => {
-    const text = (await simulate('--nodes 20000 --model feedback-coin --k 1')).replace(/\s+/g, ' ')
-    expect(text).toMatch(/s = 0\.1[78]\d.*textbook.*0\.203/i)
-    expect(await simulate('--nodes 500 --model blind-coin')).not.toMatch(/textbook/i)
-  })
-
   it('draws the curve of a cluster that is too large to list', async () => {
     const text = await simulate('--nodes 100000 --fanout 1 --model push-pull')
     expect(text).toMatch(/round 0 .*round \d+/)
@@ -69,40 +52,13 @@ describe('workbench simulate', () => {
     expect(text.split('\n').length).toBeLessThan(60)
   })
 
-  it('reproduces the Demers tables and flags the metrics that disagree', async () => {
-    const text = await simulate('--reproduce demers --trials 60')
-    expect(text).toMatch(/Table 1: push, feedback, counter/)
-    expect(text).toMatch(/Table 3: pull, feedback, counter/)
-    expect(text).toMatch(/s +paper +\.18 .*\n +\w+ +0\.1\d+/)
-    expect(text).toMatch(/:\st_ave\./)
-    expect(text).toMatch(/0\.2032,\s0\.0595,\s0\.0198,\s0\.0070,\s0\.0025/)
-    expect(measureWidth(text)).toBeLessThanOrEqual(80)
-  })
-
-  it('prints the Demers tables as JSON', async () => {
-    const { tables, runs, confidence } = await runJson('--reproduce demers --trials 30')
-    expect({ runs, confidence }).toEqual({ runs: 30, confidence: 0.99 })
-    expect(tables.map(({ rows }: { rows: unknown[] }) => rows.length)).toEqual([5, 5, 3])
-    expect(tables[0].rows[0].residue).toEqual({
-      published: '.18',
-      simulated: expect.closeTo(0.174, 1),
-      halfWidth: expect.any(Number),
-      agrees: true,
-    })
-  })
-
   it.each([
     ['', 'no-nodes'],
     ['--nodes 0', /'0' is invalid/],
     ['--nodes 100000000', 'too-many-nodes'],
-    ['--nodes 5 --model shout', 'no-such-model'],
+    ['--nodes 5 --model shout', /Allowed choices are push, pull, push-pull, once/],
     ['--nodes 5 --fanout 5', 'fanout-too-large'],
     ['--nodes 5 --crashed 5', 'nobody-alive'],
-    ['--nodes 5 --k 2', 'rumors-only'],
-    ['--nodes 5 --model blind-coin --loss 0.1', 'not-for-rumors'],
-    ['--nodes 1 --model blind-coin', 'rumor-alone'],
-    ['--nodes 5 --trials 5', 'trials-without-tables'],
-    ['--reproduce turing', /Allowed choices are demers/],
   ])('rejects "%s"', async (args, error) => {
     await expectUsageError(`simulate ${args}`, error)
   })

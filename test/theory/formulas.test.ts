@@ -4,7 +4,6 @@ import { computeExpectedRounds } from '../../lib/theory/exact/expected-rounds.ts
 import { fillHypergeometricPmf } from '../../lib/theory/exact/hypergeometric.ts'
 import { computeReachWithSampling } from '../../lib/theory/exact/peer-sampling.ts'
 import { computeExactFraction } from '../../lib/theory/fraction.ts'
-import { computeRumorResidue } from '../../lib/theory/residue.ts'
 import { computeIndependentMiss, computeTextbookEstimates } from '../../lib/theory/textbook.ts'
 
 const noFaults = { crashed: 0, loss: 0 }
@@ -88,15 +87,6 @@ describe('computeReachWithSampling', () => {
   ])('with %o gives %f', (sampling, probability) => {
     const params = { ...noFaults, nodes: 5, fanout: 2 }
     expect(computeReachWithSampling(params, 3, sampling)).toBeCloseTo(probability, 3)
-  })
-})
-
-describe('computeRumorResidue', () => {
-  it.each([0.2032, 0.0595, 0.0198, 0.007, 0.0025])('finds the known root %f', (residue) => {
-    const k = [0.2032, 0.0595, 0.0198, 0.007, 0.0025].indexOf(residue) + 1
-    const s = computeRumorResidue(k)
-    expect(s).toBeCloseTo(residue, 4)
-    expect(Math.exp(-(k + 1) * (1 - s))).toBeCloseTo(s, 14)
   })
 })
 

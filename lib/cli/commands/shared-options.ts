@@ -59,11 +59,6 @@ export const seeds = {
   integer: { min: 1, max: 100_000 },
 } as const
 export const task = { flags: '--task <task>', help: 'limit to one task' } as const
-export const trials = {
-  flags: '--trials <n>',
-  help: 'number of simulated runs',
-  integer: { min: 1, max: 10_000_000 },
-} as const
 export const verbose = {
   flags: '--verbose',
   help: 'show details of every check, plus metrics and a diagram',

@@ -148,10 +148,6 @@ export const step = {
     })
   },
 
-  neverRetried(at: number, { event: { src, dest } }: SentMessage, value?: Value): Step {
-    return step.missing(at, `${src} never retried.`, { node: src, link: { from: src, to: dest }, value })
-  },
-
   /** A value appearing in, or disappearing from, a node's state. */
   stateChanged(event: EventOf<'learn' | 'forget'>): Step {
     const label = event.record === undefined ? formatValue(event.value) : event.value

@@ -1,5 +1,5 @@
 import type { CliCommand, InvocationOf } from '../definition.ts'
-import { crashed, fanout, json, loss, model, nodes, rounds, seed, trials } from '../shared-options.ts'
+import { crashed, fanout, json, loss, model, nodes, rounds, seed } from '../shared-options.ts'
 
 export const fanoutCommand = {
   name: 'fanout',
@@ -23,7 +23,7 @@ export const fanoutCommand = {
     model,
     solve: { flags: '--solve <what>', help: 'the quantity to solve for', choices: ['fanout', 'rounds'] },
     fanout,
-    trials,
+    trials: { flags: '--trials <n>', help: 'number of simulated runs', integer: { min: 1, max: 10_000_000 } },
     seed,
     json,
   },

@@ -1,4 +1,4 @@
-import type { MonteCarloResult } from '../../../demos/epidemic/monte-carlo.ts'
+import type { MonteCarloResult } from '../../../demos/monte-carlo.ts'
 import { getErrorBounds } from '../../../theory/accuracy.ts'
 import type { DeliveryStats, RoundLimit } from '../../../theory/delivery.ts'
 import type { EpidemicConfig } from '../../../theory/epidemic/epidemic.ts'
@@ -66,7 +66,7 @@ async function runRequestedTrials(
   { options, context }: FanoutInvocation,
 ): Promise<MonteCarloResult | undefined> {
   if (options.trials === undefined) return undefined
-  const { runMonteCarlo } = await import('../../../demos/epidemic/monte-carlo.ts')
+  const { runMonteCarlo } = await import('../../../demos/monte-carlo.ts')
   const epidemic: EpidemicConfig = {
     nodes,
     fanout,

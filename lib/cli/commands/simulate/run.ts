@@ -1,70 +1,48 @@
 import { setImmediate } from 'node:timers/promises'
-import { reproduceDemers } from '../../../demos/epidemic/reproduce-demers.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { createRng } from '../../../simulator/random.ts'
-import { demersPaper } from '../../../theory/epidemic/demers.ts'
 import type { EpidemicConfig, EpidemicResult } from '../../../theory/epidemic/epidemic.ts'
-import { assumedPaperRuns } from '../../../theory/epidemic/paper-comparison.ts'
-import type { RumorConfig } from '../../../theory/epidemic/rumor.ts'
 import { iterateEpidemic } from '../../../theory/epidemic/run-epidemic.ts'
-import { RumorSimulation } from '../../../theory/epidemic/run-rumor.ts'
-import type { CliContext } from '../../process/context.ts'
+import { validateCrashed, validateFanout } from '../fanout/query.ts'
 import type { SimulateInvocation } from './command.ts'
-import { parseSimulationRequest } from './request.ts'
 
+/** Larger clusters need gigabytes of memory. */
+const maxNodes = 10_000_000
 /** The JSON output omits per-node details for larger clusters. */
 const maxListedNodes = 1000
+/** The cap for `--rounds inf`. */
+const maxRounds = 10_000
 
-export async function run(invocation: SimulateInvocation): Promise<number> {
-  const simulation = parseSimulationRequest(invocation.options)
-  const { seed = 1 } = invocation.options
-  if (simulation.kind === 'epidemic') await printEpidemic(simulation.epidemic, seed, invocation)
-  else if (simulation.kind === 'rumor') await printRumor(simulation.rumor, seed, invocation)
-  else await printDemers(simulation.runs, seed, invocation)
+export async function run({ options, context }: SimulateInvocation): Promise<number> {
+  const { seed = 1 } = options
+  const epidemic = parseEpidemic(options)
+  const rounds = iterateEpidemic(epidemic, createRng(seed, 'epidemic'))
+  let step = rounds.next()
+  for (; !step.done; step = rounds.next()) {
+    // Lets Ctrl-C interrupt a large simulation.
+    await setImmediate()
+    context.signal.throwIfAborted()
+  }
+  if (options.json) context.printJson(epidemicToJson(epidemic, seed, step.value))
+  else {
+    const { renderEpidemic } = await import('../../../ui/text/epidemic/epidemic-text.ts')
+    context.print(...renderEpidemic(epidemic, seed, step.value, context.style))
+  }
   return 0
 }
 
-async function printEpidemic(
-  epidemic: EpidemicConfig,
-  seed: number,
-  { options, context }: SimulateInvocation,
-) {
-  const result = await runToCompletion(iterateEpidemic(epidemic, createRng(seed, 'epidemic')), context)
-  if (options.json) context.printJson(epidemicToJson(epidemic, seed, result))
-  else {
-    const { renderEpidemic } = await import('../../../ui/text/epidemic/epidemic-text.ts')
-    context.print(...renderEpidemic(epidemic, seed, result, context.style))
-  }
-}
-
-async function printRumor(rumor: RumorConfig, seed: number, { options, context }: SimulateInvocation) {
-  const result = await runToCompletion(new RumorSimulation(rumor).cycles(createRng(seed, 'rumor')), context)
-  if (options.json) context.printJson({ ...rumor, seed, ...result })
-  else {
-    const { renderRumor } = await import('../../../ui/text/epidemic/rumor-text.ts')
-    context.print(...renderRumor(rumor, seed, result, context.style))
-  }
-}
-
-async function printDemers(runs: number, seed: number, { options, context }: SimulateInvocation) {
-  const rowCount = demersPaper.tables.flatMap(({ rows }) => rows).length
-  context.notify(`Simulating ${rowCount} rows of ${runs} runs each. Use --trials to change the run count.`)
-  const result = await reproduceDemers(runs, seed, context.signal)
-  if (options.json) return context.printJson({ paper: 'demers', ...result })
-  const { renderDemersTables } = await import('../../../ui/text/epidemic/demers-text.ts')
-  context.print(...renderDemersTables({ ...result, assumedRuns: assumedPaperRuns }, context.style))
-}
-
-/** Yields to the event loop between steps, so that Ctrl-C can interrupt. */
-async function runToCompletion<Result>(
-  steps: Generator<void, Result>,
-  { signal }: CliContext,
-): Promise<Result> {
-  for (;;) {
-    const { done, value } = steps.next()
-    if (done) return value
-    await setImmediate()
-    signal.throwIfAborted()
-  }
+function parseEpidemic(options: SimulateInvocation['options']): EpidemicConfig {
+  const { nodes, model = 'push', loss = 0, crashed = 0, rounds = 'inf' } = options
+  if (nodes === undefined) throw new UserError('no-nodes', 'Specify a cluster size, such as --nodes 25.')
+  if (nodes > maxNodes)
+    throw new UserError(
+      'too-many-nodes',
+      'The limit is 10,000,000 nodes. For more, use `npx workbench fanout`.',
+    )
+  const { fanout = Math.min(2, nodes - 1) } = options
+  validateFanout(fanout, nodes)
+  validateCrashed(crashed, nodes)
+  return { nodes, fanout, loss, crashed, mode: model, rounds: rounds === 'inf' ? maxRounds : rounds }
 }
 
 function epidemicToJson(
