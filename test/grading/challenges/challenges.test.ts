@@ -6,7 +6,7 @@ import { exploreProgram } from '../../../lib/grading/grade/explore-program.ts'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
-import { formatChallengeCommand } from '../../../lib/ui/text/report/difference-text.ts'
+import { formatChallengeCommand } from '../../../lib/ui/models/report/commands.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()

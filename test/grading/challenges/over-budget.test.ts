@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
-import { failedChecks } from '../../../lib/ui/text/report/check-text.ts'
-import { describeVerdict } from '../../../lib/ui/text/report/report-text.ts'
+import { failedChecks } from '../../../lib/ui/models/report/check-wording.ts'
+import { describeVerdict } from '../../../lib/ui/models/report/verdict.ts'
 import { loadTask, setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()

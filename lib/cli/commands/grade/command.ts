@@ -28,7 +28,7 @@ export const gradeCommand = {
     reporter: {
       flags: '--reporter <format>',
       help: 'output format for CI',
-      choices: ['junit', 'tap', 'github'],
+      choices: ['junit', 'github'],
       conflicts: ['json', 'watch'],
     },
   },

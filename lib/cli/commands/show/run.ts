@@ -6,8 +6,11 @@ import { findStartingPoint } from '../../../course/workspace/reset.ts'
 import { loadMarkdownRenderer } from '../../../ui/format/markdown.ts'
 import { renderSuggestedCommand } from '../../../ui/format/suggested-command.ts'
 import { wrap } from '../../../ui/format/text.ts'
-import { renderProblemOutcome } from '../../../ui/text/problem-text.ts'
-import { renderCheckNames, renderTaskHeading } from '../../../ui/text/task-overview.ts'
+import {
+  renderCheckNames,
+  renderProblemOutcome,
+  renderTaskHeading,
+} from '../../../ui/text/course/task-overview.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { ShowInvocation } from './command.ts'

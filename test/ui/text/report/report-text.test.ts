@@ -4,10 +4,11 @@ import type { Report, Verdict } from '../../../../lib/grading/report/report.ts'
 import { paintAnsi, paintPlain } from '../../../../lib/ui/format/paint.ts'
 import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { formatPath } from '../../../../lib/ui/format/text.ts'
-import { describeVerdict, renderReport } from '../../../../lib/ui/text/report/report-text.ts'
+import { describeVerdict } from '../../../../lib/ui/models/report/verdict.ts'
+import { renderReport } from '../../../../lib/ui/text/report/report-text.ts'
+import { brokenReport, passedReport, violatedReport } from '../../reports.ts'
+import { plainStyle } from '../../style.ts'
 import { findOverflowingLines } from '../overflow.ts'
-import { plainStyle } from '../style.ts'
-import { brokenReport, passedReport, violatedReport } from './reports.ts'
 
 const createStyle = (width: number) => ({ ...plainStyle(width), base: '/home/ada' })
 const render = (report: Report, width = 80) => renderReport(report, createStyle(width)).join('\n')
