@@ -9,7 +9,6 @@ import { loadSavedRun } from '../grading/submission/load-runs.ts'
 import { findWorkspaceForRuns } from '../grading/submission/saved-runs.ts'
 import { bundleProgram, hashBundle } from '../runtime/build/bundle.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
-import type { Trace } from '../simulator/trace/trace.ts'
 import type { Invocation } from './command.ts'
 import { openSandbox } from './open-sandbox.ts'
 
@@ -17,8 +16,6 @@ export type ResolvedRun = {
   id: string
   /** The program's absolute path. */
   file: string
-  /** Undefined if the run wasn't saved or the program has changed since. */
-  savedTrace: Trace | undefined
   /** Repeats the run with the current program. */
   rerun(): Promise<GradeResult>
 }
@@ -34,8 +31,7 @@ export async function resolveRun({ args: [id = ''], options, context }: Invocati
   const submission = resolveSubmission(resolveTask(run.task, context), options.file, context)
   const { task, file } = submission
   const saved = loadSavedRun(submission, id, context)
-  const isUpToDate = saved !== undefined && saved.programHash === hashBundle(await bundleProgram(file))
-  if (saved !== undefined && !isUpToDate)
+  if (saved !== undefined && saved.programHash !== hashBundle(await bundleProgram(file)))
     context.notify('The program has changed since this run was saved. Rerunning it with the current version.')
   if (saved === undefined && run.shrunk) {
     const advice = findWorkspaceForRuns(submission, context)
@@ -48,7 +44,6 @@ export async function resolveRun({ args: [id = ''], options, context }: Invocati
   return {
     id,
     file,
-    savedTrace: isUpToDate ? saved : undefined,
     async rerun() {
       const grader = await loadGrader(findPackageRoot(), task)
       const job = { task, grader, file, seed: run.seed, sandbox: openSandbox(context), now: context.now }

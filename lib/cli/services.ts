@@ -1,14 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs'
-import { setImmediate as nextTurn } from 'node:timers/promises'
 import { loadConcepts } from '../course/study/concepts.ts'
 import { loadInterviewQuestions } from '../course/study/interview.ts'
 import { loadKeyMistakes } from '../course/study/key-mistakes.ts'
 import { loadPrerequisites } from '../course/study/prerequisites.ts'
 import { loadReadingList } from '../course/study/reading.ts'
 import { allTasks, type Track } from '../course/track/load.ts'
+import { requireTask } from '../course/track/resolve-task.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { solutionFile } from '../course/track/solutions.ts'
-import type { Task } from '../course/track/task.ts'
 import { readTaskSections } from '../course/track/task-sections.ts'
 import { readTaskHints } from '../course/track/task-text.ts'
 import { assertWorkspaceExists } from '../course/workspace/assert-exists.ts'
@@ -24,9 +23,8 @@ import { taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
 import { loadComparisons } from '../demos/compare/load.ts'
 import { runRace } from '../demos/lww/demo.ts'
 import { getReferenceStore } from '../demos/lww/stores.ts'
-import type { ProblemRun } from '../grading/lesson/run-problem.ts'
 import { defaultSeed, gradeSubmission, recordGrading } from '../grading/submission/grade-submission.ts'
-import { loadLastResult } from '../grading/submission/load-runs.ts'
+import { loadLastResult, reproduceRun } from '../grading/submission/load-runs.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { TuiServices } from '../ui/terminal/services.ts'
 import { ownPrograms } from '../ui/terminal/study/items.ts'
@@ -56,13 +54,13 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       signal.removeEventListener('abort', stop)
     }
   }
-  async function runProblem(task: Task): Promise<ProblemRun> {
+  async function runInBackground<Result>(work: (sandbox: Sandbox) => Promise<Result>): Promise<Result> {
     const used = getSandbox()
     try {
-      return await (await import('./load-problem.ts')).loadProblem(task, workspace, used)
+      return await work(used)
     } catch (error) {
       // Canceling other work closes the sandbox that this run shares with it.
-      if (sandbox !== used) return runProblem(task)
+      if (sandbox !== used) return runInBackground(work)
       throw error
     }
   }
@@ -73,7 +71,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       return { status, stars, attempts, hints: hintsSeen }
     },
     readTask: readTaskSections,
-    runProblem,
+    runProblem: (task) => runInBackground(async (runner) => (await import('./load-problem.ts')).loadProblem(task, workspace, runner)),
     readHints: readTaskHints,
     async studyTexts() {
       const root = findPackageRoot()
@@ -105,8 +103,6 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
           ...(rerunPlan && { rerunPlan }),
         })
         signal.throwIfAborted()
-        // Saving a long run is slow, so handle pending key presses first.
-        await nextTurn()
         recordGrading(submission, result, defaultSeed, context)
         return result.report
       }),
@@ -132,7 +128,8 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }
       return recordCode(getSandbox(), bundled.bundle, trace)
     },
-    lastResult: ({ number }) => loadLastResult(number, workspace),
+    lastResult: ({ number }) => loadLastResult(requireTask(track, number, cwd), workspace),
+    reproduceRun: async (result) => (await runInBackground((runner) => reproduceRun(runner, result)))?.featuredRun,
     async isCurrent({ file, programHash }) {
       const { bundleProgram, hashBundle } = await import('../runtime/build/bundle.ts')
       return hashBundle(await bundleProgram(file)) === programHash

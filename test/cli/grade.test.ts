@@ -193,7 +193,7 @@ describe.concurrent('grading in a workspace', () => {
     expect((await runJson('list', { cwd }))[0]).toMatchObject({ status: 'started', stars: 0 })
     const [, run = ''] = /workbench replay (\S+)/.exec(stdout) ?? []
     const savedRun = join(cwd, 'gossip-workspace', '.workbench', 'runs', `${run}.json`)
-    expect(JSON.parse(readFileSync(savedRun, 'utf8'))).toMatchObject({ version: 1, plan: { observe: {} } })
+    expect(JSON.parse(readFileSync(savedRun, 'utf8'))).toMatchObject({ plan: { observe: {} } })
   })
 
   it('suggests `reset` if the file was deleted', async () => {

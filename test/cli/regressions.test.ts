@@ -102,7 +102,7 @@ async function readShrunkPlan(program: string) {
   const { failure } = await gradeProgram(program, 1, cwd)
   const folder = join(cwd, 'gossip-workspace', '.workbench', 'runs')
   const file = readdirSync(folder).find((name) => name.startsWith(`${failure?.replay}.`)) ?? ''
-  const { plan }: Trace = JSON.parse(readFileSync(join(folder, file), 'utf8'))
+  const { plan }: Pick<Trace, 'plan'> = JSON.parse(readFileSync(join(folder, file), 'utf8'))
   expect(plan.shrunkFrom).toBeDefined()
   return plan
 }

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { expectSuccess, expectUsageError, runWorkbench } from './in-process.ts'
@@ -6,7 +6,6 @@ import {
   type CommandResult,
   createDirWithWorkspace,
   createTempDir,
-  learnerProgramPath,
   solutionPath,
 } from './workbench.ts'
 
@@ -41,13 +40,11 @@ describe('report', () => {
   it('replaces an earlier report, but not an unrelated page', async () => {
     const cwd = createTempDir({
       'mine.js': program,
-      'old.html': '<link rel="icon" href="data:,">\n<title>Gossip Workbench</title>',
       'new.html': readFileSync(file, 'utf8'),
       [`${runId}.html`]: 'mine',
     })
     const args = ['report', runId, '--file', 'mine.js']
-    for (const out of ['old.html', 'new.html'])
-      expect((await runWorkbench([...args, '--out', out], { cwd })).code).toBe(0)
+    expect((await runWorkbench([...args, '--out', 'new.html'], { cwd })).code).toBe(0)
     expect((await runWorkbench(args, { cwd })).code).toBe(2)
     expect(readFileSync(join(cwd, `${runId}.html`), 'utf8')).toBe('mine')
   })
@@ -62,23 +59,6 @@ describe('report', () => {
     await expectSuccess(['report', runId, '--file', solutionPath('solution.ts')], { cwd })
     expect(readFileSync(file, 'utf8')).toContain('seen.add(')
     expect(readFileSync(join(cwd, `${runId}.html`), 'utf8')).not.toContain('seen.add(')
-  })
-
-  it('shows the source only if it is the source that was graded', async () => {
-    const cwd = await createDirWithWorkspace()
-    const report = async () => {
-      const { stderr } = await runWorkbench('report 1.1', { cwd })
-      const hasSource = readFileSync(join(cwd, '1.1.html'), 'utf8').includes('const seen = new Set()')
-      return { hasSource, hasNotice: stderr !== '' }
-    }
-    const crashing = program.replace('seen.add', 'sen.add')
-    writeFileSync(join(cwd, learnerProgramPath), crashing)
-    await runWorkbench('grade 1.1', { cwd })
-    expect(await report()).toEqual({ hasSource: true, hasNotice: false })
-    for (const edited of [`// Moves every line.\n${crashing}`, program]) {
-      writeFileSync(join(cwd, learnerProgramPath), edited)
-      expect(await report()).toEqual({ hasSource: false, hasNotice: true })
-    }
   })
 
   it('fails if nothing has been graded', async () => {

@@ -42,8 +42,8 @@ export async function run({ args: [name = ''], options, context }: Invocation): 
   return 0
 }
 
-function loadFailedChecks({ number }: Task, learner: Learner | undefined): CheckResult[] {
-  const last = learner && loadLastResult(number, learner.workspace)
+function loadFailedChecks(task: Task, learner: Learner | undefined): CheckResult[] {
+  const last = learner && loadLastResult(task, learner.workspace)
   return last?.report.checks.filter(({ status }) => status === 'failed') ?? []
 }
 

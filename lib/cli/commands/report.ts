@@ -1,5 +1,4 @@
-import { existsSync, statSync } from 'node:fs'
-import { basename, dirname, resolve } from 'node:path'
+import { basename, resolve } from 'node:path'
 
 import { loadTrack } from '../../course/track/load.ts'
 import { resolveTask } from '../../course/track/resolve-task.ts'
@@ -8,9 +7,8 @@ import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import type { GradeResult } from '../../grading/grade/grade.ts'
 import { isPlanFilePath } from '../../grading/playground/plan-file.ts'
 import { parseRunId } from '../../grading/report/run-id.ts'
-import { findLastGradedTask, getGradedTime, loadLastResult } from '../../grading/submission/load-runs.ts'
+import { findLastGradedTask, loadLastResult, reproduceRun } from '../../grading/submission/load-runs.ts'
 import { bundleProgram, hashBundle } from '../../runtime/build/bundle.ts'
-import type { Bundle } from '../../runtime/program/source-location.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { formatPath } from '../../ui/format/text.ts'
 import { pageMarker } from '../../ui/html/page.ts'
@@ -18,6 +16,7 @@ import { renderPlaygroundPage } from '../../ui/html/playground-page.ts'
 import { renderReportPage } from '../../ui/html/report-page.ts'
 import { renderReportSection } from '../../ui/html/report-section.tsx'
 import type { Invocation } from '../command.ts'
+import { openSandbox } from '../open-sandbox.ts'
 import { resolvePlanFile } from '../resolve-plan-file.ts'
 import { resolveRun } from '../resolve-run.ts'
 
@@ -57,44 +56,28 @@ async function renderResult(invocation: Invocation): Promise<NamedPage> {
 /** Reruns the given run ID, or loads the saved result of the given task. */
 async function loadResult(
   invocation: Invocation,
-): Promise<Pick<GradeResult, 'report' | 'featuredRun'> & { bundle: Bundle | undefined }> {
+): Promise<Pick<GradeResult, 'report' | 'featuredRun' | 'bundle'>> {
   const { args, options, context } = invocation
   const [name] = args
-  if (getRunId(args) !== undefined) {
-    const result = await (await resolveRun(invocation)).rerun()
-    const bundled = await bundleProgram(result.report.file)
-    const isSame = bundled.kind === 'built' && hashBundle(bundled) === result.report.programHash
-    return { ...result, bundle: isSame ? bundled.bundle : undefined }
-  }
+  if (getRunId(args) !== undefined) return (await resolveRun(invocation)).rerun()
   if (options.file !== undefined)
     throw new UserError('no-run', '--file requires a run ID. `npx workbench grade` lists the failed runs.')
   const workspace = requireWorkspace(context)
   const task =
-    name === undefined ? findLastGradedTask(loadTrack().tasks, workspace) : resolveTask(name, context).number
+    name === undefined ? findLastGradedTask(loadTrack().tasks, workspace) : resolveTask(name, context)
   const result = task === undefined ? undefined : loadLastResult(task, workspace)
   if (result === undefined)
     throw new UserError(
       'not-graded',
-      `Nothing to report yet. First run: npx workbench grade ${task ?? '1.1'}`,
+      `Nothing to report yet. First run: npx workbench grade ${task?.number ?? '1.1'}`,
     )
-  const { file, programHash } = result.report
-  const bundled = await bundleProgram(file)
-  const bundle = bundled.kind === 'built' ? bundled.bundle : undefined
-  if (hashBundle(bundled) !== programHash)
-    context.notify(
-      'The program has changed since it was graded. The report shows the earlier version, without its source.',
-    )
-  // The hash ignores comments and formatting, but they move the lines that the steps cite.
-  else if (bundle && isEditedAfter(bundle, getGradedTime(result.report.task, workspace) ?? 0))
-    context.notify('The program was edited after it was graded. Grade it again to include its source.')
-  else return { ...result, bundle }
-  return { ...result, bundle: undefined }
-}
-
-function isEditedAfter({ file, sourceMap }: Bundle, timeMs: number): boolean {
-  return sourceMap.sources
-    .map((source) => resolve(dirname(file), source))
-    .some((path) => existsSync(path) && statSync(path).mtimeMs > timeMs)
+  const { report } = result
+  const reproduced = result.run && (await reproduceRun(openSandbox(context), result))
+  if (result.run && !reproduced)
+    context.notify("The graded run can't be reproduced, so the report omits it. Grade the program again to include it.")
+  else if (hashBundle(await bundleProgram(report.file)) !== report.programHash)
+    context.notify('The program has changed since it was graded. The report shows the earlier version.')
+  return { report, ...reproduced }
 }
 
 function getRunId([name = '']: string[]): string | undefined {

@@ -8,8 +8,7 @@ import { resolveRun } from '../resolve-run.ts'
 export async function run(invocation: Invocation): Promise<number> {
   const [id = ''] = invocation.args
   const resolved = await (isPlanFilePath(id) ? resolvePlanFile : resolveRun)(invocation)
-  const savedTrace = 'savedTrace' in resolved ? resolved.savedTrace : undefined
-  const trace = savedTrace ?? (await resolved.rerun()).featuredRun
+  const trace = (await resolved.rerun()).featuredRun
   if (trace === undefined)
     throw new UserError('no-run', `Can't draw ${id} because the program doesn't build. Grade it to see why.`)
   invocation.context.print(

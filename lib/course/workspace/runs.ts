@@ -5,7 +5,7 @@ import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { statePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
-/** Saves `data` to `.workbench/runs/<id>.json` and deletes the oldest runs beyond `maxRuns`. */
+/** Saves `data` to `.workbench/runs/<id>.json` and deletes the oldest runs beyond `maxRuns` or `maxBytes`. */
 export function saveRun(workspace: Workspace, id: string, data: object): void {
   const path = getRunPath(workspace, id)
   if (path === undefined) throw new Error(`Invalid run ID "${id}". Use letters, digits, ".", "_" and "-".`)
@@ -31,8 +31,8 @@ export function readRun(workspace: Workspace, id: string): unknown {
 }
 
 /**
- * Sets the first field of a JSON object to a hash of the others. A schema can't tell whether an edited trace is still
- * consistent, or whether its plan is still one that the task's checks can evaluate.
+ * Sets the first field of a JSON object to a hash of the others. A schema can't tell whether an edited plan is still one
+ * that the task's checks can evaluate.
  */
 function withChecksum(json: string): string {
   const fields = json.replace(/^\{("checksum":"\w*",)?/, '')
@@ -40,6 +40,7 @@ function withChecksum(json: string): string {
 }
 
 const maxRuns = 200
+const maxBytes = 8_000_000
 
 /** Returns undefined if the ID could escape the folder or isn't a portable file name. */
 function getRunPath(workspace: Workspace, id: string): string | undefined {
@@ -47,15 +48,17 @@ function getRunPath(workspace: Workspace, id: string): string | undefined {
 }
 
 function prune(folder: string, justSaved: string): void {
-  const others = readdirSync(folder).filter((name) => name.endsWith('.json') && name !== justSaved)
-  if (others.length < maxRuns) return
-  const byAge = others
-    .map((name) => ({ path: join(folder, name), time: getModifiedTime(join(folder, name)) }))
-    .sort((a, b) => b.time - a.time)
-  for (const { path } of byAge.slice(maxRuns - 1)) rmSync(path, { force: true })
-}
-
-/** Returns 0 if another process has just pruned the file. */
-function getModifiedTime(path: string): number {
-  return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
+  const files = readdirSync(folder).flatMap((name) => {
+    // Another process may have just pruned the file.
+    const stats = statSync(join(folder, name), { throwIfNoEntry: false })
+    if (!name.endsWith('.json') || !stats?.isFile()) return []
+    return [{ name, size: stats.size, time: name === justSaved ? Number.MAX_VALUE : stats.mtimeMs }]
+  })
+  let [count, bytes] = [0, 0]
+  for (const { name, size } of files.sort((a, b) => b.time - a.time)) {
+    if (name === justSaved || (count < maxRuns && bytes + size <= maxBytes)) {
+      count++
+      bytes += size
+    } else rmSync(join(folder, name), { force: true })
+  }
 }

@@ -60,6 +60,8 @@ export type GradeResult = {
   featuredRun?: Trace | undefined
   /** The counterexamples of the failed checks, with their replay IDs. */
   failures: { id: string; trace: Trace }[]
+  /** The program that was graded, if it built. */
+  bundle?: Bundle | undefined
 }
 
 /** Grades a program on all of a task's scenarios. Throws HarnessFailure on an internal error. */
@@ -227,6 +229,7 @@ async function gradeBundle(
   return {
     report,
     featuredRun,
+    bundle: bundled.kind === 'built' ? bundled.bundle : undefined,
     failures: [
       ...collector.failures(task.number),
       ...(counterexample

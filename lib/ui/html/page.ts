@@ -7,7 +7,7 @@ export type PageAssets = { styles?: string; script?: string | undefined }
 
 const productName = 'Gossip Workbench'
 
-/** Every page contains this, including reports from earlier versions. See `writeGeneratedFile`. */
+/** Every page contains this. See `writeGeneratedFile`. */
 export const pageMarker = `<link rel="icon" href="data:,">\n<title>${productName}`
 
 /**

@@ -8,6 +8,7 @@ import type { LwwDemo } from '../../demos/lww/demo.ts'
 import type { KnownMistake } from '../../grading/grader/known-mistakes.ts'
 import type { ProblemRun } from '../../grading/lesson/run-problem.ts'
 import type { GradeEvent } from '../../grading/report/grade-event.ts'
+import type { SavedResult } from '../../grading/submission/load-runs.ts'
 import type { Report } from '../../grading/report/report.ts'
 import type { CodeRecording } from '../../runtime/program/code-recording.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
@@ -61,7 +62,9 @@ export type TuiServices = {
   /** Returns the learner's code and the model solution, and records that the solution was viewed. */
   revealSolution(task: Task): SolutionSources
   /** The task's saved result, which may come from another terminal. */
-  lastResult(task: Pick<Task, 'number'>): LastGradingResult | undefined
+  lastResult(task: Pick<Task, 'number'>): SavedResult | undefined
+  /** Resolves to undefined unless the run is the one that the saved report describes. */
+  reproduceRun(result: SavedResult): Promise<Trace | undefined>
   /** Whether the program is unchanged since it was graded. */
   isCurrent(report: Report): Promise<boolean>
   /** Calls `onChange` when any process records a result. Returns a function that unsubscribes. */

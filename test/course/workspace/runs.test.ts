@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, utimesSync, writeFileSync } from 'node:fs'
 import { describe, expect } from 'vitest'
 import { readRun, saveRun } from '../../../lib/course/workspace/runs.ts'
 import { statePath, type Workspace } from '../../../lib/course/workspace/workspace.ts'
@@ -53,6 +53,17 @@ describe('pruning', () => {
     expect(runs).toContain('last.json')
     expect(runs).toContain('run-6.json')
     expect(runs).not.toContain('run-5.json')
+  })
+
+  it('keeps the newest runs that fit in 8 MB', ({ workspace }) => {
+    mkdirSync(statePath(workspace, 'runs'))
+    for (const [time, megabytes] of [3, 3, 3, 9].entries()) {
+      const path = statePath(workspace, `runs/run-${time}.json`)
+      writeFileSync(path, Buffer.alloc(megabytes * 1e6))
+      utimesSync(path, time, time)
+    }
+    saveRun(workspace, 'last', { events: [] })
+    expect(readdirSync(statePath(workspace, 'runs')).sort()).toEqual(['last.json', 'run-1.json', 'run-2.json'])
   })
 
   it('keeps the run just saved, even if the clock moved backward', ({ workspace }) => {

@@ -52,6 +52,7 @@ export function fakeServices(
     recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }),
     revealSolution: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
     lastResult: () => undefined,
+    reproduceRun: async () => undefined,
     isCurrent: async () => true,
     watchRecord: () => () => {},
     recordHint(_task, level) {

@@ -124,6 +124,39 @@ describe('a grading in another terminal', () => {
   })
 })
 
+describe("a saved result's run", () => {
+  const trace = ringTrace()
+
+  function openSavedResult(reproduced: Trace | undefined) {
+    const run = { plan: trace.plan, traceHash: '', buildHash: '' }
+    const started = startSession({
+      lastResult: ({ number }) => (number === '1.1' ? { report: violatedReport, run } : undefined),
+      reproduceRun: async () => reproduced,
+    })
+    started.press('enter')
+    return started
+  }
+
+  it('appears once it has been reproduced', async () => {
+    const { session } = openSavedResult(trace)
+    await flushPromises()
+    expect(session.state.run?.viewer?.network.trace).toBe(trace)
+  })
+
+  it("is replaced by a notice if it can't be reproduced", async () => {
+    const { session } = openSavedResult(undefined)
+    await flushPromises()
+    expect(session.state.notice).toContain('Grade again')
+  })
+
+  it("doesn't appear in a task that was opened in the meantime", async () => {
+    const { session, press } = openSavedResult(trace)
+    press('esc', 'down', 'enter')
+    await flushPromises()
+    expect(session.state).toMatchObject({ task: { task: { number: '1.2' } }, run: undefined, notice: '' })
+  })
+})
+
 describe('watching', () => {
   it('grades after each change, until it is turned off', async () => {
     const stop = vi.fn()
