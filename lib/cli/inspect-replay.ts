@@ -1,14 +1,12 @@
 import { join } from 'node:path'
 import { findPackageRoot } from '../course/track/root.ts'
-import { defaultInspectorPort, ensureLaunchConfig } from '../course/workspace/launch-config.ts'
-import { locateWorkspace } from '../course/workspace/learner.ts'
+import { defaultInspectorPort } from '../course/workspace/templates.ts'
 import { formatTime } from '../grading/checks/format.ts'
 import { bundleProgram } from '../runtime/build/bundle.ts'
 import { inspectRun } from '../runtime/inspector/inspect-run.ts'
 import type { RunnerStep } from '../runtime/sandbox/ipc.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
-import { formatPath } from '../ui/format/text.ts'
 import type { Invocation } from './command.ts'
 
 /** Replays a run in the sandbox, then again under a debugger. The debugger can't affect the returned result. */
@@ -30,9 +28,6 @@ export async function inspectReplay<Result extends { featuredRun?: Trace | undef
   const { nodes } = trace.plan
   if (node !== undefined && !nodes.includes(node))
     throw new UserError('unknown-node', `${run.id} has no node "${node}". It has ${nodes.join(', ')}.`)
-  const workspace = locateWorkspace(context.cwd)
-  for (const file of workspace ? ensureLaunchConfig(workspace) : [])
-    context.notify(`Added missing file ${formatPath(file, context.cwd)}.`)
 
   const outcome = await inspectRun(trace, {
     distFolder: join(findPackageRoot(), 'dist'),

@@ -10,7 +10,6 @@ import { findPackageRoot } from '../course/track/root.ts'
 import { solutionFile } from '../course/track/solutions.ts'
 import { readTaskSections } from '../course/track/task-sections.ts'
 import { readTaskHints } from '../course/track/task-text.ts'
-import { assertWorkspaceExists } from '../course/workspace/assert-exists.ts'
 import { findEditor, noEditorMessage, openInEditor } from '../course/workspace/editor.ts'
 import { journalPath } from '../course/workspace/journal.ts'
 import { getTaskProgress } from '../course/workspace/progress.ts'
@@ -19,7 +18,7 @@ import { recordHint, recordSolution } from '../course/workspace/record.ts'
 import { findStartingPoint, resetTask } from '../course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../course/workspace/submission.ts'
 import { startWatching } from '../course/workspace/watch.ts'
-import { taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
+import { assertWorkspaceExists, taskFilePath, type Workspace } from '../course/workspace/workspace.ts'
 import { loadComparisons } from '../demos/compare/load.ts'
 import { runRace } from '../demos/lww/demo.ts'
 import { getReferenceStore } from '../demos/lww/stores.ts'
@@ -71,7 +70,10 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       return { status, stars, attempts, hints: hintsSeen }
     },
     readTask: readTaskSections,
-    runProblem: (task) => runInBackground(async (runner) => (await import('./load-problem.ts')).loadProblem(task, workspace, runner)),
+    runProblem: (task) =>
+      runInBackground(async (runner) =>
+        (await import('./load-problem.ts')).loadProblem(task, workspace, runner),
+      ),
     readHints: readTaskHints,
     async studyTexts() {
       const root = findPackageRoot()
@@ -129,7 +131,8 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       return recordCode(getSandbox(), bundled.bundle, trace)
     },
     lastResult: ({ number }) => loadLastResult(requireTask(track, number, cwd), workspace),
-    reproduceRun: async (result) => (await runInBackground((runner) => reproduceRun(runner, result)))?.featuredRun,
+    reproduceRun: async (result) =>
+      (await runInBackground((runner) => reproduceRun(runner, result)))?.featuredRun,
     async isCurrent({ file, programHash }) {
       const { bundleProgram, hashBundle } = await import('../runtime/build/bundle.ts')
       return hashBundle(await bundleProgram(file)) === programHash

@@ -80,13 +80,12 @@ it('extracts zips, within limits on size and paths', async () => {
   })
 })
 
-it('counts an untouched stub as not submitted, with CRLF or from an earlier release', async () => {
+it('counts an untouched stub as not submitted, even with CRLF', async () => {
   const read = (path: string) => readFileSync(join(import.meta.dirname, path), 'utf8')
   const cwd = createTempDir({
     'in/crlf.ts': read('../../exercises/0-warm-up/1-echo/stub.ts').replaceAll('\n', '\r\n'),
-    'in/earlier.ts': read('../course/workspace/old-stub.txt'),
   })
-  expect((await gradeEcho(cwd)).verdicts).toEqual({ crlf: 'missing', earlier: 'missing' })
+  expect((await gradeEcho(cwd)).verdicts).toEqual({ crlf: 'missing' })
 })
 
 it.runIf(process.platform === 'linux')('lists learners whose folder is a symlink or not UTF-8', async () => {

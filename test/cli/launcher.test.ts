@@ -26,12 +26,6 @@ it.each([
   expect((stdout + stderr).replaceAll(`${launcher} `, '')).not.toMatch(/npx|workbench\.js/)
 })
 
-it('uses the local form in the workspace README', async () => {
-  const cwd = createTempDir()
-  await spawnWorkbench(['start'], { cwd, env })
-  expect(readFileSync(join(cwd, 'gossip-workspace', 'README.md'), 'utf8')).toContain(`${launcher} grade 1.1`)
-})
-
 it('keeps class reports independent of the machine', async () => {
   const cwd = createTempDir(files)
   await spawnWorkbench(['class', 'in', '--report', 'out'], { cwd, env })

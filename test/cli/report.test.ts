@@ -2,12 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { expectSuccess, expectUsageError, runWorkbench } from './in-process.ts'
-import {
-  type CommandResult,
-  createDirWithWorkspace,
-  createTempDir,
-  solutionPath,
-} from './workbench.ts'
+import { type CommandResult, createDirWithWorkspace, createTempDir, solutionPath } from './workbench.ts'
 
 /** Never forwards values. */
 const program = `export default (node) => {

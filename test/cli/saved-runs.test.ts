@@ -7,7 +7,11 @@ import { gradeAsJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, solutionPath } from './workbench.ts'
 
 const program = `${readFileSync(solutionPath('mistakes/never-forwards.ts'), 'utf8')}// The graded version.\n`
-const unreproducible = { hasRun: false, hasSource: false, notice: expect.stringContaining("can't be reproduced") }
+const unreproducible = {
+  hasRun: false,
+  hasSource: false,
+  notice: expect.stringContaining("can't be reproduced"),
+}
 const complete = { hasRun: true, hasSource: true, notice: '' }
 
 let graded: string
@@ -39,7 +43,12 @@ function forge(key: string, from: string | RegExp, to: string): void {
 async function writeReport() {
   const { stderr: notice } = await runWorkbench('report', { cwd })
   const html = readFileSync(join(cwd, '1.1.html'), 'utf8')
-  return { html, notice, hasRun: html.includes('type="application/json"'), hasSource: html.includes('The graded version.') }
+  return {
+    html,
+    notice,
+    hasRun: html.includes('type="application/json"'),
+    hasSource: html.includes('The graded version.'),
+  }
 }
 
 describe('a saved result', () => {
@@ -84,20 +93,30 @@ describe('a saved result', () => {
 
 it.each<[string, () => void]>([
   ['has a null fault', () => forge(runId, /"faults":\[.*?\]/, '"faults":[null]')],
-  ['was edited', () => writeFileSync(getPath(runId), readFileSync(getPath(runId), 'utf8').replace('"until":', '"until":1'))],
+  [
+    'was edited',
+    () =>
+      writeFileSync(getPath(runId), readFileSync(getPath(runId), 'utf8').replace('"until":', '"until":1')),
+  ],
 ])('rebuilds a run from its ID if the saved plan %s', async (_, damage) => {
   const { stdout } = await runWorkbench(['replay', runId], { cwd })
   damage()
   const stderr = expect.stringContaining("isn't saved")
   const [finalState] = stdout.split('\n\n')
-  expect(await runWorkbench(['replay', runId], { cwd })).toMatchObject({ stderr, stdout: expect.stringContaining(`${finalState}`) })
+  expect(await runWorkbench(['replay', runId], { cwd })).toMatchObject({
+    stderr,
+    stdout: expect.stringContaining(`${finalState}`),
+  })
 })
 
 it('saves no events, so a program that sends a lot takes little space', async () => {
   const chatter = `node.on('noise', () => {})
     setInterval(() => node.peers.forEach((peer) => node.send(peer, { type: 'noise', text: 'x'.repeat(5000) })), 100)`
   edit(program.replace(/^export default .*$/m, `$&\n${chatter}`))
-  expect(await runWorkbench('grade 1.1', { cwd })).toMatchObject({ code: 1, stdout: expect.stringContaining('replay') })
+  expect(await runWorkbench('grade 1.1', { cwd })).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('replay'),
+  })
   const folder = statePath(workspace, 'runs')
   const sizes = readdirSync(folder).map((name) => statSync(join(folder, name)).size)
   expect(Math.max(...sizes)).toBeLessThan(50_000)

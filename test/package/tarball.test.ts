@@ -4,7 +4,7 @@ import { mkdir, readdir, symlink } from 'node:fs/promises'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { exampleTestFiles } from '../../lib/course/workspace/example-test.ts'
+import { workspaceFiles } from '../../lib/course/workspace/templates.ts'
 import { createTempDir, executable, programPath, version } from '../cli/workbench.ts'
 import { addFiles } from '../course/track/exercises.ts'
 import { isWindows } from '../support/platform.ts'
@@ -95,8 +95,8 @@ describe('gossip-workbench/testing', () => {
       ...createCase('retries', programPath('1.5', 'solution.ts')),
       ...createCase('no-retries', programPath('1.5', 'mistakes/fire-and-forget.ts')),
       'grade.ts': readCodeBlock(guide, 'ts', 1),
-      'vitest.config.mjs': exampleTestFiles['vitest.config.mjs'],
-      'tsconfig.json': exampleTestFiles['tests/tsconfig.json'].replace(/\n}/, ', "exclude": ["*/1-*"] }'),
+      'vitest.config.mjs': workspaceFiles['vitest.config.mjs'],
+      'tsconfig.json': workspaceFiles['tests/tsconfig.json'].replace(/\n}/, ', "exclude": ["*/1-*"] }'),
     })
     // Linking the tools is much faster than installing them.
     await mkdir(path.join(project, 'node_modules'))
@@ -109,7 +109,7 @@ describe('gossip-workbench/testing', () => {
   })
 
   it("documents the workspace's example", () => {
-    expect(example).toBe(exampleTestFiles['tests/example.test.ts'])
+    expect(example).toBe(workspaceFiles['tests/example.test.ts'])
   })
 
   it('passes the example only for a program that retries', async () => {

@@ -6,7 +6,7 @@ import { promisify } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { resolveTask } from '../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
-import { exampleTestFiles } from '../../lib/course/workspace/example-test.ts'
+import { workspaceFiles } from '../../lib/course/workspace/templates.ts'
 import { loadGrader } from '../../lib/grading/grader/load-grader.ts'
 import { buildSeededPlan } from '../../lib/grading/grader/planned-runs.ts'
 import { runBundle } from '../../lib/grading/grader/run-plans.ts'
@@ -106,7 +106,7 @@ describe('an exported test', () => {
     // The test must also undo this, or no retry would arrive in time.
     const slow = applyAction(cut, { kind: 'latency', latency: { kind: 'constant', ms: 10_000 } })
     const plan = advancePlan(sendRequest(grader, slow, 'n1', { type: 'broadcast', message: 7 }), 1000)
-    const project = createTempDir({ 'vitest.config.mjs': exampleTestFiles['vitest.config.mjs'] })
+    const project = createTempDir({ 'vitest.config.mjs': workspaceFiles['vitest.config.mjs'] })
     mkdirSync(join(project, 'node_modules'))
     symlinkSync(root, join(project, 'node_modules/gossip-workbench'), 'junction')
     symlinkSync(join(root, 'node_modules/vitest'), join(project, 'node_modules/vitest'), 'junction')

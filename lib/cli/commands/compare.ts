@@ -1,5 +1,4 @@
-import { findClosestMatches } from '../../course/track/closest-matches.ts'
-import { didYouMean } from '../../course/track/did-you-mean.ts'
+import { didYouMean, findClosestMatches } from '../../course/track/closest-matches.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { requireWorkspace } from '../../course/workspace/learner.ts'
 import { runComparison } from '../../demos/compare/compare.ts'

@@ -1,6 +1,6 @@
 import { type Concept, loadConcepts } from '../../course/study/concepts.ts'
 import { findConcept } from '../../course/study/find-concept.ts'
-import { didYouMean } from '../../course/track/did-you-mean.ts'
+import { didYouMean } from '../../course/track/closest-matches.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { wrap } from '../../ui/format/text.ts'
 import { renderConcept, renderConceptList } from '../../ui/text/study/concept-text.ts'

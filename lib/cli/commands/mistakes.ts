@@ -1,7 +1,6 @@
 import path from 'node:path'
 import { loadKeyMistakes } from '../../course/study/key-mistakes.ts'
-import { findClosestMatches } from '../../course/track/closest-matches.ts'
-import { didYouMean } from '../../course/track/did-you-mean.ts'
+import { didYouMean, findClosestMatches } from '../../course/track/closest-matches.ts'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import { type KnownMistake, loadKnownMistakes } from '../../grading/grader/known-mistakes.ts'

@@ -74,7 +74,9 @@ async function loadResult(
   const { report } = result
   const reproduced = result.run && (await reproduceRun(openSandbox(context), result))
   if (result.run && !reproduced)
-    context.notify("The graded run can't be reproduced, so the report omits it. Grade the program again to include it.")
+    context.notify(
+      "The graded run can't be reproduced, so the report omits it. Grade the program again to include it.",
+    )
   else if (hashBundle(await bundleProgram(report.file)) !== report.programHash)
     context.notify('The program has changed since it was graded. The report shows the earlier version.')
   return { report, ...reproduced }

@@ -1,7 +1,7 @@
 import { resolveTask } from '../../course/track/resolve-task.ts'
+import { tryRefreshTypes } from '../../course/workspace/create.ts'
 import { requireWorkspace } from '../../course/workspace/learner.ts'
 import { resetTask } from '../../course/workspace/reset.ts'
-import { tryRefreshTypes } from '../../course/workspace/try-refresh-types.ts'
 import { formatPath } from '../../ui/format/text.ts'
 import type { Invocation } from '../command.ts'
 

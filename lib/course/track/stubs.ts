@@ -1,19 +1,20 @@
-import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { findPackageRoot } from './root.ts'
+import { allTasks, loadTrack } from './load.ts'
+import type { Task } from './task.ts'
 
-let stubHashes: string[] | undefined
-
-/** Ignores whitespace, so line endings and a byte order mark don't count as edits. */
-export function hashStub(source: string): string {
-  return createHash('sha256').update(source.replace(/\s+/g, '')).digest('hex').slice(0, 12)
+export function readStub({ folder }: Task): string {
+  return readFileSync(join(folder, 'stub.ts'), 'utf8')
 }
 
-/** Whether `source` is a stub from this or any earlier release. A test keeps the list of hashes complete. */
-export function isUntouchedStub(source: string): boolean {
-  stubHashes ??= JSON.parse(
-    readFileSync(join(findPackageRoot(), 'exercises', 'stub-hashes.json'), 'utf8'),
-  ) as string[]
-  return stubHashes.includes(hashStub(source))
+/** Whether `source` is the task's stub. Without a task, any task's stub counts. */
+export function isUntouchedStub(source: string, task?: Task): boolean {
+  if (task !== undefined) return removeWhitespace(source) === removeWhitespace(readStub(task))
+  allStubs ??= new Set(allTasks(loadTrack()).map(readStub).map(removeWhitespace))
+  return allStubs.has(removeWhitespace(source))
 }
+
+let allStubs: Set<string> | undefined
+
+/** Line endings and a byte order mark don't count as edits. */
+const removeWhitespace = (source: string) => source.replace(/\s+/g, '')

@@ -1,13 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { localizeCommands } from '../launcher.ts'
+import { UserError } from '../../simulator/protocol/user-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
+import { findPackageRoot } from '../track/root.ts'
+import { readStub } from '../track/stubs.ts'
 import { withDiskErrors } from './disk-error.ts'
-import { ensureFolder } from './ensure-folder.ts'
-import { exampleTestFiles } from './example-test.ts'
-import { ensureLaunchConfig } from './launch-config.ts'
-import { nodeCryptoTypes } from './node-crypto-types.ts'
-import { readme } from './readme.ts'
+import { ensureFolder } from './paths.ts'
+import { nodeCryptoTypes, workspaceFiles } from './templates.ts'
 import { statePath, taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
@@ -29,24 +28,21 @@ export function createWorkspace(folder: string, track: Track, source: WorkspaceS
 export function ensureWorkspace(workspace: Workspace, track: Track, { types }: WorkspaceSource): string[] {
   refreshTypes(workspace, types)
   const files = [
-    { path: join(workspace.folder, 'tsconfig.json'), text: () => tsconfig },
-    { path: join(workspace.folder, 'README.md'), text: () => localizeCommands(readme) },
-    { path: join(workspace.folder, '.gitignore'), text: () => gitignore },
-    ...Object.entries(exampleTestFiles).map(([file, text]) => ({
+    ...Object.entries(workspaceFiles).map(([file, text]) => ({
       path: join(workspace.folder, file),
       text: () => text,
     })),
     ...allTasks(track).map((task) => ({
       path: taskFilePath(workspace, task),
-      text: () => readFileSync(join(task.folder, 'stub.ts'), 'utf8'),
+      text: () => readStub(task),
     })),
   ]
   const missing = files.filter(({ path }) => !existsSync(path))
   for (const { path, text } of missing) writeFileAtomic(workspace, path, text(), { durable: false })
-  return [...missing.map(({ path }) => path), ...ensureLaunchConfig(workspace)]
+  return missing.map(({ path }) => path)
 }
 
-export function refreshTypes(workspace: Workspace, source: string): void {
+function refreshTypes(workspace: Workspace, source: string): void {
   writeDeclarations(workspace, 'gossip-workbench.d.ts', readFileSync(source, 'utf8'))
   writeDeclarations(workspace, 'node-crypto.d.ts', nodeCryptoTypes)
 }
@@ -57,27 +53,11 @@ function writeDeclarations(workspace: Workspace, name: string, text: string): vo
   writeFileAtomic(workspace, path, text, { durable: false })
 }
 
-/** Lets an editor type-check programs without installing any packages. */
-const tsconfig = `{
-  "compilerOptions": {
-    "target": "ESNext",
-    "lib": ["ES2023"],
-    "types": [],
-    "module": "ESNext",
-    "moduleResolution": "bundler",
-    "moduleDetection": "force",
-    "strict": true,
-    "noEmit": true,
-    "allowJs": true,
-    "checkJs": false,
-    "paths": { "gossip-workbench": ["./.workbench/types/gossip-workbench.d.ts"] }
-  },
-  "exclude": ["node_modules", "tests"],
-  "include": ["**/*", ".workbench/types/*.d.ts"]
+/** Updates the type declarations to this release. Only the editor reads them, so a failed write is ignored. */
+export function tryRefreshTypes(workspace: Workspace): void {
+  try {
+    refreshTypes(workspace, join(findPackageRoot(), 'dist', 'types', 'gossip-workbench.d.ts'))
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error
+  }
 }
-`
-
-const gitignore = `node_modules/
-.workbench/runs/
-.workbench/tmp/
-`

@@ -1,6 +1,5 @@
-import { statSync } from 'node:fs'
 import { isAbsolute, join, relative, resolve } from 'node:path'
-import { listAncestors, resolveLinks } from './paths.ts'
+import { isFolder, listAncestors, resolveLinks } from './paths.ts'
 import { stateFolderName, type Workspace } from './workspace.ts'
 
 /**
@@ -16,13 +15,4 @@ export function findWorkspace(from: string, shellFolder = process.env.PWD): Work
   }
   const folder = paths.flatMap(listAncestors).find((path) => isFolder(join(path, stateFolderName)))
   return folder === undefined ? undefined : { folder }
-}
-
-export function isFolder(path: string): boolean {
-  try {
-    return statSync(path).isDirectory()
-  } catch {
-    // Treat an inaccessible path as missing.
-    return false
-  }
 }

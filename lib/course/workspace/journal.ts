@@ -1,10 +1,9 @@
 import { closeSync, fstatSync, fsyncSync, openSync, readSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { assertWorkspaceExists } from './assert-exists.ts'
 import { createDiskFullError, readIfExists, withDiskErrors } from './disk-error.ts'
-import { ensureFolder } from './ensure-folder.ts'
 import { type JournalEntry, parseEntry } from './journal-entry.ts'
-import { statePath, type Workspace } from './workspace.ts'
+import { ensureFolder } from './paths.ts'
+import { assertWorkspaceExists, statePath, type Workspace } from './workspace.ts'
 
 /*
  * The journal, `attempts.jsonl`, is an append-only log of the learner's activity; `progress.json` is a cache derived

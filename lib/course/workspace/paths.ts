@@ -1,5 +1,6 @@
-import { realpathSync } from 'node:fs'
+import { mkdirSync, realpathSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { getErrorCode } from './disk-error.ts'
 
 /** Returns an absolute path followed by each of its parents, nearest first. */
 export function listAncestors(path: string): string[] {
@@ -12,5 +13,26 @@ export function resolveLinks(path: string): string {
     return realpathSync(path)
   } catch {
     return path
+  }
+}
+
+export function isFolder(path: string): boolean {
+  try {
+    return statSync(path).isDirectory()
+  } catch {
+    // Treat an inaccessible path as missing.
+    return false
+  }
+}
+
+/** Replaces recursive `mkdirSync`, which misreports a read-only disk as ENOENT on Node 20. */
+export function ensureFolder(path: string): void {
+  try {
+    mkdirSync(path)
+  } catch (error) {
+    if (isFolder(path)) return
+    if (getErrorCode(error) !== 'ENOENT' || dirname(path) === path) throw error
+    ensureFolder(dirname(path))
+    ensureFolder(path)
   }
 }

@@ -56,12 +56,11 @@ function applyEntry(before: TaskProgress, entry: JournalEntry): TaskProgress {
   }
 }
 
-export type ParsedProgress = { kind: 'valid'; progress: Progress } | { kind: 'corrupt' } | { kind: 'newer' }
+export type ParsedProgress = { kind: 'valid'; progress: Progress } | { kind: 'corrupt' }
 
 /** Validates by hand, because importing zod would use up the startup budget of `workbench list`. */
 export function parseProgress(text: string): ParsedProgress {
   const file = parseFields(text)
-  if (isNonNegativeInteger(file.version) && file.version > 1) return { kind: 'newer' }
   if (file.version !== 1 || !isNonNegativeInteger(file.counted) || !isRecord(file.tasks))
     return { kind: 'corrupt' }
   if (!Object.values(file.tasks).every(isTaskProgress)) return { kind: 'corrupt' }

@@ -1,8 +1,8 @@
 import { existsSync, rmSync } from 'node:fs'
-import { backUpFile } from './back-up-file.ts'
 import { readIfExists, toDiskError } from './disk-error.ts'
 import { readJournal } from './journal.ts'
 import { applyEntries, emptyProgress, type ParsedProgress, type Progress, parseProgress } from './progress.ts'
+import { backUpFile } from './user-files.ts'
 import { statePath, type Workspace } from './workspace.ts'
 
 /** `notice` tells the learner about a problem with the progress file. */
@@ -14,8 +14,7 @@ export type ProgressResult = { progress: Progress; notice?: string }
  */
 export function readProgress(workspace: Workspace): ProgressResult {
   const cached = readProgressFile(workspace)
-  const isUnusable = cached.kind === 'corrupt' || cached.kind === 'newer'
-  const notice = isUnusable ? quarantineProgressFile(workspace, cached.kind) : undefined
+  const notice = cached.kind === 'corrupt' ? quarantineProgressFile(workspace) : undefined
   const progress = peekProgress(workspace, cached)
   return notice === undefined ? { progress } : { progress, notice }
 }
@@ -38,10 +37,9 @@ export function readProgressFile(workspace: Workspace): ParsedProgress | { kind:
 }
 
 /** Tries to move `progress.json` to a backup, and returns a notice for the learner. */
-function quarantineProgressFile(workspace: Workspace, reason: 'corrupt' | 'newer'): string {
+function quarantineProgressFile(workspace: Workspace): string {
   const path = progressFilePath(workspace)
-  const problem = reason === 'corrupt' ? 'is corrupt' : 'was written by a newer version of the workbench'
-  const notice = `${path} ${problem}, so your progress was rebuilt from your attempts.`
+  const notice = `${path} is corrupt, so your progress was rebuilt from your attempts.`
   try {
     const backup = backUpFile(path, 'corrupt')
     rmSync(path, { force: true })

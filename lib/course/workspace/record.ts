@@ -38,9 +38,8 @@ function record(workspace: Workspace, entry: JournalEntry): ProgressResult {
 
 /** Returns a notice on failure instead of throwing, since the journal already has the entry. */
 function writeProgressFile(workspace: Workspace, progress: Progress): string | undefined {
-  const { kind } = readProgressFile(workspace)
   // The file couldn't be backed up, so don't overwrite it. readProgress already reported this.
-  if (kind === 'corrupt' || kind === 'newer') return undefined
+  if (readProgressFile(workspace).kind === 'corrupt') return undefined
   const text = `${JSON.stringify(progress, null, 2)}\n`
   try {
     writeFileAtomic(workspace, progressFilePath(workspace), text, { durable: true })

@@ -2,12 +2,11 @@ import { realpathSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Task } from '../track/task.ts'
-import { assertWorkspaceExists } from './assert-exists.ts'
 import { findWorkspace } from './find.ts'
 import type { UserSession } from './learner.ts'
 import { locateWorkspace, noWorkspaceMessage } from './learner.ts'
 import { checkProgramFile, resolveGoMainFile } from './program-file.ts'
-import { taskFilePath, type Workspace } from './workspace.ts'
+import { assertWorkspaceExists, taskFilePath, type Workspace } from './workspace.ts'
 
 /** `workspace` is set only for the task's own workspace file, whose results count toward progress. */
 export type TaskSubmission = { task: Task; file: string; workspace?: Workspace }

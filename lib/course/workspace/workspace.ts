@@ -1,4 +1,6 @@
+import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Task } from '../track/task.ts'
 
 /** The folder that holds a learner's programs, with the workbench's own state in `.workbench/`. */
@@ -15,3 +17,10 @@ export function statePath(workspace: Workspace, ...parts: string[]): string {
 
 /** A folder is a workspace if it has this subfolder. */
 export const stateFolderName = '.workbench'
+
+/** Call before writing, so that a moved workspace isn't silently recreated at its old path. */
+export function assertWorkspaceExists({ folder }: Workspace): void {
+  if (existsSync(folder)) return
+  const message = `The workspace ${folder} no longer exists. If you moved it, restart from its new location.`
+  throw new UserError('workspace-gone', message)
+}

@@ -1,9 +1,8 @@
 import { readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { assertWorkspaceExists } from './assert-exists.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'
-import { ensureFolder } from './ensure-folder.ts'
-import { statePath, type Workspace } from './workspace.ts'
+import { ensureFolder } from './paths.ts'
+import { assertWorkspaceExists, statePath, type Workspace } from './workspace.ts'
 
 /**
  * Replaces a file atomically, even if the process is killed. `durable` adds an fsync, to survive power loss too.

@@ -3,7 +3,7 @@ import { existsSync, lstatSync, readdirSync, renameSync, rmSync, writeFileSync }
 import { join } from 'node:path'
 import type { ZodType } from 'zod'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
-import { ensureFolder } from '../../course/workspace/ensure-folder.ts'
+import { ensureFolder } from '../../course/workspace/paths.ts'
 import { readBounded } from '../../runtime/isolation/files.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
+import { tryRefreshTypes } from '../../course/workspace/create.ts'
 import type { UserSession } from '../../course/workspace/learner.ts'
 import { recordAttempt } from '../../course/workspace/record.ts'
 import type { TaskSubmission } from '../../course/workspace/submission.ts'
-import { tryRefreshTypes } from '../../course/workspace/try-refresh-types.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { GradeOptions, GradeResult } from '../grade/grade.ts'
 import type { Report } from '../report/report.ts'
@@ -29,7 +29,7 @@ export async function gradeSubmission(
   ])
   const grader = await loadGrader(findPackageRoot(), task)
   const debrief = options.skipDebrief ? {} : { passed: listPassedPrograms(workspace) }
-  const isStub = isUntouchedStub(readFileSync(file, 'utf8'))
+  const isStub = isUntouchedStub(readFileSync(file, 'utf8'), task)
   return grade({ task, grader, file, isStub, sandbox, now, ...options, ...debrief })
 }
 

@@ -17,13 +17,25 @@ import { planSchema } from '../playground/plan-schema.ts'
 import type { Report } from '../report/report.ts'
 import { reportSchema } from '../report/report-schema.ts'
 import { runIdForPlan } from '../report/run-id.ts'
-import { findWorkspaceForRuns, getResultKey, getRunKey, hashBuild, hashTrace, type SavedFeaturedRun } from './saved-runs.ts'
+import {
+  findWorkspaceForRuns,
+  getResultKey,
+  getRunKey,
+  hashBuild,
+  hashTrace,
+  type SavedFeaturedRun,
+} from './saved-runs.ts'
 
 /** `run` is undefined if the program didn't build. */
 export type SavedResult = { report: Report; run?: SavedFeaturedRun | undefined }
 
 const [string, strings] = [z.string(), z.array(z.string())]
-const sourceMapSchema = z.object({ sources: strings, sourcesContent: strings, names: strings, mappings: string })
+const sourceMapSchema = z.object({
+  sources: strings,
+  sourcesContent: strings,
+  names: strings,
+  mappings: string,
+})
 const savedRunSchema = z.object({ plan: planSchema, programHash: string })
 const savedResultSchema = z.object({
   report: reportSchema,
@@ -52,7 +64,9 @@ export function loadSavedRun(
 
 /** Loads the task's latest report. */
 export function loadLastResult(task: Task, workspace: Workspace): SavedResult | undefined {
-  const saved = validate(savedResultSchema, readRun(workspace, getResultKey(task.number))) as SavedResult | undefined
+  const saved = validate(savedResultSchema, readRun(workspace, getResultKey(task.number))) as
+    | SavedResult
+    | undefined
   if (saved?.report.task !== task.number) return undefined
   // The saved path is stale if the workspace has moved.
   return { ...saved, report: { ...saved.report, file: taskFilePath(workspace, task) } }
@@ -77,7 +91,9 @@ async function tryBundle(file: string): Promise<Bundle | undefined> {
 
 export function findLastGradedTask(tasks: Task[], workspace: Workspace): Task | undefined {
   const graded = tasks.flatMap((task) => {
-    const stats = statSync(statePath(workspace, 'runs', `${getResultKey(task.number)}.json`), { throwIfNoEntry: false })
+    const stats = statSync(statePath(workspace, 'runs', `${getResultKey(task.number)}.json`), {
+      throwIfNoEntry: false,
+    })
     return stats === undefined ? [] : [{ task, at: stats.mtimeMs }]
   })
   return graded.sort((a, b) => b.at - a.at)[0]?.task

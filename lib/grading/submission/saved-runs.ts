@@ -59,7 +59,12 @@ export function saveRuns(submission: TaskSubmission, result: GradeResult, sessio
 function toSavedFeaturedRun(trace: Trace, { code, sourceMap }: Bundle): SavedFeaturedRun {
   const build = { code, sourceMap }
   const isSmall = Buffer.byteLength(JSON.stringify(build)) <= maxBuildBytes
-  return { plan: trace.plan, traceHash: hashTrace(trace), buildHash: hashBuild(build), ...(isSmall && { build }) }
+  return {
+    plan: trace.plan,
+    traceHash: hashTrace(trace),
+    buildHash: hashBuild(build),
+    ...(isSmall && { build }),
+  }
 }
 
 /** Unlike `hashBundle`, this covers comments and formatting, which move the lines that a report cites. */

@@ -12,6 +12,7 @@ describe('createWorkspace', () => {
   it('creates stubs, a README and editor configuration', ({ workspace }) => {
     expect(listFiles(workspace.folder)).toEqual([
       '.gitignore',
+      '.npmrc',
       '.vscode/launch.json',
       '.workbench/types/gossip-workbench.d.ts',
       '.workbench/types/node-crypto.d.ts',
@@ -43,11 +44,14 @@ describe('createWorkspace', () => {
 })
 
 describe('ensureWorkspace', () => {
-  it('preserves an edited example test', ({ workspace, track, types }) => {
-    addFiles(workspace.folder, { 'tests/example.test.ts': 'mine' })
-    ensureWorkspace(workspace, track, { types })
-    expect(readFileSync(join(workspace.folder, 'tests/example.test.ts'), 'utf8')).toBe('mine')
-  })
+  it.for(['tests/example.test.ts', '.vscode/launch.json'])(
+    'preserves an edited %s',
+    (file, { workspace, track, types }) => {
+      addFiles(workspace.folder, { [file]: 'mine' })
+      ensureWorkspace(workspace, track, { types })
+      expect(readFileSync(join(workspace.folder, file), 'utf8')).toBe('mine')
+    },
+  )
 
   it('adds nothing to a complete workspace', ({ workspace, track, types }) => {
     expect(ensureWorkspace(workspace, track, { types })).toEqual([])
@@ -74,20 +78,13 @@ describe('ensureWorkspace', () => {
     expect(readFileSync(String(added[1]), 'utf8')).toBe('export default 2\n')
   })
 
-  it('adds launch.json to an older workspace', ({ workspace, track, types }) => {
+  it('restores a deleted launch.json', ({ workspace, track, types }) => {
     rmSync(join(workspace.folder, '.vscode'), { recursive: true })
     const path = join(workspace.folder, '.vscode/launch.json')
     expect(ensureWorkspace(workspace, track, { types })).toEqual([path])
     expect(JSON.parse(readFileSync(path, 'utf8')).configurations).toMatchObject([
       { request: 'attach', port: 9229 },
     ])
-  })
-
-  it("preserves a learner's launch.json", ({ workspace, track, types }) => {
-    const path = join(workspace.folder, '.vscode/launch.json')
-    writeFileSync(path, 'mine')
-    ensureWorkspace(workspace, track, { types })
-    expect(readFileSync(path, 'utf8')).toBe('mine')
   })
 
   it('restores a deleted stub', ({ workspace, track, types, firstTask }) => {

@@ -70,10 +70,6 @@ describe('parseProgress', () => {
     expect(parseProgress(JSON.stringify(progress))).toEqual({ kind: 'valid', progress })
   })
 
-  it('detects a newer version regardless of its other fields', () => {
-    expect(parseProgress('{"version": 2, "everything": "different"}')).toEqual({ kind: 'newer' })
-  })
-
   const valid = { status: 'passed', stars: 1, attempts: 2, bestAt: '1', hintsSeen: [], solutionSeen: false }
   it.each([
     ['an empty file', ''],

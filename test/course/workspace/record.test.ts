@@ -99,10 +99,8 @@ describe('the journal', () => {
 })
 
 describe('an unusable progress.json', () => {
-  it.for<[string, string]>([
-    ['corrupt', '{"version": 1, "co'],
-    ['from a newer version', '{"version": 9}'],
-  ])('is backed up, rebuilt and reported once if it is %s', ([, text], { workspace }) => {
+  it('is backed up, rebuilt and reported once', ({ workspace }) => {
+    const text = '{"version": 1, "co'
     recordAttempt(workspace, passed)
     writeFileSync(progressFilePath(workspace), text)
     const { progress, notice } = readProgress(workspace)

@@ -63,7 +63,11 @@ describe('pruning', () => {
       utimesSync(path, time, time)
     }
     saveRun(workspace, 'last', { events: [] })
-    expect(readdirSync(statePath(workspace, 'runs')).sort()).toEqual(['last.json', 'run-1.json', 'run-2.json'])
+    expect(readdirSync(statePath(workspace, 'runs')).sort()).toEqual([
+      'last.json',
+      'run-1.json',
+      'run-2.json',
+    ])
   })
 
   it('keeps the run just saved, even if the clock moved backward', ({ workspace }) => {

@@ -1,15 +1,12 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { zipSync } from 'fflate'
 import { expect, it } from 'vitest'
-import stubHashes from '../../../exercises/stub-hashes.json'
-import { allTasks } from '../../../lib/course/track/load.ts'
-import { hashStub } from '../../../lib/course/track/stubs.ts'
 import { extractZip } from '../../../lib/grading/class/extract-zip.ts'
 import { pageFile } from '../../../lib/grading/class/report-folder.ts'
 import { readRoster } from '../../../lib/grading/class/roster.ts'
 import { isInShard, parseShard } from '../../../lib/grading/class/shard.ts'
-import { createTempDir, track } from '../../cli/workbench.ts'
+import { createTempDir } from '../../cli/workbench.ts'
 
 it('gives every learner a distinct, portable page name', () => {
   const collidingName = pageFile('Ada').replace('.html', '')
@@ -26,12 +23,6 @@ it('puts each learner in exactly one shard, and balances the shards', () => {
   expect(shards.flat().sort()).toEqual(learners.toSorted())
   expect(Math.min(...shards.map(({ length }) => length))).toBeGreaterThan(40)
   expect(['0/3', '4/3', '3', '1/0', '-1/3'].map(parseShard)).toEqual(Array(5).fill(undefined))
-})
-
-it('lists the hash of every current stub in stub-hashes.json', () => {
-  // If this fails, append the new hashes. Keep the old ones, which identify stubs from earlier releases.
-  const hashes = allTasks(track).map(({ folder }) => hashStub(readFileSync(join(folder, 'stub.ts'), 'utf8')))
-  expect(hashes.filter((hash) => !stubHashes.includes(hash))).toEqual([])
 })
 
 it.each([

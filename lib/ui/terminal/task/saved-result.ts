@@ -18,7 +18,11 @@ export function loadSavedResult(services: TuiServices, store: AppStore): boolean
 }
 
 /** Adds the run to the saved report on display. */
-async function showSavedRun(services: TuiServices, { dispatch, notify, getState }: AppStore, result: SavedResult): Promise<void> {
+async function showSavedRun(
+  services: TuiServices,
+  { dispatch, notify, getState }: AppStore,
+  result: SavedResult,
+): Promise<void> {
   const report = getReport(getState().run)
   let problem = "The graded run can't be reproduced. Grade again to see it."
   const featuredRun = await services.reproduceRun(result).catch((error) => {

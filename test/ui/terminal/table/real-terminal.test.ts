@@ -1,6 +1,13 @@
-import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { copyFileSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { afterAll, describe, expect, inject, it } from 'vitest'
+import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
+import {
+  loadLastResult,
+  reproduceRun,
+  type SavedResult,
+} from '../../../../lib/grading/submission/load-runs.ts'
+import { Sandbox } from '../../../../lib/runtime/sandbox/sandbox.ts'
 import type { EventOf } from '../../../../lib/simulator/trace/event.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { createCleanEnv, createDirWithWorkspace, executable } from '../../../cli/workbench.ts'
@@ -52,7 +59,7 @@ describe.each([
   it('after the pass', async () => {
     const cwd = await createDirWithWorkspace()
     const frames = await watchGrading(cwd, [executable], hasPassed)
-    expectTablesToMatch(frames, readSavedTrace(join(cwd, 'gossip-workspace'), task))
+    expectTablesToMatch(frames, await reproduceSavedRun(join(cwd, 'gossip-workspace'), task))
   })
 })
 
@@ -92,11 +99,10 @@ const hasPassed = ({ lines }: Frame) => lines.some((line) => line.includes('n ne
 const showsEveryRow = ({ lines }: Frame) =>
   lines.some((line) => /│ (reach|synced) /.test(line)) && !lines.some((line) => /[↑↓] \d+ node/.test(line))
 
-/** A pass saves only the run that it plays. */
-function readSavedTrace(workspace: string, task: string): Trace {
-  const folder = join(workspace, '.workbench', 'runs')
-  const file = readdirSync(folder).find((name) => name.startsWith(task) && /-s\d+/.test(name)) ?? ''
-  return JSON.parse(readFileSync(join(folder, file), 'utf8'))
+async function reproduceSavedRun(folder: string, task: string): Promise<Trace> {
+  const saved = loadLastResult(resolveTask(task, { cwd: folder }), { folder }) as SavedResult
+  const sandbox = new Sandbox(dirname(executable), 1)
+  return (await reproduceRun(sandbox, saved).finally(() => sandbox.close()))?.featuredRun as Trace
 }
 
 function findHeld(history: EventOf<'learn' | 'forget'>[]) {

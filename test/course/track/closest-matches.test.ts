@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { editDistance } from '../../../lib/course/track/edit-distance.ts'
+import { editDistance } from '../../../lib/course/track/closest-matches.ts'
 
 describe('editDistance', () => {
   it.each([
