@@ -70,7 +70,7 @@ describe('a saved result', () => {
   })
 
   it.each([
-    ['plan', /"operations":\[\{"at":\d+/, '"operations":[{"at":1'],
+    ['plan', /("operations":\[.*?"at":)\d+/, '$1 77'],
     ['program', '"code":"', '"code":";'],
   ])('shows no run if its %s is no longer the graded one', async (_, from, to) => {
     forge('1.1-last', from, to)

@@ -108,7 +108,7 @@ export function problemRun(): ProblemRun {
   }
 }
 
-function ringTrace(seed = 3): Trace {
+export function ringTrace(seed = 3): Trace {
   return floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed })
 }
 

@@ -3,8 +3,7 @@ import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/track/state.ts'
 import { brokenReport, passedReport, violatedReport } from '../text/report/reports.ts'
-import { ringTrace } from './'
-import { gradeImmediately, manualClock } from './fakes.ts'
+import { gradeImmediately, manualClock, ringTrace } from './fakes.ts'
 import { deferGrading, flushPromises, startGraded, startSession } from './start-session.ts'
 
 describe('opening a task', () => {
