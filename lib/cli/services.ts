@@ -12,8 +12,7 @@ import { readTaskSections } from '../course/track/task-sections.ts'
 import { readTaskHints } from '../course/track/task-text.ts'
 import { findEditor, noEditorMessage, openInEditor } from '../course/workspace/editor.ts'
 import { journalPath } from '../course/workspace/journal.ts'
-import { getTaskProgress } from '../course/workspace/progress.ts'
-import { readProgress } from '../course/workspace/read-progress.ts'
+import { getTaskProgress, readProgress } from '../course/workspace/progress.ts'
 import { recordHint, recordSolution } from '../course/workspace/record.ts'
 import { findStartingPoint, resetTask } from '../course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../course/workspace/submission.ts'
@@ -66,7 +65,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
   return {
     track,
     getProgress(task) {
-      const { status, stars, attempts, hintsSeen } = getTaskProgress(readProgress(workspace).progress, task)
+      const { status, stars, attempts, hintsSeen } = getTaskProgress(readProgress(workspace), task)
       return { status, stars, attempts, hints: hintsSeen }
     },
     readTask: readTaskSections,

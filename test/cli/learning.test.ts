@@ -134,14 +134,4 @@ describe.concurrent('status', () => {
     expect(stdout).toMatch(/1\.1 Implement .* started\n.*\n +0 attempts; 1 of \d+ hints seen\n/)
     expect(stdout).toMatch(/\nNext: npx workbench grade 1\.1\n$/)
   })
-
-  it('recovers from a corrupt progress file and warns about it', async () => {
-    const cwd = await createDirWithWorkspace()
-    await runWorkbench('hint 1.1', { cwd })
-    writeFileSync(join(cwd, 'gossip-workspace', '.workbench', 'progress.json'), '{"version": 1, "co')
-    const { code, stdout, stderr } = await runWorkbench('status', { cwd })
-    expect(code).toBe(0)
-    expect(stderr).toContain('progress.json')
-    expect(stdout).toMatch(/1 of \d+ hints seen/)
-  })
 })

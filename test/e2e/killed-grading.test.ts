@@ -39,7 +39,6 @@ const countAttempts = () => readAttempts({ folder: workspace }, '1.1').length
 /** Ignores tmp/, which may hold partial files until the next write cleans it up. */
 function expectIntactFiles(): void {
   const stateDir = path.join(workspace, '.workbench')
-  JSON.parse(readFileSync(path.join(stateDir, 'progress.json'), 'utf8'))
   for (const file of readdirSync(path.join(stateDir, 'runs'))) {
     JSON.parse(readFileSync(path.join(stateDir, 'runs', file), 'utf8'))
   }

@@ -1,14 +1,25 @@
 import { closeSync, fstatSync, fsyncSync, openSync, readSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { createDiskFullError, readIfExists, withDiskErrors } from './disk-error.ts'
-import { type JournalEntry, parseEntry } from './journal-entry.ts'
 import { ensureFolder } from './paths.ts'
 import { assertWorkspaceExists, statePath, type Workspace } from './workspace.ts'
 
 /*
- * The journal, `attempts.jsonl`, is an append-only log of the learner's activity; `progress.json` is a cache derived
- * from it. Concurrent writers need no lock, because each line is a single atomic write in append mode.
+ * The journal, `attempts.jsonl`, is an append-only log of the learner's activity, and the only record of their progress.
+ * Concurrent writers need no lock, because each line is a single atomic write in append mode.
  */
+
+/** One line of the journal. `at` is an ISO 8601 timestamp and `task` is a task number such as "1.1". */
+export type JournalEntry =
+  | ({ kind: 'attempt' } & GradingAttempt)
+  | ({ kind: 'hint' } & HintSeen)
+  | ({ kind: 'solution' } & SolutionSeen)
+
+export type GradingAttempt = { task: string; at: string; verdict: string; stars: number; seed: number }
+
+export type HintSeen = { task: string; at: string; level: number }
+
+export type SolutionSeen = { task: string; at: string }
 
 /** Flushes the entry to disk before returning. */
 export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
@@ -27,16 +38,17 @@ export function appendEntry(workspace: Workspace, entry: JournalEntry): void {
   })
 }
 
-/**
- * Reads entries from byte offset `start`; `end` is the offset after the last complete line. Skips torn and unknown
- * lines. A file shorter than `start` must have been replaced, so it's read from the beginning.
- */
-export function readJournal(workspace: Workspace, start = 0): { entries: JournalEntry[]; end: number } {
+/** The terminal UI asks for each task's progress in turn, so an unchanged journal isn't parsed again. */
+let lastRead: { bytes: Buffer; entries: JournalEntry[] } | undefined
+
+/** Skips torn and invalid lines. */
+export function readJournal(workspace: Workspace): readonly JournalEntry[] {
   const bytes = readIfExists(journalPath(workspace)) ?? Buffer.alloc(0)
-  const from = start <= bytes.length ? start : 0
-  const end = Math.max(from, bytes.lastIndexOf('\n') + 1)
-  const lines = bytes.toString('utf8', from, end).split('\n')
-  return { entries: lines.map(parseEntry).filter((entry) => entry !== undefined), end }
+  if (!lastRead?.bytes.equals(bytes)) {
+    const lines = bytes.toString().split('\n')
+    lastRead = { bytes, entries: lines.flatMap((line) => parseEntry(line) ?? []) }
+  }
+  return lastRead.entries
 }
 
 export function journalPath(workspace: Workspace): string {
@@ -50,4 +62,41 @@ function endsMidLine(file: number): boolean {
   const last = Buffer.alloc(1)
   readSync(file, last, 0, 1, size - 1)
   return last.toString() !== '\n'
+}
+
+/** Returns undefined for a malformed line or an unknown kind of entry. */
+function parseEntry(line: string): JournalEntry | undefined {
+  const { kind, task, at, verdict, stars, seed, level } = parseFields(line)
+  if (typeof task !== 'string' || !/^\d+\.\d+$/.test(task) || typeof at !== 'string') return undefined
+  switch (kind) {
+    case 'attempt':
+      if (typeof verdict !== 'string' || !isStarCount(stars) || typeof seed !== 'number') return undefined
+      return { kind, task, at, verdict, stars, seed }
+    case 'hint':
+      return isNonNegativeInteger(level) ? { kind, task, at, level } : undefined
+    case 'solution':
+      return { kind, task, at }
+    default:
+      return undefined
+  }
+}
+
+/** Returns no fields if `text` isn't a JSON object. */
+function parseFields(text: string): { [field: string]: unknown } {
+  try {
+    return { ...JSON.parse(text) }
+  } catch {
+    return {}
+  }
+}
+
+function isNonNegativeInteger(value: unknown): value is number {
+  return Number.isSafeInteger(value) && Number(value) >= 0
+}
+
+/** Renderers draw one symbol per star. */
+export const maxStars = 100
+
+function isStarCount(value: unknown): value is number {
+  return isNonNegativeInteger(value) && value <= maxStars
 }

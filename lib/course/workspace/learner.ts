@@ -2,8 +2,7 @@ import { join } from 'node:path'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Task } from '../track/task.ts'
 import { findWorkspace } from './find.ts'
-import { emptyProgress, getTaskProgress, type Progress } from './progress.ts'
-import { readProgress } from './read-progress.ts'
+import { getTaskProgress, type Progress, readProgress } from './progress.ts'
 import type { Workspace } from './workspace.ts'
 
 /** The parts of the running process that the CLI passes to lower layers. */
@@ -28,14 +27,14 @@ export function locateWorkspace(folder: string): Workspace | undefined {
   return findWorkspace(folder) ?? findWorkspace(join(folder, defaultWorkspaceName))
 }
 
-/** Returns undefined outside a workspace. Notifies the user if the progress file had to be repaired. */
+/** Returns undefined outside a workspace. */
 export function findLearner(session: UserSession): Learner | undefined {
   const workspace = locateWorkspace(session.cwd)
-  return workspace && loadLearner(workspace, session)
+  return workspace && loadLearner(workspace)
 }
 
 export function requireLearner(session: UserSession): Learner {
-  return loadLearner(requireWorkspace(session), session)
+  return loadLearner(requireWorkspace(session))
 }
 
 export function requireWorkspace({ cwd }: UserSession): Workspace {
@@ -44,16 +43,14 @@ export function requireWorkspace({ cwd }: UserSession): Workspace {
   return workspace
 }
 
-function loadLearner(workspace: Workspace, { notify }: UserSession): Learner {
-  const { progress, notice } = readProgress(workspace)
-  if (notice !== undefined) notify(notice)
-  return { workspace, progress }
+function loadLearner(workspace: Workspace): Learner {
+  return { workspace, progress: readProgress(workspace) }
 }
 
 /** Pairs each task with the learner's progress. Without a learner, every task is new. */
 export function buildTrackEntries(tasks: Task[], learner: Learner | undefined) {
   return tasks.map((task) => {
-    const { status, stars } = getTaskProgress(learner?.progress ?? emptyProgress, task)
+    const { status, stars } = getTaskProgress(learner?.progress, task)
     return { task, status, stars }
   })
 }

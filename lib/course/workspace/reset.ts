@@ -1,13 +1,12 @@
-import { readFileSync } from 'node:fs'
+import { constants, copyFileSync, readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
-import { withDiskErrors } from './disk-error.ts'
+import { getErrorCode, withDiskErrors } from './disk-error.ts'
 import { getImportBase, rebaseImports } from './import-paths.ts'
 import { isTaskStarted } from './is-task-started.ts'
 import { resolveLinks } from './paths.ts'
-import { backUpFile } from './user-files.ts'
 import { taskFilePath, type Workspace } from './workspace.ts'
 import { writeFileAtomic } from './write-file-atomic.ts'
 
@@ -18,9 +17,7 @@ import { writeFileAtomic } from './write-file-atomic.ts'
 export function resetTask(workspace: Workspace, task: Task, from?: Task): { file: string; backup?: string } {
   const file = taskFilePath(workspace, task)
   const text = from ? copyProgram(workspace, from, task) : readStub(task)
-  const backup = isTaskStarted(workspace, task)
-    ? withDiskErrors(file, () => backUpFile(file, 'backup'))
-    : undefined
+  const backup = isTaskStarted(workspace, task) ? withDiskErrors(file, () => backUpFile(file)) : undefined
   writeFileAtomic(workspace, file, text, { durable: true })
   return backup === undefined ? { file } : { file, backup }
 }
@@ -75,4 +72,18 @@ function addMissingHandlers(program: string, oldStub: string, newStub: string): 
   const end = header === null ? -1 : program.indexOf('\n}', header.index) + 1
   if (end > 0) return program.slice(0, end) + handlers + program.slice(end)
   return `${program}\n// This task also needs these handlers:\n${handlers.replace(/^(?=.)/gm, '//')}`
+}
+
+/** Copies a file to the first unused `<file>.backup-<n>` and returns that path. */
+function backUpFile(file: string): string {
+  for (let number = 1; ; number++) {
+    const copy = `${file}.backup-${number}`
+    try {
+      // COPYFILE_EXCL keeps concurrent processes from overwriting each other's backups.
+      copyFileSync(file, copy, constants.COPYFILE_EXCL)
+      return copy
+    } catch (error) {
+      if (getErrorCode(error) !== 'EEXIST') throw error
+    }
+  }
 }

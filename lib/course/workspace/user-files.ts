@@ -4,7 +4,6 @@ import {
   chmodSync,
   chownSync,
   constants,
-  copyFileSync,
   existsSync,
   lstatSync,
   readFileSync,
@@ -16,7 +15,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import { getErrorCode, withDiskErrors } from './disk-error.ts'
+import { withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
 
 /** Writes a generated file. An existing file is replaced only if it contains `marker`, which identifies it as ours. */
@@ -55,19 +54,5 @@ export function writeAtomically(file: string, data: string | Buffer): void {
     renameSync(temporary, target)
   } finally {
     rmSync(temporary, { force: true })
-  }
-}
-
-/** Copies a file to the first unused `<file>.<label>-<n>` and returns that path. */
-export function backUpFile(file: string, label: string): string {
-  for (let number = 1; ; number++) {
-    const copy = `${file}.${label}-${number}`
-    try {
-      // COPYFILE_EXCL keeps concurrent processes from overwriting each other's backups.
-      copyFileSync(file, copy, constants.COPYFILE_EXCL)
-      return copy
-    } catch (error) {
-      if (getErrorCode(error) !== 'EEXIST') throw error
-    }
   }
 }

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs'
 import { allTasks, loadTrack } from '../../course/track/load.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
-import { getTaskProgress } from '../../course/workspace/progress.ts'
-import { peekProgress } from '../../course/workspace/read-progress.ts'
+import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { BundleResult } from '../../runtime/program/source-location.ts'
@@ -20,7 +19,7 @@ import { runBundle } from '../grader/run-plans.ts'
 export function listPassedPrograms(workspace: Workspace | undefined): PassedPrograms {
   if (workspace === undefined) return new Map()
   try {
-    const progress = peekProgress(workspace)
+    const progress = readProgress(workspace)
     const passed = allTasks(loadTrack()).filter((task) => getTaskProgress(progress, task).status === 'passed')
     return new Map(passed.map((task) => [task.number, taskFilePath(workspace, task)]))
   } catch (error) {

@@ -1,5 +1,5 @@
 import { z } from 'zod'
-import { maxStars } from '../../course/workspace/journal-entry.ts'
+import { maxStars } from '../../course/workspace/journal.ts'
 import { type StateRow, stateReasons } from '../checks/state-comparison.ts'
 import type { StateChange, Step } from '../checks/steps.ts'
 import type { Debrief } from '../grader/lesson.ts'

@@ -44,12 +44,9 @@ export function recordGrading(
   const { workspace } = submission
   if (workspace === undefined) return
   const { report } = result
-  const { date, notify } = session
   const { task, verdict, stars } = report
   tryRefreshTypes(workspace)
-  if (report.isStub) return
-  const { notice } = recordAttempt(workspace, { task, at: date(), verdict, stars, seed })
-  if (notice !== undefined) notify(notice)
+  if (!report.isStub) recordAttempt(workspace, { task, at: session.date(), verdict, stars, seed })
 }
 
 export function isPassed({ verdict }: Report): boolean {

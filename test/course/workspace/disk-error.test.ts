@@ -1,12 +1,11 @@
 import { execFileSync } from 'node:child_process'
-import { chmodSync, existsSync, mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { chmodSync, existsSync, mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
 import { createWorkspace } from '../../../lib/course/workspace/create.ts'
 import { toDiskError } from '../../../lib/course/workspace/disk-error.ts'
 import { appendEntry } from '../../../lib/course/workspace/journal.ts'
-import { readProgress } from '../../../lib/course/workspace/read-progress.ts'
-import { readAttempts, recordAttempt } from '../../../lib/course/workspace/record.ts'
+import { recordAttempt } from '../../../lib/course/workspace/record.ts'
 import { resetTask } from '../../../lib/course/workspace/reset.ts'
 import { readRun, saveRun } from '../../../lib/course/workspace/runs.ts'
 import { getWorkspaceSubmission } from '../../../lib/course/workspace/submission.ts'
@@ -98,32 +97,6 @@ describe.skipIf(!existsSync('/dev/full'))('a full disk', () => {
     const error = catchUserError(() => appendEntry(workspace, { kind: 'attempt', ...attempt }))
     expect(error).toMatchObject({ code: 'disk-full', exitCode: 3 })
     expect(error.message).toContain('attempts.jsonl')
-  })
-})
-
-describe('a recorded attempt', () => {
-  it('is not lost when progress.json cannot be written', ({ workspace }) => {
-    rmSync(statePath(workspace, 'tmp'), { recursive: true })
-    writeFileSync(statePath(workspace, 'tmp'), 'blocks the temporary folder')
-    const { notice } = recordAttempt(workspace, attempt)
-    expect(notice).toContain(statePath(workspace, 'progress.json'))
-    expect(readAttempts(workspace, '1.1')).toHaveLength(1)
-    expect(readProgress(workspace).progress.tasks['1.1']?.status).toBe('passed')
-  })
-})
-
-describe.skipIf(isWindows)('a corrupt progress.json in a read-only folder', () => {
-  it('stays in place while progress is rebuilt, with a notice', ({ root, workspace }) => {
-    recordAttempt(workspace, attempt)
-    writeFileSync(statePath(workspace, 'progress.json'), 'broken')
-    chmodSync(statePath(workspace), 0o555)
-    runUnprivileged(root, () => {
-      const { progress, notice } = readProgress(workspace)
-      expect(notice).toContain('progress.json')
-      expect(notice).not.toContain('.corrupt-')
-      expect(existsSync(statePath(workspace, 'progress.json'))).toBe(true)
-      expect(progress.tasks['1.1']?.status).toBe('passed')
-    })
   })
 })
 

@@ -6,7 +6,7 @@ import { createTempFolder } from '../track/exercises.ts'
 
 describe('findWorkspace', () => {
   it.each(['.', 'a', 'a/b', 'a/b/not-there-yet'])('searches upward from %s', (from) => {
-    const folder = createTempFolder({ '.workbench/progress.json': '{}', 'a/b/file.ts': '' })
+    const folder = createTempFolder({ '.workbench/attempts.jsonl': '{}', 'a/b/file.ts': '' })
     expect(findWorkspace(join(folder, from))).toEqual({ folder })
   })
 

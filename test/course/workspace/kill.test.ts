@@ -9,7 +9,7 @@ import { build } from 'esbuild'
 import { uniformInt } from 'pure-rand/distribution/uniformInt'
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus'
 import { describe, expect } from 'vitest'
-import { readProgress } from '../../../lib/course/workspace/read-progress.ts'
+import { readProgress } from '../../../lib/course/workspace/progress.ts'
 import { readAttempts } from '../../../lib/course/workspace/record.ts'
 import { statePath, type Workspace } from '../../../lib/course/workspace/workspace.ts'
 import { it } from './fixture.ts'
@@ -57,7 +57,7 @@ describe('concurrent writers', () => {
       Array.from({ length: count }, (_, index) => firstSeed + index),
     )
     expect(seeds.sort((a, b) => a - b)).toEqual(expected)
-    expect(readProgress(workspace).progress.tasks['1.1']?.attempts).toBe(3 * count)
+    expect(readProgress(workspace).get('1.1')?.attempts).toBe(3 * count)
     expectConsistentState(workspace)
   })
 })
@@ -99,10 +99,8 @@ async function killAfter(child: ChildProcess, delay: { lines: number; ms: number
 /** Asserts that the state files are readable and agree with each other, and that there are no stray files. */
 function expectConsistentState(workspace: Workspace): void {
   const names = readdirSync(statePath(workspace)).filter((name) => name !== 'runs')
-  expect(names.sort()).toEqual(['attempts.jsonl', 'progress.json', 'tmp', 'types'])
-  const { progress, notice } = readProgress(workspace)
-  expect(notice).toBeUndefined()
-  expect(progress.tasks['1.1']?.attempts).toBe(readAttempts(workspace, '1.1').length)
+  expect(names.sort()).toEqual(['attempts.jsonl', 'tmp', 'types'])
+  expect(readProgress(workspace).get('1.1')?.attempts).toBe(readAttempts(workspace, '1.1').length)
   const runs = existsSync(statePath(workspace, 'runs')) ? readdirSync(statePath(workspace, 'runs')) : []
   for (const name of runs) {
     expect(JSON.parse(readFileSync(statePath(workspace, 'runs', name), 'utf8')).events).toHaveLength(5_000)

@@ -76,3 +76,13 @@ describe('pruning', () => {
     expect(readRun(workspace, 'last')).toMatchObject({ events: [] })
   })
 })
+
+describe('temporary files', () => {
+  it('are removed by the next write unless their process is still running', ({ workspace }) => {
+    // This PID is too large to belong to a real process.
+    writeFileSync(statePath(workspace, 'tmp', '2147483646-a.json'), '{"vers')
+    writeFileSync(statePath(workspace, 'tmp', `${process.ppid}-a.json`), '{"vers')
+    saveRun(workspace, 'a', { events: [] })
+    expect(readdirSync(statePath(workspace, 'tmp'))).toEqual([`${process.ppid}-a.json`])
+  })
+})

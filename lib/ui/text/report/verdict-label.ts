@@ -13,7 +13,7 @@ const labels: { readonly [V in Verdict]: string } = {
 export const formatBudgetLabel = ({ isCorrect }: NonNullable<Report['overBudget']>) =>
   isCorrect ? 'correct, but over budget' : 'over budget'
 
-/** An unknown verdict, such as one saved by a newer version, is shown as is. */
+/** The journal may have been edited, so an unknown verdict is shown as is. */
 export function formatVerdictLabel(verdict: string): string {
   return Object.hasOwn(labels, verdict) ? labels[verdict as Verdict] : verdict
 }
