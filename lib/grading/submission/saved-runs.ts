@@ -18,14 +18,14 @@ export type SavedFeaturedRun = {
   plan: Plan
   traceHash: string
   buildHash: string
-  /** Omitted if it's large, like a Go program. The run then lasts only until the learner edits the program. */
+  /** Omitted if imported packages make it large. The run then lasts only until the learner edits the program. */
   build?: Build | undefined
 }
 
 /** Has no path, so it stays valid if the workspace moves. */
 type Build = Omit<Bundle, 'file'>
 
-/** A typical program takes 20 kB. */
+/** A typical program takes about 10 kB. */
 const maxBuildBytes = 200_000
 
 /** Runs are saved in the submission's workspace, or else in the current one. */
