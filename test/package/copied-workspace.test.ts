@@ -37,7 +37,8 @@ it("stops `npx workbench` from downloading someone else's package", async () => 
     npm_config_registry: `http://127.0.0.1:${(registry.address() as AddressInfo).port}`,
     npm_config_noproxy: '127.0.0.1',
     npm_config_cache: createTempDir(),
-    // Hides a global installation.
+    // These hide the user's own settings, which may also forbid the download, and any global installation.
+    npm_config_userconfig: join(createTempDir(), 'npmrc'),
     npm_config_prefix: createTempDir(),
   }
   await expect(promisify(exec)('npx workbench start', { cwd: workspace, env })).rejects.toThrow()
