@@ -52,6 +52,7 @@ export function fakeServices(
     recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }),
     revealSolution: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
     lastResult: () => undefined,
+    reproduceRun: async () => undefined,
     isCurrent: async () => true,
     watchRecord: () => () => {},
     recordHint(_task, level) {
@@ -107,7 +108,7 @@ export function problemRun(): ProblemRun {
   }
 }
 
-function ringTrace(seed = 3): Trace {
+export function ringTrace(seed = 3): Trace {
   return floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed })
 }
 

@@ -1,8 +1,9 @@
 import { describe, expect, it, vi } from 'vitest'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
+import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/track/state.ts'
 import { brokenReport, passedReport, violatedReport } from '../reports.ts'
-import { gradeImmediately, manualClock } from './fakes.ts'
+import { gradeImmediately, manualClock, ringTrace } from './fakes.ts'
 import { deferGrading, flushPromises, startGraded, startSession } from './start-session.ts'
 
 describe('opening a task', () => {
@@ -121,6 +122,39 @@ describe('a grading in another terminal', () => {
     const { session, press } = startSession({ lastResult: () => ({ report: violatedReport }) })
     press('enter', 'enter')
     expect(session.state).toMatchObject({ screen: 'run', run: { outcome: { report: violatedReport } } })
+  })
+})
+
+describe("a saved result's run", () => {
+  const trace = ringTrace()
+
+  function openSavedResult(reproduced: Trace | undefined) {
+    const run = { plan: trace.plan, traceHash: '', buildHash: '' }
+    const started = startSession({
+      lastResult: ({ number }) => (number === '1.1' ? { report: violatedReport, run } : undefined),
+      reproduceRun: async () => reproduced,
+    })
+    started.press('enter')
+    return started
+  }
+
+  it('appears once it has been reproduced', async () => {
+    const { session } = openSavedResult(trace)
+    await flushPromises()
+    expect(session.state.run?.viewer?.network.trace).toBe(trace)
+  })
+
+  it("is replaced by a notice if it can't be reproduced", async () => {
+    const { session } = openSavedResult(undefined)
+    await flushPromises()
+    expect(session.state.notice).toContain('Grade again')
+  })
+
+  it("doesn't appear in a task that was opened in the meantime", async () => {
+    const { session, press } = openSavedResult(trace)
+    press('esc', 'down', 'enter')
+    await flushPromises()
+    expect(session.state).toMatchObject({ task: { task: { number: '1.2' } }, run: undefined, notice: '' })
   })
 })
 
