@@ -1,8 +1,12 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { gradeRuns } from '../../lib/grading/grade/grade.ts'
+import { planRuns } from '../../lib/grading/grader/planned-runs.ts'
+import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
+import { setUpHarness } from '../runtime/sandbox/harness.ts'
 import { gradeAsJson } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir } from './workbench.ts'
 
@@ -16,6 +20,23 @@ async function gradeProgram(name: string, seed = 1, cwd = createTempDir()) {
     cwd,
   })
   return { report, failure: report.checks.find(({ status, required }) => required && status === 'failed') }
+}
+
+const harness = await setUpHarness()
+
+/** Returns the verdict of the first graded run that doesn't pass. Later runs and shrinking can't turn it into a pass. */
+async function gradeUntilFailure(name: string) {
+  const source = readFileSync(new URL(`regressions/${name}.txt`, import.meta.url), 'utf8')
+  const options = await harness.createGradeOptions(name.slice(0, 3), source)
+  const bundled = await bundleProgram(options.file)
+  for (const run of planRuns(options.grader, 1)) {
+    const { report } = await gradeRuns({ ...options, bundled }, [run], {
+      shouldShrink: false,
+      shouldCite: false,
+    })
+    if (report.verdict !== 'passed') return report.verdict
+  }
+  return 'passed'
 }
 
 it.each([
@@ -37,7 +58,7 @@ it.each([
   '5.3-keeps-what-both-sides-show',
   '5.5-stops-gossiping-when-idle',
 ])('%s fails', async (name) => {
-  expect((await gradeProgram(name)).report.verdict).toBe('violated')
+  expect(await gradeUntilFailure(name)).toBe('violated')
 })
 
 it.each([
