@@ -1,5 +1,5 @@
 import { existsSync, lstatSync, readFileSync } from 'node:fs'
-import { basename, join, relative } from 'node:path'
+import { basename, join } from 'node:path'
 import { findPackageRoot } from '../course/track/root.ts'
 import { solutionFile } from '../course/track/solutions.ts'
 import { isUntouchedStub } from '../course/track/stubs.ts'
@@ -13,13 +13,12 @@ import { serializePlanFile } from '../grading/playground/plan-file.ts'
 import { createPlaygroundPlan, preparePlanForPlayground } from '../grading/playground/setup.ts'
 import { defaultSeed } from '../grading/submission/grade-submission.ts'
 import { bundleProgram } from '../runtime/build/bundle.ts'
-import type { Bundle } from '../runtime/program/source-location.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import { quoteForShell } from '../simulator/protocol/quote-for-shell.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import type { Plan } from '../simulator/trace/plan.ts'
 import { formatPath } from '../ui/format/text.ts'
-import type { PlaygroundExport, PlaygroundFormat, PlaygroundServices } from '../ui/terminal/play/services.ts'
+import type { PlaygroundServices } from '../ui/terminal/play/services.ts'
 import type { PlaygroundSetup } from '../ui/terminal/play/state.ts'
 
 type SetupOptions = {
@@ -57,15 +56,6 @@ export function createPlaygroundServices(
   cwd: string,
   getSandbox: () => Sandbox,
 ): PlaygroundServices {
-  async function renderPage({ task, plan, file, isReference }: PlaygroundExport): Promise<string> {
-    const { renderPlaygroundPage } = await import('../ui/html/playground-page.ts')
-    const bundle = await requireBundle(file)
-    const run = getSandbox().openLiveRun(bundle)
-    const trace = await run.runTo(plan).finally(() => run.close())
-    const title = `${task.number} ${task.title}`
-    return renderPlaygroundPage({ title, trace, bundle: isReference ? undefined : bundle })
-  }
-
   return {
     async load(task, run) {
       const file = taskFilePath(workspace, task)
@@ -83,29 +73,13 @@ export function createPlaygroundServices(
       const { message, location } = built.problem
       return { problem: { message, line: location?.file === file ? location.line : undefined } }
     },
-    async save(format, playground) {
-      const { task, grader, plan, file } = playground
-      const testsFolder = join(workspace.folder, 'tests')
-      const isWorkspaceTest = format === 'test' && existsSync(testsFolder)
-      const path =
-        findUnusedStem(isWorkspaceTest ? testsFolder : cwd, `play-${task.number}`) + extensions[format]
+    async save({ task, plan, file, isReference }) {
+      const path = findUnusedPath(cwd, `play-${task.number}`)
       const name = formatPath(path, cwd)
-      if (format === 'html') {
-        writeNewFile(path, await renderPage(playground))
-        return { file: name, command: undefined }
-      }
-      if (format === 'test') {
-        const { exportVitestTest } = await import('../grading/playground/export-test.ts')
-        exportVitestTest({ task: task.number, grader, plan, programPath: file, testPath: path })
-        const root = isWorkspaceTest ? relative(cwd, workspace.folder) : ''
-        return {
-          file: name,
-          command: `npx vitest run ${quoteForShell(basename(path))}${root && ` --root ${quoteForShell(root)}`}`,
-        }
-      }
-      writeNewFile(path, serializePlanFile({ task: task.number, plan }))
-      if (playground.isReference)
-        return { file: name, command: `npx workbench play ${quoteForShell(name)} --reference` }
+      const text = serializePlanFile({ task: task.number, plan })
+      // If the file has appeared in the meantime, only an identical one is replaced.
+      writeGeneratedFile(path, text, text)
+      if (isReference) return { file: name, command: `npx workbench play ${quoteForShell(name)} --reference` }
       const option =
         file === taskFilePath(workspace, task) ? '' : ` --file ${quoteForShell(formatPath(file, cwd))}`
       return { file: name, command: `npx workbench replay ${quoteForShell(name)}${option}` }
@@ -113,28 +87,15 @@ export function createPlaygroundServices(
   }
 }
 
-const extensions: Record<PlaygroundFormat, string> = { plan: '.plan.json', test: '.test.ts', html: '.html' }
-
-/** The stem must be free in every format, because a test may come with a plan file. */
-function findUnusedStem(folder: string, name: string): string {
-  const exists = (path: string) => withDiskErrors(path, () => lstatSync(path, { throwIfNoEntry: false }))
+function findUnusedPath(folder: string, name: string): string {
   for (let number = 1; ; number++) {
-    const stem = join(folder, `${name}-${number}`)
-    if (!Object.values(extensions).some((extension) => exists(stem + extension))) return stem
+    const path = join(folder, `${name}-${number}.plan.json`)
+    if (!withDiskErrors(path, () => lstatSync(path, { throwIfNoEntry: false }))) return path
   }
 }
-
-/** If the file has appeared in the meantime, only an identical one is replaced. */
-const writeNewFile = (path: string, text: string) => writeGeneratedFile(path, text, text)
 
 /** The learner may delete or rename the file while the playground is open. */
 async function bundleIfExists(file: string): ReturnType<typeof bundleProgram> {
   if (existsSync(file)) return bundleProgram(file)
   return { kind: 'build-error', problem: { message: `${basename(file)} no longer exists.` } }
-}
-
-async function requireBundle(file: string): Promise<Bundle> {
-  const built = await bundleIfExists(file)
-  if (built.kind === 'built') return built.bundle
-  throw new UserError('build-error', `Can't export the run: ${built.problem.message}`)
 }

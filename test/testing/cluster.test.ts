@@ -37,6 +37,27 @@ describe('faults', () => {
     expect(await reaches(cluster, 'n1', 'n3')).toBe(true)
   })
 
+  it('healing one partition by name leaves the others', async () => {
+    const cluster = await start()
+    await cluster.partition(['n1'], ['n2'], { name: 'first' })
+    await cluster.partition(['n1'], ['n3'])
+    await cluster.heal('first')
+    expect([await reaches(cluster, 'n1', 'n2'), await reaches(cluster, 'n1', 'n3')]).toEqual([true, false])
+  })
+
+  it.each([
+    ['dropMessage', []],
+    ['duplicateMessage', ['n1', 'n1']],
+  ] as const)('%s acts on a message that setLatency keeps in flight', async (action, heard) => {
+    const cluster = await start()
+    await cluster.setLatency(1000)
+    await cluster.request('n1', { type: 'tell', dest: 'n2' })
+    await cluster.advance(500)
+    await cluster[action]('n1>n2#1')
+    await cluster.advance(3000)
+    expect(await cluster.request('n2', { type: 'read' })).toMatchObject({ heard })
+  })
+
   it('loss lasts until the next setLoss', async () => {
     const cluster = await start()
     await cluster.setLoss(1)
@@ -185,6 +206,48 @@ describe('rejects', () => {
     await expect(call(cluster)).rejects.toMatchObject({ code })
     expect(cluster.now).toBe(1)
   })
+})
+
+describe('a cluster for a task', () => {
+  const file = programPath('1.5', 'solution.ts')
+
+  it("lists the live nodes' states, and lets options override the task's setup", async () => {
+    const cluster = await createCluster({ file, task: '1.5', nodes: 4, topology: 'mesh', latencyMs: 1 })
+    await cluster.partition(['n2'])
+    await cluster.crash('n3')
+    await cluster.send('n1', { type: 'broadcast', message: 7 })
+    await cluster.advance(5)
+    expect(cluster.replicas).toEqual({ n1: [7], n2: [], n4: [7] })
+  })
+
+  it('sends steady traffic', async () => {
+    const cluster = await createCluster({ file, task: '1.5' })
+    await cluster.advance(2000, { requestsPerSecond: 10 })
+    const requests = cluster.trace.filter((event) => event.kind === 'send' && event.body.type === 'broadcast')
+    expect(requests).toHaveLength(20)
+  })
+
+  it.each<[string, Partial<ClusterOptions>, (cluster: Cluster) => unknown]>([
+    ['no-task', {}, (cluster) => cluster.replicas],
+    ['no-task', {}, (cluster) => cluster.advance(100, { requestsPerSecond: 10 })],
+    ['no-task', { task: '5.4', file: programPath('5.4', 'solution.ts') }, (cluster) => cluster.replicas],
+    ['unreadable-state', { task: '4.3' }, (cluster) => cluster.replicas],
+    ['conflicting-options', { plan: 'a.plan.json', seed: 2 }, () => {}],
+  ])('rejects misuse with %s', async (code, options, use) => {
+    await expect(createCluster({ file, ...options }).then(use)).rejects.toMatchObject({ code })
+  })
+})
+
+it('membership lists are equal even if each omits its own node', async () => {
+  const folder = createTempDir({
+    'node.ts': `export default function (node) {
+  const list = () => node.peers.map((peer) => ({ node: peer, state: 'alive', incarnation: 0 }))
+  node.on('members', () => ({ type: 'members_ok', members: list() }))
+}`,
+  })
+  const { replicas } = await createCluster({ file: join(folder, 'node.ts'), task: '5.1', nodes: 2 })
+  expect(replicas.n1).toHaveLength(2)
+  expect(replicas.n2).toEqual(replicas.n1)
 })
 
 describe('grade', () => {

@@ -3,7 +3,6 @@ import { basename } from 'node:path'
 import { findTaskByName } from '../../course/track/find.ts'
 import { loadTrack } from '../../course/track/load.ts'
 import { getErrorCode, toDiskError } from '../../course/workspace/disk-error.ts'
-import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 
@@ -36,11 +35,6 @@ ${fields.join(',\n')}
   }
 }
 `
-}
-
-/** Replaces an existing file only if it's a plan file. */
-export function writePlanFile(path: string, contents: PlanFile): void {
-  writeGeneratedFile(path, serializePlanFile(contents), format)
 }
 
 /** Plan files get shared, so this trusts nothing in them. Rejects with a UserError that names the invalid field. */

@@ -19,7 +19,7 @@ export type PlaygroundPageInput = {
   /** For example, "1.5 Partition Healing". */
   title: string
   trace: Trace
-  /** The program that ran, whose source the page shows. Omit it for the reference solution. */
+  /** The program that ran, whose source the page shows. */
   bundle?: Bundle | undefined
 }
 

@@ -205,7 +205,7 @@ export function createSession(
       case 'playground':
         return void playDriver.open()
       case 'playground-save':
-        return void playDriver.save(intent.format)
+        return void playDriver.save()
       case 'run-action': {
         const action = listActions(getScreenKeymap(state), state)[state.actionList?.index ?? 0]
         dispatch({ kind: 'actions', list: undefined })

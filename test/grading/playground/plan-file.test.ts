@@ -5,7 +5,7 @@ import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { loadGrader } from '../../../lib/grading/grader/load-grader.ts'
 import { buildSeededPlan } from '../../../lib/grading/grader/planned-runs.ts'
-import { readPlanFile, serializePlanFile, writePlanFile } from '../../../lib/grading/playground/plan-file.ts'
+import { readPlanFile, serializePlanFile } from '../../../lib/grading/playground/plan-file.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { createTempDir } from '../../cli/workbench.ts'
 
@@ -93,12 +93,4 @@ describe('an invalid plan file', () => {
     truncateSync(file, 17e6)
     await expect(readPlanFile(file)).rejects.toThrow('16 MB')
   })
-})
-
-it('saving replaces only a plan file', async () => {
-  const path = join(folder, 'saved.plan.json')
-  writePlanFile(path, { task: '1.1', plan })
-  writePlanFile(path, { task: '1.2', plan })
-  expect(await readPlanFile(path)).toEqual({ task: '1.2', plan })
-  expect(() => writePlanFile(join(folder, 'notes.json'), { task: '1.1', plan })).toThrow('already exists')
 })

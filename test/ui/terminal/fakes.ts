@@ -63,7 +63,7 @@ export function fakeServices(
     playground: {
       load: () => Promise.reject(new Error('This test has no playground.')),
       build: async () => ({ problem: { message: 'This test has no program.' } }),
-      save: async (format) => ({ file: `play.${format}`, command: undefined }),
+      save: async () => ({ file: 'play-1.1-1.plan.json', command: 'replay' }),
     },
     clock: manualClock(),
     ...overrides,

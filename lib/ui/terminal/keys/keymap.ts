@@ -1,5 +1,4 @@
 import type { Symbols } from '../../format/symbols.ts'
-import type { PlaygroundFormat } from '../play/services.ts'
 import type { AppAction } from '../reduce.ts'
 import type { AppState } from '../state.ts'
 import { type KeyMeaning, type KeyName, keyTable } from './key-table.ts'
@@ -15,8 +14,7 @@ type SessionCommand =
   /** Replaces an untouched stub with the learner's code for an earlier task. */
   | { kind: 'start-from' }
   | { kind: 'lww-play' | 'study' | 'example' | 'next-task' | 'solution' | 'compare' }
-  | { kind: 'playground' }
-  | { kind: 'playground-save'; format: PlaygroundFormat }
+  | { kind: 'playground' | 'playground-save' }
   /** Closes the action list and runs its selection. */
   | { kind: 'run-action' }
   /** Opens the study material for the current task. */

@@ -44,7 +44,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
         caption: "Your actions aren't saved.",
         choices: [
           { label: 'Leave', intent: { kind: 'back' } },
-          { label: 'Save the plan first', intent: { kind: 'playground-save', format: 'plan' } },
+          { label: 'Save the plan first', intent: { kind: 'playground-save' } },
         ],
       }
     case 'request':

@@ -6,7 +6,6 @@ import { formatError } from '../format-error.ts'
 import type { TuiServices } from '../services.ts'
 import type { AppStore } from '../store.ts'
 import { getSelectedEntry } from '../track/state.ts'
-import type { PlaygroundFormat } from './services.ts'
 import { getProgramFile, isClockRunning, isTraceCurrent, type PlayState } from './state.ts'
 
 const tickMs = 100
@@ -101,14 +100,13 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
     }
   }
 
-  async function save(format: PlaygroundFormat): Promise<void> {
+  async function save(): Promise<void> {
     const { play } = store.getState()
     if (!play) return
-    const { task, grader, isReference, plan, reached } = play
+    const { task, isReference, plan, reached } = play
     try {
-      const saved = await services.playground.save(format, {
+      const saved = await services.playground.save({
         task,
-        grader,
         plan: reached < plan.until ? truncatePlan(plan, Math.floor(reached) + 1) : plan,
         file: getProgramFile(play),
         isReference,

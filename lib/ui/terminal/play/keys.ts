@@ -124,9 +124,7 @@ function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBindin
       'Undo the last action or branch',
       enableIf(history.length > 0, 'Nothing to undo.'),
     ),
-    bindAction({ kind: 'playground-save', format: 'plan' }, 'Save the plan to a file'),
-    bindAction({ kind: 'playground-save', format: 'test' }, 'Export a vitest test'),
-    bindAction({ kind: 'playground-save', format: 'html' }, 'Export an HTML page'),
+    bindAction('playground-save', 'Save the plan to a file'),
     bind('edit', 'edit', 'Edit your program; saving replays the plan', {
       enabled: () => (isReference ? "The reference solution can't be edited." : (editorError ?? true)),
     }),

@@ -98,7 +98,7 @@ function describeFeedback(feedback: PlayFeedback, nodes: string[]): string {
     case 'rejected':
       return feedback.message
     case 'saved':
-      return `Wrote ${feedback.file}. ${feedback.command ? `Run: ${localizeCommands(feedback.command)}` : 'Open it in a browser.'}`
+      return `Wrote ${feedback.file}. Run: ${localizeCommands(feedback.command)}`
     case 'reloaded':
       return feedback.isIdentical
         ? 'Replayed your actions with the new code. Nothing changed.'

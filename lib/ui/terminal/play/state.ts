@@ -65,7 +65,7 @@ export type PlayFeedback =
   | ({ kind: 'saved' } & SavedFile)
 
 /** `file` is relative to the working directory. */
-export type SavedFile = { file: string; command: string | undefined }
+export type SavedFile = { file: string; command: string }
 
 export function openPlayground(setup: PlaygroundSetup, from: PlayState['from']): PlayState {
   return {

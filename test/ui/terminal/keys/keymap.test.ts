@@ -35,7 +35,7 @@ const playground: PlaygroundServices = {
     hasTraffic: false,
   }),
   build: async () => ({ run: { runTo: async (plan) => runPlan(flood, plan).trace, close() {} } }),
-  save: async () => ({ file: 'saved', command: undefined }),
+  save: async () => ({ file: 'saved', command: 'replay' }),
 }
 
 /** States with the same name are explored only once. */

@@ -55,8 +55,6 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
 
     await press(':save\r', 'Wrote play-1.1-2.plan.json')
     expect(readFileSync(join(cwd, 'play-1.1-1.plan.json'), 'utf8')).toBe('mine')
-    await press(':vitest\r', 'npx vitest run play-1.1-3.test.ts')
-    await press(':html\r', /Wrote play-1\.1-\d\.html/)
     terminal.press('q')
     expect((await terminal.exited).exitCode).toBe(0)
 

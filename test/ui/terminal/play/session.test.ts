@@ -69,7 +69,7 @@ async function startPlayground(
       }
       return { run: { runTo, close: () => void world.openRuns-- } }
     },
-    save: async () => ({ file: 'saved', command: undefined }),
+    save: async () => ({ file: 'saved', command: 'replay' }),
     ...overrides,
   }
   const watch = (_file: string, onChange: () => void) => {
