@@ -1,7 +1,7 @@
 import type { GradeEvent } from '../grading/report/grade-event.ts'
 import type { CheckResult } from '../grading/report/report.ts'
 import { pluralize } from '../ui/format/text.ts'
-import type { GradingSnapshot } from '../ui/terminal/table/live-grading.tsx'
+import type { GradingSnapshot } from '../ui/terminal/live-grading.tsx'
 import type { CliContext } from './context.ts'
 import { createStatusLine } from './status-line.ts'
 
@@ -28,7 +28,7 @@ export async function showProgress(
 /** Ink is slow to load, so pipes and machine-readable formats get a plain status line. */
 async function openDisplay(context: CliContext, silent: boolean) {
   if (context.interactive && !silent && context.env.INK_SCREEN_READER !== 'true') {
-    const { createLiveGrading } = await import('../ui/terminal/table/live-grading.tsx')
+    const { createLiveGrading } = await import('../ui/terminal/live-grading.tsx')
     return createLiveGrading(process.stderr, context.style)
   }
   const showStatus = createStatusLine(context)

@@ -5,7 +5,7 @@ import { locateWorkspace } from '../../course/workspace/learner.ts'
 import { resolveSubmission } from '../../course/workspace/submission.ts'
 import { isPlanFilePath, readPlanFile } from '../../grading/playground/plan-file.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
-import type { PlaygroundSetup } from '../../ui/terminal/play/state.ts'
+import type { PlaygroundSetup } from '../../ui/terminal/state/play.ts'
 import type { Invocation } from '../command.ts'
 import { loadPlayground } from '../playground.ts'
 

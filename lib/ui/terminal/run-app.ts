@@ -6,11 +6,11 @@ import { detectSymbols, screenReaderSymbols } from '../format/symbols.ts'
 import { renderBriefReport } from '../text/report/brief-report.ts'
 import { renderOutdatedVerdict, renderReport } from '../text/report/report-text.ts'
 import { App } from './app.tsx'
-import { formatError } from './format-error.ts'
+import { formatError } from './effects/format-error.ts'
+import type { LastGradingResult, TuiServices } from './effects/services.ts'
 import { createInbox } from './inbox.ts'
-import type { PlaygroundSetup } from './play/state.ts'
-import type { LastGradingResult, TuiServices } from './services.ts'
 import { createSession, type LeaveRequest, sigintExitCode, type TuiSession } from './session.ts'
+import type { PlaygroundSetup } from './state/play.ts'
 import {
   createTerminal,
   getTerminalSize,

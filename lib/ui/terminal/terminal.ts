@@ -1,6 +1,6 @@
 import type { EventEmitter } from 'node:events'
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import type { TerminalSize } from './state.ts'
+import type { TerminalSize } from './state/app.ts'
 
 /** Ink requires that stdin and stdout are TTYs and that `CI` is unset. */
 export type TerminalStreams = {

@@ -6,7 +6,7 @@ import { onTestFinished } from 'vitest'
 import { paintPlain } from '../../../lib/ui/format/paint.ts'
 import { unicodeSymbols } from '../../../lib/ui/format/symbols.ts'
 import { App } from '../../../lib/ui/terminal/app.tsx'
-import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
+import type { TuiServices } from '../../../lib/ui/terminal/effects/services.ts'
 import { createSession } from '../../../lib/ui/terminal/session.ts'
 import { toKeys } from './start-session.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
-import { getSelectedEntry } from '../../../lib/ui/terminal/track/state.ts'
+import { getSelectedEntry } from '../../../lib/ui/terminal/state/track.ts'
 import { brokenReport, passedReport, violatedReport } from '../text/report/reports.ts'
 import { gradeImmediately, manualClock } from './fakes.ts'
 import { deferGrading, flushPromises, startGraded, startSession } from './start-session.ts'

@@ -1,6 +1,6 @@
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import type { Report } from '../../../lib/grading/report/report.ts'
-import type { TuiServices } from '../../../lib/ui/terminal/services.ts'
+import type { TuiServices } from '../../../lib/ui/terminal/effects/services.ts'
 import { createSession, type LeaveRequest, type TuiSession } from '../../../lib/ui/terminal/session.ts'
 import { fakeServices } from './fakes.ts'
 

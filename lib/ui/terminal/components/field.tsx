@@ -1,5 +1,5 @@
 import { Box, Text } from 'ink'
-import { Paragraph } from './paragraph.tsx'
+import { Paragraph } from './text.tsx'
 
 type FieldProps = { label: string; labelWidth?: number; children: string }
 

@@ -1,7 +1,7 @@
 import { useInput } from 'ink'
 import { useRef } from 'react'
-import { parseKeys } from '../keys/key-names.ts'
 import type { KeyName } from '../keys/key-table.ts'
+import { parseKeys } from './key-names.ts'
 
 // Ink passes on the bracketed paste markers without their leading Esc.
 const pasteStart = '[200~'

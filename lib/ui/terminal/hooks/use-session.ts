@@ -1,6 +1,6 @@
 import { createContext, useEffect, useState } from 'react'
 import type { TuiSession } from '../session.ts'
-import type { AppState } from '../state.ts'
+import type { AppState } from '../state/app.ts'
 
 export const SessionContext = createContext<TuiSession | undefined>(undefined)
 

@@ -1,6 +1,6 @@
 import type { Symbols } from '../../format/symbols.ts'
-import type { AppAction } from '../reduce.ts'
-import type { AppState } from '../state.ts'
+import type { AppState } from '../state/app.ts'
+import type { AppAction } from '../state/reduce.ts'
 import { type KeyMeaning, type KeyName, keyTable } from './key-table.ts'
 
 /** Either a plain reducer action, or a command that needs the session's services. */

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { startWatching } from '../../../../lib/course/workspace/watch.ts'
+import type { TuiServices } from '../../../../lib/ui/terminal/effects/services.ts'
 import { runApp } from '../../../../lib/ui/terminal/run-app.ts'
-import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
 import { violatedReport } from '../../text/report/reports.ts'
 import { debriefedReport, fakeServices, gradeEvents } from '../fakes.ts'
 

@@ -5,8 +5,8 @@ import { listenForInterrupts } from '../../../../lib/cli/interruption.ts'
 import { OutputStream } from '../../../../lib/cli/output.ts'
 import { createServices } from '../../../../lib/cli/services.ts'
 import { loadTrack } from '../../../../lib/course/track/load.ts'
+import type { TuiServices } from '../../../../lib/ui/terminal/effects/services.ts'
 import { runApp } from '../../../../lib/ui/terminal/run-app.ts'
-import type { TuiServices } from '../../../../lib/ui/terminal/services.ts'
 
 // Runs the real UI and grader, but reports only one cluster run and withholds the rest, as if they were slow.
 // Otherwise, the run on display and the number of frames drawn during grading would depend on the machine's speed.

@@ -2,7 +2,8 @@ import { assert, beforeAll, expect, it } from 'vitest'
 import grader from '../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
 import { createPlaygroundPlan } from '../../../../lib/grading/playground/setup.ts'
 import type { Report } from '../../../../lib/grading/report/report.ts'
-import { listActions } from '../../../../lib/ui/terminal/actions/list.ts'
+import type { PlaygroundServices } from '../../../../lib/ui/terminal/effects/play-services.ts'
+import { listActions } from '../../../../lib/ui/terminal/keys/actions.ts'
 import { getKeymap } from '../../../../lib/ui/terminal/keys/current-keymap.ts'
 import { keyTable } from '../../../../lib/ui/terminal/keys/key-table.ts'
 import {
@@ -12,9 +13,8 @@ import {
   type Intent,
   listKeyHints,
 } from '../../../../lib/ui/terminal/keys/keymap.ts'
-import type { PlaygroundServices } from '../../../../lib/ui/terminal/play/services.ts'
-import { getActiveTab } from '../../../../lib/ui/terminal/run/state.ts'
-import type { AppState } from '../../../../lib/ui/terminal/state.ts'
+import type { AppState } from '../../../../lib/ui/terminal/state/app.ts'
+import { getActiveTab } from '../../../../lib/ui/terminal/state/run.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { runPlan } from '../../../support/run.ts'
 import { violatedReport } from '../../text/report/reports.ts'

@@ -1,0 +1,11 @@
+import { localizeCommands } from '../../../course/launcher.ts'
+import { HarnessFailure } from '../../../simulator/protocol/harness-failure.ts'
+import { UserError } from '../../../simulator/protocol/user-error.ts'
+import { sanitize } from '../../format/text.ts'
+
+/** Expected errors are shown as they are. Anything else is labeled as a bug in the workbench. */
+export function formatError(error: unknown): string {
+  if (error instanceof UserError || error instanceof HarnessFailure)
+    return sanitize(localizeCommands(error.message))
+  return sanitize(`Internal error: ${error instanceof Error ? error.message : String(error)}`)
+}

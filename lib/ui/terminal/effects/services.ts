@@ -1,0 +1,90 @@
+import type { Track } from '../../../course/track/load.ts'
+import type { Task } from '../../../course/track/task.ts'
+import type { TaskSections } from '../../../course/track/task-sections.ts'
+import type { Hint } from '../../../course/track/task-text.ts'
+import type { Comparison, ComparisonResult } from '../../../demos/compare/comparison.ts'
+import type { RaceConfig } from '../../../demos/lww/config.ts'
+import type { LwwDemo } from '../../../demos/lww/demo.ts'
+import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
+import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
+import type { GradeEvent } from '../../../grading/report/grade-event.ts'
+import type { Report } from '../../../grading/report/report.ts'
+import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { Ending } from '../../text/ending-text.ts'
+import type { TaskStatus } from '../../text/track-text.ts'
+import type { SolutionSources } from '../state/run.ts'
+import type { StudyTexts } from '../state/study-items.ts'
+import type { PlaygroundServices } from './play-services.ts'
+
+/** The UI's interface to the rest of the workbench. Errors thrown here are displayed, and the UI stays usable. */
+export type TuiServices = {
+  track: Track
+  getProgress(task: Task): TaskProgressSummary
+  readTask(task: Task): TaskSections
+  /** Runs the task's problem, on the learner's earlier program where possible. */
+  runProblem(task: Task): Promise<ProblemRun>
+  readHints(task: Task): Hint[]
+  studyTexts(): Promise<StudyTexts>
+  /** Runs the lost write demo on the reference stores. */
+  race(config: RaceConfig): Promise<LwwDemo>
+  /** The learner's file, as an absolute path. */
+  getFile(task: Task): string
+  /** While the task's file is untouched, an earlier task whose code the learner could start from. */
+  findStartingPoint(task: Task): Task | undefined
+  /** Replaces the task's file with a copy of the learner's code for `from`. */
+  startFrom(task: Task, from: Task): void
+  /** The folder that paths are shown relative to. */
+  base: string
+  /** Settles soon after `signal` aborts. `shrinkSignal` only stops shrinking. `rerunPlan` runs before the other plans. */
+  grade(
+    task: Task,
+    onEvent: (event: GradeEvent) => void,
+    signal: AbortSignal,
+    shrinkSignal?: AbortSignal,
+    rerunPlan?: Plan,
+  ): Promise<Report>
+  /** Like `grade`, for a mistake's example program. It saves nothing. */
+  gradeExample(
+    mistake: KnownMistake,
+    onEvent: (event: GradeEvent) => void,
+    signal: AbortSignal,
+    shrinkSignal: AbortSignal,
+  ): Promise<Report>
+  /** Rejects soon after `signal` aborts. */
+  runComparison(comparison: Comparison, signal: AbortSignal): Promise<ComparisonResult>
+  /** Runs all of the learner's broadcast programs, and sums up their progress. Rejects soon after `signal` aborts. */
+  compare(signal: AbortSignal): Promise<Ending>
+  /** Repeats a run of the program in `file` with instrumentation, for the Code tab. */
+  recordCode(file: string, trace: Trace): Promise<CodeRecording>
+  /** Returns the learner's code and the model solution, and records that the solution was viewed. */
+  revealSolution(task: Task): SolutionSources
+  /** The task's saved result, which may come from another terminal. */
+  lastResult(task: Pick<Task, 'number'>): LastGradingResult | undefined
+  /** Whether the program is unchanged since it was graded. */
+  isCurrent(report: Report): Promise<boolean>
+  /** Calls `onChange` when any process records a result. Returns a function that unsubscribes. */
+  watchRecord(onChange: () => void): () => void
+  recordHint(task: Task, level: number): void | Promise<void>
+  /** Watches a program and its imports. Returns a function that stops watching. */
+  watch(file: string, onChange: () => void): () => void
+  /** Explains why no editor is available, if none is. */
+  editorError: string | undefined
+  /** Resolves when the editor exits, to whether the file changed. */
+  openEditor(file: string, line?: number): Promise<boolean>
+  playground: PlaygroundServices
+  clock: TuiClock
+}
+
+export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }
+
+/** `hints` lists the revealed hint levels, oldest first. */
+export type TaskProgressSummary = { status: TaskStatus; stars: number; attempts: number; hints: number[] }
+
+/** Monotonic real time, in milliseconds. */
+export type TuiClock = {
+  now(): number
+  /** Calls `run` every `ms`, until the returned function is called. */
+  every(ms: number, run: () => void): () => void
+}

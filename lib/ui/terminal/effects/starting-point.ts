@@ -1,0 +1,21 @@
+import type { TuiServices } from './services.ts'
+import type { AppStore } from './store.ts'
+
+/** Updates the offer to start the open task from the learner's code for an earlier one. */
+export function refreshStartingPoint(services: TuiServices, { dispatch, getState }: AppStore): void {
+  const { task } = getState()
+  if (task) dispatch({ kind: 'starting-point', from: services.findStartingPoint(task.task) })
+}
+
+export function acceptStartingPoint(services: TuiServices, store: AppStore): void {
+  // The learner may have edited the file in another window since the offer appeared.
+  refreshStartingPoint(services, store)
+  const { task, startingPoint } = store.getState().task ?? {}
+  if (!task || !startingPoint) {
+    store.notify('Your files have changed, so nothing was copied.')
+    return
+  }
+  services.startFrom(task, startingPoint)
+  refreshStartingPoint(services, store)
+  store.notify(`Copied your code from ${startingPoint.number}. Press e to edit it.`)
+}

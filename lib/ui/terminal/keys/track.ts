@@ -1,0 +1,39 @@
+import type { AppState } from '../state/app.ts'
+import { getSelectedEntry } from '../state/track.ts'
+import { bind, type Keymap } from './keymap.ts'
+import { appKeys, bindSelection } from './shared-bindings.ts'
+import { compare } from './study.ts'
+import { edit, playground } from './task.ts'
+
+const hasSelection = ({ track }: AppState) => getSelectedEntry(track) !== undefined || 'No task is selected.'
+
+const open = bind('open', 'open', 'Open the task', { label: 'open', enabled: hasSelection })
+
+export const trackKeys: Keymap = {
+  bindings: [
+    open,
+    compare,
+    bind('study', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
+    { ...playground, enabled: hasSelection },
+    bind('fanout', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
+    bind('lostWrite', 'lww', 'See a lost write under last-writer-wins', { label: 'lost write' }),
+    { ...edit, label: 'edit', enabled: (state) => state.editorError ?? hasSelection(state) },
+    bind('search', 'track-search', 'Search the tasks', { label: 'search' }),
+    bind('back', 'track-search-end', 'Clear the search', {
+      label: 'clear',
+      enabled: ({ track }) => track.query !== '' || 'There is no search to clear.',
+    }),
+    ...bindSelection('track-select'),
+    ...appKeys,
+  ],
+}
+
+export const searchKeys: Keymap = {
+  bindings: [
+    open,
+    bind('back', 'track-search-end', 'Clear the search', { label: 'clear search' }),
+    ...bindSelection('track-select'),
+    bind('erase', 'track-search-erase', 'Delete the last character'),
+  ],
+  typed: (text) => ({ kind: 'track-search-type', text }),
+}

@@ -1,0 +1,78 @@
+import { Box } from 'ink'
+import type { Canvas } from '../../format/render-options.ts'
+import { hardWrap } from '../../format/text.ts'
+import { layoutNodes } from '../../text/network/layout.ts'
+import { hasRounds } from '../../text/propagation/rounds.ts'
+import { hasReplicaState } from '../../text/propagation/view.ts'
+import { formatHeadline, renderCenteredPlot, renderSelectedNode } from '../../viewer/render.ts'
+import { getTableCursor, type RunViewerState } from '../../viewer/state.ts'
+import { Pane } from '../components/pane.tsx'
+import { Plot } from '../components/plot.tsx'
+import { ScrollText } from '../components/scroll-view.tsx'
+import { Paragraph } from '../components/text.tsx'
+import { useTheme } from '../hooks/use-theme.ts'
+import type { RunState } from '../state/run.ts'
+import { MessagesPane } from './messages.tsx'
+import { PropagationTable } from './propagation-table.tsx'
+
+type ViewerProps = { viewer: RunViewerState }
+
+/** Nodes without links or messages between them aren't worth drawing, unless the playground can still add some. */
+export function hasPlot({ chart, network: { shape, index, isLive } }: RunViewerState): boolean {
+  const hasEdges = isLive || shape.edges.length > 0 || index.serverMessages.length > 0
+  return chart !== undefined || (shape.order.length > 1 && hasEdges)
+}
+
+/** If the run has no replica state, shows the task's chart or the messages instead. */
+export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tableMode'] }) {
+  const { network, chart } = viewer
+  if (!hasReplicaState(network))
+    return chart ? <NetworkPane viewer={viewer} isFocused /> : <MessagesPane viewer={viewer} isFocused />
+  return (
+    <Pane title={chart ? 'Membership table' : 'Propagation table'} isFocused>
+      <PropagationTable
+        network={network}
+        {...getTableCursor(viewer)}
+        mode={hasRounds(network) ? mode : 'nodes'}
+      />
+    </Pane>
+  )
+}
+
+export function NetworkPane({ viewer, isFocused }: ViewerProps & { isFocused: boolean }) {
+  const { symbols } = useTheme()
+  return (
+    <Pane title={viewer.chart ? 'Chart' : 'Network'} isFocused={isFocused}>
+      <Paragraph>{formatHeadline(viewer, symbols.separator)}</Paragraph>
+      <RunPlot viewer={viewer} />
+    </Pane>
+  )
+}
+
+/** An optional plot only uses leftover space, and is omitted if that's too small. */
+export function RunPlot({ viewer, isOptional = false }: ViewerProps & { isOptional?: boolean }) {
+  const draw = isOptional ? drawPlotIfItFits : renderCenteredPlot
+  return (
+    <Box flexGrow={1} flexBasis={0} aria-hidden>
+      <Plot draw={(canvas) => draw(viewer, canvas)} />
+    </Box>
+  )
+}
+
+export function drawPlotIfItFits(viewer: RunViewerState, canvas: Canvas): string[] {
+  const fits = !viewer.chart && layoutNodes(viewer.network.shape, { ...canvas, height: canvas.height - 2 })
+  return fits ? renderCenteredPlot(viewer, canvas) : []
+}
+
+export function NodePane({ viewer, isFullHeight = false }: ViewerProps & { isFullHeight?: boolean }) {
+  return (
+    <Pane
+      title={hasPlot(viewer) ? 'Node' : 'Node (no network in this run)'}
+      {...(hasPlot(viewer) && !isFullHeight ? { height: '30%' } : { isFocused: true })}
+    >
+      <ScrollText
+        render={(style) => renderSelectedNode(viewer, style).flatMap((line) => hardWrap(line, style.width))}
+      />
+    </Pane>
+  )
+}

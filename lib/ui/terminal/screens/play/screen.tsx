@@ -1,0 +1,75 @@
+import { Box, Text } from 'ink'
+import { measureWidth } from '../../../format/text.ts'
+import { formatExactTime } from '../../../text/space-time/row.ts'
+import { buildTimeline } from '../../../text/timeline/timeline.ts'
+import { Footer } from '../../components/footer.tsx'
+import { Screen, StatusLine } from '../../components/screen.tsx'
+import { Tabs } from '../../components/tabs.tsx'
+import { type Theme, useTheme } from '../../hooks/use-theme.ts'
+import { useWindowSize } from '../../hooks/use-window-size.ts'
+import { listKeyHints } from '../../keys/keymap.ts'
+import { listClusterBindings } from '../../keys/play.ts'
+import { TimeAxis } from '../../panes/playback-bar.tsx'
+import type { AppState } from '../../state/app.ts'
+import { getClock, hasError, isClockRunning, listPlayTabs, type PlayState } from '../../state/play.ts'
+import { ErrorPane, Feedback } from './messages.tsx'
+import { RecentActions, TabPanes } from './panes.tsx'
+import { PickerPane } from './picker-pane.tsx'
+import { formatClusterStatus, formatFaultList, listFaultLabels } from './status.ts'
+
+const minRowsForHistory = 22
+
+export function PlayScreen({ state }: { state: AppState }) {
+  const theme = useTheme()
+  const { columns, rows } = useWindowSize()
+  const { play, isScreenReader } = state
+  if (!play) return null
+  const { paint, symbols } = theme
+  const { task, viewer, picker, isReference } = play
+  const title = `Playground${symbols.separator}${task.number} ${task.title}`
+  const faults = listFaultLabels(play)
+  const clusterStatus = viewer ? formatClusterStatus(viewer, theme, columns < 70) : ''
+  // The status line's padding and gap take 4 columns.
+  const faultList = formatFaultList(faults, columns - 4 - measureWidth(clusterStatus), symbols.separator)
+  const isRoomy = rows >= minRowsForHistory
+  const clusterKeys = listClusterBindings(play).map(({ enabled: _, ...binding }) => binding)
+  return (
+    <Screen title={columns < 60 ? `Play ${task.number}` : title} status={formatClock(play, theme)}>
+      <Box height={1} flexShrink={0} justifyContent="space-between" paddingRight={1} overflowY="hidden">
+        <Tabs names={listPlayTabs(play)} selected={play.tab} />
+        {(columns >= 80 || isScreenReader) && (
+          <Text>{paint('quiet', isReference ? 'reference solution' : 'your program')}</Text>
+        )}
+      </Box>
+      <Box flexGrow={1} flexBasis={0} overflowY="hidden">
+        {picker ? <PickerPane state={state} play={play} picker={picker} /> : <TabPanes play={play} />}
+      </Box>
+      {!picker && <ErrorPane play={play} />}
+      {!picker && isRoomy && play.tab === 'Cluster' && !hasError(play) && <RecentActions play={play} />}
+      {viewer && (
+        <StatusLine
+          left={faults.length === 0 ? 'No faults' : paint('warn', faultList)}
+          right={clusterStatus}
+        />
+      )}
+      {viewer && isRoomy && <TimeAxis viewer={{ ...viewer, timeline: buildTimeline([0, play.reached]) }} />}
+      {state.notice === '' && <Feedback play={play} isScreenReader={isScreenReader} />}
+      {!picker && rows >= 16 && <Footer hints={listKeyHints({ bindings: clusterKeys }, state)} />}
+    </Screen>
+  )
+}
+
+function formatClock(play: PlayState, { paint, symbols }: Theme): string {
+  const { speed, hasTraffic, isBehind, reached } = play
+  const at = getClock(play)
+  const isRunning = isClockRunning(play)
+  const time = formatExactTime(at) + (at < reached - 1 ? ` of ${formatExactTime(reached)}` : '')
+  return [
+    hasTraffic && 'traffic on',
+    isRunning && isBehind && paint('warn', 'slowed'),
+    speed !== 1 && (speed < 1 ? `1/${1 / speed}x` : `${speed}x`),
+    paint('strong', `${isRunning ? symbols.play : 'paused at'} ${time}`),
+  ]
+    .filter(Boolean)
+    .join(symbols.separator)
+}

@@ -1,0 +1,54 @@
+import { Box } from 'ink'
+import { useCallback } from 'react'
+import type { RenderOptions } from '../../../format/render-options.ts'
+import { hardWrap, sanitize } from '../../../format/text.ts'
+import { renderMessageBodies } from '../../../viewer/message-bodies.ts'
+import { renderSelectedNode } from '../../../viewer/render.ts'
+import type { RunViewerState } from '../../../viewer/state.ts'
+import { Pane } from '../../components/pane.tsx'
+import { ScrollText } from '../../components/scroll-view.tsx'
+import type { SolutionSources } from '../../state/run.ts'
+
+export function DetailsPane({ viewer }: { viewer: RunViewerState }) {
+  const render = useCallback(
+    (style: RenderOptions) =>
+      [...renderSelectedNode(viewer, style), '', ...renderMessageBodies(viewer, style)].flatMap((line) =>
+        hardWrap(line, style.width),
+      ),
+    [viewer],
+  )
+  return (
+    <Pane title="Node state and latest messages" isFocused>
+      <ScrollText key={viewer.at} render={render} />
+    </Pane>
+  )
+}
+
+export function SolutionPanes({ sources, isSplit }: { sources: SolutionSources; isSplit: boolean }) {
+  return (
+    <Box flexGrow={1} flexBasis={0}>
+      {isSplit && <SourcePane title="Your program" source={sources.own} />}
+      <SourcePane title="Reference solution" source={sources.model} />
+    </Box>
+  )
+}
+
+function SourcePane({ title, source }: { title: string; source: string }) {
+  const render = useCallback(
+    ({ width, paint }: RenderOptions) =>
+      sanitize(source)
+        .trimEnd()
+        .split('\n')
+        .flatMap((line, index) =>
+          hardWrap(line, width - 4).map(
+            (part, row) => `${paint('quiet', String(row === 0 ? index + 1 : '').padStart(3))} ${part}`,
+          ),
+        ),
+    [source],
+  )
+  return (
+    <Pane title={title} isFocused>
+      <ScrollText render={render} />
+    </Pane>
+  )
+}

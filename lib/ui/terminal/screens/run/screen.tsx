@@ -1,0 +1,133 @@
+import { Box } from 'ink'
+import { useMemo } from 'react'
+import { rewindToStep } from '../../../viewer/rewind.ts'
+import type { RunViewerState } from '../../../viewer/state.ts'
+import { Screen } from '../../components/screen.tsx'
+import { Tabs } from '../../components/tabs.tsx'
+import { useTheme } from '../../hooks/use-theme.ts'
+import { useWindowSize } from '../../hooks/use-window-size.ts'
+import { LogsPane, MessagesPane } from '../../panes/messages.tsx'
+import { hasPlot, NetworkPane, NodePane, TablePane } from '../../panes/network.tsx'
+import { PlaybackBar } from '../../panes/playback-bar.tsx'
+import type { AppState } from '../../state/app.ts'
+import { getActiveTab, getReport, isProblemRun, listTabs, type RunState } from '../../state/run.ts'
+import { ChecksPane } from './checks.tsx'
+import { CodePanes } from './code.tsx'
+import { DebriefView } from './debrief.tsx'
+import { DetailsPane, SolutionPanes } from './overlays.tsx'
+import { formatStatus, RerunLine, RunStrip } from './status.tsx'
+import { WhyPane } from './why.tsx'
+
+/** From this width, Why stays on the left and the other tabs share the right. */
+const minSplitColumns = 120
+/** Leaves 60 columns inside the border. */
+const minWhyColumns = 64
+const minTimelineRows = 18
+/** The rows that the screen needs, besides one per node, to fit the network below the table. */
+const minStackedRows = 30
+
+export function RunScreen({ state }: { state: AppState }) {
+  const { task, example, isScreenReader, baseFolder } = state
+  const theme = useTheme()
+  const { columns, rows } = useWindowSize()
+  const selection = state.run?.viewer
+  const viewer = useMemo(() => selection && rewindToStep(selection), [selection])
+  if (!state.run) return null
+  const run = { ...state.run, viewer }
+  const { overlay } = run
+  const name = isProblemRun(run) ? 'The problem' : task?.task.title
+  const otherTitle = example ? `${run.task} Example: ${example.mistake.title}` : `Test of ${run.task}`
+  const title = task ? `${task.task.number} ${name}` : otherTitle
+  const status =
+    (task?.watching ? `watching${theme.symbols.separator}` : '') + formatStatus(run, theme, columns)
+  const isSplit = columns >= minSplitColumns && !isScreenReader
+  if (overlay?.kind === 'solution')
+    return (
+      <Screen title={title} status={status}>
+        <SolutionPanes sources={overlay.sources} isSplit={isSplit} />
+      </Screen>
+    )
+  const tab = getActiveTab(run)
+  const tabs = listTabs(run)
+  const tabBar = (
+    <Box height={1} flexShrink={0}>
+      <Tabs names={tabs} selected={tab} />
+      {!isScreenReader && <RunStrip run={run} />}
+    </Box>
+  )
+  const report = getReport(run)
+  if (tab === 'Debrief' && report?.debrief)
+    return (
+      <Screen title={title} status={status}>
+        {tabBar}
+        <DebriefView report={report} debrief={report.debrief} />
+      </Screen>
+    )
+  const isWhyActive = !viewer || (tab === 'Why' && !overlay)
+  const hasSidebar = isSplit && tabs.includes('Why')
+  // Why spreads across the screen if it has no network or messages to show next to it.
+  const hasTabPanes =
+    viewer && (!isWhyActive || (isSplit && (hasPlot(viewer) || viewer.diagram.rows.length > 0)))
+  const showsSteps = (isWhyActive || hasSidebar) && viewer?.explanation !== undefined
+  const showsClock = showsSteps || overlay || (hasTabPanes && tab !== 'Checks')
+  const tabWidth = hasSidebar ? columns - Math.max(minWhyColumns, Math.round(columns * 0.4)) : columns
+  return (
+    <Screen title={title} status={status}>
+      {(viewer || run.outcome.kind === 'running') && tabBar}
+      <RerunLine run={run} />
+      <Box flexGrow={1} flexBasis={0}>
+        {(isWhyActive || hasSidebar) && (
+          <WhyPane run={run} isFocused={isWhyActive} isSidebar={isSplit} baseFolder={baseFolder} />
+        )}
+        {hasTabPanes && (
+          <Box flexDirection="column" width={tabWidth}>
+            {overlay ? <DetailsPane viewer={viewer} /> : <TabPanes run={run} viewer={viewer} />}
+          </Box>
+        )}
+      </Box>
+      {viewer && showsClock && rows >= minTimelineRows && <PlaybackBar viewer={viewer} />}
+    </Screen>
+  )
+}
+
+/** The active tab, plus a related pane if there's space. Why has its own column, so it gets an overview here. */
+function TabPanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
+  const { rows } = useWindowSize()
+  const tab = getActiveTab(run)
+  const network = hasPlot(viewer) && <NetworkPane viewer={viewer} isFocused={tab === 'Network'} />
+  switch (tab) {
+    case 'Debrief':
+      return null
+    case 'Why':
+      return (
+        <>
+          {network}
+          {(!network || rows >= minStackedRows) && <MessagesPane viewer={viewer} isFocused={false} />}
+        </>
+      )
+    case 'Table': {
+      const hasSpace = rows >= minStackedRows + viewer.network.propagation.nodes.length
+      return (
+        <>
+          <TablePane viewer={viewer} mode={run.tableMode} />
+          {hasSpace && !viewer.chart && network}
+        </>
+      )
+    }
+    case 'Network':
+      return (
+        <>
+          {network}
+          {(!network || rows >= minTimelineRows) && <NodePane viewer={viewer} />}
+        </>
+      )
+    case 'Messages':
+      return <MessagesPane viewer={viewer} isFocused />
+    case 'Code':
+      return <CodePanes run={run} viewer={viewer} />
+    case 'Logs':
+      return <LogsPane viewer={viewer} />
+    case 'Checks':
+      return <ChecksPane run={run} />
+  }
+}

@@ -1,0 +1,83 @@
+import { Box, Text } from 'ink'
+import { pluralize } from '../../../format/text.ts'
+import { formatProblemProgram } from '../../../text/problem-text.ts'
+import { formatFailureCount } from '../../../text/report/check-text.ts'
+import { formatBudgetLabel, formatVerdictLabel } from '../../../text/report/verdict-label.ts'
+import { useBoxSize } from '../../hooks/use-box-size.ts'
+import { type Theme, useTheme } from '../../hooks/use-theme.ts'
+import type { RunState } from '../../state/run.ts'
+import { hasFailed, isSameRun } from '../../state/run-failures.ts'
+import { isShrinking } from '../../state/run-reduce.ts'
+
+const spinnerFrameMs = 120
+const minLongStatusColumns = 100
+
+export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: number): string {
+  const { outcome } = run
+  if (outcome.kind === 'stopped') return 'stopped'
+  if (outcome.kind === 'problem') return paint('strong', formatProblemProgram(outcome.program))
+  if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
+  if (outcome.kind === 'running') {
+    const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]
+    return paint('accent', `${spinner} ${isShrinking(run) ? 'shrinking (any key skips)' : 'grading'}`)
+  }
+  const { verdict, stars, checks, isStub, overBudget } = outcome.report
+  if (isStub) return paint('strong', 'not started')
+  if (verdict === 'passed')
+    return `${paint('fresh', `${symbols.passed} passed`)} ${paint('star', symbols.star.repeat(stars))}`.trim()
+  if (overBudget) return paint('strong', paint('warn', `${symbols.failed} ${formatBudgetLabel(overBudget)}`))
+  const label =
+    verdict === 'violated'
+      ? formatFailureCount({ checks }, { isShort: columns < minLongStatusColumns })
+      : formatVerdictLabel(verdict)
+  return paint('strong', paint('bad', `${symbols.failed} ${label}`))
+}
+
+/** One glyph per run. If they don't all fit, each glyph stands for several runs and shows the worst result. */
+export function RunStrip({ run: { completed, plannedRuns, viewer } }: { run: RunState }) {
+  const { paint, symbols } = useTheme()
+  const [ref, { width }] = useBoxSize()
+  const shown = completed.findIndex((run) => isSameRun(run, viewer?.network.trace.plan))
+  const length = Math.min(width, plannedRuns)
+  const firstRunOf = (cell: number) => Math.floor((cell * plannedRuns) / length)
+  const glyphs = Array.from({ length }, (_, cell) => {
+    const [start, end] = [firstRunOf(cell), firstRunOf(cell + 1)]
+    const result = end > completed.length ? paint('quiet', symbols.empty) : paint('good', symbols.passed)
+    const glyph = completed.slice(start, end).some(hasFailed) ? paint('bad', symbols.failed) : result
+    return start <= shown && shown < end ? paint('selected', glyph) : glyph
+  })
+  if (plannedRuns === 0) return null
+  return (
+    <Box flexGrow={1} flexBasis={0} paddingRight={1} columnGap={1}>
+      <Box ref={ref} flexGrow={1} flexBasis={0} justifyContent="flex-end">
+        <Text wrap="truncate">{glyphs.join('')}</Text>
+      </Box>
+      <Text wrap="truncate">
+        {shown === -1 ? pluralize(plannedRuns, 'run') : `run ${shown + 1}/${plannedRuns}`}
+      </Text>
+    </Box>
+  )
+}
+
+/** After a save: whether the failing run is fixed, and whether another one fails. */
+export function RerunLine({ run: { rerun, previous, completed } }: { run: RunState }) {
+  const { paint, symbols } = useTheme()
+  if (!rerun) return null
+  const describe = () => {
+    if (rerun.network.trace.end.kind !== 'finished')
+      return paint('bad', `${symbols.failed} The last failing run ends with an error.`)
+    if (rerun.explanation) {
+      const isSameCheck = rerun.explanation.check.id === previous?.explanation?.check.id
+      const result = isSameCheck ? 'still fails' : 'now fails a different check'
+      return paint('bad', `${symbols.failed} The last failing run ${result}.`)
+    }
+    return completed.some(hasFailed)
+      ? paint('warn', 'The last failing run is fixed, but another run fails.')
+      : paint('good', `${symbols.passed} The last failing run is fixed.`)
+  }
+  return (
+    <Box flexShrink={0} paddingX={1}>
+      <Text>{paint('strong', describe())}</Text>
+    </Box>
+  )
+}

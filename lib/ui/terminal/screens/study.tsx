@@ -1,0 +1,140 @@
+import { Box, Text } from 'ink'
+import { useCallback } from 'react'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { hardWrap } from '../../format/text.ts'
+import { renderConcept } from '../../text/study/concept-text.ts'
+import { renderCauseAndFix, renderMistake } from '../../text/study/mistake-text.ts'
+import { renderPrerequisite } from '../../text/study/prerequisite-text.ts'
+import { renderQuestion, renderQuestionWithAnswer } from '../../text/study/question-text.ts'
+import { renderReading } from '../../text/study/reading-text.ts'
+import type { StudyRenderOptions } from '../../text/study/sections.ts'
+import { renderTaskOrder } from '../../text/study/task-order-text.ts'
+import { Pane } from '../components/pane.tsx'
+import { Screen } from '../components/screen.tsx'
+import { ScrollText } from '../components/scroll-view.tsx'
+import { SearchField, SelectList } from '../components/select-list.tsx'
+import { Tabs } from '../components/tabs.tsx'
+import { useMarkdown } from '../hooks/use-markdown.ts'
+import { useTheme } from '../hooks/use-theme.ts'
+import type { AppState } from '../state/app.ts'
+import { getStudyList, type Measurement, studyTabs } from '../state/study.ts'
+import {
+  type ComparisonItem,
+  getTitle,
+  isComparison,
+  isTopMistake,
+  type StudyItem,
+} from '../state/study-items.ts'
+import { showsEnding } from '../state/study-open.ts'
+import { renderComparisonItem } from './study-comparison.ts'
+
+const labels = {
+  interview: { list: 'Interview', item: 'Question' },
+  mistakes: { list: 'Mistakes', item: 'Mistake' },
+  concepts: { list: 'Concepts', item: 'Concept' },
+  comparisons: { list: 'Comparisons', item: 'Comparison' },
+  reading: { list: 'Reading', item: 'Source' },
+  prerequisites: { list: 'Prerequisites', item: 'Topic' },
+}
+
+export function StudyScreen({ state }: { state: AppState }) {
+  const { study, size, isScreenReader } = state
+  if (!study) return null
+  const { tab, focus, query, task, measurement } = study
+  const { items, index } = getStudyList(study)
+  const item = items[index]
+  const isOpen = focus === 'reader'
+  // Questions are long, so their list gets the full width.
+  const isQuiz = tab === 'interview'
+  const isSideBySide = size.columns >= 110 && !isQuiz && !isScreenReader
+  // The tables of a comparison get the whole screen.
+  const isExpanded = isOpen && (tab === 'comparisons' || isScreenReader || (!isSideBySide && size.rows < 36))
+  const isPreviewShort = !isOpen && !isSideBySide && !isScreenReader && size.rows < 36
+  return (
+    <Screen title="Study" status={task === undefined ? 'all tasks' : `task ${task} only`}>
+      <Tabs names={studyTabs.map((name) => labels[name].list)} selected={labels[tab].list} />
+      <Box flexGrow={1} flexDirection={isSideBySide ? 'row' : 'column'}>
+        {!isExpanded && (
+          <Pane
+            title={labels[tab].list}
+            isFocused={!isOpen}
+            {...(isSideBySide && item && { width: '45%' })}
+            {...(!isSideBySide && isOpen && { height: 9 })}
+          >
+            {(focus === 'search' || query !== '') && (
+              <SearchField query={query} isFocused={focus === 'search'} />
+            )}
+            {!item && (
+              <Text>{query ? 'No matches. Press esc to clear the search.' : `Task ${task} has none.`}</Text>
+            )}
+            {!isScreenReader && <ItemList items={items} index={index} />}
+          </Pane>
+        )}
+        {item && (isOpen || isScreenReader || size.rows >= 20) && (
+          <Pane
+            title={`${labels[tab].item} ${index + 1} of ${items.length}`}
+            isFocused={isOpen}
+            {...(isQuiz && !isOpen && { height: 8 })}
+          >
+            {'fix' in item && isPreviewShort ? (
+              <ScrollText render={(style) => renderCauseAndFix(item, style)} />
+            ) : (
+              <Reader item={item} isOpen={isOpen} measurement={measurement} hasEnding={showsEnding(state)} />
+            )}
+          </Pane>
+        )}
+      </Box>
+    </Screen>
+  )
+}
+
+/** Headings set the top mistakes apart from the rest. */
+function ItemList({ items, index }: { items: StudyItem[]; index: number }) {
+  const { paint } = useTheme()
+  const titles = items.map((item) => ` ${getTitle(item)}`)
+  const topCount = items.filter(isTopMistake).length
+  if (topCount === 0) return <SelectList items={titles} selected={index} />
+  const others = titles.slice(topCount)
+  const rows = [
+    paint('strong', 'Top five'),
+    ...titles.slice(0, topCount),
+    ...(others.length === 0 ? [] : [paint('strong', 'Other mistakes'), ...others]),
+  ]
+  return <SelectList items={rows} selected={index + (index < topCount ? 1 : 2)} />
+}
+
+type ReaderProps = {
+  item: StudyItem
+  isOpen: boolean
+  measurement: Measurement | undefined
+  hasEnding: boolean
+}
+
+function Reader({ item, isOpen, measurement, hasEnding }: ReaderProps) {
+  const render = useMarkdown()
+  const renderLines = useCallback(
+    (options: RenderOptions) => {
+      const style = { ...options, render, hideCommandHints: true }
+      const lines = isComparison(item)
+        ? renderComparisonItem(item, { isOpen, measurement, hasEnding }, style)
+        : renderItem(item, isOpen, style)
+      return lines.flatMap((line) => hardWrap(line, style.width))
+    },
+    [item, isOpen, measurement, hasEnding, render],
+  )
+  return <ScrollText render={renderLines} resetKey={`${getTitle(item)} ${isOpen}`} />
+}
+
+function renderItem(
+  item: Exclude<StudyItem, ComparisonItem>,
+  isOpen: boolean,
+  style: StudyRenderOptions,
+): string[] {
+  if ('slug' in item) return renderMistake(item, style)
+  if ('term' in item) return renderConcept(item, style)
+  if ('by' in item) return renderReading(item, style)
+  if ('order' in item) return renderTaskOrder(item.order, style)
+  if (!('question' in item)) return renderPrerequisite(item, style)
+  if (isOpen) return renderQuestionWithAnswer(item, style)
+  return [...renderQuestion(item, style), '', 'Answer aloud, then press enter to see the model answer.']
+}

@@ -1,0 +1,129 @@
+import { Box, Spacer, Text } from 'ink'
+import type { Report } from '../../../grading/report/report.ts'
+import { formatPath, pluralize, sanitize, truncateStart } from '../../format/text.ts'
+import { renderTaskHeading } from '../../text/task-overview.ts'
+import { Lines } from '../components/lines.tsx'
+import { Markdown, ScrollMarkdown, useMarkdownLines } from '../components/markdown.tsx'
+import { Pane } from '../components/pane.tsx'
+import { Screen } from '../components/screen.tsx'
+import { ScrollView } from '../components/scroll-view.tsx'
+import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
+import { CheckList, summarizeChecks } from '../panes/task-checks.tsx'
+import type { AppState } from '../state/app.ts'
+import { getReport } from '../state/run.ts'
+import { isWide, type TaskState, taskPages } from '../state/task.ts'
+import { ProblemView } from './task-problem.tsx'
+
+type PageProps = { task: TaskState; report: Report | undefined; fileLabel: string; columns: number }
+
+/** Task authors lay out their tables and diagrams for this width. */
+const goalWidth = 80
+/** The title, the heading of the checks, the footer and the terminal's last row. */
+const goalFrameRows = 4
+/** A pane's border and padding. */
+const paneFrame = 4
+
+export function TaskScreen({ state }: { state: AppState }) {
+  const { paint, symbols } = useTheme()
+  const { task } = state
+  const { columns } = state.size
+  if (!task) return null
+  const file = sanitize(formatPath(task.file, state.baseFolder))
+  const fileLabel = `Edit ${truncateStart(file, Math.min(columns, 76) - 11, symbols.ellipsis)}`
+  const { attempts } = task.progress
+  const tags = [
+    columns >= 100 && task.task.level,
+    columns >= 120 && attempts > 0 && pluralize(attempts, 'attempt'),
+    task.watching && paint('accent', 'watching'),
+    // The Goal page has no row to spare for a tab bar.
+    !isWide(state) &&
+      `${paint('title', `[${task.page}]`)} ${taskPages.indexOf(task.page) + 1} of ${taskPages.length}`,
+  ]
+  const Page = isWide(state) && task.page !== 'Details' ? WidePage : pages[task.page]
+  return (
+    <Screen
+      title={`${task.task.number} ${task.task.title}`}
+      status={tags.filter(Boolean).join(symbols.separator)}
+    >
+      <Page task={task} report={getReport(state.run)} fileLabel={fileLabel} columns={columns} />
+    </Screen>
+  )
+}
+
+const pages = { Problem: ProblemPage, Goal: GoalPage, Details: DetailsPage }
+
+function ProblemPage({ task, columns }: PageProps) {
+  const { paint } = useTheme()
+  const play =
+    task.problem?.kind === 'loaded' && columns >= 60 ? `${paint('title', 'space')} to play this run, or ` : ''
+  return (
+    <Pane title="Problem" isFocused>
+      <ProblemView task={task} textWidth={columns - paneFrame} />
+      <BorderLabel text={`Press ${play}${paint('title', 'tab')} for your goal`} />
+    </Pane>
+  )
+}
+
+/** The longest goals fit an 80×24 window only without a border, padding, blank lines or the file's path. */
+function GoalPage({ task, report, fileLabel, columns }: PageProps) {
+  const theme = useTheme()
+  const { rows } = useWindowSize()
+  const { checks, goal } = task.text
+  const padding = columns >= goalWidth + 2 ? 1 : 0
+  const width = columns - 2 * padding
+  const lines = useMarkdownLines(goal, width)
+  const legend = checks.some(({ isStar }) => isStar) ? ` (${theme.symbols.noStar} is an optional star)` : ''
+  const title = `Checks${legend}${theme.symbols.separator}${summarizeChecks(report, theme)}`
+  const spareRows = rows - goalFrameRows - lines.length - checks.length
+  return (
+    <ScrollView>
+      <Box flexDirection="column" paddingX={padding} paddingTop={spareRows >= 3 ? 1 : 0}>
+        <Lines
+          lines={[...lines, ...(spareRows >= 2 ? [''] : []), renderTaskHeading(title, { ...theme, width })]}
+        />
+        <CheckList checks={checks} report={report} />
+        {spareRows >= 1 && <Lines lines={spareRows >= 4 ? ['', fileLabel] : [fileLabel]} />}
+      </Box>
+    </ScrollView>
+  )
+}
+
+function DetailsPage({ task, fileLabel }: PageProps) {
+  return (
+    <Pane title="Details" isFocused>
+      <ScrollMarkdown text={task.text.details.replace(/^## Details\n/, '')} />
+      <BorderLabel text={fileLabel} />
+    </Pane>
+  )
+}
+
+function WidePage({ task, report, fileLabel }: PageProps) {
+  const theme = useTheme()
+  const { checks, goal } = task.text
+  return (
+    <>
+      <Pane title="Problem">
+        <ProblemView task={task} textWidth={64} isWide />
+      </Pane>
+      <Box flexShrink={0} minHeight="48%">
+        <Pane title="Goal" width={goalWidth + paneFrame}>
+          <Markdown text={goal} />
+          <Spacer />
+          <BorderLabel text={fileLabel} />
+        </Pane>
+        <Pane title={`Checks${theme.symbols.separator}${summarizeChecks(report, theme)}`}>
+          <CheckList checks={checks} report={report} />
+        </Pane>
+      </Box>
+    </>
+  )
+}
+
+function BorderLabel({ text }: { text: string }) {
+  return (
+    <Box marginBottom={-1} flexShrink={0} alignSelf="flex-end">
+      <Text wrap="truncate-middle"> {text} </Text>
+    </Box>
+  )
+}

@@ -1,0 +1,102 @@
+import { Box, Text } from 'ink'
+import { pluralize } from '../../format/text.ts'
+import { excludeOptionalTasks, formatTrackSummary, type TrackEntry } from '../../text/track-text.ts'
+import { Pane } from '../components/pane.tsx'
+import { Screen } from '../components/screen.tsx'
+import { SearchField, SelectList } from '../components/select-list.tsx'
+import { type Theme, useTheme } from '../hooks/use-theme.ts'
+import type { AppState } from '../state/app.ts'
+import { getSelectedEntry, listVisibleEntries, type TrackState } from '../state/track.ts'
+import { TaskPreview } from './track-preview.tsx'
+
+/** Fits the longest task title. */
+const listWidth = 74
+
+export function TrackScreen({ state: { track, size, isScreenReader } }: { state: AppState }) {
+  const theme = useTheme()
+  const entry = getSelectedEntry(track)
+  const isWide = size.columns >= 116 && !isScreenReader
+  const progress = isScreenReader
+    ? formatTrackSummary(track.entries)
+    : formatProgress(track.entries, size.columns >= 64, theme)
+  const title = track.query === '' ? 'Tasks' : `${pluralize(listVisibleEntries(track).length, 'task')} found`
+  return (
+    <Screen title="Gossip Workbench" status={progress}>
+      <Box flexGrow={1} flexDirection={isWide ? 'row' : 'column'}>
+        <Pane title={title} isFocused {...(isWide && entry && { width: listWidth })}>
+          {(track.searching || track.query !== '') && (
+            <SearchField query={track.query} isFocused={track.searching} />
+          )}
+          {!entry && <Text>No task's number, title or level matches. Press esc to clear the search.</Text>}
+          {entry &&
+            (isScreenReader ? (
+              <Text>{describeEntry(entry)}</Text>
+            ) : (
+              <TaskList track={track} isSpaced={isWide && size.rows >= 40} />
+            ))}
+        </Pane>
+        {entry && !isWide && size.rows >= 20 && <TaskPreview task={entry.task} isCompact />}
+        {entry && isWide && (
+          <Box flexDirection="column" flexGrow={1} flexBasis={0}>
+            <TaskPreview task={entry.task} isCompact={false} />
+            {size.rows >= 36 && <SubtrackProgress track={track} />}
+          </Box>
+        )}
+      </Box>
+    </Screen>
+  )
+}
+
+function TaskList({ track, isSpaced }: { track: TrackState; isSpaced: boolean }) {
+  const { paint, symbols } = useTheme()
+  const glyphs = { new: ' ', started: paint('warn', symbols.bullet), passed: paint('good', symbols.passed) }
+  const rows = listVisibleEntries(track).flatMap(({ task, status, stars }, index, entries) => {
+    const badge = status === 'started' ? paint('warn', 'started') : paint('star', symbols.star.repeat(stars))
+    const row = {
+      number: task.number,
+      text: `${glyphs[status]} ${task.number} ${task.title} ${badge}`.trimEnd(),
+    }
+    if (entries[index - 1]?.task.subtrack.number === task.subtrack.number) return [row]
+    const heading = paint('title', task.subtrack.title)
+    const headings = isSpaced && index > 0 ? ['', heading] : [heading]
+    return [...headings.map((text) => ({ number: '', text })), row]
+  })
+  const selected = rows.findIndex(({ number }) => number === track.selected)
+  return <SelectList items={rows.map(({ text }) => text)} selected={selected} />
+}
+
+function SubtrackProgress({ track: { subtracks, entries } }: { track: TrackState }) {
+  const { paint } = useTheme()
+  return (
+    <Pane title="Tasks passed in each part" height={subtracks.length + 2}>
+      {subtracks.map(({ number, title }) => {
+        const tasks = entries.filter(({ task }) => task.subtrack.number === number)
+        const passed = tasks.filter(({ status }) => status === 'passed')
+        return (
+          <Box key={number} justifyContent="space-between">
+            <Text wrap="truncate">{title}</Text>
+            <Text>
+              {paint(passed.length === tasks.length ? 'good' : 'strong', `${passed.length}/${tasks.length}`)}
+            </Text>
+          </Box>
+        )
+      })}
+    </Pane>
+  )
+}
+
+/** Screen readers announce only the selection, instead of repeating the list after every key. */
+function describeEntry({ task, status, stars }: TrackEntry): string {
+  return `${task.number} ${task.title}, ${status}${stars > 0 ? `, ${pluralize(stars, 'star')}` : ''}; in ${task.subtrack.title}`
+}
+
+function formatProgress(entries: TrackEntry[], hasBar: boolean, { paint, symbols }: Theme): string {
+  const required = excludeOptionalTasks(entries)
+  const passed = required.filter(({ status }) => status === 'passed').length
+  const stars = required.reduce((sum, entry) => sum + entry.stars, 0)
+  const bar =
+    paint('good', symbols.bar.done.repeat(passed)) +
+    paint('quiet', symbols.bar.left.repeat(required.length - passed))
+  const starCount = stars > 0 && paint('star', `${symbols.star} ${stars}`)
+  return [hasBar && bar, `${passed} of ${required.length} passed`, starCount].filter(Boolean).join(' ')
+}

@@ -1,0 +1,133 @@
+import { basename } from 'node:path'
+import type { Task } from '../../../course/track/task.ts'
+import type { Grader } from '../../../grading/grader/grader.ts'
+import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
+import type { Plan } from '../../../simulator/trace/plan.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { listLogs } from '../../text/logs.ts'
+import type { ClusterStatus } from '../../viewer/live.ts'
+import type { RunViewerState } from '../../viewer/state.ts'
+import type { Picker } from './play-picker.ts'
+
+const playTabs = ['Cluster', 'Table', 'Network', 'Messages', 'Logs', 'Actions'] as const
+
+export type PlaygroundSetup = {
+  task: Task
+  grader: Grader
+  plan: Plan
+  /** The clock, in simulated ms. */
+  at: number
+  /** Undefined outside a workspace. */
+  ownFile: string | undefined
+  referenceFile: string
+  isReference: boolean
+  /** Whether `ownFile` is untouched, in which case the playground offers the reference solution. */
+  isStub: boolean
+  isPlaying: boolean
+  hasTraffic: boolean
+}
+
+export type PlayState = PlaygroundSetup & {
+  /** The screen that esc returns to. Undefined if the playground was opened from the command line. */
+  from: 'track' | 'task' | 'run' | undefined
+  /** The latest time that the clock has reached. Stepping extends the plan beyond this, to look for the next event. */
+  reached: number
+  /** Changes whenever the program must be rebuilt. */
+  revision: number
+  /** The inputs of the trace on display. The clock waits until they're the current ones. */
+  shown?: { plan: Plan; revision: number } | undefined
+  viewer?: RunViewerState | undefined
+  /** The program didn't build, or the sandbox failed. */
+  problem?: { message: string; line?: number | undefined } | undefined
+  speed: number
+  /** Real time of the last tick, in ms. */
+  now: number
+  /** Whether the last tick advanced the clock by less than the real time that had passed. */
+  isBehind: boolean
+  /** A step forward that is waiting for the trace to grow. */
+  pendingStep?: 'event' | 'message' | undefined
+  tab: (typeof playTabs)[number]
+  picker?: Picker | undefined
+  /** The state before each action, oldest first. */
+  history: Pick<PlayState, 'plan' | 'at' | 'reached'>[]
+  /** The result of the last command. It stays until the next one. */
+  feedback?: PlayFeedback | undefined
+}
+
+export type RunSummary = ClusterStatus & { end: Trace['end']['kind'] }
+
+export type PlayFeedback =
+  | { kind: 'branched'; at: number; discardedMs: number }
+  | { kind: 'acted'; action: LiveAction }
+  | { kind: 'undone' | 'nothing-in-flight' | 'stopped' }
+  | { kind: 'rejected'; message: string }
+  | { kind: 'reloaded'; before: RunSummary; after: RunSummary; isIdentical: boolean }
+  | ({ kind: 'saved' } & SavedFile)
+
+/** `file` is relative to the working directory. */
+export type SavedFile = { file: string; command: string }
+
+export function openPlayground(setup: PlaygroundSetup, from: PlayState['from']): PlayState {
+  return {
+    ...setup,
+    from,
+    reached: setup.plan.until,
+    revision: 0,
+    speed: 1,
+    now: 0,
+    isBehind: false,
+    tab: 'Cluster',
+    picker: setup.isStub && !setup.isReference ? { kind: 'stub', index: 0 } : undefined,
+    history: [],
+  }
+}
+
+/** Logs appears once the program has logged something. */
+export function listPlayTabs({ viewer }: PlayState) {
+  return playTabs.filter((tab) => tab !== 'Logs' || (viewer && listLogs(viewer.network).length > 0))
+}
+
+export function getProgramFile({ isReference, ownFile, referenceFile }: PlayState): string {
+  return isReference ? referenceFile : (ownFile ?? referenceFile)
+}
+
+export function isTraceCurrent({ shown, plan, revision }: PlayState): boolean {
+  return shown?.plan === plan && shown.revision === revision
+}
+
+/** How the run on display ended early, if it did. */
+export function getAbnormalEnd({ viewer }: PlayState) {
+  const end = viewer?.network.trace.end
+  return end?.kind === 'finished' ? undefined : end
+}
+
+/** The clock stops at an error. `at` can be later, so that fixing the error restores the learner's position. */
+export function getClock(play: PlayState): number {
+  return Math.min(play.at, getAbnormalEnd(play)?.at ?? Infinity)
+}
+
+/** The line of the learner's file that the editor should open at. */
+export function getErrorLine(play: PlayState): { line: number } | undefined {
+  const end = getAbnormalEnd(play)
+  const location = end && 'location' in end ? end.location : undefined
+  const isOwnFile = location?.file === basename(getProgramFile(play))
+  const line = play.problem ? play.problem.line : isOwnFile ? location?.line : undefined
+  return line === undefined ? undefined : { line }
+}
+
+export function isAtAbnormalEnd(play: PlayState): boolean {
+  return play.at >= (getAbnormalEnd(play)?.at ?? Infinity)
+}
+
+export const hasError = (play: PlayState) => play.problem !== undefined || isAtAbnormalEnd(play)
+
+/** Actions take effect just after the clock, so that they never change an event that is on screen. */
+export function getActionTime(play: PlayState): number {
+  return Math.min(play.plan.until, Math.floor(getClock(play)) + 1)
+}
+
+export function isClockRunning(play: PlayState | undefined): boolean {
+  return play?.isPlaying === true && play.picker === undefined
+}
+
+export const getSelectedNode = ({ viewer, plan }: PlayState) => viewer?.node ?? plan.nodes[0] ?? ''

@@ -1,0 +1,194 @@
+import type { GradeEvent } from '../../../grading/report/grade-event.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import {
+  type CodeAction,
+  goToExplanationStep,
+  goToSelectedMessage,
+  reduceCode,
+} from '../../viewer/code/navigate.ts'
+import { advancePlayback, cycle, type RunViewerAction, reduceViewer } from '../../viewer/reduce.ts'
+import { createRerunViewer, createViewer, type RunViewerState } from '../../viewer/state.ts'
+import { type CodeRecordingState, getActiveTab, listTabs, type RunState } from './run.ts'
+import { getCodeView } from './run-code.ts'
+import { findRequired, isSameRun, listFailures, listFindings } from './run-failures.ts'
+import type { ProblemState } from './task.ts'
+
+export type RunAction =
+  | { kind: 'event'; event: GradeEvent; autoplay: boolean }
+  | { kind: 'ended'; outcome: Exclude<RunState['outcome'], { kind: 'running' }> }
+  | { kind: 'tick'; now: number }
+  | { kind: 'run-overlay'; overlay: RunState['overlay'] }
+  | { kind: 'table-mode' | 'show-rerun' }
+  | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
+  | { kind: 'show-code'; of: 'step' | 'message' }
+  | { kind: 'code-recording'; trace: Trace; recording: CodeRecordingState }
+  | CodeAction
+  | RunViewerAction
+
+/** Keeps playback from jumping after a pause or a stall. */
+const maxTickMs = 100
+/** Indexing a longer trace during grading would delay key presses. */
+const maxLiveEvents = 20_000
+/** Limits retained traces to a few hundred megabytes. */
+const maxRetainedEvents = 600_000
+
+export function startRun(task: string, now: number, lastViewer?: RunViewerState): RunState {
+  return {
+    task,
+    now,
+    checks: [],
+    plannedRuns: 0,
+    completed: [],
+    outcome: { kind: 'running' },
+    previous: lastViewer?.explanation && lastViewer,
+    isPinned: false,
+    recordings: new Map(),
+    tableMode: 'nodes',
+  }
+}
+
+/** Shows the task's problem in place of `grading`, and plays it from the start if `autoplay` is set. */
+export function startProblemRun(
+  task: string,
+  { run: { program }, viewer }: Extract<ProblemState, { kind: 'loaded' }>,
+  grading: RunState | undefined,
+  autoplay: boolean,
+): RunState {
+  const paused: RunState = { ...startRun(task, 0), outcome: { kind: 'problem', program, grading }, viewer }
+  if (!autoplay) return paused
+  const rewound = reduceViewer(viewer, { kind: 'clock', to: 'first' })
+  const tab = viewer.network.shape.edges.length > 0 ? 'Network' : 'Table'
+  return { ...paused, tab, viewer: { ...rewound, isPlaying: true } }
+}
+
+export function reduceRun(run: RunState, action: RunAction): RunState {
+  const { viewer } = run
+  switch (action.kind) {
+    case 'event':
+      return applyGradeEvent(run, action.event, action.autoplay)
+    case 'ended':
+      return run.outcome.kind === 'running' ? { ...run, outcome: action.outcome } : run
+    case 'tick': {
+      const elapsedMs = Math.min(action.now - run.now, maxTickMs)
+      return { ...run, now: action.now, viewer: viewer && advancePlayback(viewer, elapsedMs) }
+    }
+    case 'cycle-tab':
+      return { ...run, tab: cycle(listTabs(run), getActiveTab(run), action.by), overlay: undefined }
+    case 'run-overlay':
+      return { ...run, overlay: action.overlay }
+    case 'table-mode':
+      return { ...run, tab: 'Table', tableMode: run.tableMode === 'nodes' ? 'rounds' : 'nodes' }
+    case 'show-rerun':
+      return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Network' }
+    case 'cycle-failure': {
+      const findings = listFindings(run)
+      const shown = findings.find(
+        ({ check, trace }) => check.id === viewer?.explanation?.check.id && trace === viewer.network.trace,
+      )
+      const next = cycle(findings, shown, action.by)
+      return next ? { ...pinRun(run, next.trace, next.check), tab: 'Why' } : run
+    }
+    case 'cycle-run': {
+      const retained = run.completed.filter(({ trace }) => trace)
+      const shown = retained.find((other) => isSameRun(other, viewer?.network.trace.plan))
+      const next = cycle(retained, shown, action.by)
+      return next?.trace ? pinRun(run, next.trace, findRequired(next.failed)) : run
+    }
+    case 'show-code': {
+      const goTo = action.of === 'step' ? goToExplanationStep : goToSelectedMessage
+      return { ...run, tab: 'Code', isPinned: true, viewer: viewer && goTo(viewer) }
+    }
+    case 'code-recording':
+      return { ...run, recordings: new Map(run.recordings).set(action.trace, action.recording) }
+    case 'code-step':
+    case 'code-line':
+    case 'code-variable':
+    case 'code-last-change':
+    case 'code-sender': {
+      const view = getCodeView(run)
+      return viewer && view ? { ...run, isPinned: true, viewer: reduceCode(viewer, view, action) } : run
+    }
+    case 'step':
+      if (getActiveTab(run) === 'Why') return reduceRun(run, { kind: 'explanation-step', by: action.by })
+      return viewer ? { ...run, isPinned: true, viewer: reduceViewer(viewer, action) } : run
+    default:
+      return viewer ? { ...run, isPinned: true, viewer: reduceViewer(viewer, action) } : run
+  }
+}
+
+export function isAnimating(run: RunState | undefined): boolean {
+  return run?.outcome.kind === 'running' || run?.viewer?.isPlaying === true
+}
+
+export function isShrinking(run: RunState | undefined): boolean {
+  return run?.outcome.kind === 'running' && run.smallest !== undefined
+}
+
+function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): RunState {
+  switch (event.kind) {
+    case 'planned':
+      return { ...run, plannedRuns: event.runs, checks: event.checks }
+    case 'rerun': {
+      const { trace, failed } = event
+      const { previous } = run
+      if (previous === undefined) return run
+      // A star counts only if the learner was working on it.
+      const check = findRequired(failed) ?? failed.find(({ id }) => id === previous.explanation?.check.id)
+      const viewer = createRerunViewer(trace, check, previous)
+      const playback = autoplay && !check && { at: viewer.timeline[0]?.at ?? 0, isPlaying: true }
+      return { ...run, rerun: viewer, viewer: { ...viewer, ...playback } }
+    }
+    case 'run':
+      return showLiveRun(recordRun(run, event), event, autoplay)
+    case 'shrinking':
+      return { ...run, smallest: { trace: event.trace, check: event.failed } }
+    case 'done':
+      // Grading skips the remaining runs after a failure.
+      return showReport({ ...run, plannedRuns: run.completed.length }, event, autoplay)
+  }
+}
+
+type EventOf<Kind> = Extract<GradeEvent, { kind: Kind }>
+
+function recordRun(run: RunState, { trace, failed, runs }: EventOf<'run'>): RunState {
+  const { scenario, seed } = trace.plan
+  const crashed = trace.end.kind !== 'finished'
+  const eventCount = run.completed.reduce(
+    (sum, other) => sum + (other.trace?.events.length ?? 0),
+    trace.events.length,
+  )
+  const isRetained = eventCount <= maxRetainedEvents || crashed || failed.length > 0
+  const completed = { scenario, seed, failed, crashed, trace: isRetained ? trace : undefined }
+  return { ...run, plannedRuns: runs, completed: [...run.completed, completed] }
+}
+
+/** Shows the first failure immediately. Until then, plays the latest run whenever there's nothing else to watch. */
+function showLiveRun(run: RunState, { trace, failed }: EventOf<'run'>, autoplay: boolean): RunState {
+  const check = findRequired(failed)
+  const { viewer } = run
+  if (run.isPinned || viewer?.explanation) return run
+  const isIdle =
+    !viewer?.isPlaying || (viewer.network.trace.plan.nodes.length === 1 && trace.plan.nodes.length > 1)
+  const shouldPlay = isIdle && trace.events.length <= maxLiveEvents
+  return check || shouldPlay ? { ...run, viewer: createViewer(trace, check, { autoplay }) } : run
+}
+
+function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, autoplay: boolean): RunState {
+  const smallest = featuredRun && { trace: featuredRun, check: run.smallest?.check }
+  const graded: RunState = { ...run, smallest, outcome: { kind: 'graded', report } }
+  const [failure] = listFailures(graded)
+  const { explanation, isChangedRerun } = run.viewer ?? {}
+  // A fixed run stays on display only if the learner is using it and nothing else fails.
+  const keepsViewer = explanation
+    ? run.isPinned || isChangedRerun
+    : run.isPinned && isChangedRerun && !failure
+  const trace = failure?.trace ?? featuredRun
+  if (keepsViewer || !trace) return graded
+  const viewer = createViewer(trace, failure?.check, { autoplay: autoplay && !report.debrief })
+  return { ...graded, isPinned: false, viewer }
+}
+
+function pinRun(run: RunState, trace: Trace, check: CheckResult | undefined): RunState {
+  return { ...run, isPinned: true, overlay: undefined, viewer: createViewer(trace, check) }
+}

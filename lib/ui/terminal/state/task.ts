@@ -1,0 +1,45 @@
+import type { Task } from '../../../course/track/task.ts'
+import type { TaskSections } from '../../../course/track/task-sections.ts'
+import type { Hint } from '../../../course/track/task-text.ts'
+import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
+import { cycle } from '../../viewer/reduce.ts'
+import type { RunViewerState } from '../../viewer/state.ts'
+import type { TaskProgressSummary } from '../effects/services.ts'
+
+export const taskPages = ['Problem', 'Goal', 'Details'] as const
+type TaskPage = (typeof taskPages)[number]
+
+export type TaskState = {
+  task: Task
+  file: string
+  text: TaskSections
+  page: TaskPage
+  /** Undefined while it's running. */
+  problem?: ProblemState
+  hints: Hint[]
+  progress: TaskProgressSummary
+  watching: boolean
+  /** An earlier task whose code can replace this task's untouched stub. */
+  startingPoint?: Task | undefined
+}
+
+export type ProblemState =
+  | { kind: 'loaded'; run: ProblemRun; viewer: RunViewerState }
+  | { kind: 'error'; message: string }
+
+type Layout = {
+  size: { columns: number; rows: number }
+  isScreenReader: boolean
+  task?: TaskState | undefined
+}
+
+/** A wide window shows the problem and the goal on one page. */
+export function isWide({ size, isScreenReader }: Layout): boolean {
+  return size.columns >= 120 && size.rows >= 36 && !isScreenReader
+}
+
+export function getAdjacentPage(state: Layout, by: 1 | -1): TaskPage {
+  const page = state.task?.page
+  if (isWide(state)) return page === 'Details' ? 'Goal' : 'Details'
+  return cycle(taskPages, page, by) ?? 'Goal'
+}

@@ -1,0 +1,111 @@
+import { describe, expect, it } from 'vitest'
+import type { Debrief } from '../../../../../lib/grading/grader/lesson.ts'
+import type { CheckResult, Report } from '../../../../../lib/grading/report/report.ts'
+import type { TuiServices } from '../../../../../lib/ui/terminal/effects/services.ts'
+import { debrief, debriefedReport, fakeServices, gradeEvents } from '../../fakes.ts'
+import { renderApp } from '../../render.tsx'
+import { track } from '../../track.ts'
+import { studyTexts } from '../study-texts.ts'
+import { renderGraded } from './render-graded.ts'
+
+function renderPass(
+  changes: Partial<Debrief> = {},
+  services?: Partial<TuiServices>,
+  stars: CheckResult[] = [],
+) {
+  const checks = [...debriefedReport.checks, ...stars]
+  const report: Report = { ...debriefedReport, checks, debrief: { ...debrief, ...changes } }
+  return renderGraded([gradeEvents(report)], undefined, services)
+}
+
+const createMissedStar = (name: string): CheckResult => ({
+  id: name,
+  name,
+  required: false,
+  status: 'failed',
+  message: 'It took 8 forwards.',
+  scenario: 'ring-of-6',
+  seed: 9,
+})
+
+it('opens after a pass without a timeline, and keeps the other tabs reachable', async () => {
+  const { press, clock } = await renderPass()
+  const frame = await press()
+  expect(frame).toMatch(/\[Debrief].*Passed.*56 forwards.*Still breaks.*Why flood\?.*Compare.*Next +1\.3/s)
+  expect(frame).not.toMatch(/seed|Measured/)
+  expect(clock.timerCount).toBe(0)
+  expect(await press('tab')).toMatch(/\[Table].*seed 3/s)
+})
+
+it('fits 80×24 with 13 lines of findings, two missed stars and a long question', async () => {
+  const findings = { kind: 'unmeasured', reason: `${'x'.repeat(39)} ${'y'.repeat(40)} `.repeat(13) } as const
+  const stars = ['a', 'b'].map((letter) => createMissedStar(letter.repeat(72)))
+  const { text } = await renderPass({ findings, question: 'Why? '.repeat(25) }, {}, stars)
+  expect(text()).not.toMatch(/↓ \d+ more/)
+  expect(text()).toMatch(/✓ passed.*press h for a hint.*☆ a{72}.*☆ b{72}.*Next/s)
+})
+
+it('explains a missed star in Why, and stays reachable', async () => {
+  const { press } = await renderPass({}, {}, [createMissedStar('Skips the sender')])
+  expect(await press()).toMatch(/☆ Skips the sender\s+It took 8 forwards/)
+  expect(await press(']')).toMatch(/\[Why].*☆ Skips the sender/s)
+  expect(await press('shift-tab')).toContain('[Debrief]')
+})
+
+it('opens the question that it asks', async () => {
+  const interview = studyTexts.interview.map((question) => ({ ...question, tasks: ['1.1'] }))
+  const { press } = await renderPass(
+    { question: 'Why both?' },
+    { studyTexts: async () => ({ ...studyTexts, interview }) },
+  )
+  expect(await press('s')).toMatch(/▸ +1\.1 Why both\?/)
+  expect(await press('esc')).toContain('[Debrief]')
+})
+
+describe('the comparison', () => {
+  const compare: TuiServices['compare'] = async () => ({
+    entries: track.tasks.map((task) => ({ task, status: 'passed', stars: 0, maxStars: 1 })),
+    comparison: { seed: 1, rows: [{ task: '1.1', slug: 'basic-broadcast', result: null }] },
+  })
+
+  it('is one key from the debrief of a broadcast task', async () => {
+    const frame = await (await renderPass({}, { compare })).press('c')
+    expect(frame).toContain('1.1 basic-broadcast')
+    expect(frame).not.toContain('You passed')
+    const other = await renderPass({ isComparable: false })
+    expect(await other.press('c')).not.toContain('Compare')
+  })
+
+  it('is canceled by esc', async () => {
+    let signal: AbortSignal | undefined
+    const { press } = await renderPass(
+      {},
+      {
+        compare(received) {
+          signal = received
+          return new Promise((_, reject) => received.addEventListener('abort', reject))
+        },
+      },
+    )
+    expect(await press('c')).toContain('Running the programs')
+    expect(await press('esc')).toContain('[Debrief]')
+    expect(signal?.aborted).toBe(true)
+  })
+
+  it('follows the ending after the last pass', async () => {
+    const { press } = await renderPass({ isComparable: false, completesTrack: true }, { compare })
+    expect(await press()).toContain('completes the track')
+    expect(await press('c')).toContain('You passed all 19 tasks, with 0 of 19 stars.')
+    expect(await press('end')).toContain('1.1 basic-broadcast')
+  })
+
+  it('opens with the ending from the track, once every task is passed', async () => {
+    const unfinished = await renderApp(fakeServices({ compare }))
+    expect(await unfinished.press('c', 'end', 'enter')).not.toContain('You passed')
+    const { press } = await renderApp(
+      fakeServices({ compare, getProgress: () => ({ status: 'passed', stars: 0, attempts: 1, hints: [] }) }),
+    )
+    expect(await press('c')).toContain('You passed all 19 tasks')
+    expect(await press('esc', 'esc')).toContain('19 of 19 passed')
+  })
+})

@@ -1,0 +1,30 @@
+import type { GradeEvent } from '../../../../../lib/grading/report/grade-event.ts'
+import type { TuiServices } from '../../../../../lib/ui/terminal/effects/services.ts'
+import type { TerminalSize } from '../../../../../lib/ui/terminal/state/app.ts'
+import { fakeServices, manualClock } from '../../fakes.ts'
+import { renderApp } from '../../render.tsx'
+
+/** Opens a task and grades it once per attempt. An attempt without a `done` event keeps running. */
+export async function renderGraded(
+  attempts: GradeEvent[][],
+  size?: TerminalSize,
+  overrides?: Partial<TuiServices>,
+) {
+  const clock = manualClock()
+  const remaining = [...attempts]
+  const services = fakeServices({
+    clock,
+    grade: (_task, onEvent, signal) =>
+      new Promise((resolve, reject) => {
+        signal.addEventListener('abort', reject)
+        for (const event of remaining.shift() ?? []) {
+          onEvent(event)
+          if (event.kind === 'done') resolve(event.report)
+        }
+      }),
+    ...overrides,
+  })
+  const app = await renderApp(services, size)
+  await app.press('enter', ...attempts.map(() => 'g'))
+  return { ...app, clock }
+}

@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest'
+import type { CheckResult } from '../../../../../lib/grading/report/report.ts'
+import { failedChecks } from '../../../../../lib/ui/text/report/check-text.ts'
+import { broadcast, floodTrace, ring } from '../../../text/flood.ts'
+import { brokenReport, passedReport, violatedReport } from '../../../text/report/reports.ts'
+import { gradeEvents } from '../../fakes.ts'
+import { renderGraded } from './render-graded.ts'
+
+const wide = { columns: 120, rows: 40 }
+const failing = gradeEvents(violatedReport)
+const passing = gradeEvents(passedReport)
+const triangle = floodTrace(ring(3), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed: 3 })
+
+describe('a failure', () => {
+  it('opens on Why with the check, the cause and the fix', async () => {
+    const { text } = await renderGraded([failing])
+    expect(text()).toMatch(
+      /\[Why].*✓{8}✗✓{3} run 3\/12.*✗ Traffic stops.*Missing deduplication.*Keep a Set.*e edit/s,
+    )
+  })
+
+  it.each([violatedReport, brokenReport])(
+    'says how the task differs from its Fly.io challenge ($verdict)',
+    async (failed) => {
+      const differences = {
+        challenge: 'challenge 3b',
+        rules: [
+          { id: 'n0', message: 'No n0.' },
+          { id: 'rate', message: 'No rate.' },
+        ],
+        explainsAll: false,
+        testOptions: '-w broadcast',
+      }
+      const { text } = await renderGraded([gradeEvents({ ...failed, differences })], {
+        columns: 100,
+        rows: 40,
+      })
+      expect(text()).toMatch(
+        /Differs from challenge 3b:.*No n0\..*No rate\..*workbench test -w broadcast --bin\W+gossip-workspace/s,
+      )
+    },
+  )
+
+  it('appears before grading ends', async () => {
+    const { text } = await renderGraded([failing.slice(0, 10)])
+    expect(text()).toMatch(/grading.*\[Why].*✗···.*✗ Traffic stops/s)
+  })
+
+  it('shares one clock between the tabs, with Why alongside in a wide window', async () => {
+    const { press } = await renderGraded([failing], wide)
+    expect(await press(':step 2', 'tab', 'tab')).toMatch(/\[Network].*at 10 ms.*▸ 2/s)
+    expect(await press('right', 'shift-tab')).toMatch(/\[Table].*▸ 3.*at 10 ms/s)
+  })
+
+  it('scrolls the selected step into view', async () => {
+    const { press } = await renderGraded([failing], { columns: 40, rows: 12 })
+    expect(await press(':step 2')).toContain('▸ 2')
+  })
+
+  it('shows full message bodies until esc closes them', async () => {
+    const { press } = await renderGraded([failing])
+    expect(await press(':end', 'tab', 'tab', 'tab', 'enter')).toContain("{ type: 'broadcast', message: 42")
+    expect(await press('esc')).toContain('Messages about 42')
+  })
+
+  it('says that the run was shrunk', async () => {
+    const shrunkFrom = { nodes: 6, requests: 1, faults: 0, messages: 7 }
+    const plan = { ...triangle.plan, shrunkFrom }
+    const report = {
+      ...violatedReport,
+      checks: violatedReport.checks.map((check) => ({ ...check, shrunkFrom })),
+    }
+    const { text } = await renderGraded([[{ kind: 'done', report, featuredRun: { ...triangle, plan } }]])
+    expect(text()).toContain('ring-of-6, shrunk to 3 nodes')
+  })
+
+  it.each([triangle, undefined])(
+    'shows the code frame of a crash or build error (%#)',
+    async (featuredRun) => {
+      const { text } = await renderGraded([[{ kind: 'done', report: brokenReport, featuredRun }]])
+      expect(text()).toMatch(/failed with an error.*> 7 \| {3}seen.add.*e edit line 7/s)
+    },
+  )
+})
+
+describe('a passing program', () => {
+  it.each([
+    ['during', passing.slice(0, 3)],
+    ['after', passing],
+  ])('fills in the table %s grading', async (_, events) => {
+    const { press, clock } = await renderGraded([events])
+    const tables = new Set<string | undefined>()
+    for (let frame = 0; frame < 5; frame++) {
+      tables.add(/Propagation.*╯/s.exec(await press())?.[0])
+      clock.advance(500)
+    }
+    expect(tables.size).toBeGreaterThanOrEqual(3)
+  })
+
+  it('unlocks the reference solution', async () => {
+    const { press } = await renderGraded([passing], wide)
+    expect(await press(':solution')).toMatch(/mine = 1.*ours = 2/)
+    expect(await press('esc')).toContain('[Table]')
+    expect(await (await renderGraded([failing])).press(':solution')).toContain('Pass this task first.')
+  })
+})
+
+describe('after a save', () => {
+  const rerun = (failed: CheckResult[]) => ({ kind: 'rerun', id: '', trace: triangle, failed }) as const
+  const failed = failedChecks(violatedReport)
+
+  it.each([
+    ['is fixed.', [rerun([]), ...passing]],
+    ['is fixed, but another run fails.', [rerun([]), ...failing]],
+    ['still fails.', [rerun(failed), ...failing]],
+    ['now fails a different check.', [rerun(failed.map((check) => ({ ...check, id: 'other' }))), ...failing]],
+  ])('says that the failing run %s', async (summary, events) => {
+    expect((await renderGraded([failing, events])).text()).toContain(`The last failing run ${summary}`)
+  })
+})

@@ -1,0 +1,124 @@
+import { beforeAll, describe, expect, it } from 'vitest'
+import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../../../lib/course/track/root.ts'
+import { readTaskSections } from '../../../../lib/course/track/task-sections.ts'
+import type { ProblemRun } from '../../../../lib/grading/lesson/run-problem.ts'
+import type { TuiServices } from '../../../../lib/ui/terminal/effects/services.ts'
+import { preloadMarkdown } from '../../../../lib/ui/terminal/hooks/use-markdown.ts'
+import { passedReport, violatedReport } from '../../text/report/reports.ts'
+import { fakeServices, problemRun } from '../fakes.ts'
+import { renderApp } from '../render.tsx'
+import { flushPromises, startSession } from '../start-session.ts'
+import { text } from '../track.ts'
+
+beforeAll(preloadMarkdown)
+
+const overflow = /↓ \d+ more/
+
+describe('the Goal page', () => {
+  it.each(allTasks(loadTrack(findPackageRoot())))('of $number fits 80×24', async (task) => {
+    const sections = readTaskSections(task)
+    const { press } = await renderApp(fakeServices({ readTask: () => sections }))
+    const frame = await press('enter')
+    expect(frame).not.toMatch(overflow)
+    for (const { name } of sections.checks) expect(frame).toContain(name)
+  })
+
+  it('has room for 20 full lines of goal and checks', async () => {
+    const goal = `${'x'.repeat(39)} ${'y'.repeat(40)} `.repeat(12)
+    const checks = [...'abcdefgh'].map((letter) => ({
+      name: letter.repeat(72),
+      isStar: letter > 'f',
+      rule: '',
+    }))
+    const { press } = await renderApp(fakeServices({ readTask: () => ({ ...text, goal, checks }) }))
+    const frame = await press('enter')
+    expect(frame).not.toMatch(overflow)
+    expect(frame).toContain(`☆ ${'h'.repeat(72)}`)
+  })
+
+  it("shows each check's last result", async () => {
+    const checks = violatedReport.checks.map(({ name, required }) => ({ name, isStar: !required, rule: '' }))
+    const { press } = await renderApp(
+      fakeServices({ readTask: () => ({ ...text, checks }), lastResult: () => ({ report: violatedReport }) }),
+    )
+    const frame = await press('enter')
+    const glyphs = { passed: '✓', failed: '✗', skipped: '–' }
+    for (const { name, status } of violatedReport.checks.filter(({ required }) => required))
+      expect(frame).toContain(`${glyphs[status]} ${name}`)
+  })
+})
+
+it('opens a new task on Problem and an attempted one on Goal, and cycles the pages with tab', async () => {
+  const { press } = await renderApp(fakeServices())
+  expect(await press('enter')).toMatch(/\[Goal].*n1 ── n2.*Edit .*basic-broadcast\.ts/s)
+  expect(await press('tab', 'end')).toContain('Paragraph 20')
+  expect(await press('tab')).toContain('[Problem]')
+  expect(await press('esc', 'down', 'enter')).toMatch(
+    /1\.2.*\[Problem].*stays on one node.*Our solution to 0\.1: The flood never stops.*4\. .*tab for your goal/s,
+  )
+})
+
+it('shows the problem, the goal and the checks together in a wide window', async () => {
+  const { press } = await renderApp(fakeServices(), { columns: 120, rows: 40 })
+  expect(await press('enter')).toMatch(/The flood never stops.*Goal.*Checks.*Skips the sender/s)
+  expect(await press('tab')).toContain('Paragraph 1 ')
+  expect(await press('tab')).toContain('The flood never stops')
+})
+
+describe("the problem's run", () => {
+  it("doesn't block keys, and is dropped if another task is open when it ends", async () => {
+    const pending: ((run: ProblemRun) => void)[] = []
+    const { press } = await renderApp(
+      fakeServices({ runProblem: () => new Promise((resolve) => pending.push(resolve)) }),
+    )
+    expect(await press('enter', 'esc', 'down', 'enter', 'space')).toContain('Running it')
+    pending[0]?.(problemRun())
+    expect(await press()).toContain('Running it')
+    pending[1]?.({ ...problemRun(), program: { kind: 'own', task: '1.1' } })
+    expect(await press()).toContain('Your program for 1.1')
+  })
+
+  it('leaves the task usable if it fails', async () => {
+    const { press } = await renderApp(
+      fakeServices({ runProblem: () => Promise.reject(new Error('No runner')) }),
+    )
+    expect(await press('down', 'enter')).toMatch(/stays on one node.*isn't available.*No runner/s)
+    expect(await press('tab')).toContain('n1 ── n2')
+  })
+
+  it('plays without access to the code, and returns to the last grading', async () => {
+    const { press, session } = await renderApp(
+      fakeServices({ lastResult: () => ({ report: violatedReport }) }),
+    )
+    await press('enter')
+    const grading = session.state.run
+    expect(await press('space')).toMatch(
+      /Our solution to 0\.1\s+Why {2}Table \[Network] Messages\s+╭.*space pause/s,
+    )
+    expect(await press('tab', ...'lsgehpx')).toContain('[Messages]')
+    expect(await press('tab', 'l')).toMatch(/\[Why].*The flood never stops/s)
+    expect(await press('esc')).toContain('[Goal]')
+    expect(session.state.run).toBe(grading)
+  })
+
+  it('stays open when another terminal grades, whose result shows afterwards', async () => {
+    let result: ReturnType<TuiServices['lastResult']>
+    let onRecord = () => {}
+    const { session, press } = startSession({
+      lastResult: () => result,
+      watchRecord(onChange) {
+        onRecord = onChange
+        return () => {}
+      },
+    })
+    press('enter')
+    await flushPromises()
+    press('space')
+    result = { report: passedReport }
+    onRecord()
+    expect(session.state.run?.outcome.kind).toBe('problem')
+    press('esc')
+    expect(session.state.run?.outcome).toEqual({ kind: 'graded', report: passedReport })
+  })
+})
