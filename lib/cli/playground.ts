@@ -18,7 +18,7 @@ import { quoteForShell } from '../simulator/protocol/quote-for-shell.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import type { Plan } from '../simulator/trace/plan.ts'
 import { formatPath } from '../ui/format/text.ts'
-import type { PlaygroundServices } from '../ui/terminal/effects/play-services.ts'
+import type { PlaygroundServices } from '../ui/terminal/effects/services.ts'
 import type { PlaygroundSetup } from '../ui/terminal/state/play.ts'
 
 type SetupOptions = {

@@ -6,11 +6,12 @@ import { detectSymbols, screenReaderSymbols } from '../format/symbols.ts'
 import { renderBriefReport } from '../text/report/brief-report.ts'
 import { renderOutdatedVerdict, renderReport } from '../text/report/report-text.ts'
 import { App } from './app.tsx'
-import { formatError } from './effects/format-error.ts'
-import type { LastGradingResult, TuiServices } from './effects/services.ts'
+import type { TuiServices } from './effects/services.ts'
+import { formatError } from './effects/store.ts'
 import { createInbox } from './inbox.ts'
 import { createSession, type LeaveRequest, sigintExitCode, type TuiSession } from './session.ts'
 import type { PlaygroundSetup } from './state/play.ts'
+import type { LastGradingResult } from './state/run.ts'
 import {
   createTerminal,
   getTerminalSize,

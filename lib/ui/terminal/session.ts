@@ -2,31 +2,24 @@ import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { TrackEntry } from '../text/track-text.ts'
-import { formatError } from './effects/format-error.ts'
 import { createGrading } from './effects/grading.ts'
 import { revealHint, showHint } from './effects/hints.ts'
 import { createRaceLoader } from './effects/lww.ts'
 import { createPlayDriver } from './effects/play.ts'
 import { loadCode } from './effects/run-code.ts'
-import { loadSavedResult } from './effects/saved-result.ts'
-import type { LastGradingResult, TuiServices } from './effects/services.ts'
-import { acceptStartingPoint, refreshStartingPoint } from './effects/starting-point.ts'
+import type { TuiServices } from './effects/services.ts'
+import { formatError } from './effects/store.ts'
 import { createComparisonLoader, showStudy } from './effects/study.ts'
-import { loadProblem } from './effects/task.ts'
+import { acceptStartingPoint, loadProblem, loadSavedResult, refreshStartingPoint } from './effects/task.ts'
+import type { SessionView } from './hooks/use-session.ts'
 import { listActions } from './keys/actions.ts'
 import { getKeymap, getScreenKeymap } from './keys/current-keymap.ts'
 import type { KeyName } from './keys/key-table.ts'
-import {
-  findBinding,
-  getDisabledReason,
-  type Intent,
-  type KeyBinding,
-  type ScrollCommand,
-} from './keys/keymap.ts'
+import { findBinding, getDisabledReason, type Intent, type KeyBinding } from './keys/keymap.ts'
 import { type AppState, initialState, type TerminalSize } from './state/app.ts'
 import { getErrorLine, type PlaygroundSetup } from './state/play.ts'
 import { type AppAction, reduce } from './state/reduce.ts'
-import { getDebrief, getReport, isProblemRun } from './state/run.ts'
+import { getDebrief, getReport, isProblemRun, type LastGradingResult } from './state/run.ts'
 import { getCodeLine } from './state/run-code.ts'
 import { isAnimating, isShrinking } from './state/run-reduce.ts'
 import { getOpenItem } from './state/study-open.ts'
@@ -50,9 +43,7 @@ export function createSession(
   services: TuiServices,
   { size, isScreenReader, only, playground, onLeave }: SessionOptions,
 ) {
-  // `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text.
-  const events = new EventEmitter<{ change: []; input: []; scroll: [ScrollCommand]; suspend: [] }>()
-  /** Ink is unmounted while the editor runs, so views leave their scroll positions here until the next key or grading. */
+  const events: SessionView['events'] = new EventEmitter()
   const savedScroll = new Map<string, number>()
   const environment = { size, isScreenReader, editorError: services.editorError, baseFolder: services.base }
   let state = initialState(environment, services.track.subtracks, [])

@@ -5,8 +5,8 @@ import { hardWrap } from '../../format/text.ts'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useMarkdown } from '../hooks/use-markdown.ts'
 import { useTheme } from '../hooks/use-theme.ts'
-import { Lines } from './lines.tsx'
 import { ScrollText } from './scroll-view.tsx'
+import { Lines } from './text.tsx'
 
 /** A short passage, at its natural height. */
 export function Markdown({ text }: { text: string }) {

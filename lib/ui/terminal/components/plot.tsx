@@ -2,7 +2,7 @@ import { Box } from 'ink'
 import type { Canvas } from '../../format/render-options.ts'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
-import { Lines } from './lines.tsx'
+import { Lines } from './text.tsx'
 
 /** Fills the remaining space with a drawing that adapts to its canvas. */
 export function Plot({ draw }: { draw: (canvas: Canvas) => string[] }) {

@@ -1,6 +1,7 @@
 import { Box, Text } from 'ink'
 import type { ReactNode } from 'react'
 import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
 
 /** Everything above the footer: a title row, then the children in a column. */
 export function Screen({ title, status, children }: { title: string; status?: string; children: ReactNode }) {
@@ -21,6 +22,24 @@ export function StatusLine({ left, right = '' }: { left: string; right?: string 
         <Text wrap="truncate">{left}</Text>
       </Box>
       <Text wrap="truncate">{right}</Text>
+    </Box>
+  )
+}
+
+/** A row of tab names. Brackets mark the selected one, so it shows without color. */
+export function Tabs({ names, selected }: { names: readonly string[]; selected: string }) {
+  const { paint } = useTheme()
+  const { columns } = useWindowSize()
+  const position = `${names.indexOf(selected) + 1} of ${names.length}`
+  const current = paint('title', `[${selected}]`)
+  const fits = names.join('  ').length + 4 <= columns
+  return (
+    <Box flexShrink={0} paddingX={1} aria-label={`${selected} tab, ${position}.`}>
+      <Text wrap="truncate">
+        {fits
+          ? names.map((name) => (name === selected ? current : ` ${name} `)).join('')
+          : `${current} ${position}`}
+      </Text>
     </Box>
   )
 }

@@ -4,7 +4,7 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { type BoxSize, useBoxSize } from '../hooks/use-box-size.ts'
 import { type ScrollOptions, useScroll } from '../hooks/use-scroll.ts'
 import { useTheme } from '../hooks/use-theme.ts'
-import { Lines } from './lines.tsx'
+import { Lines } from './text.tsx'
 
 /** Fills the remaining space, and scrolls its children if they're taller. Change its `key` to return to the top. */
 export function ScrollView({ children, ...options }: ScrollOptions & { children: ReactNode }) {

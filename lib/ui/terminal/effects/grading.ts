@@ -4,9 +4,8 @@ import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { AppAction } from '../state/reduce.ts'
-import { formatError } from './format-error.ts'
 import type { TuiServices } from './services.ts'
-import type { AppStore } from './store.ts'
+import { type AppStore, formatError } from './store.ts'
 
 const closeTimeoutMs = 1000
 

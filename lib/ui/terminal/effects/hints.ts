@@ -1,8 +1,7 @@
 import { isSpoiler } from '../../../course/track/next-hint.ts'
 import { chooseHint, isHintRevealed } from '../state/hints.ts'
-import { formatError } from './format-error.ts'
 import type { TuiServices } from './services.ts'
-import type { AppStore } from './store.ts'
+import { type AppStore, formatError } from './store.ts'
 
 export function showHint(services: TuiServices, store: AppStore): void {
   const hint = chooseHint(store.getState())

@@ -1,7 +1,6 @@
 import { isLoading } from '../state/lww.ts'
-import { formatError } from './format-error.ts'
 import type { TuiServices } from './services.ts'
-import type { AppStore } from './store.ts'
+import { type AppStore, formatError } from './store.ts'
 
 /** Returns a function to call after each state change. It simulates one race at a time, with the latest config. */
 export function createRaceLoader(services: TuiServices, { dispatch, getState }: AppStore) {

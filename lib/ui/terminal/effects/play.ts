@@ -4,9 +4,8 @@ import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { getProgramFile, isClockRunning, isTraceCurrent, type PlayState } from '../state/play.ts'
 import { getSelectedEntry } from '../state/track.ts'
-import { formatError } from './format-error.ts'
 import type { TuiServices } from './services.ts'
-import type { AppStore } from './store.ts'
+import { type AppStore, formatError } from './store.ts'
 
 const tickMs = 100
 

@@ -1,8 +1,7 @@
 import { type CodeRecordingState, getActiveTab, getReport } from '../state/run.ts'
 import { getRecording } from '../state/run-code.ts'
-import { formatError } from './format-error.ts'
 import type { TuiServices } from './services.ts'
-import type { AppStore } from './store.ts'
+import { type AppStore, formatError } from './store.ts'
 
 /** Call after each state change. Records the run on display the first time that it's shown in the Code tab. */
 export async function loadCode(services: TuiServices, { dispatch, getState }: AppStore): Promise<void> {

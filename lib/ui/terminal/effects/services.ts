@@ -10,13 +10,14 @@ import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
+import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { Ending } from '../../text/ending-text.ts'
-import type { TaskStatus } from '../../text/track-text.ts'
-import type { SolutionSources } from '../state/run.ts'
+import type { PlaygroundSetup, PlayState, SavedFile } from '../state/play.ts'
+import type { LastGradingResult, SolutionSources } from '../state/run.ts'
 import type { StudyTexts } from '../state/study-items.ts'
-import type { PlaygroundServices } from './play-services.ts'
+import type { TaskProgressSummary } from '../state/task.ts'
 
 /** The UI's interface to the rest of the workbench. Errors thrown here are displayed, and the UI stays usable. */
 export type TuiServices = {
@@ -77,14 +78,17 @@ export type TuiServices = {
   clock: TuiClock
 }
 
-export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }
-
-/** `hints` lists the revealed hint levels, oldest first. */
-export type TaskProgressSummary = { status: TaskStatus; stars: number; attempts: number; hints: number[] }
-
 /** Monotonic real time, in milliseconds. */
 export type TuiClock = {
   now(): number
   /** Calls `run` every `ms`, until the returned function is called. */
   every(ms: number, run: () => void): () => void
+}
+
+export type PlaygroundServices = {
+  /** Sets up the learner's program, with a new cluster or else at a point in a graded run. */
+  load(task: Task, run?: { plan: Plan; at: number }): Promise<PlaygroundSetup>
+  build(file: string): Promise<{ run: LiveRun } | { problem: NonNullable<PlayState['problem']> }>
+  /** Writes the plan to a new file. */
+  save(playground: { task: Task; plan: Plan; file: string; isReference: boolean }): Promise<SavedFile>
 }

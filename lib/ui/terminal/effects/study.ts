@@ -10,9 +10,8 @@ import {
   type StudyTexts,
 } from '../state/study-items.ts'
 import { getOpenItem, showsEnding } from '../state/study-open.ts'
-import { formatError } from './format-error.ts'
 import type { TuiServices } from './services.ts'
-import type { AppStore } from './store.ts'
+import { type AppStore, formatError } from './store.ts'
 
 /** Opens the study screen, loading its content on first use. */
 export async function showStudy(

@@ -1,8 +1,8 @@
 import { createViewer } from '../../viewer/state.ts'
+import { getReport, isProblemRun } from '../state/run.ts'
 import type { ProblemState } from '../state/task.ts'
-import { formatError } from './format-error.ts'
 import type { TuiServices } from './services.ts'
-import type { AppStore } from './store.ts'
+import { type AppStore, formatError } from './store.ts'
 
 /** Runs the open task's problem in the background. */
 export async function loadProblem(services: TuiServices, { dispatch, getState }: AppStore): Promise<void> {
@@ -14,4 +14,34 @@ export async function loadProblem(services: TuiServices, { dispatch, getState }:
     .catch((error): ProblemState => ({ kind: 'error', message: formatError(error) }))
   // The learner may have opened another task in the meantime.
   if (getState().task?.task === task) dispatch({ kind: 'problem-loaded', problem })
+}
+
+/** Shows the open task's saved result, which may come from another terminal. Returns whether it's new. */
+export function loadSavedResult(services: TuiServices, { dispatch, getState }: AppStore): boolean {
+  const { task, run } = getState()
+  if (task === undefined || run?.outcome.kind === 'running' || isProblemRun(run)) return false
+  const result = services.lastResult(task.task)
+  // Reports include their exact duration, so equal reports come from the same grading.
+  if (!result || JSON.stringify(result.report) === JSON.stringify(getReport(run))) return false
+  dispatch({ kind: 'result', result, at: services.clock.now() })
+  return true
+}
+
+/** Updates the offer to start the open task from the learner's code for an earlier one. */
+export function refreshStartingPoint(services: TuiServices, { dispatch, getState }: AppStore): void {
+  const { task } = getState()
+  if (task) dispatch({ kind: 'starting-point', from: services.findStartingPoint(task.task) })
+}
+
+export function acceptStartingPoint(services: TuiServices, store: AppStore): void {
+  // The learner may have edited the file in another window since the offer appeared.
+  refreshStartingPoint(services, store)
+  const { task, startingPoint } = store.getState().task ?? {}
+  if (!task || !startingPoint) {
+    store.notify('Your files have changed, so nothing was copied.')
+    return
+  }
+  services.startFrom(task, startingPoint)
+  refreshStartingPoint(services, store)
+  store.notify(`Copied your code from ${startingPoint.number}. Press e to edit it.`)
 }

@@ -1,7 +1,6 @@
-import { useInput } from 'ink'
+import { type Key, useInput } from 'ink'
 import { useRef } from 'react'
 import type { KeyName } from '../keys/key-table.ts'
-import { parseKeys } from './key-names.ts'
 
 // Ink passes on the bracketed paste markers without their leading Esc.
 const pasteStart = '[200~'
@@ -18,4 +17,43 @@ export function useKeys(onKey: (key: KeyName) => void, onPaste: (text: string) =
     } else if (pasted.current !== undefined) pasted.current += input
     else for (const name of parseKeys(input, key)) onKey(name)
   })
+}
+
+/** One Ink input event can hold several keys, if they were typed quickly. */
+export function parseKeys(input: string, key: Key): KeyName[] {
+  // Ink also sets `meta` for Esc, so check Esc first.
+  if (key.escape) return ['esc']
+  if (key.tab && key.shift) return ['shift-tab']
+  const special = specialKeys.find(({ flag }) => key[flag])
+  if (special !== undefined) return [special.name]
+  if (key.ctrl) return input === 'c' ? ['ctrl-c'] : []
+  if (key.meta) return []
+  return [...input].map((character) => characterNames[character] ?? character)
+}
+
+const specialKeys = [
+  { flag: 'upArrow', name: 'up' },
+  { flag: 'downArrow', name: 'down' },
+  { flag: 'leftArrow', name: 'left' },
+  { flag: 'rightArrow', name: 'right' },
+  { flag: 'pageUp', name: 'page-up' },
+  { flag: 'pageDown', name: 'page-down' },
+  { flag: 'home', name: 'home' },
+  { flag: 'end', name: 'end' },
+  { flag: 'return', name: 'enter' },
+  { flag: 'tab', name: 'tab' },
+  { flag: 'backspace', name: 'backspace' },
+  // Ink reports most terminals' Backspace as Delete.
+  { flag: 'delete', name: 'backspace' },
+] as const satisfies { flag: keyof Key; name: KeyName }[]
+
+const characterNames: { [character: string]: KeyName } = {
+  ' ': 'space',
+  '\r': 'enter',
+  '\n': 'enter',
+  '\t': 'tab',
+  '\b': 'backspace',
+  '\u007f': 'backspace',
+  '\u0003': 'ctrl-c',
+  '\u001b': 'esc',
 }

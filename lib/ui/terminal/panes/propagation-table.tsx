@@ -7,8 +7,7 @@ import {
   describePropagation,
   type PropagationView,
 } from '../../text/propagation/view.ts'
-import { Lines } from '../components/lines.tsx'
-import { Table } from '../components/table.tsx'
+import { Lines, Table } from '../components/text.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 

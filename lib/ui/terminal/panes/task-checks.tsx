@@ -1,7 +1,7 @@
 import { Box } from 'ink'
 import type { CheckDescription } from '../../../course/track/task-sections.ts'
 import type { CheckResult, Report } from '../../../grading/report/report.ts'
-import { Field } from '../components/field.tsx'
+import { Field } from '../components/text.tsx'
 import { type Theme, useTheme } from '../hooks/use-theme.ts'
 
 type CheckListProps = { checks: CheckDescription[]; report?: Report | undefined }

@@ -1,7 +1,10 @@
 import { Box, Text } from 'ink'
 import { useCallback } from 'react'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { hardWrap } from '../../format/text.ts'
+import { hardWrap, sanitize, wrap } from '../../format/text.ts'
+import { renderComparison, renderComparisonIntro } from '../../text/comparison/comparison-text.ts'
+import { renderOwnComparison } from '../../text/comparison/own-comparison.ts'
+import { renderEnding } from '../../text/ending-text.ts'
 import { renderConcept } from '../../text/study/concept-text.ts'
 import { renderCauseAndFix, renderMistake } from '../../text/study/mistake-text.ts'
 import { renderPrerequisite } from '../../text/study/prerequisite-text.ts'
@@ -10,10 +13,9 @@ import { renderReading } from '../../text/study/reading-text.ts'
 import type { StudyRenderOptions } from '../../text/study/sections.ts'
 import { renderTaskOrder } from '../../text/study/task-order-text.ts'
 import { Pane } from '../components/pane.tsx'
-import { Screen } from '../components/screen.tsx'
+import { Screen, Tabs } from '../components/screen.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { SearchField, SelectList } from '../components/select-list.tsx'
-import { Tabs } from '../components/tabs.tsx'
 import { useMarkdown } from '../hooks/use-markdown.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import type { AppState } from '../state/app.ts'
@@ -26,7 +28,6 @@ import {
   type StudyItem,
 } from '../state/study-items.ts'
 import { showsEnding } from '../state/study-open.ts'
-import { renderComparisonItem } from './study-comparison.ts'
 
 const labels = {
   interview: { list: 'Interview', item: 'Question' },
@@ -137,4 +138,41 @@ function renderItem(
   if (!('question' in item)) return renderPrerequisite(item, style)
   if (isOpen) return renderQuestionWithAnswer(item, style)
   return [...renderQuestion(item, style), '', 'Answer aloud, then press enter to see the model answer.']
+}
+
+type ComparisonView = { isOpen: boolean; measurement: Measurement | undefined; hasEnding: boolean }
+
+const ownIntro =
+  "Your program for each broadcast task that you've passed, on one workload, with and without faults."
+
+/** Describes a comparison until it has run, and then shows its results. */
+export function renderComparisonItem(
+  item: ComparisonItem,
+  { isOpen, measurement, hasEnding }: ComparisonView,
+  style: RenderOptions,
+): string[] {
+  const { width, paint, symbols } = style
+  const intro =
+    'isOwn' in item
+      ? [paint('title', item.title), ...wrap(ownIntro, width)]
+      : renderComparisonIntro(item, style)
+  const renderStatus = (text: string) => [...intro, '', ...wrap(text, width)]
+  if (!isOpen) return intro
+  switch (measurement?.kind) {
+    case undefined:
+      return renderStatus(`Running the programs${symbols.ellipsis} Press esc to cancel.`)
+    case 'error':
+      return renderStatus(paint('bad', sanitize(measurement.message)))
+    case 'designs':
+      return renderComparison(measurement.result, style)
+    case 'own': {
+      const { entries, comparison } = measurement.ending
+      if (comparison.rows.length === 0) return renderStatus("You haven't passed a broadcast task yet.")
+      // This pane starts at the top, so the ending goes first. On the command line, it comes last.
+      const ending = hasEnding
+        ? [...renderEnding({ entries, comparison: { ...comparison, rows: [] } }, style), '']
+        : []
+      return [...ending, ...renderOwnComparison(comparison, style)]
+    }
+  }
 }

@@ -40,6 +40,8 @@ export type RunState = {
 
 export type CodeRecordingState = CodeRecording | { kind: 'loading' } | { kind: 'error'; message: string }
 
+export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }
+
 export type SolutionSources = { own: string; model: string }
 
 export type CompletedRun = {

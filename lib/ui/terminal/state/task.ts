@@ -2,9 +2,9 @@ import type { Task } from '../../../course/track/task.ts'
 import type { TaskSections } from '../../../course/track/task-sections.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
+import type { TaskStatus } from '../../text/track-text.ts'
 import { cycle } from '../../viewer/reduce.ts'
 import type { RunViewerState } from '../../viewer/state.ts'
-import type { TaskProgressSummary } from '../effects/services.ts'
 
 export const taskPages = ['Problem', 'Goal', 'Details'] as const
 type TaskPage = (typeof taskPages)[number]
@@ -22,6 +22,9 @@ export type TaskState = {
   /** An earlier task whose code can replace this task's untouched stub. */
   startingPoint?: Task | undefined
 }
+
+/** `hints` lists the revealed hint levels, oldest first. */
+export type TaskProgressSummary = { status: TaskStatus; stars: number; attempts: number; hints: number[] }
 
 export type ProblemState =
   | { kind: 'loaded'; run: ProblemRun; viewer: RunViewerState }

@@ -10,8 +10,8 @@ import {
   renderNotes,
 } from '../../../text/report/debrief-text.ts'
 import { renderVerdict } from '../../../text/report/report-text.ts'
-import { Lines } from '../../components/lines.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
+import { Lines } from '../../components/text.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
 

@@ -4,7 +4,7 @@ import { listActions } from '../../../../../lib/grading/playground/actions.ts'
 import { createPlaygroundPlan } from '../../../../../lib/grading/playground/setup.ts'
 import { UserError } from '../../../../../lib/simulator/protocol/user-error.ts'
 import type { Plan } from '../../../../../lib/simulator/trace/plan.ts'
-import type { PlaygroundServices } from '../../../../../lib/ui/terminal/effects/play-services.ts'
+import type { PlaygroundServices } from '../../../../../lib/ui/terminal/effects/services.ts'
 import {
   getClock,
   isAtAbnormalEnd,
