@@ -7,10 +7,11 @@ import { revealHint, showHint } from './effects/hints.ts'
 import { createRaceLoader } from './effects/lww.ts'
 import { createPlayDriver } from './effects/play.ts'
 import { loadCode } from './effects/run-code.ts'
+import { loadSavedResult } from './effects/saved-result.ts'
 import type { TuiServices } from './effects/services.ts'
 import { formatError } from './effects/store.ts'
 import { createComparisonLoader, showStudy } from './effects/study.ts'
-import { acceptStartingPoint, loadProblem, loadSavedResult, refreshStartingPoint } from './effects/task.ts'
+import { acceptStartingPoint, loadProblem, refreshStartingPoint } from './effects/task.ts'
 import type { SessionView } from './hooks/use-session.ts'
 import { listActions } from './keys/actions.ts'
 import { getKeymap, getScreenKeymap } from './keys/current-keymap.ts'
@@ -51,7 +52,10 @@ export function createSession(
   let stopTicking: (() => void) | undefined
   const dispatch = (...actions: AppAction[]) => {
     for (const action of actions) state = reduce(state, action)
-    setTicking((isAnimating(state.run) || state.lww?.shownSince !== undefined) && !isScreenReader)
+    const isCovered = state.isHelpOpen || state.actionList !== undefined
+    setTicking(
+      (isAnimating(state.run) || state.lww?.shownSince !== undefined) && !isScreenReader && !isCovered,
+    )
     if (actions.some(({ kind }) => kind === 'grade')) savedScroll.clear()
     events.emit('change')
     playDriver.sync()
@@ -85,7 +89,7 @@ export function createSession(
     }
   }
 
-  /** Ticks only while something moves, so that an idle screen renders no frames. */
+  /** Ticks only while something on screen moves, so that an idle screen renders no frames. */
   function setTicking(on: boolean): void {
     if (on)
       stopTicking ??= services.clock.every(tickMs, () =>

@@ -14,16 +14,14 @@ it('screen-reader mode prints static text without borders on the normal screen',
   await gradeTask(terminal)
   await terminal.waitForText('Why tab, 1 of 6.')
   await terminal.waitForText('at 20 ms, ring-of-6, seed 3')
-  terminal.press(' ')
-  await terminal.waitForText('Playback is off for screen readers.')
+  await terminal.pressAndWait(' ', 'Playback is off for screen readers.')
   expect(terminal.output()).not.toMatch(/playing|[▶╭]/)
 })
 
 it('screen-reader mode reads the debrief after a pass, and quitting prints it', async () => {
   const terminal = await start('passed', { env: { INK_SCREEN_READER: 'true' } })
   await openTask(terminal)
-  terminal.press('g')
-  await terminal.waitForText(/Debrief tab, 1 of 6.*56 forwards.*Why flood\?/s)
+  await terminal.pressAndWait('g', /Debrief tab, 1 of 6.*56 forwards.*Why flood\?/s)
   terminal.press('q')
   await terminal.exited
   expect(terminal.output()).toContain('workbench interview --task 1.1')
@@ -32,33 +30,26 @@ it('screen-reader mode reads the debrief after a pass, and quitting prints it', 
 
 it('screen-reader mode reads the lost write as sentences, and steps only on request', async () => {
   const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
-  terminal.press('l')
-  await terminal.waitForText('Step 1/13')
-  terminal.press(' ')
-  await terminal.waitForText(/Step 1\/13.*Playback is off for screen readers/s)
-  terminal.press(right.repeat(7))
-  await terminal.waitForText(
+  await terminal.pressAndWait('l', 'Step 1/13')
+  await terminal.pressAndWait(' ', /Step 1\/13.*Playback is off for screen readers/s)
+  await terminal.pressAndWait(
+    right.repeat(7),
     /Last writer wins.*n1 has bread.*milk lost.*Version vectors.*n1 has bread \{c2:2\}/s,
   )
-  terminal.press(end)
-  await terminal.waitForText(/milk, [^\n]*c1 at n1[^\n]*LOST/)
+  await terminal.pressAndWait(end, /milk, [^\n]*c1 at n1[^\n]*LOST/)
   expect(terminal.output()).not.toMatch(/Timeline|[─│╭◆]/)
 })
 
 it('draws the lost write in ASCII outside a UTF-8 locale', async () => {
   const terminal = await start('violated', { env: { LC_ALL: 'C' } })
-  terminal.press('l')
-  await terminal.waitForText('Step 1/13')
-  terminal.press(right.repeat(7))
-  await terminal.waitForText(/Timeline.*x milk lost/s)
-  terminal.press(end)
-  await terminal.waitForText('LOST')
+  await terminal.pressAndWait('l', 'Step 1/13')
+  await terminal.pressAndWait(right.repeat(7), /Timeline.*x milk lost/s)
+  await terminal.pressAndWait(end, 'LOST')
   expect(terminal.frames.flatMap(({ lines }) => lines).filter((line) => /[^ -~]/.test(line))).toEqual([])
 })
 
 it('screen-reader mode reads the whole help without scrolling', async () => {
   const terminal = await start('violated', { env: { INK_SCREEN_READER: 'true' } })
-  terminal.press('?')
-  await terminal.waitForText('q: Quit')
+  await terminal.pressAndWait('?', 'q: Quit')
   expect(terminal.output()).toContain('enter: Open or confirm')
 })

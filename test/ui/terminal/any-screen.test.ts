@@ -1,10 +1,8 @@
-import { join } from 'node:path'
-import { afterAll, describe, expect, inject, it } from 'vitest'
-import { isWindows } from '../../support/platform.ts'
+import { afterAll, describe, expect, it } from 'vitest'
+import { start } from './harness/app.ts'
 import { expectAtEverySize } from './harness/sizes.ts'
-import { killAllTerminals, startInTerminal, type Terminal } from './harness/terminal.ts'
+import { killAllTerminals } from './harness/terminal.ts'
 
-const harness = join(inject('harnesses'), 'tui.mjs')
 afterAll(killAllTerminals)
 
 const screens = [
@@ -17,32 +15,17 @@ const screens = [
   { screen: 'help', keys: ['?'], title: 'Keys', text: /Open or confirm/ },
 ]
 
-async function open({ keys, text }: (typeof screens)[number]): Promise<Terminal> {
-  const size = { columns: 80, rows: 24 }
-  const terminal = startInTerminal(process.execPath, [harness], size, { HARNESS: 'violated' })
-  await terminal.waitForText('Gossip Workbench')
-  terminal.press(...keys)
-  await terminal.waitForText(text)
-  return terminal
-}
-
 describe.concurrent('in a real terminal', () => {
   it.each(screens)('the $screen screen resizes, ignores pasted text and exits on Ctrl-C', async (screen) => {
-    const terminal = await open(screen)
+    const terminal = await start('violated')
+    await terminal.pressAndWait(screen.keys.join(''), screen.text)
     await expectAtEverySize(terminal, screen.title, screen.text)
-    terminal.press('\u001b[200~gossip\rq\u001b[201~')
-    await terminal.waitForText(
+    await terminal.pressAndWait(
+      '\u001b[200~gossip\rq\u001b[201~',
       screen.screen === 'fanout' ? 'Type a number' : 'Pasted text does nothing here.',
     )
     await terminal.waitForText(screen.text)
     terminal.press('\u0003')
     expect(await terminal.exited).toMatchObject({ exitCode: 130 })
-  })
-
-  it.skipIf(isWindows).each(screens)('the $screen screen exits when the terminal closes', async (screen) => {
-    const terminal = await open(screen)
-    terminal.close()
-    // Node.js may die from a signal after a hangup. Only SIGKILL means that the test had to kill it.
-    expect((await terminal.exited).signal).not.toBe(9)
   })
 })

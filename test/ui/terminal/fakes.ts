@@ -3,7 +3,8 @@ import type { ProblemRun } from '../../../lib/grading/lesson/run-problem.ts'
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import type { CheckResult, Report } from '../../../lib/grading/report/report.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
-import type { TaskProgressSummary, TuiClock, TuiServices } from '../../../lib/ui/terminal/effects/services.ts'
+import type { TuiClock, TuiServices } from '../../../lib/ui/terminal/effects/services.ts'
+import type { TaskProgressSummary } from '../../../lib/ui/terminal/state/task.ts'
 import { failedChecks } from '../../../lib/ui/text/report/check-text.ts'
 import { runRaceInProcess } from '../../support/race.ts'
 import { broadcast, floodTrace, ring } from '../text/flood.ts'
@@ -45,7 +46,7 @@ export function fakeServices(
     findStartingPoint: () => undefined,
     startFrom() {},
     base: '/home/ada',
-    grade: async (_task, onEvent) => gradeImmediately(passedReport, onEvent),
+    grade: gradeAs(passedReport),
     gradeExample: async (_mistake, onEvent) => gradeImmediately(violatedReport, onEvent),
     runComparison: async () => comparisonResult,
     compare: async () => ({ entries: [], comparison: { seed: 1, rows: [] } }),
@@ -86,6 +87,10 @@ export function gradeEvents(report: Report, featuredRun: Trace = ringTrace()): G
     })),
     { kind: 'done', report, featuredRun },
   ]
+}
+
+export function gradeAs(report: Report): TuiServices['grade'] {
+  return async (_task, onEvent) => gradeImmediately(report, onEvent)
 }
 
 export function gradeImmediately(report: Report, onEvent: (event: GradeEvent) => void): Report {

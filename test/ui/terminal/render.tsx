@@ -7,7 +7,9 @@ import { paintPlain } from '../../../lib/ui/format/paint.ts'
 import { unicodeSymbols } from '../../../lib/ui/format/symbols.ts'
 import { App } from '../../../lib/ui/terminal/app.tsx'
 import type { TuiServices } from '../../../lib/ui/terminal/effects/services.ts'
+import { preloadMarkdown } from '../../../lib/ui/terminal/hooks/use-markdown.ts'
 import { createSession } from '../../../lib/ui/terminal/session.ts'
+import { fakeServices } from './fakes.ts'
 import { toKeys } from './start-session.ts'
 
 const defaultSize = { columns: 80, rows: 24 }
@@ -33,7 +35,9 @@ export async function renderAt(element: ReactElement, { columns, rows } = defaul
 }
 
 /** Renders the whole UI. `press` takes key names or actions (see `toKeys`), and resolves to the frame that shows the latest state. */
-export async function renderApp(services: TuiServices, size = defaultSize) {
+export async function renderApp(changes: Partial<TuiServices> = {}, size = defaultSize) {
+  await preloadMarkdown()
+  const services = fakeServices(changes)
   const session = createSession(services, { size, isScreenReader: false, onLeave() {} })
   onTestFinished(session.close)
   const ink = await renderAt(
@@ -45,5 +49,5 @@ export async function renderApp(services: TuiServices, size = defaultSize) {
     await settle(() => session.events.emit('input'))
     return ink.text()
   }
-  return { ...ink, session, press }
+  return { ...ink, session, services, press }
 }

@@ -1,10 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
-import type { TuiServices } from '../../../lib/ui/terminal/effects/services.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/state/track.ts'
 import { passedReport, violatedReport } from '../text/report/reports.ts'
-import { debriefedReport, gradeEvents, gradeImmediately, manualClock } from './fakes.ts'
+import { debriefedReport, gradeAs, gradeEvents, gradeImmediately, manualClock } from './fakes.ts'
 import { deferGrading, flushPromises, getOutcome, startGraded, startSession } from './start-session.ts'
 
 describe('grading', () => {
@@ -143,6 +142,17 @@ describe('grading', () => {
     expect(clock.timerCount).toBe(0)
   })
 
+  it('stops the ticker while the help or the action list covers the run', () => {
+    const clock = manualClock()
+    const { press } = startSession({ clock, grade: deferGrading().grade })
+    press('enter', 'g')
+    const timerCounts = ['?', 'esc', ':', 'esc'].map((key) => {
+      press(key)
+      return clock.timerCount
+    })
+    expect(timerCounts).toEqual([0, 1, 0, 1])
+  })
+
   it('disables playback in screen-reader mode', async () => {
     const clock = manualClock()
     const { session, press } = await startGraded({ clock }, { isScreenReader: true })
@@ -154,23 +164,29 @@ describe('grading', () => {
 })
 
 describe('after a result', () => {
-  const violated: TuiServices['grade'] = async (_task, onEvent) => gradeImmediately(violatedReport, onEvent)
-
   it("opens the debrief's next task once this one is passed", async () => {
-    const { session, press } = await startGraded({
-      grade: async (_task, onEvent) => gradeImmediately(debriefedReport, onEvent),
-    })
+    const { session, press } = await startGraded({ grade: gradeAs(debriefedReport) })
     press('n')
     expect(session.state).toMatchObject({ screen: 'task', task: { task: { number: '1.3' } } })
     press('esc')
     expect(session.state).toMatchObject({ screen: 'track', track: { selected: '1.3' } })
-    const failing = await startGraded({ grade: violated })
+    const failing = await startGraded({ grade: gradeAs(violatedReport) })
     failing.press('n')
     expect(failing.session.state.screen).toBe('run')
   })
 
+  it('keeps the result only while the same task is reopened', async () => {
+    const { session, press } = await startGraded()
+    press('esc', 'esc')
+    expect(session.state).toMatchObject({ screen: 'track', task: undefined })
+    press('enter', 'enter')
+    expect([session.state.screen, getOutcome(session)]).toEqual(['run', 'graded'])
+    press('esc', 'esc', 'down', 'enter')
+    expect(session.state.run).toBeUndefined()
+  })
+
   it('opens the detected mistake, then returns to the result', async () => {
-    const { session, press } = await startGraded({ grade: violated })
+    const { session, press } = await startGraded({ grade: gradeAs(violatedReport) })
     press('s')
     await flushPromises()
     const { study } = session.state

@@ -2,20 +2,17 @@ import { describe, expect, it, vi } from 'vitest'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/state/track.ts'
 import { brokenReport, passedReport, violatedReport } from '../text/report/reports.ts'
-import { gradeImmediately, manualClock } from './fakes.ts'
+import { gradeAs, gradeImmediately, manualClock } from './fakes.ts'
 import { deferGrading, flushPromises, startGraded, startSession } from './start-session.ts'
 
 describe('opening a task', () => {
-  it('loads its file', () => {
-    const { session, press } = startSession()
-    press('enter')
-    expect(session.state).toMatchObject({ screen: 'task', task: { file: passedReport.file } })
-  })
-
-  it('opens the selected task', () => {
+  it('opens the selected task with its file', () => {
     const { session, press } = startSession()
     press('end', 'enter')
-    expect(session.state).toMatchObject({ screen: 'task', task: { task: { number: '4.5' } } })
+    expect(session.state).toMatchObject({
+      screen: 'task',
+      task: { task: { number: '4.5' }, file: passedReport.file },
+    })
   })
 
   it('opens the selected task in the editor on e', () => {
@@ -23,12 +20,6 @@ describe('opening a task', () => {
     press('down', 'e')
     expect(leaveRequests).toEqual([{ kind: 'edit', file: '1.2.ts' }])
     expect(session.state).toMatchObject({ screen: 'task', task: { task: { number: '1.2' } } })
-  })
-
-  it('stays on the track if nothing is selected', () => {
-    const { session, press } = startSession()
-    press('/', 'z', 'z', 'enter', 'enter')
-    expect(session.state).toMatchObject({ screen: 'track', notice: 'No task is selected.' })
   })
 
   it('reports a read error and stays usable', () => {
@@ -168,9 +159,7 @@ describe('leaving', () => {
   })
 
   it("opens the editor at the error's line", async () => {
-    const { leaveRequests, press } = startSession({
-      grade: async (_task, onEvent) => gradeImmediately(brokenReport, onEvent),
-    })
+    const { leaveRequests, press } = startSession({ grade: gradeAs(brokenReport) })
     press('enter', 'e', 'g')
     await flushPromises()
     press('e')

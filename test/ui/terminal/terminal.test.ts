@@ -18,62 +18,34 @@ const { enter, esc, tab, ctrlC, up, down, left, right, end } = keys
 
 const isIntact = (frame: Frame) => fitsWindow(frame, /^(Gossip Workbench|The lost write|1\.1 |Keys|Actions)/)
 
-async function quitAndCheckFrames(terminal: Terminal): Promise<void> {
+it.each(sizes)('every frame of a tour of the screens fits $columns by $rows', async (size) => {
+  const terminal = await start('violated', { size })
+  await terminal.pressAndWait('l', 'Step 1/13')
+  await terminal.pressAndWait(right.repeat(7), 'n1 drops milk')
+  await terminal.pressAndWait(':skew 250\r', /250 ms.*n1 keeps milk,/s)
+  await terminal.pressAndWait(end, 'Step 13/13')
+  await terminal.pressAndWait(esc, 'Gossip Workbench')
+
+  await terminal.pressAndWait('?', 'Open or confirm')
+  await terminal.pressAndWait(esc, 'Gossip Workbench')
+  await terminal.pressAndWait(down.repeat(2), /▸\W+1\.3 /)
+  await terminal.pressAndWait(up.repeat(2), /▸\W+1\.1 /)
+  await openTask(terminal)
+  await terminal.pressAndWait('h', 'Hint 1 of 3')
+  await terminal.pressAndWait(esc, /n1 ── n2.*g grade/s)
+
+  await terminal.pressAndWait('g', /1 (of 3 required checks|check) failed/)
+  await terminal.waitForText('✗ Traffic stops when idle')
+  await terminal.pressAndWait(':step 3\r', '▸ 3. 10 ms  n2 sent 42 back to n1')
+  await terminal.pressAndWait(left, '▸ 2. 10 ms  n1 sent 42 to n2')
+  await terminal.pressAndWait(right.repeat(2), '▸ 4. 20 ms  n1 sent 42 to n2 again')
+  for (const name of ['Table', 'Network', 'Messages', 'Code', 'Checks']) {
+    await terminal.pressAndWait(tab, `[${name}]`)
+  }
   terminal.press('q')
   await terminal.exited
-  expect(terminal.frames.length).toBeGreaterThan(5)
+  expect(terminal.frames.length).toBeGreaterThan(15)
   expect(terminal.frames.filter((frame) => !isIntact(frame))).toEqual([])
-}
-
-describe.each(sizes)('at $columns by $rows, every frame fits the window', (size) => {
-  it('while stepping through a failure and its tabs', async () => {
-    const terminal = await start('violated', { size })
-    await gradeTask(terminal)
-    await terminal.waitForText('✗ Traffic stops when idle')
-    terminal.press(':step 3\r')
-    await terminal.waitForText('▸ 3. 10 ms  n2 sent 42 back to n1')
-    terminal.press(left)
-    await terminal.waitForText('▸ 2. 10 ms  n1 sent 42 to n2')
-    terminal.press(right)
-    terminal.press(right)
-    await terminal.waitForText('▸ 4. 20 ms  n1 sent 42 to n2 again')
-    for (const name of ['Table', 'Network', 'Messages', 'Code', 'Checks']) {
-      terminal.press(tab)
-      await terminal.waitForText(`[${name}]`)
-    }
-    await quitAndCheckFrames(terminal)
-  })
-
-  it('while stepping through the lost write and changing the skew', async () => {
-    const terminal = await start('violated', { size })
-    terminal.press('l')
-    await terminal.waitForText('Step 1/13')
-    terminal.press(right.repeat(7))
-    await terminal.waitForText('n1 drops milk')
-    terminal.press(':skew 250\r')
-    await terminal.waitForText(/250 ms.*n1 keeps milk,/s)
-    terminal.press(end)
-    await terminal.waitForText('Step 13/13')
-    terminal.press(esc)
-    await terminal.waitForText('Gossip Workbench')
-    await quitAndCheckFrames(terminal)
-  })
-
-  it('while browsing the help, the track, a task and its hints', async () => {
-    const terminal = await start('violated', { size })
-    terminal.press('?')
-    await terminal.waitForText('Open or confirm')
-    terminal.press(esc)
-    await terminal.waitForText('Gossip Workbench')
-    terminal.press(down, down)
-    await terminal.waitForText(/▸\W+1\.3 /)
-    terminal.press(up, up)
-    await terminal.waitForText(/▸\W+1\.1 /)
-    await openTask(terminal)
-    terminal.press('h')
-    await terminal.waitForText('Hint 1 of 3')
-    await quitAndCheckFrames(terminal)
-  })
 })
 
 describe('on exit', () => {
@@ -86,13 +58,6 @@ describe('on exit', () => {
     expect(output).not.toContain('\u001b[3J')
   }
 
-  it('q exits with 0', async () => {
-    const terminal = await start('violated')
-    expect(terminal.isAlternateScreen()).toBe(true)
-    terminal.press('q')
-    await expectCleanExit(terminal, 0)
-  })
-
   it.skipIf(isWindows).each([
     ['SIGTERM', 143],
     ['SIGHUP', 129],
@@ -103,11 +68,18 @@ describe('on exit', () => {
     await expectCleanExit(terminal, exitCode)
   })
 
+  it.skipIf(isWindows)('closing the terminal ends the process', async () => {
+    const terminal = await start('violated')
+    await gradeTask(terminal)
+    terminal.close()
+    // Node.js may die from a signal after a hangup. Only SIGKILL means that the test had to kill it.
+    expect((await terminal.exited).signal).not.toBe(9)
+  })
+
   it('Ctrl-C exits even if grading hangs', async () => {
     const terminal = await start('endless')
     await openTask(terminal)
-    terminal.press('g')
-    await terminal.waitForText('✓✓✓✓✓✓✓✓✗✓✓✓')
+    await terminal.pressAndWait('g', '✓✓✓✓✓✓✓✓✗✓✓✓')
     terminal.press(ctrlC)
     await expectCleanExit(terminal, 130)
   })
@@ -127,8 +99,9 @@ describe('on exit', () => {
     expect(terminal.screen().join('\n')).toContain('FAILED: Error: thrown by a watcher')
   })
 
-  it('the last result stays on the normal screen', async () => {
+  it('q exits with 0, and leaves the last result on the normal screen', async () => {
     const terminal = await start('violated', { size: { columns: 80, rows: 50 } })
+    expect(terminal.isAlternateScreen()).toBe(true)
     await gradeTask(terminal)
     terminal.press('q')
     await expectCleanExit(terminal, 0)
@@ -174,27 +147,18 @@ describe('resizing', () => {
     await terminal.waitForText(/^ Gossip Workbench.* passed\n.*╮\n/)
     await openTask(terminal)
     terminal.press('q')
-    await terminal.exited
+    expect(await terminal.exited).toMatchObject({ exitCode: 0 })
+    expect(terminal.output().includes('\u001b[?1049h'), 'uses the alternate screen').toBe(args.length === 0)
     expect(terminal.output()).not.toContain('\u001b[3J')
     expect(terminal.emulator.buffer.normal.getLine(0)?.translateToString(true)).toBe('earlier output')
   })
 })
 
-it('--inline stays on the normal screen', async () => {
-  const terminal = await start('violated', { args: ['--inline'] })
-  expect(terminal.isAlternateScreen()).toBe(false)
-  terminal.press('q')
-  expect(await terminal.exited).toMatchObject({ exitCode: 0 })
-  expect(terminal.output()).not.toContain('\u001b[?1049h')
-})
-
 it('a grading error is shown, and the UI keeps working', async () => {
   const terminal = await start('reject')
   await openTask(terminal)
-  terminal.press('g')
-  await terminal.waitForText('the disk is full')
-  terminal.press(esc)
-  await terminal.waitForText(/n1 ── n2.*g grade/s)
+  await terminal.pressAndWait('g', 'the disk is full')
+  await terminal.pressAndWait(esc, /n1 ── n2.*g grade/s)
 })
 
 describe.skipIf(isWindows)('the editor', () => {
@@ -207,27 +171,21 @@ describe.skipIf(isWindows)('the editor', () => {
     chmodSync(editor, 0o755)
     const terminal = await start('violated', { env: { EDITOR: editor } })
     await openTask(terminal)
-    terminal.press(tab)
-    await terminal.waitForText('tab problem')
+    await terminal.pressAndWait(tab, 'tab problem')
     await terminal.waitForText('Paragraph 1 ')
-    terminal.press(down, down)
-    await terminal.waitForText('↑ 2 more')
-    terminal.press('e')
-    await terminal.waitForText('editing 1-basic-broadcast.ts:')
+    await terminal.pressAndWait(down.repeat(2), '↑ 2 more')
+    await terminal.pressAndWait('e', 'editing 1-basic-broadcast.ts:')
     expect(terminal.isAlternateScreen()).toBe(false)
-    terminal.press('all of this\r')
-    await terminal.waitForText(/↑ 2 more.*The file is unchanged/s)
+    await terminal.pressAndWait('all of this\r', /↑ 2 more.*The file is unchanged/s)
     expect(readFileSync(saved, 'utf8')).toBe('all of this\n')
-    terminal.press(down)
-    await terminal.waitForText('↑ 3 more')
+    await terminal.pressAndWait(down, '↑ 3 more')
     expect(terminal.isAlternateScreen()).toBe(true)
   })
 
   it('shows a notice if it fails to start', async () => {
     const terminal = await start('violated', { env: { EDITOR: path.join(folder, 'none') } })
     await openTask(terminal)
-    terminal.press('e')
-    await terminal.waitForText('ENOENT')
+    await terminal.pressAndWait('e', 'ENOENT')
     terminal.press('q')
     expect(await terminal.exited).toMatchObject({ exitCode: 0 })
   })
@@ -238,8 +196,7 @@ it('watch mode grades when the file changes', async () => {
   writeFileSync(file, '')
   const terminal = await start('passed', { env: { HARNESS_FILE: file } })
   await openTask(terminal)
-  terminal.press(':watch\r')
-  await terminal.waitForText('Watch mode is on')
+  await terminal.pressAndWait(':watch\r', 'Watch mode is on')
   writeFileSync(file, 'changed')
   await terminal.waitForText(/✓ passed ★/)
 })
@@ -253,16 +210,17 @@ describe.skipIf(isWindows)('under a shell with job control', () => {
   ])('the UI reads single keys again after %s and fg (%s)', async (signal, exec) => {
     const env = { HARNESS: 'violated', PS1: '$ ', HISTFILE: '/dev/null' }
     const terminal = startInTerminal('bash', ['--norc', '-i'], medium, env)
-    terminal.press(`sh -c 'echo "group $$."; ${exec} "${process.execPath}" "${harness}"; exit'\r`)
-    await terminal.waitForText('Gossip Workbench')
+    await terminal.pressAndWait(
+      `sh -c 'echo "group $$."; ${exec} "${process.execPath}" "${harness}"; exit'\r`,
+      'Gossip Workbench',
+    )
     process.kill(-Number(/group (\d+)\./.exec(terminal.output())?.[1]), signal)
     if (signal === 'SIGTSTP') await terminal.waitForText(/group \d+\./)
     await expect.poll(terminal.output, { timeout: 30_000 }).toContain('Stopped')
     const { length } = terminal.frames
     terminal.press('fg\r')
     await terminal.waitForFrame(() => terminal.frames.length > length)
-    terminal.press('?')
-    await terminal.waitForText('Open or confirm')
+    await terminal.pressAndWait('?', 'Open or confirm')
     expect(terminal.isAlternateScreen()).toBe(true)
   })
 })

@@ -1,5 +1,4 @@
 import { createViewer } from '../../viewer/state.ts'
-import { getReport, isProblemRun } from '../state/run.ts'
 import type { ProblemState } from '../state/task.ts'
 import type { TuiServices } from './services.ts'
 import { type AppStore, formatError } from './store.ts'
@@ -14,17 +13,6 @@ export async function loadProblem(services: TuiServices, { dispatch, getState }:
     .catch((error): ProblemState => ({ kind: 'error', message: formatError(error) }))
   // The learner may have opened another task in the meantime.
   if (getState().task?.task === task) dispatch({ kind: 'problem-loaded', problem })
-}
-
-/** Shows the open task's saved result, which may come from another terminal. Returns whether it's new. */
-export function loadSavedResult(services: TuiServices, { dispatch, getState }: AppStore): boolean {
-  const { task, run } = getState()
-  if (task === undefined || run?.outcome.kind === 'running' || isProblemRun(run)) return false
-  const result = services.lastResult(task.task)
-  // Reports include their exact duration, so equal reports come from the same grading.
-  if (!result || JSON.stringify(result.report) === JSON.stringify(getReport(run))) return false
-  dispatch({ kind: 'result', result, at: services.clock.now() })
-  return true
 }
 
 /** Updates the offer to start the open task from the learner's code for an earlier one. */

@@ -7,22 +7,17 @@ export const harness = path.join(inject('harnesses'), 'tui.mjs')
 export const medium = { columns: 80, rows: 24 }
 
 /** Starts main.ts in a terminal. `mode` is the verdict that grading returns, or the fault to inject. */
-export async function start(
-  mode: string,
-  { size = medium, args = [] as string[], env = {} } = {},
-): Promise<Terminal> {
-  const terminal = startInTerminal(process.execPath, [harness, ...args], size, { HARNESS: mode, ...env })
+export async function start(mode: string, { size = medium, env = {} } = {}): Promise<Terminal> {
+  const terminal = startInTerminal(process.execPath, [harness], size, { HARNESS: mode, ...env })
   await terminal.waitForText('Gossip Workbench')
   return terminal
 }
 
 export async function openTask(terminal: Terminal): Promise<void> {
-  terminal.press(keys.enter)
-  await terminal.waitForText(/n1 ── n2.*g grade/s)
+  await terminal.pressAndWait(keys.enter, /n1 ── n2.*g grade/s)
 }
 
 export async function gradeTask(terminal: Terminal): Promise<void> {
   await openTask(terminal)
-  terminal.press('g')
-  await terminal.waitForText(/1 (of 3 required checks|check) failed/)
+  await terminal.pressAndWait('g', /1 (of 3 required checks|check) failed/)
 }

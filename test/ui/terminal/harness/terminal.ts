@@ -24,6 +24,8 @@ export type Terminal = {
   /** Calls the listener while the emulator still shows the frame. Returns a function that unsubscribes. */
   onFrame(listener: (frame: Frame) => void): () => void
   press(...keys: string[]): void
+  /** Presses the keys once, and then waits like `waitForText`. */
+  pressAndWait(keys: string, expected: string | RegExp): Promise<void>
   resize(size: Size): void
   signal(name: string): void
   /** Hangs up, like closing the window. */
@@ -92,6 +94,11 @@ export function startInTerminal(
       waiters.add(check)
       check()
     })
+  const waitForText = (expected: string | RegExp) =>
+    waitUntil(() => {
+      const text = readLines().join('\n')
+      return typeof expected === 'string' ? text.includes(expected) : expected.test(text)
+    }, `${expected}`)
   const isAlternateScreen = () => emulator.buffer.active.type === 'alternate'
   emulator.parser.registerCsiHandler({ prefix: '?', final: 'h' }, ([mode]) => {
     if (mode === synchronizedOutputMode) isDrawing = true
@@ -134,17 +141,17 @@ export function startInTerminal(
       return () => void frameListeners.delete(listener)
     },
     press: (...keys) => child.write(keys.join('')),
+    pressAndWait(keys, expected) {
+      child.write(keys)
+      return waitForText(expected)
+    },
     resize({ columns, rows }) {
       emulator.resize(columns, rows)
       child.resize(columns, rows)
     },
     signal: (name) => child.kill(name),
     close: () => (child as pty.IPty & { destroy(): void }).destroy(),
-    waitForText: (expected) =>
-      waitUntil(() => {
-        const text = readLines().join('\n')
-        return typeof expected === 'string' ? text.includes(expected) : expected.test(text)
-      }, `${expected}`),
+    waitForText,
     waitForFrame: (predicate) =>
       waitUntil(() => {
         const frame = frames.at(-1)

@@ -1,9 +1,9 @@
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, inject, it } from 'vitest'
+import { afterAll, expect, inject, it } from 'vitest'
 import type { EventOf } from '../../../../lib/simulator/trace/event.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
-import { createCleanEnv, createDirWithWorkspace, executable } from '../../../cli/workbench.ts'
+import { createCleanEnv, createDirWithWorkspace } from '../../../cli/workbench.ts'
 import { type Frame, killAllTerminals, startInTerminal } from '../harness/terminal.ts'
 
 afterAll(killAllTerminals)
@@ -11,50 +11,39 @@ afterAll(killAllTerminals)
 /** Wide enough for every column to have a heading. */
 const size = { columns: 360, rows: 42 }
 
-describe.each([
+it.each([
   ['1.1', '1-naive-broadcast/1-basic-broadcast'],
   ['2.3', '2-gossip-protocol/3-gossip-timer'],
   ['4.3', '4-epidemic-crdts/3-lww-kv'],
-])('the table for %s fills in and matches the trace', { timeout: 180_000 }, (task, folder) => {
-  /** Grades the solution, and returns the matching frames once playback ends. */
-  async function watchGrading(cwd: string, args: string[], matches: (frame: Frame) => boolean) {
-    copyFileSync(join('solutions', folder, 'solution.ts'), join(cwd, 'gossip-workspace', `${folder}.ts`))
-    const terminal = startInTerminal(process.execPath, args, size, createCleanEnv(), cwd)
-    await terminal.waitForText('? help')
-    terminal.press(`/${task}`)
-    await terminal.waitForText('1 task found')
-    terminal.press('\r')
-    await terminal.waitForText('e edit')
-    terminal.press('g')
-    if (matches === hasPassed) {
-      await terminal.waitForText('[Debrief]')
-      terminal.press('\t', ' ')
-      await terminal.waitForText('space pause')
-    }
-    // Playback advances by a bounded step per tick, so a slow machine still draws the intermediate frames.
-    await terminal.waitForFrame(
-      (frame) => matches(frame) && frame.lines.some((line) => line.includes('space play')),
-    )
-    const frames = terminal.frames.filter(matches)
-    terminal.press('q')
-    await terminal.exited
-    return frames
-  }
-
-  it('while grading', async () => {
+])(
+  'the table for %s matches the trace, during grading and after it',
+  async (task, folder) => {
     const cwd = await createDirWithWorkspace()
     const traceFile = join(cwd, 'trace.json')
+    copyFileSync(join('solutions', folder, 'solution.ts'), join(cwd, 'gossip-workspace', `${folder}.ts`))
     const args = [join(inject('harnesses'), 'slow-grading.mjs'), join(cwd, 'gossip-workspace'), traceFile]
-    const frames = await watchGrading(cwd, args, isGrading)
-    expectTablesToMatch(frames, JSON.parse(readFileSync(traceFile, 'utf8')))
-  })
+    const terminal = startInTerminal(process.execPath, args, size, createCleanEnv(), cwd)
+    const watchPlayback = async (matches: (frame: Frame) => boolean) => {
+      await terminal.waitForFrame(
+        (frame) => matches(frame) && frame.lines.some((line) => line.includes('space play')),
+      )
+      return terminal.frames.filter(matches)
+    }
+    await terminal.waitForText('? help')
+    await terminal.pressAndWait(`/${task}`, '1 task found')
+    await terminal.pressAndWait('\r', 'e edit')
+    terminal.press('g')
+    expectTablesToMatch(await watchPlayback(isGrading), JSON.parse(readFileSync(traceFile, 'utf8')))
 
-  it('after the pass', async () => {
-    const cwd = await createDirWithWorkspace()
-    const frames = await watchGrading(cwd, [executable], hasPassed)
+    await terminal.pressAndWait('g', '[Debrief]')
+    await terminal.pressAndWait('\t ', 'space pause')
+    const frames = await watchPlayback(hasPassed)
+    terminal.press('q')
+    await terminal.exited
     expectTablesToMatch(frames, readSavedTrace(join(cwd, 'gossip-workspace'), task))
-  })
-})
+  },
+  180_000,
+)
 
 function expectTablesToMatch(frames: Frame[], trace: Trace): void {
   const tables = frames.filter(showsEveryRow).map(parseTable)

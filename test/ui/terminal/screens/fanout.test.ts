@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { openFanout, reduceFanout } from '../../../../lib/ui/terminal/state/fanout.ts'
 import { parseInput } from '../../../../lib/ui/terminal/state/fanout-inputs.ts'
-import { fakeServices } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
 
 describe('fanout screen', () => {
@@ -10,26 +9,26 @@ describe('fanout screen', () => {
     [80, 24],
     [120, 40],
   ])('shows the answer before the inputs at %i×%i', async (columns, rows) => {
-    const { press } = await renderApp(fakeServices(), { columns, rows })
+    const { press } = await renderApp({}, { columns, rows })
     const text = await press('f')
     expect(text).toMatch(/(K = 3|0\.99: 3).*Inputs.*Target/s)
     expect(/73\.3% +99\.4%/.test(text)).toBe(columns >= 80)
   })
 
   it('follows the answer in the side pane, the chart and the formulas', async () => {
-    const { press } = await renderApp(fakeServices())
+    const { press } = await renderApp()
     const frame = await press('f', 'down', 'down', 'left')
     for (const text of ['K = 4 is', 'With K = 4', '[4]']) expect(frame).toContain(text)
     expect(await press('tab')).toContain('estimate for K = 4')
   })
 
   it('solves for a typed target, with enough decimals to tell the fanouts apart', async () => {
-    const { press } = await renderApp(fakeServices())
+    const { press } = await renderApp()
     expect(await press('f', ...'99.999%', 'enter')).toMatch(/K = 5 is.*0\.99999\..*99\.993% +99\.999%/s)
   })
 
   it('keeps the answer while the typed text is invalid', async () => {
-    const { press, session } = await renderApp(fakeServices())
+    const { press, session } = await renderApp()
     expect(await press('f', ...'99', 'enter')).toContain(
       'must be a probability from 0.5 to 0.999999, not "99".',
     )
@@ -41,7 +40,7 @@ describe('fanout screen', () => {
   })
 
   it('steps from a typed number to the nearest preset', async () => {
-    const { press, session } = await renderApp(fakeServices())
+    const { press, session } = await renderApp()
     await press('f', 'down', ...'300', 'backspace', 'enter', 'right')
     expect(session.state.fanout?.settings.nodes).toBe(50)
   })

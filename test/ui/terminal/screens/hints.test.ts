@@ -1,15 +1,10 @@
-import { beforeAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { UserError } from '../../../../lib/simulator/protocol/user-error.ts'
-import { preloadMarkdown } from '../../../../lib/ui/terminal/hooks/use-markdown.ts'
 import { violatedReport } from '../../text/report/reports.ts'
-import { fakeServices } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
 
-beforeAll(preloadMarkdown)
-
 it('records each new hint, but not reopening or browsing', async () => {
-  const services = fakeServices()
-  const { press } = await renderApp(services)
+  const { press, services } = await renderApp()
   expect((await press('enter', 'h', 'h')).match(/hint \d of \d/gi)).toEqual(['Hint 2 of 3'])
   expect(await press('esc', 'h', 'left')).toContain('Is this value new?')
   expect(await press('right', 'right')).toContain("You haven't seen this hint yet.")
@@ -18,7 +13,7 @@ it('records each new hint, but not reopening or browsing', async () => {
 })
 
 it('starts with the failed check, and returns to the run screen', async () => {
-  const { press, session } = await renderApp(fakeServices({ lastResult: () => ({ report: violatedReport }) }))
+  const { press, session } = await renderApp({ lastResult: () => ({ report: violatedReport }) })
   expect(await press('enter', 'enter', 'h')).toMatch(/Failed check.*✗.*Hint 1 of 3/s)
   expect(session.state.hintLevel).toBe(3)
   expect(await press('h')).toContain('Hint 2 of 3')
@@ -28,8 +23,8 @@ it('starts with the failed check, and returns to the run screen', async () => {
 })
 
 it('asks before giving the solution away', async () => {
-  const services = fakeServices({ readHints: () => [{ level: 1, checks: [], text: '```ts\nsecret()\n```' }] })
-  const { press } = await renderApp(services)
+  const hint = { level: 1, checks: [], text: '```ts\nsecret()\n```' }
+  const { press, services } = await renderApp({ readHints: () => [hint] })
   expect(await press('enter', 'h', 'h')).toContain('gives away')
   expect(services.progress.hints).toEqual([])
   expect(await press('enter')).toContain('secret()')
@@ -37,6 +32,6 @@ it('asks before giving the solution away', async () => {
 
 it("shows a hint even if it can't be recorded", async () => {
   const recordHint = () => Promise.reject(new UserError('disk-full', 'The disk is full.'))
-  const { press } = await renderApp(fakeServices({ recordHint }))
+  const { press } = await renderApp({ recordHint })
   expect(await press('enter', 'h')).toMatch(/Is this value new.*The disk is full/s)
 })

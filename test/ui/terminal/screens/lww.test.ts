@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import type { RaceConfig } from '../../../../lib/demos/lww/config.ts'
 import { stepDurationMs } from '../../../../lib/ui/terminal/state/lww.ts'
 import { runRaceInProcess } from '../../../support/race.ts'
-import { fakeServices, manualClock } from '../fakes.ts'
+import { manualClock } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
 import { toKeys } from '../start-session.ts'
 
@@ -11,7 +11,7 @@ const createRaceSpy = () => vi.fn(async (config: RaceConfig) => runRaceInProcess
 
 describe('lost write screen', () => {
   it('draws both clocks and the partition, and marks the write once it is lost', async () => {
-    const { press } = await renderApp(fakeServices())
+    const { press } = await renderApp()
     expect(await press('l')).toMatch(/n1 clock 0\.500.*◆milk.*╌ partition ╌.*◆bread.*n2 clock 1\.000/s)
     const text = await press(...stepsToLoss)
     expect(text).toMatch(/◆eggs─+✗ milk/)
@@ -19,20 +19,20 @@ describe('lost write screen', () => {
   })
 
   it('scrolls to the second store in a small window', async () => {
-    const { press } = await renderApp(fakeServices(), { columns: 40, rows: 12 })
+    const { press } = await renderApp({}, { columns: 40, rows: 12 })
     expect(await press('l', ...stepsToLoss)).toMatch(/milk lost.*↓ \d+ more/s)
     expect(await press('page-down', 'page-down')).toContain('Version vectors')
   })
 
   it('loses the other write with less skew', async () => {
-    const { press } = await renderApp(fakeServices())
+    const { press } = await renderApp()
     expect(await press('l', 'end')).toMatch(/one was lost: milk.*milk +c1 at n1[^\n]*LOST/s)
     expect(await press(':skew 250')).toMatch(/bread +c2 at n2.*LOST/)
   })
 
   it('accepts keys while loading, and skips outdated configs', async () => {
     const race = createRaceSpy()
-    const { session, press } = await renderApp(fakeServices({ race }))
+    const { session, press } = await renderApp({ race })
     for (const key of ['l', ':skew 100', ':skew 300', ':seed', 'end'].flatMap(toKeys)) session.press(key)
     expect(await press('right')).toContain('Outcome')
     expect(race.mock.calls.flat()).toMatchObject([
@@ -43,14 +43,14 @@ describe('lost write screen', () => {
 
   it('shows an error, and retries when reopened', async () => {
     const race = createRaceSpy().mockRejectedValueOnce(new Error('EAGAIN'))
-    const { press } = await renderApp(fakeServices({ race }))
+    const { press } = await renderApp({ race })
     expect(await press('l')).toContain('EAGAIN')
     expect(await press('esc', 'l')).toContain('Step 1/13')
   })
 
   it('stops playback on leaving and at the end, and then restarts', async () => {
     const clock = manualClock()
-    const { press } = await renderApp(fakeServices({ clock }))
+    const { press } = await renderApp({ clock })
     await press('l', 'space')
     clock.advance(stepDurationMs + 100)
     await press('esc')

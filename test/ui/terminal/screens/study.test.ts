@@ -1,18 +1,15 @@
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/effects/services.ts'
-import { preloadMarkdown } from '../../../../lib/ui/terminal/hooks/use-markdown.ts'
 import { getStudyList } from '../../../../lib/ui/terminal/state/study.ts'
 import { violatedReport } from '../../text/report/reports.ts'
-import { fakeServices, gradeImmediately } from '../fakes.ts'
+import { gradeAs } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
 import { flushPromises, startGraded, startSession } from '../start-session.ts'
 import { comparisonResult } from './study-texts.ts'
 
-beforeAll(preloadMarkdown)
-
 it('hides each answer until it is requested', async () => {
-  const { press } = await renderApp(fakeServices())
+  const { press } = await renderApp()
   expect(await press('s')).not.toContain('Answer.')
   expect(await press('enter')).toContain('Answer.')
   expect(await press('right')).toMatch(/Question 2 of 3.*Answer aloud/s)
@@ -20,7 +17,7 @@ it('hides each answer until it is requested', async () => {
 })
 
 it('previews every section, and remembers its selection', async () => {
-  const { press } = await renderApp(fakeServices(), { columns: 120, rows: 40 })
+  const { press } = await renderApp({}, { columns: 120, rows: 40 })
   await press('s', 'down')
   for (const text of [
     'no-dedup',
@@ -35,12 +32,12 @@ it('previews every section, and remembers its selection', async () => {
 })
 
 it('finds the items of a task by its number', async () => {
-  const { press } = await renderApp(fakeServices())
+  const { press } = await renderApp()
   expect(await press('s', '/', ...'4.5', 'shift-tab')).toContain('Physical clocks drift.')
 })
 
 it('searches titles and keywords', async () => {
-  const { press, session } = await renderApp(fakeServices())
+  const { press, session } = await renderApp()
   await press('s', '/')
   session.paste('FLOODING both')
   expect(await press()).toMatch(/▸ \S+ Why both.*Question 1 of 1/s)
@@ -68,7 +65,7 @@ it('reaches every section within three keys of the task list', async () => {
 
 describe('the mistakes', () => {
   it('open on the top five, with the rest below', async () => {
-    const { press } = await renderApp(fakeServices())
+    const { press } = await renderApp()
     expect(await press('s', 'tab')).toMatch(
       /Top five.*▸ 1\.1 Missing dedup.*Other.*No forwarding.*forwards duplicates.*Track seen/s,
     )
@@ -76,7 +73,7 @@ describe('the mistakes', () => {
   })
 
   it('show the example program in the run screen, without a task to edit', async () => {
-    const { press, session } = await renderApp(fakeServices())
+    const { press, session } = await renderApp()
     expect(await press('s', 'tab', 'enter', 'enter')).toMatch(/1\.1 Example: Missing deduplication.*\[Why]/s)
     expect(session.state.task).toBeUndefined()
     await press('esc')
@@ -84,9 +81,7 @@ describe('the mistakes', () => {
   })
 
   it("leave the learner's own result alone", async () => {
-    const { press, session } = await startGraded({
-      grade: async (_task, onEvent) => gradeImmediately({ ...violatedReport }, onEvent),
-    })
+    const { press, session } = await startGraded({ grade: gradeAs({ ...violatedReport }) })
     const { task, run } = session.state
     const { lastReport } = session
     press('s')
@@ -103,7 +98,7 @@ describe('the mistakes', () => {
 
 describe('a comparison', () => {
   it('expands to its measurements', async () => {
-    const { press } = await renderApp(fakeServices())
+    const { press } = await renderApp()
     expect(await press('c')).not.toContain('No faults.')
     expect(await press('enter')).toMatch(/No faults.*flood +56.*tree +24/s)
     expect(await press('right')).toContain("You haven't passed a broadcast task yet.")
@@ -118,7 +113,7 @@ describe('a comparison', () => {
         finish = resolve
       })
     }
-    const { press, session } = await renderApp(fakeServices({ runComparison }))
+    const { press, session } = await renderApp({ runComparison })
     await press('c', 'enter', 'right')
     finish(comparisonResult)
     await flushPromises()
@@ -127,23 +122,19 @@ describe('a comparison', () => {
   })
 
   it('reports an error', async () => {
-    const { press } = await renderApp(
-      fakeServices({ runComparison: () => Promise.reject(new Error('no sandbox')) }),
-    )
+    const { press } = await renderApp({ runComparison: () => Promise.reject(new Error('no sandbox')) })
     expect(await press('c', 'enter')).toContain('no sandbox')
   })
 })
 
 it("doesn't open if the user navigated away while it loaded", async () => {
-  const { press, session } = await renderApp(fakeServices())
+  const { press, session } = await renderApp()
   session.press('s')
   await press('enter')
   expect(session.state.screen).toBe('task')
 })
 
 it('reports a load error', async () => {
-  const { press } = await renderApp(
-    fakeServices({ studyTexts: () => Promise.reject(new Error('bad heading')) }),
-  )
+  const { press } = await renderApp({ studyTexts: () => Promise.reject(new Error('bad heading')) })
   expect(await press('s')).toContain('bad heading')
 })

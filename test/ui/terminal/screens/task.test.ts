@@ -1,24 +1,21 @@
-import { beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { readTaskSections } from '../../../../lib/course/track/task-sections.ts'
 import type { ProblemRun } from '../../../../lib/grading/lesson/run-problem.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/effects/services.ts'
-import { preloadMarkdown } from '../../../../lib/ui/terminal/hooks/use-markdown.ts'
 import { passedReport, violatedReport } from '../../text/report/reports.ts'
-import { fakeServices, problemRun } from '../fakes.ts'
+import { problemRun } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
 import { flushPromises, startSession } from '../start-session.ts'
 import { text } from '../track.ts'
-
-beforeAll(preloadMarkdown)
 
 const overflow = /↓ \d+ more/
 
 describe('the Goal page', () => {
   it.each(allTasks(loadTrack(findPackageRoot())))('of $number fits 80×24', async (task) => {
     const sections = readTaskSections(task)
-    const { press } = await renderApp(fakeServices({ readTask: () => sections }))
+    const { press } = await renderApp({ readTask: () => sections })
     const frame = await press('enter')
     expect(frame).not.toMatch(overflow)
     for (const { name } of sections.checks) expect(frame).toContain(name)
@@ -31,7 +28,7 @@ describe('the Goal page', () => {
       isStar: letter > 'f',
       rule: '',
     }))
-    const { press } = await renderApp(fakeServices({ readTask: () => ({ ...text, goal, checks }) }))
+    const { press } = await renderApp({ readTask: () => ({ ...text, goal, checks }) })
     const frame = await press('enter')
     expect(frame).not.toMatch(overflow)
     expect(frame).toContain(`☆ ${'h'.repeat(72)}`)
@@ -39,9 +36,10 @@ describe('the Goal page', () => {
 
   it("shows each check's last result", async () => {
     const checks = violatedReport.checks.map(({ name, required }) => ({ name, isStar: !required, rule: '' }))
-    const { press } = await renderApp(
-      fakeServices({ readTask: () => ({ ...text, checks }), lastResult: () => ({ report: violatedReport }) }),
-    )
+    const { press } = await renderApp({
+      readTask: () => ({ ...text, checks }),
+      lastResult: () => ({ report: violatedReport }),
+    })
     const frame = await press('enter')
     const glyphs = { passed: '✓', failed: '✗', skipped: '–' }
     for (const { name, status } of violatedReport.checks.filter(({ required }) => required))
@@ -50,7 +48,7 @@ describe('the Goal page', () => {
 })
 
 it('opens a new task on Problem and an attempted one on Goal, and cycles the pages with tab', async () => {
-  const { press } = await renderApp(fakeServices())
+  const { press } = await renderApp()
   expect(await press('enter')).toMatch(/\[Goal].*n1 ── n2.*Edit .*basic-broadcast\.ts/s)
   expect(await press('tab', 'end')).toContain('Paragraph 20')
   expect(await press('tab')).toContain('[Problem]')
@@ -60,7 +58,7 @@ it('opens a new task on Problem and an attempted one on Goal, and cycles the pag
 })
 
 it('shows the problem, the goal and the checks together in a wide window', async () => {
-  const { press } = await renderApp(fakeServices(), { columns: 120, rows: 40 })
+  const { press } = await renderApp({}, { columns: 120, rows: 40 })
   expect(await press('enter')).toMatch(/The flood never stops.*Goal.*Checks.*Skips the sender/s)
   expect(await press('tab')).toContain('Paragraph 1 ')
   expect(await press('tab')).toContain('The flood never stops')
@@ -69,9 +67,7 @@ it('shows the problem, the goal and the checks together in a wide window', async
 describe("the problem's run", () => {
   it("doesn't block keys, and is dropped if another task is open when it ends", async () => {
     const pending: ((run: ProblemRun) => void)[] = []
-    const { press } = await renderApp(
-      fakeServices({ runProblem: () => new Promise((resolve) => pending.push(resolve)) }),
-    )
+    const { press } = await renderApp({ runProblem: () => new Promise((resolve) => pending.push(resolve)) })
     expect(await press('enter', 'esc', 'down', 'enter', 'space')).toContain('Running it')
     pending[0]?.(problemRun())
     expect(await press()).toContain('Running it')
@@ -80,17 +76,13 @@ describe("the problem's run", () => {
   })
 
   it('leaves the task usable if it fails', async () => {
-    const { press } = await renderApp(
-      fakeServices({ runProblem: () => Promise.reject(new Error('No runner')) }),
-    )
+    const { press } = await renderApp({ runProblem: () => Promise.reject(new Error('No runner')) })
     expect(await press('down', 'enter')).toMatch(/stays on one node.*isn't available.*No runner/s)
     expect(await press('tab')).toContain('n1 ── n2')
   })
 
   it('plays without access to the code, and returns to the last grading', async () => {
-    const { press, session } = await renderApp(
-      fakeServices({ lastResult: () => ({ report: violatedReport }) }),
-    )
+    const { press, session } = await renderApp({ lastResult: () => ({ report: violatedReport }) })
     await press('enter')
     const grading = session.state.run
     expect(await press('space')).toMatch(

@@ -1,14 +1,11 @@
-import { beforeAll, expect, it } from 'vitest'
-import { preloadMarkdown } from '../../../../lib/ui/terminal/hooks/use-markdown.ts'
+import { expect, it } from 'vitest'
 import { fakeServices } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
 
-beforeAll(preloadMarkdown)
-
 it('starts a new user on the warm-up, without labeling untouched tasks', async () => {
-  const { text } = await renderApp(
-    fakeServices({ getProgress: () => ({ status: 'new', stars: 0, attempts: 0, hints: [] }) }),
-  )
+  const { text } = await renderApp({
+    getProgress: () => ({ status: 'new', stars: 0, attempts: 0, hints: [] }),
+  })
   expect(text()).toMatch(/▸ +0\.1/)
   expect(text()).toContain('0 of 19 passed')
   expect(text()).not.toMatch(/new|started/)
@@ -24,14 +21,14 @@ it('resumes at the first unfinished task, and previews it', async () => {
 })
 
 it('keeps the selection in view and marks the overflow', async () => {
-  const { press } = await renderApp(fakeServices(), { columns: 40, rows: 12 })
+  const { press } = await renderApp({}, { columns: 40, rows: 12 })
   expect(await press()).toMatch(/↓ \d+ more/)
   expect(await press('end', 'down')).toMatch(/▸ +4\.5.*↑ \d+ more/s)
 })
 
 it('filters by every word of the query', async () => {
-  const { press } = await renderApp(fakeServices())
+  const { press } = await renderApp()
   expect(await press('/', ...'TREE adv')).toMatch(/2 tasks found.*▸ +3\.2.*3\.3/s)
-  expect(await press('q', 'enter')).toContain('No task is selected.')
+  expect(await press('q', 'enter')).toMatch(/Gossip Workbench.*No task is selected\./s)
   expect(await press('backspace', 'esc')).toMatch(/3\.1.*▸ +3\.2/s)
 })

@@ -29,6 +29,11 @@ it('keeps the run that the learner is using, and offers the shrunk one as the ne
   expect(viewAfter(...actions, { kind: 'cycle-failure', by: 1 })?.network.trace).toBe(trace)
 })
 
+it('ignores a stop that arrives after the report', () => {
+  const graded = passing.reduce(reduceRun, startRun('1.1', 0))
+  expect(reduceRun(graded, { kind: 'ended', outcome: { kind: 'stopped' } }).outcome.kind).toBe('graded')
+})
+
 it('cycles through the other failures and runs', () => {
   expect(viewAfter(...failing, { kind: 'cycle-failure', by: 1 })?.network.trace.plan.seed).toBe(9)
   expect(viewAfter(...failing, { kind: 'cycle-run', by: 1 })?.network.trace.plan.seed).toBe(4)

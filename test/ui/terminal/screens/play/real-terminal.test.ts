@@ -25,10 +25,7 @@ async function startPaused(args: string[], cwd = createTempDir()) {
     createCleanEnv(),
     cwd,
   )
-  const press = async (text: string, expected: string | RegExp) => {
-    terminal.press(text)
-    await terminal.waitForText(expected)
-  }
+  const press = terminal.pressAndWait
   await terminal.waitForText('No faults')
   await press(':start\r', 'paused at 0 ms')
   await press(advance(1), 'paused at 1.000 s')

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Debrief } from '../../../../../lib/grading/grader/lesson.ts'
 import type { CheckResult, Report } from '../../../../../lib/grading/report/report.ts'
 import type { TuiServices } from '../../../../../lib/ui/terminal/effects/services.ts'
-import { debrief, debriefedReport, fakeServices, gradeEvents } from '../../fakes.ts'
+import { debrief, debriefedReport, gradeEvents } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { track } from '../../track.ts'
 import { studyTexts } from '../study-texts.ts'
@@ -100,11 +100,12 @@ describe('the comparison', () => {
   })
 
   it('opens with the ending from the track, once every task is passed', async () => {
-    const unfinished = await renderApp(fakeServices({ compare }))
+    const unfinished = await renderApp({ compare })
     expect(await unfinished.press('c', 'end', 'enter')).not.toContain('You passed')
-    const { press } = await renderApp(
-      fakeServices({ compare, getProgress: () => ({ status: 'passed', stars: 0, attempts: 1, hints: [] }) }),
-    )
+    const { press } = await renderApp({
+      compare,
+      getProgress: () => ({ status: 'passed', stars: 0, attempts: 1, hints: [] }),
+    })
     expect(await press('c')).toContain('You passed all 19 tasks')
     expect(await press('esc', 'esc')).toContain('19 of 19 passed')
   })

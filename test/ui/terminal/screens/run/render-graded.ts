@@ -1,7 +1,7 @@
 import type { GradeEvent } from '../../../../../lib/grading/report/grade-event.ts'
 import type { TuiServices } from '../../../../../lib/ui/terminal/effects/services.ts'
 import type { TerminalSize } from '../../../../../lib/ui/terminal/state/app.ts'
-import { fakeServices, manualClock } from '../../fakes.ts'
+import { manualClock } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 
 /** Opens a task and grades it once per attempt. An attempt without a `done` event keeps running. */
@@ -12,7 +12,7 @@ export async function renderGraded(
 ) {
   const clock = manualClock()
   const remaining = [...attempts]
-  const services = fakeServices({
+  const services: Partial<TuiServices> = {
     clock,
     grade: (_task, onEvent, signal) =>
       new Promise((resolve, reject) => {
@@ -23,7 +23,7 @@ export async function renderGraded(
         }
       }),
     ...overrides,
-  })
+  }
   const app = await renderApp(services, size)
   await app.press('enter', ...attempts.map(() => 'g'))
   return { ...app, clock }
