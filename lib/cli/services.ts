@@ -29,6 +29,7 @@ import { defaultSeed, gradeSubmission, recordGrading } from '../grading/submissi
 import { loadLastResult } from '../grading/submission/load-runs.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
 import type { TuiServices } from '../ui/terminal/effects/services.ts'
+import { pauseForInput } from '../ui/terminal/pause.ts'
 import { ownPrograms } from '../ui/terminal/state/study-items.ts'
 import type { CliContext } from './context.ts'
 import { openSandbox } from './open-sandbox.ts'
@@ -101,6 +102,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
         const result = await gradeSubmission(runner, submission, context, {
           seed: defaultSeed,
           onEvent,
+          pause: pauseForInput,
           ...(shrinkSignal && { shrinkSignal }),
           ...(rerunPlan && { rerunPlan }),
         })

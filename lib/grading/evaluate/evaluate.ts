@@ -26,14 +26,17 @@ export function canEvaluate({ scenarios, modes }: Check, { trace: { plan, end } 
 
 /** Runs the applicable checks in order. A failure that would make later checks misleading skips them. */
 export function evaluateRun(grader: Grader, run: Run): RunEvaluation {
-  const checks = grader.checks.filter((check) => canEvaluate(check, run))
+  return { run, findings: [...evaluateChecks(grader, run)] }
+}
+
+/** Evaluates each check only when its finding is requested. */
+export function* evaluateChecks(grader: Grader, run: Run): Generator<RunEvaluation['findings'][number]> {
   let skipped: Finding | undefined
-  const findings = checks.map((check) => {
-    const finding = skipped ?? evaluateCheck(check, run)
+  for (const check of grader.checks.filter((other) => canEvaluate(other, run))) {
+    const finding: Finding = skipped ?? evaluateCheck(check, run)
     if (finding.kind === 'fails' && finding.skipsLaterChecks) skipped = skip(finding.skipsLaterChecks)
-    return { check, finding }
-  })
-  return { run, findings }
+    yield { check, finding }
+  }
 }
 
 /** A program can produce a trace that a check's author didn't foresee. That must not abort grading. */

@@ -13,6 +13,7 @@ import { buildDiagnosis, findMistake, type RunFailure } from './diagnose.ts'
 import {
   buildResult,
   type CheckTally,
+  evaluateChecks,
   evaluateRun,
   type FailedCheck,
   type FailingRun,
@@ -62,6 +63,7 @@ export class ResultCollector {
   #featuredTrace: Trace | undefined
   /** Displayed if the featured scenario didn't run. */
   #lastTrace: Trace | undefined
+  #prepared: RunEvaluation | undefined
 
   constructor(grader: Grader, runs: PlannedRun[]) {
     this.#grader = grader
@@ -108,7 +110,9 @@ export class ResultCollector {
   /** Notes that a smaller run will stand in for this one. The traffic rules that it already broke still count. */
   addReplacedRun(run: Run): void {
     this.#reduced.add(run.plan.scenario)
-    for (const { check, finding } of this.#evaluate(run).findings.filter(isRequiredFailure))
+    for (const { check, finding } of evaluateRun(this.#selectChecks(run), run).findings.filter(
+      isRequiredFailure,
+    ))
       if (finding.kind === 'fails' && isTrafficRule(check)) {
         this.#isOverBudget = true
         this.#getTally(check).failingRuns.push({ run, finding })
@@ -116,20 +120,35 @@ export class ResultCollector {
   }
 
   /** Cost rules are slow on a huge run, and keeping it takes memory, so they see one only if it can change their result. */
-  #evaluate(run: Run): RunEvaluation {
+  #selectChecks(run: Run): Grader {
     const isSettled = (check: Check) =>
       (check.isStar && this.#isOverBudget) ||
       ((check.isStar || isTrafficRule(check)) && this.#getTally(check).failingRuns.length > 0)
     const checks = this.#grader.checks.filter(
       (check) => run.trace.events.length <= hugeRunEvents || !isSettled(check),
     )
-    return evaluateRun({ ...this.#grader, checks }, run)
+    return { ...this.#grader, checks }
+  }
+
+  /** Evaluates the next run ahead of `addRun`, and pauses between the checks. A capped run may never be added. */
+  async prepareRun(trace: Trace, pause: () => Promise<void>): Promise<void> {
+    if (trace.end.kind !== 'finished') return
+    await pause()
+    const evaluation: RunEvaluation = { run: new Run(trace), findings: [] }
+    await pause()
+    for (const finding of evaluateChecks(this.#selectChecks(evaluation.run), evaluation.run)) {
+      evaluation.findings.push(finding)
+      await pause()
+    }
+    this.#prepared = evaluation
   }
 
   /** Evaluates a run and returns the checks that it failed. */
   addRun(trace: Trace): FailedCheck[] {
-    const run = new Run(trace)
-    const evaluation = this.#evaluate(run)
+    const prepared = this.#prepared?.run.trace === trace ? this.#prepared : undefined
+    this.#prepared = undefined
+    const run = prepared?.run ?? new Run(trace)
+    const evaluation = prepared ?? evaluateRun(this.#selectChecks(run), run)
     if (trace.end.kind !== 'finished') this.fatalRun ??= run
     if (isOnlyOverBudget(evaluation)) this.#isOverBudget = true
     else if (hasFailed(evaluation)) this.#isIncorrect = true

@@ -50,6 +50,8 @@ export type GradeOptions = {
   rerunPlan?: Plan
   /** Stops shrinking, and the reruns that follow it, and keeps the smallest counterexample found so far. */
   shrinkSignal?: AbortSignal
+  /** Awaited between the checks of each run, so that a UI can answer keys. */
+  pause?: () => Promise<void>
   /** If set, a pass gets a debrief, which may run these programs too. */
   passed?: PassedPrograms
 }
@@ -144,7 +146,9 @@ async function gradeBundle(
         if (run && isHeavyTraffic(run)) heavy.push(run)
         else onTrace(trace)
       }
+      const { pause } = options
       await sandbox.run(bundled.bundle, plans.slice(first), receive, {
+        beforeTrace: pause && ((trace) => collector.prepareRun(trace, pause)),
         getRunLimit: () => getLimit() - first,
       })
       const [stopped] = heavy

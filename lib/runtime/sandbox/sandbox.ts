@@ -13,7 +13,12 @@ import { RunnerProcess } from './runner-process.ts'
 import { type RunnerSearchOptions, type RunnerSearchResult, searchInRunner } from './search-in-runner.ts'
 import { type RunListeners, runTrial, stuckAfterMs } from './trial.ts'
 
-export type SandboxRunOptions = { stopAtFailure?: boolean; getRunLimit?: () => number } & RunListeners
+export type SandboxRunOptions = RunListeners & {
+  stopAtFailure?: boolean
+  getRunLimit?: () => number
+  /** Awaited just before each call to `onTrace`, while the runners continue. Real-time runners ignore it. */
+  beforeTrace?: ((trace: Trace) => Promise<void>) | undefined
+}
 
 /** Real-time runners don't support `search` or `record`. */
 export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search' | 'record'>>
@@ -69,7 +74,7 @@ export class Sandbox {
     bundle: Bundle,
     plans: Plan[],
     onTrace: (trace: Trace, index: number) => void,
-    { stopAtFailure = true, getRunLimit, ...listeners }: SandboxRunOptions = {},
+    { stopAtFailure = true, getRunLimit, beforeTrace, ...listeners }: SandboxRunOptions = {},
   ): Promise<void> {
     const unreported = new Map<number, Trace>()
     let next = 0
@@ -83,22 +88,26 @@ export class Sandbox {
       unreported.set(index, trace)
       if (stopAtFailure && trace.end.kind !== 'finished') limit = Math.min(limit, index + 1)
     }
-    const reportTraces = () => {
-      while (reported < limit) {
+    const reportTraces = async () => {
+      while (reported < limit && !this.#closed) {
         const trace = unreported.get(reported)
         if (trace === undefined) return
         unreported.delete(reported)
+        if (beforeTrace) await beforeTrace(trace)
+        if (reported >= limit || this.#closed) return
         onTrace(trace, reported++)
         limit = Math.min(limit, getRunLimit?.() ?? limit)
       }
     }
     // Queue plans up front, so that lower-priority callers can't get in between them.
     const queued = plans.map(() => this.#semaphore.run(priority, runNext))
+    let reporting = Promise.resolve()
     const reportAfter = async (running: Promise<void>) => {
       await running
       // Yield, so that the runner starts its next run while this trace is checked.
       await setImmediate()
-      if (!this.#closed) reportTraces()
+      reporting = reporting.then(reportTraces)
+      await reporting
     }
     try {
       await Promise.all(queued.map(reportAfter))

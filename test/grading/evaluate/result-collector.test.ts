@@ -30,6 +30,23 @@ describe('ResultCollector', () => {
     expect(failed).toEqual([[], ['nothing-lost']])
   })
 
+  it('pauses after each check of a prepared run, and evaluates it only once', async () => {
+    const log: string[] = []
+    const grader = createTestGrader()
+    const checks = grader.checks.map((check) => ({
+      ...check,
+      evaluate(run: Run) {
+        log.push(check.id)
+        return check.evaluate(run)
+      },
+    }))
+    const collector = collect([], { ...grader, checks })
+    const { trace } = runSmallScenario(storeOnlyProgram)
+    await collector.prepareRun(trace, async () => void log.push('pause'))
+    expect(collector.addRun(trace).map(({ check }) => check.id)).toEqual(['nothing-lost'])
+    expect(log).toEqual(['pause', 'pause', 'nothing-lost', 'pause', 'silence', 'pause'])
+  })
+
   it('has one result per check, in declaration order', () => {
     const collector = collect([runSmallScenario(solution), runLargeScenario(solution)])
     expect(collector.results('1.1').map(({ id, status, message }) => [id, status, message])).toEqual([

@@ -47,6 +47,19 @@ it('reports no more traces than the run limit', async () => {
   expect(reported).toEqual([0, 1, 0, 1, 2, 3, 4, 5])
 })
 
+it('waits for beforeTrace ahead of each trace', async () => {
+  const log: string[] = []
+  const plans = [1, 2, 3].map((seed) => createPlan({ seed }))
+  await openSandbox(3).run(correct, plans, ({ plan }) => log.push(`trace ${plan.seed}`), {
+    async beforeTrace({ plan }) {
+      log.push(`before ${plan.seed}`)
+      await new Promise((resolve) => setImmediate(resolve))
+      log.push('ready')
+    },
+  })
+  expect(log).toEqual([1, 2, 3].flatMap((seed) => [`before ${seed}`, 'ready', `trace ${seed}`]))
+})
+
 it('runs concurrent programs independently, each in plan order', async () => {
   const sandbox = openSandbox(2)
   const buggy = await bundleSource('export default function () { throw new Error("no") }')

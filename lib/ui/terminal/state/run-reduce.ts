@@ -73,14 +73,17 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
       const elapsedMs = Math.min(action.now - run.now, maxTickMs)
       return { ...run, now: action.now, viewer: viewer && advancePlayback(viewer, elapsedMs) }
     }
-    case 'cycle-tab':
-      return { ...run, tab: cycle(listTabs(run), getActiveTab(run), action.by), overlay: undefined }
+    case 'cycle-tab': {
+      const shown = { ...run, viewer: run.deferredRun ? createViewer(run.deferredRun, undefined) : viewer }
+      const tab = cycle(listTabs(shown), getActiveTab(shown), action.by)
+      return { ...shown, tab, overlay: undefined, deferredRun: undefined }
+    }
     case 'run-overlay':
       return { ...run, overlay: action.overlay }
     case 'table-mode':
       return { ...run, tab: 'Table', tableMode: run.tableMode === 'nodes' ? 'rounds' : 'nodes' }
     case 'show-rerun':
-      return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Network' }
+      return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Network', deferredRun: undefined }
     case 'cycle-failure': {
       const findings = listFindings(run)
       const shown = findings.find(
@@ -185,10 +188,18 @@ function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, aut
     : run.isPinned && isChangedRerun && !failure
   const trace = failure?.trace ?? featuredRun
   if (keepsViewer || !trace) return graded
+  if (run.viewer && trace.events.length > maxLiveEvents && getActiveTab(graded) === 'Debrief')
+    return { ...graded, isPinned: false, viewer: { ...run.viewer, isPlaying: false }, deferredRun: trace }
   const viewer = createViewer(trace, failure?.check, { autoplay: autoplay && !report.debrief })
   return { ...graded, isPinned: false, viewer }
 }
 
 function pinRun(run: RunState, trace: Trace, check: CheckResult | undefined): RunState {
-  return { ...run, isPinned: true, overlay: undefined, viewer: createViewer(trace, check) }
+  return {
+    ...run,
+    isPinned: true,
+    overlay: undefined,
+    viewer: createViewer(trace, check),
+    deferredRun: undefined,
+  }
 }

@@ -24,6 +24,8 @@ export type RunState = {
   smallest?: { trace: Trace; check: CheckResult | undefined } | undefined
   outcome: RunScreenOutcome
   viewer?: RunViewerState | undefined
+  /** A large featured run. It replaces `viewer` once the learner leaves the debrief, which doesn't show a run. */
+  deferredRun?: Trace | undefined
   /** The failure that was on display when grading started. Its run is repeated first. */
   previous: RunViewerState | undefined
   /** That run, repeated with the edited program. */

@@ -6,7 +6,7 @@ import { type RunAction, reduceRun, startRun } from '../../../../lib/ui/terminal
 import { failedChecks } from '../../../../lib/ui/text/report/check-text.ts'
 import { broadcast, floodTrace, line, ring } from '../../text/flood.ts'
 import { passedReport, violatedReport } from '../../text/report/reports.ts'
-import { gradeEvents } from '../fakes.ts'
+import { debriefedReport, gradeEvents } from '../fakes.ts'
 
 const toActions = (events: GradeEvent[], autoplay = true) =>
   events.map((event): RunAction => ({ kind: 'event', event, autoplay }))
@@ -64,6 +64,14 @@ it('has a Logs tab only for a run with logs', () => {
       'Logs',
     )
   expect([silent, { ...silent, events: [...silent.events, log] }].map(hasLogsTab)).toEqual([false, true])
+})
+
+it('indexes a large featured run only when the learner leaves the debrief', () => {
+  const writes = Array.from({ length: 800 }, (_, index) => broadcast(index, 'n1', index))
+  const trace = floodTrace(line(10), writes)
+  const actions = toActions(gradeEvents(debriefedReport, trace))
+  expect(viewAfter(...actions)?.network.trace === trace).toBe(false)
+  expect(viewAfter(...actions, { kind: 'cycle-tab', by: 1 })?.network.trace === trace).toBe(true)
 })
 
 it('plays a pass once, and again on request', () => {
