@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { listCompletions } from '../../lib/cli/completion/candidates.ts'
+import { listCompletions } from '../../lib/cli/commands/completion/candidates.ts'
+import { commands } from '../../lib/cli/commands.ts'
 import { serializePlanFile } from '../../lib/grading/playground/plan-file.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import { runWorkbench } from './in-process.ts'
@@ -73,9 +74,11 @@ describe.concurrent('a plan file', () => {
     expect(collapseWhitespace(result.stdout)).toMatch(output)
   })
 
-  it('is drawn by trace', async () => {
-    const result = await runWorkbench(['trace', 'partition.plan.json', '--file', floods], { cwd })
-    expect(result).toMatchObject({ code: 0, stdout: expect.stringContaining('Network: n1-n2') })
+  it('is drawn by --diagram', async () => {
+    const result = await runWorkbench(['replay', 'partition.plan.json', '--diagram', '--file', floods], {
+      cwd,
+    })
+    expect(result).toMatchObject({ code: 1, stdout: expect.stringContaining('Network: n1-n2') })
   })
 
   it('is rendered as HTML by report', async () => {
@@ -85,14 +88,15 @@ describe.concurrent('a plan file', () => {
     expect(readFileSync(join(cwd, 'partition.html'), 'utf8')).toContain('1.1')
   })
 
-  it.each(['replay', 'trace', 'report'])('is a usage error for %s if it is invalid', async (command) => {
+  it.each(['replay', 'report'])('is a usage error for %s if it is invalid', async (command) => {
     const result = await runWorkbench([command, 'bad.plan.json', '--file', floods], { cwd })
     expect(result).toMatchObject({ code: 2, stdout: '', errorCode: 'invalid-plan-file' })
   })
 })
 
 it('completion offers plan files, and falls back to paths', () => {
-  const complete = (word: string) => listCompletions(['replay', word], cwd).map((line) => line.split('\t')[0])
+  const complete = (word: string) =>
+    listCompletions(commands, ['replay', word], cwd).map((line) => line.split('\t')[0])
   expect(complete('p')).toContain('partition.plan.json')
   expect(complete('plans/')).toContain('plans/short.plan.json')
   expect(complete('pla')).toEqual([':0'])
