@@ -31,7 +31,7 @@ const passedStatus = /^.*✓ passed/
 export async function benchScreens(root: string): Promise<void> {
   const { terminal, close } = await openTask(root, '2.5')
   const latencies: number[] = []
-  const isGrading = () => gradingStatus.test(terminal.frames.at(-1)?.lines.join('\n') ?? '')
+  const isGrading = () => !passedStatus.test(terminal.frames.at(-1)?.lines.join('\n') ?? '')
   while (latencies.length < keyCount) {
     await timeKey(terminal, 'g', gradingStatus)
     while (isGrading()) {

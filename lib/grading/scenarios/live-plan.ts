@@ -36,7 +36,7 @@ type RequestOptions = Partial<Pick<PlannedOperation, 'client' | 'copies' | 'isTr
 export type LivePlanSetup = Omit<Plan, 'faults' | 'operations' | 'until'>
 
 /** The simulator reorders actions that share a timestamp, so startup and each action take this long. */
-export const tickMs = 1
+const tickMs = 1
 
 export const defaultRequestTimeoutMs = 5000
 

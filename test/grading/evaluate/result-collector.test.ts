@@ -41,9 +41,10 @@ describe('ResultCollector', () => {
       },
     }))
     const collector = collect([], { ...grader, checks })
-    const { trace } = runSmallScenario(storeOnlyProgram)
+    const { trace } = runLargeScenario(solution)
     await collector.prepareRun(trace, async () => void log.push('pause'))
-    expect(collector.addRun(trace).map(({ check }) => check.id)).toEqual(['nothing-lost'])
+    collector.addRun(trace)
+    expect(collector.results('1.1').map(({ status }) => status)).toEqual(['passed', 'passed'])
     expect(log).toEqual(['pause', 'pause', 'nothing-lost', 'pause', 'silence', 'pause'])
   })
 

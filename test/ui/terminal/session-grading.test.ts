@@ -9,7 +9,6 @@ import { deferGrading, flushPromises, getOutcome, startGraded, startSession } fr
 describe('grading', () => {
   it('stores the result and refreshes progress', async () => {
     const { session, services, press } = startSession()
-    services.progress.status = 'started'
     press('enter')
     services.progress.status = 'passed'
     press('g')

@@ -20,7 +20,7 @@ export function useKeys(onKey: (key: KeyName) => void, onPaste: (text: string) =
 }
 
 /** One Ink input event can hold several keys, if they were typed quickly. */
-export function parseKeys(input: string, key: Key): KeyName[] {
+function parseKeys(input: string, key: Key): KeyName[] {
   // Ink also sets `meta` for Esc, so check Esc first.
   if (key.escape) return ['esc']
   if (key.tab && key.shift) return ['shift-tab']

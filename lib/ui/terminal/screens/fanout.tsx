@@ -78,7 +78,7 @@ function Calculator(fanout: FanoutState) {
   )
 }
 
-export function InputsPane({ settings, field: selected, draft }: FanoutState) {
+function InputsPane({ settings, field: selected, draft }: FanoutState) {
   const { paint, symbols } = useTheme()
   const values = {
     ...settings,
@@ -103,7 +103,7 @@ export function InputsPane({ settings, field: selected, draft }: FanoutState) {
 }
 
 /** What the answer delivers and costs, and how the value spreads. */
-export function OutcomePane({ results, hasTable }: { results: FanoutResults; hasTable: boolean }) {
+function OutcomePane({ results, hasTable }: { results: FanoutResults; hasTable: boolean }) {
   const { question, fanout, delivery } = results
   const { paint } = useTheme()
   const { reach, messages, byRound } = delivery

@@ -146,7 +146,7 @@ const ownIntro =
   "Your program for each broadcast task that you've passed, on one workload, with and without faults."
 
 /** Describes a comparison until it has run, and then shows its results. */
-export function renderComparisonItem(
+function renderComparisonItem(
   item: ComparisonItem,
   { isOpen, measurement, hasEnding }: ComparisonView,
   style: RenderOptions,

@@ -137,7 +137,7 @@ function BorderLabel({ text }: { text: string }) {
 type ProblemProps = { task: TaskState; textWidth: number; isWide?: boolean }
 
 /** The task's problem, and the run in which an earlier design falls short. */
-export function ProblemView({ task: { text, problem }, textWidth, isWide = false }: ProblemProps) {
+function ProblemView({ task: { text, problem }, textWidth, isWide = false }: ProblemProps) {
   const theme = useTheme()
   const { paint, symbols } = theme
   return (

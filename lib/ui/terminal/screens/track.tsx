@@ -108,7 +108,7 @@ function formatProgress(entries: TrackEntry[], hasBar: boolean, { paint, symbols
 }
 
 /** The selected task's problem and, unless it's compact, its goal and checks. */
-export function TaskPreview({ task, isCompact }: { task: Task; isCompact: boolean }) {
+function TaskPreview({ task, isCompact }: { task: Task; isCompact: boolean }) {
   const theme = useTheme()
   const session = useContext(SessionContext)
   const text = useMemo(() => session?.previewTask(task), [session, task])

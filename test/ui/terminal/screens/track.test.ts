@@ -12,9 +12,9 @@ it('starts a new user on the warm-up, without labeling untouched tasks', async (
 })
 
 it('resumes at the first unfinished task, and previews it', async () => {
-  const services = fakeServices()
-  services.progress.status = 'passed'
-  const { text } = await renderApp(services, { columns: 120, rows: 40 })
+  const { progress, getProgress } = fakeServices()
+  progress.status = 'passed'
+  const { text } = await renderApp({ getProgress }, { columns: 120, rows: 40 })
   expect(text()).toMatch(/▸ +1\.2/)
   expect(text()).toContain('intermediate · builds on 1.1')
   expect(text()).toMatch(/A value that stays.*Goal: A client sends.*Every value reaches every node/s)
