@@ -4,7 +4,7 @@
 const maxSeed = 999_999_999_999
 
 /** 1,000 times the largest cluster that the formulas were tested with. */
-export const maxNodes = 1_000_000_000
+const maxNodes = 1_000_000_000
 
 export const all = { flags: '--all', help: 'include everything' } as const
 export const bin = {
@@ -59,11 +59,6 @@ export const seeds = {
   integer: { min: 1, max: 100_000 },
 } as const
 export const task = { flags: '--task <task>', help: 'limit to one task' } as const
-export const trials = {
-  flags: '--trials <n>',
-  help: 'number of simulated runs',
-  integer: { min: 1, max: 10_000_000 },
-} as const
 export const verbose = {
   flags: '--verbose',
   help: 'show details of every check, plus metrics and a diagram',

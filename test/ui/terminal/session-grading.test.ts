@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/state/track.ts'
-import { passedReport, violatedReport } from '../text/report/reports.ts'
+import { passedReport, violatedReport } from '../reports.ts'
 import { debriefedReport, gradeAs, gradeEvents, gradeImmediately, manualClock } from './fakes.ts'
 import { deferGrading, flushPromises, getOutcome, startGraded, startSession } from './start-session.ts'
 

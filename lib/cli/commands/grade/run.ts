@@ -18,8 +18,11 @@ import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import { renderVerdict } from '../../../ui/text/report/report-text.ts'
-import { renderRerunResult } from '../../../ui/text/report/rerun-text.ts'
-import { renderResultLine, renderResultTotals } from '../../../ui/text/report/result-lines.ts'
+import {
+  renderRerunResult,
+  renderResultLine,
+  renderResultTotals,
+} from '../../../ui/text/report/result-lines.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
 import type { CliContext } from '../../process/context.ts'

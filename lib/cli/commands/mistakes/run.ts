@@ -14,7 +14,7 @@ import {
   renderExampleNotice,
   renderMistake,
   renderMistakeOverview,
-} from '../../../ui/text/study/mistake-text.ts'
+} from '../../../ui/text/course/mistake-text.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { loadStudyStyle, printEntries, resolveStudyScope } from '../../printing/study.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'

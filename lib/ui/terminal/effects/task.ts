@@ -1,4 +1,4 @@
-import { createViewer } from '../../viewer/state.ts'
+import { createViewer } from '../../models/viewer/viewer-state.ts'
 import type { ProblemState } from '../state/task.ts'
 import type { TuiServices } from './services.ts'
 import { type AppStore, formatError } from './store.ts'

@@ -1,4 +1,4 @@
-import { hasRounds } from '../../text/propagation/rounds.ts'
+import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
 import type { AppState } from '../state/app.ts'
 import {
   getActiveTab,

@@ -6,9 +6,9 @@ import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../viewer/live.ts'
-import { cycle, reduceViewer } from '../../viewer/reduce.ts'
-import type { RunViewerState } from '../../viewer/state.ts'
+import { createLiveViewer, getClusterStatus, updateLiveViewer } from '../../models/viewer/live-viewer.ts'
+import { cycle, reduceViewer } from '../../models/viewer/viewer-actions.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import {
   getActionTime,
   getClock,

@@ -1,4 +1,4 @@
-import { excludeOptionalTasks } from '../../text/track-text.ts'
+import { excludeOptionalTasks } from '../../text/course/track-text.ts'
 import type { AppState } from './app.ts'
 import { getDebrief } from './run.ts'
 import type { StudyState } from './study.ts'

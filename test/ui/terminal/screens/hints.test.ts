@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { UserError } from '../../../../lib/simulator/protocol/user-error.ts'
-import { violatedReport } from '../../text/report/reports.ts'
+import { violatedReport } from '../../reports.ts'
 import { renderApp } from '../render.tsx'
 
 it('records each new hint, but not reopening or browsing', async () => {

@@ -1,10 +1,14 @@
 import { Box } from 'ink'
 import { localizeCommands } from '../../../../course/launcher.ts'
-import { formatDuration, formatList, formatMetric } from '../../../../grading/checks/format.ts'
+import {
+  formatDuration,
+  formatExactTime,
+  formatList,
+  formatMetric,
+} from '../../../../grading/checks/format.ts'
 import { getExitReason } from '../../../../grading/report/exit-reason.ts'
 import { describeAction } from '../../../format/actions.ts'
 import { sanitize } from '../../../format/text.ts'
-import { formatExactTime } from '../../../text/space-time/row.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Paragraph } from '../../components/text.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
