@@ -47,7 +47,9 @@ type OptionValue<Spec> = Spec extends { integer: { keyword: infer Keyword } }
     ? number
     : Spec extends { repeatable: true }
       ? string[]
-      : FlagValue<Spec>
+      : Spec extends { choices: readonly (infer Choice)[] }
+        ? Choice
+        : FlagValue<Spec>
 
 type FlagValue<Spec> = Spec extends { flags: `${string}<${infer Placeholder}>` }
   ? Placeholder extends `${string}...`

@@ -16,7 +16,7 @@ import {
 import { dirname, join } from 'node:path'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import { withDiskErrors } from './disk-error.ts'
-import { ensureFolder } from './ensure-folder.ts'
+import { ensureFolder } from './paths.ts'
 
 /** Writes a generated file. An existing file is replaced only if it contains `marker`, which identifies it as ours. */
 export function writeGeneratedFile(file: string, text: string, marker: string): void {

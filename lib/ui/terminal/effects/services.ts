@@ -9,13 +9,14 @@ import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
+import type { SavedResult } from '../../../grading/submission/load-runs.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { Ending } from '../../text/course/ending-text.ts'
 import type { PlaygroundSetup, PlayState, SavedFile } from '../state/play.ts'
-import type { LastGradingResult, SolutionSources } from '../state/run.ts'
+import type { SolutionSources } from '../state/run.ts'
 import type { StudyTexts } from '../state/study-items.ts'
 import type { TaskProgressSummary } from '../state/task.ts'
 
@@ -62,7 +63,9 @@ export type TuiServices = {
   /** Returns the learner's code and the model solution, and records that the solution was viewed. */
   revealSolution(task: Task): SolutionSources
   /** The task's saved result, which may come from another terminal. */
-  lastResult(task: Pick<Task, 'number'>): LastGradingResult | undefined
+  lastResult(task: Pick<Task, 'number'>): SavedResult | undefined
+  /** Resolves to undefined unless the run is the one that the saved report describes. */
+  reproduceRun(result: SavedResult): Promise<Trace | undefined>
   /** Whether the program is unchanged since it was graded. */
   isCurrent(report: Report): Promise<boolean>
   /** Calls `onChange` when any process records a result. Returns a function that unsubscribes. */
