@@ -1,8 +1,7 @@
 import type { SavedResult } from '../../../grading/submission/load-runs.ts'
-import { formatError } from '../format-error.ts'
 import { getReport, isProblemRun } from '../state/run.ts'
 import type { TuiServices } from './services.ts'
-import type { AppStore } from './store.ts'
+import { type AppStore, formatError } from './store.ts'
 
 /** Shows the open task's saved result, which may come from another terminal. Returns whether it's new. */
 export function loadSavedResult(services: TuiServices, store: AppStore): boolean {
