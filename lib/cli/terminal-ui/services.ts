@@ -25,10 +25,10 @@ import { defaultSeed, gradeSubmission, recordGrading } from '../../grading/submi
 import { loadLastResult, reproduceRun } from '../../grading/submission/load-runs.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { TuiServices } from '../../ui/terminal/effects/services.ts'
-import { pauseForInput } from '../../ui/terminal/pause.ts'
 import { ownPrograms } from '../../ui/terminal/state/study-items.ts'
 import type { CliContext } from '../process/context.ts'
 import { openSandbox } from '../programs/open-sandbox.ts'
+import { pauseForInput } from './pause.ts'
 import { createPlaygroundServices } from './playground.ts'
 
 /** Connects the terminal UI to the workspace, the sandbox and the editor. */

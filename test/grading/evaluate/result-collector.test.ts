@@ -43,8 +43,7 @@ describe('ResultCollector', () => {
     const collector = collect([], { ...grader, checks })
     const { trace } = runLargeScenario(solution)
     await collector.prepareRun(trace, async () => void log.push('pause'))
-    collector.addRun(trace)
-    expect(collector.results('1.1').map(({ status }) => status)).toEqual(['passed', 'passed'])
+    expect(collector.addRun(trace)).toEqual([])
     expect(log).toEqual(['pause', 'pause', 'nothing-lost', 'pause', 'silence', 'pause'])
   })
 
