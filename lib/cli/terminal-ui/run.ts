@@ -1,5 +1,5 @@
+import type { TuiServices } from '../../ui/terminal/effects/services.ts'
 import { type AppOptions, runApp } from '../../ui/terminal/run-app.ts'
-import type { TuiServices } from '../../ui/terminal/services.ts'
 import type { CliContext } from '../process/context.ts'
 
 /** Hands the process's terminal to the UI, and resolves to the UI's exit code. */

@@ -24,10 +24,11 @@ import { getReferenceStore } from '../../demos/lww/stores.ts'
 import { defaultSeed, gradeSubmission, recordGrading } from '../../grading/submission/grade-submission.ts'
 import { loadLastResult, reproduceRun } from '../../grading/submission/load-runs.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
-import type { TuiServices } from '../../ui/terminal/services.ts'
-import { ownPrograms } from '../../ui/terminal/study/items.ts'
+import type { TuiServices } from '../../ui/terminal/effects/services.ts'
+import { ownPrograms } from '../../ui/terminal/state/study-items.ts'
 import type { CliContext } from '../process/context.ts'
 import { openSandbox } from '../programs/open-sandbox.ts'
+import { pauseForInput } from './pause.ts'
 import { createPlaygroundServices } from './playground.ts'
 
 /** Connects the terminal UI to the workspace, the sandbox and the editor. */
@@ -100,6 +101,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
         const result = await gradeSubmission(runner, submission, context, {
           seed: defaultSeed,
           onEvent,
+          pause: pauseForInput,
           ...(shrinkSignal && { shrinkSignal }),
           ...(rerunPlan && { rerunPlan }),
         })

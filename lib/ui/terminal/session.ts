@@ -2,35 +2,29 @@ import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { TrackEntry } from '../text/course/track-text.ts'
-import { listActions } from './actions/list.ts'
-import { formatError } from './format-error.ts'
-import { revealHint, showHint } from './hints/reveal.ts'
+import { createGrading } from './effects/grading.ts'
+import { revealHint, showHint } from './effects/hints.ts'
+import { createRaceLoader } from './effects/lww.ts'
+import { createPlayDriver } from './effects/play.ts'
+import { loadCode } from './effects/run-code.ts'
+import { loadSavedResult } from './effects/saved-result.ts'
+import type { TuiServices } from './effects/services.ts'
+import { formatError } from './effects/store.ts'
+import { createComparisonLoader, showStudy } from './effects/study.ts'
+import { acceptStartingPoint, loadProblem, refreshStartingPoint } from './effects/task.ts'
+import type { SessionView } from './hooks/use-session.ts'
+import { listActions } from './keys/actions.ts'
 import { getKeymap, getScreenKeymap } from './keys/current-keymap.ts'
 import type { KeyName } from './keys/key-table.ts'
-import {
-  findBinding,
-  getDisabledReason,
-  type Intent,
-  type KeyBinding,
-  type ScrollCommand,
-} from './keys/keymap.ts'
-import { createRaceLoader } from './lww/loader.ts'
-import { createPlayDriver } from './play/driver.ts'
-import { getErrorLine, type PlaygroundSetup } from './play/state.ts'
-import { type AppAction, reduce } from './reduce.ts'
-import { getCodeLine } from './run/code.ts'
-import { loadCode } from './run/code-loader.ts'
-import { createGrading } from './run/grading.ts'
-import { isAnimating, isShrinking } from './run/reduce.ts'
-import { getDebrief, getReport, isProblemRun } from './run/state.ts'
-import type { LastGradingResult, TuiServices } from './services.ts'
-import { type AppState, initialState, type TerminalSize } from './state.ts'
-import { createComparisonLoader, showStudy } from './study/loader.ts'
-import { getOpenItem } from './study/open.ts'
-import { loadProblem } from './task/problem-loader.ts'
-import { loadSavedResult } from './task/saved-result.ts'
-import { acceptStartingPoint, refreshStartingPoint } from './task/starting-point.ts'
-import { getSelectedEntry } from './track/state.ts'
+import { findBinding, getDisabledReason, type Intent, type KeyBinding } from './keys/keymap.ts'
+import { type AppState, initialState, type TerminalSize } from './state/app.ts'
+import { getErrorLine, type PlaygroundSetup } from './state/play.ts'
+import { type AppAction, reduce } from './state/reduce.ts'
+import { getDebrief, getReport, isProblemRun, type LastGradingResult } from './state/run.ts'
+import { getCodeLine } from './state/run-code.ts'
+import { isAnimating, isShrinking } from './state/run-reduce.ts'
+import { getOpenItem } from './state/study-open.ts'
+import { getSelectedEntry } from './state/track.ts'
 
 /** Asks the app to release the terminal, either to quit or to run the editor. */
 export type LeaveRequest = { kind: 'quit'; exitCode: number } | { kind: 'edit'; file: string; line?: number }
@@ -50,9 +44,7 @@ export function createSession(
   services: TuiServices,
   { size, isScreenReader, only, playground, onLeave }: SessionOptions,
 ) {
-  // `input` marks a change that the user is waiting for. Scroll positions live in the views, which measure the text.
-  const events = new EventEmitter<{ change: []; input: []; scroll: [ScrollCommand]; suspend: [] }>()
-  /** Ink is unmounted while the editor runs, so views leave their scroll positions here until the next key or grading. */
+  const events: SessionView['events'] = new EventEmitter()
   const savedScroll = new Map<string, number>()
   const environment = { size, isScreenReader, editorError: services.editorError, baseFolder: services.base }
   let state = initialState(environment, services.track.subtracks, [])
@@ -60,7 +52,10 @@ export function createSession(
   let stopTicking: (() => void) | undefined
   const dispatch = (...actions: AppAction[]) => {
     for (const action of actions) state = reduce(state, action)
-    setTicking((isAnimating(state.run) || state.lww?.shownSince !== undefined) && !isScreenReader)
+    const isCovered = state.isHelpOpen || state.actionList !== undefined
+    setTicking(
+      (isAnimating(state.run) || state.lww?.shownSince !== undefined) && !isScreenReader && !isCovered,
+    )
     if (actions.some(({ kind }) => kind === 'grade')) savedScroll.clear()
     events.emit('change')
     playDriver.sync()
@@ -94,7 +89,7 @@ export function createSession(
     }
   }
 
-  /** Ticks only while something moves, so that an idle screen renders no frames. */
+  /** Ticks only while something on screen moves, so that an idle screen renders no frames. */
   function setTicking(on: boolean): void {
     if (on)
       stopTicking ??= services.clock.every(tickMs, () =>
@@ -205,7 +200,7 @@ export function createSession(
       case 'playground':
         return void playDriver.open()
       case 'playground-save':
-        return void playDriver.save(intent.format)
+        return void playDriver.save()
       case 'run-action': {
         const action = listActions(getScreenKeymap(state), state)[state.actionList?.index ?? 0]
         dispatch({ kind: 'actions', list: undefined })

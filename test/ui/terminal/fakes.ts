@@ -4,11 +4,12 @@ import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import type { CheckResult, Report } from '../../../lib/grading/report/report.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { failedChecks } from '../../../lib/ui/models/report/check-wording.ts'
-import type { TaskProgressSummary, TuiClock, TuiServices } from '../../../lib/ui/terminal/services.ts'
+import type { TuiClock, TuiServices } from '../../../lib/ui/terminal/effects/services.ts'
+import type { TaskProgressSummary } from '../../../lib/ui/terminal/state/task.ts'
 import { runRaceInProcess } from '../../support/race.ts'
 import { broadcast, floodTrace, ring } from '../flood.ts'
 import { passedReport, violatedReport } from '../reports.ts'
-import { comparisonResult, studyTexts } from './study/texts.ts'
+import { comparisonResult, studyTexts } from './screens/study-texts.ts'
 import { basicBroadcast, hints, text, track } from './track.ts'
 
 export const debrief: Debrief = {
@@ -45,7 +46,7 @@ export function fakeServices(
     findStartingPoint: () => undefined,
     startFrom() {},
     base: '/home/ada',
-    grade: async (_task, onEvent) => gradeImmediately(passedReport, onEvent),
+    grade: gradeAs(passedReport),
     gradeExample: async (_mistake, onEvent) => gradeImmediately(violatedReport, onEvent),
     runComparison: async () => comparisonResult,
     compare: async () => ({ entries: [], comparison: { seed: 1, rows: [] } }),
@@ -64,7 +65,7 @@ export function fakeServices(
     playground: {
       load: () => Promise.reject(new Error('This test has no playground.')),
       build: async () => ({ problem: { message: 'This test has no program.' } }),
-      save: async (format) => ({ file: `play.${format}`, command: undefined }),
+      save: async () => ({ file: 'play-1.1-1.plan.json', command: 'replay' }),
     },
     clock: manualClock(),
     ...overrides,
@@ -87,6 +88,10 @@ export function gradeEvents(report: Report, featuredRun: Trace = ringTrace()): G
     })),
     { kind: 'done', report, featuredRun },
   ]
+}
+
+export function gradeAs(report: Report): TuiServices['grade'] {
+  return async (_task, onEvent) => gradeImmediately(report, onEvent)
 }
 
 export function gradeImmediately(report: Report, onEvent: (event: GradeEvent) => void): Report {

@@ -24,10 +24,10 @@ import {
   getTableCursor,
   type RunViewerState,
 } from '../../../../lib/ui/models/viewer/viewer-state.ts'
-import { getCodeView } from '../../../../lib/ui/terminal/run/code.ts'
-import { getDiagnosis, listFailures } from '../../../../lib/ui/terminal/run/failures.ts'
-import { reduceRun, startRun } from '../../../../lib/ui/terminal/run/reduce.ts'
-import { getReport, type RunState } from '../../../../lib/ui/terminal/run/state.ts'
+import { getReport, type RunState } from '../../../../lib/ui/terminal/state/run.ts'
+import { getCodeView } from '../../../../lib/ui/terminal/state/run-code.ts'
+import { getDiagnosis, listFailures } from '../../../../lib/ui/terminal/state/run-failures.ts'
+import { reduceRun, startRun } from '../../../../lib/ui/terminal/state/run-reduce.ts'
 import { bundleOrThrow } from '../../../runtime/sandbox/harness.ts'
 
 const root = findPackageRoot()

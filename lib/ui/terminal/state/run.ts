@@ -1,0 +1,99 @@
+import type { Debrief } from '../../../grading/grader/lesson.ts'
+import type { ProblemProgram } from '../../../grading/lesson/run-problem.ts'
+import type { CheckResult, Report } from '../../../grading/report/report.ts'
+import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { listLogs } from '../../models/playback/message-events.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
+
+/** The problem's run has only these, because the others would show the internals of our solution. */
+const problemTabs = ['Why', 'Table', 'Network', 'Messages'] as const
+const runTabs = [...problemTabs, 'Code', 'Logs', 'Checks'] as const
+export type RunTab = 'Debrief' | (typeof runTabs)[number]
+
+/** The progress and result of grading, and the run on display. */
+export type RunState = {
+  task: string
+  /** Real time of the last tick, in ms. */
+  now: number
+  checks: Pick<CheckResult, 'id' | 'name' | 'required'>[]
+  /** 0 until the program is built, and for a saved result. */
+  plannedRuns: number
+  completed: CompletedRun[]
+  /** The smallest counterexample so far, or the report's featured run. */
+  smallest?: { trace: Trace; check: CheckResult | undefined } | undefined
+  outcome: RunScreenOutcome
+  viewer?: RunViewerState | undefined
+  /** A large featured run. It replaces `viewer` once the learner leaves the debrief, which doesn't show a run. */
+  deferredRun?: Trace | undefined
+  /** The failure that was on display when grading started. Its run is repeated first. */
+  previous: RunViewerState | undefined
+  /** That run, repeated with the edited program. */
+  rerun?: RunViewerState | undefined
+  /** Set once the learner uses the viewer, so that new results don't replace it. */
+  isPinned: boolean
+  /** Undefined until the learner picks a tab. */
+  tab?: RunTab | undefined
+  /** The runs that the Code tab has shown. */
+  recordings: ReadonlyMap<Trace, CodeRecordingState>
+  tableMode: 'nodes' | 'rounds'
+  overlay?: { kind: 'details' } | { kind: 'solution'; sources: SolutionSources } | undefined
+}
+
+export type CodeRecordingState = CodeRecording | { kind: 'loading' } | { kind: 'error'; message: string }
+
+export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }
+
+export type SolutionSources = { own: string; model: string }
+
+export type CompletedRun = {
+  scenario: string
+  seed: number
+  failed: CheckResult[]
+  crashed: boolean
+  /** Passing traces are discarded once they use too much memory. */
+  trace: Trace | undefined
+}
+
+type RunScreenOutcome =
+  | { kind: 'running' }
+  | { kind: 'graded'; report: Report }
+  | { kind: 'stopped' }
+  /** The task's problem is on display, and `grading` returns when it's closed. */
+  | { kind: 'problem'; program: ProblemProgram; grading: RunState | undefined }
+  | { kind: 'error'; message: string; isInternal: boolean }
+
+export function getReport(run: RunState | undefined): Report | undefined {
+  return run?.outcome.kind === 'graded' ? run.outcome.report : undefined
+}
+
+export function getDebrief(run: RunState | undefined): Debrief | undefined {
+  return getReport(run)?.debrief
+}
+
+export function isProblemRun(run: RunState | undefined): boolean {
+  return run?.outcome.kind === 'problem'
+}
+
+/** The learner's own grading, even while the task's problem is on display. */
+export function getGrading(run: RunState | undefined): RunState | undefined {
+  return run?.outcome.kind === 'problem' ? run.outcome.grading : run
+}
+
+/** After a pass, Why appears only to explain a missed star. Logs appears if the run has any. */
+export function listTabs(run: RunState): readonly RunTab[] {
+  if (isProblemRun(run)) return problemTabs
+  const tabs = runTabs.filter(
+    (tab) => tab !== 'Logs' || (run.viewer && listLogs(run.viewer.network).length > 0),
+  )
+  if (!getDebrief(run)) return tabs
+  return ['Debrief', ...tabs.filter((tab) => (tab === 'Why' ? run.viewer?.explanation : run.viewer))]
+}
+
+/** Until the learner picks a tab, a pass opens on Debrief, a failure on Why, and everything else on Table. */
+export function getActiveTab(run: RunState): RunTab {
+  if (run.tab && listTabs(run).includes(run.tab)) return run.tab
+  if (getDebrief(run)) return 'Debrief'
+  const hasFailed = run.outcome.kind !== 'running' && getReport(run)?.verdict !== 'passed'
+  return hasFailed || run.viewer?.explanation ? 'Why' : 'Table'
+}

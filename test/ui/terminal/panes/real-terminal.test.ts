@@ -1,0 +1,137 @@
+import { copyFileSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { afterAll, expect, inject, it } from 'vitest'
+import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
+import {
+  loadLastResult,
+  reproduceRun,
+  type SavedResult,
+} from '../../../../lib/grading/submission/load-runs.ts'
+import { Sandbox } from '../../../../lib/runtime/sandbox/sandbox.ts'
+import type { EventOf } from '../../../../lib/simulator/trace/event.ts'
+import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
+import { createCleanEnv, createDirWithWorkspace, executable } from '../../../cli/workbench.ts'
+import { type Frame, killAllTerminals, startInTerminal } from '../harness/terminal.ts'
+
+afterAll(killAllTerminals)
+
+/** Wide enough for every column to have a heading. */
+const size = { columns: 360, rows: 42 }
+
+it.each([
+  ['1.1', '1-naive-broadcast/1-basic-broadcast'],
+  ['2.3', '2-gossip-protocol/3-gossip-timer'],
+  ['4.3', '4-epidemic-crdts/3-lww-kv'],
+])(
+  'the table for %s matches the trace, during grading and after it',
+  async (task, folder) => {
+    const cwd = await createDirWithWorkspace()
+    const traceFile = join(cwd, 'trace.json')
+    copyFileSync(join('solutions', folder, 'solution.ts'), join(cwd, 'gossip-workspace', `${folder}.ts`))
+    const args = [join(inject('harnesses'), 'slow-grading.mjs'), join(cwd, 'gossip-workspace'), traceFile]
+    const terminal = startInTerminal(process.execPath, args, size, createCleanEnv(), cwd)
+    const watchPlayback = async (matches: (frame: Frame) => boolean) => {
+      await terminal.waitForFrame(
+        (frame) => matches(frame) && frame.lines.some((line) => line.includes('space play')),
+      )
+      return terminal.frames.filter(matches)
+    }
+    await terminal.waitForText('? help')
+    await terminal.pressAndWait(`/${task}`, '1 task found')
+    await terminal.pressAndWait('\r', 'e edit')
+    terminal.press('g')
+    expectTablesToMatch(await watchPlayback(isGrading), JSON.parse(readFileSync(traceFile, 'utf8')))
+
+    await terminal.pressAndWait('g', '[Debrief]')
+    await terminal.pressAndWait('\t ', 'space pause')
+    const frames = await watchPlayback(hasPassed)
+    terminal.press('q')
+    await terminal.exited
+    expectTablesToMatch(frames, await reproduceSavedRun(join(cwd, 'gossip-workspace'), task))
+  },
+  180_000,
+)
+
+function expectTablesToMatch(frames: Frame[], trace: Trace): void {
+  const tables = frames.filter(showsEveryRow).map(parseTable)
+  expect(new Set(tables.map(({ cells }) => JSON.stringify(cells))).size).toBeGreaterThanOrEqual(3)
+  const changes = trace.events.filter((event) => event.kind === 'learn' || event.kind === 'forget')
+  for (const { at, precision, cells } of tables) {
+    expect(new Set(cells.map(({ node }) => node))).toEqual(new Set(trace.plan.nodes))
+    for (const { node, heading, text } of cells) {
+      const column = changes.filter(({ value, record }) => matchesJson(heading, record ? record.key : value))
+      expect(column, heading).not.toEqual([])
+      const history = column.filter((event) => event.node === node)
+      // The displayed clock is rounded, so a change this close could be on either side of it.
+      if (history.some((event) => Math.abs(event.at - at) <= precision)) continue
+      const held = findHeld(history.filter((event) => event.at <= at))
+      const message = `${node} shows "${text}" for ${heading} at ${at} ms`
+      const label = text.slice(2)
+      if (held === undefined) expect(text, message).toMatch(/^[·»×]/)
+      else if (held.record) expect(matchesJson(label, held.record.value), message).toBe(true)
+      else if (held === column[0]) expect(text, message).toMatch(/^◆/)
+      else {
+        const latency = parseTime(label)
+        expect(Math.abs(held.at - (column[0]?.at ?? 0) - latency.at), message).toBeLessThanOrEqual(
+          latency.precision,
+        )
+      }
+    }
+  }
+}
+
+const isGrading = ({ lines }: Frame) => /grading *$/.test(lines[0] ?? '')
+
+const hasPassed = ({ lines }: Frame) => lines.some((line) => line.includes('n next task'))
+
+/** After the panes change, the first frame still uses the table's previous size. */
+const showsEveryRow = ({ lines }: Frame) =>
+  lines.some((line) => /│ (reach|synced) /.test(line)) && !lines.some((line) => /[↑↓] \d+ node/.test(line))
+
+async function reproduceSavedRun(folder: string, task: string): Promise<Trace> {
+  const saved = loadLastResult(resolveTask(task, { cwd: folder }), { folder }) as SavedResult
+  const sandbox = new Sandbox(dirname(executable), 1)
+  return (await reproduceRun(sandbox, saved).finally(() => sandbox.close()))?.featuredRun as Trace
+}
+
+function findHeld(history: EventOf<'learn' | 'forget'>[]) {
+  return history.findLast(
+    ({ kind, value }, index) =>
+      kind === 'learn' && history.slice(index + 1).every((later) => later.value !== value),
+  )
+}
+
+function matchesJson(text: string, value: unknown): boolean {
+  const json = JSON.stringify(value)
+  if (text.startsWith('…')) return json.endsWith(text.slice(1))
+  return text.endsWith('…') ? json.startsWith(text.slice(0, -1)) : json === text
+}
+
+/** Parses "20 ms" or "1.25 s". The precision is half of the last digit, in ms. */
+function parseTime(text: string) {
+  const unit = /\d ?s$/.test(text) ? 1000 : 1
+  const decimals = /\.(\d+)/.exec(text)?.[1]?.length ?? 0
+  return { at: Number.parseFloat(text) * unit, precision: (0.501 * unit) / 10 ** decimals }
+}
+
+function parseTable({ lines }: Frame) {
+  const top = lines.findIndex((line) => line.includes('│ node '))
+  const bottom = lines.findIndex((line) => /│ (reach|synced) /.test(line))
+  const left = (lines[top] ?? '').indexOf('│ node ') + 2
+  const [header = '', ...rows] = lines.slice(top, bottom).map((line) => line.slice(left))
+  const headings = [...header.matchAll(/(-?\d+|"[^"…]*["…])|has|in sync/g)]
+  const cells = rows
+    .filter((row) => /^n\d/.test(row))
+    .flatMap((row) =>
+      headings.slice(0, -1).map(({ 1: heading = '', index }, column) => {
+        const [cell = ''] = row
+          .slice(index, (headings[column + 1]?.index ?? 0) - 1)
+          .split(/(?<=..) {2}(?! *\d+ ms)/)
+        const text = row[index - 1] === '[' ? cell.slice(0, cell.lastIndexOf(']')) : cell.trimEnd()
+        return { node: row.split(' ')[0], heading, text }
+      }),
+    )
+  const [, clock = ''] = /^ (?:▶|at) ([\d.]+ m?s)/m.exec(lines.join('\n')) ?? []
+  expect(clock).not.toBe('')
+  return { ...parseTime(clock), cells }
+}
