@@ -1,13 +1,13 @@
+import { pluralize } from '../grading/checks/format.ts'
 import type { GradeEvent } from '../grading/report/grade-event.ts'
 import type { CheckResult } from '../grading/report/report.ts'
-import { pluralize } from '../ui/format/text.ts'
+import { describeEarlyVerdict, stageLabels } from '../ui/text/report/verdict-label.ts'
 import type { GradingSnapshot } from '../ui/terminal/table/live-grading.tsx'
 import type { CliContext } from './context.ts'
-import { createStatusLine } from './status-line.ts'
 
 /**
  * Shows grading progress on stderr, and erases it when grading ends. An interactive terminal also gets the
- * propagation table and the first failure, unless `silent` is set.
+ * propagation table and the first failure, unless `silent` is set. The verdict appears as soon as it's known.
  */
 export async function showProgress(
   context: CliContext,
@@ -17,10 +17,16 @@ export async function showProgress(
   const display = await openDisplay(context, silent)
   context.onExit(display.clear)
   let snapshot: GradingSnapshot | undefined
+  let verdict = ''
   return (event) => {
     if (context.signal.aborted) return
+    if (event.kind === 'planned' || event.kind === 'done') verdict = ''
+    if (event.kind === 'verdict') {
+      const { label, tone } = describeEarlyVerdict(event)
+      verdict = `${context.style.paint(tone, `Verdict: ${label}.`)} `
+    }
     snapshot = applyEvent(snapshot, event, context.style.symbols.arrows.right)
-    if (snapshot) display.show(snapshot)
+    if (snapshot) display.show({ ...snapshot, status: verdict + snapshot.status })
     else display.clear()
   }
 }
@@ -31,6 +37,7 @@ async function openDisplay(context: CliContext, silent: boolean) {
     const { createLiveGrading } = await import('../ui/terminal/table/live-grading.tsx')
     return createLiveGrading(process.stderr, context.style)
   }
+  const { createStatusLine } = await import('./status-line.ts')
   const showStatus = createStatusLine(context)
   return { show: ({ status }: GradingSnapshot) => showStatus(status), clear: () => showStatus('') }
 }
@@ -49,6 +56,11 @@ function applyEvent(
       if (snapshot?.failure) return { ...snapshot, status }
       return { status, trace: event.trace, failure: event.failed.find(({ required }) => required) }
     }
+    case 'verdict':
+      return { ...snapshot, status: '' }
+    case 'searching':
+    case 'debriefing':
+      return { ...snapshot, status: `Still ${stageLabels[event.kind]}.` }
     case 'shrinking': {
       const status = formatShrinkStatus(event.failed, arrow)
       if (snapshot?.failure?.id === event.failed.id) return { ...snapshot, status }

@@ -1,6 +1,5 @@
 import type { GradeResult } from '../grading/grade/grade.ts'
 import { defaultSeed } from '../grading/submission/grade-submission.ts'
-import { formatPath } from '../ui/format/text.ts'
 import type { ReporterInput } from '../ui/text/reporters/test-cases.ts'
 import type { Invocation } from './command.ts'
 import { escapeOutput } from './escape-output.ts'
@@ -31,6 +30,7 @@ export function createReporter({ options, context }: Invocation): Reporter | und
   const base = context.env.GITHUB_WORKSPACE || context.cwd
   return {
     async add({ report }) {
+      const { formatPath } = await import('../ui/format/text.ts')
       inputs.push({
         report,
         path: formatPath(report.file, base).replaceAll('\\', '/'),

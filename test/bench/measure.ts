@@ -1,28 +1,3 @@
-/** Returns the best wall time in milliseconds, which is the sample least affected by noise. */
-export async function bestWallTime(rounds: number, action: () => unknown): Promise<number> {
-  let best = Number.POSITIVE_INFINITY
-  for (let run = 0; run < rounds; run++) {
-    const startedAt = performance.now()
-    await action()
-    best = Math.min(best, performance.now() - startedAt)
-  }
-  return best
-}
-
-/** Returns each action's best CPU time in milliseconds. Interleaves them so that machine load affects all equally. */
-export function bestCpuTimes(rounds: number, actions: readonly (() => void)[]): number[] {
-  const best = actions.map(() => Number.POSITIVE_INFINITY)
-  for (let round = 0; round < rounds; round++) {
-    actions.forEach((action, index) => {
-      const before = process.cpuUsage()
-      action()
-      const { user, system } = process.cpuUsage(before)
-      best[index] = Math.min(best[index] ?? 0, (user + system) / 1000)
-    })
-  }
-  return best
-}
-
 export function print(name: string, value: string, ratio = ''): void {
   console.log(`${name.padEnd(52)}${value.padStart(18)}  ${ratio}`)
 }

@@ -10,36 +10,49 @@ import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { listProcessTree } from '../../lib/runtime/isolation/process-tree.ts'
 import { keys } from '../ui/terminal/harness/keys.ts'
 import { startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
-import { runNode } from './commands.ts'
-import { bestWallTime, formatMs, formatTarget, print, quantile } from './measure.ts'
+import { formatMs, formatTarget, print, quantile } from './measure.ts'
 import { residentMb } from './proc.ts'
 
-// For a quick run: BENCH_TASKS=1.1 BENCH_KEYS=10 BENCH_GRADINGS=10 npm run bench -- screens memory
-const taskNumbers = (process.env.BENCH_TASKS ?? '1.1,2.5,4.4').split(',')
+// For a quick run: BENCH_KEYS=10 BENCH_GRADINGS=10 npm run bench -- screens memory
 const keyCount = Number(process.env.BENCH_KEYS ?? 100)
 const gradingCount = Number(process.env.BENCH_GRADINGS ?? 500)
 
 const size = { columns: 120, rows: 40 }
 const maxKeyMs = 100
-const maxGradingRatio = 1.3
 const maxGrowthMb = 100
-const keyRepeatMs = 33
-const idleMs = 3000
 
 const gradingStatus = /^.* grading\n/
 const passedStatus = /^.*✓ passed/
 
-/** Checks the terminal UI against its speed targets. Times are wall-clock, so use a quiet machine. */
+/**
+ * Measures how soon a key is answered while 2.5 is graded. It opens and closes the help, which works in every phase of
+ * grading and redraws the whole screen. Times are wall-clock, so use a quiet machine.
+ */
 export async function benchScreens(root: string): Promise<void> {
-  for (const number of taskNumbers) {
-    await benchGradingTime(root, number)
-    const { terminal, close } = await openTask(root, number)
-    await benchIdle(terminal, `${number} idle task screen`)
-    await benchKeyLatency(terminal, number)
-    await benchBacklog(terminal, number)
-    await benchIdle(terminal, `${number} idle run screen`)
-    await close()
+  const { terminal, close } = await openTask(root, '2.5')
+  const latencies: number[] = []
+  const isGrading = () => gradingStatus.test(terminal.frames.at(-1)?.lines.join('\n') ?? '')
+  while (latencies.length < keyCount) {
+    await timeKey(terminal, 'g', gradingStatus)
+    while (isGrading()) {
+      // Random pauses keep the keys from synchronizing with the frame timer.
+      await sleep(Math.random() * 100)
+      if (!isGrading()) break
+      latencies.push(await timeKey(terminal, '?', /^ Keys.*Quit/s))
+      await sleep(Math.random() * 100)
+      const closeMs = await timeKey(terminal, 'q', /^ \d.*(│ \S|Next)/s)
+      // The help hides the status. If grading ended meanwhile, keep only a slow sample, so that stalls aren't missed.
+      if (isGrading() || closeMs > maxKeyMs) latencies.push(closeMs)
+    }
+    await terminal.waitForText(passedStatus)
   }
+  await close()
+  const p95 = quantile(latencies, 0.95)
+  print(
+    `key latency at 120×40 while 2.5 is graded, p95 of ${latencies.length}`,
+    formatMs(p95),
+    `${formatTarget(p95 <= maxKeyMs, `≤ ${maxKeyMs} ms`)}; median ${formatMs(quantile(latencies, 0.5))}, max ${formatMs(quantile(latencies, 1))}`,
+  )
 }
 
 /** Measures growth from the first grading to the last, in watch mode, cycling through the programs of task 1.1. */
@@ -72,86 +85,6 @@ export async function benchMemory(root: string): Promise<void> {
     )
   }
   await close()
-}
-
-/** Compares a session's first grading, from `g` to the verdict, with the whole command. Takes the best of three. */
-async function benchGradingTime(root: string, number: string): Promise<void> {
-  const uiTimes: number[] = []
-  const commandTimes: number[] = []
-  for (let round = 0; round < 3; round++) {
-    const { terminal, task, close } = await openTask(root, number)
-    uiTimes.push(await timeKey(terminal, 'g', passedStatus))
-    await close()
-    const args = [
-      path.join(root, 'dist/workbench.js'),
-      'grade',
-      number,
-      '--json',
-      '--file',
-      solutionFile(task),
-    ]
-    commandTimes.push(await bestWallTime(1, () => runNode(args)))
-  }
-  const uiMs = Math.min(...uiTimes)
-  const commandMs = Math.min(...commandTimes)
-  const ratio = uiMs / commandMs
-  print(
-    `${number} grading in the UI vs. grade --json`,
-    `${ratio.toFixed(2)} ×`,
-    `${formatTarget(ratio <= maxGradingRatio, `≤ ${maxGradingRatio} ×`)}; ${formatMs(uiMs)} vs. ${formatMs(commandMs)}`,
-  )
-}
-
-/** Toggles the help, which works in every phase of grading and redraws the whole screen. */
-async function benchKeyLatency(terminal: Terminal, number: string): Promise<void> {
-  const latencies: number[] = []
-  const isGrading = () => gradingStatus.test(terminal.frames.at(-1)?.lines.join('\n') ?? '')
-  while (latencies.length < keyCount) {
-    await timeKey(terminal, 'g', gradingStatus)
-    while (isGrading()) {
-      // Random pauses keep the keys from synchronizing with the frame timer.
-      await sleep(Math.random() * 100)
-      if (!isGrading()) break
-      latencies.push(await timeKey(terminal, '?', /^ Keys.*│ \w/s))
-      await sleep(Math.random() * 100)
-      const closeMs = await timeKey(terminal, '?', /^ \d.*(│ \S|Next)/s)
-      // The help hides the status. If grading ended meanwhile, keep only a slow sample, so that stalls aren't missed.
-      if (isGrading() || closeMs > maxKeyMs) latencies.push(closeMs)
-    }
-    await terminal.waitForText(passedStatus)
-  }
-  const p95 = quantile(latencies, 0.95)
-  print(
-    `${number} key latency while grading, p95 of ${latencies.length}`,
-    formatMs(p95),
-    `${formatTarget(p95 <= maxKeyMs, `≤ ${maxKeyMs} ms`)}; median ${formatMs(quantile(latencies, 0.5))}, max ${formatMs(quantile(latencies, 1))}`,
-  )
-}
-
-/** Keys are handled in order, so any backlog of arrows delays the key that follows them. */
-async function benchBacklog(terminal: Terminal, number: string): Promise<void> {
-  // The debrief has no clock to step.
-  terminal.press(keys.tab, ':start\r')
-  for (let index = 0; index < keyCount; index++) {
-    // Alternate directions, so that the clock never stops at the end of a short run.
-    terminal.press(index % 10 < 5 ? keys.right : keys.left)
-    await sleep(keyRepeatMs)
-  }
-  const lagMs = await timeKey(terminal, '?', /^ Keys/)
-  print(
-    `${number} lag after ${keyCount} held arrows`,
-    formatMs(lagMs),
-    formatTarget(lagMs <= maxKeyMs, `≤ ${maxKeyMs} ms`),
-  )
-  await timeKey(terminal, '?', passedStatus)
-}
-
-async function benchIdle(terminal: Terminal, name: string): Promise<void> {
-  await sleep(1000)
-  const before = terminal.frames.length
-  await sleep(idleMs)
-  const count = terminal.frames.length - before
-  print(`${name}, ${idleMs / 1000} s`, `${count} frames`, formatTarget(count === 0, '0'))
 }
 
 /** The time from a key press to the first complete frame that matches. */

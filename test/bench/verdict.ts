@@ -1,22 +1,53 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { availableParallelism, tmpdir } from 'node:os'
 import path from 'node:path'
 import { loadTrack } from '../../lib/course/track/load.ts'
-import { grade } from '../../lib/grading/grade/grade.ts'
-import { loadGrader } from '../../lib/grading/grader/load-grader.ts'
+import { solutionFile } from '../../lib/course/track/solutions.ts'
+import type { Task } from '../../lib/course/track/task.ts'
+import { watchChanges } from '../../lib/course/workspace/watch.ts'
+import type { GradeEvent } from '../../lib/grading/report/grade-event.ts'
+import { defaultSeed, gradeSubmission } from '../../lib/grading/submission/grade-submission.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
-import { bestWallTime, print } from './measure.ts'
+import { formatMs, formatTarget, print, quantile } from './measure.ts'
 
-/** Measures the time from save to verdict with a warm sandbox, as in watch mode. */
-export async function benchVerdict(root: string, file: string): Promise<void> {
-  const task = loadTrack(root).tasks.find(({ number }) => number === '1.1')
-  if (task === undefined) throw new Error('Task 1.1 is missing')
-  const grader = await loadGrader(root, task)
-  const sandbox = new Sandbox(path.join(root, 'dist'), 2)
-  let checkCount = 0
-  const ms = await bestWallTime(7, async () => {
-    const { report } = await grade({ task, grader, file, seed: 1, sandbox, now: () => performance.now() })
-    if (report.verdict !== 'passed') throw new Error(`${file} ${report.verdict}`)
-    checkCount = report.checks.length
-  })
-  sandbox.close()
-  print('edit to verdict, task 1.1, workbench open', `${ms.toFixed(0)} ms`, `${checkCount} checks`)
+const savesPerTask = 3
+
+/** Prints the time from saving each solution to its verdict, with a warm sandbox, as in watch mode. */
+export async function benchVerdict(root: string): Promise<void> {
+  const sandbox = new Sandbox(path.join(root, 'dist'), Math.min(availableParallelism(), 4))
+  const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
+  const medians: number[] = []
+  try {
+    for (const task of loadTrack(root).tasks) {
+      const median = quantile(await timeSaves(task, path.join(folder, `${task.slug}.ts`), sandbox), 0.5)
+      print(`${task.number} save to verdict`, formatMs(median))
+      medians.push(median)
+    }
+  } finally {
+    sandbox.close()
+    rmSync(folder, { recursive: true })
+  }
+  const median = quantile(medians, 0.5)
+  print('median save to verdict', formatMs(median), formatTarget(median <= 500, '500 ms'))
+}
+
+/** The first grading only warms up. Each save changes the code, so that the runners can't reuse the last program. */
+async function timeSaves(task: Task, file: string, sandbox: Sandbox): Promise<number[]> {
+  const source = readFileSync(solutionFile(task), 'utf8')
+  const now = () => performance.now()
+  const times: number[] = []
+  let savedAt: number | undefined
+  const onEvent = (event: GradeEvent) => {
+    if (event.kind !== 'verdict') return
+    if (event.verdict !== 'passed') throw new Error(`The solution of ${task.number} didn't pass.`)
+    if (savedAt !== undefined) times.push(now() - savedAt)
+  }
+  writeFileSync(file, source)
+  for await (const _ of watchChanges(file, new AbortController().signal)) {
+    await gradeSubmission(sandbox, { task, file }, { now }, { seed: defaultSeed, onEvent })
+    if (times.length === savesPerTask) break
+    savedAt = now()
+    writeFileSync(file, `${source}\nexport const save = ${times.length}\n`)
+  }
+  return times
 }

@@ -212,13 +212,14 @@ export function* selectsPeersUniformly(run: Run) {
 /** How often each node selected each peer, in the valid waves that left it a choice, and the uniform expectation. */
 export function countPeerSelections(run: Run) {
   const choices = getWaves(run).filter((wave) => wave.size < wave.candidates.length && isValidWave(wave))
+  const byNode = groupBy(choices, ({ node }) => node)
   return run.nodes.map((node) => {
-    const waves = choices.filter((wave) => wave.node === node)
+    const waves: Wave[] = byNode.get(node) ?? []
     const peers = run.nodes.filter((peer) => peer !== node)
-    const counts = peers.map((peer) => waves.filter(({ targets }) => targets.includes(peer)).length)
-    const expected = peers.map((peer) =>
-      sum(waves.map(({ from, size, candidates }) => (peer === from ? 0 : size / candidates.length))),
-    )
+    const selections = groupBy(waves.flatMap(({ targets }) => targets), (target) => target)
+    const counts = peers.map((peer) => selections.get(peer)?.length ?? 0)
+    const shares = waves.map(({ size, candidates }) => size / candidates.length)
+    const expected = peers.map((peer) => shares.reduce((total, share, index) => (waves[index]?.from === peer ? total : total + share), 0))
     return { node, peers, counts, expected }
   })
 }

@@ -1,4 +1,5 @@
 import { once } from 'node:events'
+import { setFlagsFromString } from 'node:v8'
 import { loadTrack, type Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import type { Task } from '../../course/track/task.ts'
@@ -14,12 +15,10 @@ import {
   isPassed,
   recordGrading,
 } from '../../grading/submission/grade-submission.ts'
+import { jitFlags } from '../../runtime/sandbox/jit-flags.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { renderVerdict } from '../../ui/text/report/report-text.ts'
-import { renderRerunResult } from '../../ui/text/report/rerun-text.ts'
-import { renderResultLine, renderResultTotals } from '../../ui/text/report/result-lines.ts'
 import type { Invocation } from '../command.ts'
 import type { CliContext } from '../context.ts'
 import { showProgress } from '../grading-progress.ts'
@@ -35,8 +34,11 @@ export async function run(invocation: Invocation): Promise<number> {
   const submissions = selectSubmissions(invocation)
   const sandbox = openSandbox(context)
   if (options.watch && submissions[0]) return watchAndGrade(sandbox, submissions[0], seed, invocation)
+  setFlagsFromString(jitFlags.join(' '))
   const reporter = createReporter(invocation)
   const isSummary = options.all && !options.verbose && !options.logs && reporter === undefined
+  // The text renderers take about 50 ms to load, and --json needs none of them.
+  const summary = isSummary && (await import('../../ui/text/report/result-lines.ts'))
   const reports: Report[] = []
   const recordErrors: unknown[] = []
   const progress = await showProgress(context, { silent: reporter !== undefined })
@@ -57,7 +59,7 @@ export async function run(invocation: Invocation): Promise<number> {
     const recordError = tryToRecord(submission, result, seed, context)
     if (recordError !== undefined) recordErrors.push(recordError)
     const { report } = result
-    if (isSummary) context.print(renderResultLine(submission.task, report, context.style))
+    if (summary) context.print(summary.renderResultLine(submission.task, report, context.style))
     else if (reporter === undefined) {
       if (reports.length > 0) context.print('', context.style.symbols.rule.repeat(context.style.width), '')
       await printResult(submission, result, sandbox, invocation)
@@ -65,7 +67,7 @@ export async function run(invocation: Invocation): Promise<number> {
     reports.push(report)
     await reporter?.add(result)
   }
-  if (isSummary) context.print('', ...renderResultTotals(reports, context.style))
+  if (summary) context.print('', ...summary.renderResultTotals(reports, context.style))
   await reporter?.print()
   // Thrown last, so that the learner sees the verdict even if the disk is full.
   if (recordErrors.length > 0) throw recordErrors[0]
@@ -124,6 +126,8 @@ async function watchAndGrade(
   invocation: Invocation,
 ): Promise<number> {
   const { context } = invocation
+  const { renderVerdict } = await import('../../ui/text/report/report-text.ts')
+  const { renderRerunResult } = await import('../../ui/text/report/rerun-text.ts')
   const progress = await showProgress(context)
   const quit = listenForQuit(context)
   let passed = false

@@ -49,6 +49,7 @@ export class ResultCollector {
   #isOverBudget = false
   #isIncorrect = false
   #events = 0
+  readonly #judgedScenarios = new Set<string>()
   #endlessRetries: string | undefined
   /** The scenarios that had to run with fewer nodes. */
   readonly #reduced = new Set<string>()
@@ -83,8 +84,13 @@ export class ResultCollector {
     return this.#isOverBudget && !this.#isIncorrect
   }
 
-  get hasMissedGoal(): boolean {
-    return this.#missedGoal !== undefined
+  /** Whether every scenario ran and reached its goals, and no required check was skipped. */
+  isFullyChecked(task: string): boolean {
+    return (
+      this.#missedGoal === undefined &&
+      this.#grader.scenarios.every(({ name, seeds }) => seeds === 0 || this.#judgedScenarios.has(name)) &&
+      this.results(task).every(({ required, status, notApplicable }) => !required || notApplicable || status !== 'skipped')
+    )
   }
 
   get notes(): NonNullable<Report['notes']> {
@@ -133,6 +139,7 @@ export class ResultCollector {
     if (trace.end.kind !== 'finished') this.fatalRun ??= run
     if (isOnlyOverBudget(evaluation)) this.#isOverBudget = true
     else if (hasFailed(evaluation)) this.#isIncorrect = true
+    this.#judgedScenarios.add(trace.plan.scenario)
     this.#events += trace.events.length
     const failed: FailedCheck[] = []
     for (const { check, finding } of evaluation.findings) {

@@ -13,6 +13,7 @@ import { searchCheckId } from '../grader/grader.ts'
 import type { GradingContext } from '../grader/restrict-grader.ts'
 import { getExitReason } from '../report/exit-reason.ts'
 import { toFailureDetails } from '../report/failure-details.ts'
+import type { GradeEvent } from '../report/grade-event.ts'
 import type { CheckResult } from '../report/report.ts'
 import { describeSchedule } from './describe-schedule.ts'
 import { canSearch, exploreSchedules, isExplorable } from './explore.ts'
@@ -29,11 +30,12 @@ const messagesPerLink = 1
 
 /** Runs the task's schedule-search star, if it has one. `trace` is the counterexample. */
 export async function runSearchCheck(
-  { task, grader: taskGrader, sandbox }: GradingContext,
+  { task, grader: taskGrader, sandbox, onEvent }: GradingContext & { onEvent?: (event: GradeEvent) => void },
   program: Bundle,
 ): Promise<{ result: CheckResult; trace?: Trace } | undefined> {
   const check = taskGrader.checks.find(({ id }) => id === searchCheckId)
   if (check === undefined || !isExplorable(taskGrader) || !canSearch(sandbox)) return undefined
+  onEvent?.({ kind: 'searching' })
   const grader = {
     ...taskGrader,
     schedules: { ...taskGrader.schedules, maxMessagesPerLink: messagesPerLink },

@@ -120,60 +120,31 @@ async function gradeBundle(
   { shouldShrink, shouldSearch, shouldCite = true, isRealTime = false, isReplay }: GradingMode,
 ): Promise<GradeResult> {
   const { task, grader, file, bundled, startedAt, sandbox, now, rerunPlan, onEvent = () => {} } = options
+  const program = bundled.kind === 'built' ? bundled.bundle : undefined
+  if (program && rerunPlan) onEvent(await rerunAndEvaluate(options, program, rerunPlan))
   const collector = new ResultCollector(grader, runs)
-  const judged = new Set<string>()
-  if (bundled.kind === 'built') {
-    if (rerunPlan !== undefined) onEvent(await rerunAndEvaluate(options, bundled.bundle, rerunPlan))
-    const plans = runs.map(({ plan }) => plan)
-    let done = 0
-    const onTrace = (trace: Trace) => {
-      judged.add(trace.plan.scenario)
-      const failed = collector
-        .addRun(trace)
-        .map((failure) => buildFailedResult(failure.check, task.number, failure.failingRun))
-      onEvent({ kind: 'run', done: ++done, runs: runs.length, trace, failed: uniqueById(failed) })
-    }
-    // Each scenario runs at least once, so that every check gets a result.
-    const scenarioCount = new Set(runs.map(({ scenario }) => scenario)).size
-    const getLimit = () => (collector.isDecided ? scenarioCount : runs.length)
-    // The sandbox stops at a run that hits a cap, so the remaining plans start again after each such run.
-    for (let first = 0; first < getLimit() && collector.fatalRun === undefined; first = done) {
-      const heavy: Run[] = []
-      const receive = (trace: Trace) => {
-        const run = !isRealTime && trace.end.kind === 'capped' && new Run(trace)
-        if (run && isHeavyTraffic(run)) heavy.push(run)
-        else onTrace(trace)
-      }
-      await sandbox.run(bundled.bundle, plans.slice(first), receive, {
-        getRunLimit: () => getLimit() - first,
-      })
-      const [stopped] = heavy
-      if (stopped === undefined) break
-      const trace = (await finishHeavyRun(options, bundled.bundle, stopped)) ?? stopped.trace
-      if (trace.plan.nodes.length < stopped.nodes.length) collector.addReplacedRun(stopped)
-      onTrace(trace)
-    }
-    if (collector.fatalRun === undefined && done >= scenarioCount) collector.cancelRuns(runs.slice(done))
-    const failure = collector.selectFailure()
-    if (failure !== undefined && collector.fatalRun === undefined) {
-      const program = bundled.bundle
-      let failingRun = shouldShrink ? await shrink(options, program, failure) : failure.failingRun
-      // A replay must show the same steps as the report that suggested it.
-      if ((shouldShrink || isReplay) && failure.mistake === undefined) {
-        const signal = options.shrinkSignal
-        failingRun = await addCounterfactual({ ...failure, failingRun, grader, sandbox, program, signal })
-      }
-      collector.setFailure({ ...failure, failingRun })
-    }
-  }
+  if (program) await runScenarios(options, program, runs, collector, isRealTime)
+  const failure = collector.selectFailure()
   const fatalError =
     bundled.kind === 'built'
       ? await explainExit(collector.fatalRun, bundled.bundle, options, isRealTime)
       : explainBuildError(bundled.problem, file)
-  const scenarioResults = collector.results(task.number)
-  const hasPassed = bundled.kind === 'built' && fatalError === undefined && !scenarioResults.some(isFailed)
+  const verdict = fatalError?.verdict ?? (collector.results(task.number).some(isFailed) ? 'violated' : 'passed')
+  const stub = options.isStub && { isStub: true as const }
+  const overBudget = collector.isOnlyOverBudget && { overBudget: { isCorrect: collector.isFullyChecked(task.number) } }
+  onEvent({ kind: 'verdict', verdict, ...stub, ...overBudget })
+
+  if (program && failure && collector.fatalRun === undefined) {
+    let failingRun = shouldShrink ? await shrink(options, program, failure) : failure.failingRun
+    // A replay must show the same steps as the report that suggested it.
+    if ((shouldShrink || isReplay) && failure.mistake === undefined) {
+      const signal = options.shrinkSignal
+      failingRun = await addCounterfactual({ ...failure, failingRun, grader, sandbox, program, signal })
+    }
+    collector.setFailure({ ...failure, failingRun })
+  }
   const { result: searchResult, trace: counterexample } =
-    (shouldSearch && hasPassed && (await runSearchCheck(options, bundled.bundle))) || {}
+    (program && shouldSearch && verdict === 'passed' && (await runSearchCheck(options, program))) || {}
   if (searchResult && counterexample)
     onEvent({
       kind: 'run',
@@ -183,25 +154,21 @@ async function gradeBundle(
       failed: [searchResult],
     })
   const featuredRun = collector.featuredRun()
-  let checks = scenarioResults.map((check) => (check.id === searchResult?.id ? searchResult : check))
+  let checks = collector.results(task.number).map((check) => (check.id === searchResult?.id ? searchResult : check))
   const trace = counterexample ?? featuredRun
-  if (shouldCite && bundled.kind === 'built' && trace !== undefined)
-    checks = await citeSources(checks, { task: task.number, sandbox, bundle: bundled.bundle, trace })
+  if (shouldCite && program && trace)
+    checks = await citeSources(checks, { task: task.number, sandbox, bundle: program, trace })
   const diagnosis = collector.diagnose()
   const differences =
     isRealTime || isStdioBundle(bundled) ? explainDifferences(options, collector.listFailures()) : undefined
-  const isCorrect =
-    !collector.hasMissedGoal &&
-    grader.scenarios.every(({ name, seeds }) => seeds === 0 || judged.has(name)) &&
-    checks.every(({ required, status, notApplicable }) => !required || notApplicable || status !== 'skipped')
   const { notes } = collector
   const report: Report = {
     task: task.number,
     slug: task.slug,
     file,
     programHash: hashBundle(bundled),
-    ...(options.isStub && { isStub: true }),
-    verdict: checks.some(isFailed) ? 'violated' : 'passed',
+    ...stub,
+    verdict,
     problem: '',
     ...fatalError,
     stars: 0,
@@ -210,7 +177,7 @@ async function gradeBundle(
     checks,
     mistakes: diagnosis ? [diagnosis] : [],
     ...(differences && { differences }),
-    ...(collector.isOnlyOverBudget && { overBudget: { isCorrect } }),
+    ...overBudget,
     ...(notes.length > 0 && { notes }),
     metrics: collector.metrics,
     ...(collector.measuredRun && { measured: collector.measuredRun }),
@@ -219,6 +186,7 @@ async function gradeBundle(
     report.stars = checks.filter(({ required, status }) => !required && status === 'passed').length
     const { passed } = options
     if (passed !== undefined) {
+      onEvent({ kind: 'debriefing' })
       const gradedRuns = isRealTime ? undefined : collector.debriefRuns
       report.debrief = await buildDebrief({ ...options, passed, gradedRuns })
     }
@@ -234,6 +202,44 @@ async function gradeBundle(
         : []),
     ],
   }
+}
+
+/** Feeds the runs to the collector in order, until more seeds can't change the verdict. */
+async function runScenarios(
+  options: GradeOptions,
+  program: Bundle,
+  runs: PlannedRun[],
+  collector: ResultCollector,
+  isRealTime: boolean,
+): Promise<void> {
+  const { task, sandbox, onEvent = () => {} } = options
+  const plans = runs.map(({ plan }) => plan)
+  let done = 0
+  const onTrace = (trace: Trace) => {
+    const failed = collector
+      .addRun(trace)
+      .map((failure) => buildFailedResult(failure.check, task.number, failure.failingRun))
+    onEvent({ kind: 'run', done: ++done, runs: runs.length, trace, failed: uniqueById(failed) })
+  }
+  // Each scenario runs at least once, so that every check gets a result.
+  const scenarioCount = new Set(runs.map(({ scenario }) => scenario)).size
+  const getLimit = () => (collector.isDecided ? scenarioCount : runs.length)
+  // The sandbox stops at a run that hits a cap, so the remaining plans start again after each such run.
+  for (let first = 0; first < getLimit() && collector.fatalRun === undefined; first = done) {
+    const heavy: Run[] = []
+    const receive = (trace: Trace) => {
+      const run = !isRealTime && trace.end.kind === 'capped' && new Run(trace)
+      if (run && isHeavyTraffic(run)) heavy.push(run)
+      else onTrace(trace)
+    }
+    await sandbox.run(program, plans.slice(first), receive, { getRunLimit: () => getLimit() - first })
+    const [stopped] = heavy
+    if (stopped === undefined) break
+    const trace = (await finishHeavyRun(options, program, stopped)) ?? stopped.trace
+    if (trace.plan.nodes.length < stopped.nodes.length) collector.addReplacedRun(stopped)
+    onTrace(trace)
+  }
+  if (collector.fatalRun === undefined && done >= scenarioCount) collector.cancelRuns(runs.slice(done))
 }
 
 function explainDifferences({ grader: { challenge }, commandLine }: GradeOptions, failures: RunFailure[]) {

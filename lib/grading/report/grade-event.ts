@@ -1,6 +1,9 @@
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { CheckResult, Report } from './report.ts'
 
+/** The part of a report that the scenarios decide. The stars, the counterexample and the debrief come later. */
+export type EarlyVerdict = Pick<Report, 'verdict' | 'isStub' | 'overBudget'>
+
 /** Progress events, listed in the order in which grading emits them. */
 export type GradeEvent =
   | { kind: 'planned'; checks: { id: string; name: string; required: boolean }[]; runs: number }
@@ -8,6 +11,11 @@ export type GradeEvent =
   | { kind: 'rerun'; id: string; trace: Trace; failed: CheckResult[] }
   /** One per run, in plan order. `failed` covers only this run and includes stars. */
   | { kind: 'run'; done: number; runs: number; trace: Trace; failed: CheckResult[] }
+  /** Emitted once, as soon as the required checks are decided. The report has the same values. */
+  | ({ kind: 'verdict' } & EarlyVerdict)
   /** Emitted when shrinking starts, and then for each smaller counterexample. */
   | { kind: 'shrinking'; trace: Trace; failed: CheckResult }
+  /** The star's schedule search has started. A counterexample follows as one more `run`. */
+  | { kind: 'searching' }
+  | { kind: 'debriefing' }
   | { kind: 'done'; report: Report; featuredRun?: Trace | undefined }

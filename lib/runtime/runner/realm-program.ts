@@ -38,9 +38,15 @@ const { Module } = (globalThis as unknown as { WebAssembly: { Module: new (code:
   .WebAssembly
 const programFrame = new RegExp(`${programScriptName}:\\d{1,9}:\\d{1,9}`)
 const emptyScript = new vm.Script('')
-const nodeJs = new vm.Script(`(function (__host) { ${nodeJsSource}\nreturn __nodeJs })`, {
-  filename: realmScriptName,
-})
+let nodeJsScript: vm.Script | undefined
+
+/** Compiled on first use, because most programs don't need it. */
+function getNodeJsScript(): vm.Script {
+  nodeJsScript ??= new vm.Script(`(function (__host) { ${nodeJsSource}\nreturn __nodeJs })`, {
+    filename: realmScriptName,
+  })
+  return nodeJsScript
+}
 
 /**
  * A learner's program, evaluated once per node incarnation so that nodes don't share module state. Incarnations share
@@ -73,7 +79,7 @@ export class RealmProgram implements NodeProgram {
   ) {
     this.#isInstrumented = scriptOptions.isInstrumented === true
     const readsInput = isStdioProgram(code)
-    this.#scripts = [compileScript(code, scriptOptions), ...(readsInput ? [nodeJs] : [])]
+    this.#scripts = [compileScript(code, scriptOptions), ...(readsInput ? [getNodeJsScript()] : [])]
     const wasm = isGoProgram(code) ? decodeGoProgram(code).wasm : undefined
     this.#wasmModule = wasm && compileWasmModule(wasm)
     this.#env = wasm ? selectGoEnvironment(wasm, env) : env

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Environment } from '../realm/bridge.ts'
 import type { RunnerCommand, RunnerMessage, WatchMode } from './ipc.ts'
+import { jitFlags } from './jit-flags.ts'
 import { memoryLimitMb } from './limits.ts'
 
 const stderrLimit = 16_384
@@ -173,8 +174,7 @@ function getRunnerFlags(runnerFile: string): string[] {
     // With short-lived realms, V8's background threads cost more CPU time than they save (grading 24 programs for
     // task 4.1 on two cores: 27 s with them, 21 s without).
     '--single-threaded',
-    // Inlining triples compile time, and grading ends before it pays off.
-    '--no-turbo-inlining',
+    ...jitFlags,
     '--min-semi-space-size=8',
   ]
 }

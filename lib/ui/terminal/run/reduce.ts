@@ -141,6 +141,11 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
     }
     case 'run':
       return showLiveRun(recordRun(run, event), event, autoplay)
+    case 'verdict':
+      return { ...run, earlyVerdict: event }
+    case 'searching':
+    case 'debriefing':
+      return { ...run, stage: event.kind }
     case 'shrinking':
       return { ...run, smallest: { trace: event.trace, check: event.failed } }
     case 'done':

@@ -1,5 +1,6 @@
 import type { Debrief } from '../../../grading/grader/lesson.ts'
 import type { ProblemProgram } from '../../../grading/lesson/run-problem.ts'
+import type { EarlyVerdict } from '../../../grading/report/grade-event.ts'
 import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -22,6 +23,9 @@ export type RunState = {
   completed: CompletedRun[]
   /** The smallest counterexample so far, or the report's featured run. */
   smallest?: { trace: Trace; check: CheckResult | undefined } | undefined
+  /** Known while `outcome` is still `running`, along with the work that remains after a pass. */
+  earlyVerdict?: EarlyVerdict
+  stage?: 'searching' | 'debriefing'
   outcome: RunScreenOutcome
   viewer?: RunViewerState | undefined
   /** The failure that was on display when grading started. Its run is repeated first. */
