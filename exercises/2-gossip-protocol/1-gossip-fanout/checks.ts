@@ -7,7 +7,7 @@ import {
   pearsonChiSquare,
 } from '#statistics'
 import { computeReachDistribution } from '#theory'
-import { isClient, type Json, type SentMessage, type TraceEvent, type Value, valueKey } from '#trace'
+import { type EventOf, isClient, type Json, type SentMessage, type TraceEvent, type Value } from '#trace'
 
 const defaultFanout = 2
 
@@ -27,34 +27,43 @@ const isValue = (json: Json | undefined) => typeof json === 'string' || typeof j
 const isGossip = ({ event: { body } }: SentMessage) => body.type === 'gossip' && isValue(body.message)
 const getValue = ({ event }: SentMessage) => event.body.message as Value
 
-export type Wave = ReturnType<typeof getWaves>[number]
-
 /**
- * A wave is a node's first receipt of a value, and the messages that it then sent to forward that value. It should go to
- * `size` of the `candidates`. `from` is undefined if a client sent the value. Waves are in order of receipt.
+ * A node's first receipt of a value, and the messages that it then sent to forward that value. It should go to `size` of
+ * the `candidates`. `from` is undefined if a client sent the value.
  */
+export type Wave = ReturnType<typeof startWave>
+
+function startWave(receipt: EventOf<'deliver'>, value: Value, candidates: string[], fanout = defaultFanout) {
+  const from = isClient(receipt.src) ? undefined : receipt.src
+  const size = Math.min(fanout, candidates.length)
+  const [sends, targets]: [SentMessage[], string[]] = [[], []]
+  return { node: receipt.dest, value, from, receipt, fanout, candidates, size, sends, targets }
+}
+
+/** In order of receipt. It takes one pass, because a run can have 50,000 waves. */
 export const getWaves = memoizePerRun((run) => {
-  const toKey = (node: string, sent: SentMessage) => `${node} ${valueKey(getValue(sent))}`
-  const configurations = run.requests('configure')
-  const gossip = run.forwards().filter(isGossip)
-  const sendsByWave = groupBy(gossip, (sent) => toKey(sent.event.src, sent))
-  const arrivals = [...run.requests('broadcast').map(({ sent }) => sent), ...gossip]
-    .flatMap((sent) => sent.deliveries.map((receipt) => ({ sent, receipt })))
-    .sort((a, b) => a.receipt.id - b.receipt.id)
-  return [...groupBy(arrivals, ({ sent }) => toKey(sent.event.dest, sent))].map(([key, [first]]) => {
-    const { receipt } = first
-    const { dest: node, src, id } = receipt
-    const configured = configurations.findLast(({ sent }) =>
-      sent.deliveries.some((arrival) => arrival.dest === node && arrival.id < id),
-    )
-    const fanout = Number(configured?.request.fanout ?? defaultFanout)
-    const candidates = run.nodes.filter((other) => other !== node && other !== src)
-    const size = Math.min(fanout, candidates.length)
-    const sends = (sendsByWave.get(key) ?? []).filter(({ event }) => event.id > id)
-    const targets = sends.map(({ event }) => event.dest)
-    const from = isClient(src) ? undefined : src
-    return { node, value: getValue(first.sent), from, receipt, fanout, candidates, size, sends, targets }
-  })
+  const waves: Wave[] = []
+  const wavesAt = new Map(run.nodes.map((node) => [node, new Map<Value, Wave>()]))
+  const fanouts = new Map<string, number>()
+  for (const event of run.events('send', 'deliver')) {
+    const { src, dest } = event
+    const sent = run.index.sent[event.message] as SentMessage
+    const { type, fanout } = sent.event.body
+    if (isClient(src) && type === 'configure' && event.kind === 'deliver') fanouts.set(dest, Number(fanout))
+    if (isClient(src) ? type !== 'broadcast' : isClient(dest) || sent.isReply || !isGossip(sent)) continue
+    const value = getValue(sent)
+    if (event.kind === 'send') {
+      const wave = wavesAt.get(src)?.get(value)
+      wave?.sends.push(sent)
+      wave?.targets.push(dest)
+    } else if (!wavesAt.get(dest)?.has(value)) {
+      const candidates = run.nodes.filter((other) => other !== dest && other !== src)
+      const wave = startWave(event, value, candidates, fanouts.get(dest))
+      wavesAt.get(dest)?.set(value, wave)
+      waves.push(wave)
+    }
+  }
+  return waves
 })
 
 /** Whether the wave went to the right number of distinct candidates. */
