@@ -20,7 +20,11 @@ export function benchGrade(root: string, baselineRoot: string): void {
       baseline: timeGrading(baselineRoot, baselineTask),
       own: timeGrading(root, task),
     }))
-    const getMedian = (side: keyof typeof total) => quantile(pairs.map((pair) => pair[side]), 0.5)
+    const getMedian = (side: keyof typeof total) =>
+      quantile(
+        pairs.map((pair) => pair[side]),
+        0.5,
+      )
     const [own, baseline] = [getMedian('own'), getMedian('baseline')]
     print(task.number, `${baseline.toFixed(0)} → ${formatMs(own)}`, `${(own / baseline).toFixed(2)}×`)
     total.own += own
@@ -32,7 +36,14 @@ export function benchGrade(root: string, baselineRoot: string): void {
 }
 
 function timeGrading(root: string, task: Task): number {
-  const args = [path.join(root, 'dist/workbench.js'), 'grade', task.number, '--file', solutionFile(task), '--json']
+  const args = [
+    path.join(root, 'dist/workbench.js'),
+    'grade',
+    task.number,
+    '--file',
+    solutionFile(task),
+    '--json',
+  ]
   const startedAt = performance.now()
   const { status, stderr } = spawnSync(process.execPath, args, { cwd: tmpdir(), encoding: 'utf8' })
   if (status !== 0) throw new Error(`node ${args.join(' ')} exited with code ${status}: ${stderr}`)

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { spawn } from '@lydell/node-pty'
 import { describe, expect, it } from 'vitest'
+import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { onOutput, type Size, startInTerminal } from '../ui/terminal/harness/terminal.ts'
 import { runWorkbench } from './in-process.ts'
 import {
@@ -82,8 +83,14 @@ describe.concurrent('in a terminal', () => {
   it('grade shows the first failure and its table, then replaces them with the report', async () => {
     const { before, screen } = await gradeBuggyProgram({ columns: 80, rows: 80 })
     expect(collapseWhitespace(before)).toMatch(/✗ Every value reaches every node .+ node .+ n1 .+ reach /)
-    expect(before).toContain('Shrinking: ')
+    expect(before).toContain('Verdict: not yet. Shrinking: ')
     expect(screen[0]).toMatch(/^✗ 1\.1 /)
+  })
+
+  it('grade shows a pass while the search is still running', async () => {
+    const file = join(findPackageRoot(), 'solutions/1-naive-broadcast/5-partition-healing/solution.ts')
+    const { text } = await runInTerminal(['grade', '1.5', '--file', file])
+    expect(text).toMatch(/Verdict: passed\. Still searching schedules\..*✓ 1\.5 Passed/s)
   })
 
   it('grade fits its progress in a short window without clearing the screen', async () => {

@@ -225,10 +225,15 @@ export function countPeerSelections(run: Run) {
   return run.nodes.map((node) => {
     const waves: Wave[] = byNode.get(node) ?? []
     const peers = run.nodes.filter((peer) => peer !== node)
-    const selections = groupBy(waves.flatMap(({ targets }) => targets), (target) => target)
+    const selections = groupBy(
+      waves.flatMap(({ targets }) => targets),
+      (target) => target,
+    )
     const counts = peers.map((peer) => selections.get(peer)?.length ?? 0)
     const shares = waves.map(({ size, candidates }) => size / candidates.length)
-    const expected = peers.map((peer) => shares.reduce((total, share, index) => (waves[index]?.from === peer ? total : total + share), 0))
+    const expected = peers.map((peer) =>
+      shares.reduce((total, share, index) => (waves[index]?.from === peer ? total : total + share), 0),
+    )
     return { node, peers, counts, expected }
   })
 }

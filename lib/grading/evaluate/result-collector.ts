@@ -89,7 +89,9 @@ export class ResultCollector {
     return (
       this.#missedGoal === undefined &&
       this.#grader.scenarios.every(({ name, seeds }) => seeds === 0 || this.#judgedScenarios.has(name)) &&
-      this.results(task).every(({ required, status, notApplicable }) => !required || notApplicable || status !== 'skipped')
+      this.results(task).every(
+        ({ required, status, notApplicable }) => !required || notApplicable || status !== 'skipped',
+      )
     )
   }
 

@@ -129,9 +129,12 @@ async function gradeBundle(
     bundled.kind === 'built'
       ? await explainExit(collector.fatalRun, bundled.bundle, options, isRealTime)
       : explainBuildError(bundled.problem, file)
-  const verdict = fatalError?.verdict ?? (collector.results(task.number).some(isFailed) ? 'violated' : 'passed')
+  const verdict =
+    fatalError?.verdict ?? (collector.results(task.number).some(isFailed) ? 'violated' : 'passed')
   const stub = options.isStub && { isStub: true as const }
-  const overBudget = collector.isOnlyOverBudget && { overBudget: { isCorrect: collector.isFullyChecked(task.number) } }
+  const overBudget = collector.isOnlyOverBudget && {
+    overBudget: { isCorrect: collector.isFullyChecked(task.number) },
+  }
   onEvent({ kind: 'verdict', verdict, ...stub, ...overBudget })
 
   if (program && failure && collector.fatalRun === undefined) {
@@ -154,7 +157,9 @@ async function gradeBundle(
       failed: [searchResult],
     })
   const featuredRun = collector.featuredRun()
-  let checks = collector.results(task.number).map((check) => (check.id === searchResult?.id ? searchResult : check))
+  let checks = collector
+    .results(task.number)
+    .map((check) => (check.id === searchResult?.id ? searchResult : check))
   const trace = counterexample ?? featuredRun
   if (shouldCite && program && trace)
     checks = await citeSources(checks, { task: task.number, sandbox, bundle: program, trace })

@@ -1,10 +1,9 @@
-import type { Message } from '../protocol/message.ts'
+import { type Body, harnessClientId, initMsgId, type Message } from '../protocol/message.ts'
 import type { Fault, Plan, PlannedOperation, PollSchedule } from '../trace/plan.ts'
 import { type ClientHost, SimClient } from './clients.ts'
 import type { SimAction } from './deliveries.ts'
 import { type EventQueue, faultRank, type Micros, type Rank, toMicros } from './event-queue.ts'
 import { type FaultContext, scheduleFault } from './faults.ts'
-import { HarnessClient } from './harness-client.ts'
 
 /** Continues a plan. `faults` replaces the whole list, and `operations` are appended. The past must be unchanged. */
 export type PlanExtension = Pick<Plan, 'until' | 'faults' | 'operations'>
@@ -117,5 +116,30 @@ export class PlanScheduler {
         this.#clientHost.scheduleAt(toMicros(from + everyMs * state.nextRound), poll, state.rank)
       }
     }
+  }
+}
+
+/** Sends the plan's topology and polls. Unlike a workload client, it never waits for a reply. */
+class HarnessClient {
+  readonly #plan: Plan
+  readonly #send: (message: Message) => void
+  #lastMsgId = initMsgId
+
+  constructor(plan: Plan, send: (message: Message) => void) {
+    this.#plan = plan
+    this.#send = send
+  }
+
+  sendTopology(node: string): void {
+    const { topology } = this.#plan
+    if (topology !== undefined) this.#sendRequest(node, { type: 'topology', topology })
+  }
+
+  poll(bodies: Body[], isUp: (node: string) => boolean): void {
+    for (const node of this.#plan.nodes.filter(isUp)) for (const body of bodies) this.#sendRequest(node, body)
+  }
+
+  #sendRequest(dest: string, body: Body): void {
+    this.#send({ src: harnessClientId, dest, body: { ...body, msg_id: ++this.#lastMsgId } })
   }
 }

@@ -4,7 +4,6 @@ import type { PartitionLinks } from '../trace/event.ts'
 import type { ActorInput } from './actor-step.ts'
 import { type ClusterState, cloneState, type Envelope, type PendingTimer } from './cluster-state.ts'
 import type { HistoryCache, NodeHistory } from './history-cache.ts'
-import { enumeratePartitions, isLinkPartitioned } from './partitions.ts'
 import type { NetworkModel } from './schedule.ts'
 
 /**
@@ -248,4 +247,25 @@ function insertByTime(pending: (Envelope | PendingTimer)[], event: Envelope | Pe
   for (; index > 0 && (pending[index - 1] as Envelope | PendingTimer).at > event.at; index--)
     pending[index] = pending[index - 1] as Envelope | PendingTimer
   pending[index] = event
+}
+
+/** Lists every partition that isolates a single node, skipping the duplicates in a two-node cluster. */
+function enumeratePartitions(nodes: readonly string[], { partition }: NetworkModel): PartitionLinks[] {
+  if (partition === undefined || nodes.length < 2) return []
+  return nodes.flatMap((isolated, index): PartitionLinks[] => {
+    const others = nodes.filter((node) => node !== isolated)
+    const [outbound, inbound] = [
+      { from: [isolated], to: others },
+      { from: others, to: [isolated] },
+    ]
+    const isNew = nodes.length > 2 || index === 0
+    return [
+      ...(isNew ? [[outbound, inbound]] : []),
+      ...(partition.oneWay ? [[outbound], ...(nodes.length > 2 ? [[inbound]] : [])] : []),
+    ]
+  })
+}
+
+function isLinkPartitioned(links: PartitionLinks, from: string, to: string): boolean {
+  return from !== to && links.some((link) => link.from.includes(from) && link.to.includes(to))
 }

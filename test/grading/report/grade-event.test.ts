@@ -1,9 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import healingGrader from '../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
 import type { Finding } from '../../../lib/grading/checks/finding.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import type { Check, Grader } from '../../../lib/grading/grader/grader.ts'
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
+import healingSolution from '../../../solutions/1-naive-broadcast/5-partition-healing/solution.ts'
 import { createGradeOptions } from '../../support/first-task.ts'
 import {
   createTestGrader,
@@ -40,6 +42,59 @@ async function gradeBuggyProgram(
 const ringGrader = createTestGrader([], {
   featuredScenario: 'large',
   scenarios: createTestGrader().scenarios.filter(({ name }) => name === 'large'),
+})
+
+/** The kinds of the events in order, without repeats. */
+const listStages = (events: GradeEvent[]) => [...new Set(events.map(({ kind }) => kind))]
+
+describe('the verdict event', () => {
+  it('comes before shrinking', async () => {
+    const { events } = await gradeBuggyProgram(ringGrader)
+    expect(listStages(events)).toEqual(['planned', 'run', 'verdict', 'shrinking', 'done'])
+    expect(events.filter(({ kind }) => kind === 'verdict')).toEqual([
+      { kind: 'verdict', verdict: 'violated' },
+    ])
+  })
+
+  it('comes before the search and the debrief, and stands if the search fails', async () => {
+    const events: GradeEvent[] = []
+    const options = createGradeOptions(healingSolution)
+    const stagesAtSearch: string[][] = []
+    const search = async () => {
+      stagesAtSearch.push(listStages(events))
+      return { kind: 'error', problem: 'it ran out of memory' } as const
+    }
+    const { report } = await grade({
+      ...options,
+      grader: healingGrader,
+      sandbox: { run: options.sandbox.run, search },
+      passed: new Map(),
+      onEvent: (event) => events.push(event),
+    })
+    expect(stagesAtSearch).toEqual([['planned', 'run', 'verdict', 'searching']])
+    expect(events.slice(-4)).toMatchObject([
+      { kind: 'verdict', verdict: 'passed' },
+      { kind: 'searching' },
+      { kind: 'debriefing' },
+      { kind: 'done', report: { verdict: 'passed' } },
+    ])
+    expect(report.checks).toContainEqual(expect.objectContaining({ reason: 'search-crashed' }))
+  })
+
+  it('reports a build error, although nothing runs', async () => {
+    const events: GradeEvent[] = []
+    await grade({
+      ...createGradeOptions(storeOnlyProgram),
+      grader: ringGrader,
+      bundled: { kind: 'build-error', problem: { message: 'Unexpected end of file.' } },
+      onEvent: (event) => events.push(event),
+    })
+    expect(events).toMatchObject([
+      { kind: 'planned' },
+      { kind: 'verdict', verdict: 'build-error' },
+      { kind: 'done' },
+    ])
+  })
 })
 
 describe('grading events', () => {

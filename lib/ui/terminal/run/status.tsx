@@ -2,7 +2,12 @@ import { Box, Text } from 'ink'
 import { pluralize } from '../../format/text.ts'
 import { formatProblemProgram } from '../../text/problem-text.ts'
 import { formatFailureCount } from '../../text/report/check-text.ts'
-import { describeEarlyVerdict, formatBudgetLabel, formatVerdictLabel, stageLabels } from '../../text/report/verdict-label.ts'
+import {
+  describeEarlyVerdict,
+  formatBudgetLabel,
+  formatVerdictLabel,
+  stageLabels,
+} from '../../text/report/verdict-label.ts'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { type Theme, useTheme } from '../hooks/use-theme.ts'
 import { hasFailed, isSameRun } from './failures.ts'
@@ -19,7 +24,11 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
   if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
   if (outcome.kind === 'running') {
     const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]
-    const work = isShrinking(run) ? 'shrinking (any key skips)' : run.stage ? stageLabels[run.stage] : 'grading'
+    const work = isShrinking(run)
+      ? 'shrinking (any key skips)'
+      : run.stage
+        ? stageLabels[run.stage]
+        : 'grading'
     const progress = paint('accent', `${spinner} ${work}`)
     if (run.earlyVerdict === undefined) return progress
     const { label, tone } = describeEarlyVerdict(run.earlyVerdict)

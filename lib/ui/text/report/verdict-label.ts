@@ -15,7 +15,10 @@ const labels: { readonly [V in Verdict]: string } = {
 export const formatBudgetLabel = ({ isCorrect }: NonNullable<Report['overBudget']>) =>
   isCorrect ? 'correct, but over budget' : 'over budget'
 
-export function describeEarlyVerdict({ verdict, isStub, overBudget }: EarlyVerdict): { label: string; tone: Tone } {
+export function describeEarlyVerdict({ verdict, isStub, overBudget }: EarlyVerdict): {
+  label: string
+  tone: Tone
+} {
   if (isStub) return { label: 'not started', tone: 'strong' }
   if (overBudget) return { label: formatBudgetLabel(overBudget), tone: 'warn' }
   return { label: labels[verdict], tone: verdict === 'passed' ? 'good' : 'bad' }

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest'
+import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
+import { renderGraded } from './render-graded.ts'
+
+it.each<[RegExp, GradeEvent[]]>([
+  [/passed . searching schedules$/m, [{ kind: 'verdict', verdict: 'passed' }, { kind: 'searching' }]],
+  [/passed . preparing the debrief$/m, [{ kind: 'verdict', verdict: 'passed' }, { kind: 'debriefing' }]],
+  [/not started . grading$/m, [{ kind: 'verdict', verdict: 'violated', isStub: true }]],
+  [
+    /correct, but over budget . grading$/m,
+    [{ kind: 'verdict', verdict: 'violated', overBudget: { isCorrect: true } }],
+  ],
+])('shows the verdict before the report: %s', async (status, events) => {
+  const { text } = await renderGraded([events])
+  expect(text()).toMatch(status)
+})
