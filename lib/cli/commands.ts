@@ -23,7 +23,6 @@ import { replayCommand } from './commands/replay/command.ts'
 import { reportCommand } from './commands/report/command.ts'
 import { resetCommand } from './commands/reset/command.ts'
 import { showCommand } from './commands/show/command.ts'
-import { simulateCommand } from './commands/simulate/command.ts'
 import { solutionCommand } from './commands/solution/command.ts'
 import { startCommand } from './commands/start/command.ts'
 import { statusCommand } from './commands/status/command.ts'
@@ -52,7 +51,6 @@ export const helpGroups = {
   Experiment: [
     withHandler(playCommand, () => import('./commands/play/run.ts')),
     withHandler(fanoutCommand, () => import('./commands/fanout/run.ts')),
-    withHandler(simulateCommand, () => import('./commands/simulate/run.ts')),
     withHandler(compareCommand, () => import('./commands/compare/run.ts')),
     withHandler(lwwDemoCommand, () => import('./commands/lww-demo/run.ts')),
   ],

@@ -2,8 +2,8 @@ import { setImmediate } from 'node:timers/promises'
 import { wilsonInterval } from '../grading/checks/statistics/wilson-interval.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import { createRng } from '../simulator/random.ts'
-import type { EpidemicConfig } from '../theory/epidemic/epidemic.ts'
-import { addTrials, type TrialCounts } from '../theory/epidemic/run-epidemic.ts'
+import type { EpidemicConfig } from '../theory/epidemic.ts'
+import { addTrials, type TrialCounts } from '../theory/epidemic.ts'
 
 /** `share` is the fraction of runs that informed every live node. `low` and `high` are its Wilson interval. */
 export type MonteCarloResult = TrialCounts & {

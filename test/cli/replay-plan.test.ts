@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { serializePlanFile } from '../../lib/grading/playground/plan-file.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
@@ -79,15 +77,8 @@ describe.concurrent('a plan file', () => {
     expect(result).toMatchObject({ code: 1, stdout: expect.stringContaining('Network: n1-n2') })
   })
 
-  it('is rendered as HTML by report', async () => {
-    expect(await runWorkbench(['report', 'partition.plan.json', '--file', floods], { cwd })).toMatchObject({
-      code: 0,
-    })
-    expect(readFileSync(join(cwd, 'partition.html'), 'utf8')).toContain('1.1')
-  })
-
-  it.each(['replay', 'report'])('is a usage error for %s if it is invalid', async (command) => {
-    const result = await runWorkbench([command, 'bad.plan.json', '--file', floods], { cwd })
+  it('is a usage error if it is invalid', async () => {
+    const result = await runWorkbench(['replay', 'bad.plan.json', '--file', floods], { cwd })
     expect(result).toMatchObject({ code: 2, stdout: '', errorCode: 'invalid-plan-file' })
   })
 })

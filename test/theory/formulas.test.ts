@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { fillBinomialPmf } from '../../lib/theory/exact/binomial.ts'
-import { computeExpectedRounds } from '../../lib/theory/exact/expected-rounds.ts'
 import { fillHypergeometricPmf } from '../../lib/theory/exact/hypergeometric.ts'
 import { computeReachWithSampling } from '../../lib/theory/exact/peer-sampling.ts'
 import { computeExactFraction } from '../../lib/theory/fraction.ts'
 import { computeIndependentMiss, computeTextbookEstimates } from '../../lib/theory/textbook.ts'
+import { computeExpectedRounds } from '../support/expected-rounds.ts'
 
 const noFaults = { crashed: 0, loss: 0 }
 

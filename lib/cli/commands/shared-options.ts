@@ -4,22 +4,12 @@
 const maxSeed = 999_999_999_999
 
 /** 1,000 times the largest cluster that the formulas were tested with. */
-const maxNodes = 1_000_000_000
+export const maxNodes = 1_000_000_000
 
 export const all = { flags: '--all', help: 'include everything' } as const
 export const bin = {
   flags: '--bin <command...>',
   help: 'a program in any language, with its arguments (put flags after --); programs that run in real time are not sandboxed',
-} as const
-export const crashed = {
-  flags: '--crashed <n>',
-  help: 'number of crashed nodes; peers still contact them but get no reply',
-  integer: { min: 0, max: maxNodes },
-} as const
-export const fanout = {
-  flags: '--fanout <k>',
-  help: 'number of peers each node picks per round',
-  integer: { min: 0, max: maxNodes },
 } as const
 export const file = {
   flags: '--file <program>',
@@ -32,16 +22,10 @@ export const loss = {
   help: 'probability of dropping a message',
   decimal: { min: 0, max: 1 },
 } as const
-export const model = { flags: '--model <name>', help: 'gossip model (see above)' } as const
 export const nodes = {
   flags: '--nodes <n>',
   help: 'number of nodes, including the source and crashed nodes',
   integer: { min: 1, max: maxNodes },
-} as const
-export const rounds = {
-  flags: '--rounds <n>',
-  help: 'number of rounds, or "inf" to run until no node sends',
-  integer: { min: 1, max: 1000, keyword: 'inf' },
 } as const
 export const seconds = {
   flags: '--seconds <n>',

@@ -7,10 +7,10 @@ import { loadKeyMistakes } from '../../../lib/course/study/key-mistakes.ts'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../lib/course/track/root.ts'
 import { loadComparisons } from '../../../lib/demos/compare/load.ts'
-import { computeExpectedRounds } from '../../../lib/theory/exact/expected-rounds.ts'
 import { computeReachDistribution } from '../../../lib/theory/forward-once.ts'
 import { findSingleSenderFanout } from '../../../lib/theory/independent-fanout.ts'
 import { findMinFanout } from '../../../lib/theory/minimum-fanout.ts'
+import { computeExpectedRounds } from '../../support/expected-rounds.ts'
 
 const root = findPackageRoot()
 const track = loadTrack(root)
@@ -76,7 +76,6 @@ function computeClaims(): string[] {
     `With three peers, the numbers are ${fanout3[0]} and ${fanout3[1]}`,
     // The grader for 2.1 checks 2,000 broadcasts against these values.
     `as in task 2.1, the numbers are ${fanout2NoEcho[0]} and ${fanout2NoEcho[1]} with two peers. With three, they are ${fanout3NoEcho[0]} and ${fanout3NoEcho[1]}`,
-    // npx workbench simulate --nodes 1000 --fanout 1 --model push, pull and push-pull
     `informing 1,000 nodes takes ${push} rounds with push, ${pull} with pull and ${pushPull} with both`,
     `For a million leaves, d = 3 and b = 16, that's about ${Math.round(merkleHashes / 10) * 10} hashes`,
     `e/(e − 1) ≈ ${detectionPeriods.toFixed(2)} periods`,

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { readTaskText } from '../../../lib/course/track/task-text.ts'
-import { computeExpectedRounds } from '../../../lib/theory/exact/expected-rounds.ts'
 import { findMinRounds } from '../../../lib/theory/minimum-rounds.ts'
+import { computeExpectedRounds } from '../../support/expected-rounds.ts'
 
 // Verifies the explanatory numbers quoted from task.md files. Grading limits are tested with each grader.
 

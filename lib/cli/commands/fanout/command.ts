@@ -1,5 +1,5 @@
 import type { CliCommand, InvocationOf } from '../definition.ts'
-import { crashed, fanout, json, loss, model, nodes, rounds, seed, trials } from '../shared-options.ts'
+import { json, loss, maxNodes, nodes, seed, trials } from '../shared-options.ts'
 
 export const fanoutCommand = {
   name: 'fanout',
@@ -17,12 +17,24 @@ export const fanoutCommand = {
       help: 'required probability of reaching every live node',
       decimal: { min: 0, max: 1 },
     },
-    rounds,
+    rounds: {
+      flags: '--rounds <n>',
+      help: 'number of rounds, or "inf" to run until no node sends',
+      integer: { min: 1, max: 1000, keyword: 'inf' },
+    },
     loss,
-    crashed,
-    model,
+    crashed: {
+      flags: '--crashed <n>',
+      help: 'number of crashed nodes; peers still contact them but get no reply',
+      integer: { min: 0, max: maxNodes },
+    },
+    model: { flags: '--model <name>', help: 'gossip model (see above)' },
     solve: { flags: '--solve <what>', help: 'the quantity to solve for', choices: ['fanout', 'rounds'] },
-    fanout,
+    fanout: {
+      flags: '--fanout <k>',
+      help: 'number of peers each node picks per round',
+      integer: { min: 0, max: maxNodes },
+    },
     trials,
     seed,
     json,

@@ -63,12 +63,12 @@ export function parseFanoutQuery(options: FanoutInvocation['options']): FanoutQu
   return { ...common, solve: 'fanout', rounds }
 }
 
-export function validateCrashed(crashed: number, nodes: number): void {
+function validateCrashed(crashed: number, nodes: number): void {
   if (crashed >= nodes)
     throw new UserError('nobody-alive', `--crashed must be at most ${nodes - 1}: the source must stay alive.`)
 }
 
-export function validateFanout(fanout: number, nodes: number): void {
+function validateFanout(fanout: number, nodes: number): void {
   if (fanout >= nodes)
     throw new UserError('fanout-too-large', `--fanout must be at most ${nodes - 1}, the number of peers.`)
 }

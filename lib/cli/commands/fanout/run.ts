@@ -1,7 +1,7 @@
 import type { MonteCarloResult } from '../../../demos/monte-carlo.ts'
 import { getErrorBounds } from '../../../theory/accuracy.ts'
 import type { DeliveryStats, RoundLimit } from '../../../theory/delivery.ts'
-import type { EpidemicConfig } from '../../../theory/epidemic/epidemic.ts'
+import type { EpidemicConfig } from '../../../theory/epidemic.ts'
 import { findMinFanout, listNearbyFanouts, type MinFanoutResult } from '../../../theory/minimum-fanout.ts'
 import { findMinRounds, type MinRoundsResult } from '../../../theory/minimum-rounds.ts'
 import { computeIndependentMiss } from '../../../theory/textbook.ts'

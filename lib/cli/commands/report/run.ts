@@ -1,21 +1,18 @@
-import { basename, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { writeGeneratedFile } from '../../../course/workspace/user-files.ts'
 import type { GradeResult } from '../../../grading/grade/grade.ts'
-import { isPlanFilePath } from '../../../grading/playground/plan-file.ts'
 import { parseRunId } from '../../../grading/report/run-id.ts'
 import { findLastGradedTask, loadLastResult, reproduceRun } from '../../../grading/submission/load-runs.ts'
 import { bundleProgram, hashBundle } from '../../../runtime/build/bundle.ts'
 import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { formatPath } from '../../../ui/format/text.ts'
 import { pageMarker } from '../../../ui/html/page.ts'
-import { renderPlaygroundPage } from '../../../ui/html/playground-page.ts'
 import { renderReportPage } from '../../../ui/html/report-page.ts'
 import { renderReportSection } from '../../../ui/html/report-section.tsx'
 import { openSandbox } from '../../programs/open-sandbox.ts'
-import { resolvePlanFile } from '../../programs/resolve-plan-file.ts'
 import { resolveRun } from '../../programs/resolve-run.ts'
 import type { ReportInvocation } from './command.ts'
 
@@ -24,32 +21,15 @@ export async function run(invocation: ReportInvocation): Promise<number> {
   const { out } = options
   if (out !== undefined && !/\.html?$/i.test(out))
     throw new UserError('no-page', `--out must end in .html, but got "${out}".`)
-  const { html, name } = await (isPlanFilePath(args[0] ?? '') ? renderPlanFile : renderResult)(invocation)
-  const file = resolve(context.cwd, out ?? `${name}.html`)
-  writeGeneratedFile(file, html, pageMarker)
-  context.print(`Wrote ${formatPath(file, context.cwd)}.`)
-  return 0
-}
-
-type NamedPage = { html: string; name: string }
-
-async function renderPlanFile(invocation: ReportInvocation): Promise<NamedPage> {
-  const { id, task, rerun } = await resolvePlanFile(invocation)
-  const { featuredRun: trace, bundle } = await rerun()
-  if (trace === undefined)
-    throw new UserError('no-run', `Can't run ${id} because the program doesn't build. Grade it to see why.`)
-  const html = renderPlaygroundPage({ title: `${task.number} ${task.title}`, trace, bundle })
-  return { html, name: basename(id).replace(/(\.plan)?\.json$/i, '') }
-}
-
-async function renderResult(invocation: ReportInvocation): Promise<NamedPage> {
-  const { args, options, context } = invocation
   const { report, featuredRun, bundle } = await loadResult(invocation)
   const { title } = resolveTask(report.task, context)
   const html = renderReportPage(`${report.task} ${title}`, [
     renderReportSection({ report, featuredRun, bundle, fileArg: options.file }),
   ])
-  return { html, name: getRunId(args) ?? report.task }
+  const file = resolve(context.cwd, out ?? `${getRunId(args) ?? report.task}.html`)
+  writeGeneratedFile(file, html, pageMarker)
+  context.print(`Wrote ${formatPath(file, context.cwd)}.`)
+  return 0
 }
 
 /** Reruns the given run ID, or loads the saved result of the given task. */

@@ -5,7 +5,7 @@ import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { PageEvent } from '../player/run-data.ts'
 import { clip } from './sampling.ts'
 
-export const maxPageMessages = 500
+const maxPageMessages = 500
 const limits = { messages: maxPageMessages, logs: 100, 'other events': 100 }
 
 const classify = ({ message, kind }: DiagramEvent): keyof typeof limits =>

@@ -1,12 +1,11 @@
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
-import { listLaggingNodes } from '../../models/cluster/agreement.ts'
 import { layoutNodes } from '../../models/cluster/node-layout.ts'
 import { getNodeMarker } from '../../models/cluster/node-marker.ts'
 import { healthAt } from '../../models/cluster/propagation.ts'
 import type { TopologyShape } from '../../models/cluster/topology-shape.ts'
 import { listRivals } from '../../models/cluster/write-order.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { type PageNetwork, type PageNodeState, sampleAt, type TimeSeries } from '../player/run-data.ts'
+import type { PageNetwork, PageNodeState, TimeSeries } from '../player/run-data.ts'
 import { formatValueName, sampleSeries } from './sampling.ts'
 
 type Point = { id: string; x: number; y: number }
@@ -16,7 +15,7 @@ const margin = 32
 /** A larger mesh has too many edges to draw. */
 const maxMeshNodes = 8
 
-export function buildPageNetwork(viewer: RunViewerState, followsCluster: boolean): PageNetwork | undefined {
+export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefined {
   const { shape } = viewer.network
   const { order } = shape
   if (order.length < 2) return undefined
@@ -24,7 +23,7 @@ export function buildPageNetwork(viewer: RunViewerState, followsCluster: boolean
   const pairs = points.flatMap((a, index) => points.slice(index + 1).map((b) => [a, b] as const))
   const gap = pairs.reduce((min, [a, b]) => Math.min(min, Math.hypot(a.x - b.x, a.y - b.y)), Infinity)
   const isSmallMesh = shape.edges.length === 0 && order.length <= maxMeshNodes
-  const { caption, getStates } = followsCluster ? buildAgreementMarkers(viewer) : buildNodeMarkers(viewer)
+  const { caption, getStates } = buildNodeMarkers(viewer)
   return {
     caption,
     width,
@@ -36,20 +35,6 @@ export function buildPageNetwork(viewer: RunViewerState, followsCluster: boolean
 }
 
 type NodeMarkers = { caption: string; getStates(node: string): TimeSeries<PageNodeState> }
-
-function buildAgreementMarkers({ network }: RunViewerState): NodeMarkers {
-  const { propagation } = network
-  const lagging = sampleSeries(propagation.changeTimes, (at) => listLaggingNodes(network, at))
-  return {
-    caption: 'Which replicas are up to date',
-    getStates: (node) =>
-      sampleSeries(propagation.changeTimes, (at) => {
-        const health = healthAt(propagation, node, at)
-        if (health !== 'up') return health
-        return sampleAt(lagging, at)?.includes(node) ? 'behind' : 'up to date'
-      }),
-  }
-}
 
 /** A node's marker shows its view of the followed member, or else whether it has the followed value. */
 function buildNodeMarkers({ network, flow, chart }: RunViewerState): NodeMarkers {

@@ -1,7 +1,6 @@
 import { formatTime } from '../../../grading/checks/format.ts'
 import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
-import { formatClockSkew } from '../../models/cluster/active-faults.ts'
 import { listHolders } from '../../models/cluster/propagation.ts'
 import { findKeyframes } from '../../models/playback/keyframes.ts'
 import { buildTimeline } from '../../models/playback/timeline.ts'
@@ -19,24 +18,15 @@ type RunDataInput = {
   viewer: RunViewerState
   steps: PageStep[]
   bundle: Bundle | undefined
-  omissions?: string[]
-  /** Shows whether the replicas agree, instead of following one value. */
-  followsCluster?: boolean
 }
 
 const maxKeyframes = 120
 const afterFailureMs = 2000
 
 /** Turns the viewer's models, which need the whole trace, into plain data of a bounded size. */
-export function buildRunData({
-  viewer,
-  steps,
-  bundle,
-  omissions: earlier = [],
-  followsCluster = false,
-}: RunDataInput): RunData {
+export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   const { network, explanation, chart, flow, diagram } = viewer
-  const omissions = new Set(earlier)
+  const omissions = new Set<string>()
   const omit = (note: string) => omissions.add(note)
   const anchors = sortTimes([viewer.at, ...steps.map(({ at }) => at)])
   // If the run continues long after the failure, the failure would get too little of the time axis.
@@ -66,13 +56,13 @@ export function buildRunData({
     timeline,
     initial: { at: viewer.at, step: viewer.step },
     failedAt: explanation?.violation.at,
-    status: (followsCluster && !chart ? undefined : buildStatus(viewer)) ?? table?.summary ?? [],
+    status: buildStatus(viewer) ?? table?.summary ?? [],
     steps: steps.map((step, index) => {
       const other = rewindToStep(selectStep(viewer, index))
       if (other.flow.value === flow.value) return step
       const view = {
         status: buildStatus(other) ?? [],
-        network: buildPageNetwork(other, false),
+        network: buildPageNetwork(other),
         table: buildPageTable(other, times, omit),
       }
       return { ...step, view }
@@ -95,23 +85,12 @@ export function buildRunData({
       network.partitions.flatMap(({ from, to }) => [from, to]),
       (at) => listNodeRows(network, at, formatTime),
     ),
-    clockSkews: sampleClockSkews(viewer),
-    network: buildPageNetwork(viewer, followsCluster && !chart && table !== undefined),
+    network: buildPageNetwork(viewer),
     table,
     chart: plot && trimPlot(plot, until, omit),
     sources: listPageSources(bundle, steps, omit),
     omissions: [...omissions],
   }
-}
-
-function sampleClockSkews({ network }: RunViewerState): RunData['clockSkews'] {
-  const { nodes, faults } = network.trace.plan
-  const times = faults.flatMap((fault) => (fault.kind === 'clock-step' ? fault.at : []))
-  return Object.fromEntries(
-    nodes
-      .map((node) => [node, sampleSeries(times, (at) => formatClockSkew(network, node, at))] as const)
-      .filter(([, series]) => series.some(([, skew]) => skew !== '')),
-  )
 }
 
 const maxChartPoints = 1500

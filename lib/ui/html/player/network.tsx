@@ -81,7 +81,6 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
         {nodes.map(({ id, x, y }, index) => {
           const state = states[index] ?? 'up'
           const { glyph, tone } = appearances[state]
-          const skew = sampleAt(run.clockSkews[id] ?? [], at)
           const corner = Math.round(radius * 0.8)
           return (
             <g key={id} className={`node ${tone} ${state}`} transform={`translate(${x} ${y})`}>
@@ -93,7 +92,6 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
               <text className="glyph" x={corner} y={-corner} dy=".35em">
                 {glyph}
               </text>
-              {skew && <text className="side" y={radius + 15}>{`clock ${skew}`}</text>}
               {hasSides(rows) && (
                 <text className="side" x={-corner - 3} y={corner + 3} dy=".35em">
                   {'ABC'[getSide(id)]}

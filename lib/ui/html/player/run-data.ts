@@ -31,8 +31,6 @@ export type RunData = {
   outages: { node: string; from: number; to: number; state: 'down' | 'paused' }[]
   /** The nodes, grouped by their side of a partition. */
   rows: TimeSeries<NodeRow[]>
-  /** For example, "+10 s". Only nodes whose clock is ever skewed are listed. */
-  clockSkews: { [node: string]: TimeSeries<string> }
   network: PageNetwork | undefined
   table: PageTable | undefined
   chart: ChartPlot | undefined
@@ -63,13 +61,7 @@ export type PageEvent = Pick<DiagramEvent, 'at' | 'kind' | 'text'> & {
   sentAt?: number | undefined
 }
 
-export type PageNodeState =
-  | Exclude<NodeMarker, 'fresh'>
-  | 'up'
-  | 'alive'
-  | 'suspect'
-  | 'up to date'
-  | 'behind'
+export type PageNodeState = Exclude<NodeMarker, 'fresh'> | 'up' | 'alive' | 'suspect'
 
 export type PageNetwork = {
   caption: string

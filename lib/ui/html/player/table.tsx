@@ -37,7 +37,6 @@ export function PropagationTable({ run, table, at, node: selected }: TableProps)
                 <tr key={row}>
                   <th scope="row" className={row === selected ? 'followed' : undefined}>
                     {row}
-                    <ClockSkew skew={sampleAt(run.clockSkews[row] ?? [], at)} />
                   </th>
                   {cellsByNode.get(row)?.map(([state, text], column) => (
                     <td key={column} className={appearances[state].tone} title={isCompact ? text : undefined}>
@@ -70,8 +69,4 @@ export function PropagationTable({ run, table, at, node: selected }: TableProps)
       <Legend states={table.rows.flatMap(({ cells }) => cells.flat().map(([, [state]]) => state))} />
     </Panel>
   )
-}
-
-function ClockSkew({ skew }: { skew: string | undefined }) {
-  return skew ? <small className="warn">{` clock ${skew}`}</small> : null
 }

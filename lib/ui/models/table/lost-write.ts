@@ -24,21 +24,6 @@ export function findLostWrite(
   return reply && reply.at <= at && reply.body.type !== 'error' ? newest : undefined
 }
 
-/** The lost write of each key that has one, with the newest write that nodes hold instead. */
-export function listLostWrites(
-  network: NetworkView,
-  at: number,
-): { lost: PropagatedValue; survivor: PropagatedValue | undefined }[] {
-  const records = network.propagation.values
-    .filter(({ record }) => record !== undefined)
-    .sort((a, b) => getOriginTime(a) - getOriginTime(b))
-  return [...new Set(records.map(({ record }) => record?.key))].flatMap((key) => {
-    const writes = records.filter(({ record }) => record?.key === key)
-    const lost = findLostWrite(network, writes, at)
-    return lost ? { lost, survivor: writes.findLast((write) => listHolders(write, at).length > 0) } : []
-  })
-}
-
 /** `survivor` is the write that nodes hold instead. */
 export function describeLostWrite(
   network: NetworkView,

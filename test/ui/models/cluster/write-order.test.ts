@@ -4,7 +4,7 @@ import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view
 import { getNodeMarker } from '../../../../lib/ui/models/cluster/node-marker.ts'
 import { buildValueFlow } from '../../../../lib/ui/models/cluster/value-flow.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
-import { listLostWrites } from '../../../../lib/ui/models/table/lost-write.ts'
+import { findLostWrite } from '../../../../lib/ui/models/table/lost-write.ts'
 import { kvMerge, partitionUntil, runLwwStore } from '../../../support/lww-store.ts'
 
 describe('a write that arrives last and correctly loses a tie', () => {
@@ -26,7 +26,7 @@ describe('a write that arrives last and correctly loses a tie', () => {
     )
     expect(markers).toEqual(['replaced', 'replaced'])
     expect(model.listEvents(0).map(({ tone }) => tone)).not.toContain('bad')
-    expect(listLostWrites(network, cursor.at)).toEqual([])
+    expect(findLostWrite(network, network.propagation.values, cursor.at)).toBeUndefined()
   })
 
   it("doesn't make the winner's node look behind", () => {

@@ -11,7 +11,8 @@ import { advancePlan, applyAction } from '../../../lib/grading/scenarios/live-pl
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import { buildRunData } from '../../../lib/ui/html/data/run.ts'
 import { sampleAt } from '../../../lib/ui/html/player/run-data.ts'
-import { renderPlaygroundPage } from '../../../lib/ui/html/playground-page.ts'
+import { renderReportPage } from '../../../lib/ui/html/report-page.ts'
+import { renderReportSection } from '../../../lib/ui/html/report-section.tsx'
 import { buildPropagationModel } from '../../../lib/ui/models/table/build-table.ts'
 import { createViewer } from '../../../lib/ui/models/viewer/viewer-state.ts'
 import solution from '../../../solutions/1-naive-broadcast/5-partition-healing/solution.ts'
@@ -20,8 +21,12 @@ import { createTempDir } from '../../cli/workbench.ts'
 import { findAxeViolations, hasBrowser, measurePhoneOverflow, setUpBrowser } from '../../support/browser.ts'
 import type { ProgramMain } from '../../support/in-process-program.ts'
 import { simulateProgram } from '../../support/run.ts'
+import { passedReport } from '../reports.ts'
 
 const simulate = (plan: Plan, main: unknown = solution) => simulateProgram(main as ProgramMain, plan).trace
+
+const renderPage = (plan: Plan, main?: unknown) =>
+  renderReportPage('Run', [renderReportSection({ report: passedReport, featuredRun: simulate(plan, main) })])
 
 /** Suspects n2 after 2 s, and drops it after 4 s. */
 function scriptedMembership(node: Node) {
@@ -58,7 +63,7 @@ it("a small run's table matches the terminal's model at every event", () => {
 
 it('a busy run stays under 1 MB, and says what it left out', () => {
   const plan = advanceWithTraffic(grader, createPlaygroundPlan(grader, { nodes: 25, seed: 1 }), 10_000, 10)
-  const html = renderPlaygroundPage({ title: 'Busy', trace: simulate(plan) })
+  const html = renderPage(plan)
   expect(Buffer.byteLength(html)).toBeLessThan(1_000_000)
   expect(html).toMatch(/To keep this page small:[^<]*The table shows 10 of \d+ values/)
 })
@@ -67,28 +72,11 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
   const openFile = setUpBrowser()
   function open(plan: Plan, main?: unknown) {
     const file = join(createTempDir(), 'run.html')
-    writeFileSync(file, renderPlaygroundPage({ title: 'Playground', trace: simulate(plan, main) }))
+    writeFileSync(file, renderPage(plan, main))
     return openFile(file)
   }
 
-  it("the steps are the user's actions, and the network follows them", async () => {
-    const { page, problems } = await open(buildHealingPlan())
-    expect(await page.locator('.steps .text').allTextContents()).toEqual([
-      expect.stringContaining('n3'),
-      'Send broadcast {"message":7} to n1',
-      expect.stringContaining('Heal'),
-    ])
-    const count = (selector: string) => page.locator(`.network ${selector}`).count()
-    await page.locator('.steps button').first().click()
-    await expect.poll(() => count('.cut')).toBeGreaterThan(0)
-    await page.locator('.steps button').last().click()
-    expect([await count('.cut'), await count('.behind')]).toEqual([0, 1])
-    await page.getByRole('slider').press('End')
-    expect(await count('.behind')).toBe(0)
-    expect(problems).toEqual([])
-  })
-
-  it('shows a skewed clock and the write that it lost, and explains only the symbols in use', async () => {
+  it('shows the write that a skewed clock lost, and explains only the symbols in use', async () => {
     const write = (plan: Plan, node: string, value: string) =>
       advancePlan(sendRequest(storeGrader, plan, node, { type: 'write', key: 'x', value }), 500)
     let plan = advancePlan(createPlaygroundPlan(storeGrader, { nodes: 3, seed: 1 }), 100)
@@ -97,18 +85,11 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     plan = write(write(advancePlan(plan, 1000), 'n1', 'old'), 'n2', '<b>')
     const { page, problems } = await open(advancePlan(applyAction(plan, { kind: 'heal' }), 2000), store)
     const read = (selector: string) => page.locator(selector).allTextContents()
-    expect(await read('.verdict .lead')).toEqual([
-      'Key "x": "<b>" (n2, 1.74 s) lost to the older write "old" (n1, 1.24 s, clock +5 s).',
-    ])
-    expect(await read('.steps .time')).toContain('1.74 s')
-    expect(await read('.propagation tbody th')).toEqual(['n1 clock +5 s', 'n2', 'n3'])
+    await page.getByRole('slider').press('End')
     expect(await read('.propagation td.bad')).toEqual(['! lost "<b>"'])
-    expect(await read('.network .side')).toEqual(['clock +5 s'])
     expect(await read('.network .legend li')).toContain('// cut link')
     expect(await read('.network .legend li')).not.toContain('/ cut one way')
     expect(await findAxeViolations(page)).toEqual([])
-    await page.locator('.steps button').first().click()
-    expect(await read('.propagation tbody th')).toEqual(['n1', 'n2', 'n3'])
     expect(problems).toEqual([])
   })
 

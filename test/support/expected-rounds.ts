@@ -1,6 +1,6 @@
-import { fillBinomialPmf } from './binomial.ts'
-import { buildTransitionMatrix } from './transition-matrix.ts'
-import { UninformedDistribution } from './uninformed-distribution.ts'
+import { fillBinomialPmf } from '../../lib/theory/exact/binomial.ts'
+import { buildTransitionMatrix } from '../../lib/theory/exact/transition-matrix.ts'
+import { UninformedDistribution } from '../../lib/theory/exact/uninformed-distribution.ts'
 
 export type ExchangeMode = 'push' | 'pull' | 'push-pull'
 
