@@ -90,7 +90,9 @@ describe.concurrent('in a terminal', () => {
   it('grade shows a pass while the search is still running', async () => {
     const file = join(findPackageRoot(), 'solutions/1-naive-broadcast/5-partition-healing/solution.ts')
     const { text } = await runInTerminal(['grade', '1.5', '--file', file])
-    expect(text).toMatch(/Verdict: passed\. Still searching schedules\..*✓ 1\.5 Passed/s)
+    expect(stripVTControlCharacters(text)).toMatch(
+      /Verdict: passed\. Still searching schedules\..*✓ 1\.5 Passed/s,
+    )
   })
 
   it('grade fits its progress in a short window without clearing the screen', async () => {

@@ -6,7 +6,7 @@ import { type PackedEvents, packEvent } from '../sandbox/event-packing.ts'
 import type { RunnerMessage } from '../sandbox/ipc.ts'
 import { getMaxLogLineLength, truncateText } from './truncate.ts'
 
-export const batchSize = 1500
+const batchSize = 1500
 const heartbeatIntervalMs = 100
 
 const sleepCell = new Int32Array(new SharedArrayBuffer(4))
