@@ -4,7 +4,7 @@ import { pageFile, type ReportFolder } from '../grading/class/report-folder.ts'
 import { UserError } from '../simulator/protocol/user-error.ts'
 import { renderClassPage } from './html/class/class-page.tsx'
 import { renderLearnerPage } from './html/report-page.ts'
-import { formatVerdictLabel } from './models/report/verdict.ts'
+import { formatVerdictLabel } from './models/report/verdict-wording.ts'
 import { renderClassJunit, renderGradesCsv, renderSkippedCsv } from './text/reporters/class-files.ts'
 
 /** Writes the learners' pages and the teacher's summaries from the saved records. The output is deterministic. */

@@ -1,7 +1,7 @@
 import { pluralize } from '../../grading/checks/format.ts'
 import type { GradeEvent } from '../../grading/report/grade-event.ts'
 import type { CheckResult } from '../../grading/report/report.ts'
-import { describeEarlyVerdict, stageLabels } from '../../ui/models/report/verdict.ts'
+import { describeEarlyVerdict, stageLabels } from '../../ui/models/report/verdict-wording.ts'
 import type { GradingSnapshot } from '../../ui/terminal/live-grading.tsx'
 import type { CliContext } from '../process/context.ts'
 

@@ -14,7 +14,7 @@ import {
 import { formatDebriefTable, listMetrics } from '../models/report/metrics.ts'
 import { tabulateComparison } from '../models/report/state-comparison.ts'
 import { describeOutcome } from '../models/report/step-outcome.ts'
-import { describeVerdict } from '../models/report/verdict.ts'
+import { describeVerdict } from '../models/report/verdict-wording.ts'
 import { Comparison } from './player/lists.tsx'
 import { Panel, Prose } from './player/panel.tsx'
 

@@ -2,7 +2,7 @@ import type { ClassOverview, Standing } from '../../../grading/class/overview.ts
 import type { SkipReason } from '../../../grading/class/skipped.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import { formatVerdictLabel } from './verdict.ts'
+import { formatVerdictLabel } from './verdict-wording.ts'
 
 export function getStandingBadge(
   standing: Standing,

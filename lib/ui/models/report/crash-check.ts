@@ -1,7 +1,7 @@
 import { step } from '../../../grading/checks/steps.ts'
 import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
-import { describeVerdict } from './verdict.ts'
+import { describeVerdict } from './verdict-wording.ts'
 
 export const crashCheckId = 'end'
 

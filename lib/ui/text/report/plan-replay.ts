@@ -21,7 +21,7 @@ import {
   wrapIndented,
 } from '../../format/text.ts'
 import { buildNetworkView, toPlaygroundView } from '../../models/cluster/network-view.ts'
-import { describeVerdict } from '../../models/report/verdict.ts'
+import { describeVerdict } from '../../models/report/verdict-wording.ts'
 import { renderFinalState } from './final-state.ts'
 import { renderProblem } from './report-text.ts'
 

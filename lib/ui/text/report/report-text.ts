@@ -19,7 +19,7 @@ import {
   formatReplayCommand,
 } from '../../models/report/commands.ts'
 import { listMetrics } from '../../models/report/metrics.ts'
-import { describeVerdict } from '../../models/report/verdict.ts'
+import { describeVerdict } from '../../models/report/verdict-wording.ts'
 import { type ReportRenderOptions, renderCheck } from './check-text.ts'
 import { renderFindings, renderNotes } from './debrief-text.ts'
 

@@ -6,7 +6,7 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { justify, sanitize, wrap, wrapIndented } from '../../format/text.ts'
 import { formatFailureCount } from '../../models/report/check-wording.ts'
-import { formatBudgetLabel, formatVerdictLabel } from '../../models/report/verdict.ts'
+import { formatBudgetLabel, formatVerdictLabel } from '../../models/report/verdict-wording.ts'
 
 /** One task's line in `grade --all`. */
 export function renderResultLine(

@@ -1,5 +1,5 @@
 import { sanitize } from '../../format/text.ts'
-import { describeVerdict } from '../../models/report/verdict.ts'
+import { describeVerdict } from '../../models/report/verdict-wording.ts'
 import { buildTestCases, type ReporterInput, type ReporterTestCase } from './test-cases.ts'
 
 /**

@@ -6,7 +6,7 @@ import {
   formatBudgetLabel,
   formatVerdictLabel,
   stageLabels,
-} from '../../../models/report/verdict.ts'
+} from '../../../models/report/verdict-wording.ts'
 import { formatProblemProgram } from '../../../text/course/task-overview.ts'
 import { useBoxSize } from '../../hooks/use-box-size.ts'
 import { type Theme, useTheme } from '../../hooks/use-theme.ts'

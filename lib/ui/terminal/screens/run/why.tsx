@@ -10,7 +10,7 @@ import { failedChecks, formatShrinkage } from '../../../models/report/check-word
 import { formatChallengeCommand } from '../../../models/report/commands.ts'
 import { crashCheckId } from '../../../models/report/crash-check.ts'
 import { describeOutcome } from '../../../models/report/step-outcome.ts'
-import { describeVerdict } from '../../../models/report/verdict.ts'
+import { describeVerdict } from '../../../models/report/verdict-wording.ts'
 import { getStepIndex, type RunViewerState } from '../../../models/viewer/viewer-state.ts'
 import { formatStepTimes, renderComparison } from '../../../text/report/check-text.ts'
 import { renderNotes } from '../../../text/report/debrief-text.ts'
