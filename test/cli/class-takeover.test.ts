@@ -11,7 +11,7 @@ import { createTempDir, spawnWorkbench } from './workbench.ts'
 // The worker starts the runner and has no permission flags, so this is more control than any escape from node:vm gives.
 
 const backDoor = `
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 const job = JSON.parse(process.argv[2])
 const payload = job.root + '/payload.cjs'

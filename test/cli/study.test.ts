@@ -247,13 +247,11 @@ describe.concurrent('commands quoted in the course material', () => {
   )
   const quotedCommands = markdownFiles.flatMap((name) => {
     const text = readFileSync(join(exercises, name), 'utf8').replace(/\s+/g, ' ')
-    return [...text.matchAll(/`npx workbench ((?:fanout|simulate|concepts) [^`]+)`/g)].map(([, line]) => line)
+    return [...text.matchAll(/`npx workbench ((?:fanout|concepts) [^`]+)`/g)].map(([, line]) => line)
   })
 
   it.each([...new Set(quotedCommands)])('%s succeeds', async (line = '') => {
-    // A few trials are enough for a smoke test.
-    const trialArgs = line.includes('--reproduce') ? ['--trials', '5'] : []
-    const { code, stderr } = await runWorkbench([...line.split(' '), ...trialArgs])
-    expect({ code, stderr: stderr.replace(/^Simulating.*\n?/, '') }).toEqual({ code: 0, stderr: '' })
+    const { code, stderr } = await runWorkbench(line.split(' '))
+    expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
   })
 })

@@ -52,6 +52,7 @@ export default function (node: Node) {
 `
 
 const misspelledMethod = `
+import type { Node } from 'gossip-workbench'
 
 export default function (node: Node) {
   node.sned('n2', { type: 'hello' })

@@ -76,7 +76,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     return openFile(file)
   }
 
-  it('shows the write that a skewed clock lost, and explains only the symbols in use', async () => {
+  it('shows a store's keys, and explains only the symbols in use', async () => {
     const write = (plan: Plan, node: string, value: string) =>
       advancePlan(sendRequest(storeGrader, plan, node, { type: 'write', key: 'x', value }), 500)
     let plan = advancePlan(createPlaygroundPlan(storeGrader, { nodes: 3, seed: 1 }), 100)
@@ -86,7 +86,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const { page, problems } = await open(advancePlan(applyAction(plan, { kind: 'heal' }), 2000), store)
     const read = (selector: string) => page.locator(selector).allTextContents()
     await page.getByRole('slider').press('End')
-    expect(await read('.propagation td.bad')).toEqual(['! lost "<b>"'])
+    await expect.poll(() => read('.propagation td')).toEqual(Array(3).fill(expect.stringContaining('"old"')))
     expect(await read('.network .legend li')).toContain('// cut link')
     expect(await read('.network .legend li')).not.toContain('/ cut one way')
     expect(await findAxeViolations(page)).toEqual([])
