@@ -76,7 +76,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     return openFile(file)
   }
 
-  it('shows a store's keys, and explains only the symbols in use', async () => {
+  it("shows a store's keys, and explains only the symbols in use", async () => {
     const write = (plan: Plan, node: string, value: string) =>
       advancePlan(sendRequest(storeGrader, plan, node, { type: 'write', key: 'x', value }), 500)
     let plan = advancePlan(createPlaygroundPlan(storeGrader, { nodes: 3, seed: 1 }), 100)
