@@ -86,7 +86,9 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const { page, problems } = await open(advancePlan(applyAction(plan, { kind: 'heal' }), 2000), store)
     const read = (selector: string) => page.locator(selector).allTextContents()
     await page.getByRole('slider').press('End')
-    await expect.poll(() => read('.propagation td')).toEqual(Array(3).fill(expect.stringContaining('"old"')))
+    await expect
+      .poll(() => read('.propagation tbody td'))
+      .toEqual(Array(3).fill(expect.stringContaining('"old"')))
     expect(await read('.network .legend li')).toContain('// cut link')
     expect(await read('.network .legend li')).not.toContain('/ cut one way')
     expect(await findAxeViolations(page)).toEqual([])
