@@ -13,7 +13,7 @@ import { startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.
 import { formatMs, formatTarget, print, quantile } from './measure.ts'
 import { residentMb } from './proc.ts'
 
-// For a quick run: BENCH_KEYS=10 BENCH_GRADINGS=10 npm run bench -- screens memory
+// For a quick run, set BENCH_KEYS=10 for `screens`, or BENCH_GRADINGS=10 for `memory`.
 const keyCount = Number(process.env.BENCH_KEYS ?? 100)
 const gradingCount = Number(process.env.BENCH_GRADINGS ?? 500)
 

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util'
 
-// Layout helpers that assume one column per character. Unlike text.ts, they don't need string-width, and wrap-ansi,
+// Layout helpers that assume one column per character. Unlike text.ts, they don't need string-width and wrap-ansi,
 // which take about 45 ms to load. That's noticeable in quick commands such as `list` and `fanout`.
 
 function width(line: string): number {

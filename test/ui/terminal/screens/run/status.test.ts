@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
-import { renderGraded } from '../screens/run/render-graded.ts'
+import type { GradeEvent } from '../../../../../lib/grading/report/grade-event.ts'
+import { renderGraded } from './render-graded.ts'
 
 it.each<[RegExp, GradeEvent[]]>([
   [/passed . searching schedules$/m, [{ kind: 'verdict', verdict: 'passed' }, { kind: 'searching' }]],
