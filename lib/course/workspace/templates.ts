@@ -15,8 +15,8 @@ You need Node.js 20.19 or later, and the workbench's tarball. To make one, run
 
     npm install --global path/to/gossip-workbench-<version>.tgz
 
-If this folder is inside that clone, there's nothing to install. Replace
-\`gossip-workbench\` below with \`npx --no-install workbench\`.
+Inside that clone, or a project that has the tarball installed, skip that and
+replace \`gossip-workbench\` below with \`npx --no-install workbench\`.
 
 ## Commands
 
