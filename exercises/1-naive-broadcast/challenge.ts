@@ -9,7 +9,7 @@ import {
 /** Why a node that was written for Maelstrom may fail task 1.1, 1.2 or 1.4. */
 export const challenge: Challenge = {
   name: "Fly.io's challenge 3b",
-  testOptions: '-w broadcast --node-count 5 --time-limit 20 --rate 10',
+  test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10 },
   requests: ['topology', 'broadcast', 'read'],
   differences: [
     ...broadcastDifferences,

@@ -17,6 +17,7 @@ import { challenge, mistakes } from './mistakes.ts'
 import { problem, scenarios, schedules } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
+const convergesInTime = (run: Run) => checkConvergenceAfterHeal(run, workload, healWithinMs)
 
 /** Broadcast that survives message loss and partitions of up to a minute. Nodes never crash. */
 export default defineGrader({
@@ -31,9 +32,7 @@ export default defineGrader({
     }),
     repliesAsDocumented(replySchemas),
     readsAtOnceWithoutSideEffects(workload),
-    check('convergence', 'Converges within 5 s of healing', (run) =>
-      checkConvergenceAfterHeal(run, workload, healWithinMs),
-    ),
+    check('convergence', 'Converges within 5 s of healing', convergesInTime, { modes: ['loose-timing'] }),
     readsOnlyWrittenValues(workload),
     check(
       'retry-rate',

@@ -112,7 +112,7 @@ function receivesInput(run: Run, node: string, from: number, to: number): boolea
 /** Why a node that was written for Maelstrom may fail this task. */
 export const challenge: Challenge = {
   name: "Fly.io's challenge 3c",
-  testOptions: '-w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition',
+  test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10, nemesis: 'partition' },
   requests: ['topology', 'broadcast', 'read'],
   differences: [
     ...broadcastDifferences,

@@ -63,7 +63,7 @@ export const mistakes: Mistake[] = [
 /** Why a node that was written for Maelstrom may fail this task. */
 export const challenge: Challenge = {
   name: "Fly.io's challenges 3d and 3e",
-  testOptions: '-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100',
+  test: { workload: 'broadcast', nodeCount: 25, timeLimit: 20, rate: 100, latency: 100 },
   requests: ['topology', 'broadcast', 'read'],
   differences: broadcastDifferences,
 }

@@ -109,7 +109,7 @@ function isBareAck(run: Run, { event, isReply }: SentMessage): boolean {
 /** Why a node that was written for Maelstrom may fail this task. */
 export const challenge: Challenge = {
   name: "Maelstrom's g-set workload",
-  testOptions: '-w g-set --time-limit 20 --rate 10 --nemesis partition',
+  test: { workload: 'g-set', timeLimit: 20, rate: 10, nemesis: 'partition' },
   requests: ['add', 'read'],
   differences: [
     nodeNumbering,

@@ -58,9 +58,8 @@ function applyEvent(
     }
     case 'verdict':
       return { ...snapshot, status: '' }
-    case 'searching':
-    case 'debriefing':
-      return { ...snapshot, status: `Still ${stageLabels[event.kind]}.` }
+    case 'stage':
+      return { ...snapshot, status: `Still ${stageLabels[event.stage]}.` }
     case 'shrinking': {
       const status = formatShrinkStatus(event.failed, arrow)
       if (snapshot?.failure?.id === event.failed.id) return { ...snapshot, status }

@@ -6,7 +6,14 @@ export type Challenge = {
   /** A noun phrase, such as "Fly.io's challenge 3b". */
   name: string
   /** The options for `maelstrom test`, without `--bin`, from https://fly.io/dist-sys or Maelstrom's guide. */
-  testOptions: string
+  test: {
+    workload: string
+    nodeCount?: number
+    timeLimit: number
+    rate: number
+    latency?: number
+    nemesis?: string
+  }
   /** The request types that Maelstrom sends. */
   requests: string[]
   /** Each failure is attributed to the first difference that explains it. */
@@ -25,9 +32,9 @@ export type Difference = {
 export type ChallengeDifferences = {
   challenge: string
   rules: { id: string; message: string }[]
-  /** Whether these rules explain the counterexample of every failed check. */
-  explainsAll: boolean
-  testOptions: string
+  /** Whether these rules explain every failure, and the node was run on the challenge's test and passed it. */
+  isCorrect: boolean
+  test: Challenge['test']
   /** The program and its arguments, if it was graded with `--bin`. */
   commandLine?: string[]
 }
@@ -36,7 +43,7 @@ export type ChallengeDifferences = {
 export function findDifferences(
   challenge: Challenge,
   failures: { run: Run; finding?: Violation | undefined }[],
-): ChallengeDifferences | undefined {
+): { rules: ChallengeDifferences['rules']; explainsAll: boolean } | undefined {
   const causes = failures.map(({ run, finding }) =>
     challenge.differences
       .flatMap(({ id, explain }) => {
@@ -47,6 +54,5 @@ export function findDifferences(
   )
   if (!causes[0]?.length) return undefined
   const rules = [...new Map(causes.flat().map((rule) => [rule.id, rule])).values()]
-  const explainsAll = causes.every((cause) => cause.length > 0)
-  return { challenge: challenge.name, rules, explainsAll, testOptions: challenge.testOptions }
+  return { rules, explainsAll: causes.every((cause) => cause.length > 0) }
 }

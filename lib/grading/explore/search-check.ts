@@ -35,7 +35,7 @@ export async function runSearchCheck(
 ): Promise<{ result: CheckResult; trace?: Trace } | undefined> {
   const check = taskGrader.checks.find(({ id }) => id === searchCheckId)
   if (check === undefined || !isExplorable(taskGrader) || !canSearch(sandbox)) return undefined
-  onEvent?.({ kind: 'searching' })
+  onEvent?.({ kind: 'stage', stage: 'searching' })
   const grader = {
     ...taskGrader,
     schedules: { ...taskGrader.schedules, maxMessagesPerLink: messagesPerLink },

@@ -7,11 +7,9 @@ import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import { toIntegerPlan } from '../../simulator/trace/integer-values.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { findDifferences } from '../challenges/challenge.ts'
 import { isHeavyTraffic } from '../checks/network/storms.ts'
 import { Run } from '../checks/run.ts'
-import type { RunFailure } from '../evaluate/diagnose.ts'
-import { buildFailedResult, type FailingRun, tryOr, uniqueById } from '../evaluate/evaluate.ts'
+import { buildFailedResult, type FailingRun, uniqueById } from '../evaluate/evaluate.ts'
 import { type FeaturedFailure, ResultCollector } from '../evaluate/result-collector.ts'
 import { citeSources } from '../explain/cite-sources.ts'
 import { addCounterfactual } from '../explain/counterfactuals.ts'
@@ -27,6 +25,7 @@ import type { CheckResult, Report } from '../report/report.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { shrinkFailure } from '../shrink/shrink.ts'
 import { finishHeavyRun } from './heavy-traffic.ts'
+import { compareWithChallenge } from './original-challenge.ts'
 import { rerunAndEvaluate } from './rerun.ts'
 
 export type GradeOptions = {
@@ -70,15 +69,15 @@ export type GradeResult = {
 export async function grade(options: GradeOptions): Promise<GradeResult> {
   return gradeRuns(options, planRuns(options.grader, options.seed), {
     shouldShrink: true,
-    shouldSearch: true,
+    isComplete: true,
   })
 }
 
 type GradingMode = {
   /** Shrinks the counterexample of the first failed check. */
   shouldShrink: boolean
-  /** Runs the schedule search if the program passes. */
-  shouldSearch?: boolean
+  /** The runs cover the task. The schedule search follows a pass, and the original challenge's test may follow a failure. */
+  isComplete?: boolean
   /** Adds source lines to the steps of the displayed failure. Defaults to true. */
   shouldCite?: boolean
   isRealTime?: boolean
@@ -121,7 +120,7 @@ export async function gradeRuns(
 async function gradeBundle(
   options: GradeOptions & { bundled: BundleResult; startedAt: number },
   runs: PlannedRun[],
-  { shouldShrink, shouldSearch, shouldCite = true, isRealTime = false, isReplay }: GradingMode,
+  { shouldShrink, isComplete = false, shouldCite = true, isRealTime = false, isReplay }: GradingMode,
 ): Promise<GradeResult> {
   const { task, grader, file, bundled, startedAt, sandbox, now, rerunPlan, onEvent = () => {} } = options
   const program = bundled.kind === 'built' ? bundled.bundle : undefined
@@ -151,7 +150,7 @@ async function gradeBundle(
     collector.setFailure({ ...failure, failingRun })
   }
   const { result: searchResult, trace: counterexample } =
-    (program && shouldSearch && verdict === 'passed' && (await runSearchCheck(options, program))) || {}
+    (program && isComplete && verdict === 'passed' && (await runSearchCheck(options, program))) || {}
   if (searchResult && counterexample)
     onEvent({
       kind: 'run',
@@ -169,7 +168,9 @@ async function gradeBundle(
     checks = await citeSources(checks, { task: task.number, sandbox, bundle: program, trace })
   const diagnosis = collector.diagnose()
   const differences =
-    isRealTime || isStdioBundle(bundled) ? explainDifferences(options, collector.listFailures()) : undefined
+    program &&
+    (isRealTime || isStdioBundle(bundled)) &&
+    (await compareWithChallenge(options, program, collector.listFailures(), isComplete && !overBudget))
   const { notes } = collector
   const report: Report = {
     task: task.number,
@@ -195,7 +196,7 @@ async function gradeBundle(
     report.stars = checks.filter(({ required, status }) => !required && status === 'passed').length
     const { passed } = options
     if (passed !== undefined) {
-      onEvent({ kind: 'debriefing' })
+      onEvent({ kind: 'stage', stage: 'debriefing' })
       const gradedRuns = isRealTime ? undefined : collector.debriefRuns
       report.debrief = await buildDebrief({ ...options, passed, gradedRuns })
     }
@@ -253,11 +254,6 @@ async function runScenarios(
     onTrace(trace)
   }
   if (collector.fatalRun === undefined && done >= scenarioCount) collector.cancelRuns(runs.slice(done))
-}
-
-function explainDifferences({ grader: { challenge }, commandLine }: GradeOptions, failures: RunFailure[]) {
-  const differences = challenge && tryOr(undefined, () => findDifferences(challenge, failures))
-  return differences && { ...differences, ...(commandLine && { commandLine }) }
 }
 
 async function shrink(options: GradeOptions, program: Bundle, failure: FeaturedFailure): Promise<FailingRun> {

@@ -10,7 +10,7 @@ import { runBundle, runPlans } from '../grader/run-plans.ts'
 import { nodeReduction } from '../shrink/plan-reductions.ts'
 
 /** A run of this size takes about ten seconds and 400 MB. A plan's own caps are lower, to stop storms early. */
-const maxCaps = { messages: 300_000, events: 1_500_000, bytes: 100_000_000, logFlood: 1_500_000 }
+export const maxCaps = { messages: 300_000, events: 1_500_000, bytes: 100_000_000, logFlood: 1_500_000 }
 
 /**
  * Reruns a plan that heavy traffic stopped, so that its correctness can still be judged: with higher caps, and then

@@ -30,12 +30,16 @@ export async function gradeInRealTime(
   let runCount = 0
   const sandbox: ProgramRunner = {
     async run(_bundle, plans, onTrace) {
-      for await (const trace of runAndConfirmFailures(grader, plans, (batch) => run(batch.map(shiftToNow))))
-        onTrace(trace, runCount++)
+      let index = 0
+      for await (const trace of runAndConfirmFailures(grader, plans, (batch) => run(batch.map(shiftToNow)))) {
+        if (runs.some(({ plan }) => plan.scenario === trace.plan.scenario)) runCount++
+        onTrace(trace, index++)
+      }
     },
   }
   const graded = await gradeRuns({ ...options, grader, sandbox }, runs, {
     shouldShrink: false,
+    isComplete: true,
     isRealTime: true,
   })
   const { endedIn, ...report } = graded.report

@@ -4,6 +4,8 @@ import type { CheckResult, Report } from './report.ts'
 /** The part of a report that the scenarios decide. The stars, the counterexample and the debrief come later. */
 export type EarlyVerdict = Pick<Report, 'verdict' | 'isStub' | 'overBudget'>
 
+export type GradingStage = 'searching' | 'testing-original' | 'debriefing'
+
 /** Progress events, listed in the order in which grading emits them. */
 export type GradeEvent =
   | { kind: 'planned'; checks: { id: string; name: string; required: boolean }[]; runs: number }
@@ -15,7 +17,6 @@ export type GradeEvent =
   | ({ kind: 'verdict' } & EarlyVerdict)
   /** Emitted when shrinking starts, and then for each smaller counterexample. */
   | { kind: 'shrinking'; trace: Trace; failed: CheckResult }
-  /** The star's schedule search has started. A counterexample follows as one more `run`. */
-  | { kind: 'searching' }
-  | { kind: 'debriefing' }
+  /** Slow work has started. If the schedule search finds a counterexample, it follows as one more `run`. */
+  | { kind: 'stage'; stage: GradingStage }
   | { kind: 'done'; report: Report; featuredRun?: Trace | undefined }

@@ -143,8 +143,15 @@ export const reportSchema = z.object({
     .object({
       challenge: string,
       rules: z.array(z.object({ id: string, message: string })),
-      explainsAll: z.boolean(),
-      testOptions: string,
+      isCorrect: z.boolean(),
+      test: z.object({
+        workload: string,
+        nodeCount: count.optional(),
+        timeLimit: count,
+        rate: count,
+        latency: count.optional(),
+        nemesis: string.optional(),
+      }),
       commandLine: strings.optional(),
     })
     .optional(),

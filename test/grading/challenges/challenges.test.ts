@@ -7,6 +7,7 @@ import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import { formatChallengeCommand } from '../../../lib/ui/models/report/commands.ts'
+import { describeVerdict } from '../../../lib/ui/models/report/verdict-wording.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
 
 const harness = await setUpHarness()
@@ -45,13 +46,13 @@ const createOptions = (number: string, changes: string) =>
   harness.createGradeOptions(number, `${baseNode};${changes}`, 'node.cjs')
 
 /** Grades one run of each scenario. */
-async function gradeOn(number: string, scenarios: string[], changes: string) {
+async function gradeOn(number: string, scenarios: string[], changes: string, isComplete = false) {
   const options = await createOptions(number, changes)
   const runs = planRuns(options.grader, 1).filter(
     ({ plan }) => plan.seed === 1001 && scenarios.includes(plan.scenario),
   )
   expect(runs).toHaveLength(scenarios.length)
-  return (await gradeRuns(options, runs, { shouldShrink: false, shouldCite: false })).report
+  return (await gradeRuns(options, runs, { shouldShrink: false, shouldCite: false, isComplete })).report
 }
 
 describe('a node that accepts only integers', () => {
@@ -210,19 +211,19 @@ describe('the difference from the original challenge', () => {
   it.each([
     [true, 'getTargets = () => ids'],
     [false, 'getTargets = () => ids.slice(1)'],
-  ])(
-    'explains every failure (%s) of a node that appends repeats and has %s',
-    async (explainsAll, targets) => {
-      const appends = `on.broadcast = ({ message, msg_id }, reply) => {
+    // Only the challenge's test has a node n0, so only that test shows this bug.
+    [false, "getTargets = () => ids.filter((peer) => peer !== 'n0')"],
+  ])('calls a node correct (%s) that appends repeats and has %s', async (isCorrect, targets) => {
+    const appends = `on.broadcast = ({ message, msg_id }, reply) => {
       seen.push(message)
       if (msg_id === undefined) return
       for (const peer of getTargets()) send(peer, { type: 'broadcast', message })
       reply()
     }`
-      const { differences } = await gradeOn('1.1', ['late-duplicates'], `${targets}; ${appends}`)
-      expect(differences).toMatchObject({ explainsAll })
-    },
-  )
+    const report = await gradeOn('1.1', ['late-duplicates'], `${targets}; ${appends}`, true)
+    expect(report.differences).toMatchObject({ isCorrect })
+    expect(describeVerdict(report).startsWith("Correct for Fly.io's challenge 3b")).toBe(isCorrect)
+  })
 
   it('is absent for a program that uses the node API', async () => {
     const options = await createOptions('1.1', '')
@@ -240,10 +241,12 @@ describe('the difference from the original challenge', () => {
     const difference = {
       challenge: '',
       rules: [],
-      explainsAll: true,
-      testOptions: '-w broadcast',
+      isCorrect: true,
+      test: { workload: 'broadcast', timeLimit: 20, rate: 10 },
       ...(commandLine && { commandLine }),
     }
-    expect(formatChallengeCommand(difference, 'main.go')).toBe(`npx workbench test -w broadcast ${expected}`)
+    expect(formatChallengeCommand(difference, 'main.go')).toBe(
+      `npx workbench test -w broadcast --time-limit 20 --rate 10 ${expected}`,
+    )
   })
 })

@@ -71,11 +71,11 @@ describe('the verdict event', () => {
       passed: new Map(),
       onEvent: (event) => events.push(event),
     })
-    expect(stagesAtSearch).toEqual([['planned', 'run', 'verdict', 'searching']])
+    expect(stagesAtSearch).toEqual([['planned', 'run', 'verdict', 'stage']])
     expect(events.slice(-4)).toMatchObject([
       { kind: 'verdict', verdict: 'passed' },
-      { kind: 'searching' },
-      { kind: 'debriefing' },
+      { kind: 'stage', stage: 'searching' },
+      { kind: 'stage', stage: 'debriefing' },
       { kind: 'done', report: { verdict: 'passed' } },
     ])
     expect(report.checks).toContainEqual(expect.objectContaining({ reason: 'search-crashed' }))

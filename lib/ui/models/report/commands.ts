@@ -12,12 +12,15 @@ export function formatFileOption(fileArg: string | undefined): string {
 }
 
 export function formatChallengeCommand(
-  { testOptions, commandLine }: ChallengeDifferences,
+  { test: { workload, ...test }, commandLine }: ChallengeDifferences,
   file: string,
 ): string {
   const [program = file, ...args] = commandLine ?? []
   const words = [program, ...(args.some((arg) => arg.startsWith('-')) ? ['--'] : []), ...args]
-  return `npx workbench test ${testOptions} --bin ${words.map((word) => quoteForShell(sanitize(word))).join(' ')}`
+  const options = Object.entries(test).map(
+    ([name, value]) => ` --${name.replace(/[A-Z]/g, '-$&').toLowerCase()} ${value}`,
+  )
+  return `npx workbench test -w ${workload}${options.join('')} --bin ${words.map((word) => quoteForShell(sanitize(word))).join(' ')}`
 }
 
 export function formatMistakeCommand(slug: string): string {

@@ -1,4 +1,4 @@
-import type { EarlyVerdict } from '../../../grading/report/grade-event.ts'
+import type { EarlyVerdict, GradingStage } from '../../../grading/report/grade-event.ts'
 import type { Report, Verdict } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
 import { formatDuration, pluralize } from '../../format/text.ts'
@@ -26,8 +26,11 @@ export function describeEarlyVerdict({ verdict, isStub, overBudget }: EarlyVerdi
   return { label: labels[verdict], tone: verdict === 'passed' ? 'good' : 'bad' }
 }
 
-/** The work that may follow a pass. */
-export const stageLabels = { searching: 'searching schedules', debriefing: 'preparing the debrief' }
+export const stageLabels: Record<GradingStage, string> = {
+  searching: 'searching schedules',
+  'testing-original': 'testing the original',
+  debriefing: 'preparing the debrief',
+}
 
 /** The journal may have been edited, so an unknown verdict is shown as is. */
 export function formatVerdictLabel(verdict: string): string {
@@ -48,6 +51,8 @@ export function describeVerdict({
 }: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
   if (isStub) return 'Not started: the file is still the stub.'
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
+  if (differences?.isCorrect)
+    return `Correct for ${differences.challenge}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`
   const required = checks.filter((check) => check.required && !check.notApplicable)
   switch (verdict) {
     case 'passed': {
@@ -65,8 +70,6 @@ export function describeVerdict({
     case 'violated':
       if (overBudget?.isCorrect) return `Correct, but over this task's budget.${duration}`
       if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
-      if (differences?.explainsAll)
-        return `Not yet: ${formatFailureCount({ checks })}, on rules that this task adds to ${differences.challenge}.${duration}`
       return `Not yet: ${formatFailureCount({ checks })}.${duration}`
     case 'build-error':
       return 'The program does not build.'

@@ -151,9 +151,8 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
       return showLiveRun(recordRun(run, event), event, autoplay)
     case 'verdict':
       return { ...run, earlyVerdict: event }
-    case 'searching':
-    case 'debriefing':
-      return { ...run, stage: event.kind }
+    case 'stage':
+      return { ...run, stage: event.stage }
     case 'shrinking':
       return { ...run, smallest: { trace: event.trace, check: event.failed } }
     case 'done':

@@ -1,6 +1,6 @@
 import type { Debrief } from '../../../grading/grader/lesson.ts'
 import type { ProblemProgram } from '../../../grading/lesson/run-problem.ts'
-import type { EarlyVerdict } from '../../../grading/report/grade-event.ts'
+import type { EarlyVerdict, GradingStage } from '../../../grading/report/grade-event.ts'
 import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -23,9 +23,9 @@ export type RunState = {
   completed: CompletedRun[]
   /** The smallest counterexample so far, or the report's featured run. */
   smallest?: { trace: Trace; check: CheckResult | undefined } | undefined
-  /** Known while `outcome` is still `running`, along with the work that remains after a pass. */
+  /** Known while `outcome` is still `running`, along with the work that remains. */
   earlyVerdict?: EarlyVerdict
-  stage?: 'searching' | 'debriefing'
+  stage?: GradingStage
   outcome: RunScreenOutcome
   viewer?: RunViewerState | undefined
   /** A large featured run. It replaces `viewer` once the learner leaves the debrief, which doesn't show a run. */

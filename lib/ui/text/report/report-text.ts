@@ -89,7 +89,7 @@ function dedupeSkipMessages(checks: CheckResult[]): CheckResult[] {
 export function renderVerdict(report: Report, { width, paint, symbols }: RenderOptions): string[] {
   if (report.isStub) return wrapIndented(`${report.task} `, paint('strong', describeVerdict(report)), width)
   const passed = report.verdict === 'passed'
-  const tone: Tone = passed ? 'good' : report.overBudget ? 'warn' : 'bad'
+  const tone: Tone = passed ? 'good' : report.overBudget || report.differences?.isCorrect ? 'warn' : 'bad'
   const prefix = `${passed ? symbols.passed : symbols.failed} ${report.task} `
   const stars = report.stars > 0 ? ` ${paint('star', symbols.star.repeat(report.stars))}` : ''
   return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)

@@ -24,10 +24,10 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
   if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
   if (outcome.kind === 'running') {
     const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]
-    const work = isShrinking(run)
-      ? 'shrinking (any key skips)'
-      : run.stage
-        ? stageLabels[run.stage]
+    const work = run.stage
+      ? stageLabels[run.stage]
+      : isShrinking(run)
+        ? 'shrinking (any key skips)'
         : 'grading'
     const progress = paint('accent', `${spinner} ${work}`)
     if (run.earlyVerdict === undefined) return progress

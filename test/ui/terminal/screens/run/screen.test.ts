@@ -28,15 +28,15 @@ describe('a failure', () => {
           { id: 'n0', message: 'No n0.' },
           { id: 'rate', message: 'No rate.' },
         ],
-        explainsAll: false,
-        testOptions: '-w broadcast',
+        isCorrect: false,
+        test: { workload: 'broadcast', timeLimit: 20, rate: 10 },
       }
       const { text } = await renderGraded([gradeEvents({ ...failed, differences })], {
         columns: 100,
         rows: 40,
       })
       expect(text()).toMatch(
-        /Differs from challenge 3b:.*No n0\..*No rate\..*workbench test -w broadcast --bin\W+gossip-workspace/s,
+        /Differs from challenge 3b:.*No n0\..*No rate\..*workbench test -w broadcast --time-limit 20\W+--rate\W+10\W+--bin\W+gossip-workspace/s,
       )
     },
   )

@@ -3,8 +3,20 @@ import type { GradeEvent } from '../../../../../lib/grading/report/grade-event.t
 import { renderGraded } from './render-graded.ts'
 
 it.each<[RegExp, GradeEvent[]]>([
-  [/passed . searching schedules$/m, [{ kind: 'verdict', verdict: 'passed' }, { kind: 'searching' }]],
-  [/passed . preparing the debrief$/m, [{ kind: 'verdict', verdict: 'passed' }, { kind: 'debriefing' }]],
+  [
+    /passed . searching schedules$/m,
+    [
+      { kind: 'verdict', verdict: 'passed' },
+      { kind: 'stage', stage: 'searching' },
+    ],
+  ],
+  [
+    /passed . preparing the debrief$/m,
+    [
+      { kind: 'verdict', verdict: 'passed' },
+      { kind: 'stage', stage: 'debriefing' },
+    ],
+  ],
   [/not started . grading$/m, [{ kind: 'verdict', verdict: 'violated', isStub: true }]],
   [
     /correct, but over budget . grading$/m,
