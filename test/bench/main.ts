@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { benchGrade } from './grade.ts'
-import { benchMemory, benchScreens } from './screens.ts'
+import { benchScreens } from './screens.ts'
 import { benchVerdict } from './verdict.ts'
 
 const root = findPackageRoot()
@@ -9,8 +9,7 @@ const [name, baseline] = process.argv.slice(2)
 if (name === 'verdict') await benchVerdict(root)
 else if (name === 'grade' && baseline !== undefined) benchGrade(root, path.resolve(baseline))
 else if (name === 'screens') await benchScreens(root)
-else if (name === 'memory') await benchMemory(root)
 else {
-  console.error('Usage: npm run bench -- verdict | grade <path of another built checkout> | screens | memory')
+  console.error('Usage: npm run bench -- verdict | grade <path of another built checkout> | screens')
   process.exitCode = 2
 }

@@ -29,10 +29,20 @@ it.each(['out/index.html', 'out/grades.csv', 'out/ada.html', 'in/grace/0.1.ts'])
   },
 )
 
-it('regrades a record that was edited', async () => {
+it.each<[string, string | RegExp, string]>([
+  ['was edited', /^/, ''],
+  ['is truncated', /.$/, ''],
+  ['is empty', /.*/s, '{}'],
+  ['has a path as its task', '"task":"0.1"', '"task":"/../../../X"'],
+])('regrades a record that %s', async (damage, from, to) => {
   const cwd = createTempDir({ 'in/ada.ts': failing })
   await gradeEcho(cwd)
-  edit(join(cwd, 'out/graded/ada_0.1.json'), (text) => text.replaceAll('violated', 'passed'))
+  edit(join(cwd, 'out/graded/ada_0.1.json'), (text) =>
+    text.replaceAll('violated', 'passed').replace(from, to),
+  )
+  // An interrupted run leaves no checksums, so only the schema can reject the record.
+  if (damage !== 'was edited')
+    edit(join(cwd, 'out/class.json'), (text) => JSON.stringify({ ...JSON.parse(text), checksums: undefined }))
   expect((await gradeEcho(cwd)).verdicts).toEqual({ ada: 'violated' })
 })
 

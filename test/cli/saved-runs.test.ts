@@ -92,6 +92,7 @@ describe('a saved result', () => {
 })
 
 it.each<[string, () => void]>([
+  ['is empty', () => writeFileSync(getPath(runId), '{}')],
   ['has a null fault', () => forge(runId, /"faults":\[.*?\]/, '"faults":[null]')],
   [
     'was edited',

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
 import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
-import { expectUsageError, runWorkbench } from './in-process.ts'
+import { expectUsageError, gradeAsJson, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, solutionPath, track } from './workbench.ts'
 
 async function setUp() {
@@ -64,5 +64,5 @@ it('adds the handlers that the new task needs, and keeps the old ones', async ()
     ([, type]) => type,
   )
   expect(handlers.sort()).toEqual(['broadcast', 'configure', 'gossip', 'read', 'topology'])
-  expect((await bundleProgram(getFile('2.1'))).kind).toBe('built')
+  expect((await gradeAsJson('2.1', { cwd })).report.verdict).not.toBe('build-error')
 })

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { isRequiredFailure } from '../../lib/grading/evaluate/evaluate.ts'
 import { setUpMutants } from '../support/mutants.ts'
 
@@ -42,13 +42,14 @@ it('1.5 accepts a program that forwards duplicates forever, at one batch per lin
   ).toEqual([])
 })
 
-it.each(['4.1', '4.2', '5.3'])(
-  '%s fails a program that waits for its peers before it acks an add',
-  async (task) => {
+describe.each(['4.1', '4.2', '5.3'])('%s', (task) => {
+  it.each([
+    ['for its peers', "for (const peer of node.peers) await node.rpc(peer, { type: 'read' })"],
+    ['200 ms', 'await new Promise((resolve) => setTimeout(resolve, 200));'],
+  ])('fails a program that waits %s before it acks an add', async (_, wait) => {
     const { gradeMutant } = await loadTask(task)
-    const waits =
-      "'add', async ({ element }) => { for (const peer of node.peers) await node.rpc(peer, { type: 'read' })"
+    const waits = `'add', async ({ element }) => { ${wait}`
     const [result] = await gradeMutant('solution.ts', "'add', ({ element }) => {", waits, 'partition')
     expect(result?.findings.filter(isRequiredFailure).map(({ check }) => check.id)).toContain('available')
-  },
-)
+  })
+})

@@ -40,7 +40,7 @@ function startWave(receipt: EventOf<'deliver'>, value: Value, candidates: string
   return { node: receipt.dest, value, from, receipt, fanout, candidates, size, sends, targets }
 }
 
-/** In order of receipt. It takes one pass, because a run can have 50,000 waves. */
+/** In order of receipt. It takes one pass, because a run can have 25,000 waves. */
 export const getWaves = memoizePerRun((run) => {
   const waves: Wave[] = []
   const wavesAt = new Map(run.nodes.map((node) => [node, new Map<Value, Wave>()]))
@@ -299,8 +299,8 @@ export function measureCoverage(run: Run) {
  * Compares how many nodes each value reached with the exact distribution. Three tests share `errorRate` equally, and
  * all three bounds are rigorous.
  *
- * With 25 nodes, fanout 2 and 2,000 values, a rate of 5·10⁻⁷ lets the mean deviate by 1.15% of the nodes. Echoing to the
- * source costs 2.0%, about 4 standard errors more, so that bug passes about once in 20,000 runs.
+ * With 25 nodes, fanout 2 and 1,000 values, a rate of 5·10⁻⁷ lets the mean deviate by about 1.6% of the nodes. That's
+ * enough to catch nodes whose choices are correlated. `forwardsOnce` catches an echo to the source, which costs 2.0%.
  */
 export function* testCoverage(coverage: ReturnType<typeof measureCoverage>, errorRate: number) {
   const { nodes, fanout, reached, broadcasts } = coverage

@@ -113,14 +113,14 @@ export const scenarios: Scenario[] = [
   },
   {
     name: 'many-values',
-    title: 'Twenty-five nodes with the default fanout and 2,000 values.',
+    title: 'Twenty-five nodes with the default fanout and 1,000 values.',
     coverageGoals: [
       {
         name: 'a value dies out before reaching every node',
-        isMet: (run) => getWaves(run).length < 2000 * 25,
+        isMet: (run) => getWaves(run).length < 1000 * 25,
       },
     ],
-    plan: (rng) => planCoverage(rng, 2000),
+    plan: (rng) => planCoverage(rng, 1000),
   },
 ]
 

@@ -25,7 +25,6 @@ import type { CheckResult, Report } from '../report/report.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { shrinkFailure } from '../shrink/shrink.ts'
 import { finishHeavyRun } from './heavy-traffic.ts'
-import { compareWithChallenge } from './original-challenge.ts'
 import { rerunAndEvaluate } from './rerun.ts'
 
 export type GradeOptions = {
@@ -167,10 +166,16 @@ async function gradeBundle(
   if (shouldCite && program && trace)
     checks = await citeSources(checks, { task: task.number, sandbox, bundle: program, trace })
   const diagnosis = collector.diagnose()
-  const differences =
-    program &&
-    (isRealTime || isStdioBundle(bundled)) &&
-    (await compareWithChallenge(options, program, collector.listFailures(), isComplete && !overBudget))
+  let differences: Report['differences']
+  if (program && verdict !== 'passed' && (isRealTime || isStdioBundle(bundled))) {
+    const { compareWithChallenge } = await import('./original-challenge.ts')
+    differences = await compareWithChallenge(
+      options,
+      program,
+      collector.listFailures(),
+      isComplete && !overBudget,
+    )
+  }
   const { notes } = collector
   const report: Report = {
     task: task.number,

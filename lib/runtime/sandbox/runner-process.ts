@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
+import { getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import type { Environment } from '../realm/bridge.ts'
 import type { RunnerCommand, RunnerMessage, WatchMode } from './ipc.ts'
@@ -51,6 +52,7 @@ export class RunnerProcess {
       env: getRunnerEnvironment(),
       windowsHide: true,
     })
+    if (this.#child.pid !== undefined) lowerPriority(this.#child.pid)
     this.#child.stdout?.setEncoding('utf8').on('data', (chunk: string) => this.#read(chunk))
     this.#child.stderr?.setEncoding('utf8').on('data', (chunk: string) => {
       if (this.#stderr.length < stderrLimit) this.#stderr += chunk
@@ -154,6 +156,15 @@ export class RunnerProcess {
         0,
       )
     }
+  }
+}
+
+/** When every core is busy, the parent should answer keys first. */
+function lowerPriority(pid: number): void {
+  try {
+    setPriority(pid, Math.min(getPriority() + 5, 19))
+  } catch {
+    // The runner may have exited already, and it works at any priority.
   }
 }
 

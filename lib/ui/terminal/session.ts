@@ -71,8 +71,10 @@ export function createSession(
   const comparisons = createComparisonLoader(services, store)
   const playDriver = createPlayDriver(services, store, () => events.emit('input'))
   const unwatchRecord = services.watchRecord(() => {
+    const knownAttempts = state.task?.progress.attempts
     refreshProgress()
-    if (attempt(() => loadSavedResult(services, store)))
+    // This session's own attempt is already counted, and a large result takes long enough to load to delay a key.
+    if (state.task?.progress.attempts !== knownAttempts && attempt(() => loadSavedResult(services, store)))
       notify('Your program was graded in another terminal.')
   })
   if (only) state = reduce({ ...state, screen: 'run' }, { kind: 'result', result: only, at: 0 })

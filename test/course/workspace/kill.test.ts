@@ -27,8 +27,7 @@ describe('a writer killed at a random time', () => {
         const firstSeed = kill * 100_000
         const child = spawnWriter(writer, workspace, [firstSeed])
         const recorded = await killAfter(child, {
-          // By its second line, the writer has saved a run, which is when it cleans up.
-          lines: uniformInt(rng, 2, 6),
+          lines: uniformInt(rng, 1, 6),
           ms: uniformInt(rng, 0, 12),
         })
         const seeds = readAttempts(workspace, '1.1').map(({ seed }) => seed)

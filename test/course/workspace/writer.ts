@@ -13,6 +13,7 @@ const at = '2026-01-01T10:00:00.000Z'
 const trace = { events: Array.from({ length: 5_000 }, (_, id) => ({ id, at, kind: 'learn' })) }
 
 for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
+  saveRun(workspace, `run-${seed % 5}`, trace)
   recordAttempt(workspace, {
     task: '1.1',
     at,
@@ -21,6 +22,5 @@ for (let seed = Number(first); seed < Number(first) + Number(count); seed++) {
     seed,
   })
   writeSync(1, `${seed}\n`)
-  saveRun(workspace, `run-${seed % 5}`, trace)
   recordHint(workspace, { task: '1.1', at, level: 1 })
 }

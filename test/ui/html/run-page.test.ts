@@ -85,10 +85,13 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     plan = write(write(advancePlan(plan, 1000), 'n1', 'old'), 'n2', '<b>')
     const { page, problems } = await open(advancePlan(applyAction(plan, { kind: 'heal' }), 2000), store)
     const read = (selector: string) => page.locator(selector).allTextContents()
+    await page.getByRole('slider').fill('0.3')
+    await expect.poll(() => read('.network .link.cut')).toHaveLength(2)
     await page.getByRole('slider').press('End')
     await expect
       .poll(() => read('.propagation tbody td'))
       .toEqual(Array(3).fill(expect.stringContaining('"old"')))
+    expect(await read('.network .link.cut')).toEqual([])
     expect(await read('.network .legend li')).toContain('// cut link')
     expect(await read('.network .legend li')).not.toContain('/ cut one way')
     expect(await findAxeViolations(page)).toEqual([])

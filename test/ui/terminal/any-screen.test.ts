@@ -1,4 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest'
+import { isWindows } from '../../support/platform.ts'
 import { start } from './harness/app.ts'
 import { expectAtEverySize } from './harness/sizes.ts'
 import { killAllTerminals } from './harness/terminal.ts'
@@ -27,5 +28,13 @@ describe.concurrent('in a real terminal', () => {
     await terminal.waitForText(screen.text)
     terminal.press('\u0003')
     expect(await terminal.exited).toMatchObject({ exitCode: 130 })
+  })
+
+  it.skipIf(isWindows).each(screens)('the $screen screen exits when the terminal closes', async (screen) => {
+    const terminal = await start('violated')
+    await terminal.pressAndWait(screen.keys.join(''), screen.text)
+    terminal.close()
+    // Node.js may die from a signal after a hangup. Only SIGKILL means that the test had to kill it.
+    expect((await terminal.exited).signal).not.toBe(9)
   })
 })

@@ -85,6 +85,7 @@ describe('a grading in another terminal', () => {
     const pass = () => {
       report = { ...passedReport, durationMs: 99 }
       services.progress.status = 'passed'
+      services.progress.attempts++
       emit()
     }
     return { session, emitOwnResult, pass }

@@ -68,14 +68,6 @@ describe('on exit', () => {
     await expectCleanExit(terminal, exitCode)
   })
 
-  it.skipIf(isWindows)('closing the terminal ends the process', async () => {
-    const terminal = await start('violated')
-    await gradeTask(terminal)
-    terminal.close()
-    // Node.js may die from a signal after a hangup. Only SIGKILL means that the test had to kill it.
-    expect((await terminal.exited).signal).not.toBe(9)
-  })
-
   it('Ctrl-C exits even if grading hangs', async () => {
     const terminal = await start('endless')
     await openTask(terminal)

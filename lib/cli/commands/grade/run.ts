@@ -50,7 +50,7 @@ export async function run(invocation: GradeInvocation): Promise<number> {
     const result = await gradeSubmission(sandbox.reserve(), submission, context, {
       seed,
       onEvent,
-      skipDebrief: options.all === true,
+      skipDebrief: options.all === true || options.reporter !== undefined,
     })
     context.signal.throwIfAborted()
     return { submission, result }

@@ -18,7 +18,6 @@ export type FirstArrival = {
   /** The distance from the node that received the client's request. */
   hops: number
   delivery: EventOf<'deliver'>
-  learnEvent: EventOf<'learn'>
 }
 
 /** Keyed by `${node} ${valueKey}`, in order of arrival. */
@@ -72,7 +71,6 @@ export const findFirstArrivals = memoizePerRun((run): FirstArrivals => {
       via: isFromClient || type === treeMessageType ? 'tree' : 'gossip',
       hops: sender === undefined ? 0 : sender.hops + 1,
       delivery,
-      learnEvent: learned,
     })
   }
   return arrivals

@@ -1,7 +1,7 @@
+import { formatDuration, pluralize } from '../../../grading/checks/format.ts'
 import type { EarlyVerdict, GradingStage } from '../../../grading/report/grade-event.ts'
 import type { Report, Verdict } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
-import { formatDuration, pluralize } from '../../format/text.ts'
 import { formatFailureCount } from './check-wording.ts'
 
 const labels: { readonly [V in Verdict]: string } = {

@@ -97,7 +97,7 @@ describe("the problem's run", () => {
   it('stays open when another terminal grades, whose result shows afterwards', async () => {
     let result: ReturnType<TuiServices['lastResult']>
     let onRecord = () => {}
-    const { session, press } = startSession({
+    const { session, press, services } = startSession({
       lastResult: () => result,
       watchRecord(onChange) {
         onRecord = onChange
@@ -108,6 +108,7 @@ describe("the problem's run", () => {
     await flushPromises()
     press('space')
     result = { report: passedReport }
+    services.progress.attempts++
     onRecord()
     expect(session.state.run?.outcome.kind).toBe('problem')
     press('esc')
