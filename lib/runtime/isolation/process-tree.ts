@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 export type TreeUsage = { cpuMs: number; residentBytes: number }
 
 /** Lists a process and its descendants. Outside Linux, lists only the process. */
-export function listProcessTree(pid: number): number[] {
+function listProcessTree(pid: number): number[] {
   const tree = [pid]
   for (const parent of tree)
     for (const thread of tryRead(() => readdirSync(`/proc/${parent}/task`)) ?? []) {

@@ -105,6 +105,8 @@ export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
     if (event.kind === 'repeat') {
       const { node, value } = event
       const [write] = writes.get(value) ?? []
+      const copies = run.messages({ to: node, carrying: value }).flatMap(({ deliveries }) => deliveries)
+      const earlier = copies.filter(({ id }) => id < event.id).sort((a, b) => a.id - b.id)
       return fail({
         reason: 'duplicate-value',
         message: `${node}'s "${workload.readType}" returned ${formatValue(value)} more than once. Each value should appear only once.`,
@@ -112,6 +114,7 @@ export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
         value,
         steps: [
           write && step.requested(write, value),
+          ...earlier.slice(-2).map((copy) => step.delivered(copy, run.messageOf(copy).event.body, value)),
           step.event(event, `${node} listed ${formatValue(value)} again.`),
         ],
       })

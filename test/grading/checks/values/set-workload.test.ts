@@ -105,6 +105,20 @@ describe('checkNoPhantoms', () => {
   ])('reports an extra %j as %s', (value, reason) => {
     expect(checkWithExtras([value])).toMatchObject({ reason, at: 200, value })
   })
+
+  it('shows both copies of a value that a node appended twice', () => {
+    const appends = (node: Node) => {
+      const messages: unknown[] = []
+      node.on('broadcast', ({ message }) => {
+        for (const _ of [1, 2]) node.send('n2', { type: 'copy', message })
+      })
+      node.on('copy', ({ message }) => void messages.push(message))
+      node.on('read', () => ({ type: 'read_ok', messages }))
+    }
+    const run = simulateProgram(appends, { nodes: ['n1', 'n2'], operations: [broadcast(100, 'n1', 42)] })
+    const copies = run.messages().map(({ deliveries }) => ({ eventId: deliveries[0]?.id }))
+    expect(checkNoPhantoms(run, workload)).toMatchObject({ steps: [{}, ...copies, {}] })
+  })
 })
 
 describe('coerceToOtherType', () => {
