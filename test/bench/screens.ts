@@ -10,7 +10,7 @@ import { keys } from '../ui/terminal/harness/keys.ts'
 import { startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
 import { formatMs, formatTarget, print, quantile } from './measure.ts'
 
-// For a quick run, set BENCH_KEYS=10 for `screens`, or BENCH_GRADINGS=10 for `memory`.
+// For a quick run, set BENCH_KEYS=10.
 const keyCount = Number(process.env.BENCH_KEYS ?? 100)
 
 const size = { columns: 120, rows: 40 }

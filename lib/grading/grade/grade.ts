@@ -169,12 +169,9 @@ async function gradeBundle(
   let differences: Report['differences']
   if (program && verdict !== 'passed' && (isRealTime || isStdioBundle(bundled))) {
     const { compareWithChallenge } = await import('./original-challenge.ts')
-    differences = await compareWithChallenge(
-      options,
-      program,
-      collector.listFailures(),
-      isComplete && !overBudget,
-    )
+    // After a crash, too little of the task has run to call the node correct.
+    const shouldTest = isComplete && verdict === 'violated' && !overBudget
+    differences = await compareWithChallenge(options, program, collector.listFailures(), shouldTest)
   }
   const { notes } = collector
   const report: Report = {

@@ -36,6 +36,7 @@ export class SimNetwork {
     this.#plan = plan
   }
 
+  /** Called when a message is sent. `Simulation` checks for a partition again when it arrives. */
   decideDelivery(src: string, dest: string): DeliveryOutcome {
     const { deliveryDelays: deliveryOverrides, seed, rngIds, loss = 0, duplicate } = this.#plan
     const link = this.#getLink(src, dest)

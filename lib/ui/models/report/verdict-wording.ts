@@ -51,8 +51,6 @@ export function describeVerdict({
 }: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
   if (isStub) return 'Not started: the file is still the stub.'
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
-  if (differences?.isCorrect)
-    return `Correct for ${differences.challenge}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`
   const required = checks.filter((check) => check.required && !check.notApplicable)
   switch (verdict) {
     case 'passed': {
@@ -70,6 +68,8 @@ export function describeVerdict({
     case 'violated':
       if (overBudget?.isCorrect) return `Correct, but over this task's budget.${duration}`
       if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
+      if (differences?.isCorrect)
+        return `Correct for ${differences.challenge}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`
       return `Not yet: ${formatFailureCount({ checks })}.${duration}`
     case 'build-error':
       return 'The program does not build.'

@@ -140,10 +140,13 @@ function Difference({ run, check, baseFolder }: DifferenceProps) {
   if (!report?.differences) return null
   const { differences, problem, file } = report
   if (check?.id !== (problem ? undefined : failedChecks(report)[0]?.id)) return null
+  const heading = differences.isCorrect
+    ? describeVerdict({ ...report, durationMs: 0 })
+    : `Differs from ${differences.challenge}:`
   const command = localizeCommands(formatChallengeCommand(differences, formatPath(file, baseFolder)))
   return (
     <Box flexDirection="column" marginTop={1} paddingLeft={2}>
-      <Paragraph>{paint('warn', `Differs from ${differences.challenge}:`)}</Paragraph>
+      <Paragraph>{paint('warn', heading)}</Paragraph>
       {differences.rules.map(({ id, message }) => (
         <Field key={id} label="-">
           {sanitize(message)}
