@@ -61,7 +61,12 @@ describe.concurrent('a plan file', () => {
     ['copies', retries, 0, /2 of 2 values on all nodes.*replicas agree/],
     ['plans/short', floods, 0, /differ so far/],
     ['partition', 'throws.ts', 1, /last words.*failed with an error.*throws\.ts:3:\d+: Error: boom/],
-    ['partition', 'rejects.ts', 0, /replicas agree.*replied to 1 request with an error.*Not written yet/],
+    [
+      'partition',
+      'rejects.ts',
+      0,
+      /[^✓] 1.1 The replicas agree.*replied to 1 request with an error.*Not written yet/,
+    ],
     ['partition', 'unreadable.ts', 1, /Can't read the state of n1/],
     ['partition', 'broken.ts', 1, /does not build/],
   ])('%s is replayed with %s', async (name, file, code, output) => {

@@ -35,9 +35,10 @@ export function renderPlanReplay(
 ): string[] {
   const { paint, symbols, width, base } = style
   const { outcome, featuredRun: trace } = result
-  const glyph =
-    outcome.kind === 'unsettled' ? symbols.bullet : isFailedOutcome(outcome) ? symbols.failed : symbols.passed
-  const tone = outcome.kind === 'unsettled' ? 'warn' : isFailedOutcome(outcome) ? 'bad' : 'good'
+  const errorReplies = trace ? renderErrorReplies(trace, style) : []
+  const isInconclusive = outcome.kind === 'unsettled' || errorReplies.length > 0
+  const tone = isFailedOutcome(outcome) ? 'bad' : isInconclusive ? 'warn' : 'good'
+  const glyph = { bad: symbols.failed, warn: symbols.bullet, good: symbols.passed }[tone]
   const sections = [
     trace ? renderActions(trace, style) : [],
     trace ? renderFinalState(toPlaygroundView(buildNetworkView(trace)), style) : [],
@@ -49,7 +50,7 @@ export function renderPlanReplay(
       ),
       ...wrap(paint('quiet', formatPath(sanitize(file), base)), width),
     ],
-    trace ? renderErrorReplies(trace, style) : [],
+    errorReplies,
     renderDetails(outcome, style),
   ]
   return sections

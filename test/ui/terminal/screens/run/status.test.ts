@@ -2,21 +2,11 @@ import { expect, it } from 'vitest'
 import type { GradeEvent } from '../../../../../lib/grading/report/grade-event.ts'
 import { renderGraded } from './render-graded.ts'
 
+const passed: GradeEvent = { kind: 'verdict', verdict: 'passed' }
+
 it.each<[RegExp, GradeEvent[]]>([
-  [
-    /passed . searching schedules$/m,
-    [
-      { kind: 'verdict', verdict: 'passed' },
-      { kind: 'stage', stage: 'searching' },
-    ],
-  ],
-  [
-    /passed . preparing the debrief$/m,
-    [
-      { kind: 'verdict', verdict: 'passed' },
-      { kind: 'stage', stage: 'debriefing' },
-    ],
-  ],
+  [/passed . searching schedules$/m, [passed, { kind: 'stage', stage: 'searching' }]],
+  [/passed . preparing the debrief$/m, [passed, { kind: 'stage', stage: 'debriefing' }]],
   [/not started . grading$/m, [{ kind: 'verdict', verdict: 'violated', isStub: true }]],
   [
     /correct, but over budget . grading$/m,
