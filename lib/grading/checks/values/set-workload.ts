@@ -107,6 +107,8 @@ export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
       const [write] = writes.get(value) ?? []
       const copies = run.messages({ to: node, carrying: value }).flatMap(({ deliveries }) => deliveries)
       const earlier = copies.filter(({ id }) => id < event.id).sort((a, b) => a.id - b.id)
+      // If a client's request caused the repeat, the node handled its peers' later copies correctly.
+      const relevant = run.triggerOf(event).kind === 'client' ? earlier.slice(0, 1) : earlier.slice(-2)
       return fail({
         reason: 'duplicate-value',
         message: `${node}'s "${workload.readType}" returned ${formatValue(value)} more than once. Each value should appear only once.`,
@@ -114,7 +116,7 @@ export function checkNoPhantoms(run: Run, workload: SetWorkload): Finding {
         value,
         steps: [
           write && step.requested(write, value),
-          ...earlier.slice(-2).map((copy) => step.delivered(copy, run.messageOf(copy).event.body, value)),
+          ...relevant.map((copy) => step.delivered(copy, run.messageOf(copy).event.body, value)),
           step.event(event, `${node} listed ${formatValue(value)} again.`),
         ],
       })
