@@ -211,8 +211,9 @@ describe('the difference from the original challenge', () => {
   it.each([
     [true, 'getTargets = () => ids'],
     [false, 'getTargets = () => ids.slice(1)'],
-    // Only the challenge's test has a node n0, so only that test shows this bug.
+    // Only the challenge's test has a node n0, and only the task has a node n5, so each shows one of these bugs.
     [false, "getTargets = () => ids.filter((peer) => peer !== 'n0')"],
+    [false, "getTargets = () => ids.filter((peer) => peer !== 'n5')"],
   ])('calls a node correct (%s) that appends repeats and has %s', async (isCorrect, targets) => {
     const appends = `on.broadcast = ({ message, msg_id }, reply) => {
       seen.push(message)
@@ -223,6 +224,10 @@ describe('the difference from the original challenge', () => {
     const report = await gradeOn('1.1', ['late-duplicates'], `${targets}; ${appends}`, true)
     expect(report.differences).toMatchObject({ isCorrect })
     expect(describeVerdict(report).startsWith("Correct for Fly.io's challenge 3b")).toBe(isCorrect)
+  })
+
+  it("doesn't call a node correct that crashes on a request that the task adds", async () => {
+    expect((await gradeOn('2.5', ['mesh-5'], '', true)).differences).toMatchObject({ isCorrect: false })
   })
 
   it('is absent for a program that uses the node API', async () => {

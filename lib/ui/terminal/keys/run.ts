@@ -27,7 +27,7 @@ const nextTask = bind('nextTask', 'next-task', 'Open the next task', {
   enabled: (state) => {
     const debrief = getDebrief(state.run)
     if (debrief) return debrief.next !== undefined || 'There is no next task.'
-    // `grade --all` saves its results without a debrief.
+    // `grade --all` and `--reporter` save their results without a debrief.
     return hasPassed(state) === true
       ? 'Press g to get a debrief, which names the next task.'
       : hasPassed(state)
