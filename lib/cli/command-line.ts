@@ -1,6 +1,6 @@
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
+import { UserError } from '../common/user-error.ts'
 import { defaultLauncher, localizeCommands } from '../course/launcher.ts'
-import { UserError } from '../simulator/protocol/user-error.ts'
 import type { CliCommand, OptionSpec, RunnableCommand } from './commands/definition.ts'
 import { commands, devCommands, helpGroups } from './commands.ts'
 import type { CliContext } from './process/context.ts'

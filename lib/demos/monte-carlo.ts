@@ -1,9 +1,9 @@
 import { setImmediate } from 'node:timers/promises'
-import { wilsonInterval } from '../grading/checks/statistics/wilson-interval.ts'
-import { UserError } from '../simulator/protocol/user-error.ts'
+import { UserError } from '../common/user-error.ts'
 import { createRng } from '../simulator/random.ts'
 import type { EpidemicConfig } from '../theory/epidemic.ts'
 import { addTrials, type TrialCounts } from '../theory/epidemic.ts'
+import { wilsonInterval } from '../theory/statistics/wilson-interval.ts'
 
 /** `share` is the fraction of runs that informed every live node. `low` and `high` are its Wilson interval. */
 export type MonteCarloResult = TrialCounts & {

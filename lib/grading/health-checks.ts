@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { UserError } from '../common/user-error.ts'
 import { loadTrack } from '../course/track/load.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { solutionFile } from '../course/track/solutions.ts'
@@ -9,7 +10,6 @@ import { statePath } from '../course/workspace/workspace.ts'
 import { writeFileAtomic } from '../course/workspace/write-file-atomic.ts'
 import { detectIsolation } from '../runtime/isolation/bubblewrap.ts'
 import type { Sandbox } from '../runtime/sandbox/sandbox.ts'
-import { UserError } from '../simulator/protocol/user-error.ts'
 import type { RunEnd } from '../simulator/trace/event.ts'
 
 /** The result of one `workbench doctor` check. A `note` is informational and doesn't count as a failure. */
@@ -60,7 +60,7 @@ async function runReferenceSolution(sandbox: Sandbox): Promise<RunEnd> {
   const [task] = loadTrack(root).tasks
   if (task === undefined) throw new Error('no tasks found')
   const bundled = await bundleProgram(solutionFile(task))
-  if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
+  if (bundled.kind === 'build-error') throw new Error(bundled.error.message)
   const [scenario] = (await loadGrader(root, task)).scenarios
   if (scenario === undefined) throw new Error(`task ${task.number} has no scenario`)
   const ends: RunEnd[] = []

@@ -2,8 +2,8 @@
 // where they are used.
 
 import { z } from 'zod'
-import { findSchemaProblem, formatProblem, messageId } from '../grading/playground/plan-schema.ts'
-import { UserError } from '../simulator/protocol/user-error.ts'
+import { UserError } from '../common/user-error.ts'
+import { findSchemaIssue, formatIssue, messageId } from '../grading/playground/plan-schema.ts'
 import type { Cluster, ClusterOptions } from './api.ts'
 
 type ClusterMethods = Omit<Cluster, 'nodes' | 'now' | 'trace' | 'replicas'>
@@ -62,9 +62,9 @@ const parameters = {
 
 export function checkArguments(name: keyof typeof parameters, args: unknown[]): void {
   for (const [index, [parameter, schema]] of Object.entries(parameters[name]).entries()) {
-    const problem = findSchemaProblem(schema, args[index], [parameter])
-    if (problem !== undefined)
-      throw new UserError('invalid-argument', `Invalid call to ${name}(). ${formatProblem(problem)}.`)
+    const issue = findSchemaIssue(schema, args[index], [parameter])
+    if (issue !== undefined)
+      throw new UserError('invalid-argument', `Invalid call to ${name}(). ${formatIssue(issue)}.`)
   }
 }
 

@@ -1,4 +1,5 @@
-import { formatValue } from '../grading/checks/format.ts'
+import { formatValue } from '../common/format.ts'
+import { UserError } from '../common/user-error.ts'
 import { getReplicaStates } from '../grading/playground/replay-plan.ts'
 import { advanceWithTraffic, sendRequest } from '../grading/playground/requests.ts'
 import { describeExitContext } from '../grading/report/exit-context.ts'
@@ -13,7 +14,6 @@ import {
 import { bundleProgram } from '../runtime/build/bundle.ts'
 import type { Bundle } from '../runtime/program/source-location.ts'
 import { type Body, withoutIds } from '../simulator/protocol/message.ts'
-import { UserError } from '../simulator/protocol/user-error.ts'
 import type { EventOf, TraceEvent } from '../simulator/trace/event.ts'
 import { observesReplicas, type Plan, type PlannedOperation } from '../simulator/trace/plan.ts'
 import type { Trace } from '../simulator/trace/trace.ts'
@@ -116,7 +116,7 @@ export const createCluster: typeof api.createCluster = async (options) => {
 async function buildProgram(file: string): Promise<Bundle> {
   const bundled = await bundleProgram(file)
   if (bundled.kind === 'built') return bundled.bundle
-  const { message, frame } = bundled.problem
+  const { message, frame } = bundled.error
   throw new UserError('build-error', frame === undefined ? message : `${message}\n\n${frame}`)
 }
 
@@ -131,7 +131,7 @@ function runPlan(bundle: Bundle, plan: Plan): Promise<Trace> {
 function throwIfFailed(trace: Trace, file: string): void {
   const reason = getExitReason(trace.end, file)
   if (reason === undefined) return
-  throw new UserError(reason.verdict, [reason.problem, ...describeExitContext(trace)].join(' '))
+  throw new UserError(reason.verdict, [reason.fatalError, ...describeExitContext(trace)].join(' '))
 }
 
 function readReplicas(trace: Trace): api.Cluster['replicas'] {
@@ -140,13 +140,13 @@ function readReplicas(trace: Trace): api.Cluster['replicas'] {
   if (unreadable !== undefined)
     throw new UserError(
       'unreadable-state',
-      `Can't read the state of ${unreadable.node}: ${unreadable.problem}.`,
+      `Can't read the state of ${unreadable.node}: ${unreadable.detail}.`,
     )
   return getReplicaStates(trace)
 }
 
-function createNoTaskError(problem: string): UserError {
-  return new UserError('no-task', `${problem}, as in createCluster({ file, task: '1.5' }).`)
+function createNoTaskError(detail: string): UserError {
+  return new UserError('no-task', `${detail}, as in createCluster({ file, task: '1.5' }).`)
 }
 
 function findReply(events: TraceEvent[], { client, node }: PlannedOperation, deadline: number) {

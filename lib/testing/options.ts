@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { UserError } from '../common/user-error.ts'
 import { resolveTask } from '../course/track/resolve-task.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { checkProgramFile } from '../course/workspace/program-file.ts'
@@ -24,7 +25,6 @@ import {
 import { defaultSeed } from '../grading/submission/grade-submission.ts'
 import { copyBody } from '../simulator/protocol/json-copy.ts'
 import type { Body } from '../simulator/protocol/message.ts'
-import { UserError } from '../simulator/protocol/user-error.ts'
 import { defaultCaps, type Latency, type Plan, type Topology } from '../simulator/trace/plan.ts'
 import type { ClusterOptions, LatencyMs, ProgramPath } from './api.ts'
 
@@ -113,8 +113,8 @@ function toPlanSetup(options: Omit<ClusterOptions, 'file'>): LivePlanSetup {
 export function copyRequest(body: unknown): Body {
   const copy = copyBody(body, defaultCaps.messageBytes)
   if (copy.kind === 'copied') return copy.body
-  const problem = copy.kind === 'invalid' ? copy.problem : 'it exceeds 1 MB'
-  throw new UserError('invalid-request', `Can't send the request: ${problem}.`)
+  const detail = copy.kind === 'invalid' ? copy.detail : 'it exceeds 1 MB'
+  throw new UserError('invalid-request', `Can't send the request: ${detail}.`)
 }
 
 function toTopology(

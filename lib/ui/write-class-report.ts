@@ -1,7 +1,7 @@
+import { UserError } from '../common/user-error.ts'
 import { type ClassOverview, summarizeClass } from '../grading/class/overview.ts'
 import type { ClassManifest, ClassRecord } from '../grading/class/records.ts'
 import { pageFile, type ReportFolder } from '../grading/class/report-folder.ts'
-import { UserError } from '../simulator/protocol/user-error.ts'
 import { renderClassPage } from './html/class/class-page.tsx'
 import { renderLearnerPage } from './html/report-page.ts'
 import { formatVerdictLabel } from './models/report/verdict-wording.ts'

@@ -1,6 +1,7 @@
 // Compares each program's simulated verdict with its real-time verdict. A correct program takes about a minute.
 // Usage: npm run agreement -- solutions|variants|mistakes [task or program…]
 import path from 'node:path'
+import { UserError } from '../../lib/common/user-error.ts'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
@@ -15,7 +16,6 @@ import {
 import type { Report } from '../../lib/grading/report/report.ts'
 import { RealTimeRunner } from '../../lib/runtime/process/real-time-runner.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
-import { UserError } from '../../lib/simulator/protocol/user-error.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import { realTime } from '../support/real-time.ts'
 

@@ -4,15 +4,26 @@ import { imports as entryPoints } from '../../package.json'
 import { readSources, stripComments } from './sources.ts'
 
 /** Each folder imports only from the folders after it. See docs/architecture.md. */
-const layers = ['cli', 'testing', 'ui', 'demos', 'grading', 'course', 'theory', 'runtime', 'simulator']
+const layers = [
+  'cli',
+  'testing',
+  'ui',
+  'demos',
+  'grading',
+  'course',
+  'theory',
+  'runtime',
+  'simulator',
+  'common',
+]
 
-/** Further limits: these folders may import only from the listed ones, and from themselves. */
+/** Further limits: these folders may import only from the listed ones, from `common`, and from themselves. */
 const allowedImports: Record<string, string[]> = {
   'simulator/protocol': [],
   'simulator/node': ['simulator/protocol', 'simulator/trace/event'],
   'simulator/trace': ['simulator/protocol'],
-  theory: ['simulator/random', 'simulator/protocol'],
-  course: ['simulator/protocol'],
+  theory: ['simulator/random'],
+  course: [],
   'grading/checks': ['theory', 'simulator/trace', 'simulator/protocol'],
   'grading/scenarios': ['grading/checks', 'simulator/trace', 'simulator/protocol', 'simulator/random'],
   'ui/format': ['grading', 'course', 'simulator'],
@@ -62,7 +73,9 @@ it.each(Object.entries(allowedImports))('%s imports only from %j', (folder, allo
     ({ from }) => from.startsWith(`lib/${folder}/`) && !entryFiles.includes(from),
   )
   expect(
-    folderImports.filter(({ to }) => ![folder, ...allowed].some((name) => to.startsWith(`lib/${name}`))),
+    folderImports.filter(
+      ({ to }) => ![folder, 'common', ...allowed].some((name) => to.startsWith(`lib/${name}`)),
+    ),
   ).toEqual([])
 })
 

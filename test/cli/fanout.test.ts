@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { wilsonInterval } from '../../lib/grading/checks/statistics/wilson-interval.ts'
+import { wilsonInterval } from '../../lib/theory/statistics/wilson-interval.ts'
 import { expectSuccess, expectUsageError, runJson, runWorkbench } from './in-process.ts'
 import { measureWidth } from './workbench.ts'
 

@@ -50,7 +50,7 @@ describe.skipIf(isWindows).concurrent('grade --bin', () => {
     const { stdout, code } = await runWorkbench(['grade', '1.1', '--json', ...program])
     expect(JSON.parse(stdout).reports[0]).toMatchObject({
       realTime: { scenarios: expect.any(Number) },
-      problem: expect.stringMatching(/n1.* 3\b.*boom/s),
+      fatalError: expect.stringMatching(/n1.* 3\b.*boom/s),
     })
     expect(code).toBe(1)
   })

@@ -44,7 +44,7 @@ it("respects Buffer's offsets and multi-byte searches", async () => {
     "Buffer.from('abc').toString('utf8', 1, 2) + ' ' + Buffer.from('a\\rb\\r\\n').indexOf('\\r\\n')"
   const cwd = createTempDir({ 'node.cjs': `require('node:readline')\nthrow new Error('probe ' + ${probe})` })
   const { report } = await gradeAsJson(['0.1', '--file', 'node.cjs'], { cwd })
-  expect(report.problem).toContain('Error: probe b 3.')
+  expect(report.fatalError).toContain('Error: probe b 3.')
   expect(report.isUnsupported).toBeUndefined()
 })
 

@@ -126,14 +126,14 @@ describe.concurrent('real processes', () => {
     })
 
   it.skipIf(isMissing('ruby'))('quotes the error above a deep stack trace', async () => {
-    expect((await testEcho('ruby deep.rb')).problem).toContain('THE REASON')
+    expect((await testEcho('ruby deep.rb')).fatalError).toContain('THE REASON')
   })
 
   it.skipIf(isMissing('true'))(
     'mentions the simulator only if a JavaScript program exits at once',
     async () => {
-      expect((await testEcho('true')).problem).not.toContain('--file')
-      expect((await testEcho('echo.js --real')).problem).toContain('--file')
+      expect((await testEcho('true')).fatalError).not.toContain('--file')
+      expect((await testEcho('echo.js --real')).fatalError).toContain('--file')
     },
   )
 })

@@ -32,7 +32,7 @@ async function explain(name: string, overrides: Partial<Plan> & { scenario: stri
   const file = join(createTempDir(), 'program.ts')
   copyFileSync(new URL(`regressions/${name}.txt`, import.meta.url), file)
   const bundled = await bundleProgram(file)
-  if (bundled.kind !== 'built') throw new Error(bundled.problem.message)
+  if (bundled.kind !== 'built') throw new Error(bundled.error.message)
   const { contract, observe } = buildScenarioPlan(grader, overrides.scenario, 1001)
   const plan = createPlan({ contract, ...(observe && { observe }), seed: 1001, ...overrides })
   const traces: Trace[] = []

@@ -27,7 +27,7 @@ it('passes the environment to a node in `test`, but not in `grade` or `class`', 
     spawnWorkbench(['grade', '0.1', '--file', 'node.cjs', '--json'], options),
     spawnWorkbench(['class', 'in', '--task', '0.1', '--report', 'out'], options),
   ])
-  expect(JSON.parse(tested.stdout).problem).toContain('saw hunter2')
+  expect(JSON.parse(tested.stdout).fatalError).toContain('saw hunter2')
   expect(graded.stdout).toContain('saw undefined')
   const reports = readTree(join(cwd, 'out')).join()
   expect(reports).toContain('saw undefined')

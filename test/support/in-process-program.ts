@@ -57,7 +57,7 @@ function createPort(host: NodeHost): NodePort {
           host.send(dest, copied.body, copied.size, msgId, inReplyTo)
           break
         case 'invalid':
-          throw new TypeError(copied.problem)
+          throw new TypeError(copied.detail)
         case 'too-large':
           host.reportOversizedMessage()
       }

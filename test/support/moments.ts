@@ -1,4 +1,4 @@
-import { sum } from '../../lib/grading/checks/collections.ts'
+import { sum } from '../../lib/common/collections.ts'
 
 export function computeMoments(values: number[]): { mean: number; stdDev: number } {
   const mean = sum(values) / values.length

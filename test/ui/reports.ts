@@ -16,7 +16,7 @@ export const passedReport: Report = {
   file: '/home/ada/gossip-workspace/1-naive-broadcast/1-basic-broadcast.ts',
   programHash: '5f2b',
   verdict: 'passed',
-  problem: '',
+  fatalError: '',
   stars: 1,
   durationMs: 412.3,
   checks: [
@@ -84,7 +84,7 @@ export const brokenReport: Report = {
   stars: 0,
   checks: [],
   metrics: {},
-  problem: 'n1 threw at 1-basic-broadcast.ts:7:13, in the handler of "broadcast": seen is not defined.',
+  fatalError: 'n1 threw at 1-basic-broadcast.ts:7:13, in the handler of "broadcast": seen is not defined.',
   line: 7,
   sourceLine: 'seen.add(message)',
   frame: '  6 | node.on("broadcast", ({ message }) => {\n> 7 |   seen.add(message)\n    |   ^\n  8 | })',

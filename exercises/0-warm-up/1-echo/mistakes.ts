@@ -17,8 +17,8 @@ export const mistakes: Mistake[] = [
           .find(({ src, dest, at }) => src === node && dest === client && at >= invokedAt)
         // A message that names a request may be a late reply to an earlier one.
         if (!sent || ('in_reply_to' in sent.body && run.triggerOf(sent).message !== operation.sent)) continue
-        const problem = 'in_reply_to' in sent.body ? 'with the wrong' : 'without'
-        const text = `${node} sent ${client} ${format.type(sent.body.type)} ${problem} "in_reply_to" at ${format.time(sent.at)}, so request ${request.msg_id}, sent at ${format.time(invokedAt)}, got no reply.`
+        const detail = 'in_reply_to' in sent.body ? 'with the wrong' : 'without'
+        const text = `${node} sent ${client} ${format.type(sent.body.type)} ${detail} "in_reply_to" at ${format.time(sent.at)}, so request ${request.msg_id}, sent at ${format.time(invokedAt)}, got no reply.`
         yield cite([operation, sent], text)
       }
     },

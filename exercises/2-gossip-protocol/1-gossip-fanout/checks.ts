@@ -138,10 +138,10 @@ export function* forwardsOnce(run: Run) {
 function* checkWave(run: Run, wave: Wave) {
   const { node, from, value, receipt, size, sends, targets } = wave
   const deadline = receipt.at + maxDelayMs
-  const blame = (reason: string, problem: string, ...steps: (Step | undefined)[]) =>
+  const blame = (reason: string, detail: string, ...steps: (Step | undefined)[]) =>
     fail({
       reason,
-      message: `${node} sent ${format.value(value)} ${problem}. ${describeExpectedWave(wave)}`,
+      message: `${node} sent ${format.value(value)} ${detail}. ${describeExpectedWave(wave)}`,
       value,
       expected: size,
       actual: sends.length,
@@ -149,10 +149,10 @@ function* checkWave(run: Run, wave: Wave) {
     })
   for (const [index, sent] of sends.entries()) {
     const { dest, at } = sent.event
-    const blameSend = (reason: string, problem: string, earlier?: SentMessage) =>
+    const blameSend = (reason: string, detail: string, earlier?: SentMessage) =>
       blame(
         reason,
-        problem,
+        detail,
         earlier && step.sent(earlier, value),
         describeRepeatedReceipt(run, wave, sent),
         step.cause(step.sent(sent, value)),
@@ -167,8 +167,8 @@ function* checkWave(run: Run, wave: Wave) {
   // In a run that was stopped early, the missing forwards might still have come.
   if (sends.length === size || run.trace.end.kind !== 'finished' || run.endsAt <= deadline + slackMs) return
   const progress = `${node} had sent ${sends.length} of ${format.count(size, 'forward')}.`
-  const problem = sends.length === 0 ? 'to no peers' : `only to ${format.list(targets)}`
-  yield blame('too-few-targets', problem, step.missing(deadline, progress, { node, value }))
+  const detail = sends.length === 0 ? 'to no peers' : `only to ${format.list(targets)}`
+  yield blame('too-few-targets', detail, step.missing(deadline, progress, { node, value }))
 }
 
 function describeExpectedWave({ fanout, from, candidates }: Wave): string {

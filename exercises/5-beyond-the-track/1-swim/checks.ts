@@ -39,7 +39,7 @@ export function* hasValidLists(run: Run) {
   const countsByObserver = new Map<string, Map<string, number>>()
   const duplicates = new Map<string, Violation>()
   for (const event of run.trace.events) {
-    if (event.kind === 'unreadable') yield failList(event, 'unreadable-state', event.problem)
+    if (event.kind === 'unreadable') yield failList(event, 'unreadable-state', event.detail)
     if (event.kind === 'crash') countsByObserver.delete(event.node)
     if (event.kind !== 'learn' && event.kind !== 'forget' && event.kind !== 'repeat') {
       // An update is a `learn` followed by a `forget`, so a duplicate counts only if it outlasts those events.
@@ -50,8 +50,8 @@ export function* hasValidLists(run: Run) {
     if (!run.nodes.includes(member))
       yield failList(event, 'unknown-member', `${format.value(member)} is not a node`)
     if (state !== 'alive' && state !== 'suspect') {
-      const problem = `${member} is ${format.value(state)}. Use "alive" or "suspect", and omit dropped nodes`
-      yield failList(event, 'invalid-member-state', problem)
+      const detail = `${member} is ${format.value(state)}. Use "alive" or "suspect", and omit dropped nodes`
+      yield failList(event, 'invalid-member-state', detail)
     }
     if (!Number.isInteger(incarnation))
       yield failList(event, 'invalid-incarnation', `${member}'s incarnation is not an integer`)
@@ -75,11 +75,11 @@ export function* hasValidLists(run: Run) {
 function failList(
   event: MembershipEntry['event'] | EventOf<'unreadable'>,
   reason: string,
-  problem: string,
+  detail: string,
   value?: string,
 ) {
   const steps = [step.event(event, `The workbench read ${event.node}'s list.`)]
-  return fail({ reason, message: `${event.node}'s membership list is invalid: ${problem}.`, value, steps })
+  return fail({ reason, message: `${event.node}'s membership list is invalid: ${detail}.`, value, steps })
 }
 
 export function* keepsLiveNodes(run: Run) {
@@ -191,10 +191,10 @@ function* checkListsAfter(run: Run, faults: EventOf<'crash' | 'start'>[], within
     const node = first.observer
     const observers = late.length === 0 ? node : format.list(late.map(({ observer }) => observer))
     const ownEntry = !isDown && entryAt(run, member, member, at)
-    const [expected, problem] = isDown ? ['dropped', 'still listed'] : ['listed', "didn't list"]
+    const [expected, detail] = isDown ? ['dropped', 'still listed'] : ['listed', "didn't list"]
     yield fail({
       reason: isDown ? 'crashed-member-listed' : 'restarted-member-missing',
-      message: `${member} should be ${expected} by every node from ${format.time(from)} on, but ${observers} ${problem} it.`,
+      message: `${member} should be ${expected} by every node from ${format.time(from)} on, but ${observers} ${detail} it.`,
       at,
       value: member,
       steps: [
@@ -203,7 +203,7 @@ function* checkListsAfter(run: Run, faults: EventOf<'crash' | 'start'>[], within
         first.at > 0 && describeChange(run, first),
         ownEntry &&
           step.note(at, `${member}'s own incarnation was ${ownEntry.incarnation}.`, { node: member }),
-        step.missing(at, `${node} ${problem} ${member}.`, { node }),
+        step.missing(at, `${node} ${detail} ${member}.`, { node }),
       ],
     })
   }

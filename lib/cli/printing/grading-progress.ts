@@ -1,4 +1,4 @@
-import { pluralize } from '../../grading/checks/format.ts'
+import { pluralize } from '../../common/format.ts'
 import type { GradeEvent } from '../../grading/report/grade-event.ts'
 import type { CheckResult } from '../../grading/report/report.ts'
 import { describeEarlyVerdict, stageLabels } from '../../ui/models/report/verdict-wording.ts'

@@ -1,4 +1,4 @@
-import { formatTime } from '../../grading/checks/format.ts'
+import { formatTime } from '../../common/format.ts'
 import type { Report } from '../../grading/report/report.ts'
 import { runIdForPlan } from '../../grading/report/run-id.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'

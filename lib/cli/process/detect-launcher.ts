@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs'
 import { delimiter, dirname, isAbsolute, join } from 'node:path'
+import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { defaultLauncher } from '../../course/launcher.ts'
-import { quoteForShell } from '../../simulator/protocol/quote-for-shell.ts'
 
 const isWindows = process.platform === 'win32'
 

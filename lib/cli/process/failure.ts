@@ -1,8 +1,8 @@
 import { arch, platform, release } from 'node:os'
+import { HarnessFailure } from '../../common/harness-failure.ts'
+import { quoteForShell } from '../../common/quote-for-shell.ts'
+import { UserError } from '../../common/user-error.ts'
 import { localizeCommands } from '../../course/launcher.ts'
-import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
-import { quoteForShell } from '../../simulator/protocol/quote-for-shell.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 
 export type CliFailure = { exitCode: number; message: string }
 

@@ -1,3 +1,4 @@
+import { UserError } from '../../common/user-error.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { Workspace } from '../../course/workspace/workspace.ts'
@@ -5,7 +6,6 @@ import { loadGrader } from '../../grading/grader/load-grader.ts'
 import { listPassedPrograms } from '../../grading/lesson/programs.ts'
 import { type ProblemRun, runProblem } from '../../grading/lesson/run-problem.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 
 /** Runs a task's problem, on the learner's own program where possible. */
 export async function loadProblem(

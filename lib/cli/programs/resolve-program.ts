@@ -1,13 +1,13 @@
 import { existsSync, statSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { basename, extname, join, resolve } from 'node:path'
+import { UserError } from '../../common/user-error.ts'
 import { type FileFormat, isDenoOrBunScript, readFileFormat } from '../../course/workspace/file-format.ts'
 import { describeFolder } from '../../course/workspace/folder-advice.ts'
 import { checkProgramFile, resolveGoMainFile } from '../../course/workspace/program-file.ts'
 import type { TestProgram } from '../../grading/workloads/run-test.ts'
 import { resolveCommand } from '../../runtime/process/resolve-command.ts'
 import type { SpawnCommand } from '../../runtime/process/subprocess.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 
 type Shell = { cwd: string; env: NodeJS.ProcessEnv }
 

@@ -1,3 +1,4 @@
+import { UserError } from '../../common/user-error.ts'
 import { resolveTask } from '../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { resolveSubmission } from '../../course/workspace/submission.ts'
@@ -8,7 +9,6 @@ import { parseRunId } from '../../grading/report/run-id.ts'
 import { loadSavedRun } from '../../grading/submission/load-runs.ts'
 import { findWorkspaceForRuns } from '../../grading/submission/saved-runs.ts'
 import { bundleProgram, hashBundle } from '../../runtime/build/bundle.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Invocation } from '../commands/definition.ts'
 import { openSandbox } from './open-sandbox.ts'
 

@@ -1,5 +1,7 @@
 import { existsSync, lstatSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
+import { quoteForShell } from '../../common/quote-for-shell.ts'
+import { UserError } from '../../common/user-error.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
@@ -14,8 +16,6 @@ import { createPlaygroundPlan, preparePlanForPlayground } from '../../grading/pl
 import { defaultSeed } from '../../grading/submission/grade-submission.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
-import { quoteForShell } from '../../simulator/protocol/quote-for-shell.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { formatPath } from '../../ui/format/text.ts'
 import type { PlaygroundServices } from '../../ui/terminal/effects/services.ts'
@@ -70,8 +70,8 @@ export function createPlaygroundServices(
     async build(file) {
       const built = await bundleIfExists(file)
       if (built.kind === 'built') return { run: getSandbox().openLiveRun(built.bundle) }
-      const { message, location } = built.problem
-      return { problem: { message, line: location?.file === file ? location.line : undefined } }
+      const { message, location } = built.error
+      return { error: { message, line: location?.file === file ? location.line : undefined } }
     },
     async save({ task, plan, file, isReference }) {
       const path = findUnusedPath(cwd, `play-${task.number}`)
@@ -97,5 +97,5 @@ function findUnusedPath(folder: string, name: string): string {
 /** The learner may delete or rename the file while the playground is open. */
 async function bundleIfExists(file: string): ReturnType<typeof bundleProgram> {
   if (existsSync(file)) return bundleProgram(file)
-  return { kind: 'build-error', problem: { message: `${basename(file)} no longer exists.` } }
+  return { kind: 'build-error', error: { message: `${basename(file)} no longer exists.` } }
 }

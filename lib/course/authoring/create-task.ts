@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import { allTasks, loadTrack, type Track } from '../track/load.ts'
 import { buildTaskScaffold } from './scaffold.ts'
 

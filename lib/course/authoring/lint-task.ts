@@ -63,7 +63,7 @@ export function lintTask(
     unverified.length > 0 &&
       `task.md has numbers that aren't in its grader: ${unverified.join(', ')}. Verify them in test/course/track/task-numbers.test.ts.`,
     ...findHeadingMismatches(sections, checks),
-  ].filter((problem) => problem !== false)
+  ].filter((warning) => warning !== false)
 }
 
 /**

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../track/load.ts'
 import { findPackageRoot } from '../track/root.ts'
 import { readStub } from '../track/stubs.ts'

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 
 /** Runs `action`, converting file system errors that the user can fix into UserErrors. Rethrows all others. */
 export function withDiskErrors<T>(path: string, action: () => T): T {

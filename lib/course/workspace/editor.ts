@@ -1,7 +1,7 @@
 import { win32 } from 'node:path'
 import spawn from 'cross-spawn'
 import which from 'which'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 
 /** Returns the user's editor command, which may include arguments. */
 export function findEditor(env: NodeJS.ProcessEnv, platform: NodeJS.Platform): string | undefined {

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { quoteForShell } from '../../simulator/protocol/quote-for-shell.ts'
+import { quoteForShell } from '../../common/quote-for-shell.ts'
 
 /** Explains what to pass instead of a folder that isn't a single Go program. */
 export function describeFolder(folder: string): string {

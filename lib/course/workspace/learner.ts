@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import type { Task } from '../track/task.ts'
 import { findWorkspace } from './find.ts'
 import { getTaskProgress, type Progress, readProgress } from './progress.ts'

@@ -1,6 +1,6 @@
 import { accessSync, constants, readFileSync, statSync } from 'node:fs'
 import { extname } from 'node:path'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import { getErrorCode, toDiskError } from './disk-error.ts'
 import { isDenoOrBunScript, readFileFormat } from './file-format.ts'
 import { describeFolder, findGoMainFiles } from './folder-advice.ts'

@@ -1,6 +1,6 @@
 import { constants, copyFileSync, readFileSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import { readStub } from '../track/stubs.ts'
 import type { Task } from '../track/task.ts'
 import { getErrorCode, withDiskErrors } from './disk-error.ts'

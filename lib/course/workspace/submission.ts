@@ -1,6 +1,6 @@
 import { realpathSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import type { Task } from '../track/task.ts'
 import { findWorkspace } from './find.ts'
 import type { UserSession } from './learner.ts'

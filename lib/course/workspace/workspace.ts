@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import type { Task } from '../track/task.ts'
 
 /** The folder that holds a learner's programs, with the workbench's own state in `.workbench/`. */

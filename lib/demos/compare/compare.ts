@@ -25,7 +25,7 @@ export async function runComparison({
   const charts = new Map<number, ComparisonChartData>()
   for (const contender of contenders) {
     const bundled = await bundleProgram(path.join(root, contender.program))
-    if (bundled.kind === 'build-error') throw new Error(`${contender.name}: ${bundled.problem.message}`)
+    if (bundled.kind === 'build-error') throw new Error(`${contender.name}: ${bundled.error.message}`)
     const plans = trials.map(({ name, plan }) => ({ scenario: name, seed, ...plan(seed, contender) }))
     const values: (number | null)[][] = []
     await sandbox.run(bundled.bundle, plans, (trace, index) => {

@@ -101,7 +101,7 @@ async function runStore<Result>(
 ): Promise<Result[]> {
   const bundled = await bundleProgram(store.file)
   if (bundled.kind === 'build-error')
-    throw new StoreFailedError(store, `it does not build: ${bundled.problem.message}`)
+    throw new StoreFailedError(store, `it does not build: ${bundled.error.message}`)
   const results: Result[] = []
   let failure: RunEnd | undefined
   await sandbox.run(bundled.bundle, plans, (trace, index) => {

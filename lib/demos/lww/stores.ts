@@ -1,10 +1,10 @@
+import { UserError } from '../../common/user-error.ts'
 import type { Track } from '../../course/track/load.ts'
 import { requireTask } from '../../course/track/resolve-task.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import { isTaskStarted } from '../../course/workspace/is-task-started.ts'
 import type { Learner } from '../../course/workspace/learner.ts'
 import { taskFilePath } from '../../course/workspace/workspace.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { DemoStore, LwwDemo } from './demo.ts'
 
 export const versionVectorTask = '4.4'

@@ -100,12 +100,12 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
   const verifyBuggy = async (file: string): Promise<BuggyProgramResult> => {
     const slug = path.parse(file).name
     const runs = planRuns(grader, 1)
-    const stepProblems = new Set<string>()
+    const stepDefects = new Set<string>()
     const onEvent = (event: GradeEvent) => {
       if (event.kind !== 'run') return
       for (const { id, reason, steps = [] } of event.failed) {
-        const problem = validateSteps(steps, event.trace)
-        if (problem !== undefined) stepProblems.add(`Invalid steps in ${id} (${reason}): ${problem}.`)
+        const defect = validateSteps(steps, event.trace)
+        if (defect !== undefined) stepDefects.add(`Invalid steps in ${id} (${reason}): ${defect}.`)
       }
     }
     const { report } = await gradeRuns({ ...getGradeOptions(file, 1), onEvent }, runs, {
@@ -114,8 +114,8 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
     })
     const [failed, diagnoses] = [report.verdict !== 'passed', getMistakeSlugs(report)]
     onProgram(`${task.number} ${slug}`)
-    const stepsValid = stepProblems.size === 0
-    const message = stepsValid ? getFailureMessage(report) : [...stepProblems].join(' ')
+    const stepsValid = stepDefects.size === 0
+    const message = stepsValid ? getFailureMessage(report) : [...stepDefects].join(' ')
     return {
       task: task.number,
       slug,
@@ -178,11 +178,11 @@ function getMistakeSlugs({ mistakes }: Report): string[] {
   return mistakes.map(({ slug }) => slug)
 }
 
-function getFailureMessage({ problem, checks }: Report): string {
-  return problem || (checks.find(({ status, required }) => status === 'failed' && required)?.message ?? '')
+function getFailureMessage({ fatalError, checks }: Report): string {
+  return fatalError || (checks.find(({ status, required }) => status === 'failed' && required)?.message ?? '')
 }
 
-export type StepProblem =
+export type StepDefect =
   | 'no-anchor'
   | 'out-of-order'
   | 'unknown-event'
@@ -191,7 +191,7 @@ export type StepProblem =
   | 'wrong-link'
 
 /** Checks a finding's steps against the trace that they explain. `dev check` does this for every known mistake. */
-export function validateSteps(steps: Step[], { events, plan }: Trace): StepProblem | undefined {
+export function validateSteps(steps: Step[], { events, plan }: Trace): StepDefect | undefined {
   if (!steps.some(({ eventId, kind }) => eventId !== undefined || kind === 'missing')) return 'no-anchor'
   for (const [index, { at, eventId, node, link }] of steps.entries()) {
     if (!(at >= (steps[index - 1]?.at ?? 0))) return 'out-of-order'

@@ -1,7 +1,7 @@
+import { formatList, formatValue } from '../../common/format.ts'
 import { valueKey } from '../../simulator/protocol/message.ts'
 import { isForward, type Operation } from '../../simulator/trace/trace-index.ts'
 import type { Violation } from '../checks/finding.ts'
-import { formatList, formatValue } from '../checks/format.ts'
 import type { Run } from '../checks/run.ts'
 import type { Difference } from './challenge.ts'
 

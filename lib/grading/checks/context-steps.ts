@@ -1,7 +1,7 @@
+import { formatTime, pluralize } from '../../common/format.ts'
 import type { EventOf } from '../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { Violation } from './finding.ts'
-import { formatTime, pluralize } from './format.ts'
 import type { Run } from './run.ts'
 import { findCauseStep, type Step, step } from './steps.ts'
 

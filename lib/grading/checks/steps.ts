@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
+import { formatList, formatTime, formatValue } from '../../common/format.ts'
 import { type Body, isClient, isHeader, type Value } from '../../simulator/protocol/message.ts'
 import { describeUnmatchedReply, inReplyToAdvice } from '../../simulator/protocol/parse-line.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
-import { formatList, formatTime, formatValue } from './format.ts'
 import type { StateComparison } from './state-comparison.ts'
 
 /** One step in the explanation of a failure. Diagrams and the shrinker use the fields; `text` is only displayed. */
@@ -102,8 +102,8 @@ export const step = {
   ): Step {
     if (unmatchedReply !== undefined) {
       const { type, in_reply_to } = unmatchedReply.body
-      const problem = describeUnmatchedReply(type, in_reply_to, request.msg_id)
-      return step.event(unmatchedReply, `${node} ${problem}. ${inReplyToAdvice}.`, value)
+      const detail = describeUnmatchedReply(type, in_reply_to, request.msg_id)
+      return step.event(unmatchedReply, `${node} ${detail}. ${inReplyToAdvice}.`, value)
     }
     const reply = sent.reply?.event
     return reply === undefined

@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto'
 import { lstatSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ZodType } from 'zod'
+import { UserError } from '../../common/user-error.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { ensureFolder } from '../../course/workspace/paths.ts'
 import { readBounded } from '../../runtime/isolation/files.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 import {
   type ClassManifest,
   type ClassRecord,

@@ -71,13 +71,13 @@ function select(candidates: SubmittedFile[], { skipped, files }: RosterEntry): S
     return preferred.length > 0 ? preferred : files
   }, candidates)
   if (program === undefined) {
-    const problem = skipped.find(mayHideProgram)
-    return problem === undefined
+    const hiding = skipped.find(mayHideProgram)
+    return hiding === undefined
       ? {
           kind: 'missing',
           why: files.length === 0 ? 'Not submitted.' : 'Not submitted: no file is a program for this task.',
         }
-      : { kind: 'refused', why: `No program found, but ${problem.path} was skipped (${problem.reason}).` }
+      : { kind: 'refused', why: `No program found, but ${hiding.path} was skipped (${hiding.reason}).` }
   }
   if (otherMatches.length === 0) return { kind: 'program', program }
   const paths = [program, ...otherMatches].slice(0, 3).map(({ path }) => path)

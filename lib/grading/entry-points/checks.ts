@@ -1,9 +1,9 @@
 // `#checks`, the entry point that every grader uses. CONTRIBUTING.md lists these names.
 
-export { groupBy, maxBy, pairwise, sum } from '../checks/collections.ts'
+export { groupBy, maxBy, pairwise, sum } from '../../common/collections.ts'
+export { format } from '../../common/format.ts'
 export { cite } from '../checks/evidence.ts'
 export { applyRule, earliest, fail, failRequest, type Rule, skip, type Violation } from '../checks/finding.ts'
-export { format } from '../checks/format.ts'
 export { memoizePerRun } from '../checks/memoize-per-run.ts'
 export type { Mistake } from '../checks/mistakes/mistake.ts'
 export { checkAvailability } from '../checks/requests/availability.ts'

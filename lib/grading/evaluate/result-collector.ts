@@ -1,6 +1,6 @@
+import { formatList } from '../../common/format.ts'
 import { computeMetrics } from '../../simulator/trace/metrics.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { formatList } from '../checks/format.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
 import { describeEndlessRetries } from '../checks/network/endless-retries.ts'
 import { Run } from '../checks/run.ts'

@@ -1,6 +1,6 @@
+import { formatTime, formatValue } from '../../common/format.ts'
 import { toMicros } from '../../simulator/cluster/event-queue.ts'
 import { harnessClientId } from '../../simulator/protocol/message.ts'
-import { formatTime, formatValue } from '../checks/format.ts'
 import type { Run } from '../checks/run.ts'
 import { type Step, step } from '../checks/steps.ts'
 

@@ -4,7 +4,7 @@ import type { ScheduleSpace } from '../grader/grader.ts'
 import { formatStep } from '../report/failure-details.ts'
 import { describeSchedule } from './describe-schedule.ts'
 import { type ExploreOptions, exploreSchedules } from './explore.ts'
-import type { SearchSize } from './schedule-plan.ts'
+import type { SearchSize } from './search-size.ts'
 
 /** A size that was searched exhaustively without finding a counterexample. */
 export type CompletedSearch = SearchSize & Pick<SearchStats, 'schedules' | 'runs' | 'histories'>
@@ -22,7 +22,7 @@ export type ExplorationEnd =
   | { kind: 'complete' }
   /** Time ran out while searching `size`. */
   | { kind: 'timeout'; size: SearchSize }
-  | { kind: 'error'; size: SearchSize; problem: string }
+  | { kind: 'error'; size: SearchSize; detail: string }
 
 /** An omitted dimension is searched over its default range. */
 export type RequestedSearchSize = { [Dimension in keyof SearchSize]?: SearchSize[Dimension] | undefined }

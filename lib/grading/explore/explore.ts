@@ -1,16 +1,17 @@
+import { HarnessFailure } from '../../common/harness-failure.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle, BundleResult } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner, Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
-import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
 import type { Grader, ScheduleSpace } from '../grader/grader.ts'
 import { runBundle } from '../grader/run-plans.ts'
-import { buildSearchConfig, type SearchSize, scheduleToPlan } from './schedule-plan.ts'
+import { buildSearchConfig, scheduleToPlan } from './schedule-plan.ts'
+import type { SearchSize } from './search-size.ts'
 
 type Searcher = Pick<Sandbox, 'run' | 'search'>
 
@@ -35,7 +36,7 @@ export type ExploreResult =
   | { kind: 'counterexample'; evaluation: RunEvaluation }
   | { kind: 'aborted' }
   /** The search itself crashed or hung. */
-  | { kind: 'error'; problem: string }
+  | { kind: 'error'; detail: string }
 
 export function isExplorable(grader: Grader): grader is ExplorableGrader {
   return grader.schedules !== undefined
@@ -66,7 +67,7 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
     const failure = await findFailure(options, program, plan)
     if (failure === undefined) return
     reference ??= await bundleProgram(solutionFile(options.task))
-    if (reference.kind === 'build-error') throw new HarnessFailure(reference.problem.message)
+    if (reference.kind === 'build-error') throw new HarnessFailure(reference.error.message)
     if ((await findFailure(options, reference.bundle, plan)) !== undefined) return
     counterexample = failure
     controller.abort()

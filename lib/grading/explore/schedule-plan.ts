@@ -3,9 +3,7 @@ import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { ScheduleSpace } from '../grader/grader.ts'
 import { nodeIds } from '../scenarios/topologies.ts'
-
-/** The bounds of a search. `faults` is the maximum per schedule. */
-export type SearchSize = { nodes: number; values: number; faults: number }
+import type { SearchSize } from './search-size.ts'
 
 export function buildSearchConfig(schedules: ScheduleSpace, size: SearchSize): SearchConfig {
   const {

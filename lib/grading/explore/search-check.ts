@@ -1,7 +1,7 @@
+import { pluralize } from '../../common/format.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { fail } from '../checks/finding.ts'
-import { formatSearchSize, pluralize } from '../checks/format.ts'
 import { findCauseStep, step } from '../checks/steps.ts'
 import {
   buildFailedResult,
@@ -17,7 +17,8 @@ import type { GradeEvent } from '../report/grade-event.ts'
 import type { CheckResult } from '../report/report.ts'
 import { describeSchedule } from './describe-schedule.ts'
 import { canSearch, exploreSchedules, isExplorable } from './explore.ts'
-import type { SearchSize } from './schedule-plan.ts'
+import type { SearchSize } from './search-size.ts'
+import { formatSearchSize } from './search-size.ts'
 
 /** The second size is a fallback for programs with too many schedules. An effort of 300,000 takes about a second. */
 const attempts = [
@@ -49,7 +50,7 @@ export async function runSearchCheck(
       return { result: buildFailedResult(check, task.number, { run, finding }), trace: run.trace }
     }
     if (search.kind === 'error') {
-      const details = toFailureDetails(explainSearchCrash(size, search.problem))
+      const details = toFailureDetails(explainSearchCrash(size, search.detail))
       return { result: { ...buildResult(check, 'failed', details.message), ...details } }
     }
     if (search.stats.isExhaustive) {
@@ -62,11 +63,11 @@ export async function runSearchCheck(
 }
 
 /** The search died without a trace. Every node runs the same program, so the step points at the first one. */
-function explainSearchCrash(size: SearchSize, problem: string) {
+function explainSearchCrash(size: SearchSize, detail: string) {
   const text = `The program on n1 or a peer never finished the schedule. The search can't tell which node failed.`
   return fail({
     reason: 'search-crashed',
-    message: `In a schedule of ${formatSearchSize(size)}, ${problem}.`,
+    message: `In a schedule of ${formatSearchSize(size)}, ${detail}.`,
     steps: [step.missing(0, text, { node: 'n1' })],
   })
 }
@@ -78,7 +79,7 @@ function explainCounterexample({ run, findings }: RunEvaluation, { file }: Bundl
   if (finding?.kind !== 'fails')
     return fail({
       reason: 'schedule-crashes-program',
-      message: getExitReason(end, file)?.problem ?? '',
+      message: getExitReason(end, file)?.fatalError ?? '',
       at: end.at,
       steps: [
         ...schedule,

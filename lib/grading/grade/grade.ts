@@ -1,9 +1,9 @@
+import { HarnessFailure } from '../../common/harness-failure.ts'
 import { solutionFile } from '../../course/track/solutions.ts'
 import type { Task } from '../../course/track/task.ts'
 import { bundleProgram, hashBundle } from '../../runtime/build/bundle.ts'
 import type { Bundle, BundleResult } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import { toIntegerPlan } from '../../simulator/trace/integer-values.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
@@ -130,7 +130,7 @@ async function gradeBundle(
   const fatalError =
     bundled.kind === 'built'
       ? await explainExit(collector.fatalRun, bundled.bundle, options, isRealTime)
-      : explainBuildError(bundled.problem, file)
+      : explainBuildError(bundled.error, file)
   const verdict =
     fatalError?.verdict ?? (collector.results(task.number).some(isFailed) ? 'violated' : 'passed')
   const stub = options.isStub && { isStub: true as const }
@@ -181,7 +181,7 @@ async function gradeBundle(
     programHash: hashBundle(bundled),
     ...stub,
     verdict,
-    problem: '',
+    fatalError: '',
     ...fatalError,
     stars: 0,
     ...(isReplay && { isReplay }),
@@ -260,7 +260,7 @@ async function runScenarios(
 
 async function shrink(options: GradeOptions, program: Bundle, failure: FeaturedFailure): Promise<FailingRun> {
   const reference = await bundleProgram(solutionFile(options.task))
-  if (reference.kind === 'build-error') throw new HarnessFailure(reference.problem.message)
+  if (reference.kind === 'build-error') throw new HarnessFailure(reference.error.message)
   const { task, grader, sandbox, onEvent = () => {}, shrinkSignal } = options
   const { check } = failure
   const onShrink = (failingRun: FailingRun) => {

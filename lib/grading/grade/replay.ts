@@ -1,5 +1,5 @@
+import { UserError } from '../../common/user-error.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { canSearch, exploreSchedules, isExplorable } from '../explore/explore.ts'
 import { seedToSearchSize } from '../explore/schedule-plan.ts'

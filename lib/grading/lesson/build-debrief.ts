@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { HarnessFailure } from '../../common/harness-failure.ts'
 import { findFeaturedQuestion, loadInterviewQuestions } from '../../course/study/interview.ts'
 import { allTasks, loadTrack, type Track } from '../../course/track/load.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
@@ -6,7 +7,6 @@ import { solutionsFolder } from '../../course/track/solutions.ts'
 import { isOptional, type Task } from '../../course/track/task.ts'
 import type { BundleResult } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { Run } from '../checks/run.ts'
 import type { Grader } from '../grader/grader.ts'
 import type { Debrief, DebriefContext, PassedPrograms, PlanBuilder } from '../grader/lesson.ts'
@@ -77,7 +77,7 @@ function createContext(input: DebriefInput, gradedRuns: Run[]): DebriefContext {
       const run = await runProgram(bundled, buildPlan(plan), sandbox)
       if (run?.trace.end.kind === 'finished') return run
       throw new Error(
-        `An extra, ungraded run didn't finish: ${run && getExitReason(run.trace.end, file)?.problem}`,
+        `An extra, ungraded run didn't finish: ${run && getExitReason(run.trace.end, file)?.fatalError}`,
       )
     },
     async runEarlier(number, plan) {

@@ -1,9 +1,9 @@
 import { readFileSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
+import { UserError } from '../../common/user-error.ts'
 import { findTaskByName } from '../../course/track/find.ts'
 import { loadTrack } from '../../course/track/load.ts'
 import { getErrorCode, toDiskError } from '../../course/workspace/disk-error.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 
 /** `task` is the task's number. */
@@ -41,9 +41,9 @@ ${fields.join(',\n')}
 export async function readPlanFile(path: string): Promise<PlanFile> {
   const data = parseJson(path, readText(path))
   // Loading zod is slow, and most commands never read a plan file.
-  const { findPlanFileProblem } = await import('./plan-schema.ts')
-  const problem = findPlanFileProblem(data, { format, version })
-  if (problem !== undefined) throw createInvalidPlanError(path, problem)
+  const { findPlanFileIssue } = await import('./plan-schema.ts')
+  const detail = findPlanFileIssue(data, { format, version })
+  if (detail !== undefined) throw createInvalidPlanError(path, detail)
   const { task: name, plan } = data as PlanFile
   const task = findTaskByName(loadTrack(), name)
   if (task === undefined)
@@ -79,9 +79,9 @@ function parseJson(path: string, text: string): unknown {
   }
 }
 
-function createInvalidPlanError(path: string, problem: string): UserError {
+function createInvalidPlanError(path: string, detail: string): UserError {
   return new UserError(
     'invalid-plan-file',
-    `Can't load the plan file ${basename(path)}: ${problem}. Fix the file, or save the plan again from \`npx workbench play\`.`,
+    `Can't load the plan file ${basename(path)}: ${detail}. Fix the file, or save the plan again from \`npx workbench play\`.`,
   )
 }

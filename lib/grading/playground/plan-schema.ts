@@ -2,9 +2,9 @@
 // simulator does before its resource caps apply.
 
 import { z } from 'zod'
+import { formatValue } from '../../common/format.ts'
 import { fieldKindNames } from '../../simulator/protocol/contract.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { formatValue } from '../checks/format.ts'
 import { maxMs } from '../scenarios/live-plan.ts'
 
 const maxNodes = 200
@@ -14,7 +14,7 @@ const maxPollRequests = 500_000
 const maxBlockedLinks = 1_000_000
 
 type Path = readonly PropertyKey[]
-type Problem = { path: Path; message: string }
+type SchemaIssue = { path: Path; message: string }
 
 const time = z.number().min(0).max(maxMs)
 const offset = z.number().min(-maxMs).max(maxMs)
@@ -151,30 +151,30 @@ function createPlanSchema(nodes: string[]) {
   } satisfies Record<keyof Plan, z.ZodType>)
 }
 
-export const planSchema = z.custom<Plan>((plan) => findPlanProblem(plan) === undefined)
+export const planSchema = z.custom<Plan>((plan) => findPlanIssue(plan) === undefined)
 
 /** Describes the first invalid field, or returns undefined if the file is valid. */
-export function findPlanFileProblem(
+export function findPlanFileIssue(
   data: unknown,
   { format, version }: { format: string; version: number },
 ): string | undefined {
   const header = z.object({ format: z.literal(format), version: z.literal(version), task: label })
-  const problem = findSchemaProblem(header, data, []) ?? findPlanProblem((data as { plan: unknown }).plan)
-  return problem && formatProblem(problem)
+  const issue = findSchemaIssue(header, data, []) ?? findPlanIssue((data as { plan: unknown }).plan)
+  return issue && formatIssue(issue)
 }
 
-function findPlanProblem(data: unknown): Problem | undefined {
+function findPlanIssue(data: unknown): SchemaIssue | undefined {
   const plan = data as Plan
   return (
     findUnsafeJson(plan, ['plan']) ??
-    findSchemaProblem(z.object({ nodes: nodeIds }), plan, ['plan']) ??
-    findSchemaProblem(createPlanSchema(plan.nodes), plan, ['plan']) ??
+    findSchemaIssue(z.object({ nodes: nodeIds }), plan, ['plan']) ??
+    findSchemaIssue(createPlanSchema(plan.nodes), plan, ['plan']) ??
     findExcessiveWork(plan)
   )
 }
 
 /** Rejects JSON that could replace an object's prototype, overflow the stack, or change when it's serialized again. */
-function findUnsafeJson(value: unknown, path: Path): Problem | undefined {
+function findUnsafeJson(value: unknown, path: Path): SchemaIssue | undefined {
   if (typeof value === 'number' && !Number.isFinite(value))
     return { path, message: 'the number is too large' }
   if (typeof value !== 'object' || value === null) return undefined
@@ -184,13 +184,13 @@ function findUnsafeJson(value: unknown, path: Path): Problem | undefined {
   if (!isRequestData && Object.hasOwn(value, '__proto__'))
     return { path: [...path, '__proto__'], message: "this key isn't allowed" }
   for (const [key, child] of Array.isArray(value) ? value.entries() : Object.entries(value)) {
-    const problem = findUnsafeJson(child, [...path, key])
-    if (problem !== undefined) return problem
+    const issue = findUnsafeJson(child, [...path, key])
+    if (issue !== undefined) return issue
   }
   return undefined
 }
 
-export function findSchemaProblem(schema: z.ZodType, value: unknown, prefix: Path): Problem | undefined {
+export function findSchemaIssue(schema: z.ZodType, value: unknown, prefix: Path): SchemaIssue | undefined {
   const issue = schema.safeParse(value, { reportInput: true }).error?.issues[0]
   if (issue === undefined) return undefined
   const path = [...prefix, ...issue.path]
@@ -206,7 +206,7 @@ export function findSchemaProblem(schema: z.ZodType, value: unknown, prefix: Pat
 }
 
 /** The simulator schedules all polls up front, and applies a partition link by link. */
-function findExcessiveWork({ nodes, polls = [], faults, until }: Plan): Problem | undefined {
+function findExcessiveWork({ nodes, polls = [], faults, until }: Plan): SchemaIssue | undefined {
   let requests = 0
   for (const { from, everyMs, rounds } of polls) {
     const largestRound = rounds.reduce((max, { length }) => Math.max(max, length), 1)
@@ -222,7 +222,7 @@ function findExcessiveWork({ nodes, polls = [], faults, until }: Plan): Problem 
   return undefined
 }
 
-export function formatProblem({ path, message }: Problem): string {
+export function formatIssue({ path, message }: SchemaIssue): string {
   const text = z.core.toDotPath([...path])
   return text === '' ? message : `${text.length > 80 ? `${text.slice(0, 80)}…` : text}: ${message}`
 }

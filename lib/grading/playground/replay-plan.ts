@@ -18,7 +18,7 @@ export type PlanOutcome =
   | { kind: 'error'; error: FatalError }
   | { kind: 'agree' }
   | { kind: 'unobserved' }
-  | { kind: 'unreadable'; node: string; problem: string }
+  | { kind: 'unreadable'; node: string; detail: string }
   /** `unsettled` means that the plan ends too soon to expect agreement. */
   | { kind: 'diverged' | 'unsettled'; nodes: string[] }
 
@@ -33,7 +33,7 @@ export async function replayPlan(
 ): Promise<PlanReplay> {
   const bundled = await bundleProgram(program.file)
   if (bundled.kind === 'build-error')
-    return { outcome: { kind: 'error', error: explainBuildError(bundled.problem, program.file) } }
+    return { outcome: { kind: 'error', error: explainBuildError(bundled.error, program.file) } }
   const { bundle } = bundled
   const [trace] = (await runBundle(sandbox, bundle, [plan])) as [Trace]
   const error = await explainExit(new Run(trace), bundle, program, false)
@@ -66,7 +66,7 @@ function compareReplicas(trace: Trace): PlanOutcome {
   // Replicas that can't be read would all look empty, and so agree.
   const unreadable = events.find((event) => event.kind === 'unreadable')
   if (unreadable !== undefined)
-    return { kind: 'unreadable', node: unreadable.node, problem: unreadable.problem }
+    return { kind: 'unreadable', node: unreadable.node, detail: unreadable.detail }
   const states = getReplicaStates(trace)
   const { size } = new Set(Object.values(states).flat())
   const nodes = Object.keys(states).filter((node) => states[node]?.length !== size)

@@ -1,4 +1,4 @@
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import type { Plan, PlannedOperation, ResourceCaps } from '../../simulator/trace/plan.ts'
 import { listDocumentedPolls } from '../../simulator/trace/plan.ts'
 import type { Grader, Scenario } from '../grader/grader.ts'

@@ -1,4 +1,4 @@
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'

@@ -1,7 +1,7 @@
+import { formatTime, formatValue } from '../../common/format.ts'
 import { failedInit, isProtocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { formatTime, formatValue } from '../checks/format.ts'
 
 /** Context that a stack trace doesn't show: the message being handled, a lack of peers, or an earlier restart. */
 export function describeExitContext({ plan, events, end }: Trace): string[] {

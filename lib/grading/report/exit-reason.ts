@@ -13,7 +13,7 @@ import {
 import type { Verdict } from './report.ts'
 
 /** Why a run ended early, or undefined if it finished normally. */
-export type ExitReason = { verdict: Verdict; problem: string; isUnsupported?: true } | undefined
+export type ExitReason = { verdict: Verdict; fatalError: string; isUnsupported?: true } | undefined
 
 /** `file` is the learner's program. The message falls back to its name if there is no source location. */
 export function getExitReason(
@@ -23,33 +23,33 @@ export function getExitReason(
 ): ExitReason {
   if (end.kind === 'finished') return undefined
   const name = path.basename(file)
-  if (end.kind === 'no-program') return { verdict: 'build-error', problem: `${name} ${end.detail}.` }
+  if (end.kind === 'no-program') return { verdict: 'build-error', fatalError: `${name} ${end.detail}.` }
   const location = end.location ? formatLocation(end.location) : name
   const unsupported = isRealTime ? undefined : explainUnsupportedEnd(end)
   if (unsupported !== undefined)
-    return { verdict: 'threw', problem: `${location}: ${unsupported}.`, isUnsupported: true }
+    return { verdict: 'threw', fatalError: `${location}: ${unsupported}.`, isUnsupported: true }
   const activity = describeActivity(end, isRealTime)
   switch (end.kind) {
     case 'threw':
       return {
         verdict: 'threw',
-        problem:
+        fatalError:
           `${location}: ${end.error.replace(/\.$/, '')}. ${describeThrow(end, isRealTime)}${getErrorHint(end.error)}`.trimEnd(),
       }
     case 'stuck':
       return {
         verdict: 'stuck',
-        problem: `${location}: the program was unresponsive for 2 seconds of real time, ${activity}. Look for an infinite loop.${name.endsWith('.go') ? busyGoroutineHint : ''}`,
+        fatalError: `${location}: the program was unresponsive for 2 seconds of real time, ${activity}. Look for an infinite loop.${name.endsWith('.go') ? busyGoroutineHint : ''}`,
       }
     case 'out-of-memory':
       return {
         verdict: 'out-of-memory',
-        problem: `${location}: the program exceeded the ${end.limitMb} MB memory limit${end.node === '' ? '' : `, ${activity}`}. Look for a collection that grows without bound.`,
+        fatalError: `${location}: the program exceeded the ${end.limitMb} MB memory limit${end.node === '' ? '' : `, ${activity}`}. Look for a collection that grows without bound.`,
       }
     case 'capped':
       return {
         verdict: 'budget-exceeded',
-        problem: `${location}: ${isStorm ? 'a message storm: ' : ''}${describeCap(end.cap, end.limit)}, ${end.node === '' || end.while === '' ? `at ${end.at} ms` : activity}.`,
+        fatalError: `${location}: ${isStorm ? 'a message storm: ' : ''}${describeCap(end.cap, end.limit)}, ${end.node === '' || end.while === '' ? `at ${end.at} ms` : activity}.`,
       }
   }
 }

@@ -1,5 +1,5 @@
+import { formatFixedSeconds } from '../../common/format.ts'
 import type { Violation } from '../checks/finding.ts'
-import { formatFixedSeconds } from '../checks/format.ts'
 import type { Step } from '../checks/steps.ts'
 
 /** The fields of a violation that appear in `--json` output. */

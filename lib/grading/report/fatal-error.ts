@@ -12,13 +12,13 @@ import { runIdForPlan } from './run-id.ts'
 /** A build error or an abnormal exit, as the fields of a report. */
 export type FatalError = Pick<
   Report,
-  'verdict' | 'problem' | 'line' | 'sourceLine' | 'frame' | 'endedIn' | 'isUnsupported'
+  'verdict' | 'fatalError' | 'line' | 'sourceLine' | 'frame' | 'endedIn' | 'isUnsupported'
 >
 
 export function explainBuildError({ message, location, frame }: BuildError, file: string): FatalError {
   return {
     verdict: 'build-error',
-    problem: message,
+    fatalError: message,
     ...(location?.file === file && { line: location.line }),
     ...(frame !== undefined && { frame }),
   }
@@ -35,7 +35,7 @@ export async function explainExit(
   const reason = getExitReason(trace.end, file, { isRealTime, isStorm: isStorm(run) })
   if (reason === undefined) return undefined
   if (isHeavyTraffic(run))
-    reason.problem += " That's too much traffic to tell whether the program is correct."
+    reason.fatalError += " That's too much traffic to tell whether the program is correct."
   const { plan, end } = trace
   const endedIn = {
     scenario: plan.scenario,
@@ -43,7 +43,7 @@ export async function explainExit(
     replay: runIdForPlan(task.number, plan),
     circumstances: reason.isUnsupported ? [] : describeExitContext(trace),
   }
-  // Only the entry file gets a code frame. A location in an imported file appears in `problem`.
+  // Only the entry file gets a code frame. A location in an imported file appears in `fatalError`.
   if (!('location' in end) || end.location.file !== path.basename(bundle.file)) return { ...reason, endedIn }
   const { line, column } = end.location
   const frame = await readCodeFrame({ file: bundle.file, line, column })

@@ -126,7 +126,7 @@ export const reportSchema = z.object({
     'out-of-memory',
     'budget-exceeded',
   ]),
-  problem: string,
+  fatalError: string,
   line: count.optional(),
   sourceLine: string.optional(),
   frame: string.optional(),

@@ -16,8 +16,8 @@ export type Report = {
   programHash: string
   verdict: Verdict
   /** The build error or fatal error, with its location. Empty for "passed" and "violated". */
-  problem: string
-  /** The problem's line number in `file`, the code on that line, and a code frame around it. */
+  fatalError: string
+  /** The error's line number in `file`, the code on that line, and a code frame around it. */
   line?: number
   sourceLine?: string | undefined
   frame?: string

@@ -2,8 +2,8 @@
 // that is still active ends there. Each function only appends at that time, so rerunning the longer plan reproduces the
 // earlier events exactly.
 
+import { UserError } from '../../common/user-error.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 import { roundToMicrosecond } from '../../simulator/trace/clock.ts'
 import type { Fault, Latency, Plan, PlannedOperation } from '../../simulator/trace/plan.ts'
 import { getNodeState, type LiveNodeState } from './active-faults.ts'

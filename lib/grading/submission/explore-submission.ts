@@ -1,3 +1,4 @@
+import { UserError } from '../../common/user-error.ts'
 import { loadTrack } from '../../course/track/load.ts'
 import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
@@ -5,7 +6,6 @@ import type { UserSession } from '../../course/workspace/learner.ts'
 import type { TaskSubmission } from '../../course/workspace/submission.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 import { type ExplorableGrader, isExplorable } from '../explore/explore.ts'
 import {
   type ExplorationProgress,

@@ -1,13 +1,13 @@
 // Runs are deterministic, and a trace can take 100 MB, so this saves only what reproduces a run.
 
 import { createHash } from 'node:crypto'
+import { UserError } from '../../common/user-error.ts'
 import type { UserSession } from '../../course/workspace/learner.ts'
 import { locateWorkspace } from '../../course/workspace/learner.ts'
 import { saveRun } from '../../course/workspace/runs.ts'
 import type { TaskSubmission } from '../../course/workspace/submission.ts'
 import type { Workspace } from '../../course/workspace/workspace.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { GradeResult } from '../grade/grade.ts'

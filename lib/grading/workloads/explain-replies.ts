@@ -1,7 +1,7 @@
+import { formatValue } from '../../common/format.ts'
 import { type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import { fail, type Violation } from '../checks/finding.ts'
-import { formatValue } from '../checks/format.ts'
 import { explainUnmatchedReply } from '../checks/requests/replies.ts'
 import { step } from '../checks/steps.ts'
 import { getSumRange } from './counter-checker.ts'

@@ -1,9 +1,9 @@
+import { formatNumber, formatOccurrences, formatTime, formatValue } from '../../common/format.ts'
 import { isClient, withoutIds } from '../../simulator/protocol/message.ts'
 import type { EventOf, RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { fail, type Violation } from '../checks/finding.ts'
-import { formatNumber, formatOccurrences, formatTime, formatValue } from '../checks/format.ts'
 import { type Step, step } from '../checks/steps.ts'
 
 type Send = EventOf<'send'>

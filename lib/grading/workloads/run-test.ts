@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { UserError } from '../../common/user-error.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import { buildNative } from '../../runtime/build/go-build.ts'
 import type { RealTimeRunner } from '../../runtime/process/real-time-runner.ts'
@@ -8,7 +9,6 @@ import { resolveCommand } from '../../runtime/process/resolve-command.ts'
 import type { SpawnCommand } from '../../runtime/process/subprocess.ts'
 import type { BuildError } from '../../runtime/program/source-location.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
 import type { RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
@@ -71,7 +71,7 @@ export async function prepareTest(program: TestProgram, context: TestContext): P
 async function prepareSimulation(file: string, context: TestContext): Promise<PlanRunner> {
   const sandbox = context.openSandbox()
   const bundled = await bundleProgram(file)
-  if (bundled.kind === 'build-error') throw toUserError(bundled.problem)
+  if (bundled.kind === 'build-error') throw toUserError(bundled.error)
   return async (plan, onProgress) => {
     if (file.endsWith('.go') && plan.nodes.length > maxSimulatedGoNodes)
       throw new UserError(
@@ -87,7 +87,7 @@ async function prepareSimulation(file: string, context: TestContext): Promise<Pl
     const trace = traces[0] as Trace
     const reason = getExitReason(trace.end, file)
     // The program may be correct, so this run has no verdict.
-    if (reason?.isUnsupported) throw new UserError('unsupported', reason.problem)
+    if (reason?.isUnsupported) throw new UserError('unsupported', reason.fatalError)
     return { trace, file }
   }
 }
@@ -115,8 +115,8 @@ async function buildCommand(file: string, { onExit }: TestContext): Promise<stri
   onExit(() => rmSync(folder, { recursive: true, force: true }))
   if (file.endsWith('.go')) {
     const program = join(folder, process.platform === 'win32' ? 'node.exe' : 'node')
-    const problem = await buildNative(file, program)
-    if (problem !== undefined) throw toUserError(problem)
+    const buildError = await buildNative(file, program)
+    if (buildError !== undefined) throw toUserError(buildError)
     return [program]
   }
   const outfile = join(folder, 'node.mjs')

@@ -1,8 +1,8 @@
+import { formatNumber, formatValue } from '../../common/format.ts'
 import { withoutIds } from '../../simulator/protocol/message.ts'
 import type { EventOf, RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { fail, type Violation } from '../checks/finding.ts'
-import { formatNumber, formatValue } from '../checks/format.ts'
 import { step } from '../checks/steps.ts'
 
 type Send = EventOf<'send'>

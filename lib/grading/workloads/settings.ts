@@ -1,4 +1,4 @@
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import type { Latency } from '../../simulator/trace/plan.ts'
 
 /** Options for `workbench test`. Names and meanings follow Maelstrom. */

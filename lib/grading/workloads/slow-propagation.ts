@@ -1,7 +1,7 @@
+import { formatTime, formatValue, pluralize } from '../../common/format.ts'
 import { type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
 import { fail, type Violation } from '../checks/finding.ts'
-import { formatTime, formatValue, pluralize } from '../checks/format.ts'
 import { step } from '../checks/steps.ts'
 import { findPayloadValues } from '../checks/values-in-message.ts'
 

@@ -1,8 +1,8 @@
+import { formatValue } from '../../common/format.ts'
 import { canonicalJson } from '../../simulator/protocol/canonical-json.ts'
 import type { Json } from '../../simulator/protocol/message.ts'
 import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
 import { fail, type Violation } from '../checks/finding.ts'
-import { formatValue } from '../checks/format.ts'
 import { step } from '../checks/steps.ts'
 
 /** Explains the first stale read or no-op `cas` from `seq-kv` at or after `since` (ms), if any. */

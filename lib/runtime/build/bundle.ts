@@ -47,7 +47,7 @@ export async function bundleProgram(file: string, confinement?: Confinement): Pr
 }
 
 function needsBuiltInModule(bundled: BundleResult): boolean {
-  const name = bundled.kind === 'build-error' ? bundled.problem.unresolvedImport : undefined
+  const name = bundled.kind === 'build-error' ? bundled.error.unresolvedImport : undefined
   return name !== undefined && builtInModuleNames.includes(name.replace(/^node:/, ''))
 }
 
@@ -93,21 +93,21 @@ async function bundleWith(
     }
     // esbuild percent-encodes these paths.
     bundle.sourceMap.sources = bundle.sourceMap.sources.map((source) => decodePath(source))
-    const problem = await findSyntaxError(bundle)
-    return problem === undefined ? { kind: 'built', bundle } : { kind: 'build-error', problem }
+    const error = await findSyntaxError(bundle)
+    return error === undefined ? { kind: 'built', bundle } : { kind: 'build-error', error }
   } catch (error) {
     const [first] = (error as { errors?: BuildMessage[] }).errors ?? []
     if (first === undefined) throw error
     const quoted = first.location && path.resolve(path.dirname(file), first.location.file)
     if (quoted && confinement?.mayQuote(quoted) === false)
-      return { kind: 'build-error', problem: await createBuildError(undefined, 'an import is invalid', file) }
-    return { kind: 'build-error', problem: await toBuildError(first, file) }
+      return { kind: 'build-error', error: await createBuildError(undefined, 'an import is invalid', file) }
+    return { kind: 'build-error', error: await toBuildError(first, file) }
   }
 }
 
 /** Hashes the bundled code, which includes imports but not comments or formatting, or else the build error. */
 export function hashBundle(bundled: BundleResult): string {
-  const text = bundled.kind === 'built' ? bundled.bundle.code : bundled.problem.message
+  const text = bundled.kind === 'built' ? bundled.bundle.code : bundled.error.message
   return createHash('sha256').update(text).digest('hex').slice(0, 16)
 }
 

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { text } from 'node:stream/consumers'
 import spawn from 'cross-spawn'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { UserError } from '../../common/user-error.ts'
 import { findExecutable } from '../process/find-executable.ts'
 import { encodeGoProgram } from '../program/go-code.ts'
 import {
@@ -30,7 +30,7 @@ export async function buildGo(file: string): Promise<BundleResult> {
     const code = await compileWasm(await findBuildTarget(file), folder, output, settings, wasmTarget)
     return toBundleResult(file, code, findModuleRoot(folder))
   } catch (error) {
-    return { kind: 'build-error', problem: await toBuildError(error, file) }
+    return { kind: 'build-error', error: await toBuildError(error, file) }
   }
 }
 

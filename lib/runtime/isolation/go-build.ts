@@ -48,7 +48,7 @@ export async function buildSubmittedGo(file: string, root: string): Promise<GoBu
     if (!(error instanceof SubmissionError)) throw error
     return {
       kind: 'build-error',
-      problem: { message: `${path.basename(file)} does not build: ${error.message}.` },
+      error: { message: `${path.basename(file)} does not build: ${error.message}.` },
     }
   } finally {
     rmSync(scratch, { recursive: true, force: true })
@@ -97,10 +97,10 @@ async function buildIn(scratch: string, file: string, root: string): Promise<GoB
 
   for (const key of ['GOMODCACHE', 'GOROOT'] as const)
     errors = errors.replaceAll(path.relative(folder, settings[key]), key).replaceAll(settings[key], key)
-  const problem = await parseGoErrors(normalizeErrors(errors, copy, folder), file, (source) =>
+  const error = await parseGoErrors(normalizeErrors(errors, copy, folder), file, (source) =>
     isWithin(root, source),
   )
-  return { kind: 'build-error', problem }
+  return { kind: 'build-error', error }
 }
 
 /** Makes paths relative to `folder`, and sorts the output of parallel compiles. */

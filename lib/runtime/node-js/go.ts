@@ -60,8 +60,8 @@ export function runGo(
     },
     setTimer: (ms, task) => runtime.setTimer(ms, task, false, timerLabel),
     onExit(code) {
-      const { problem, stack } = parseExit(code, decoder.decode(stderrTail.subarray(0, size)))
-      port.fail({ message: `${port.id} ${problem}`, stack }, protocolViolation)
+      const { detail, stack } = parseExit(code, decoder.decode(stderrTail.subarray(0, size)))
+      port.fail({ message: `${port.id} ${detail}`, stack }, protocolViolation)
     },
     onError: (error) => port.fail(error, activity),
   })
@@ -72,15 +72,15 @@ export function runGo(
 const decoder = new Utf8Decoder()
 
 /** Extracts the exit reason and stack trace from the Go runtime's output. */
-function parseExit(code: number, stderrTail: string): { problem: string; stack: string } {
+function parseExit(code: number, stderrTail: string): { detail: string; stack: string } {
   const stackStart = stderrTail.search(/^goroutine \d+ .*:$/m)
   const [log, stack] =
     stackStart === -1 ? [stderrTail, ''] : [stderrTail.slice(0, stackStart), stderrTail.slice(stackStart)]
   const [, kind, reason] = /^(panic|fatal error): (.*)/m.exec(log) ?? []
   if (reason !== undefined)
-    return { problem: `${kind === 'panic' ? 'panicked' : 'crashed'}: ${reason}`, stack }
+    return { detail: `${kind === 'panic' ? 'panicked' : 'crashed'}: ${reason}`, stack }
   // `os.Exit` prints no stack trace, so any in the log is about something else.
   const last = stderrTail.trim().split('\n').at(-1) ?? ''
   const summary = `exited with code ${code}`
-  return { problem: last === '' ? summary : `${summary} after logging: ${last}`, stack: '' }
+  return { detail: last === '' ? summary : `${summary} after logging: ${last}`, stack: '' }
 }

@@ -39,7 +39,7 @@ export class ProcessNode implements ProgramInstance {
   #lastDelivery: { message: Message; at: number; needsReply: boolean; isPolled: boolean } | undefined
   /** Whether the output being handled is attributed to the last delivered message. */
   isHandlingMessage = false
-  #resolveReady: (problem: InitError) => void = () => {}
+  #resolveReady: (error: InitError) => void = () => {}
   #ready: Promise<InitError> | undefined
 
   constructor(id: string, nodeIds: string[], command: SpawnCommand, interrupt: (action: () => void) => void) {
@@ -206,12 +206,12 @@ export class ProcessNode implements ProgramInstance {
     const copied = copyBody(body, host.maxMessageBytes)
     if (copied.kind === 'copied') host.send(dest, copied.body, copied.size, msgId, inReplyTo)
     else if (copied.kind === 'too-large') host.reportOversizedMessage()
-    else this.#fail(copied.problem)
+    else this.#fail(copied.detail)
   }
 
-  #fail(problem: string, during = protocolViolation): void {
-    this.#resolveReady({ error: problem, while: during })
-    this.#host?.fail({ during, error: problem, stack: '' })
+  #fail(error: string, during = protocolViolation): void {
+    this.#resolveReady({ error: error, while: during })
+    this.#host?.fail({ during, error: error, stack: '' })
   }
 
   /** Queues a task to run inside the simulation. During the first `init` handshake, runs it immediately. */

@@ -271,19 +271,19 @@ async function initNodes(
   const timeoutMs = baseTimeoutMs * Math.ceil(nodes.length / 5)
   const waiting = new Set(nodes)
   let timer: NodeJS.Timeout | undefined
-  const problem = await new Promise<InitError>((resolve) => {
+  const initError = await new Promise<InitError>((resolve) => {
     timer = setTimeout(() => {
       onTimeout()
       const [node] = waiting
       resolve(node && { error: node.describeInitTimeout(timeoutMs), while: protocolViolation })
     }, timeoutMs)
     for (const node of nodes) {
-      node.init().then((problem) => {
+      node.init().then((initError) => {
         waiting.delete(node)
-        if (problem !== undefined || waiting.size === 0) resolve(problem)
+        if (initError !== undefined || waiting.size === 0) resolve(initError)
       })
     }
   })
   clearTimeout(timer)
-  return problem
+  return initError
 }

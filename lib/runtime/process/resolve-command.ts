@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
-import { quoteForShell } from '../../simulator/protocol/quote-for-shell.ts'
-import { UserError } from '../../simulator/protocol/user-error.ts'
+import { quoteForShell } from '../../common/quote-for-shell.ts'
+import { UserError } from '../../common/user-error.ts'
 import { findExecutable } from './find-executable.ts'
 import type { SpawnCommand } from './subprocess.ts'
 

@@ -61,7 +61,7 @@ export class StandaloneNode {
         if (copied.kind !== 'copied')
           throw new TypeError(
             copied.kind === 'invalid'
-              ? copied.problem
+              ? copied.detail
               : `the message exceeds ${defaultCaps.messageBytes} bytes`,
           )
         const { msg_id: _id, ...fields } = copied.body

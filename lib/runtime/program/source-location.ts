@@ -22,7 +22,7 @@ export const emptySourceMap = {
 /** `line` and `column` are 1-based. */
 export type SourceLocation = { file: string; line: number; column: number; name?: string }
 
-export type BundleResult = { kind: 'built'; bundle: Bundle } | { kind: 'build-error'; problem: BuildError }
+export type BundleResult = { kind: 'built'; bundle: Bundle } | { kind: 'build-error'; error: BuildError }
 
 export type BuildError = {
   message: string

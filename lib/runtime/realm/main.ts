@@ -226,7 +226,7 @@ function createPort(
     id: bridge.id,
     nodeIds: copyIn(bridge.nodeIds) as string[],
     send(dest, body, msgId, inReplyTo) {
-      const problem = callHost(() => {
+      const rejection = callHost(() => {
         const copied = copyBody(body, maxMessageBytes, jsonFactory)
         switch (copied.kind) {
           case 'copied':
@@ -239,16 +239,16 @@ function createPort(
               inReplyTo && typeof inReplyTo === 'object' ? copied.body.in_reply_to : inReplyTo,
             )
           case 'invalid':
-            return copied.problem
+            return copied.detail
           case 'too-large':
             return reportOversizedMessage()
         }
       })
-      if (problem !== undefined) throw new TypeErrorConstructor(problem)
+      if (rejection !== undefined) throw new TypeErrorConstructor(rejection)
     },
     setTimer(timer, ms) {
-      const problem = callHost(() => setTimer(timer, ms))
-      if (problem !== undefined) throw new ErrorConstructor(problem)
+      const rejection = callHost(() => setTimer(timer, ms))
+      if (rejection !== undefined) throw new ErrorConstructor(rejection)
     },
     clearTimer: (timer) => callHost(() => bridge.clearTimer(timer)),
     now: () => callHost(bridge.now),
@@ -256,8 +256,8 @@ function createPort(
     print,
     log(text) {
       // Formatting uses built-ins, so a program that replaces them can make `text` any value.
-      const problem = callHost(() => log(`${text}`, captureLogSite()))
-      if (problem !== undefined) throw new ErrorConstructor(problem)
+      const rejection = callHost(() => log(`${text}`, captureLogSite()))
+      if (rejection !== undefined) throw new ErrorConstructor(rejection)
     },
     fail(error, activity, callSite) {
       const stack = getStack(error)

@@ -19,7 +19,7 @@ export function createReplyCache(
           cache[index] = copied.body
           return copied.body
         case 'invalid':
-          return copied.problem
+          return copied.detail
         case 'too-large':
           return 'it exceeds the message size limit'
       }

@@ -1,6 +1,6 @@
+import { HarnessFailure } from '../../common/harness-failure.ts'
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
-import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
 import type { RunnerMessage } from './ipc.ts'
 import { memoryLimitMb } from './limits.ts'
 import { type RunnerProcess, wasKilled } from './runner-process.ts'
@@ -23,7 +23,7 @@ export type RunnerSearchResult =
   | { kind: 'searched'; stats: SearchStats }
   | { kind: 'aborted' }
   /** The program failed fatally in an unknown schedule. */
-  | { kind: 'error'; problem: string }
+  | { kind: 'error'; detail: string }
 
 /** Model-checks the program that `runner` has loaded. */
 export function searchInRunner(
@@ -48,7 +48,7 @@ export function searchInRunner(
       if (runner.chunksReceived !== lastChunkCount)
         [lastChunkCount, lastCpuMs] = [runner.chunksReceived, cpuMs]
       else if (cpuMs - lastCpuMs >= stuckAfterMs)
-        settle({ kind: 'error', problem: 'your program was unresponsive for 2 seconds' })
+        settle({ kind: 'error', detail: 'your program was unresponsive for 2 seconds' })
     }
     const watchdog = setInterval(tick, tickMs)
     runner.onMessage = (message: RunnerMessage) => {
@@ -62,7 +62,7 @@ export function searchInRunner(
           if (rejection === undefined) return settle({ kind: 'searched', stats })
           return settle({
             kind: 'error',
-            problem: `your program had an unhandled rejection: "${rejection.error}"`,
+            detail: `your program had an unhandled rejection: "${rejection.error}"`,
           })
         }
         case 'internal-error':
@@ -75,7 +75,7 @@ export function searchInRunner(
       if (/heap out of memory|Allocation failed/i.test(exit.stderr))
         settle({
           kind: 'error',
-          problem: `your program exceeded the search's ${memoryLimitMb} MB memory limit`,
+          detail: `your program exceeded the search's ${memoryLimitMb} MB memory limit`,
         })
       else if (runner.isReady && !wasKilled(exit)) settle(crashed)
       else settle(createFailure(exit.stderr.trim().split('\n').at(-1) ?? ''))
@@ -86,6 +86,6 @@ export function searchInRunner(
   })
 }
 
-const crashed = { kind: 'error', problem: 'your program crashed its sandbox process' } as const
+const crashed = { kind: 'error', detail: 'your program crashed its sandbox process' } as const
 
 const createFailure = (detail: string) => new HarnessFailure(`The model checker's process failed: ${detail}.`)

@@ -1,4 +1,4 @@
-import { HarnessFailure } from '../../simulator/protocol/harness-failure.ts'
+import { HarnessFailure } from '../../common/harness-failure.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { type ExitSite, type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'

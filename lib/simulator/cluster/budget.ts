@@ -41,7 +41,7 @@ export class ResourceBudget {
 
   /** One step can change any number of values without sending a message, so no other cap limits these events. */
   countObservation(observation: Observation): ExceededCap | undefined {
-    const text = observation.kind === 'unreadable' ? observation.problem : observation.value
+    const text = observation.kind === 'unreadable' ? observation.detail : observation.value
     this.#observedBytes += bytesPerObservation + (typeof text === 'string' ? text.length : 0)
     const limit = bytesPerObservation * this.#caps.events
     return this.#observedBytes > limit ? { cap: 'trace-size', limit: Math.ceil(limit / 2 ** 20) } : undefined

@@ -22,7 +22,7 @@ export type SimContext = {
   keepsLogs(): boolean
   onError(node: SimNode, failure: UncaughtError): void
   onDrop(reason: 'filter' | 'unhandled'): void
-  onInvalidProgram(problem: string): void
+  onInvalidProgram(detail: string): void
 }
 
 /** A simulated node. Each restart creates a new incarnation with a fresh program instance. */
@@ -67,8 +67,8 @@ export class SimNode {
     this.#observer = observe === undefined ? undefined : new StateObserver(observe)
     const random = createRng(seed, `node ${rngIds?.[this.id] ?? this.id} life ${this.#incarnation}`)
     this.#instance = this.#context.program.create(this.#createHost(random))
-    const problem = this.#instance.start()
-    if (problem !== undefined) this.#context.onInvalidProgram(problem)
+    const detail = this.#instance.start()
+    if (detail !== undefined) this.#context.onInvalidProgram(detail)
   }
 
   crash(): void {
@@ -107,8 +107,8 @@ export class SimNode {
 
   receive(message: Message): void {
     const isRequest = message.body.msg_id !== undefined && isClient(message.src)
-    const problem = isRequest ? findContractViolation(this.#context.plan.contract, message.body) : undefined
-    this.#instance?.receive(message, problem)
+    const violation = isRequest ? findContractViolation(this.#context.plan.contract, message.body) : undefined
+    this.#instance?.receive(message, violation)
   }
 
   /** Returns undefined if the timer is no longer pending. */

@@ -7,12 +7,12 @@ import type { ProgramInstance } from './program.ts'
 /** A change in a node's state since the previous observation, or a failure to read that state. */
 export type Observation =
   | { kind: 'learn' | 'forget' | 'repeat'; value: Value; record?: ReplicaRecord }
-  | { kind: 'unreadable'; reason: UnreadableReason; problem: string }
+  | { kind: 'unreadable'; reason: UnreadableReason; detail: string }
 
 /** A Maelstrom error code. */
 const keyDoesNotExist = 20
-/** A problem may quote the program's reply. */
-const maxProblemLength = 500
+/** The detail may quote the program's reply. */
+const maxDetailLength = 500
 
 /** Tracks a node's replica state by querying it out of band after every event. */
 export class StateObserver {
@@ -26,7 +26,7 @@ export class StateObserver {
   #known = new Set<unknown>()
   #repeated = new Set<unknown>()
   readonly #records = new Map<Value, ReplicaRecord>()
-  #problems = new Set<string>()
+  #reported = new Set<string>()
 
   constructor(config: ObserverConfig) {
     this.#config = config
@@ -37,10 +37,10 @@ export class StateObserver {
   observe(instance: ProgramInstance, getSideEffect: () => string | undefined): Observation[] {
     const config = this.#config
     const replies = this.#emptyReplies.slice()
-    let problem: string | undefined
+    let invalidReply: string | undefined
     let unchanged = 0
     instance.query(this.#requests, (index, reply) => {
-      if (typeof reply === 'string') problem ??= reply
+      if (typeof reply === 'string') invalidReply ??= reply
       else replies[index] = reply
       if (reply === this.#lastReplies[index]) unchanged++
     })
@@ -48,7 +48,8 @@ export class StateObserver {
     const sideEffect = getSideEffect()
     if (sideEffect !== undefined)
       return this.#reportOnce('side-effect', `${sideEffect}, but reads must not have side effects`)
-    if (problem !== undefined) return this.#reportOnce('not-json', `returned an invalid reply: ${problem}`)
+    if (invalidReply !== undefined)
+      return this.#reportOnce('not-json', `returned an invalid reply: ${invalidReply}`)
     if (unchanged === this.#requests.length) return []
     this.#lastReplies = replies
     return 'keys' in config ? this.#readKeys(config, replies) : this.#read(replies[0])
@@ -176,11 +177,11 @@ export class StateObserver {
     return this.#reportOnce('invalid-value', `replied, but ${path} is not a number or a string`)
   }
 
-  #reportOnce(reason: UnreadableReason, detail: string): Observation[] {
-    const problem = `the "${this.#config.request.type}" handler ${detail.slice(0, maxProblemLength)}`
-    if (this.#problems.has(problem)) return []
-    this.#problems.add(problem)
-    return [{ kind: 'unreadable', reason, problem }]
+  #reportOnce(reason: UnreadableReason, behavior: string): Observation[] {
+    const detail = `the "${this.#config.request.type}" handler ${behavior.slice(0, maxDetailLength)}`
+    if (this.#reported.has(detail)) return []
+    this.#reported.add(detail)
+    return [{ kind: 'unreadable', reason, detail }]
   }
 }
 

@@ -55,7 +55,7 @@ export class Actor {
     const effects = this.#effects
     const { didReadClock } = this
     for (const observation of this.#node.observe()) {
-      const key = JSON.stringify('value' in observation ? observation.value : observation.problem)
+      const key = JSON.stringify('value' in observation ? observation.value : observation.detail)
       effects.observations.push(`${observation.kind} ${key}`)
       if (observation.kind === 'learn') this.#values.add(key)
       if (observation.kind === 'forget') this.#values.delete(key)

@@ -122,8 +122,8 @@ export class StdioNode {
   handleLine(line: string): void {
     if (line.trim() === '') return
     const { id } = this.#port
-    const reject = (problem: string, label?: string) =>
-      this.#fail(`${id} wrote ${truncateLine(line)} to standard output, ${problem}`, label)
+    const reject = (detail: string, label?: string) =>
+      this.#fail(`${id} wrote ${truncateLine(line)} to standard output, ${detail}`, label)
     const parsed = parseMessageLine(line)
     if (typeof parsed === 'string') reject(parsed)
     else if (parsed.src !== id) {

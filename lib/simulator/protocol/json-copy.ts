@@ -3,7 +3,7 @@ import type { Body, Json } from './message.ts'
 /** `size` is the approximate size of the serialized body in bytes. */
 export type CopyResult =
   | { kind: 'copied'; body: Body; size: number }
-  | { kind: 'invalid'; problem: string }
+  | { kind: 'invalid'; detail: string }
   | { kind: 'too-large' }
 
 /** Allocates the copy's objects and arrays, possibly in another realm. */
@@ -43,17 +43,17 @@ export function copyBody(
     return { kind: 'copied', body, size: context.size }
   } catch (error) {
     if (error === tooLarge) return { kind: 'too-large' }
-    if (error instanceof CopyFailure) return { kind: 'invalid', problem: error.problem }
+    if (error instanceof CopyFailure) return { kind: 'invalid', detail: error.detail }
     throw error
   }
 }
 
 /** Doesn't extend Error, because a program could override `Error[Symbol.hasInstance]`. */
 class CopyFailure {
-  readonly problem: string
+  readonly detail: string
 
-  constructor(problem: string) {
-    this.problem = problem
+  constructor(detail: string) {
+    this.detail = detail
   }
 }
 

@@ -28,7 +28,7 @@ export type TraceEvent = { id: number; at: number; cause?: number } & (
   /** A value appeared more than once in a single read. */
   | { kind: 'repeat'; node: string; value: Value; record?: ReplicaRecord }
   /** The observer couldn't read the node's state. */
-  | { kind: 'unreadable'; node: string; reason: UnreadableReason; problem: string }
+  | { kind: 'unreadable'; node: string; reason: UnreadableReason; detail: string }
   /** `frame` is the caller's position in the bundle, which the sandbox replaces with `location` when the run ends. */
   | { kind: 'log'; node: string; text: string; frame?: string; location?: { file: string; line: number } }
   /** A client's request timed out. */

@@ -24,14 +24,3 @@ export function foldEventsOfKind<Kind extends TraceEventKind>(...kinds: Kind[]):
   }
   return { append, read: () => events }
 }
-
-/** The length of the prefix of `items` that satisfies `isInPrefix`, by binary search. */
-export function countPrefix<Item>(items: readonly Item[], isInPrefix: (item: Item) => boolean): number {
-  let [low, high] = [0, items.length]
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if (isInPrefix(items[middle] as Item)) low = middle + 1
-    else high = middle
-  }
-  return low
-}

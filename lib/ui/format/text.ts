@@ -4,7 +4,7 @@ import stringWidth from 'string-width'
 import wrapAnsi from 'wrap-ansi'
 import { localizeCommands } from '../../course/launcher.ts'
 
-export { formatDuration, formatMetric, pluralize } from '../../grading/checks/format.ts'
+export { formatDuration, formatMetric, pluralize } from '../../common/format.ts'
 
 /** ASCII, and the arrows, box-drawing characters and shapes that the views use. All are one column wide. */
 const narrowText = /^[ -~·«»×‖…←-↓─-◯✓✖✗]*$/

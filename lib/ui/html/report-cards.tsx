@@ -21,10 +21,10 @@ import { Panel, Prose } from './player/panel.tsx'
 type CardProps = { report: Report; fileArg?: string | undefined }
 
 /** A fatal error comes before any failed check. */
-const findFeaturedCheck = (report: Report) => (report.problem === '' ? failedChecks(report)[0] : undefined)
+const findFeaturedCheck = (report: Report) => (report.fatalError === '' ? failedChecks(report)[0] : undefined)
 
 export function VerdictCard({ report, fileArg }: CardProps) {
-  const { problem, frame, endedIn, stars, debrief, mistakes, differences, overBudget, notes } = report
+  const { fatalError, frame, endedIn, stars, debrief, mistakes, differences, overBudget, notes } = report
   const hasPassed = report.verdict === 'passed'
   const check = findFeaturedCheck(report)
   const replay = check?.replay ?? endedIn?.replay
@@ -37,9 +37,9 @@ export function VerdictCard({ report, fileArg }: CardProps) {
       <div className="columns">
         <div>
           {check && <h3>{check.name}</h3>}
-          {(check || problem) && (
+          {(check || fatalError) && (
             <p className="lead">
-              <Text>{check?.message ?? [problem, ...(endedIn?.circumstances ?? [])].join(' ')}</Text>
+              <Text>{check?.message ?? [fatalError, ...(endedIn?.circumstances ?? [])].join(' ')}</Text>
             </p>
           )}
           {frame && <pre className="frame">{frame}</pre>}

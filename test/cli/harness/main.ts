@@ -1,6 +1,6 @@
 import { runCommandLine } from '../../../lib/cli/command-line.ts'
 import { toCliFailure } from '../../../lib/cli/process/failure.ts'
-import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
+import { UserError } from '../../../lib/common/user-error.ts'
 import { version } from '../../../package.json'
 import type { CommandResult } from '../workbench.ts'
 import { createCapturingContext } from './context.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { toCliFailure } from '../../../lib/cli/process/failure.ts'
-import { HarnessFailure } from '../../../lib/simulator/protocol/harness-failure.ts'
-import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
+import { HarnessFailure } from '../../../lib/common/harness-failure.ts'
+import { UserError } from '../../../lib/common/user-error.ts'
 
 const invocation = { version: '1.2.3', argv: ['grade', '1.1'] }
 

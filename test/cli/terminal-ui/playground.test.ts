@@ -10,7 +10,7 @@ import { createDirWithWorkspace, createTempDir, learnerProgramPath } from '../wo
 it.each(['deleted.ts', 'deleted.go'])('names the missing file %s without its folder', async (name) => {
   const folder = createTempDir({})
   const { build } = createPlaygroundServices({ folder }, folder, () => expect.unreachable())
-  expect(await build(join(folder, name))).toMatchObject({ problem: { message: `${name} no longer exists.` } })
+  expect(await build(join(folder, name))).toMatchObject({ error: { message: `${name} no longer exists.` } })
 })
 
 it("names a task's missing file by its relative path", async () => {

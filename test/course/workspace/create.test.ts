@@ -1,10 +1,10 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { describe, expect } from 'vitest'
+import { UserError } from '../../../lib/common/user-error.ts'
 import { loadTrack } from '../../../lib/course/track/load.ts'
 import { createWorkspace, ensureWorkspace } from '../../../lib/course/workspace/create.ts'
 import { taskFilePath } from '../../../lib/course/workspace/workspace.ts'
-import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import { addFiles } from '../track/exercises.ts'
 import { declarations, it } from './fixture.ts'
 

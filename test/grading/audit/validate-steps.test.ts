@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type StepProblem, validateSteps } from '../../../lib/grading/audit/verify-programs.ts'
+import { type StepDefect, validateSteps } from '../../../lib/grading/audit/verify-programs.ts'
 import { type Step, step } from '../../../lib/grading/checks/steps.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { createPlan } from '../../support/run.ts'
@@ -17,7 +17,7 @@ const plan = createPlan({ nodes: ['n1', 'n2', 'n3'] })
 const trace: Trace = { version: 1, plan, events: [event], end: { kind: 'finished', at: 5 } }
 const sent = step.event(event, '')
 
-it.each<[StepProblem | undefined, Step[]]>([
+it.each<[StepDefect | undefined, Step[]]>([
   [undefined, [sent, step.neverSent(5, 'n2', 'n3', 7)]],
   ['no-anchor', [step.note(5, '', { node: 'n1' })]],
   ['out-of-order', [sent, step.note(4, '')]],
@@ -25,6 +25,6 @@ it.each<[StepProblem | undefined, Step[]]>([
   ['wrong-time', [{ ...sent, at: 6 }]],
   ['wrong-node', [{ ...sent, node: 'n3' }]],
   ['wrong-link', [{ ...sent, link: { from: 'n2', to: 'n1' } }]],
-])('returns %s', (problem, steps) => {
-  expect(validateSteps(steps, trace)).toBe(problem)
+])('returns %s', (defect, steps) => {
+  expect(validateSteps(steps, trace)).toBe(defect)
 })

@@ -57,7 +57,7 @@ it('judges a run that is too large on fewer nodes', async () => {
 
 it('still calls forwarding duplicates a storm', async () => {
   const report = await gradeOn('1.1', flood.replace(' && !values.has(body.message)', ''), ['mesh-25'])
-  expect(report).toMatchObject({ verdict: 'budget-exceeded', problem: expect.stringContaining('storm') })
+  expect(report).toMatchObject({ verdict: 'budget-exceeded', fatalError: expect.stringContaining('storm') })
   expect(report.overBudget).toBeUndefined()
 })
 

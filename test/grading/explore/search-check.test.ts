@@ -8,7 +8,7 @@ import { createFakeBundle } from '../../support/in-process-sandbox.ts'
 it('points at a node if the search crashes', async () => {
   const sandbox: ProgramRunner = {
     run: async () => {},
-    search: async () => ({ kind: 'error', problem: 'it ran out of memory' }),
+    search: async () => ({ kind: 'error', detail: 'it ran out of memory' }),
   }
   expect(await runSearchCheck({ task, grader, sandbox }, createFakeBundle('buggy'))).toMatchObject({
     result: { status: 'failed', reason: 'search-crashed', steps: [{ kind: 'missing', node: 'n1' }] },

@@ -77,11 +77,11 @@ describe('an invalid plan file', () => {
     ['plan.operations[0].body.__proto__: ', withRequest('{"type":"add","__proto__":{}}')],
     ['plan.operations[0].body.value: ', withRequest('{"type":"add","value":1e999}')],
     ['levels deep', withRequest(`{"type":"add","value":${'['.repeat(1e5)}${']'.repeat(1e5)}}`)],
-  ])('is rejected with "%s"', async (problem, text) => {
+  ])('is rejected with "%s"', async (detail, text) => {
     await expect(read(text)).rejects.toMatchObject({
       code: 'invalid-plan-file',
       exitCode: 2,
-      message: expect.stringContaining(problem),
+      message: expect.stringContaining(detail),
     })
   })
 

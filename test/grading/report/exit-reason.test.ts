@@ -17,7 +17,7 @@ const exitDetails = ['helper.ts:12:7', '"broadcast"', 'n2', '110 ms']
 function expectReason(end: RunEnd, verdict: string, details: string[]): void {
   const reason = getExitReason(end, file)
   expect(reason?.verdict).toBe(verdict)
-  for (const detail of details) expect(reason?.problem).toContain(detail)
+  for (const detail of details) expect(reason?.fatalError).toContain(detail)
 }
 
 describe('getExitReason', () => {
@@ -57,13 +57,13 @@ describe('getExitReason', () => {
   it('omits the time for an error during startup', () => {
     const end: RunEnd = { kind: 'threw', ...exit, while: startupLabel, error: 'oops' }
     expectReason(end, 'threw', ['oops', 'n2'])
-    expect(getExitReason(end, file)?.problem).not.toContain('110')
+    expect(getExitReason(end, file)?.fatalError).not.toContain('110')
   })
 
   it('mentions neither simulated time nor timers for a real-time run', () => {
     const end: RunEnd = { kind: 'capped', ...exit, cap: 'messages', limit: 9, while: timerLabel }
-    const problem = getExitReason(end, file, { isRealTime: true })?.problem
-    expect(problem).toMatch(/n2.*110 ms/)
-    expect(problem).not.toMatch(/simulated|timer/)
+    const fatalError = getExitReason(end, file, { isRealTime: true })?.fatalError
+    expect(fatalError).toMatch(/n2.*110 ms/)
+    expect(fatalError).not.toMatch(/simulated|timer/)
   })
 })

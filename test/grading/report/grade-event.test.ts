@@ -62,7 +62,7 @@ describe('the verdict event', () => {
     const stagesAtSearch: string[][] = []
     const search = async () => {
       stagesAtSearch.push(listStages(events))
-      return { kind: 'error', problem: 'it ran out of memory' } as const
+      return { kind: 'error', detail: 'it ran out of memory' } as const
     }
     const { report } = await grade({
       ...options,
@@ -86,7 +86,7 @@ describe('the verdict event', () => {
     await grade({
       ...createGradeOptions(storeOnlyProgram),
       grader: ringGrader,
-      bundled: { kind: 'build-error', problem: { message: 'Unexpected end of file.' } },
+      bundled: { kind: 'build-error', error: { message: 'Unexpected end of file.' } },
       onEvent: (event) => events.push(event),
     })
     expect(events).toMatchObject([

@@ -203,6 +203,6 @@ console.log(hash().digest('hex'), hash().digest().readUInt32BE(4), hash().digest
 
   it('get an explanation if they evaluate a string', async () => {
     const { report } = await harness.grade("export default () => new Function('return 1')")
-    expect(report.problem).toContain("(`eval` or `new Function`) isn't available in the sandbox")
+    expect(report.fatalError).toContain("(`eval` or `new Function`) isn't available in the sandbox")
   })
 })

@@ -187,7 +187,7 @@ describe.skipIf(!(await hasGoToolchain()))('a Go node', { timeout: 600_000 }, ()
     writeFileSync(file, source.replace('var id string', 'var id int'))
     expect(await bundleProgram(file)).toMatchObject({
       kind: 'build-error',
-      problem: {
+      error: {
         message: expect.stringMatching(/^main\.go:\d+:\d+: cannot use .* main\.go:\d+:\d+: /),
       },
     })

@@ -25,7 +25,7 @@ export function getLogs(trace: Trace | undefined): string[] {
 
 export async function bundleOrThrow(file: string): Promise<Bundle> {
   const bundled = await bundleProgram(file)
-  if (bundled.kind === 'build-error') throw new Error(bundled.problem.message)
+  if (bundled.kind === 'build-error') throw new Error(bundled.error.message)
   return bundled.bundle
 }
 
@@ -99,12 +99,12 @@ export class SandboxHarness {
       now: () => 0,
     })
     const bundled = report.verdict === 'build-error' ? await bundleProgram(file) : undefined
-    return { report, failure: bundled?.kind === 'build-error' ? bundled.problem : exit }
+    return { report, failure: bundled?.kind === 'build-error' ? bundled.error : exit }
   }
 
   async expectPass(program: string, name?: string): Promise<void> {
     const { report } = await this.grade(program, name)
-    expect([report.verdict, report.problem]).toEqual(['passed', ''])
+    expect([report.verdict, report.fatalError]).toEqual(['passed', ''])
   }
 
   /** Runs each scenario once, and returns the failed required checks and abnormal exits. */

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
+import { UserError } from '../../../lib/common/user-error.ts'
 import { solutionFile } from '../../../lib/course/track/solutions.ts'
 import type { Grader, Scenario } from '../../../lib/grading/grader/grader.ts'
 import { buildSeededPlan, getGeneratedScenarios } from '../../../lib/grading/grader/planned-runs.ts'
@@ -13,7 +14,6 @@ import {
   truncatePlan,
 } from '../../../lib/grading/scenarios/live-plan.ts'
 import type { Body } from '../../../lib/simulator/protocol/message.ts'
-import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { bundleOrThrow, loadTask, openSandbox } from './harness.ts'

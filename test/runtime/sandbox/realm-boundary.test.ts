@@ -125,7 +125,7 @@ it("doesn't call Object.prototype setters when delivering a message", async () =
     (await harness.grade(inHandler(''))).report,
     (await harness.grade(`${setter}\n${inHandler('')}`)).report,
   ]
-  expect([patched.verdict, patched.problem]).toEqual([plain.verdict, plain.problem])
+  expect([patched.verdict, patched.fatalError]).toEqual([plain.verdict, plain.fatalError])
 })
 
 describe('failures at the realm boundary are attributed to the program', () => {

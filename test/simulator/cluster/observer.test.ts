@@ -85,7 +85,7 @@ describe('an unreadable reply', () => {
   ])('is reported as %s for %j', (reason, reply, details) => {
     const run = simulateReplies([reply])
     expect(listObservations(run)).toEqual([`100 ${reason}`])
-    expect(eventsOfKind(run, 'unreadable')[0]?.problem).toMatch(new RegExp(details))
+    expect(eventsOfKind(run, 'unreadable')[0]?.detail).toMatch(new RegExp(details))
   })
 
   it('is reported once per distinct problem', () => {
@@ -97,7 +97,7 @@ describe('an unreadable reply', () => {
 
   it('is reported if the request has no handler', () => {
     expect(findUnreadable(() => {})).toMatchObject([
-      { reason: 'error-reply', problem: expect.stringContaining('10') },
+      { reason: 'error-reply', detail: expect.stringContaining('10') },
     ])
   })
 
@@ -135,7 +135,7 @@ describe('an observer query', () => {
     }
     const run = simulateProgram(main, { nodes: ['n1'] })
     expect(eventsOfKind(run, 'unreadable')).toMatchObject([
-      { reason: 'side-effect', problem: expect.stringContaining(sideEffect) },
+      { reason: 'side-effect', detail: expect.stringContaining(sideEffect) },
     ])
     expect(run.index.sent).toEqual([])
   })
@@ -279,5 +279,5 @@ it('the observer identifies records by their columns and reports a missing colum
     { name: 'a', age: 2 },
   ])
   expect(eventsOfKind(run, 'forget').map(({ record }) => record)).toEqual([{ name: 'a', age: 1 }])
-  expect(eventsOfKind(run, 'unreadable')[0]?.problem).toContain('messages[0].age')
+  expect(eventsOfKind(run, 'unreadable')[0]?.detail).toContain('messages[0].age')
 })

@@ -203,5 +203,5 @@ function copy(value: object): Body {
 
 function getCopyError(value: unknown): string {
   const result = copyBody(value, sizeLimit)
-  return result.kind === 'invalid' ? result.problem : result.kind
+  return result.kind === 'invalid' ? result.detail : result.kind
 }

@@ -1,10 +1,5 @@
 import { expect, it } from 'vitest'
-import {
-  formatDuration,
-  formatExactTime,
-  formatTime,
-  formatTimestamp,
-} from '../../../lib/grading/checks/format.ts'
+import { formatDuration, formatExactTime, formatTime, formatTimestamp } from '../../../lib/common/format.ts'
 import { formatStepTime } from '../../../lib/grading/report/failure-details.ts'
 import { formatShortTime } from '../../../lib/ui/models/cluster/delivery.ts'
 

@@ -64,7 +64,7 @@ export function fakeServices(
     openEditor: async () => false,
     playground: {
       load: () => Promise.reject(new Error('This test has no playground.')),
-      build: async () => ({ problem: { message: 'This test has no program.' } }),
+      build: async () => ({ error: { message: 'This test has no program.' } }),
       save: async () => ({ file: 'play-1.1-1.plan.json', command: 'replay' }),
     },
     clock: manualClock(),

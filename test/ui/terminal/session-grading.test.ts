@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { UserError } from '../../../lib/common/user-error.ts'
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
-import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/state/track.ts'
 import { passedReport, violatedReport } from '../reports.ts'
 import { debriefedReport, gradeAs, gradeEvents, gradeImmediately, manualClock } from './fakes.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { UserError } from '../../../lib/simulator/protocol/user-error.ts'
+import { UserError } from '../../../lib/common/user-error.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { getSelectedEntry } from '../../../lib/ui/terminal/state/track.ts'
 import { brokenReport, passedReport, violatedReport } from '../reports.ts'

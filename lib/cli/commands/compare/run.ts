@@ -1,3 +1,4 @@
+import { UserError } from '../../../common/user-error.ts'
 import { didYouMean, findClosestMatches } from '../../../course/track/closest-matches.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
@@ -6,7 +7,6 @@ import type { Comparison, ComparisonResult } from '../../../demos/compare/compar
 import { loadComparisons } from '../../../demos/compare/load.ts'
 import { compareOwnPrograms } from '../../../demos/compare/own-programs.ts'
 import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { renderComparison, renderComparisonList } from '../../../ui/text/comparison/comparison-text.ts'
 import { renderOwnComparison } from '../../../ui/text/comparison/own-comparison.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'

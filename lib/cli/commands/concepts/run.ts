@@ -1,7 +1,7 @@
+import { UserError } from '../../../common/user-error.ts'
 import { type Concept, loadConcepts } from '../../../course/study/concepts.ts'
 import { findConcept } from '../../../course/study/find-concept.ts'
 import { didYouMean } from '../../../course/track/closest-matches.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { wrap } from '../../../ui/format/text.ts'
 import { renderConcept, renderConceptList } from '../../../ui/text/course/study-entries.ts'
 import { filterByTask, loadStudyStyle, printEntries, resolveStudyScope } from '../../printing/study.ts'

@@ -48,7 +48,7 @@ function toJson(
     report: gradeResult?.report,
   }
   if (end?.kind !== 'counterexample')
-    return { ...result, found: null, ...(end?.kind === 'error' && { problem: end.problem }) }
+    return { ...result, found: null, ...(end?.kind === 'error' && { detail: end.detail }) }
   const { plan } = end.evaluation.run.trace
   return {
     ...result,

@@ -1,4 +1,4 @@
-import { UserError } from '../../../simulator/protocol/user-error.ts'
+import { UserError } from '../../../common/user-error.ts'
 import type { InfectionModel, RoundLimit } from '../../../theory/delivery.ts'
 import type { FanoutInvocation } from './command.ts'
 

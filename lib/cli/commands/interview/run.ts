@@ -1,6 +1,6 @@
+import { UserError } from '../../../common/user-error.ts'
 import { findFeaturedQuestion, loadInterviewQuestions } from '../../../course/study/interview.ts'
 import { toShuffled } from '../../../grading/scenarios/sampling.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { createRng } from '../../../simulator/random.ts'
 import { renderQuestionWithAnswer } from '../../../ui/text/course/study-entries.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../../printing/study.ts'

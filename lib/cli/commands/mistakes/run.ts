@@ -1,4 +1,6 @@
 import path from 'node:path'
+import { HarnessFailure } from '../../../common/harness-failure.ts'
+import { UserError } from '../../../common/user-error.ts'
 import { loadKeyMistakes } from '../../../course/study/key-mistakes.ts'
 import { didYouMean, findClosestMatches } from '../../../course/track/closest-matches.ts'
 import { allTasks } from '../../../course/track/load.ts'
@@ -7,8 +9,6 @@ import { type KnownMistake, loadKnownMistakes } from '../../../grading/grader/kn
 import type { Report } from '../../../grading/report/report.ts'
 import { defaultSeed, gradeSubmission } from '../../../grading/submission/grade-submission.ts'
 import { saveRuns } from '../../../grading/submission/saved-runs.ts'
-import { HarnessFailure } from '../../../simulator/protocol/harness-failure.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import {
   renderExampleNotice,
   renderMistake,

@@ -3,6 +3,8 @@ import { createRequire } from 'node:module'
 import { basename } from 'node:path'
 import { createInterface } from 'node:readline'
 import { Writable } from 'node:stream'
+import { quoteForShell } from '../../../common/quote-for-shell.ts'
+import { UserError } from '../../../common/user-error.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { resolveSubmission } from '../../../course/workspace/submission.ts'
@@ -14,8 +16,6 @@ import { type Bundle, formatLocation, parseStackLocations } from '../../../runti
 import type { ProgramFactory } from '../../../runtime/realm/bridge.ts'
 import { resolveDefaultExport } from '../../../runtime/realm/default-export.ts'
 import { describeError, getStack } from '../../../runtime/realm/errors.ts'
-import { quoteForShell } from '../../../simulator/protocol/quote-for-shell.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { NodeInvocation } from './command.ts'
 
 /** Runs until stdin closes or the program throws. */
@@ -75,7 +75,7 @@ export async function run({ args: [name = ''], options, context }: NodeInvocatio
 async function buildProgram(file: string): Promise<Bundle> {
   if (file.endsWith('.go')) throw alreadyStandaloneError(file, 'Build it with `go build`.')
   const bundled = await bundleProgram(file)
-  if (bundled.kind === 'build-error') throw new UserError('build-error', bundled.problem.message)
+  if (bundled.kind === 'build-error') throw new UserError('build-error', bundled.error.message)
   if (bundled.bundle.code.startsWith(nodeJsHeader))
     throw alreadyStandaloneError(file, `Run it with \`node ${quoteForShell(file)}\`.`)
   return bundled.bundle

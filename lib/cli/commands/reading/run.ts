@@ -1,5 +1,5 @@
+import { UserError } from '../../../common/user-error.ts'
 import { loadReadingList } from '../../../course/study/reading.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { renderReading } from '../../../ui/text/course/study-entries.ts'
 import { filterByTask, printEntries, resolveStudyScope } from '../../printing/study.ts'
 import type { ReadingInvocation } from './command.ts'

@@ -1,11 +1,11 @@
 import { join } from 'node:path'
+import { formatTime } from '../../../common/format.ts'
+import { UserError } from '../../../common/user-error.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { defaultInspectorPort } from '../../../course/workspace/templates.ts'
-import { formatTime } from '../../../grading/checks/format.ts'
 import { bundleProgram } from '../../../runtime/build/bundle.ts'
 import { inspectRun } from '../../../runtime/inspector/inspect-run.ts'
 import type { RunnerStep } from '../../../runtime/sandbox/ipc.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { ReplayInvocation } from './command.ts'
 

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
+import { UserError } from '../../../common/user-error.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { listPrograms, solutionFile } from '../../../course/track/solutions.ts'
@@ -7,7 +8,6 @@ import type { Task } from '../../../course/track/task.ts'
 import { findLearner } from '../../../course/workspace/learner.ts'
 import { getTaskProgress } from '../../../course/workspace/progress.ts'
 import { recordSolution } from '../../../course/workspace/record.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { SolutionInvocation } from './command.ts'
 
 export async function run({ args: [name = ''], options, context }: SolutionInvocation): Promise<number> {

@@ -54,7 +54,7 @@ function toReport({ trace, results, reason, exitReason }: CompletedTest): Report
     stars: 0,
     durationMs: 0,
     mistakes: [],
-    ...(exitReason ?? { verdict: isValid ? 'passed' : 'violated', problem: '' }),
+    ...(exitReason ?? { verdict: isValid ? 'passed' : 'violated', fatalError: '' }),
     checks: exitReason === undefined || reason !== undefined ? [check] : [],
     metrics: { operations: results.ops.invoked, msgsPerOp: results.net.servers.msgsPerOp },
   }

@@ -1,4 +1,5 @@
 import { setFlagsFromString } from 'node:v8'
+import { UserError } from '../../../common/user-error.ts'
 import { getExitReason } from '../../../grading/report/exit-reason.ts'
 import { explainTestRun } from '../../../grading/workloads/explain.ts'
 import { fitToMemory } from '../../../grading/workloads/memory-budget.ts'
@@ -8,7 +9,6 @@ import { prepareTest, type TestRunner } from '../../../grading/workloads/run-tes
 import type { TestSettings } from '../../../grading/workloads/settings.ts'
 import { listUnsupportedFaults } from '../../../runtime/process/unsupported-faults.ts'
 import type { Body } from '../../../simulator/protocol/message.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { sanitize } from '../../../ui/format/text.ts'
 import { renderTestResults } from '../../../ui/text/report/workload-text.ts'
@@ -97,7 +97,7 @@ async function runOnce(
   const uninjectedFaults = unsupportedFaults.filter((fault) =>
     settings.nemesis.some((name) => name === fault),
   )
-  const details = { problem: exitReason?.problem, reason: explanation.reason, lateMs, uninjectedFaults }
+  const details = { fatalError: exitReason?.fatalError, reason: explanation.reason, lateMs, uninjectedFaults }
   if (!options.json)
     context.print(
       ...renderTestResults(results, { ...details, settings, elapsedMs }, context.style),

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { UserError } from '../../../common/user-error.ts'
 import { type TestSettings, toTestSettings } from '../../../grading/workloads/settings.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { maxTestNodes, type TestInvocation } from './command.ts'
 
 export function parseAvailability(text: string | undefined): number | undefined {

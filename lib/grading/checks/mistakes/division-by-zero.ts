@@ -1,6 +1,6 @@
+import { formatTime, formatType, formatValue } from '../../../common/format.ts'
 import { getHandlerLabel } from '../../../simulator/trace/event.ts'
 import { cite } from '../evidence.ts'
-import { formatTime, formatType, formatValue } from '../format.ts'
 import type { Mistake } from './mistake.ts'
 
 /** The reply to `requestType` has a `ratioField`, whose denominator counts requests of `denominatorType`. */

@@ -1,5 +1,5 @@
+import { formatTime, formatValue, pluralize } from '../../../common/format.ts'
 import { cite } from '../evidence.ts'
-import { formatTime, formatValue, pluralize } from '../format.ts'
 import { findEchoes } from '../network/echoes.ts'
 import { Forest } from '../network/graph.ts'
 import { findValueForwards } from '../values/forwarded-values.ts'

@@ -1,6 +1,6 @@
+import { formatTime, pluralize } from '../../../common/format.ts'
 import { isForward } from '../../../simulator/trace/trace-index.ts'
 import { cite } from '../evidence.ts'
-import { formatTime, pluralize } from '../format.ts'
 import { treeMessageType } from '../values/first-arrivals.ts'
 import type { Mistake } from './mistake.ts'
 

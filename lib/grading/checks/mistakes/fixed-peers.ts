@@ -1,6 +1,6 @@
-import { groupBy, sum } from '../collections.ts'
+import { groupBy, sum } from '../../../common/collections.ts'
+import { format } from '../../../common/format.ts'
 import { cite } from '../evidence.ts'
-import { format } from '../format.ts'
 import { findGossipRounds, getSelectedPeers } from '../rounds/rounds.ts'
 import type { Run } from '../run.ts'
 import type { Mistake } from './mistake.ts'

@@ -1,5 +1,5 @@
+import { formatTime, formatType } from '../../../common/format.ts'
 import { cite } from '../evidence.ts'
-import { formatTime, formatType } from '../format.ts'
 import { couldReply, findLateReply } from '../requests/replies.ts'
 import type { Mistake } from './mistake.ts'
 

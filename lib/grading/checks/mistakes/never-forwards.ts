@@ -1,5 +1,5 @@
+import { formatValue } from '../../../common/format.ts'
 import { cite } from '../evidence.ts'
-import { formatValue } from '../format.ts'
 import type { Mistake } from './mistake.ts'
 
 export const neverForwards: Mistake = {

@@ -1,7 +1,7 @@
+import { formatOccurrences, formatTime, formatValue } from '../../../common/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import { containsValue, isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { cite } from '../evidence.ts'
-import { formatOccurrences, formatTime, formatValue } from '../format.ts'
 import type { Mistake } from './mistake.ts'
 
 export const noDedup: Mistake = {

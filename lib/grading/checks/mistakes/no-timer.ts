@@ -1,5 +1,5 @@
+import { formatTime, pluralize } from '../../../common/format.ts'
 import { cite } from '../evidence.ts'
-import { formatTime, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
 import type { Mistake } from './mistake.ts'
 

@@ -1,5 +1,5 @@
+import { formatTime, formatType, pluralize } from '../../../common/format.ts'
 import { cite } from '../evidence.ts'
-import { formatTime, formatType, pluralize } from '../format.ts'
 import type { Mistake } from './mistake.ts'
 
 export const sendsToSelf: Mistake = {

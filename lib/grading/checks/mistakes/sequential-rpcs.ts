@@ -1,6 +1,6 @@
+import { formatOccurrences, formatTime, formatType } from '../../../common/format.ts'
 import { isForward } from '../../../simulator/trace/trace-index.ts'
 import { cite } from '../evidence.ts'
-import { formatOccurrences, formatTime, formatType } from '../format.ts'
 import type { Mistake } from './mistake.ts'
 
 /** Fewer occurrences could be a coincidence. */

@@ -1,7 +1,7 @@
+import { formatTime, formatValue } from '../../../common/format.ts'
 import { valueKey } from '../../../simulator/protocol/message.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { cite } from '../evidence.ts'
-import { formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import {
   coerceToOtherType,

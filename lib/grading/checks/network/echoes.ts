@@ -1,7 +1,7 @@
+import { formatValue, pluralize } from '../../../common/format.ts'
 import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatValue, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { findValueForwards, type ValueForward } from '../values/forwarded-values.ts'

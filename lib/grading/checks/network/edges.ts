@@ -1,6 +1,6 @@
+import { formatList, formatType } from '../../../common/format.ts'
 import type { Plan, Topology } from '../../../simulator/trace/plan.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatList, formatType } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 

@@ -1,7 +1,7 @@
+import { groupBy, maxBy } from '../../../common/collections.ts'
+import { formatOccurrences, formatValue } from '../../../common/format.ts'
 import { withoutIds } from '../../../simulator/protocol/message.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { groupBy, maxBy } from '../collections.ts'
-import { formatOccurrences, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 
 const minCopies = 5

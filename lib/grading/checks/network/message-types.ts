@@ -1,5 +1,5 @@
+import { formatList, formatNumber } from '../../../common/format.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { formatList, formatNumber } from '../format.ts'
 import { type Step, step } from '../steps.ts'
 
 /** Counts forwards by type if there are several types. This exposes acks that weren't sent as replies. */

@@ -1,7 +1,7 @@
+import { formatOccurrences, formatTime, pluralize } from '../../../common/format.ts'
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds, skip } from '../finding.ts'
-import { formatOccurrences, formatTime, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { isStorm } from './storms.ts'

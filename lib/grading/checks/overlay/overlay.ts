@@ -1,6 +1,6 @@
+import { formatList, pluralize } from '../../../common/format.ts'
 import type { Topology } from '../../../simulator/trace/plan.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatList, pluralize } from '../format.ts'
 import { distancesFrom, Forest } from '../network/graph.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'

@@ -1,7 +1,7 @@
+import { formatValue } from '../../../common/format.ts'
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 
@@ -45,10 +45,10 @@ export function checkNeighborLists(run: Run): Finding {
   const firstReports = new Map<string, { info: TreeInfo; neighbors: string[] }>()
   for (const info of findTreeInfos(run)) {
     const { node, at, neighbors } = info
-    const reject = (reason: string, problem: string) =>
+    const reject = (reason: string, detail: string) =>
       fail({
         reason,
-        message: `"neighbors" in ${node}'s "tree_info" reply should list other nodes once each, but ${problem}.`,
+        message: `"neighbors" in ${node}'s "tree_info" reply should list other nodes once each, but ${detail}.`,
         at,
         steps: [describeTreeInfo(run, info)],
       })

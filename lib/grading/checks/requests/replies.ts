@@ -1,8 +1,8 @@
+import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { FieldKinds } from '../../../simulator/protocol/contract.ts'
 import { type Body, isHeader, isRecord, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation, SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds, type Violation } from '../finding.ts'
-import { formatList, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { describeWaitChain } from '../spread-patterns/describe.ts'
 import { findWaitChain } from '../spread-patterns/wait-chain.ts'
@@ -23,7 +23,7 @@ type ReplySchema = {
   isStrict?: boolean
 }
 
-type SchemaError = { reason: string; problem: string; actual: Json | undefined }
+type SchemaError = { reason: string; detail: string; actual: Json | undefined }
 
 const timeoutErrorCode = 0
 
@@ -115,7 +115,7 @@ function checkReply(run: Run, operation: Operation, schema: ReplySchema): Findin
   if (error === undefined) return holds
   return fail({
     reason: error.reason,
-    message: `${node}'s reply to "${request.type}" ${error.problem}.`,
+    message: `${node}'s reply to "${request.type}" ${error.detail}.`,
     at,
     actual: error.actual,
     skipsLaterChecks: afterMalformedReply,
@@ -127,23 +127,23 @@ function validateBody(body: Body, schema: ReplySchema): SchemaError | undefined 
   if (body.type !== schema.type)
     return {
       reason: 'wrong-reply-type',
-      problem: `has type "${body.type}" instead of "${schema.type}"`,
+      detail: `has type "${body.type}" instead of "${schema.type}"`,
       actual: body.type,
     }
   const error = findMissingFields(body, Object.keys(schema.fields)) ?? findExtraFields(body, schema)
   if (error !== undefined) return error
   for (const [field, itemFields] of Object.entries(schema.items ?? {})) {
     const items = body[field]
-    const reject = (reason: string, actual: Json | undefined, problem: string) => ({
+    const reject = (reason: string, actual: Json | undefined, detail: string) => ({
       reason,
-      problem: `should have an array of objects with ${formatFields(itemFields)} in "${field}", but ${formatValue(actual)} ${problem}`,
+      detail: `should have an array of objects with ${formatFields(itemFields)} in "${field}", but ${formatValue(actual)} ${detail}`,
       actual,
     })
     if (!Array.isArray(items)) return reject('not-an-array', items, "isn't an array")
     for (const item of items) {
       if (!isRecord(item)) return reject('not-an-object', item, "isn't an object")
       const itemError = findMissingFields(item, itemFields)
-      if (itemError !== undefined) return reject(itemError.reason, item, itemError.problem)
+      if (itemError !== undefined) return reject(itemError.reason, item, itemError.detail)
     }
   }
   return undefined
@@ -152,7 +152,7 @@ function validateBody(body: Body, schema: ReplySchema): SchemaError | undefined 
 function findMissingFields(object: object, documented: string[]): SchemaError | undefined {
   const missing = documented.filter((field) => isRequired(field) && !Object.hasOwn(object, field))
   if (missing.length === 0) return undefined
-  return { reason: 'missing-field', problem: `is missing the ${formatFields(missing)}`, actual: missing }
+  return { reason: 'missing-field', detail: `is missing the ${formatFields(missing)}`, actual: missing }
 }
 
 function findExtraFields(body: Body, { fields, isStrict }: ReplySchema): SchemaError | undefined {
@@ -161,7 +161,7 @@ function findExtraFields(body: Body, { fields, isStrict }: ReplySchema): SchemaE
   if (!isStrict || extra.length === 0) return undefined
   return {
     reason: 'extra-field',
-    problem: `has the extra ${formatFields(extra)}, which Maelstrom would reject`,
+    detail: `has the extra ${formatFields(extra)}, which Maelstrom would reject`,
     actual: extra,
   }
 }

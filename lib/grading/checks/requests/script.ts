@@ -1,9 +1,9 @@
+import { formatList, formatValue } from '../../../common/format.ts'
 import type { Contract } from '../../../simulator/protocol/contract.ts'
 import { type Body, type Json, withoutIds } from '../../../simulator/protocol/message.ts'
 import { listValueFields, toIntegerRequest, toIntegerValue } from '../../../simulator/trace/integer-values.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatList, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { explainUnmatchedReply } from './replies.ts'
@@ -11,7 +11,7 @@ import { explainUnmatchedReply } from './replies.ts'
 /** `expect` has the fields that the reply must have, or a function that returns a description of what is wrong with the reply. */
 export type ScriptStep = { request: Body; expect: Body | ((reply: Body) => string | undefined) }
 
-type Mismatch = { reason: string; problem: string }
+type Mismatch = { reason: string; detail: string }
 
 /** How many exchanges to show before the one that failed. */
 const contextSize = 3
@@ -45,7 +45,7 @@ export function checkScript({ index, trace }: Run, steps: ScriptStep[], client =
     if (mismatch === undefined) continue
     return fail({
       reason: mismatch.reason,
-      message: `${node}'s reply to "${request.type}" is wrong: ${mismatch.problem}.`,
+      message: `${node}'s reply to "${request.type}" is wrong: ${mismatch.detail}.`,
       at,
       expected: typeof expect === 'function' ? undefined : expect,
       actual,
@@ -76,29 +76,29 @@ function formatBody(body: Body): string {
 
 function findMismatch(expected: ScriptStep['expect'], actual: Body): Mismatch | undefined {
   if (typeof expected === 'function') {
-    const problem = expected(actual)
-    return problem === undefined ? undefined : { reason: 'wrong-reply', problem }
+    const detail = expected(actual)
+    return detail === undefined ? undefined : { reason: 'wrong-reply', detail }
   }
   if (expected.type !== actual.type)
-    return { reason: 'wrong-reply-type', problem: `expected ${formatValue(expected)}` }
+    return { reason: 'wrong-reply-type', detail: `expected ${formatValue(expected)}` }
   const fields = Object.keys(expected).filter((field) => !isEquivalent(expected[field], actual[field]))
   if (fields.length === 0) return undefined
   const array = fields.find((field) => Array.isArray(expected[field]) && Array.isArray(actual[field]))
   if (array !== undefined) return compareArrays(array, expected[array] as Json[], actual[array] as Json[])
   const missing = fields.find((field) => !Object.hasOwn(actual, field))
-  if (missing !== undefined) return { reason: 'missing-field', problem: `"${missing}" is missing` }
+  if (missing !== undefined) return { reason: 'missing-field', detail: `"${missing}" is missing` }
   const [field = ''] = fields
-  return { reason: 'wrong-field', problem: `expected "${field}" to be ${formatValue(expected[field])}` }
+  return { reason: 'wrong-field', detail: `expected "${field}" to be ${formatValue(expected[field])}` }
 }
 
 function compareArrays(field: string, expected: Json[], actual: Json[]): Mismatch {
   const missing = expected.filter((a) => !actual.some((b) => isEquivalent(a, b))).map(formatValue)
   const extra = actual.filter((a) => !expected.some((b) => isEquivalent(a, b))).map(formatValue)
   if (missing.length > 0)
-    return { reason: 'missing-item', problem: `"${field}" is missing ${formatList(missing)}` }
+    return { reason: 'missing-item', detail: `"${field}" is missing ${formatList(missing)}` }
   if (extra.length > 0)
-    return { reason: 'extra-item', problem: `"${field}" shouldn't contain ${formatList(extra)}` }
-  return { reason: 'duplicate-item', problem: `"${field}" contains a duplicate` }
+    return { reason: 'extra-item', detail: `"${field}" shouldn't contain ${formatList(extra)}` }
+  return { reason: 'duplicate-item', detail: `"${field}" contains a duplicate` }
 }
 
 function isEquivalent(a: unknown, b: unknown): boolean {

@@ -1,7 +1,7 @@
+import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { describeTrigger, isTrigger } from '../deviation.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatList, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import type { StateRow } from '../state-comparison.ts'
 import { type Step, step } from '../steps.ts'
@@ -113,14 +113,14 @@ function failConvergence(run: Run, divergence: Divergence, deadline: number): Fi
   const { element, holders, others, deviation } = divergence
   const { value, outcome, updates, changes } = element
   const label = formatValue(value)
-  const { reason, problem } = describeOutcome(divergence)
+  const { reason, detail } = describeOutcome(divergence)
   const wrongNodes = outcome === 'absent' ? holders : others
   const node = wrongNodes.find((id) => id === deviation?.node) ?? wrongNodes[0] ?? ''
   const lastChange = changes.findLast((change) => change.node === node)
   const [firstUpdate] = updates
   const failure = {
     reason,
-    message: `At the ${formatTime(deadline)} deadline, ${problem}`,
+    message: `At the ${formatTime(deadline)} deadline, ${detail}`,
     at: deadline,
     value,
   }
@@ -146,17 +146,17 @@ function describeOutcome({ element: { value, outcome }, holders, others }: Diver
     case 'present':
       return {
         reason: 'add-lost',
-        problem: `${label} was missing from ${formatList(others)}. It should be present, because at least one of its adds was never observed by a remove.`,
+        detail: `${label} was missing from ${formatList(others)}. It should be present, because at least one of its adds was never observed by a remove.`,
       }
     case 'absent':
       return {
         reason: 'remove-lost',
-        problem: `${label} was still on ${formatList(holders)}. It should be gone, because each of its adds was observed by a remove.`,
+        detail: `${label} was still on ${formatList(holders)}. It should be gone, because each of its adds was observed by a remove.`,
       }
     case undefined:
       return {
         reason: 'replicas-diverged',
-        problem: `the nodes hadn't converged: ${label} was on ${formatList(holders)}, but not on ${formatList(others)}.`,
+        detail: `the nodes hadn't converged: ${label} was on ${formatList(holders)}, but not on ${formatList(others)}.`,
       }
   }
 }

@@ -1,5 +1,5 @@
+import { formatType } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
-import { formatType } from '../format.ts'
 import { type Step, step } from '../steps.ts'
 import type { DeliveredMessage, ReorderedRemoval } from './reordered-removal.ts'
 import type { WaitChain } from './wait-chain.ts'

@@ -14,7 +14,7 @@ export function findUnreadableStore({ trace }: Run): Violation | undefined {
   if (event === undefined) return undefined
   return fail({
     reason: 'unreadable-state',
-    message: `Couldn't read ${event.node}'s state: ${event.problem}.`,
+    message: `Couldn't read ${event.node}'s state: ${event.detail}.`,
     steps: [step.event(event, `The workbench tried to read ${event.node}'s state.`)],
   })
 }

@@ -1,9 +1,9 @@
+import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { isAcknowledged } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatList, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { explainLateValue } from './late-values.ts'
 import { describeOtherValues, explainMissingValue } from './missing-values.ts'
@@ -35,12 +35,12 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
   if (first === undefined) return holds
   const { value, write, deadline, missing, late } = first
   const isMissing = missing.length > 0
-  const problem = isMissing
+  const detail = isMissing
     ? `${formatList(missing)} never got value ${formatValue(value)}.`
     : `${formatList(late.map(({ node }) => node))} got value ${formatValue(value)} too late.`
   return fail({
     reason: isMissing ? 'value-missing' : 'value-late',
-    message: `${problem} Every node should have it by ${formatTime(deadline)}.${describeOtherValues(overdue.length)}`,
+    message: `${detail} Every node should have it by ${formatTime(deadline)}.${describeOtherValues(overdue.length)}`,
     at: deadline,
     value,
     actual: { nodes: isMissing ? missing : late.map(({ node }) => node), affectedValues: overdue.length },

@@ -1,7 +1,7 @@
+import { formatList, formatTime, formatValue } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatList, formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import type { Step } from '../steps.ts'
 import { explainLateValue } from './late-values.ts'

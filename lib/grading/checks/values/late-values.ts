@@ -1,6 +1,6 @@
+import { formatNumber, formatValue, pluralize } from '../../../common/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
-import { formatNumber, formatValue, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { customEncodingNote, usesCustomEncoding } from './encoded-values.ts'

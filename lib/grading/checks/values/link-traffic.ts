@@ -1,7 +1,7 @@
+import { groupBy, pairwise } from '../../../common/collections.ts'
 import { type Value, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { groupBy, pairwise } from '../collections.ts'
 import type { Run } from '../run.ts'
 import { findPayloadValues } from '../values-in-message.ts'
 

@@ -1,8 +1,8 @@
+import { formatValue } from '../../../common/format.ts'
 import { type Body, isClient, type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 
@@ -47,12 +47,12 @@ export function checkMergeLaws(run: Run, laws: MergeLawsSpec): Finding {
   const format = laws.formatState ?? ((values: readonly Value[]) => formatValue([...values]))
   const law = findViolatedLaw(violation)
   const isSameReplica = first.node === second.node
-  const problem = isSameReplica
+  const detail = isSameReplica
     ? `${first.node} went from ${format(first.visibleValues)} to ${format(second.visibleValues)} without receiving anything new.`
     : `After the same updates in isolation, ${first.node} has ${format(first.visibleValues)} but ${second.node} has ${format(second.visibleValues)}.`
   return fail({
     reason: `not-${law}`,
-    message: `${problem} Merging must be ${law}: ${lawDescriptions[law]}.`,
+    message: `${detail} Merging must be ${law}: ${lawDescriptions[law]}.`,
     value: [...first.visibleValues, ...second.visibleValues].find(
       (value) => first.visibleValues.includes(value) !== second.visibleValues.includes(value),
     ),

@@ -1,5 +1,5 @@
+import { formatTime, formatValue } from '../../../common/format.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatTime, formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 import { findWrites, type SetWorkload } from './set-workload.ts'

@@ -1,7 +1,7 @@
+import { formatValue } from '../../../common/format.ts'
 import { type Value, valueKey } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import { type Finding, fail, holds } from '../finding.ts'
-import { formatValue } from '../format.ts'
 import type { Run } from '../run.ts'
 import { step } from '../steps.ts'
 import { findRemovals, type SetWorkload } from './set-workload.ts'
@@ -17,7 +17,7 @@ export function checkReadsArePure({ trace, index }: Run, removals?: Map<Value, O
     if (event.kind === 'unreadable') {
       return fail({
         reason: 'unreadable-state',
-        message: `Couldn't read ${event.node}'s state: ${event.problem}.`,
+        message: `Couldn't read ${event.node}'s state: ${event.detail}.`,
         steps: [step.event(event, `The workbench tried to read ${event.node}'s state.`)],
       })
     }

@@ -1,7 +1,7 @@
+import { formatList, formatTime, formatValue, pluralize } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { formatList, formatTime, formatValue, pluralize } from '../format.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { findPayloadValues } from '../values-in-message.ts'

@@ -1,5 +1,5 @@
 import { renderToStaticMarkup } from 'react-dom/server'
-import { capitalize } from '../../../grading/checks/format.ts'
+import { capitalize } from '../../../common/format.ts'
 import type { ClassOverview } from '../../../grading/class/overview.ts'
 import { countStandings } from '../../../grading/class/totals.ts'
 import { pluralize } from '../../format/text.ts'

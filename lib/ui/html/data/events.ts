@@ -1,4 +1,4 @@
-import { formatNumber, formatTime } from '../../../grading/checks/format.ts'
+import { formatNumber, formatTime } from '../../../common/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { DiagramEvent } from '../../models/playback/message-events.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'

@@ -1,4 +1,4 @@
-import { formatTime } from '../../../grading/checks/format.ts'
+import { formatTime } from '../../../common/format.ts'
 import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
 import { listHolders } from '../../models/cluster/propagation.ts'

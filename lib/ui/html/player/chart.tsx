@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { formatMetric } from '../../../grading/checks/format.ts'
+import { formatMetric } from '../../../common/format.ts'
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
 import { timeToPosition } from '../../models/playback/timeline.ts'
 import { Panel } from './panel.tsx'

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react'
-import { formatTime } from '../../../grading/checks/format.ts'
+import { formatTime } from '../../../common/format.ts'
 import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../../models/playback/timeline.ts'
 import type { RunData } from './run-data.ts'
 import { Band, toX } from './time-plot.tsx'

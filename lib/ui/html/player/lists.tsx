@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { formatTime } from '../../../grading/checks/format.ts'
+import { formatTime } from '../../../common/format.ts'
 import type { ComparisonTable } from '../../models/report/state-comparison.ts'
 import { Panel, Prose, Scroller } from './panel.tsx'
 import type { PageEvent, PageSource, PlayerClock, RunData } from './run-data.ts'

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatTime } from '../../../grading/checks/format.ts'
+import { formatTime } from '../../../common/format.ts'
 import { type Timeline, timeToPosition } from '../../models/playback/timeline.ts'
 import type { RunData } from './run-data.ts'
 

@@ -1,4 +1,4 @@
-import { capitalize } from '../../../grading/checks/format.ts'
+import { capitalize } from '../../../common/format.ts'
 import type { ChartConfig } from '../../../simulator/trace/plan.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { getChartEnd, type RunChart } from './chart-model.ts'

@@ -1,4 +1,4 @@
-import { formatNumber } from '../../../grading/checks/format.ts'
+import { formatNumber } from '../../../common/format.ts'
 import type { Json } from '../../../simulator/protocol/message.ts'
 import type { ChartConfig } from '../../../simulator/trace/plan.ts'
 import type { NetworkView } from '../cluster/network-view.ts'

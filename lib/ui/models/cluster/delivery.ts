@@ -1,4 +1,4 @@
-import { formatExactTime, formatFixedSeconds } from '../../../grading/checks/format.ts'
+import { formatExactTime, formatFixedSeconds } from '../../../common/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { DropReason } from '../../../simulator/trace/event.ts'
 import { pluralize } from '../../format/text.ts'

@@ -1,4 +1,4 @@
-import { formatValue } from '../../../grading/checks/format.ts'
+import { formatValue } from '../../../common/format.ts'
 import type { Body, Value } from '../../../simulator/protocol/message.ts'
 import type { ReplicaRecord } from '../../../simulator/trace/event.ts'
 import { sanitize } from '../../format/text.ts'

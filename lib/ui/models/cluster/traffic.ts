@@ -1,7 +1,7 @@
+import { countPrefix } from '../../../common/collections.ts'
 import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import { isClient, isHeader, type Json, type Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
-import { countPrefix } from '../../../simulator/trace/incremental.ts'
 import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from './network-view.ts'
 import { type PropagatedValue, presenceAt } from './propagation.ts'

@@ -1,4 +1,4 @@
-import { formatJson } from '../../../grading/checks/format.ts'
+import { formatJson } from '../../../common/format.ts'
 import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import {
   type Body,
@@ -173,7 +173,7 @@ function toDiagramEvent(event: TraceEvent, formatLabel: (value: Value) => string
     case 'log':
       return { at, to: event.node, kind: 'note', text: `${event.node} logs: ${event.text}` }
     case 'unreadable':
-      return createNodeEvent(event.node, event.problem)
+      return createNodeEvent(event.node, event.detail)
     case 'send':
     case 'deliver':
     case 'drop':

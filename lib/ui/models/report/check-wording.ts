@@ -1,4 +1,4 @@
-import { formatTime, pluralize } from '../../../grading/checks/format.ts'
+import { formatTime, pluralize } from '../../../common/format.ts'
 import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import type { RunSize } from '../../../simulator/trace/plan.ts'
 import type { Tone } from '../../format/paint.ts'

@@ -1,5 +1,5 @@
+import { quoteForShell } from '../../../common/quote-for-shell.ts'
 import type { ChallengeDifferences } from '../../../grading/challenges/challenge.ts'
-import { quoteForShell } from '../../../simulator/protocol/quote-for-shell.ts'
 import { sanitize } from '../../format/text.ts'
 
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {

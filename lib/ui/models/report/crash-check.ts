@@ -7,9 +7,9 @@ export const crashCheckId = 'end'
 
 /** Presents a fatal error as a failed check, so that the viewer can show both the same way. */
 export function createCrashCheck(report: Report, { plan, end }: Trace): CheckResult | undefined {
-  if (report.problem === '') return undefined
+  if (report.fatalError === '') return undefined
   const { scenario, seed } = plan
-  const { line, sourceLine, problem } = report
+  const { line, sourceLine, fatalError } = report
   const node = ('node' in end && end.node) || undefined
   const text = line && sourceLine ? `Line ${line}: ${sourceLine}` : node && `${node} ended the run.`
   const steps = text ? [step.cause(step.note(end.at, text, { node }))] : []
@@ -18,7 +18,7 @@ export function createCrashCheck(report: Report, { plan, end }: Trace): CheckRes
     name: describeVerdict(report),
     required: true,
     status: 'failed',
-    message: problem,
+    message: fatalError,
     steps,
     at: end.at,
     scenario,

@@ -1,4 +1,4 @@
-import { formatBytes, formatPercent } from '../../../grading/checks/format.ts'
+import { formatBytes, formatPercent } from '../../../common/format.ts'
 import type { DebriefTable } from '../../../grading/grader/lesson.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import { formatDuration, formatMetric, sanitize } from '../../format/text.ts'

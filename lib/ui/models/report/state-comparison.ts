@@ -1,4 +1,4 @@
-import { formatTime, formatValue } from '../../../grading/checks/format.ts'
+import { formatTime, formatValue } from '../../../common/format.ts'
 import type { StateComparison, StateReason, StateRow } from '../../../grading/checks/state-comparison.ts'
 import { formatVector } from '../../../grading/checks/version-vector.ts'
 import { sanitize } from '../../format/text.ts'

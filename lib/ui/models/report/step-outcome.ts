@@ -1,4 +1,4 @@
-import { formatFullList, pluralize } from '../../../grading/checks/format.ts'
+import { formatFullList, pluralize } from '../../../common/format.ts'
 import type { StateChange, Step } from '../../../grading/checks/steps.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { truncate } from '../../format/text.ts'

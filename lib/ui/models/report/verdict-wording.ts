@@ -1,4 +1,4 @@
-import { formatDuration, pluralize } from '../../../grading/checks/format.ts'
+import { formatDuration, pluralize } from '../../../common/format.ts'
 import type { EarlyVerdict, GradingStage } from '../../../grading/report/grade-event.ts'
 import type { Report, Verdict } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'

@@ -1,5 +1,5 @@
-import { groupBy, maxBy } from '../../../grading/checks/collections.ts'
-import { formatExactTime, formatList } from '../../../grading/checks/format.ts'
+import { groupBy, maxBy } from '../../../common/collections.ts'
+import { formatExactTime, formatList } from '../../../common/format.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { formatStored } from '../cluster/propagation.ts'
 import type { PropagationModel, TableCursor } from './table-model.ts'

@@ -1,4 +1,4 @@
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import { formatClockSkew } from '../cluster/active-faults.ts'
 import { findRemoval, getOriginTime } from '../cluster/delivery.ts'
 import type { NetworkView } from '../cluster/network-view.ts'

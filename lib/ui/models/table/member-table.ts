@@ -1,4 +1,4 @@
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
 import { pluralize, sanitize } from '../../format/text.ts'
 import type { NetworkView } from '../cluster/network-view.ts'

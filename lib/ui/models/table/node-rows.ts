@@ -1,4 +1,4 @@
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import { describeCuts, listCutLinks } from '../cluster/active-faults.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 

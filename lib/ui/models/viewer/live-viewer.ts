@@ -1,6 +1,6 @@
+import { countPrefix } from '../../../common/collections.ts'
 import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
-import { countPrefix } from '../../../simulator/trace/incremental.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { createRunChart } from '../chart/create-chart.ts'
 import { hasLaggedFor, listLaggingNodes } from '../cluster/agreement.ts'

@@ -26,7 +26,7 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
     }
     setTicking(isClockRunning(play) && !isScreenReader && !isHelpOpen && !actionList)
     session ??= { revision: -1, isBusy: false, unwatch: watch(play) }
-    if (!session.isBusy && !play.problem && !isTraceCurrent(play)) void simulate(session, play)
+    if (!session.isBusy && !play.error && !isTraceCurrent(play)) void simulate(session, play)
   }
 
   function watch({ ownFile }: PlayState): () => void {
@@ -40,15 +40,15 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
 
   async function simulate(current: NonNullable<typeof session>, play: PlayState): Promise<void> {
     const { plan, revision } = play
-    const fail = (problem: PlayState['problem']) => {
+    const fail = (error: PlayState['error']) => {
       if (session === current && store.getState().play?.revision === revision)
-        store.dispatch({ kind: 'play-problem', problem })
+        store.dispatch({ kind: 'play-error', error })
     }
     current.isBusy = true
     try {
       if (current.revision !== revision) {
         const built = await services.playground.build(getProgramFile(play))
-        if ('problem' in built) return fail(built.problem)
+        if ('error' in built) return fail(built.error)
         if (session !== current) return built.run.close()
         current.run?.close()
         Object.assign(current, { run: built.run, revision })

@@ -23,13 +23,13 @@ async function showSavedRun(
   result: SavedResult,
 ): Promise<void> {
   const report = getReport(getState().run)
-  let problem = "The graded run can't be reproduced. Grade again to see it."
+  let notice = "The graded run can't be reproduced. Grade again to see it."
   const featuredRun = await services.reproduceRun(result).catch((error) => {
-    problem = formatError(error)
+    notice = formatError(error)
   })
   const { run } = getState()
   // The learner may have graded again or opened another task in the meantime.
   if (report === undefined || getReport(run) !== report || run?.viewer) return
   if (featuredRun) dispatch({ kind: 'event', event: { kind: 'done', report, featuredRun }, autoplay: false })
-  else notify(problem)
+  else notify(notice)
 }

@@ -91,7 +91,7 @@ export type TuiClock = {
 export type PlaygroundServices = {
   /** Sets up the learner's program, with a new cluster or else at a point in a graded run. */
   load(task: Task, run?: { plan: Plan; at: number }): Promise<PlaygroundSetup>
-  build(file: string): Promise<{ run: LiveRun } | { problem: NonNullable<PlayState['problem']> }>
+  build(file: string): Promise<{ run: LiveRun } | { error: NonNullable<PlayState['error']> }>
   /** Writes the plan to a new file. */
   save(playground: { task: Task; plan: Plan; file: string; isReference: boolean }): Promise<SavedFile>
 }

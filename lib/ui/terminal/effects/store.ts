@@ -1,6 +1,6 @@
+import { HarnessFailure } from '../../../common/harness-failure.ts'
+import { UserError } from '../../../common/user-error.ts'
 import { localizeCommands } from '../../../course/launcher.ts'
-import { HarnessFailure } from '../../../simulator/protocol/harness-failure.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import { sanitize } from '../../format/text.ts'
 import type { AppState } from '../state/app.ts'
 import type { AppAction } from '../state/reduce.ts'

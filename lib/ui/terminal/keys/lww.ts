@@ -1,4 +1,4 @@
-import { formatDuration } from '../../../grading/checks/format.ts'
+import { formatDuration } from '../../../common/format.ts'
 import { bind, bindAction, bindPair, type Keymap } from './keymap.ts'
 import { appKeys, back, playbackDisabledReason, scrollPages, scrollRows } from './shared-bindings.ts'
 

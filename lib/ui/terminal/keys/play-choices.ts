@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { formatDuration } from '../../../grading/checks/format.ts'
+import { formatDuration } from '../../../common/format.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
 import { describeAction, formatBody, formatLatency, formatPercent } from '../../format/actions.ts'

@@ -99,7 +99,7 @@ function listClockBindings({ isScreenReader }: AppState, play: PlayState): KeyBi
     {
       label: isPlaying ? 'pause' : 'run',
       enabled: () => {
-        if (play.problem) return 'Fix the error and save the file first.'
+        if (play.error) return 'Fix the error and save the file first.'
         return !isAtAbnormalEnd(play) || 'The run stopped here. Press r to rewind.'
       },
     },
@@ -153,10 +153,10 @@ function getPickerKeymap(play: PlayState, picker: ListPicker): Keymap {
 
 function getEditorKeymap(editor: RequestEditor): Keymap {
   const body = parseRequest(editor)
-  const problem = 'A request must be a JSON object with a string "type".'
+  const advice = 'A request must be a JSON object with a string "type".'
   return {
     bindings: [
-      bind('open', body ? { kind: 'play-send', body } : { kind: 'notice', text: problem }, 'Send', {
+      bind('open', body ? { kind: 'play-send', body } : { kind: 'notice', text: advice }, 'Send', {
         label: 'send',
       }),
       bindPair('step', 'play-cursor', { label: 'move' }),

@@ -1,5 +1,5 @@
 import { Box, Text } from 'ink'
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import { pluralize, sanitize } from '../../format/text.ts'
 import { timeToPosition } from '../../models/playback/timeline.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'

@@ -32,8 +32,8 @@ export function summarizeChecks(report: Report | undefined, { paint, symbols }: 
   if (report.overBudget) return paint('warn', `${symbols.failed} over budget`)
   const required = report.checks.filter((check) => check.required)
   const failed = required.filter(({ status }) => status === 'failed')
-  const problem = report.verdict === 'build-error' ? 'build failed' : 'program crashed'
-  const summary = report.verdict === 'violated' ? `${failed.length} of ${required.length} failed` : problem
+  const crash = report.verdict === 'build-error' ? 'build failed' : 'program crashed'
+  const summary = report.verdict === 'violated' ? `${failed.length} of ${required.length} failed` : crash
   return paint('bad', `${symbols.failed} ${summary}`)
 }
 

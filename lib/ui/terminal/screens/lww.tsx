@@ -1,6 +1,6 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
+import { capitalize, formatDuration, formatTimestamp } from '../../../common/format.ts'
 import { fastClockNode } from '../../../demos/lww/config.ts'
-import { capitalize, formatDuration, formatTimestamp } from '../../../grading/checks/format.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { sanitize } from '../../format/text.ts'
 import { formatReplicaStates, strategyNames } from '../../text/lww/format.ts'

@@ -1,8 +1,8 @@
+import { UserError } from '../../../common/user-error.ts'
 import { branchFromTrace } from '../../../grading/playground/messages.ts'
 import { listRequests, sendRequest } from '../../../grading/playground/requests.ts'
 import { applyAction, getActiveFaults, type LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Body } from '../../../simulator/protocol/message.ts'
-import { UserError } from '../../../simulator/protocol/user-error.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -25,7 +25,7 @@ import { type EditorAction, type Picker, reduceEditor } from './play-picker.ts'
 export type PlayAction =
   | { kind: 'play-tick'; now: number }
   | { kind: 'play-trace'; trace: Trace; plan: Plan; revision: number }
-  | { kind: 'play-problem'; problem: PlayState['problem'] }
+  | { kind: 'play-error'; error: PlayState['error'] }
   | { kind: 'play-feedback'; feedback: PlayFeedback }
   | { kind: 'play-act'; action: LiveAction }
   | { kind: 'play-send'; body: Body }
@@ -58,8 +58,8 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
       return tickPlayground(play, action.now)
     case 'play-trace':
       return showTrace(play, action)
-    case 'play-problem':
-      return { ...paused, problem: action.problem }
+    case 'play-error':
+      return { ...paused, error: action.error }
     case 'play-feedback':
       return { ...play, feedback: action.feedback, picker: undefined }
     case 'play-act': {
@@ -123,7 +123,7 @@ function getPlanSoFar(play: PlayState): Plan {
 }
 
 function reload(play: PlayState): PlayState {
-  return { ...play, revision: play.revision + 1, problem: undefined, feedback: undefined }
+  return { ...play, revision: play.revision + 1, error: undefined, feedback: undefined }
 }
 
 /** An action in the past discards the rest of the plan. */
@@ -157,7 +157,7 @@ function showTrace(
   const previous = play.viewer
   const endsAt = trace.end.kind === 'finished' ? plan.until : trace.end.at
   const at = Math.min(play.at, endsAt)
-  const isReload = previous && play.shown?.revision !== revision && !play.problem
+  const isReload = previous && play.shown?.revision !== revision && !play.error
   const before = isReload && summarize(previous)
   const viewer = previous ? updateLiveViewer(previous, trace, at) : createLiveViewer(trace, at)
   const next: PlayState = { ...play, viewer, shown: { plan, revision } }

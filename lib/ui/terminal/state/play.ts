@@ -38,7 +38,7 @@ export type PlayState = PlaygroundSetup & {
   shown?: { plan: Plan; revision: number } | undefined
   viewer?: RunViewerState | undefined
   /** The program didn't build, or the sandbox failed. */
-  problem?: { message: string; line?: number | undefined } | undefined
+  error?: { message: string; line?: number | undefined } | undefined
   speed: number
   /** Real time of the last tick, in ms. */
   now: number
@@ -111,7 +111,7 @@ export function getErrorLine(play: PlayState): { line: number } | undefined {
   const end = getAbnormalEnd(play)
   const location = end && 'location' in end ? end.location : undefined
   const isOwnFile = location?.file === basename(getProgramFile(play))
-  const line = play.problem ? play.problem.line : isOwnFile ? location?.line : undefined
+  const line = play.error ? play.error.line : isOwnFile ? location?.line : undefined
   return line === undefined ? undefined : { line }
 }
 
@@ -119,7 +119,7 @@ export function isAtAbnormalEnd(play: PlayState): boolean {
   return play.at >= (getAbnormalEnd(play)?.at ?? Infinity)
 }
 
-export const hasError = (play: PlayState) => play.problem !== undefined || isAtAbnormalEnd(play)
+export const hasError = (play: PlayState) => play.error !== undefined || isAtAbnormalEnd(play)
 
 /** Actions take effect just after the clock, so that they never change an event that is on screen. */
 export function getActionTime(play: PlayState): number {

@@ -1,4 +1,4 @@
-import { formatMetric } from '../../../grading/checks/format.ts'
+import { formatMetric } from '../../../common/format.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 
 const maxWidth = 72

@@ -1,9 +1,9 @@
+import { capitalize, formatDuration, formatFullList, formatMetric } from '../../../common/format.ts'
 import type {
   Comparison,
   ComparisonResult,
   ComparisonTrialResult,
 } from '../../../demos/compare/comparison.ts'
-import { capitalize, formatDuration, formatFullList, formatMetric } from '../../../grading/checks/format.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
 import { renderTable } from '../../format/simple-table.ts'

@@ -1,5 +1,5 @@
+import { formatDuration } from '../../../common/format.ts'
 import type { ComparisonChartData } from '../../../demos/compare/comparison.ts'
-import { formatDuration } from '../../../grading/checks/format.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 
 const rows = 10

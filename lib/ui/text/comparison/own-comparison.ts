@@ -1,5 +1,5 @@
+import { formatBytes, formatPercent } from '../../../common/format.ts'
 import { type OwnComparison, type OwnProgramRow, ownWorkload } from '../../../demos/compare/own-programs.ts'
-import { formatBytes, formatPercent } from '../../../grading/checks/format.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderTable } from '../../format/simple-table.ts'
 import { formatDuration, formatMetric, padEnd, padStart, wrap } from '../../format/text.ts'

@@ -1,4 +1,4 @@
-import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
+import { formatMetric, pluralize } from '../../../common/format.ts'
 import { type ErrorBounds, getErrorBounds } from '../../../theory/accuracy.ts'
 import type { DeliveryStats, InfectionModel, RoundLimit } from '../../../theory/delivery.ts'
 import type { GossipParams } from '../../../theory/exact/gossip-params.ts'

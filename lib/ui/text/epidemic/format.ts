@@ -1,4 +1,4 @@
-import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
+import { formatMetric, pluralize } from '../../../common/format.ts'
 
 /** Six decimals, or more if needed to keep a probability below 1 from rounding up to 1. */
 export function formatProbability(probability: number): string {

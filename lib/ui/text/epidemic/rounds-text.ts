@@ -1,4 +1,4 @@
-import { formatMetric, pluralize } from '../../../grading/checks/format.ts'
+import { formatMetric, pluralize } from '../../../common/format.ts'
 import { getErrorBounds } from '../../../theory/accuracy.ts'
 import type { InfectionModel } from '../../../theory/delivery.ts'
 import type { GossipParams } from '../../../theory/exact/gossip-params.ts'

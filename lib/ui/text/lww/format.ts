@@ -1,6 +1,6 @@
+import { formatTimestamp } from '../../../common/format.ts'
 import type { RaceOutcome, RaceWrite } from '../../../demos/lww/outcome.ts'
 import type { ValuesByReplica } from '../../../demos/lww/steps.ts'
-import { formatTimestamp } from '../../../grading/checks/format.ts'
 import { formatVector } from '../../../grading/checks/version-vector.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
 

@@ -1,6 +1,6 @@
+import { formatDuration, formatFullList, formatTimestamp, pluralize } from '../../../common/format.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { RaceOutcome, RaceWrite, WriteOutcome } from '../../../demos/lww/outcome.ts'
-import { formatDuration, formatFullList, formatTimestamp, pluralize } from '../../../grading/checks/format.ts'
 import type { ConflictMode } from '../../../grading/checks/versions/versions.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapSimple } from '../../format/simple-line.ts'

@@ -1,6 +1,6 @@
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { countPrefix } from '../../../common/collections.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import { findPartitionOnLink } from '../../../grading/checks/partitions.ts'
-import { countPrefix } from '../../../simulator/trace/incremental.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import type { Symbols } from '../../format/symbols.ts'

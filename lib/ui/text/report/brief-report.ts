@@ -1,4 +1,4 @@
-import { formatNumber } from '../../../grading/checks/format.ts'
+import { formatNumber } from '../../../common/format.ts'
 import type { CheckResult, Diagnosis, Report } from '../../../grading/report/report.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
@@ -9,8 +9,8 @@ import { type ReportRenderOptions, renderSteps } from './check-text.ts'
 import { renderDebrief, renderNotes } from './debrief-text.ts'
 import {
   renderDifference,
+  renderFatalError,
   renderHeader,
-  renderProblem,
   renderRealTimeNote,
   renderVerdict,
 } from './report-text.ts'
@@ -41,14 +41,14 @@ export function renderNextStep({ task, verdict, isStub }: Report, style: RenderO
 
 function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
   // A fatal error takes the place of the first failed check.
-  const [first] = report.problem === '' ? failedChecks(report) : []
+  const [first] = report.fatalError === '' ? failedChecks(report) : []
   const others = report.checks.filter((check) => check.status === 'failed' && check !== first)
   const renderOther = report.overBudget ? renderFinding : renderTitle
   const summary = [...others.flatMap((check) => renderOther(check, style)), ...renderTally(report, style)]
   const [mistake] = report.mistakes
   if (first === undefined)
     return [
-      renderProblem(report, style),
+      renderFatalError(report, style),
       [...renderCause(mistake, style), ...renderDifference(report, style), ...renderNextStep(report, style)],
       summary,
     ]

@@ -1,15 +1,11 @@
-import {
-  formatDuration,
-  formatFullList,
-  formatSearchSize,
-  pluralize,
-} from '../../../grading/checks/format.ts'
+import { formatDuration, formatFullList, pluralize } from '../../../common/format.ts'
 import type {
   CompletedSearch,
   Exploration,
   ExplorationProgress,
 } from '../../../grading/explore/explore-sizes.ts'
-import type { SearchSize } from '../../../grading/explore/schedule-plan.ts'
+import type { SearchSize } from '../../../grading/explore/search-size.ts'
+import { formatSearchSize } from '../../../grading/explore/search-size.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { sanitize, wrap, wrapIndented } from '../../format/text.ts'
 
@@ -40,7 +36,7 @@ export function renderExploration(
       return [
         ...verified,
         ...renderError(
-          `The search had to stop at ${formatSearchSize(end.size)}: in one schedule, ${end.problem}.`,
+          `The search had to stop at ${formatSearchSize(end.size)}: in one schedule, ${end.detail}.`,
         ),
       ]
   }

@@ -1,4 +1,4 @@
-import { formatNumber, formatTime } from '../../../grading/checks/format.ts'
+import { formatNumber, formatTime } from '../../../common/format.ts'
 import type { FuzzProgress, FuzzResult } from '../../../grading/grade/fuzz.ts'
 import type { FaultType } from '../../../grading/grade/fuzz-coverage.ts'
 import type { RenderOptions } from '../../format/render-options.ts'

@@ -1,4 +1,4 @@
-import { formatNumber } from '../../../grading/checks/format.ts'
+import { formatNumber } from '../../../common/format.ts'
 import { runIdForPlan } from '../../../grading/report/run-id.ts'
 import { defaultCaps } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'

@@ -1,5 +1,5 @@
+import { formatList, formatTime } from '../../../common/format.ts'
 import type { Task } from '../../../course/track/task.ts'
-import { formatList, formatTime } from '../../../grading/checks/format.ts'
 import { listActions } from '../../../grading/playground/actions.ts'
 import {
   isFailedOutcome,
@@ -23,7 +23,7 @@ import {
 import { buildNetworkView, toPlaygroundView } from '../../models/cluster/network-view.ts'
 import { describeVerdict } from '../../models/report/verdict-wording.ts'
 import { renderFinalState } from './final-state.ts'
-import { renderProblem } from './report-text.ts'
+import { renderFatalError } from './report-text.ts'
 
 /** More consecutive requests than this are shown as a count. */
 const maxListedRequests = 5
@@ -99,7 +99,7 @@ function describeOutcome(outcome: PlanOutcome): string {
     case 'unobserved':
       return 'Your program ran without errors.'
     case 'unreadable':
-      return `Can't read the state of ${outcome.node}: ${outcome.problem}.`
+      return `Can't read the state of ${outcome.node}: ${outcome.detail}.`
     case 'diverged':
       return `The replicas didn't converge: values are missing on ${formatList(outcome.nodes)}.`
     case 'unsettled':
@@ -122,8 +122,11 @@ function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
 function renderDetails(outcome: PlanOutcome, style: RenderOptions): string[] {
   if (outcome.kind === 'error') {
     // Passing `endedIn` would suggest replaying a run ID, which a plan file doesn't have.
-    const { problem, frame = '', endedIn } = outcome.error
-    return renderProblem({ problem: [problem, ...(endedIn?.circumstances ?? [])].join(' '), frame }, style)
+    const { fatalError, frame = '', endedIn } = outcome.error
+    return renderFatalError(
+      { fatalError: [fatalError, ...(endedIn?.circumstances ?? [])].join(' '), frame },
+      style,
+    )
   }
   if (outcome.kind !== 'unsettled') return []
   return wrap(

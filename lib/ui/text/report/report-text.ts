@@ -62,7 +62,7 @@ export function renderOutdatedVerdict(report: Report, style: RenderOptions): str
 export function renderReportDetails(report: Report, style: ReportRenderOptions): string[][] {
   const failed = failedChecks(report)
   const sections = [
-    renderProblem(report, style),
+    renderFatalError(report, style),
     ...failed.map((check) => renderCheck(check, style)),
     ...report.mistakes.map((mistake) => renderDiagnosis(mistake, style)),
     renderDifference(report, style),
@@ -96,13 +96,13 @@ export function renderVerdict(report: Report, { width, paint, symbols }: RenderO
 }
 
 /** Renders a build error or fatal error, with its code frame and replay command. */
-export function renderProblem(
-  { problem, frame = '', endedIn }: Pick<Report, 'problem' | 'frame' | 'endedIn'>,
+export function renderFatalError(
+  { fatalError, frame = '', endedIn }: Pick<Report, 'fatalError' | 'frame' | 'endedIn'>,
   style: ReportRenderOptions,
 ): string[] {
-  if (problem === '') return []
+  if (fatalError === '') return []
   const { width, paint, symbols, fileArg } = style
-  const description = wrap(sanitize([problem, ...(endedIn?.circumstances ?? [])].join(' ')), width)
+  const description = wrap(sanitize([fatalError, ...(endedIn?.circumstances ?? [])].join(' ')), width)
   const code = frame === '' ? [] : ['', ...sanitize(frame).trimEnd().split('\n')]
   const lines = [
     ...description,

@@ -1,5 +1,5 @@
+import { sum } from '../../../common/collections.ts'
 import type { Task } from '../../../course/track/task.ts'
-import { sum } from '../../../grading/checks/collections.ts'
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import type { RenderOptions } from '../../format/render-options.ts'

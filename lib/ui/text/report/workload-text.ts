@@ -22,7 +22,7 @@ import { renderUninjectedFaults } from './report-text.ts'
 
 type TestRunDetails = {
   settings: TestSettings
-  problem: string | undefined
+  fatalError: string | undefined
   elapsedMs: number
   reason: TestFailureReason | undefined
   lateMs: TimedTrace['lateMs'] | undefined
@@ -32,13 +32,13 @@ type TestRunDetails = {
 /** Renders test results using Maelstrom's field names. */
 export function renderTestResults(
   results: TestResults,
-  { settings, problem, elapsedMs, reason, lateMs, uninjectedFaults }: TestRunDetails,
+  { settings, fatalError, elapsedMs, reason, lateMs, uninjectedFaults }: TestRunDetails,
   style: RenderOptions,
 ): string[] {
   const { width, paint, symbols } = style
   const { valid, workload, net, ops } = results
   const isValid = valid === true
-  const isTruncated = valid === 'unknown' && problem !== undefined && !results.overload
+  const isTruncated = valid === 'unknown' && fatalError !== undefined && !results.overload
   const heading = paint(
     isValid ? 'good' : 'bad',
     `${isValid ? symbols.passed : symbols.failed} ${settings.workload}`,
@@ -63,13 +63,13 @@ export function renderTestResults(
     `${heading} ${paint('strong', results.overload ? overloadVerdict : isTruncated ? truncatedVerdict : verdicts[`${valid}`])}`,
     ...wrap(paint('quiet', configuration), width),
     ...renderUninjectedFaults(uninjectedFaults, style),
-    ...(problem === undefined ? [] : ['', ...wrap(sanitize(problem), width)]),
+    ...(fatalError === undefined ? [] : ['', ...wrap(sanitize(fatalError), width)]),
     ...(reason === undefined ? [] : ['', ...wrap(sanitize(reason.message), width)]),
     ...renderSteps(reason?.steps ?? [], width),
     ...renderTestNotes(results, reason, style),
   ]
   // Omit the statistics: without final reads, values still in flight would be listed as lost.
-  if (problem !== undefined)
+  if (fatalError !== undefined)
     return [...summary, ...(isTruncated && !lateMs ? ['', ...wrap(slowDownHint, width)] : [])]
   return [
     ...summary,

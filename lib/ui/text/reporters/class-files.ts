@@ -10,10 +10,10 @@ import { buildJunitSuite, type JunitSuite, renderJunitSuites } from './junit.ts'
 export function renderGradesCsv(records: ClassRecord[]): string {
   const rows = records.map(({ learner, task, outcome }) => {
     if (outcome.kind !== 'graded') return [learner, task, outcome.kind, '0', '', '', outcome.why]
-    const { verdict, stars, checks, mistakes, problem } = outcome.report
+    const { verdict, stars, checks, mistakes, fatalError } = outcome.report
     const failed = checks.filter((check) => check.required && check.status === 'failed').map(({ id }) => id)
     const slugs = mistakes.map(({ slug }) => slug)
-    return [learner, task, verdict, String(stars), failed.join(' '), slugs.join(' '), problem]
+    return [learner, task, verdict, String(stars), failed.join(' '), slugs.join(' '), fatalError]
   })
   return renderCsv([['learner', 'task', 'verdict', 'stars', 'failed', 'mistakes', 'note'], ...rows])
 }

@@ -5,7 +5,7 @@ import { paintPlain } from '../../format/paint.ts'
 import { unicodeSymbols } from '../../format/symbols.ts'
 import { sanitize } from '../../format/text.ts'
 import { renderCheck } from '../report/check-text.ts'
-import { renderProblem } from '../report/report-text.ts'
+import { renderFatalError } from '../report/report-text.ts'
 
 export type ReporterInput = {
   report: Report
@@ -32,12 +32,12 @@ export type ReporterTestCase = {
 /** One case for building and running the program, then one per check, so that every submission has the same cases. */
 export function buildTestCases({ report, path, fileArg }: ReporterInput): ReporterTestCase[] {
   const style = { width: Number.POSITIVE_INFINITY, paint: paintPlain, symbols: unicodeSymbols, fileArg }
-  const { problem, line } = report
+  const { fatalError, line } = report
   const buildAndRun: ReporterTestCase = {
     name: 'The program builds and runs without errors',
-    outcome: problem === '' ? 'passed' : 'failed',
-    message: sanitize(problem),
-    text: renderProblem(report, style).join('\n'),
+    outcome: fatalError === '' ? 'passed' : 'failed',
+    message: sanitize(fatalError),
+    text: renderFatalError(report, style).join('\n'),
     path,
     line,
   }

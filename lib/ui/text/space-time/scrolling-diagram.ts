@@ -1,4 +1,4 @@
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import { paintPlain } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { sanitize, truncate } from '../../format/text.ts'

@@ -1,4 +1,4 @@
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { formatTable, type TableData } from '../../format/table.ts'
 import { measureWidth, pluralize, sanitize, truncate, wrap } from '../../format/text.ts'

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util'
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { pluralize, sanitize } from '../../format/text.ts'

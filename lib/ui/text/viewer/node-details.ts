@@ -1,4 +1,4 @@
-import { formatExactTime, formatJson } from '../../../grading/checks/format.ts'
+import { formatExactTime, formatJson } from '../../../common/format.ts'
 import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { RenderOptions } from '../../format/render-options.ts'

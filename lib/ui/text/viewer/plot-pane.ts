@@ -1,4 +1,4 @@
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { measureWidth, sanitize } from '../../format/text.ts'
 import { describeActiveFaults } from '../../models/cluster/active-faults.ts'

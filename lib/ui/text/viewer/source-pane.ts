@@ -1,5 +1,5 @@
 import { basename } from 'node:path'
-import { formatExactTime } from '../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { measureWidth, pluralize, sanitize, wrapPlain } from '../../format/text.ts'

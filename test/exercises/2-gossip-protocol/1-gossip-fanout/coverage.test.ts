@@ -3,10 +3,10 @@ import {
   measureCoverage,
   testCoverage,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
-import { sum } from '../../../../lib/grading/checks/collections.ts'
-import { binomialBounds } from '../../../../lib/grading/checks/statistics/binomial-bounds.ts'
+import { sum } from '../../../../lib/common/collections.ts'
 import { createRng, type Rng } from '../../../../lib/simulator/random.ts'
 import { computeReachDistribution } from '../../../../lib/theory/forward-once.ts'
+import { binomialBounds } from '../../../../lib/theory/statistics/binomial-bounds.ts'
 import { broadcast, read, simulateProgram } from '../../../support/run.ts'
 import { buildMeshPlan, createForwarder, selectFirst } from './forwarder.ts'
 

@@ -5,13 +5,10 @@ import {
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/grader.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import {
-  chiSquareCriticalValue,
-  pearsonChiSquare,
-} from '../../../../lib/grading/checks/statistics/chi-square.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import type { Node } from '../../../../lib/simulator/node/api.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
+import { chiSquareCriticalValue, pearsonChiSquare } from '../../../../lib/theory/statistics/chi-square.ts'
 import { getCheck, measureFailureRate } from '../../../support/failure-rate.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import { computeMoments } from '../../../support/moments.ts'

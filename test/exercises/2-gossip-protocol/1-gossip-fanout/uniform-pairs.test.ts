@@ -3,13 +3,10 @@ import {
   countPairSelections,
   selectsPairsUniformly,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
-import { sum } from '../../../../lib/grading/checks/collections.ts'
+import { sum } from '../../../../lib/common/collections.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
-import {
-  chiSquareCriticalValue,
-  pearsonChiSquare,
-} from '../../../../lib/grading/checks/statistics/chi-square.ts'
 import { createRng } from '../../../../lib/simulator/random.ts'
+import { chiSquareCriticalValue, pearsonChiSquare } from '../../../../lib/theory/statistics/chi-square.ts'
 import { computeMoments } from '../../../support/moments.ts'
 import { type PeerSelector, peersExcept, runLoad, selectRandom } from './forwarder.ts'
 

@@ -3,7 +3,7 @@ import {
   countPeerSelections,
   selectsPeersUniformly,
 } from '../../../../exercises/2-gossip-protocol/1-gossip-fanout/checks.ts'
-import { sum } from '../../../../lib/grading/checks/collections.ts'
+import { sum } from '../../../../lib/common/collections.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { type PeerSelector, runLoad, selectByRandomSort, selectFirst, selectRandom } from './forwarder.ts'
 

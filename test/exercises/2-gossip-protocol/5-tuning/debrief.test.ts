@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { measureCost } from '../../../../exercises/2-gossip-protocol/5-tuning/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
-import { formatMetric } from '../../../../lib/grading/checks/format.ts'
+import { formatMetric } from '../../../../lib/common/format.ts'
 import { planRuns } from '../../../../lib/grading/grader/planned-runs.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import hub from '../../../../solutions/2-gossip-protocol/5-tuning/solution.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { UserError } from '../../../../lib/simulator/protocol/user-error.ts'
+import { UserError } from '../../../../lib/common/user-error.ts'
 import { violatedReport } from '../../reports.ts'
 import { renderApp } from '../render.tsx'
 

@@ -109,8 +109,11 @@ describe('a report with a fatal error', () => {
   })
 
   it('strips terminal escape sequences', () => {
-    const problem = 'threw \u001b[2J\u001b]0;owned\u0007here'
-    const lines = renderReport({ ...brokenReport, problem, frame: '\u001b[31m> 1 |\tbad' }, createStyle(80))
+    const fatalError = 'threw \u001b[2J\u001b]0;owned\u0007here'
+    const lines = renderReport(
+      { ...brokenReport, fatalError, frame: '\u001b[31m> 1 |\tbad' },
+      createStyle(80),
+    )
     // biome-ignore lint/suspicious/noControlCharactersInRegex: asserts their absence
     expect(lines.join('\n')).not.toMatch(/[\u0000-\u0009\u000b-\u001f]/)
   })

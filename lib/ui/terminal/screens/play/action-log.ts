@@ -1,4 +1,4 @@
-import { formatExactTime } from '../../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../../common/format.ts'
 import { listActions } from '../../../../grading/playground/actions.ts'
 import type { Operation } from '../../../../simulator/trace/trace-index.ts'
 import { describeAction, formatBody } from '../../../format/actions.ts'

@@ -1,11 +1,6 @@
 import { Box } from 'ink'
+import { formatDuration, formatExactTime, formatList, formatMetric } from '../../../../common/format.ts'
 import { localizeCommands } from '../../../../course/launcher.ts'
-import {
-  formatDuration,
-  formatExactTime,
-  formatList,
-  formatMetric,
-} from '../../../../grading/checks/format.ts'
 import { getExitReason } from '../../../../grading/report/exit-reason.ts'
 import { describeAction } from '../../../format/actions.ts'
 import { sanitize } from '../../../format/text.ts'
@@ -42,10 +37,10 @@ export function ErrorPane({ play }: { play: PlayState }) {
 const maxErrorLength = 400
 
 function describeError(play: PlayState) {
-  if (play.problem)
+  if (play.error)
     return {
       title: "Can't run the program",
-      message: play.problem.message,
+      message: play.error.message,
       advice: 'Your actions are kept. Fix the file and save it to replay them.',
     }
   const end = getAbnormalEnd(play)
@@ -54,7 +49,7 @@ function describeError(play: PlayState) {
   const reason = play.isReference
     ? getExitReason(unlocated, 'reference solution')
     : getExitReason(end, getProgramFile(play))
-  const message = reason?.problem ?? ''
+  const message = reason?.fatalError ?? ''
   if (end.kind === 'capped' && ['messages', 'events', 'bytes'].includes(end.cap))
     return {
       title: 'The run reached its size limit',

@@ -20,7 +20,7 @@ export function TabPanes({ play }: { play: PlayState }) {
   const { columns } = useWindowSize()
   const isScreenReader = useIsScreenReaderEnabled()
   const { viewer, tab } = play
-  if (!viewer) return <Pane>{!play.problem && <Text>Starting the cluster.</Text>}</Pane>
+  if (!viewer) return <Pane>{!play.error && <Text>Starting the cluster.</Text>}</Pane>
   switch (tab) {
     case 'Cluster':
       return (

@@ -1,5 +1,5 @@
 import { Box, Text } from 'ink'
-import { formatExactTime } from '../../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../../common/format.ts'
 import { measureWidth } from '../../../format/text.ts'
 import { buildTimeline } from '../../../models/playback/timeline.ts'
 import { Footer } from '../../components/footer.tsx'

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import { formatList, formatMetric } from '../../../../grading/checks/format.ts'
+import { formatList, formatMetric } from '../../../../common/format.ts'
 import { formatLatency, formatOffset, formatPercent } from '../../../format/actions.ts'
 import { measureWidth, pluralize } from '../../../format/text.ts'
 import { getConvergence, getMessagesPerOperation } from '../../../models/viewer/live-viewer.ts'

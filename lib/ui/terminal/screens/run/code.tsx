@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { Box, Text } from 'ink'
-import { formatExactTime } from '../../../../grading/checks/format.ts'
+import { formatExactTime } from '../../../../common/format.ts'
 import { sanitize, truncate } from '../../../format/text.ts'
 import { type CodeView, findLastChange } from '../../../models/code/code-view.ts'
 import { listVariables } from '../../../models/code/variables.ts'

@@ -1,7 +1,7 @@
 import { Box, type DOMElement, Text } from 'ink'
 import { type Ref, useLayoutEffect, useRef, useState } from 'react'
+import { formatExactTime } from '../../../../common/format.ts'
 import { localizeCommands } from '../../../../course/launcher.ts'
-import { formatExactTime } from '../../../../grading/checks/format.ts'
 import type { StateComparison } from '../../../../grading/checks/state-comparison.ts'
 import type { CheckResult, Diagnosis } from '../../../../grading/report/report.ts'
 import { paintCodeSpans } from '../../../format/paint.ts'
@@ -57,7 +57,7 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
       >
         {viewer && check && check.id !== crashCheckId ? (
           <>
-            <Problem title={check.name} message={check.message} isStar={!check.required} />
+            <Failure title={check.name} message={check.message} isStar={!check.required} />
             {isStateFirst ? <CauseTitle mistake={diagnosis} /> : <LikelyCause run={run} check={check} />}
             <Difference run={run} check={check} baseFolder={baseFolder} />
             <Steps viewer={viewer} selectedRef={stepRef} />
@@ -92,7 +92,7 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
   )
 }
 
-function Problem({ title, message, isStar }: { title: string; message: string; isStar?: boolean }) {
+function Failure({ title, message, isStar }: { title: string; message: string; isStar?: boolean }) {
   const { paint, symbols } = useTheme()
   const emphasize = (text: string) => paint('strong', paint(isStar ? 'warn' : 'bad', text))
   const glyph = isStar ? symbols.noStar : symbols.failed
@@ -138,8 +138,8 @@ function Difference({ run, check, baseFolder }: DifferenceProps) {
   const { paint } = useTheme()
   const report = getReport(run)
   if (!report?.differences) return null
-  const { differences, problem, file } = report
-  if (check?.id !== (problem ? undefined : failedChecks(report)[0]?.id)) return null
+  const { differences, fatalError, file } = report
+  if (check?.id !== (fatalError ? undefined : failedChecks(report)[0]?.id)) return null
   const heading = differences.isCorrect
     ? describeVerdict({ ...report, durationMs: 0 })
     : `Differs from ${differences.challenge}:`
@@ -212,16 +212,16 @@ function Summary({ run, baseFolder }: { run: RunState; baseFolder: string }) {
     const title = outcome.isInternal
       ? "Grading failed. This isn't your program's fault."
       : "Grading couldn't start."
-    return <Problem title={title} message={outcome.message} />
+    return <Failure title={title} message={outcome.message} />
   }
   const report = getReport(run)
-  if (report?.problem) {
-    const message = [report.problem, ...(report.endedIn?.circumstances ?? [])].join(' ')
+  if (report?.fatalError) {
+    const message = [report.fatalError, ...(report.endedIn?.circumstances ?? [])].join(' ')
     const codeFrame = report.frame && sanitize(report.frame).trimEnd().split('\n')
     const highlight = (line: string) => (line.startsWith('>') ? paint('strong', line) : line)
     return (
       <>
-        <Problem title={describeVerdict(report)} message={message} />
+        <Failure title={describeVerdict(report)} message={message} />
         <LikelyCause run={run} check={undefined} />
         <Difference run={run} check={undefined} baseFolder={baseFolder} />
         {codeFrame && <Lines lines={['', ...codeFrame.map(highlight)]} />}

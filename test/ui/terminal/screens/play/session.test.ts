@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import grader from '../../../../../exercises/1-naive-broadcast/1-basic-broadcast/grader.ts'
+import { UserError } from '../../../../../lib/common/user-error.ts'
 import { listActions } from '../../../../../lib/grading/playground/actions.ts'
 import { createPlaygroundPlan } from '../../../../../lib/grading/playground/setup.ts'
-import { UserError } from '../../../../../lib/simulator/protocol/user-error.ts'
 import type { Plan } from '../../../../../lib/simulator/trace/plan.ts'
 import { getClusterStatus } from '../../../../../lib/ui/models/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../../../../lib/ui/models/viewer/viewer-state.ts'
@@ -60,7 +60,7 @@ async function startPlayground(
     async build(file) {
       const { program } = world
       world.built.push(file)
-      if (!program) return { problem: { message: 'syntax error', line: 3 } }
+      if (!program) return { error: { message: 'syntax error', line: 3 } }
       world.openRuns++
       const runTo = async (plan: Plan) => {
         world.simulated.push(plan)
@@ -228,11 +228,11 @@ describe('the program', () => {
     await saveFile(flood)
     expect(play().feedback).toMatchObject({ isIdentical: true })
     await saveFile(undefined)
-    expect(play().problem?.line).toBe(3)
+    expect(play().error?.line).toBe(3)
     await saveFile(retry)
     expect(play().plan).toBe(plan)
     expect(play()).toMatchObject({
-      problem: undefined,
+      error: undefined,
       feedback: {
         isIdentical: false,
         before: { agreement: { kind: 'differ' } },

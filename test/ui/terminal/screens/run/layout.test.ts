@@ -1,12 +1,12 @@
 import path from 'node:path'
 import stringWidth from 'string-width'
 import { afterAll, assert, expect, it } from 'vitest'
+import { formatExactTime } from '../../../../../lib/common/format.ts'
 import { allTasks, loadTrack } from '../../../../../lib/course/track/load.ts'
 import { requireTask } from '../../../../../lib/course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../../../lib/course/track/root.ts'
 import { listPrograms, solutionsFolder } from '../../../../../lib/course/track/solutions.ts'
 import type { Task } from '../../../../../lib/course/track/task.ts'
-import { formatExactTime } from '../../../../../lib/grading/checks/format.ts'
 import { grade } from '../../../../../lib/grading/grade/grade.ts'
 import { loadGrader } from '../../../../../lib/grading/grader/load-grader.ts'
 import type { GradeEvent } from '../../../../../lib/grading/report/grade-event.ts'
@@ -123,7 +123,7 @@ function listContents(
   switch (tab) {
     case 'Why':
       return explanation?.check.id === 'end'
-        ? [report.problem]
+        ? [report.fatalError]
         : (explanation?.steps.map(({ text }) => text) ?? [])
     case 'Table':
       return hasPropagation(network) ? network.propagation.nodes : []

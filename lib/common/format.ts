@@ -1,5 +1,4 @@
-// Shared by checks and the UI. Keep this file free of runtime imports: the CLI loads it at startup.
-import type { Body, Json } from '../../simulator/protocol/message.ts'
+// Keep this file free of imports: the CLI loads it at startup.
 
 /** Up to two decimals: "12,345.68". */
 export function formatNumber(value: number): string {
@@ -39,7 +38,7 @@ export function formatTimestamp(ms: number): string {
 }
 
 /** JSON without the padding of long strings, at any depth: `["value 7..."]`. */
-export function formatJson(value: Json | Body, indent?: number): string {
+export function formatJson(value: unknown, indent?: number): string {
   return JSON.stringify(
     value,
     (_, item) => (typeof item === 'string' ? abbreviatePadding(item) : item),
@@ -53,14 +52,14 @@ function abbreviatePadding(text: string): string {
 }
 
 /** Abbreviated JSON, truncated to 60 characters. */
-export function formatValue(value: Json | Body | undefined): string {
+export function formatValue(value: unknown): string {
   const text = value === undefined ? 'nothing' : formatJson(value)
   if (text.length <= 60) return text
   return typeof value === 'string' ? `${text.slice(0, 58)}…"` : `${text.slice(0, 59)}…`
 }
 
 /** A message type with its article: `a "broadcast"`, `an "offer"`. */
-export function formatType(type: Json | undefined): string {
+export function formatType(type: unknown): string {
   return `${/^([aeio]|u(?!ni|s))/i.test(String(type)) ? 'an' : 'a'} "${type}"`
 }
 
@@ -84,12 +83,6 @@ export function formatList(items: readonly string[], maxItems = 4): string {
   if (items.length === 0) return 'none'
   if (items.length <= maxItems) return formatFullList(items)
   return formatFullList([...items.slice(0, maxItems - 1), `${items.length - maxItems + 1} others`])
-}
-
-/** The model checker's bounds: "2 nodes, 2 values, 1 fault". */
-export function formatSearchSize(size: { nodes: number; values: number; faults: number }): string {
-  const { nodes, values, faults } = size
-  return [pluralize(nodes, 'node'), pluralize(values, 'value'), pluralize(faults, 'fault')].join(', ')
 }
 
 export function capitalize(text: string): string {

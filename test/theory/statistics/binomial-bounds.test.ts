@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { binomialBounds } from '../../../../lib/grading/checks/statistics/binomial-bounds.ts'
-import { binomialAtLeast, binomialAtMost } from '../../../support/binomial-tails.ts'
+import { binomialBounds } from '../../../lib/theory/statistics/binomial-bounds.ts'
+import { binomialAtLeast, binomialAtMost } from '../../support/binomial-tails.ts'
 
 describe('binomialBounds', () => {
   it('returns the tightest bounds within the error probability', () => {

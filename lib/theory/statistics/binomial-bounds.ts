@@ -1,4 +1,4 @@
-import { fillBinomialPmf } from '../../../theory/exact/binomial.ts'
+import { fillBinomialPmf } from '../exact/binomial.ts'
 
 /**
  * Inclusive bounds on a Binomial(n, p) count, with a probability of at most `error / 2` in each tail.

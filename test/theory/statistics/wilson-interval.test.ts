@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { binomialBounds } from '../../../../lib/grading/checks/statistics/binomial-bounds.ts'
-import { wilsonInterval } from '../../../../lib/grading/checks/statistics/wilson-interval.ts'
-import { createRng } from '../../../../lib/simulator/random.ts'
+import { createRng } from '../../../lib/simulator/random.ts'
+import { binomialBounds } from '../../../lib/theory/statistics/binomial-bounds.ts'
+import { wilsonInterval } from '../../../lib/theory/statistics/wilson-interval.ts'
 
 describe('wilsonInterval', () => {
   // Newcombe, "Two-sided confidence intervals for the single proportion", 1998, table I, method 3.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { quoteForShell } from '../../../lib/simulator/protocol/quote-for-shell.ts'
+import { quoteForShell } from '../../lib/common/quote-for-shell.ts'
 
 it.each([
   ['linux', 'in/ada.ts', 'in/ada.ts'],

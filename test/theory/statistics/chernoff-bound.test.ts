@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { chernoffBound } from '../../../../lib/grading/checks/statistics/chernoff-bound.ts'
-import { binomialAtLeast, binomialAtMost } from '../../../support/binomial-tails.ts'
+import { chernoffBound } from '../../../lib/theory/statistics/chernoff-bound.ts'
+import { binomialAtLeast, binomialAtMost } from '../../support/binomial-tails.ts'
 
 const coin = [0.7, 0.3]
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { mapInOrder } from '../../../lib/grading/grade/map-in-order.ts'
+import { mapInOrder } from '../../lib/common/map-in-order.ts'
 
 /** Async jobs that the test settles by hand. */
 class ManualJobs {

@@ -31,3 +31,14 @@ export function maxBy<Item>(items: Iterable<Item>, getScore: (item: Item) => num
 export function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, number) => total + number, 0)
 }
+
+/** The length of the prefix of `items` that satisfies `isInPrefix`, by binary search. */
+export function countPrefix<Item>(items: readonly Item[], isInPrefix: (item: Item) => boolean): number {
+  let [low, high] = [0, items.length]
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    if (isInPrefix(items[middle] as Item)) low = middle + 1
+    else high = middle
+  }
+  return low
+}

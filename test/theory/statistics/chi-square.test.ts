@@ -3,8 +3,8 @@ import {
   chiSquareCriticalValue,
   chiSquareTail,
   pearsonChiSquare,
-} from '../../../../lib/grading/checks/statistics/chi-square.ts'
-import { gammaTail } from '../../../../lib/grading/checks/statistics/gamma-tail.ts'
+} from '../../../lib/theory/statistics/chi-square.ts'
+import { gammaTail } from '../../../lib/theory/statistics/gamma-tail.ts'
 
 const relativeError = (actual: number, expected: number) => Math.abs(actual - expected) / Math.abs(expected)
 

@@ -6,7 +6,7 @@ import {
   formatType,
   formatValue,
   pluralize,
-} from '../../../lib/grading/checks/format.ts'
+} from '../../lib/common/format.ts'
 
 it.each([
   [0, '0 ms'],
