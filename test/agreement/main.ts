@@ -37,9 +37,7 @@ sandbox.close()
 async function compare(task: Task, file: string): Promise<string[]> {
   const job = { task, grader: await loadGrader(root, task), file, seed: 1, ...realTime }
   const runs = planRealTimeRuns(job.grader, job.seed)
-  const simulated = await gradeRuns({ ...job, grader: toRealTimeGrader(job.grader), sandbox }, runs, {
-    shouldShrink: false,
-  })
+  const simulated = await gradeRuns({ ...job, grader: toRealTimeGrader(job.grader), sandbox }, runs)
   const passes = simulated.report.verdict === 'passed'
   if (kind === 'mistakes' && passes) return ['needs the simulation']
   const isFailing = ({ plan }: { plan: Plan }) =>
@@ -53,7 +51,11 @@ async function compare(task: Task, file: string): Promise<string[]> {
     return runner.run(plans, { isGraded: true })
   }
   try {
-    const { report } = await gradeInRealTime(job, run, ordered)
+    const { report } = await gradeInRealTime(
+      { ...job, commandLine: [process.execPath, ...args] },
+      run,
+      ordered,
+    )
     const agrees = passes === (report.verdict === 'passed')
     const needsExactTiming = job.grader.mistakes.find(
       ({ slug }) => slug === path.parse(file).name,

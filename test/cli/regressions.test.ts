@@ -30,10 +30,7 @@ async function gradeUntilFailure(name: string) {
   const options = await harness.createGradeOptions(name.slice(0, 3), source)
   const bundled = await bundleProgram(options.file)
   for (const run of planRuns(options.grader, 1)) {
-    const { report } = await gradeRuns({ ...options, bundled }, [run], {
-      shouldShrink: false,
-      shouldCite: false,
-    })
+    const { report } = await gradeRuns({ ...options, bundled }, [run])
     if (report.verdict !== 'passed') return report.verdict
   }
   return 'passed'

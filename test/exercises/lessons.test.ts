@@ -5,7 +5,10 @@ import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { solutionFile } from '../../lib/course/track/solutions.ts'
 import { readTaskText } from '../../lib/course/track/task-text.ts'
 import { validateSteps } from '../../lib/grading/audit/verify-programs.ts'
-import { gradeRuns } from '../../lib/grading/grade/grade.ts'
+import { addDebrief } from '../../lib/grading/grade/amend-result.ts'
+import { buildJob } from '../../lib/grading/grade/job.ts'
+import { judgeRuns } from '../../lib/grading/grade/judge.ts'
+import { buildGradeResult } from '../../lib/grading/grade/result.ts'
 import type { Problem } from '../../lib/grading/grader/lesson.ts'
 import { loadGrader } from '../../lib/grading/grader/load-grader.ts'
 import { planRuns } from '../../lib/grading/grader/planned-runs.ts'
@@ -47,7 +50,9 @@ describe.each(tasks)('task $number', (task) => {
       grader.debrief?.scenarios?.includes(scenario.name),
     )
     const options = { ...context, task, grader, file: solutionFile(task), seed: 1, now: () => 0 }
-    const { report } = await gradeRuns(options, runs, { shouldShrink: false })
+    const job = await buildJob(options, runs)
+    const judgment = await judgeRuns(job)
+    const { report } = await addDebrief(job, judgment, buildGradeResult(job, judgment))
     expect(report.debrief?.findings.kind).toBe('measured')
     expect(reportSchema.safeParse(report).error).toBeUndefined()
     const checks = report.checks.map((check) => ({ ...check, status: check.required ? 'passed' : 'failed' }))

@@ -67,7 +67,7 @@ describe.each(tasks.filter(({ grader }) => hasValueFields(grader.contract)))(
         ({ plan }) => plan.seed === 1001 && (plan.nodes.length === 1 || process.env.ALL_PROGRAMS),
       )
       const options = { task, grader, file: solutionFile(task), seed: 1, sandbox, now: () => 0 }
-      const { report } = await gradeRuns(options, runs, { shouldShrink: false, shouldCite: false })
+      const { report } = await gradeRuns(options, runs)
       expect(report.checks.filter(({ status, required }) => required && status === 'failed')).toEqual([])
       expect(report.verdict).toBe('passed')
     }, 120_000)

@@ -86,7 +86,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
       const selectedRuns = isQuick
         ? runs.slice(0, grader.scenarios.filter((scenario) => scenario.seeds !== 0).length)
         : runs
-      const { report } = await gradeRuns(getGradeOptions(file, seed), selectedRuns, { shouldShrink: true })
+      const { report } = await gradeRuns(getGradeOptions(file, seed), selectedRuns)
       stars = Math.min(stars, report.stars)
       if (report.verdict === 'passed' && report.mistakes.length === 0) continue
       const [diagnoses, message] = [getMistakeSlugs(report), getFailureMessage(report)]
@@ -108,10 +108,7 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
         if (defect !== undefined) stepDefects.add(`Invalid steps in ${id} (${reason}): ${defect}.`)
       }
     }
-    const { report } = await gradeRuns({ ...getGradeOptions(file, 1), onEvent }, runs, {
-      shouldShrink: false,
-      shouldCite: false,
-    })
+    const { report } = await gradeRuns({ ...getGradeOptions(file, 1), onEvent }, runs)
     const [failed, diagnoses] = [report.verdict !== 'passed', getMistakeSlugs(report)]
     onProgram(`${task.number} ${slug}`)
     const stepsValid = stepDefects.size === 0

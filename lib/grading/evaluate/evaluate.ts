@@ -177,3 +177,12 @@ function getComplexity({ trace }: Run): number {
   const { nodes, faults } = trace.plan
   return nodes.length * 1e6 + faults.length
 }
+
+/** One result for each check that failed in the run, including stars. */
+export function listFailedResults({ run, findings }: RunEvaluation, task: string): CheckResult[] {
+  return uniqueById(
+    findings.flatMap(({ check, finding }) =>
+      finding.kind === 'fails' ? buildFailedResult(check, task, { run, finding }) : [],
+    ),
+  )
+}

@@ -7,11 +7,14 @@ import {
   listSearchSizes,
   type RequestedSearchSize,
 } from '../explore/explore-sizes.ts'
+import { selectExecution } from '../grader/execution.ts'
 import { searchCheckId } from '../grader/grader.ts'
-import { adaptGrader } from '../grader/integer-grader.ts'
 import { planRuns } from '../grader/planned-runs.ts'
 import type { Diagnosis } from '../report/report.ts'
-import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
+import { addSourceLines } from './amend-result.ts'
+import { gradeRuns } from './grade.ts'
+import type { GradeOptions } from './job.ts'
+import { amendReport, type GradeResult } from './result.ts'
 
 type ExploreProgramOptions = GradeOptions & Pick<ExploreOptions, 'grader' | 'sandbox' | 'signal'>
 
@@ -26,10 +29,9 @@ export async function exploreProgram(
 ): Promise<ProgramExploration> {
   const { schedules, scenarios } = options.grader
   const bundled = options.bundled ?? (await bundleProgram(options.file))
-  if (bundled.kind === 'build-error')
-    return { gradeResult: await gradeRuns({ ...options, bundled }, [], { shouldShrink: false }) }
+  if (bundled.kind === 'build-error') return { gradeResult: await gradeRuns({ ...options, bundled }, []) }
   const exploration = await exploreSizes(
-    { ...options, grader: adaptGrader(options.grader, bundled), program: bundled.bundle },
+    { ...options, grader: selectExecution(bundled).adaptGrader(options.grader), program: bundled.bundle },
     listSearchSizes(schedules, requestedSize),
     onProgress,
   )
@@ -41,9 +43,9 @@ export async function exploreProgram(
     ...options.grader,
     checks: options.grader.checks.filter(({ id }) => id !== searchCheckId),
   }
-  const graded = await gradeRuns({ ...options, grader, bundled }, runs, { shouldShrink: false })
+  const graded = await gradeRuns({ ...options, grader, bundled }, runs)
   const mistakes = await confirmDiagnoses(graded.report.mistakes, { ...options, bundled })
-  return { exploration, gradeResult: { ...graded, report: { ...graded.report, mistakes } } }
+  return { exploration, gradeResult: await addSourceLines(options, amendReport(graded, { mistakes })) }
 }
 
 /** Different mistakes can look alike in one tiny run, so prefer the diagnoses from the task's regular scenarios. */
@@ -51,7 +53,7 @@ async function confirmDiagnoses(
   diagnoses: Diagnosis[],
   { onEvent: _, ...options }: ExploreProgramOptions,
 ): Promise<Diagnosis[]> {
-  const { report } = await gradeRuns(options, planRuns(options.grader, options.seed), { shouldShrink: false })
+  const { report } = await gradeRuns(options, planRuns(options.grader, options.seed))
   if (report.mistakes.length === 0) return diagnoses
   return report.mistakes.map((mistake) => diagnoses.find(({ slug }) => slug === mistake.slug) ?? mistake)
 }

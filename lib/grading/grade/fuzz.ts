@@ -2,11 +2,14 @@ import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateRun, hasFailed } from '../evaluate/evaluate.ts'
+import { selectExecution } from '../grader/execution.ts'
 import type { Scenario } from '../grader/grader.ts'
-import { adaptGrader } from '../grader/integer-grader.ts'
 import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from '../grader/planned-runs.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
-import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
+import { reportJudgment, shrinkAndExplain } from './grade.ts'
+import { buildJob, type GradeOptions } from './job.ts'
+import { judgeRuns } from './judge.ts'
+import { finishGrading, type GradeResult } from './result.ts'
 
 export type FuzzLimit = { runs: number } | { seconds: number }
 
@@ -33,9 +36,11 @@ export async function fuzz(
   let coverage = emptyCoverage
   const getProgress = () => ({ coverage, durationMs: Math.round(now() - startedAt) })
   const bundled = await bundleProgram(file)
-  const grader = adaptGrader(options.grader, bundled)
+  const grader = selectExecution(bundled).adaptGrader(options.grader)
   const explain = async (runs: PlannedRun[]) => {
-    const failure = await gradeRuns({ ...options, bundled }, runs, { shouldShrink: true })
+    const job = await buildJob({ ...options, bundled }, runs)
+    const judgment = await shrinkAndExplain(job, await judgeRuns(job))
+    const failure = finishGrading(job, await reportJudgment(job, judgment))
     return { ...getProgress(), failure }
   }
   if (bundled.kind === 'build-error') return explain([])

@@ -3,11 +3,15 @@ import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { canSearch, exploreSchedules, isExplorable } from '../explore/explore.ts'
 import { seedToSearchSize } from '../explore/schedule-plan.ts'
-import { adaptGrader } from '../grader/integer-grader.ts'
+import { selectExecution } from '../grader/execution.ts'
 import { buildSeededPlan } from '../grader/planned-runs.ts'
 import { restrictGraderToPlan } from '../grader/restrict-grader.ts'
 import type { RunId } from '../report/run-id.ts'
-import { type GradeOptions, type GradeResult, gradeRuns } from './grade.ts'
+import { explainCounterexample, shrinkCounterexample } from './explain-failure.ts'
+import { reportJudgment } from './grade.ts'
+import { buildJob, type GradeOptions } from './job.ts'
+import { judgeRuns } from './judge.ts'
+import { amendReport, finishGrading, type GradeResult } from './result.ts'
 
 /**
  * Grades the program on a single run, using the saved plan or else rebuilding it from the run ID. Shrinking depends on
@@ -20,15 +24,15 @@ export async function replay(
 ): Promise<GradeResult> {
   const scenario = options.grader.scenarios.find((candidate) => candidate.name === name)
   if (scenario === undefined) throw new UserError('unknown-scenario', formatUnknownScenario(options, name))
-  if (savedPlan === undefined) {
-    const plan = (await searchAgain(options, name, seed)) ?? buildSeededPlan(scenario, seed)
-    return gradeRuns(options, [{ scenario, plan }], { shouldShrink: shrunk ?? false, isReplay: true })
-  }
-  const grader = await restrictGraderToPlan(options, savedPlan)
-  return gradeRuns({ ...options, grader }, [{ scenario, plan: savedPlan }], {
-    shouldShrink: false,
-    isReplay: true,
-  })
+  const plan = savedPlan ?? (await searchAgain(options, name, seed)) ?? buildSeededPlan(scenario, seed)
+  const job = await buildJob({ ...options, grader: await restrictGraderToPlan(options, plan) }, [
+    { scenario, plan },
+  ])
+  let judgment = await judgeRuns(job)
+  if (shrunk && savedPlan === undefined) judgment = await shrinkCounterexample(job, judgment)
+  // A replay must show the same steps as the report that suggested it.
+  const result = await reportJudgment(job, await explainCounterexample(job, judgment))
+  return finishGrading(job, amendReport(result, { isReplay: true }))
 }
 
 /** A model checker counterexample can't be rebuilt from its seed, so repeat the search. */
@@ -40,7 +44,7 @@ async function searchAgain(options: GradeOptions, scenario: string, seed: number
   const size = seedToSearchSize(seed)
   const result = await exploreSchedules({
     task,
-    grader: adaptGrader(grader, bundled),
+    grader: selectExecution(bundled).adaptGrader(grader),
     program: bundled.bundle,
     sandbox,
     size,

@@ -1,17 +1,6 @@
-import { isStdioProgram } from '../../runtime/program/script.ts'
-import type { BundleResult } from '../../runtime/program/source-location.ts'
 import { hasValueFields, toIntegerPlan, toIntegerRequest } from '../../simulator/trace/integer-values.ts'
 import { holds } from '../checks/finding.ts'
 import type { Check, Grader } from './grader.ts'
-
-export function isStdioBundle(bundled: BundleResult): boolean {
-  return bundled.kind === 'built' && isStdioProgram(bundled.bundle.code)
-}
-
-/** Maelstrom sends only integers, so nodes that were written for it usually can't parse any other value. */
-export function adaptGrader<Adapted extends Grader>(grader: Adapted, bundled: BundleResult): Adapted {
-  return isStdioBundle(bundled) ? toIntegerGrader(grader) : grader
-}
 
 /** Makes every scenario and schedule search use integer values. Applying it twice changes nothing. */
 export function toIntegerGrader<Adapted extends Grader>(grader: Adapted): Adapted {

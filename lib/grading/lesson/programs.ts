@@ -8,10 +8,9 @@ import { taskFilePath, type Workspace } from '../../course/workspace/workspace.t
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { BundleResult } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
-import { toIntegerPlan } from '../../simulator/trace/integer-values.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { Run } from '../checks/run.ts'
-import { isStdioBundle } from '../grader/integer-grader.ts'
+import { selectExecution } from '../grader/execution.ts'
 import type { PassedPrograms } from '../grader/lesson.ts'
 import { runBundle } from '../grader/run-plans.ts'
 
@@ -35,9 +34,7 @@ export async function runProgram(
   sandbox: ProgramRunner,
 ): Promise<Run | undefined> {
   if (bundled.kind !== 'built') return undefined
-  const [trace] = await runBundle(sandbox, bundled.bundle, [
-    isStdioBundle(bundled) ? toIntegerPlan(plan) : plan,
-  ])
+  const [trace] = await runBundle(sandbox, bundled.bundle, [selectExecution(bundled).adaptPlan(plan)])
   return trace && new Run(trace)
 }
 

@@ -7,6 +7,7 @@ import { observesReplicas, type Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { indexTrace, type ValueReplicas } from '../../simulator/trace/trace-index.ts'
 import { Run } from '../checks/run.ts'
+import { selectExecution } from '../grader/execution.ts'
 import { runBundle } from '../grader/run-plans.ts'
 import { explainBuildError, explainExit, type FatalError } from '../report/fatal-error.ts'
 
@@ -36,7 +37,7 @@ export async function replayPlan(
     return { outcome: { kind: 'error', error: explainBuildError(bundled.error, program.file) } }
   const { bundle } = bundled
   const [trace] = (await runBundle(sandbox, bundle, [plan])) as [Trace]
-  const error = await explainExit(new Run(trace), bundle, program, false)
+  const error = await explainExit(new Run(trace), bundle, { ...program, execution: selectExecution(bundled) })
   return { outcome: error ? { kind: 'error', error } : compareReplicas(trace), featuredRun: trace, bundle }
 }
 

@@ -6,7 +6,11 @@ import {
 } from '../../runtime/process/unsupported-faults.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { type GradeOptions, type GradeResult, gradeRuns } from '../grade/grade.ts'
+import { addDebrief, testOriginalChallenge } from '../grade/amend-result.ts'
+import { reportJudgment } from '../grade/grade.ts'
+import { buildJob, type GradeOptions } from '../grade/job.ts'
+import { judgeRuns } from '../grade/judge.ts'
+import { finishGrading, type GradeResult } from '../grade/result.ts'
 import type { Grader } from '../grader/grader.ts'
 import { toIntegerGrader } from '../grader/integer-grader.ts'
 import { type PlannedRun, planRuns } from '../grader/planned-runs.ts'
@@ -14,7 +18,7 @@ import { type RunPlansInRealTime, runAndConfirmFailures } from './confirm-failur
 
 /** Grades a program that runs as real processes. Throws a UserError if the machine is too busy for a verdict. */
 export async function gradeInRealTime(
-  options: Omit<GradeOptions, 'sandbox'> & { date(): number },
+  options: Omit<GradeOptions, 'sandbox'> & { commandLine: string[]; date(): number },
   run: RunPlansInRealTime,
   runs = planRealTimeRuns(options.grader, options.seed),
 ): Promise<GradeResult> {
@@ -37,11 +41,10 @@ export async function gradeInRealTime(
       }
     },
   }
-  const graded = await gradeRuns({ ...options, grader, sandbox }, runs, {
-    shouldShrink: false,
-    isComplete: true,
-    isRealTime: true,
-  })
+  const job = await buildJob({ ...options, grader, sandbox }, runs)
+  const judgment = await judgeRuns(job)
+  const tested = await testOriginalChallenge(job, judgment, await reportJudgment(job, judgment))
+  const graded = finishGrading(job, await addDebrief(job, judgment, tested))
   const { endedIn, ...report } = graded.report
   return {
     ...graded,

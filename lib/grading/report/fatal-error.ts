@@ -4,6 +4,7 @@ import type { Task } from '../../course/track/task.ts'
 import { type BuildError, type Bundle, readCodeFrame } from '../../runtime/program/source-location.ts'
 import { isHeavyTraffic, isStorm } from '../checks/network/storms.ts'
 import type { Run } from '../checks/run.ts'
+import type { Execution } from '../grader/execution.ts'
 import { describeExitContext } from './exit-context.ts'
 import { getExitReason } from './exit-reason.ts'
 import type { Report } from './report.ts'
@@ -27,12 +28,14 @@ export function explainBuildError({ message, location, frame }: BuildError, file
 export async function explainExit(
   run: Run | undefined,
   bundle: Bundle,
-  { task, file }: { task: Task; file: string },
-  isRealTime: boolean,
+  { task, file, execution }: { task: Task; file: string; execution: Execution },
 ): Promise<FatalError | undefined> {
   if (run === undefined) return undefined
   const { trace } = run
-  const reason = getExitReason(trace.end, file, { isRealTime, isStorm: isStorm(run) })
+  const reason = getExitReason(trace.end, file, {
+    isRealTime: execution.kind === 'real-time',
+    isStorm: isStorm(run),
+  })
   if (reason === undefined) return undefined
   if (isHeavyTraffic(run))
     reason.fatalError += " That's too much traffic to tell whether the program is correct."

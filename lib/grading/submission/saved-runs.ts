@@ -10,7 +10,7 @@ import type { Workspace } from '../../course/workspace/workspace.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import type { GradeResult } from '../grade/grade.ts'
+import type { GradeResult } from '../grade/result.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 
 /** The run that a saved report displays. The hashes tell whether a later run is the same one. */

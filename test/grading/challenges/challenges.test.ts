@@ -2,9 +2,13 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { solutionsFolder } from '../../../lib/course/track/solutions.ts'
 import { isExplorable } from '../../../lib/grading/explore/explore.ts'
+import { addDifferences, testOriginalChallenge } from '../../../lib/grading/grade/amend-result.ts'
 import { exploreProgram } from '../../../lib/grading/grade/explore-program.ts'
 import { fuzz } from '../../../lib/grading/grade/fuzz.ts'
 import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
+import { buildJob } from '../../../lib/grading/grade/job.ts'
+import { judgeRuns } from '../../../lib/grading/grade/judge.ts'
+import { buildGradeResult } from '../../../lib/grading/grade/result.ts'
 import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import { formatChallengeCommand } from '../../../lib/ui/models/report/commands.ts'
 import { describeVerdict } from '../../../lib/ui/models/report/verdict-wording.ts'
@@ -46,13 +50,16 @@ const createOptions = (number: string, changes: string) =>
   harness.createGradeOptions(number, `${baseNode};${changes}`, 'node.cjs')
 
 /** Grades one run of each scenario. */
-async function gradeOn(number: string, scenarios: string[], changes: string, isComplete = false) {
+async function gradeOn(number: string, scenarios: string[], changes: string, testsOriginal = false) {
   const options = await createOptions(number, changes)
   const runs = planRuns(options.grader, 1).filter(
     ({ plan }) => plan.seed === 1001 && scenarios.includes(plan.scenario),
   )
   expect(runs).toHaveLength(scenarios.length)
-  return (await gradeRuns(options, runs, { shouldShrink: false, shouldCite: false, isComplete })).report
+  const job = await buildJob(options, runs)
+  const judgment = await judgeRuns(job)
+  const result = addDifferences(job, judgment, buildGradeResult(job, judgment))
+  return (testsOriginal ? await testOriginalChallenge(job, judgment, result) : result).report
 }
 
 describe('a node that accepts only integers', () => {
@@ -234,7 +241,7 @@ describe('the difference from the original challenge', () => {
     const options = await createOptions('1.1', '')
     const file = join(solutionsFolder(options.task), 'mistakes', 'ignores-topology.ts')
     const runs = planRuns(options.grader, 1).slice(0, 2)
-    const { report } = await gradeRuns({ ...options, file }, runs, { shouldShrink: false, shouldCite: false })
+    const { report } = await gradeRuns({ ...options, file }, runs)
     expect(report.checks.map(({ reason }) => reason)).toContain('not-a-neighbor')
     expect(report.differences).toBeUndefined()
   })

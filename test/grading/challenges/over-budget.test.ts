@@ -18,7 +18,7 @@ async function gradeOn(number: string, source: string, scenarios?: string[], see
   const runs = planRuns(options.grader, 1).filter(
     ({ plan }) => plan.seed <= 1000 + seeds && (scenarios?.includes(plan.scenario) ?? true),
   )
-  return (await gradeRuns(options, runs, { shouldShrink: false, shouldCite: false })).report
+  return (await gradeRuns(options, runs)).report
 }
 
 it('calls a flood to all nodes correct, with the numbers and every difference', async () => {

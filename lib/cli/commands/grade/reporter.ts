@@ -1,4 +1,4 @@
-import type { GradeResult } from '../../../grading/grade/grade.ts'
+import type { GradeResult } from '../../../grading/grade/result.ts'
 import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
 import type { ReporterInput } from '../../../ui/text/reporters/test-cases.ts'
 import { escapeOutput } from '../../process/escape-output.ts'

@@ -7,7 +7,7 @@ import { requireTask } from '../../../course/track/resolve-task.ts'
 import type { Task } from '../../../course/track/task.ts'
 import { resolveSubmission, type TaskSubmission } from '../../../course/workspace/submission.ts'
 import { watchChanges } from '../../../course/workspace/watch.ts'
-import type { GradeResult } from '../../../grading/grade/grade.ts'
+import type { GradeResult } from '../../../grading/grade/result.ts'
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import {

@@ -1,0 +1,65 @@
+import type { Mistake } from '../checks/mistakes/mistake.ts'
+import type { Check } from '../grader/grader.ts'
+import { explainNotApplicable } from '../grader/integer-grader.ts'
+import { isGeneratedPlan } from '../grader/planned-runs.ts'
+import type { Diagnosis } from '../report/report.ts'
+import { buildDiagnosis, findMistake, type RunFailure } from './diagnose.ts'
+import { type FailedCheck, type FailingRun, isTrafficRule, sortBySize, uniqueById } from './evaluate.ts'
+import { getCheckTally, type Tally } from './tally.ts'
+
+/** The failure that a report leads with, and the mistake that explains it. */
+export type FeaturedFailure = FailedCheck & {
+  /** A missed goal is blamed on a check, but rerunning that check doesn't reproduce it. */
+  kind: 'violation' | 'missed-goal'
+  mistake: Mistake | undefined
+}
+
+/** All the runs, and the one counterexample that stands for its check. */
+export type Selection = Readonly<{ tally: Tally; failure: FeaturedFailure | undefined }>
+
+/**
+ * Picks the first required check that failed, with traffic rules last, and the smallest of its failing runs that shows a
+ * known mistake, or else the smallest. Hand-written runs come first, because they were designed to teach.
+ */
+export function selectFailure(tally: Tally): FeaturedFailure | undefined {
+  const { grader, missedGoal, fatalRun, witnesses } = tally
+  const failed = uniqueById(grader.checks)
+    .flatMap(({ id }) => grader.checks.filter((part) => part.id === id))
+    .filter((other) => !other.isStar && getCheckTally(tally, other).failingRuns.length > 0)
+  const broken = failed.filter((other) => !isTrafficRule(other))
+  const check = broken.find((other) => !explainNotApplicable(grader, other)) ?? broken[0] ?? failed[0]
+  if (check === undefined)
+    return missedGoal && tally.standing !== 'incorrect'
+      ? { kind: 'missed-goal', ...missedGoal, mistake: undefined }
+      : undefined
+  const isGenerated = ({ run }: FailingRun) => isGeneratedPlan(grader, run.trace.plan)
+  const failingRuns = sortBySize(getCheckTally(tally, check).failingRuns).sort(
+    (a, b) => Number(isGenerated(a)) - Number(isGenerated(b)),
+  )
+  const found = fatalRun ? undefined : findMistake(grader.mistakes, failingRuns, witnesses)
+  const failingRun = found?.failure ?? (failingRuns[0] as FailingRun)
+  return { kind: 'violation', check, failingRun, mistake: found?.mistake }
+}
+
+/** The run that the report shows for a failed check. */
+export function getCounterexample({ tally, failure }: Selection, check: Check): FailingRun | undefined {
+  return check === failure?.check
+    ? failure.failingRun
+    : sortBySize(getCheckTally(tally, check).failingRuns)[0]
+}
+
+/** A counterexample of each failed check, after the failure that the report leads with, which may be a fatal error. */
+export function listFailures(selection: Selection): RunFailure[] {
+  const { fatalRun, grader } = selection.tally
+  const leading = fatalRun ? { run: fatalRun } : selection.failure?.failingRun
+  const required = grader.checks.filter(({ isStar }) => !isStar)
+  return leading ? [leading, ...required.flatMap((check) => getCounterexample(selection, check) ?? [])] : []
+}
+
+/** The known mistake that explains the leading failure, if there is one. */
+export function diagnoseSelection({ tally, failure }: Selection): Diagnosis | undefined {
+  if (tally.fatalRun === undefined)
+    return failure?.mistake && buildDiagnosis(failure.mistake, failure.failingRun, failure.check)
+  const found = findMistake(tally.grader.mistakes, [{ run: tally.fatalRun }], tally.witnesses)
+  return found && buildDiagnosis(found.mistake, found.failure)
+}

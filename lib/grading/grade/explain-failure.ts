@@ -1,0 +1,53 @@
+// The stages that replace a judgment's counterexample with one that's easier to read.
+
+import { HarnessFailure } from '../../common/harness-failure.ts'
+import { solutionFile } from '../../course/track/solutions.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
+import { buildFailedResult, type FailingRun } from '../evaluate/evaluate.ts'
+import type { FeaturedFailure } from '../evaluate/select-failure.ts'
+import { addCounterfactual } from '../explain/counterfactuals.ts'
+import { shrinkFailure } from '../shrink/shrink.ts'
+import type { GradingJob } from './job.ts'
+import type { Judgment } from './judge.ts'
+
+export function shrinkCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
+  const { task, grader, sandbox, onEvent, shrinkSignal } = job
+  return replaceCounterexample(job, judgment, async (failure, program) => {
+    const reference = await bundleProgram(solutionFile(task))
+    if (reference.kind === 'build-error') throw new HarnessFailure(reference.error.message)
+    const onShrink = (failingRun: FailingRun) => {
+      const failed = buildFailedResult(failure.check, task.number, failingRun)
+      onEvent({ kind: 'shrinking', trace: failingRun.run.trace, failed })
+    }
+    return shrinkFailure({
+      ...failure,
+      grader,
+      sandbox,
+      program,
+      reference: reference.bundle,
+      onShrink,
+      shrinkSignal,
+    })
+  })
+}
+
+/** If no known mistake explains the failure, marks the one message or fault that decides it. */
+export function explainCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
+  const { grader, sandbox, shrinkSignal: signal } = job
+  return replaceCounterexample(job, judgment, async (failure, program) =>
+    failure.mistake
+      ? failure.failingRun
+      : addCounterfactual({ ...failure, grader, sandbox, program, signal }),
+  )
+}
+
+async function replaceCounterexample(
+  { bundled }: GradingJob,
+  judgment: Judgment,
+  replace: (failure: FeaturedFailure, program: Bundle) => Promise<FailingRun>,
+): Promise<Judgment> {
+  const { failure, tally } = judgment
+  if (bundled.kind !== 'built' || failure?.kind !== 'violation' || tally.fatalRun) return judgment
+  return { ...judgment, failure: { ...failure, failingRun: await replace(failure, bundled.bundle) } }
+}

@@ -1,0 +1,73 @@
+import type { Task } from '../../course/track/task.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
+import type { BundleResult } from '../../runtime/program/source-location.ts'
+import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import { uniqueById } from '../evaluate/evaluate.ts'
+import { type Execution, selectExecution } from '../grader/execution.ts'
+import type { Grader } from '../grader/grader.ts'
+import type { PassedPrograms } from '../grader/lesson.ts'
+import type { PlannedRun } from '../grader/planned-runs.ts'
+import type { GradeEvent } from '../report/grade-event.ts'
+
+export type GradeOptions = {
+  task: Task
+  grader: Grader
+  /** Absolute path of the program. */
+  file: string
+  /** Whether `file` is the unedited stub. */
+  isStub?: boolean
+  /** A prebuilt bundle to use instead of building `file`. */
+  bundled?: BundleResult
+  /** The program and its arguments as the user typed them, if it runs as real processes. */
+  commandLine?: string[]
+  /** The same seed gives the same report, apart from its duration. */
+  seed: number
+  sandbox: ProgramRunner
+  /** A monotonic clock in ms, for the report's duration. */
+  now(): number
+  onEvent?: (event: GradeEvent) => void
+  /** A previously failing plan to run first. Its result is emitted as a `rerun` event and doesn't affect the report. */
+  rerunPlan?: Plan
+  /** Stops shrinking, and the reruns that follow it, and keeps the smallest counterexample found so far. */
+  shrinkSignal?: AbortSignal
+  /** Awaited between the checks of each run, so that a UI can answer keys. */
+  pause?: () => Promise<void>
+  /** If set, a pass gets a debrief, which may run these programs too. */
+  passed?: PassedPrograms
+}
+
+/** What every stage of a grading shares. `grader` and `runs` are adapted to the way that the program runs. */
+export type GradingJob = Readonly<
+  GradeOptions & {
+    bundled: BundleResult
+    execution: Execution
+    runs: PlannedRun[]
+    onEvent: (event: GradeEvent) => void
+    /** On the clock of `now`. */
+    startedAt: number
+  }
+>
+
+/** The first stage: builds the program, and chooses how it runs. */
+export async function buildJob(options: GradeOptions, runs: PlannedRun[]): Promise<GradingJob> {
+  const { onEvent = () => {} } = options
+  const startedAt = options.now()
+  const checks = uniqueById(options.grader.checks).map(({ id, name, isStar }) => ({
+    id,
+    name,
+    required: !isStar,
+  }))
+  onEvent({ kind: 'planned', checks, runs: runs.length })
+  const bundled = options.bundled ?? (await bundleProgram(options.file))
+  const execution = selectExecution(bundled, options.commandLine)
+  return {
+    ...options,
+    grader: execution.adaptGrader(options.grader),
+    runs: runs.map((run) => ({ ...run, plan: execution.adaptPlan(run.plan) })),
+    bundled,
+    execution,
+    onEvent,
+    startedAt,
+  }
+}

@@ -1,0 +1,80 @@
+import { formatList } from '../../common/format.ts'
+import { hashBundle } from '../../runtime/build/bundle.ts'
+import type { Bundle } from '../../runtime/program/source-location.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { listCheckResults } from '../evaluate/check-results.ts'
+import { diagnoseSelection, getCounterexample } from '../evaluate/select-failure.ts'
+import type { Tally } from '../evaluate/tally.ts'
+import type { CheckResult, Report } from '../report/report.ts'
+import { runIdForPlan } from '../report/run-id.ts'
+import type { GradingJob } from './job.ts'
+import type { Judgment } from './judge.ts'
+
+export type GradeResult = {
+  report: Report
+  /** The run to display: the smallest counterexample, or a run of the featured scenario. */
+  featuredRun?: Trace | undefined
+  /** The counterexamples of the failed checks, with their replay IDs. */
+  failures: { id: string; trace: Trace }[]
+  /** The program that was graded, if it built. */
+  bundle?: Bundle | undefined
+}
+
+/** The report stage. Later stages may add to the report, but never change its verdict. */
+export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResult {
+  const { task, file, bundled } = job
+  const { tally, failure, verdict, fatalError } = judgment
+  const { featured } = tally
+  const checks = listCheckResults(judgment, task.number)
+  const diagnosis = diagnoseSelection(judgment)
+  const notes = listNotes(tally)
+  const report: Report = {
+    task: task.number,
+    slug: task.slug,
+    file,
+    programHash: hashBundle(bundled),
+    ...verdict,
+    fatalError: '',
+    ...fatalError,
+    stars: verdict.verdict === 'passed' ? countStars(checks) : 0,
+    durationMs: 0,
+    checks,
+    mistakes: diagnosis ? [diagnosis] : [],
+    ...(notes.length > 0 && { notes }),
+    metrics: featured?.metrics ?? {},
+    ...(featured && { measured: { scenario: featured.trace.plan.scenario, seed: featured.trace.plan.seed } }),
+  }
+  const counterexamples = tally.grader.checks.flatMap((check) => getCounterexample(judgment, check) ?? [])
+  const byId = new Map(counterexamples.map(({ run }) => [runIdForPlan(task.number, run.plan), run.trace]))
+  return {
+    report,
+    featuredRun: tally.fatalRun?.trace ?? failure?.failingRun.run.trace ?? featured?.trace ?? tally.lastTrace,
+    failures: [...byId].map(([id, trace]) => ({ id, trace })),
+    bundle: bundled.kind === 'built' ? bundled.bundle : undefined,
+  }
+}
+
+export function amendReport(result: GradeResult, fields: Partial<Report>): GradeResult {
+  return { ...result, report: { ...result.report, ...fields } }
+}
+
+export function countStars(checks: CheckResult[]): number {
+  return checks.filter(({ required, status }) => !required && status === 'passed').length
+}
+
+/** The last stage: sets the duration, and announces the report. */
+export function finishGrading({ now, startedAt, onEvent }: GradingJob, graded: GradeResult): GradeResult {
+  const result = amendReport(graded, { durationMs: Math.round(now() - startedAt) })
+  onEvent({ kind: 'done', report: result.report, featuredRun: result.featuredRun })
+  return result
+}
+
+function listNotes({ standing, endlessRetries, reduced }: Tally): NonNullable<Report['notes']> {
+  const notes: Report['notes'] = []
+  if (endlessRetries) notes.push({ id: 'endless-retries', message: endlessRetries })
+  if (reduced.length > 0) {
+    const message = `Your nodes send too much to simulate ${formatList(reduced)} at full size, so the checks ran on fewer nodes there.`
+    notes.push({ id: 'smaller-runs', message })
+  }
+  return standing === 'incorrect' ? [] : notes
+}

@@ -1,0 +1,26 @@
+import { isStdioProgram } from '../../runtime/program/script.ts'
+import type { BundleResult } from '../../runtime/program/source-location.ts'
+import { toIntegerPlan } from '../../simulator/trace/integer-values.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
+import type { Grader } from './grader.ts'
+import { toIntegerGrader } from './integer-grader.ts'
+
+/** How a program runs, and what follows from that for grading. */
+export type Execution = Readonly<{
+  /** `simulated` uses the node API. `stdio` is a Maelstrom node in the simulator, and `real-time` one in its own processes. */
+  kind: 'simulated' | 'stdio' | 'real-time'
+  /** Applying either twice changes nothing. */
+  adaptGrader<Adapted extends Grader>(grader: Adapted): Adapted
+  adaptPlan(plan: Plan): Plan
+}>
+
+/** Maelstrom sends only integers, so nodes that were written for it usually can't parse any other value. */
+const integersOnly = { adaptGrader: toIntegerGrader, adaptPlan: toIntegerPlan }
+
+/** `commandLine` is set if the program runs as real processes. */
+export function selectExecution(bundled: BundleResult, commandLine?: string[]): Execution {
+  if (commandLine !== undefined) return { kind: 'real-time', ...integersOnly }
+  if (bundled.kind === 'built' && isStdioProgram(bundled.bundle.code))
+    return { kind: 'stdio', ...integersOnly }
+  return { kind: 'simulated', adaptGrader: (grader) => grader, adaptPlan: (plan) => plan }
+}
