@@ -56,6 +56,8 @@ export default defineConfig({
     env: {
       // Keeps output independent of where a test runs. test/package/tarball.test.ts covers the detection.
       WORKBENCH_COMMAND: 'npx workbench',
+      // Otherwise stderr would depend on how busy the machine is.
+      WORKBENCH_PROGRESS_SECONDS: '0',
       // With extra certificates, each Node.js process takes 80 ms longer to start. Only `npm install` needs them.
       NODE_EXTRA_CA_CERTS: '',
       REGISTRY_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? '',

@@ -139,7 +139,15 @@ export interface TaskGradeOptions {
 export interface TaskGrade {
   /** Whether the program passed every required check. */
   passed: boolean
-  verdict: 'passed' | 'violated' | 'build-error' | 'threw' | 'stuck' | 'out-of-memory' | 'budget-exceeded'
+  verdict:
+    | 'passed'
+    | 'violated'
+    | 'build-error'
+    | 'threw'
+    | 'stuck'
+    | 'out-of-memory'
+    | 'budget-exceeded'
+    | 'inconclusive'
   /** The report as plain text, for an assertion's failure message. */
   report: string
   /** Checks that aren't `required` earn stars. */

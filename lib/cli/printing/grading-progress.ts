@@ -4,16 +4,17 @@ import type { CheckResult } from '../../grading/report/report.ts'
 import { describeEarlyVerdict, stageLabels } from '../../ui/models/report/verdict-wording.ts'
 import type { GradingSnapshot } from '../../ui/terminal/live-grading.tsx'
 import type { CliContext } from '../process/context.ts'
+import { createProgressLog } from './progress-log.ts'
 
 /**
  * Shows grading progress on stderr, and erases it when grading ends. An interactive terminal also gets the
- * propagation table and the first failure, unless `silent` is set. The verdict appears as soon as it's known.
+ * propagation table and the first failure, unless `silent` is set. The verdict appears as soon as it's known. A pipe gets
+ * a line now and then, and only if grading is slow.
  */
 export async function showProgress(
   context: CliContext,
   { silent = false } = {},
 ): Promise<(event: GradeEvent) => void> {
-  if (!context.stderrIsTty) return () => {}
   const display = await openDisplay(context, silent)
   context.onExit(display.clear)
   let snapshot: GradingSnapshot | undefined
@@ -31,8 +32,9 @@ export async function showProgress(
   }
 }
 
-/** Ink is slow to load, so pipes and machine-readable formats get a plain status line. */
+/** Ink is slow to load, so machine-readable formats get a plain status line. */
 async function openDisplay(context: CliContext, silent: boolean) {
+  if (!context.stderrIsTty) return createProgressLog(context)
   if (context.interactive && !silent && context.env.INK_SCREEN_READER !== 'true') {
     const { createLiveGrading } = await import('../../ui/terminal/live-grading.tsx')
     return createLiveGrading(process.stderr, context.style)

@@ -5,6 +5,7 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import { wilsonInterval } from '../../theory/statistics/wilson-interval.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateRun, hasFailed } from '../evaluate/evaluate.ts'
+import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
 import type { Grader } from '../grader/grader.ts'
 import { loadGrader } from '../grader/load-grader.ts'
 import { planRuns } from '../grader/planned-runs.ts'
@@ -70,6 +71,7 @@ async function findPassingSeeds(
       if (hasFailed(evaluateRun(grader, new Run(trace)))) failedScenario ??= trace.plan.scenario
     }
     await sandbox.run(bundled.bundle, [...first, ...others], onTrace, {
+      ...superviseHeavyRuns(grader),
       getRunLimit: () => (failedScenario === undefined ? plans.length : 0),
     })
     if (failedScenario === undefined) passed.push(seed)

@@ -1,9 +1,10 @@
 import { type Body, isHeader, type Json, type Value } from '../../simulator/protocol/message.ts'
+import { readPayload } from '../../simulator/trace/lazy-body.ts'
 
 /** Like `containsValue`, but tests all the candidates in one pass over the body. */
 export function findValuesInBody(body: Body, candidates: ReadonlySet<Json | undefined>): Set<Value> {
   const found = new Set<Value>()
-  collectValues(body, candidates, found)
+  collectValues(readPayload(body), candidates, found)
   return found
 }
 
@@ -26,9 +27,10 @@ export function findEmbeddedValues(body: Body, candidates: ReadonlySet<Value>): 
 export function findPayloadValues(body: Body, values: ReadonlySet<Value>): Value[] {
   const scalars = new Set<Value>()
   const nested = new Set<Value>()
-  for (const field in body) {
+  const payload = readPayload(body)
+  for (const field in payload) {
     if (isHeader(field)) continue
-    const content = body[field] ?? null
+    const content = payload[field] ?? null
     collectValues(content, values, typeof content === 'object' ? nested : scalars)
   }
   const all = new Set([...scalars, ...nested])

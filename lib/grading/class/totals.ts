@@ -5,6 +5,7 @@ export type StandingCategory = 'passed' | 'failed' | 'missing' | 'ungraded'
 export function classifyStanding(standing: Standing): StandingCategory {
   switch (standing.kind) {
     case 'graded':
+      if (standing.report.verdict === 'inconclusive') return 'ungraded'
       return standing.report.verdict === 'passed' ? 'passed' : 'failed'
     case 'missing':
       return 'missing'

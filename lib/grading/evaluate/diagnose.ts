@@ -36,7 +36,7 @@ export function findEvidence(mistake: Mistake, failure: RunFailure): Evidence | 
   const { run, finding } = failure
   // A run that crashed or hung stops mid-handler, so a missing event in it proves nothing.
   const { kind } = run.trace.end
-  if (kind !== 'finished' && kind !== 'capped' && mistake.explainsCrashes !== true) return undefined
+  if (finding === undefined && kind !== 'capped' && mistake.explainsCrashes !== true) return undefined
   if (mistake.reasons?.includes(finding?.reason ?? kind) === false) return undefined
   return tryOr(undefined, () => {
     const isRelevant = relevanceTests.get(failure) ?? createRelevanceTest(run, finding)

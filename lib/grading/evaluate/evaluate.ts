@@ -1,7 +1,7 @@
+import { formatList } from '../../common/format.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
 import { addContextSteps } from '../checks/context-steps.ts'
 import { type Finding, fail, skip, type Violation } from '../checks/finding.ts'
-import { isStorm } from '../checks/network/storms.ts'
 import { afterMalformedReply } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
 import { step } from '../checks/steps.ts'
@@ -17,11 +17,17 @@ export type RunEvaluation = {
   findings: { check: Check; finding: Finding }[]
 }
 
-export function canEvaluate({ scenarios, modes }: Check, { trace: { plan, end } }: Run): boolean {
+export function canEvaluate({ scenarios, modes }: Check, run: Run): boolean {
+  const { plan, end } = run.trace
   return (
     scenarios.includes(plan.scenario) &&
-    (end.kind === 'finished' || (end.kind === 'capped' && modes.includes('partial-runs')))
+    (end.kind === 'finished' || (hasHitLimit(run) && modes.includes('partial-runs')))
   )
+}
+
+/** Whether a limit on time, memory or traffic stopped the run. Its trace is then a prefix of the full run's. */
+export function hasHitLimit({ trace: { end } }: Pick<Run, 'trace'>): boolean {
+  return end.kind === 'capped' || end.kind === 'stuck' || end.kind === 'out-of-memory'
 }
 
 /** Runs the applicable checks in order. A failure that would make later checks misleading skips them. */
@@ -82,6 +88,8 @@ export type CheckTally = {
   evaluated: number
   skipReasons: string[]
   planned: number
+  /** The scenarios with a run that was stopped or abandoned. */
+  tooHeavy: string[]
   failingRuns: FailingRun[]
 }
 
@@ -92,11 +100,14 @@ export type FailedCheck = { check: Check; failingRun: FailingRun }
 export function summarizeCheck(
   check: Check,
   task: string,
-  { evaluated, skipReasons, planned, failingRuns }: CheckTally,
+  { evaluated, skipReasons, planned, tooHeavy, failingRuns }: CheckTally,
 ): CheckResult {
   const [smallest] = sortBySize(failingRuns)
   if (smallest !== undefined) return buildFailedResult(check, task, smallest)
   const skip = (message: string) => buildResult(check, 'skipped', message)
+  // Holding in a prefix of a run isn't a pass.
+  if (tooHeavy.length > 0)
+    return skip(`Not checked in ${formatList([...new Set(tooHeavy)])}, where a run didn't finish.`)
   if (evaluated < planned || evaluated === 0) {
     if (check.id === searchCheckId)
       return skip('Not checked: the schedule search needs a full, simulated grading run.')
@@ -147,15 +158,6 @@ export function hasFailed({ run, findings }: RunEvaluation): boolean {
 }
 
 export const isTrafficRule = ({ modes }: Check) => modes.includes('traffic')
-
-/** Whether the run finished and broke traffic rules, but no other required check. A storm is a bug, not a cost. */
-export function isOnlyOverBudget({ run, findings }: RunEvaluation): boolean {
-  const failures = findings.filter(isRequiredFailure)
-  const isCost = ({ check, finding }: (typeof failures)[number]) =>
-    isTrafficRule(check) && finding.kind === 'fails' && !finding.skipsLaterChecks
-  const isOverBudget = failures.length > 0 && failures.every(isCost)
-  return isOverBudget && run.trace.end.kind === 'finished' && !isStorm(run)
-}
 
 /** Smallest first. Ties keep their order, because graders list their simplest scenarios first. */
 export function sortBySize(failing: FailingRun[]): FailingRun[] {

@@ -1,26 +1,28 @@
 import { computeMetrics, type Metrics } from '../../simulator/trace/metrics.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { describeEndlessRetries } from '../checks/network/endless-retries.ts'
+import { describeReplyLoop } from '../checks/network/reply-loops.ts'
 import type { Run } from '../checks/run.ts'
 import type { Check, Grader } from '../grader/grader.ts'
 import type { PlannedRun } from '../grader/planned-runs.ts'
+import type { RunOutcome } from '../report/report.ts'
 import {
   type CheckTally,
   type FailedCheck,
   findMissedGoal,
-  hasFailed,
-  isOnlyOverBudget,
   isTrafficRule,
   type RunEvaluation,
   tryOr,
 } from './evaluate.ts'
+import { classifyRun } from './run-outcome.ts'
 
 /** What the runs so far have shown. */
 export type Tally = Readonly<{
   grader: Grader
   checks: ReadonlyMap<Check, CheckTally>
-  /** The worst outcome of any run. `over-budget` means that only traffic rules have failed. */
-  standing: 'holds' | 'over-budget' | 'incorrect'
+  /** The worst outcome of any run. */
+  standing: Exclude<RunOutcome, 'fatal'>
   /** The scenarios that have run. */
   scenarios: readonly string[]
   /** The total number of events. */
@@ -29,8 +31,11 @@ export type Tally = Readonly<{
   witnesses: { failed: Run[]; passed: Run[] }
   /** The runs that the task's debrief reads. */
   debriefRuns: Run[]
-  /** The first run that crashed, hung or hit a cap. */
+  /** The first run that crashed, hung or caused a storm. */
   fatalRun?: Run | undefined
+  /** The first run that hit a limit, but wasn't fatal. */
+  stoppedRun?: Run | undefined
+  replyLoop?: string | undefined
   /** The first run that missed a coverage goal. It's reported only if nothing else failed. */
   missedGoal?: FailedCheck | undefined
   endlessRetries?: string | undefined
@@ -38,8 +43,8 @@ export type Tally = Readonly<{
   featured?: { trace: Trace; metrics: Metrics } | undefined
   /** Displayed if the featured scenario didn't run. */
   lastTrace?: Trace
-  /** The scenarios that had to run with fewer nodes. */
-  reduced: readonly string[]
+  /** The runs that were too heavy to wait for. */
+  abandoned: readonly Plan[]
 }>
 
 /** Larger runs are discarded to save memory, unless they're needed to show a failure. */
@@ -51,7 +56,7 @@ const maxOverBudgetEvents = 500_000
 export function createTally(grader: Grader, runs: PlannedRun[]): Tally {
   const checks = grader.checks.map((check): [Check, CheckTally] => [
     check,
-    { evaluated: 0, skipReasons: [], planned: countRuns(check, runs), failingRuns: [] },
+    { evaluated: 0, skipReasons: [], planned: countRuns(check, runs), tooHeavy: [], failingRuns: [] },
   ])
   return {
     grader,
@@ -61,7 +66,7 @@ export function createTally(grader: Grader, runs: PlannedRun[]): Tally {
     events: 0,
     witnesses: { failed: [], passed: [] },
     debriefRuns: [],
-    reduced: [],
+    abandoned: [],
   }
 }
 
@@ -70,55 +75,64 @@ export function addRun(tally: Tally, evaluation: RunEvaluation): Tally {
   const { run } = evaluation
   const { trace } = run
   const { scenario } = trace.plan
-  const standing = updateStanding(tally.standing, evaluation)
-  const outcome = hasFailed(evaluation) ? 'failed' : 'passed'
-  const isWitness = trace.events.length <= maxKeptEvents || (standing === 'incorrect' && outcome === 'failed')
-  const isFeatured = scenario === grader.featuredScenario && tally.featured === undefined
+  const outcome = classifyRun(evaluation)
+  const standing = updateStanding(tally.standing, outcome)
+  const isFinished = trace.end.kind === 'finished'
+  const isStopped = !isFinished && outcome !== 'fatal'
+  const side = outcome === 'holds' ? 'passed' : 'failed'
+  const isWitness = trace.events.length <= maxKeptEvents || (standing === 'incorrect' && outcome !== 'holds')
+  const checks = addFindings(tally.checks, evaluation)
+  const isFeatured = !isStopped && scenario === grader.featuredScenario && tally.featured === undefined
   return {
     ...tally,
-    checks: addFindings(tally.checks, evaluation),
+    checks: isStopped ? markTooHeavy(checks, trace.plan) : checks,
     standing,
     scenarios: [...tally.scenarios, scenario],
     events: tally.events + trace.events.length,
     lastTrace: trace,
-    ...(isWitness && { witnesses: { ...witnesses, [outcome]: [...witnesses[outcome], run] } }),
+    ...(isWitness && { witnesses: { ...witnesses, [side]: [...witnesses[side], run] } }),
     ...(grader.debrief?.scenarios?.includes(scenario) && { debriefRuns: [...debriefRuns, run] }),
-    ...(trace.end.kind !== 'finished' && { fatalRun: tally.fatalRun ?? run }),
+    replyLoop: tally.replyLoop ?? describeReplyLoop(run),
+    ...(outcome === 'fatal' && { fatalRun: tally.fatalRun ?? run }),
+    ...(isStopped && { stoppedRun: tally.stoppedRun ?? run }),
     ...(isFeatured && { featured: { trace, metrics: computeMetrics(run.index, grader.writeType) } }),
-    ...(standing !== 'incorrect' && {
-      missedGoal: tally.missedGoal ?? findMissedGoal(grader, run),
-      endlessRetries: tally.endlessRetries ?? tryOr(undefined, () => describeEndlessRetries(run)),
-    }),
+    ...(standing !== 'incorrect' &&
+      isFinished && {
+        missedGoal: tally.missedGoal ?? findMissedGoal(grader, run),
+        endlessRetries: tally.endlessRetries ?? tryOr(undefined, () => describeEndlessRetries(run)),
+      }),
   }
 }
 
-/** Notes that a smaller run will stand in for this one. The traffic rules that it already broke still count. */
-export function addReplacedRun(tally: Tally, { run, findings }: RunEvaluation): Tally {
-  let result: Tally = { ...tally, reduced: [...new Set([...tally.reduced, run.plan.scenario])] }
-  for (const { check, finding } of findings) {
-    if (finding.kind !== 'fails' || check.isStar || !isTrafficRule(check)) continue
-    const old = getCheckTally(result, check)
-    const checks = new Map(result.checks).set(check, {
-      ...old,
-      failingRuns: [...old.failingRuns, { run, finding }],
-    })
-    result = { ...result, checks, standing: result.standing === 'holds' ? 'over-budget' : result.standing }
-  }
-  return result
+/** Counts a run that was too heavy to wait for, because the program could no longer pass. */
+export function addAbandonedRun(tally: Tally, plan: Plan): Tally {
+  return { ...tally, checks: markTooHeavy(tally.checks, plan), abandoned: [...tally.abandoned, plan] }
 }
 
-function updateStanding(standing: Tally['standing'], evaluation: RunEvaluation): Tally['standing'] {
-  if (standing === 'incorrect' || !hasFailed(evaluation)) return standing
-  return isOnlyOverBudget(evaluation) ? 'over-budget' : 'incorrect'
+function markTooHeavy(checks: Tally['checks'], { scenario }: Plan): Tally['checks'] {
+  return new Map(
+    [...checks].map(([check, counts]) => [
+      check,
+      check.scenarios.includes(scenario) ? { ...counts, tooHeavy: [...counts.tooHeavy, scenario] } : counts,
+    ]),
+  )
+}
+
+const standings = ['holds', 'inconclusive', 'over-budget', 'incorrect'] as const
+
+function updateStanding(standing: Tally['standing'], outcome: RunOutcome): Tally['standing'] {
+  if (outcome === 'fatal') return 'incorrect'
+  return standings.indexOf(outcome) > standings.indexOf(standing) ? outcome : standing
 }
 
 function addFindings(checks: Tally['checks'], { run, findings }: RunEvaluation): Tally['checks'] {
   const updated = new Map(checks)
   for (const { check, finding } of findings) {
-    const { evaluated, planned, skipReasons, failingRuns } = getCheckTally({ checks }, check)
+    const counts = getCheckTally({ checks }, check)
+    const { evaluated, skipReasons, failingRuns } = counts
     updated.set(check, {
+      ...counts,
       evaluated: evaluated + 1,
-      planned,
       skipReasons: finding.kind === 'skipped' ? [...skipReasons, finding.skipReason] : skipReasons,
       failingRuns: finding.kind === 'fails' ? [...failingRuns, { run, finding }] : failingRuns,
     })
@@ -136,8 +150,14 @@ export function cancelRuns(tally: Tally, runs: PlannedRun[]): Tally {
 }
 
 /** Whether further seeds are no longer worth running. Being over budget must not hide a correctness failure. */
-export function isDecided({ standing, events }: Tally): boolean {
-  return standing === 'incorrect' || (standing === 'over-budget' && events > maxOverBudgetEvents)
+export function isDecided({ standing, events, stoppedRun, abandoned }: Tally): boolean {
+  if (standing === 'holds') return false
+  return (
+    standing === 'incorrect' ||
+    events > maxOverBudgetEvents ||
+    stoppedRun !== undefined ||
+    abandoned.length > 0
+  )
 }
 
 /** Cost rules are slow on a huge run, and keeping it takes memory, so they see one only if it can change their result. */

@@ -34,7 +34,7 @@ export async function addScheduleSearch(job: GradingJob, result: GradeResult): P
   const searched = amendReport(result, { checks, stars: countStars(checks) })
   if (trace === undefined) return searched
   const runs = job.runs.length + 1
-  job.onEvent({ kind: 'run', done: runs, runs, trace, failed: [search.result] })
+  job.onEvent({ kind: 'run', done: runs, runs, trace, outcome: 'holds', failed: [search.result] })
   const failure = { id: runIdForPlan(report.task, trace.plan), trace }
   return addSourceLines(job, { ...searched, failures: [...failures, failure] }, trace)
 }

@@ -1,14 +1,16 @@
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
-import { evaluateRun, hasFailed } from '../evaluate/evaluate.ts'
+import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { limitCaps, maxCaps, superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import { addRun, createTally } from '../evaluate/tally.ts'
 import { selectExecution } from '../grader/execution.ts'
 import type { Scenario } from '../grader/grader.ts'
 import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from '../grader/planned-runs.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
 import { reportJudgment, shrinkAndExplain } from './grade.ts'
 import { buildJob, type GradeOptions } from './job.ts'
-import { judgeRuns } from './judge.ts'
+import { judgeTally } from './judge.ts'
 import { finishGrading, type GradeResult } from './result.ts'
 
 export type FuzzLimit = { runs: number } | { seconds: number }
@@ -37,9 +39,13 @@ export async function fuzz(
   const getProgress = () => ({ coverage, durationMs: Math.round(now() - startedAt) })
   const bundled = await bundleProgram(file)
   const grader = selectExecution(bundled).adaptGrader(options.grader)
-  const explain = async (runs: PlannedRun[]) => {
-    const job = await buildJob({ ...options, bundled }, runs)
-    const judgment = await shrinkAndExplain(job, await judgeRuns(job))
+  const explain = async (failed: { planned: PlannedRun; evaluation: RunEvaluation }[]) => {
+    const job = await buildJob(
+      { ...options, bundled },
+      failed.map(({ planned }) => planned),
+    )
+    const tally = failed.map(({ evaluation }) => evaluation).reduce(addRun, createTally(grader, job.runs))
+    const judgment = await shrinkAndExplain(job, await judgeTally(job, tally))
     const failure = finishGrading(job, await reportJudgment(job, judgment))
     return { ...getProgress(), failure }
   }
@@ -50,19 +56,20 @@ export async function fuzz(
     const first = coverage.runs
     const length = Math.min(batchSize, maxRuns - first)
     const runs = Array.from({ length }, (_, offset) => planFuzzRun({ ...options, grader }, first + offset))
-    const failed: PlannedRun[] = []
+    const failed: Parameters<typeof explain>[0] = []
     const onTrace = (trace: Trace, index: number) => {
       const run = new Run(trace)
-      if (hasFailed(evaluateRun(grader, run))) failed.push(runs[index] as PlannedRun)
+      const evaluation = evaluateRun(grader, run)
+      if (hasFailed(evaluation)) failed.push({ planned: runs[index] as PlannedRun, evaluation })
       else coverage = addToCoverage(coverage, run)
       onProgress({ ...getProgress(), hasFailed: failed.length > 0 })
     }
     const getRunLimit = () => (failed.length > 0 || isTimeUp() ? 0 : length)
     await sandbox.run(
       bundled.bundle,
-      runs.map(({ plan }) => plan),
+      runs.map(({ plan }) => limitCaps(plan, maxCaps)),
       onTrace,
-      { getRunLimit },
+      { ...superviseHeavyRuns(grader), getRunLimit },
     )
     if (failed.length > 0) return explain(failed)
   } while (coverage.runs < maxRuns && !isTimeUp())

@@ -4,6 +4,7 @@ import type { BundleResult } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { uniqueById } from '../evaluate/evaluate.ts'
+import type { MaxCaps } from '../evaluate/heavy-runs.ts'
 import { type Execution, selectExecution } from '../grader/execution.ts'
 import type { Grader } from '../grader/grader.ts'
 import type { PassedPrograms } from '../grader/lesson.ts'
@@ -33,6 +34,8 @@ export type GradeOptions = {
   shrinkSignal?: AbortSignal
   /** Awaited between the checks of each run, so that a UI can answer keys. */
   pause?: () => Promise<void>
+  /** The most that one run may use. Defaults to `maxCaps`. */
+  caps?: MaxCaps
   /** If set, a pass gets a debrief, which may run these programs too. */
   passed?: PassedPrograms
 }

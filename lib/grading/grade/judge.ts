@@ -13,17 +13,22 @@ export type Judgment = Selection & Readonly<{ verdict: EarlyVerdict; fatalError:
 
 /** Runs the program, selects the failure to show, and announces the verdict. */
 export async function judgeRuns(job: GradingJob): Promise<Judgment> {
-  const { task, bundled, rerunPlan, execution, onEvent } = job
+  const { bundled, rerunPlan, execution, onEvent } = job
   if (bundled.kind === 'built' && rerunPlan)
     onEvent(await rerunAndEvaluate(job, bundled.bundle, execution.adaptPlan(rerunPlan)))
-  const tally = await runScenarios(job)
+  return judgeTally(job, await runScenarios(job))
+}
+
+export async function judgeTally(job: GradingJob, tally: Tally): Promise<Judgment> {
+  const { task, bundled, onEvent } = job
   const failure = selectFailure(tally)
-  const fatalError =
-    bundled.kind === 'built'
-      ? await explainExit(tally.fatalRun, bundled.bundle, job)
-      : explainBuildError(bundled.error, job.file)
   const checks = listCheckResults({ tally, failure }, task.number)
   const isViolated = checks.some(({ status, required }) => status === 'failed' && required)
+  const endedRun = tally.fatalRun ?? (isViolated ? undefined : tally.stoppedRun)
+  const fatalError =
+    bundled.kind === 'built'
+      ? await explainExit(endedRun, bundled.bundle, job)
+      : explainBuildError(bundled.error, job.file)
   const verdict: EarlyVerdict = {
     ...(job.isStub && { isStub: true }),
     verdict: fatalError?.verdict ?? (isViolated ? 'violated' : 'passed'),

@@ -3,6 +3,8 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateRun, listFailedResults } from '../evaluate/evaluate.ts'
+import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import { classifyRun } from '../evaluate/run-outcome.ts'
 import { type GradingContext, restrictGraderToPlan } from '../grader/restrict-grader.ts'
 import { runBundle } from '../grader/run-plans.ts'
 import type { GradeEvent } from '../report/grade-event.ts'
@@ -14,11 +16,15 @@ export async function rerunAndEvaluate(
   program: Bundle,
   plan: Plan,
 ): Promise<GradeEvent & { kind: 'rerun' }> {
-  const [grader, traces] = await Promise.all([
-    restrictGraderToPlan(context, plan),
-    runBundle(context.sandbox, program, [plan]),
-  ])
-  const [trace] = traces as [Trace]
-  const failed = listFailedResults(evaluateRun(grader, new Run(trace)), context.task.number)
-  return { kind: 'rerun', id: runIdForPlan(context.task.number, plan), trace, failed }
+  const grader = await restrictGraderToPlan(context, plan)
+  const [trace] = (await runBundle(context.sandbox, program, [plan], superviseHeavyRuns(grader))) as [Trace]
+  const evaluation = evaluateRun(grader, new Run(trace))
+  const failed = listFailedResults(evaluation, context.task.number)
+  return {
+    kind: 'rerun',
+    id: runIdForPlan(context.task.number, plan),
+    trace,
+    outcome: classifyRun(evaluation),
+    failed,
+  }
 }

@@ -1,12 +1,12 @@
-import { formatList } from '../../common/format.ts'
+import { formatList, pluralize } from '../../common/format.ts'
 import { hashBundle } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { listCheckResults } from '../evaluate/check-results.ts'
 import { diagnoseSelection, getCounterexample } from '../evaluate/select-failure.ts'
-import type { Tally } from '../evaluate/tally.ts'
 import type { CheckResult, Report } from '../report/report.ts'
 import { runIdForPlan } from '../report/run-id.ts'
+import { describeStoppedRun } from '../report/stopped-run.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
 
@@ -27,7 +27,7 @@ export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResu
   const { featured } = tally
   const checks = listCheckResults(judgment, task.number)
   const diagnosis = diagnoseSelection(judgment)
-  const notes = listNotes(tally)
+  const notes = listNotes(judgment)
   const report: Report = {
     task: task.number,
     slug: task.slug,
@@ -48,7 +48,12 @@ export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResu
   const byId = new Map(counterexamples.map(({ run }) => [runIdForPlan(task.number, run.plan), run.trace]))
   return {
     report,
-    featuredRun: tally.fatalRun?.trace ?? failure?.failingRun.run.trace ?? featured?.trace ?? tally.lastTrace,
+    featuredRun:
+      tally.fatalRun?.trace ??
+      failure?.failingRun.run.trace ??
+      tally.stoppedRun?.trace ??
+      featured?.trace ??
+      tally.lastTrace,
     failures: [...byId].map(([id, trace]) => ({ id, trace })),
     bundle: bundled.kind === 'built' ? bundled.bundle : undefined,
   }
@@ -69,12 +74,17 @@ export function finishGrading({ now, startedAt, onEvent }: GradingJob, graded: G
   return result
 }
 
-function listNotes({ standing, endlessRetries, reduced }: Tally): NonNullable<Report['notes']> {
+function listNotes({ tally, fatalError }: Judgment): NonNullable<Report['notes']> {
+  const { standing, endlessRetries, replyLoop, stoppedRun, abandoned } = tally
   const notes: Report['notes'] = []
-  if (endlessRetries) notes.push({ id: 'endless-retries', message: endlessRetries })
-  if (reduced.length > 0) {
-    const message = `Your nodes send too much to simulate ${formatList(reduced)} at full size, so the checks ran on fewer nodes there.`
-    notes.push({ id: 'smaller-runs', message })
+  if (endlessRetries && standing !== 'incorrect')
+    notes.push({ id: 'endless-retries', message: endlessRetries })
+  if (replyLoop) notes.push({ id: 'reply-loop', message: replyLoop })
+  if (stoppedRun && !fatalError) notes.push({ id: 'stopped-run', message: describeStoppedRun(stoppedRun) })
+  if (abandoned.length > 0) {
+    const scenarios = formatList([...new Set(abandoned.map(({ scenario }) => scenario))])
+    const message = `The program could no longer pass, so grading skipped ${pluralize(abandoned.length, 'heavy run')}: ${scenarios}.`
+    notes.push({ id: 'skipped-runs', message })
   }
-  return standing === 'incorrect' ? [] : notes
+  return notes
 }

@@ -1,9 +1,10 @@
 import type { Trace } from '../../simulator/trace/trace.ts'
-import { isHeavyTraffic } from '../checks/network/storms.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateChecks, evaluateRun, listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { limitCaps, maxCaps, superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import { classifyRun } from '../evaluate/run-outcome.ts'
 import {
-  addReplacedRun,
+  addAbandonedRun,
   addRun,
   cancelRuns,
   createTally,
@@ -11,57 +12,60 @@ import {
   selectChecks,
   type Tally,
 } from '../evaluate/tally.ts'
-import { finishHeavyRun } from './heavy-traffic.ts'
+import type { PlannedRun } from '../grader/planned-runs.ts'
 import type { GradingJob } from './job.ts'
+
+/** Once the program can't pass, a run that takes more work is abandoned. It's about two seconds of CPU time. */
+const maxWorkAfterFailure = 150_000
 
 /** The run and tally stages: evaluates the runs in order, until more seeds can't change the verdict. */
 export async function runScenarios(job: GradingJob): Promise<Tally> {
-  const { task, grader, runs, bundled, execution, sandbox, pause, onEvent } = job
+  const { task, grader, runs, bundled, execution, sandbox, pause, onEvent, caps = maxCaps } = job
   let tally = createTally(grader, runs)
   if (bundled.kind !== 'built') return tally
-  const plans = runs.map(({ plan }) => plan)
   let done = 0
   let prepared: RunEvaluation | undefined
   const onTrace = (trace: Trace) => {
-    const run = prepared?.run.trace === trace ? prepared.run : new Run(trace)
-    const evaluation = prepared?.run === run ? prepared : evaluateRun(selectChecks(tally, run), run)
+    const evaluation = prepared ?? evaluateNext(tally, new Run(trace))
+    prepared = undefined
     tally = addRun(tally, evaluation)
-    onEvent({
-      kind: 'run',
-      done: ++done,
-      runs: runs.length,
-      trace,
-      failed: listFailedResults(evaluation, task.number),
-    })
+    const failed = listFailedResults(evaluation, task.number)
+    onEvent({ kind: 'run', done: ++done, runs: runs.length, trace, outcome: classifyRun(evaluation), failed })
   }
+  // Each scenario runs at least once, so that every check gets a result.
   const scenarioCount = new Set(runs.map(({ scenario }) => scenario)).size
-  const getLimit = () => (isDecided(tally) ? scenarioCount : runs.length)
-  for (let first = 0; first < getLimit() && tally.fatalRun === undefined; first = done) {
-    const heavy: Run[] = []
-    const receive = (trace: Trace) => {
-      const run = execution.kind !== 'real-time' && trace.end.kind === 'capped' && new Run(trace)
-      if (run && isHeavyTraffic(run)) heavy.push(run)
-      else onTrace(trace)
-    }
-    await sandbox.run(bundled.bundle, plans.slice(first), receive, {
-      beforeTrace:
-        pause &&
-        (async (trace) => {
-          const run = new Run(trace)
-          prepared = { run, findings: [] }
-          for (const finding of evaluateChecks(selectChecks(tally, run), run)) {
-            prepared.findings.push(finding)
-            await pause()
-          }
-        }),
-      getRunLimit: () => getLimit() - first,
-    })
-    const [stopped] = heavy
-    if (stopped === undefined) break
-    const trace = (await finishHeavyRun(job, bundled.bundle, stopped)) ?? stopped.trace
-    if (trace.plan.nodes.length < stopped.nodes.length)
-      tally = addReplacedRun(tally, evaluateRun(selectChecks(tally, stopped), stopped))
-    onTrace(trace)
-  }
+  const plans = runs.map(({ plan }) => limitCaps(plan, caps))
+  await sandbox.run(bundled.bundle, plans, onTrace, {
+    ...superviseHeavyRuns(grader, caps),
+    getRunLimit: () => (tally.fatalRun ? 0 : isDecided(tally) ? scenarioCount : runs.length),
+    getMaxWork: () =>
+      tally.standing === 'holds' ? Number.POSITIVE_INFINITY : maxWorkAfterFailure / execution.slowdown,
+    onAbandon(index) {
+      tally = addAbandonedRun(tally, (runs[index] as PlannedRun).plan)
+      done++
+    },
+    beforeTrace:
+      pause &&
+      (async (trace) => {
+        prepared = await evaluateWithPauses(tally, trace, pause)
+      }),
+  })
   return tally.fatalRun === undefined && done >= scenarioCount ? cancelRuns(tally, runs.slice(done)) : tally
+}
+
+const evaluateNext = (tally: Tally, run: Run) => evaluateRun(selectChecks(tally, run), run)
+
+async function evaluateWithPauses(
+  tally: Tally,
+  trace: Trace,
+  pause: () => Promise<void>,
+): Promise<RunEvaluation> {
+  await pause()
+  const evaluation: RunEvaluation = { run: new Run(trace), findings: [] }
+  await pause()
+  for (const finding of evaluateChecks(selectChecks(tally, evaluation.run), evaluation.run)) {
+    evaluation.findings.push(finding)
+    await pause()
+  }
+  return evaluation
 }

@@ -1,3 +1,4 @@
+import { isGoProgram } from '../../runtime/program/go-code.ts'
 import { isStdioProgram } from '../../runtime/program/script.ts'
 import type { BundleResult } from '../../runtime/program/source-location.ts'
 import { toIntegerPlan } from '../../simulator/trace/integer-values.ts'
@@ -9,6 +10,8 @@ import { toIntegerGrader } from './integer-grader.ts'
 export type Execution = Readonly<{
   /** `simulated` uses the node API. `stdio` is a Maelstrom node in the simulator, and `real-time` one in its own processes. */
   kind: 'simulated' | 'stdio' | 'real-time'
+  /** Roughly how many times longer than usual the simulator takes for each event. */
+  slowdown: number
   /** Applying either twice changes nothing. */
   adaptGrader<Adapted extends Grader>(grader: Adapted): Adapted
   adaptPlan(plan: Plan): Plan
@@ -19,8 +22,8 @@ const integersOnly = { adaptGrader: toIntegerGrader, adaptPlan: toIntegerPlan }
 
 /** `commandLine` is set if the program runs as real processes. */
 export function selectExecution(bundled: BundleResult, commandLine?: string[]): Execution {
-  if (commandLine !== undefined) return { kind: 'real-time', ...integersOnly }
+  if (commandLine !== undefined) return { kind: 'real-time', slowdown: 1, ...integersOnly }
   if (bundled.kind === 'built' && isStdioProgram(bundled.bundle.code))
-    return { kind: 'stdio', ...integersOnly }
-  return { kind: 'simulated', adaptGrader: (grader) => grader, adaptPlan: (plan) => plan }
+    return { kind: 'stdio', slowdown: isGoProgram(bundled.bundle.code) ? 25 : 2, ...integersOnly }
+  return { kind: 'simulated', slowdown: 1, adaptGrader: (grader) => grader, adaptPlan: (plan) => plan }
 }

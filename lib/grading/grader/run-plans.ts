@@ -1,14 +1,19 @@
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Bundle } from '../../runtime/program/source-location.ts'
-import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
+import type { ProgramRunner, SandboxRunOptions } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
 
 /** Runs every plan, even after one ends abnormally. */
-export async function runBundle(sandbox: ProgramRunner, bundle: Bundle, plans: Plan[]): Promise<Trace[]> {
+export async function runBundle(
+  sandbox: ProgramRunner,
+  bundle: Bundle,
+  plans: Plan[],
+  options: SandboxRunOptions = {},
+): Promise<Trace[]> {
   const traces: Trace[] = []
-  await sandbox.run(bundle, plans, (trace) => traces.push(trace), { stopAtFailure: false })
+  await sandbox.run(bundle, plans, (trace) => traces.push(trace), { ...options, isFatal: () => false })
   return traces
 }
 

@@ -3,7 +3,8 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import type { TimedTrace, Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
 import { findMistake } from '../evaluate/diagnose.ts'
-import { evaluateRun, isOnlyOverBudget, isRequiredFailure, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { evaluateRun, isRequiredFailure, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { classifyRun } from '../evaluate/run-outcome.ts'
 import type { Grader } from '../grader/grader.ts'
 
 /** Runs the plans concurrently. */
@@ -77,7 +78,7 @@ async function confirmOutcome(
     if (failures.every(({ check }) => exceeded.has(check.id))) return { kind: 'over-budget', trace }
     attempts.push({ ...timed, evaluation, failed: failures.map(({ check }) => check.id) })
     const confirmed = findConfirmedFailure(attempts, grader)
-    if (confirmed !== undefined && isOnlyOverBudget(confirmed.evaluation)) {
+    if (confirmed !== undefined && classifyRun(confirmed.evaluation) === 'over-budget') {
       for (const id of confirmed.failed) exceeded.add(id)
       return { kind: 'over-budget', trace: confirmed.trace }
     }

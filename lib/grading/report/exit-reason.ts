@@ -106,6 +106,10 @@ function describeCap(cap: CapName, limit: number): string {
       return `more than ${max} bytes were sent in one run`
     case 'message-bytes':
       return `a message of more than ${max} bytes`
+    case 'work':
+      return 'the run was abandoned'
+    case 'step-time':
+      return `a handler ran for more than ${max} ms of real time`
     case 'log-lines':
       return `more than ${max} lines were logged in one run`
   }

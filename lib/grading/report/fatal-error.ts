@@ -2,13 +2,15 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Task } from '../../course/track/task.ts'
 import { type BuildError, type Bundle, readCodeFrame } from '../../runtime/program/source-location.ts'
-import { isHeavyTraffic, isStorm } from '../checks/network/storms.ts'
+import { isHeavyTraffic } from '../checks/network/heavy-traffic.ts'
+import { isStorm } from '../checks/network/storms.ts'
 import type { Run } from '../checks/run.ts'
 import type { Execution } from '../grader/execution.ts'
 import { describeExitContext } from './exit-context.ts'
 import { getExitReason } from './exit-reason.ts'
 import type { Report } from './report.ts'
 import { runIdForPlan } from './run-id.ts'
+import { explainInconclusiveRun } from './stopped-run.ts'
 
 /** A build error or an abnormal exit, as the fields of a report. */
 export type FatalError = Pick<
@@ -37,8 +39,6 @@ export async function explainExit(
     isStorm: isStorm(run),
   })
   if (reason === undefined) return undefined
-  if (isHeavyTraffic(run))
-    reason.fatalError += " That's too much traffic to tell whether the program is correct."
   const { plan, end } = trace
   const endedIn = {
     scenario: plan.scenario,
@@ -46,6 +46,12 @@ export async function explainExit(
     replay: runIdForPlan(task.number, plan),
     circumstances: reason.isUnsupported ? [] : describeExitContext(trace),
   }
+  if (isHeavyTraffic(run))
+    return {
+      verdict: 'inconclusive',
+      fatalError: explainInconclusiveRun(run),
+      endedIn: { ...endedIn, circumstances: [] },
+    }
   // Only the entry file gets a code frame. A location in an imported file appears in `fatalError`.
   if (!('location' in end) || end.location.file !== path.basename(bundle.file)) return { ...reason, endedIn }
   const { line, column } = end.location

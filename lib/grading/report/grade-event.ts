@@ -1,5 +1,5 @@
 import type { Trace } from '../../simulator/trace/trace.ts'
-import type { CheckResult, Report } from './report.ts'
+import type { CheckResult, Report, RunOutcome } from './report.ts'
 
 /** The part of a report that the scenarios decide. The stars, the counterexample and the debrief come later. */
 export type EarlyVerdict = Pick<Report, 'verdict' | 'isStub' | 'overBudget'>
@@ -10,9 +10,9 @@ export type GradingStage = 'searching' | 'testing-original' | 'debriefing'
 export type GradeEvent =
   | { kind: 'planned'; checks: { id: string; name: string; required: boolean }[]; runs: number }
   /** The result of `GradeOptions.rerunPlan`. `id` is its replay ID. */
-  | { kind: 'rerun'; id: string; trace: Trace; failed: CheckResult[] }
-  /** One per run, in plan order. `failed` covers only this run and includes stars. */
-  | { kind: 'run'; done: number; runs: number; trace: Trace; failed: CheckResult[] }
+  | { kind: 'rerun'; id: string; trace: Trace; outcome: RunOutcome; failed: CheckResult[] }
+  /** One per run that isn't abandoned, in plan order. `failed` covers only this run and includes stars. */
+  | { kind: 'run'; done: number; runs: number; trace: Trace; outcome: RunOutcome; failed: CheckResult[] }
   /** Emitted once, as soon as the required checks are decided. The report has the same values. */
   | ({ kind: 'verdict' } & EarlyVerdict)
   /** Emitted when shrinking starts, and then for each smaller counterexample. */

@@ -125,6 +125,7 @@ export const reportSchema = z.object({
     'stuck',
     'out-of-memory',
     'budget-exceeded',
+    'inconclusive',
   ]),
   fatalError: string,
   line: count.optional(),
@@ -156,7 +157,14 @@ export const reportSchema = z.object({
     })
     .optional(),
   overBudget: z.object({ isCorrect: z.boolean() }).optional(),
-  notes: z.array(z.object({ id: z.enum(['endless-retries', 'smaller-runs']), message: string })).optional(),
+  notes: z
+    .array(
+      z.object({
+        id: z.enum(['endless-retries', 'reply-loop', 'stopped-run', 'skipped-runs']),
+        message: string,
+      }),
+    )
+    .optional(),
   metrics: z.record(string, z.number()),
   measured: z.object(run).optional(),
   debrief: debrief.optional(),

@@ -15,7 +15,7 @@ export type Report = {
   /** Detects whether the program has changed since it was graded; see `hashBundle`. */
   programHash: string
   verdict: Verdict
-  /** The build error or fatal error, with its location. Empty for "passed" and "violated". */
+  /** The build error or fatal error, with its location, or the limit that left no verdict. Empty for "passed" and "violated". */
   fatalError: string
   /** The error's line number in `file`, the code on that line, and a code frame around it. */
   line?: number
@@ -42,8 +42,8 @@ export type Report = {
   differences?: ChallengeDifferences
   /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every scenario. */
   overBudget?: { isCorrect: boolean }
-  /** Observations that don't affect the verdict, about a program with no correctness failure. */
-  notes?: { id: 'endless-retries' | 'smaller-runs'; message: string }[]
+  /** Observations that don't affect the verdict. */
+  notes?: { id: 'endless-retries' | 'reply-loop' | 'stopped-run' | 'skipped-runs'; message: string }[]
   metrics: { [name: string]: number }
   /** The run that `metrics` describes. */
   measured?: { scenario: string; seed: number }
@@ -62,6 +62,19 @@ export type Verdict =
   | 'stuck'
   | 'out-of-memory'
   | 'budget-exceeded'
+  /** No required check failed, but a run was too heavy to finish. */
+  | 'inconclusive'
+
+/** What one run says about a program. */
+export type RunOutcome =
+  | 'holds'
+  /** Heavy traffic stopped the run before any required check had failed. */
+  | 'inconclusive'
+  /** Traffic rules failed, but no other required check did. */
+  | 'over-budget'
+  | 'incorrect'
+  /** The program crashed, hung or caused a storm. */
+  | 'fatal'
 
 export type CheckResult = {
   id: string

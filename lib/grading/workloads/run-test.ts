@@ -82,6 +82,8 @@ async function prepareSimulation(file: string, context: TestContext): Promise<Pl
     await sandbox.run(bundled.bundle, [plan], (trace) => traces.push(trace), {
       onProgress,
       findCutoff: createCutoffFinder(plan, { isRealTime: false }),
+      // The cutoff finder reads every body as it arrives.
+      compressAfterBytes: undefined,
       maxTotalBytes: process.memoryUsage.rss() + maxRunBytes,
     })
     const trace = traces[0] as Trace

@@ -9,12 +9,10 @@ import { watchPromiseLoops } from './promise-loops.ts'
 import { RealmPool } from './realm-pool.ts'
 import { RealmProgram } from './realm-program.ts'
 import { ScheduleSearch } from './schedule-search.ts'
-import { StreamingRecorder, sendToParent } from './streaming-recorder.ts'
+import { StreamingRecorder, sendToParent, type TrialCommand } from './streaming-recorder.ts'
 
 // Entry point of the runner process, which executes learners' programs. It exchanges JSON lines with its parent over
 // stdin and stdout; see ../ipc.ts.
-
-type TrialCommand = RunnerCommand & { kind: 'trial' }
 
 const realms = new RealmPool()
 /** Cached by code, because shrinking alternates between the learner's program and the reference solution. */
@@ -111,9 +109,10 @@ function closeOpenTrial(options: { reusable: boolean }): void {
   openTrial = undefined
 }
 
-async function runOnce(program: RealmProgram, { trial, plan, watch }: TrialCommand): Promise<RunEnd> {
+async function runOnce(program: RealmProgram, command: TrialCommand): Promise<RunEnd> {
+  const { plan, watch } = command
   const now = () => performance.now()
-  const recorder = new StreamingRecorder(trial, plan, now, watch !== undefined)
+  const recorder = new StreamingRecorder(command, now)
   rejection = undefined
   const stopWatching = watch === 'steps' ? watchPromiseLoops(() => recorder.lastSentAt, now) : () => {}
   const end = program.run(plan, recorder)

@@ -1,13 +1,17 @@
-import { writeSync } from 'node:fs'
+import { readSync, writeSync } from 'node:fs'
 import type { Recorder } from '../../simulator/cluster/recorder.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
+import { minLazyLength } from '../../simulator/trace/lazy-body.ts'
+import type { Plan, ResourceCaps } from '../../simulator/trace/plan.ts'
+import { BodyBlockWriter } from '../sandbox/body-blocks.ts'
 import { type PackedEvents, packEvent } from '../sandbox/event-packing.ts'
-import type { RunnerMessage } from '../sandbox/ipc.ts'
+import { type CapAnswer, capAnswerFd, type RunnerCommand, type RunnerMessage } from '../sandbox/ipc.ts'
 import { getMaxLogLineLength, truncateText } from './truncate.ts'
 
 const batchSize = 1500
 const heartbeatIntervalMs = 100
+/** Copying this many bytes of a body takes about as long as handling an event. */
+const bodyBytesPerEvent = 200
 
 const sleepCell = new Int32Array(new SharedArrayBuffer(4))
 
@@ -25,6 +29,20 @@ export function sendToParent(message: RunnerMessage): void {
   }
 }
 
+/** Blocks until the parent answers. If the parent has exited, the run ends. */
+function readCapAnswer(): CapAnswer {
+  const buffer = Buffer.alloc(1000)
+  let text = ''
+  while (!text.endsWith('\n')) {
+    const length = readSync(capAnswerFd, buffer)
+    if (length === 0) return null
+    text += buffer.toString('utf8', 0, length)
+  }
+  return JSON.parse(text) as CapAnswer
+}
+
+export type TrialCommand = RunnerCommand & { kind: 'trial' }
+
 /** Sends a trial's events to the parent in batches, or heartbeats if there are no events. */
 export class StreamingRecorder implements Recorder {
   readonly #trial: number
@@ -32,17 +50,25 @@ export class StreamingRecorder implements Recorder {
   readonly #now: () => number
   readonly #reportsSteps: boolean
   readonly #write: typeof sendToParent
+  readonly #compressAfterBytes: number
+  readonly #asksAtCap: boolean
+  readonly #maxWork: number
+  readonly #bodies = new BodyBlockWriter()
+  #sentBytes = 0
   #batch: PackedEvents = []
   #count = 0
   #loggedLength = 0
   #lastSentAt: number
 
-  /** With `reportsSteps`, each step is reported before it runs. */
-  constructor(trial: number, plan: Plan, now: () => number, reportsSteps: boolean, write = sendToParent) {
+  /** In watch mode, each step is reported before it runs. */
+  constructor(command: TrialCommand, now: () => number, write = sendToParent) {
     this.#write = write
-    this.#reportsSteps = reportsSteps
-    this.#trial = trial
-    this.#plan = plan
+    this.#reportsSteps = command.watch !== undefined
+    this.#trial = command.trial
+    this.#plan = command.plan
+    this.#compressAfterBytes = command.compressAfterBytes ?? Number.POSITIVE_INFINITY
+    this.#asksAtCap = command.asksAtCap === true
+    this.#maxWork = command.maxWork ?? Number.POSITIVE_INFINITY
     this.#now = now
     this.#lastSentAt = now()
   }
@@ -51,16 +77,39 @@ export class StreamingRecorder implements Recorder {
     return this.#lastSentAt
   }
 
-  record(event: Parameters<Recorder['record']>[0]): number {
+  get #work(): number {
+    return this.#count + this.#sentBytes / bodyBytesPerEvent
+  }
+
+  isFull(): boolean {
+    return this.#work > this.#maxWork
+  }
+
+  record(event: Parameters<Recorder['record']>[0], bodyBytes = 0): number {
     const id = this.#count++
     // Truncating here skips the lines that the log cap has already discarded.
     if (event.kind === 'log') {
       event.text = truncateText(event.text, getMaxLogLineLength(this.#loggedLength))
       this.#loggedLength += event.text.length
     }
-    packEvent(event, this.#plan, this.#batch)
+    this.#sentBytes += bodyBytes
+    // The size is an estimate, which counts every number as four bytes.
+    const isLarge = bodyBytes >= minLazyLength / 2 && this.#sentBytes > this.#compressAfterBytes
+    packEvent(
+      event,
+      this.#plan,
+      this.#batch,
+      isLarge && event.kind === 'send' ? this.#bodies.add(event.body) : undefined,
+    )
     if (this.#count % batchSize === 0) this.flush()
     return id
+  }
+
+  raiseCaps(end: RunEnd): ResourceCaps | undefined {
+    if (!this.#asksAtCap) return undefined
+    this.flush()
+    this.#send({ kind: 'at-cap', end })
+    return readCapAnswer() ?? undefined
   }
 
   end(end: RunEnd): void {
@@ -83,7 +132,13 @@ export class StreamingRecorder implements Recorder {
     if (this.#batch.length === 0) return
     const events = this.#batch
     this.#batch = []
-    this.#send({ kind: 'events', trial: this.#trial, events })
+    this.#send({
+      kind: 'events',
+      trial: this.#trial,
+      events,
+      blocks: this.#bodies.takeBlocks(),
+      work: this.#work,
+    })
   }
 
   #send(message: RunnerMessage): void {

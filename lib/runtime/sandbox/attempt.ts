@@ -1,7 +1,8 @@
 import { setImmediate } from 'node:timers/promises'
 import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
-import type { RunEnd, TraceEvent } from '../../simulator/trace/event.ts'
-import { defaultCaps, type Plan } from '../../simulator/trace/plan.ts'
+import { createCutoffEnd, type RunEnd, type TraceEvent } from '../../simulator/trace/event.ts'
+import { defaultCaps, type Plan, type ResourceCaps } from '../../simulator/trace/plan.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
 import { describeExit } from '../process/subprocess.ts'
 import type { ProbedStep } from '../program/probe-api.ts'
 import { EventUnpacker } from './event-packing.ts'
@@ -17,7 +18,14 @@ export const maxResidentBytes = 900 * 2 ** 20
 /** The approximate memory that an event takes in this process, apart from its text. */
 const bytesPerEvent = 100
 
+/** Limits a trace whose bodies are compressed, whatever the plan's caps. */
+const maxCompressedTraceBytes = 400 * 2 ** 20
+
 export type AttemptResult = {
+  /** The attempt's plan, with the caps that it ended with. */
+  plan: Plan
+  /** A deterministic estimate of the time that the run took, in events. It only grows as a run goes on. */
+  work: number
   events: TraceEvent[]
   codeSteps: ProbedStep[]
   step?: RunnerStep
@@ -34,6 +42,8 @@ type AttemptStatus =
     }
   /** Used `heartbeatTimeoutMs` of CPU time without sending a message. */
   | { kind: 'unresponsive' }
+  /** `getMaxWork` fell during the run, to less than its work. */
+  | { kind: 'abandoned' }
   | { kind: 'out-of-memory' }
   /** Crashed, hung without using CPU, or sent an invalid message. `isExternal` means that it was killed or stalled. */
   | { kind: 'runner-failed'; detail: string; isExternal?: boolean }
@@ -52,6 +62,12 @@ export type AttemptOptions = {
   maxBytes?: number | undefined
   /** Limits the memory of the runner and this process together. */
   maxTotalBytes?: number
+  /** Large bodies are kept compressed once the nodes have sent this many bytes. By default, they never are. */
+  compressAfterBytes?: number | undefined
+  /** Called with the run so far when it reaches a cap. It continues from there if this returns higher caps. */
+  raiseCaps?: ((soFar: Trace) => ResourceCaps | undefined) | undefined
+  /** The run is cut short once its `work` exceeds this. It's called again for each batch of events. */
+  getMaxWork?: (() => number) | undefined
   /** Called periodically with the simulated time. */
   onProgress?: ((ms: number) => void) | undefined
   /** Called for each batch of events, which starts at `from`. A result ends the run after `length` events. */
@@ -65,15 +81,20 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
   const {
     runner,
     trial,
-    plan,
     watch,
     isInstrumented,
     live,
     heartbeatTimeoutMs,
     maxBytes = maxResidentBytes,
     maxTotalBytes,
+    compressAfterBytes,
+    raiseCaps,
+    getMaxWork = () => Number.POSITIVE_INFINITY,
   } = options
+  const initialMaxWork = getMaxWork()
   return new Promise((resolve) => {
+    let { plan } = options
+    let work = 0
     let unpacker = new EventUnpacker(plan, live?.resume?.events)
     let codeSteps: ProbedStep[] = []
     let step: RunnerStep | undefined
@@ -81,7 +102,6 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
     let end: RunEnd | undefined
     let isSettled = false
     let traceBytes = 0
-    const maxTraceBytes = getMaxTraceBytes(plan)
 
     const settle = (status: AttemptStatus) => {
       // A pending tick can resume after the runner has started another run.
@@ -96,6 +116,8 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
         ? { kind: 'ended', end: end as RunEnd, isOverBufferLimit: false, isReusable: false }
         : status
       resolve({
+        plan,
+        work,
         events: unpacker.events,
         codeSteps,
         ...(step && { step }),
@@ -106,22 +128,36 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
 
     runner.onMessage = (message: RunnerMessage, length) => {
       if (message.kind === 'events' || message.kind === 'code') traceBytes += length
+      const maxTraceBytes = getMaxTraceBytes(plan, compressAfterBytes !== undefined)
       if (traceBytes > maxTraceBytes) {
-        const site = { at: unpacker.events.at(-1)?.at ?? 0, node: '', while: '', stack: '' }
-        end = { kind: 'capped', cap: 'trace-size', limit: Math.ceil(maxTraceBytes / 2 ** 20), ...site }
+        end = createCutoffEnd(
+          'trace-size',
+          Math.ceil(maxTraceBytes / 2 ** 20),
+          unpacker.events.at(-1)?.at ?? 0,
+        )
         return settle({ kind: 'ended', end, isOverBufferLimit: false, isReusable: false })
       }
       switch (message.kind) {
         case 'events': {
           const { events } = unpacker
           const from = events.length
-          unpacker.add(message.events)
+          unpacker.add(message.events, message.blocks)
+          work = message.work
+          // A runner stops by itself at the limit that it was given, and can then be reused.
+          const maxWork = getMaxWork()
+          if (maxWork < initialMaxWork && work > maxWork) return settle({ kind: 'abandoned' })
           traceBytes += (events.length - from) * bytesPerEvent
           options.onProgress?.(events.at(-1)?.at ?? 0)
           const cutoff = options.findCutoff?.(events, from)
           if (cutoff === undefined) break
           events.length = cutoff.length
           settle({ kind: 'ended', end: cutoff.end, isOverBufferLimit: false, isReusable: false })
+          break
+        }
+        case 'at-cap': {
+          const caps = raiseCaps?.({ version: 1, plan, events: unpacker.events, end: message.end })
+          if (caps !== undefined) plan = { ...plan, caps }
+          runner.answerAtCap(caps ?? null)
           break
         }
         case 'step':
@@ -135,6 +171,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
           settle({ kind: 'out-of-memory' })
           break
         case 'restart':
+          plan = options.plan
           traceBytes = 0
           codeSteps = []
           unpacker = new EventUnpacker(plan)
@@ -220,14 +257,18 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       ...(watch && { watch }),
       ...(isInstrumented && { isInstrumented }),
       ...(live && { isLive: true }),
+      ...(raiseCaps && { asksAtCap: true }),
+      ...(Number.isFinite(initialMaxWork) && { maxWork: initialMaxWork }),
+      compressAfterBytes,
     })
   })
 }
 
-/** A backstop for a runner that the program has taken over. The simulator's own caps apply long before it. */
-function getMaxTraceBytes(plan: Plan): number {
+/** Stops a runner that the program has taken over, and a heavy run whose bodies don't compress. */
+function getMaxTraceBytes(plan: Plan, isCompressed: boolean): number {
   const { bytes, events } = { ...defaultCaps, ...plan.caps }
-  return 4 * (bytes + events * bytesPerEvent)
+  const uncompressed = 4 * (bytes + events * bytesPerEvent)
+  return isCompressed ? Math.min(uncompressed, maxCompressedTraceBytes) : uncompressed
 }
 
 function describeCrash({ code, signal, stderr }: RunnerExit): string {

@@ -1,7 +1,9 @@
 import type { NewEvent } from '../../simulator/cluster/recorder.ts'
 import { type Body, harnessClientId, type Value } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import { type BodyContent, createLazyBody } from '../../simulator/trace/lazy-body.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
+import { type BodyBlock, readBodyBlock } from './body-blocks.ts'
 
 /**
  * A flat encoding of events for IPC. Common kinds become a tag, the time in microseconds, the cause, and the fields
@@ -15,16 +17,22 @@ const timerTag = 2
 const learnTag = 3
 /** Omits the topology, which every node receives and which would take quadratic space. */
 const topologyTag = 4
+/** A send whose body is a header and the number of its content; see body-blocks.ts. */
+const lazySendTag = 5
 const noCause = -1
 
-export function packEvent(event: NewEvent, { topology }: Plan, packed: PackedEvents): void {
+/** `content` is set for a send whose body travels in a block. */
+export function packEvent(event: NewEvent, { topology }: Plan, packed: PackedEvents, content?: number): void {
   // Integers serialize and parse much faster than floats.
   const micros = Math.round(event.at * 1000)
   const cause = event.cause ?? noCause
   switch (event.kind) {
     case 'send': {
       const { src, dest, body } = event
-      if (src === harnessClientId && topology !== undefined && body.topology === topology)
+      if (content !== undefined) {
+        const { type, msg_id, in_reply_to } = body
+        packed.push(lazySendTag, micros, cause, src, dest, { type, msg_id, in_reply_to }, content)
+      } else if (src === harnessClientId && topology !== undefined && body.topology === topology)
         packed.push(topologyTag, micros, cause, src, dest, { ...body, topology: null })
       else packed.push(sendTag, micros, cause, src, dest, body)
       break
@@ -49,6 +57,7 @@ export function packEvent(event: NewEvent, { topology }: Plan, packed: PackedEve
 export class EventUnpacker {
   readonly events: TraceEvent[]
   readonly #plan: Plan
+  readonly #contents: BodyContent[] = []
   #nextMessageId: number
 
   /** `earlier` contains the events so far of a run that is being extended. */
@@ -59,7 +68,8 @@ export class EventUnpacker {
   }
 
   /** Throws on malformed input. */
-  add(packed: PackedEvents): void {
+  add(packed: PackedEvents, blocks: BodyBlock[] = []): void {
+    for (const block of blocks) this.#contents.push(...readBodyBlock(block))
     const { events } = this
     for (let next = 0; next < packed.length; ) {
       const id = events.length
@@ -80,11 +90,12 @@ export class EventUnpacker {
       if (tag === learnTag)
         events.push({ kind: 'learn', value: packed[next++] as Value, node, cause, at, id })
       else if (tag === timerTag) events.push({ kind: 'timer', node, cause, at, id })
-      else if (tag === sendTag || tag === topologyTag) {
+      else if (tag === sendTag || tag === topologyTag || tag === lazySendTag) {
         const message = this.#nextMessageId++
         const dest = packed[next++] as string
-        const body = packed[next++] as Body
+        let body = packed[next++] as Body
         if (tag === topologyTag) body.topology = this.#plan.topology
+        else if (tag === lazySendTag) body = createLazyBody(body, this.#getContent(packed[next++] as number))
         events.push(
           cause === noCause
             ? { kind: 'send', message, src: node, dest, body, at, id }
@@ -92,5 +103,11 @@ export class EventUnpacker {
         )
       } else throw new Error(`Unknown event tag ${tag}`)
     }
+  }
+
+  #getContent(id: number): BodyContent {
+    const content = this.#contents[id]
+    if (content === undefined) throw new Error(`Unknown content ${id}`)
+    return content
   }
 }

@@ -2,9 +2,10 @@ import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import type { CandidateSchedule, SearchStats } from '../../simulator/model-checker/search.ts'
 import type { SearchConfig } from '../../simulator/model-checker/state-space.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
+import type { Plan, ResourceCaps } from '../../simulator/trace/plan.ts'
 import type { ProbedStep } from '../program/probe-api.ts'
 import type { Environment } from '../realm/bridge.ts'
+import type { BodyBlock } from './body-blocks.ts'
 import type { PackedEvents } from './event-packing.ts'
 
 /** Parent to runner, one JSON line each. `program` must come first. */
@@ -18,9 +19,20 @@ export type RunnerCommand =
       watch?: WatchMode
       isInstrumented?: boolean
       isLive?: boolean
+      /** Large bodies are compressed once the nodes have sent this many bytes. */
+      compressAfterBytes?: number | undefined
+      /** The runner sends `at-cap` instead of ending the run. */
+      asksAtCap?: boolean
+      /** The run ends once its work exceeds this. */
+      maxWork?: number
     }
   | { kind: 'extend'; extension: PlanExtension }
   | { kind: 'search'; config: SearchConfig; maxCost: number }
+
+/** The caps to continue with, or null to end the run. It has its own pipe, which the runner can read in mid-step. */
+export type CapAnswer = ResourceCaps | null
+
+export const capAnswerFd = 3
 
 /** Diagnostic modes. Both report every step, and `memory` also locates excessive buffer allocations. */
 export type WatchMode = 'steps' | 'memory'
@@ -30,7 +42,10 @@ export type RunnerMessage =
   | { kind: 'ready' }
   /** Sent between steps after 100 ms without another message. */
   | { kind: 'heartbeat'; trial: number }
-  | { kind: 'events'; trial: number; events: PackedEvents }
+  /** `work` is the run's total so far; see `AttemptResult`. */
+  | { kind: 'events'; trial: number; events: PackedEvents; blocks?: BodyBlock[]; work: number }
+  /** The run would end like this. The runner blocks until it gets a `CapAnswer`. */
+  | { kind: 'at-cap'; end: RunEnd }
   /** Watch mode only: sent before each step. */
   | { kind: 'step'; step: RunnerStep }
   /** Watch mode only: the location of an excessive allocation or an infinite promise loop. */

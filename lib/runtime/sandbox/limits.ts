@@ -1,3 +1,6 @@
 /** Applies separately to a run's heap and to its typed arrays, which V8's heap limit doesn't cover. */
 export const memoryLimitMb = 256
 export const memoryLimitBytes = memoryLimitMb * 2 ** 20
+
+/** CPU time in a single step after which the program counts as stuck. */
+export const stuckAfterMs = 2000

@@ -2,8 +2,9 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { readFile } from 'node:fs/promises'
 import { getPriority, setPriority } from 'node:os'
 import path from 'node:path'
+import type { Writable } from 'node:stream'
 import type { Environment } from '../realm/bridge.ts'
-import type { RunnerCommand, RunnerMessage, WatchMode } from './ipc.ts'
+import { type CapAnswer, capAnswerFd, type RunnerCommand, type RunnerMessage, type WatchMode } from './ipc.ts'
 import { jitFlags } from './jit-flags.ts'
 import { memoryLimitMb } from './limits.ts'
 
@@ -48,7 +49,7 @@ export class RunnerProcess {
     const flags = [...getRunnerFlags(runnerFile), `--max-old-space-size=${heapMb}`]
     if (watch !== undefined) flags.push('--trace-sigint')
     this.#child = spawn(process.execPath, [...flags, runnerFile], {
-      stdio: ['pipe', 'pipe', 'pipe'],
+      stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
       env: getRunnerEnvironment(),
       windowsHide: true,
     })
@@ -59,6 +60,7 @@ export class RunnerProcess {
     })
     // Ignore writes after exit: the 'close' event reports the failure.
     this.#child.stdin?.on('error', () => {})
+    this.#child.stdio[capAnswerFd]?.on('error', () => {})
     this.#child.on('error', (error) => this.#handleExit({ code: null, signal: null, stderr: String(error) }))
     this.#child.on('close', (code, signal) => this.#handleExit({ code, signal, stderr: this.#stderr }))
   }
@@ -82,6 +84,11 @@ export class RunnerProcess {
 
   send(command: RunnerCommand): void {
     this.#child.stdin?.write(`${JSON.stringify(command)}\n`)
+  }
+
+  answerAtCap(answer: CapAnswer): void {
+    const pipe = this.#child.stdio[capAnswerFd] as Writable | null
+    pipe?.write(`${JSON.stringify(answer)}\n`)
   }
 
   kill(): void {

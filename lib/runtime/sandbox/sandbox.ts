@@ -6,19 +6,34 @@ import type { Bundle } from '../program/source-location.ts'
 import type { Environment } from '../realm/bridge.ts'
 import { type AttemptResult, runAttempt } from './attempt.ts'
 import type { WatchMode } from './ipc.ts'
+import { stuckAfterMs } from './limits.ts'
 import { createLiveRun, type LiveRun } from './live-run.ts'
 import { PrioritySemaphore } from './priority-semaphore.ts'
 import { Reaper } from './reaper.ts'
 import { RunnerProcess } from './runner-process.ts'
 import { type RunnerSearchOptions, type RunnerSearchResult, searchInRunner } from './search-in-runner.ts'
-import { type RunListeners, runTrial, stuckAfterMs } from './trial.ts'
+import { type RunListeners, runTrial, type TrialResult } from './trial.ts'
 
 export type SandboxRunOptions = RunListeners & {
-  stopAtFailure?: boolean
+  /** Whether to skip the plans after this run. By default, they're skipped after an abnormal end. */
+  isFatal?: (trace: Trace) => boolean
+  /** Called instead of `onTrace` for a run that exceeds `getMaxWork` when its turn comes. */
+  onAbandon?: (index: number) => void
   getRunLimit?: () => number
   /** Awaited just before each call to `onTrace`, while the runners continue. Real-time runners ignore it. */
   beforeTrace?: ((trace: Trace) => Promise<void>) | undefined
 }
+
+/** Light runs stay below this, and don't pay for decoding. */
+const compressAfterBytes = 4_000_000
+
+/** `getMaxWork` must not return less. */
+const alwaysKeptWork = 2000
+
+/** A run that won't be reported is killed after this much work. A shorter one ends sooner than a new runner starts. */
+const maxUnwantedWork = 15_000
+
+const hasEndedAbnormally = ({ end }: Trace) => end.kind !== 'finished'
 
 /** Real-time runners don't support `search` or `record`. */
 export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search' | 'record'>>
@@ -56,9 +71,9 @@ export class Sandbox {
   }
 
   /**
-   * Runs the plans concurrently and calls `onTrace` in plan order. Skips the remaining plans after an abnormal exit
-   * (unless `stopAtFailure` is false) or beyond `getRunLimit`, which is called after each trace. Timing never affects
-   * which traces are reported. Earlier calls take priority over later ones.
+   * Runs the plans concurrently and calls `onTrace` in plan order. Skips the remaining plans after a fatal run or beyond
+   * `getRunLimit`, which is called after each trace. Timing never affects which traces are reported, provided that
+   * `getMaxWork` only decreases. Earlier calls take priority over later ones.
    */
   async run(
     bundle: Bundle,
@@ -74,28 +89,45 @@ export class Sandbox {
     bundle: Bundle,
     plans: Plan[],
     onTrace: (trace: Trace, index: number) => void,
-    { stopAtFailure = true, getRunLimit, beforeTrace, ...listeners }: SandboxRunOptions = {},
+    {
+      isFatal = hasEndedAbnormally,
+      getRunLimit,
+      beforeTrace,
+      onAbandon,
+      ...listeners
+    }: SandboxRunOptions = {},
   ): Promise<void> {
-    const unreported = new Map<number, Trace>()
+    const unreported = new Map<number, { trace: Trace; work: number }>()
+    const isTooHeavy = (work: number) => work > (listeners.getMaxWork?.() ?? work)
     let next = 0
     let reported = 0
     let limit = plans.length
     const runNext = async () => {
       if (next >= limit || this.#closed) return
       const index = next++
-      const trace = await this.#runTrial(bundle, index, plans[index] as Plan, listeners)
+      const getMaxWork = () =>
+        Math.min(listeners.getMaxWork?.() ?? Infinity, index < limit ? Infinity : maxUnwantedWork)
+      const { trace, work } = await this.#runTrial(bundle, index, plans[index] as Plan, {
+        ...listeners,
+        getMaxWork,
+      })
       if (this.#closed) return
-      unreported.set(index, trace)
-      if (stopAtFailure && trace.end.kind !== 'finished') limit = Math.min(limit, index + 1)
+      unreported.set(index, { trace, work })
+      // A larger run may yet be abandoned, and then its end doesn't count.
+      if (work <= alwaysKeptWork && isFatal(trace)) limit = Math.min(limit, index + 1)
     }
     const reportTraces = async () => {
       while (reported < limit && !this.#closed) {
-        const trace = unreported.get(reported)
-        if (trace === undefined) return
+        const result = unreported.get(reported)
+        if (result === undefined) return
         unreported.delete(reported)
-        if (beforeTrace) await beforeTrace(trace)
-        if (reported >= limit || this.#closed) return
-        onTrace(trace, reported++)
+        if (isTooHeavy(result.work)) onAbandon?.(reported++)
+        else {
+          if (beforeTrace) await beforeTrace(result.trace)
+          if (reported >= limit || this.#closed) return
+          onTrace(result.trace, reported++)
+          if (isFatal(result.trace)) limit = Math.min(limit, reported)
+        }
         limit = Math.min(limit, getRunLimit?.() ?? limit)
       }
     }
@@ -171,19 +203,20 @@ export class Sandbox {
     this.#reaper.close()
   }
 
-  async #runTrial(bundle: Bundle, trial: number, plan: Plan, listeners: RunListeners): Promise<Trace> {
+  async #runTrial(bundle: Bundle, trial: number, plan: Plan, listeners: RunListeners): Promise<TrialResult> {
     const runner = this.#idle.pop() ?? this.#createRunner()
     runner.load(bundle.code)
-    const { trace, runner: reusable } = await runTrial({
+    const result = await runTrial({
       runner,
       createRunner: (watch) => this.#createRunner(watch),
       bundle,
       trial,
       plan,
+      compressAfterBytes,
       ...listeners,
     })
-    if (reusable !== undefined) this.#idle.push(reusable)
-    return trace
+    if (result.runner !== undefined) this.#idle.push(result.runner)
+    return result
   }
 
   #createRunner(watch?: WatchMode): RunnerProcess {

@@ -1,6 +1,12 @@
 import { HarnessFailure } from '../../common/harness-failure.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
-import { type ExitSite, type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
+import {
+  type CapName,
+  createCutoffEnd,
+  type ExitSite,
+  type RunEnd,
+  unhandledRejectionLabel,
+} from '../../simulator/trace/event.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { locateLogs } from '../program/locate-logs.ts'
@@ -8,21 +14,25 @@ import { type Bundle, resolveStack } from '../program/source-location.ts'
 import { explainUnsupportedEnd } from '../program/unsupported.ts'
 import { type AttemptOptions, type AttemptResult, maxResidentBytes, runAttempt } from './attempt.ts'
 import type { RunnerStep, WatchMode } from './ipc.ts'
-import { memoryLimitBytes, memoryLimitMb } from './limits.ts'
+import { memoryLimitBytes, memoryLimitMb, stuckAfterMs } from './limits.ts'
 import type { RunnerProcess } from './runner-process.ts'
 
 /** CPU time without a message after which the run is repeated in watch mode. */
 const suspectAfterMs = 500
-/** CPU time in a single step after which the program counts as stuck. */
-export const stuckAfterMs = 2000
 
 /** Locating an allocation takes another copy of the trace, which a long run has no room for. */
 const maxEventsToLocate = 200_000
 
-/** `runner` is undefined if the process can't be reused. */
-export type TrialResult = { trace: Trace; runner: RunnerProcess | undefined }
+/** `runner` is undefined if the process can't be reused. A run whose `work` exceeds `getMaxWork` may have been abandoned. */
+export type TrialResult = { trace: Trace; work: number; runner: RunnerProcess | undefined }
 
-export type RunListeners = Pick<AttemptOptions, 'onProgress' | 'findCutoff' | 'maxTotalBytes'>
+export type RunListeners = Pick<
+  AttemptOptions,
+  'onProgress' | 'findCutoff' | 'maxTotalBytes' | 'compressAfterBytes' | 'raiseCaps' | 'getMaxWork'
+> & {
+  /** Called with the run so far when a step is slow. If it returns false, the run ends there instead of being repeated. */
+  shouldDiagnose?: ((soFar: Trace) => boolean) | undefined
+}
 
 type TrialOptions = {
   runner: RunnerProcess
@@ -40,8 +50,16 @@ type TrialOptions = {
  */
 export async function runTrial(options: TrialOptions): Promise<TrialResult> {
   const first = await runAttempt({ ...options, heartbeatTimeoutMs: suspectAfterMs })
-  if (first.kind === 'ended') return resolveAttempt(first, options.runner, options)
+  if (first.kind === 'ended' || first.kind === 'abandoned')
+    return resolveAttempt(first, options.runner, options)
   options.runner.kill()
+  if (first.kind === 'unresponsive' && options.shouldDiagnose) {
+    const trace = createStoppedTrace(first, 'step-time', suspectAfterMs)
+    if (!options.shouldDiagnose(trace)) {
+      locateLogs(trace.events, options.bundle)
+      return { trace, work: first.work, runner: undefined }
+    }
+  }
   // Free the events before the rerun produces them again.
   first.events.length = 0
   const [second, runner] = await rerunWatched(options, 'steps')
@@ -64,13 +82,17 @@ async function resolveAttempt(
   runner: RunnerProcess,
   options: TrialOptions,
 ): Promise<TrialResult> {
-  const { bundle, plan } = options
-  const finish = (end: RunEnd, { events }: AttemptResult = attempt, keepRunner = false): TrialResult => {
+  const { bundle } = options
+  const finish = (
+    end: RunEnd,
+    { plan, events, work }: AttemptResult = attempt,
+    keepRunner = false,
+  ): TrialResult => {
     if (!keepRunner) runner.kill()
     // The events that a live run has kept already have source locations.
     const earlier = options.live?.resume?.events ?? []
     locateLogs(earlier.length > 0 && events[0] === earlier[0] ? events.slice(earlier.length) : events, bundle)
-    return { trace: { version: 1, plan, events, end }, runner: keepRunner ? runner : undefined }
+    return { trace: { version: 1, plan, events, end }, work, runner: keepRunner ? runner : undefined }
   }
   switch (attempt.kind) {
     case 'ended': {
@@ -88,6 +110,8 @@ async function resolveAttempt(
       const isCause = end.kind !== 'threw' || explainUnsupportedEnd(threw) !== undefined
       return finish(applySourceMap(isCause ? threw : end, bundle), attempt, isReusable)
     }
+    case 'abandoned':
+      return finish(createStoppedTrace(attempt, 'work', 0).end)
     case 'out-of-memory': {
       runner.kill()
       if (!runner.isReady) throw createFailure(runner, 'it ran out of memory')
@@ -145,6 +169,11 @@ async function locateInfiniteLoop(stack: string, step: RunnerStep, options: Tria
     end.kind === 'threw' && end.node === step.node && end.at === step.at ? end.error : rejection?.error
   const loop = resolveStack(error ?? '', bundle)
   return loop.location ? loop : sampled
+}
+
+/** The run so far, for a limit that the parent enforces without knowing which node is running. */
+function createStoppedTrace({ plan, events }: AttemptResult, cap: CapName, limit: number): Trace {
+  return { version: 1, plan, events, end: createCutoffEnd(cap, limit, events.at(-1)?.at ?? 0) }
 }
 
 const isSameStep = (a: RunnerStep | undefined, b: RunnerStep) => JSON.stringify(a) === JSON.stringify(b)

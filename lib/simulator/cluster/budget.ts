@@ -4,11 +4,20 @@ import type { Observation } from './observer.ts'
 
 const bytesPerObservation = 64
 
+/** The caps that a program's total traffic can reach. */
+export const raisableCaps: { [cap in CapName]?: keyof ResourceCaps } = {
+  messages: 'messages',
+  events: 'events',
+  bytes: 'bytes',
+  timers: 'timers',
+  'log-lines': 'logFlood',
+}
+
 export type ExceededCap = { cap: CapName; limit: number }
 
 /** Tracks a run's resource usage. Each method reports the cap that was exceeded, if any. */
 export class ResourceBudget {
-  readonly #caps: ResourceCaps
+  #caps: ResourceCaps
   #messages = 0
   #events = 0
   #bytes = 0
@@ -25,6 +34,13 @@ export class ResourceBudget {
 
   get keepsLogs(): boolean {
     return this.#logLines < this.#caps.logLines
+  }
+
+  /** Returns whether the cap that was exceeded is now higher. */
+  raise(caps: ResourceCaps, { cap, limit }: ExceededCap): boolean {
+    this.#caps = caps
+    const field = raisableCaps[cap]
+    return field !== undefined && caps[field] > limit
   }
 
   countEvent(): ExceededCap | undefined {

@@ -1,4 +1,5 @@
 import type { RunEnd, TraceEvent } from '../trace/event.ts'
+import type { ResourceCaps } from '../trace/plan.ts'
 
 type DistributiveOmit<E, Field extends string> = E extends unknown ? Omit<E, Field> : never
 
@@ -8,8 +9,12 @@ export type UntimedEvent = DistributiveOmit<TraceEvent, 'id' | 'at'>
 
 /** Receives a run's events as they happen. */
 export type Recorder = {
-  /** Assigns the event an ID and returns it. */
-  record(event: NewEvent): number
+  /** Assigns the event an ID and returns it. `bodyBytes` is the approximate size of a message that a node sent. */
+  record(event: NewEvent, bodyBytes?: number): number
+  /** Called when a cap is about to cause this end. The run continues if it fits the caps that this returns. */
+  raiseCaps?(end: RunEnd): ResourceCaps | undefined
+  /** Called between steps. If it returns true, the run ends. */
+  isFull?(): boolean
   /** Called once per run, and again after each extension. */
   end(end: RunEnd): void
   /** Called before each step, so that a watchdog can distinguish a hung program from a slow one. */

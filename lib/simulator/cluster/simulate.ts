@@ -1,7 +1,14 @@
 import { type Body, isClient, isStartupTopology, type Message } from '../protocol/message.ts'
-import { type DropReason, getHandlerLabel, type RunEnd, startupLabel, timerLabel } from '../trace/event.ts'
+import {
+  createCutoffEnd,
+  type DropReason,
+  getHandlerLabel,
+  type RunEnd,
+  startupLabel,
+  timerLabel,
+} from '../trace/event.ts'
 import type { Plan } from '../trace/plan.ts'
-import { type ExceededCap, ResourceBudget } from './budget.ts'
+import { type ExceededCap, ResourceBudget, raisableCaps } from './budget.ts'
 import { createRecordedCause, type EventCause, TimerCause, toCauseField } from './cause.ts'
 import { CrashAfterSend, type InFlightMessage } from './crash-after-send.ts'
 import { type Delivery, PendingDeliveries, type SimAction } from './deliveries.ts'
@@ -79,6 +86,7 @@ export class Simulation implements SimContext {
       if (due === undefined) return this.#finish({ kind: 'finished', at: this.#nowMs })
       if (due >= until && !this.isAwaitingReplies())
         return this.#finish({ kind: 'finished', at: toMs(Math.max(until, this.#queue.now)) })
+      if (this.#recorder.isFull?.()) return this.#finish(createCutoffEnd('work', 0, this.#nowMs))
       this.#execute(this.#queue.next() as SimAction)
     }
     return this.#end
@@ -196,7 +204,7 @@ export class Simulation implements SimContext {
 
   onSend(node: SimNode, dest: string, body: Body, size: number): void {
     if (this.#end !== undefined) throw new RunAborted()
-    this.#dispatch({ src: node.id, dest, body }, node.cause?.resolveId())
+    this.#dispatch({ src: node.id, dest, body }, node.cause?.resolveId(), size)
     const exceeded = this.#budget.countMessage(size)
     if (exceeded !== undefined) this.#abortAtCap(exceeded, node)
   }
@@ -233,11 +241,14 @@ export class Simulation implements SimContext {
     if (this.#receiving !== undefined) this.#drop(this.#receiving, reason)
   }
 
-  /** Ends the run. If `node` is executing, throws to unwind its stack. */
-  #abortAtCap({ cap, limit }: ExceededCap, node: SimNode | undefined): void {
-    const at = this.#nowMs
-    const stack = node?.captureStack() ?? ''
-    this.#finish({ kind: 'capped', at, cap, limit, node: node?.id ?? '', while: this.#activity, stack })
+  /** Ends the run, unless the recorder raises the cap. If `node` is executing, throws to unwind its stack. */
+  #abortAtCap(exceeded: ExceededCap, node: SimNode | undefined): void {
+    const site = { at: this.#nowMs, node: node?.id ?? '', while: this.#activity, stack: '' }
+    const end: RunEnd = { kind: 'capped', ...exceeded, ...site }
+    const canRaise = this.#end === undefined && exceeded.cap in raisableCaps
+    const caps = canRaise ? this.#recorder.raiseCaps?.(end) : undefined
+    if (caps !== undefined && this.#budget.raise(caps, exceeded)) return
+    this.#finish({ ...end, stack: node?.captureStack() ?? '' })
     if (node !== undefined) throw new RunAborted()
   }
 
@@ -250,9 +261,12 @@ export class Simulation implements SimContext {
   }
 
   /** Records and sends a message, and returns its ID. */
-  #dispatch(message: Message, cause: number | undefined): number {
+  #dispatch(message: Message, cause: number | undefined, size?: number): number {
     const messageId = this.#nextMessageId++
-    const causeId = this.#recorder.record(events.createSendEvent(messageId, message, cause, this.#nowMs))
+    const causeId = this.#recorder.record(
+      events.createSendEvent(messageId, message, cause, this.#nowMs),
+      size,
+    )
     const inFlight = { message, messageId, causeId }
     if (!this.#crashAfterSend.intercept(inFlight)) this.#route(inFlight)
     return messageId

@@ -92,6 +92,11 @@ export type ExitSite = {
   packageName?: string
 }
 
+/** The end of a run that was stopped from outside, for which no single node is responsible. */
+export function createCutoffEnd(cap: CapName, limit: number, at: number): RunEnd {
+  return { kind: 'capped', cap, limit, at, node: '', while: '', stack: '' }
+}
+
 export const startupLabel = 'starting'
 export const timerLabel = 'a timer'
 export const getHandlerLabel = (messageType: string) => `the handler of "${messageType}"`
@@ -112,3 +117,6 @@ export type CapName =
   | 'bytes'
   | 'message-bytes'
   | 'log-lines'
+  | 'step-time'
+  /** The run was abandoned, so its trace is never reported. */
+  | 'work'

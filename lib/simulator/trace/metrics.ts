@@ -1,4 +1,5 @@
 import { type Body, harnessClientId } from '../protocol/message.ts'
+import { getBodyBytes } from './lazy-body.ts'
 import type { TraceIndex } from './trace-index.ts'
 
 /** A run's cost and latency. Times are simulated milliseconds, and byte counts include the JSON envelope. */
@@ -39,7 +40,8 @@ export function computeMetrics(index: TraceIndex, writeType: string | undefined)
 
 /** UTF-8 length of the message as JSON. */
 export function envelopeBytes(src: string, dest: string, body: Body): number {
-  return Buffer.byteLength(JSON.stringify({ src, dest, body }))
+  // The placeholder for the body takes one byte.
+  return Buffer.byteLength(JSON.stringify({ src, dest, body: 0 })) - 1 + getBodyBytes(body)
 }
 
 /** Returns the sorted propagation times of the values that reached every live node. */

@@ -1,6 +1,7 @@
 import { type Body, isClient, isHeader, type Json, type Value, valueKey } from '../protocol/message.ts'
 import type { EventOf, ReplicaRecord, TraceEvent } from './event.ts'
 import { createTraceReader, type TraceFold } from './incremental.ts'
+import { readPayload } from './lazy-body.ts'
 import type { Plan } from './plan.ts'
 import type { Trace } from './trace.ts'
 
@@ -207,11 +208,16 @@ export function isToOtherNode({ event: { src, dest } }: SentMessage): boolean {
 
 /** Searches the payload recursively for an exact match. Substrings and field names don't count. */
 export function containsValue(body: Json | Body | undefined, value: Value): boolean {
+  return searchValue(readPayload(body), value)
+}
+
+function searchValue(body: Json | Body | undefined, value: Value): boolean {
   if (body === value) return true
   if (typeof body !== 'object' || body === null) return false
-  if (Array.isArray(body)) return body.some((item) => containsValue(item, value))
+  if (Array.isArray(body))
+    return body.some((item) => item === value || (typeof item === 'object' && searchValue(item, value)))
   for (const field in body) {
-    if (!isHeader(field) && containsValue(body[field] ?? null, value)) return true
+    if (!isHeader(field) && searchValue(body[field] ?? null, value)) return true
   }
   return false
 }

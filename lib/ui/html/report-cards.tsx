@@ -14,7 +14,7 @@ import {
 import { formatDebriefTable, listMetrics } from '../models/report/metrics.ts'
 import { tabulateComparison } from '../models/report/state-comparison.ts'
 import { describeOutcome } from '../models/report/step-outcome.ts'
-import { describeVerdict } from '../models/report/verdict-wording.ts'
+import { describeVerdict, getVerdictBadge } from '../models/report/verdict-wording.ts'
 import { Comparison } from './player/lists.tsx'
 import { Panel, Prose } from './player/panel.tsx'
 
@@ -26,12 +26,13 @@ const findFeaturedCheck = (report: Report) => (report.fatalError === '' ? failed
 export function VerdictCard({ report, fileArg }: CardProps) {
   const { fatalError, frame, endedIn, stars, debrief, mistakes, differences, overBudget, notes } = report
   const hasPassed = report.verdict === 'passed'
+  const { glyph, tone } = getVerdictBadge(report.verdict, { passed: '✓', failed: '✗' })
   const check = findFeaturedCheck(report)
   const replay = check?.replay ?? endedIn?.replay
   return (
     <div className={`card verdict ${hasPassed ? 'passed' : 'failed'}`}>
-      <h2 className={hasPassed ? 'good' : 'bad'}>
-        {`${hasPassed ? '✓' : '✗'} ${describeVerdict({ ...report, durationMs: 0 })} `}
+      <h2 className={tone}>
+        {`${glyph} ${describeVerdict({ ...report, durationMs: 0 })} `}
         {stars > 0 && <span className="badge warn">{'★'.repeat(stars)}</span>}
       </h2>
       <div className="columns">

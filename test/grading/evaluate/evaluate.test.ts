@@ -84,7 +84,13 @@ it('skips the later checks after a malformed reply', () => {
 
 describe('summarizeCheck', () => {
   function summarize(runs: Run[], planned = runs.length) {
-    const tally: CheckTally = { evaluated: runs.length, skipReasons: [], planned, failingRuns: [] }
+    const tally: CheckTally = {
+      evaluated: runs.length,
+      skipReasons: [],
+      planned,
+      tooHeavy: [],
+      failingRuns: [],
+    }
     for (const run of runs) {
       const finding = lostValuesCheck.evaluate(run)
       if (finding.kind === 'skipped') tally.skipReasons.push(finding.skipReason)

@@ -39,7 +39,7 @@ async function hashTraces(runners: number): Promise<string> {
   const sandbox = openSandbox(runners)
   const digest = createHash('sha256')
   const all = [...plans, ...plans.filter(({ nodes }) => nodes.length > 1).map(addFaults)]
-  await sandbox.run(bundle, all, (trace) => digest.update(JSON.stringify(trace)), { stopAtFailure: false })
+  await sandbox.run(bundle, all, (trace) => digest.update(JSON.stringify(trace)), { isFatal: () => false })
   return digest.digest('hex')
 }
 

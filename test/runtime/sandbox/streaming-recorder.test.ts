@@ -4,10 +4,8 @@ import { createPlan } from '../../support/run.ts'
 
 it('shortens log lines after 20 million characters', () => {
   const recorder = new StreamingRecorder(
-    0,
-    createPlan({}),
+    { kind: 'trial', trial: 0, plan: createPlan({}) },
     () => 0,
-    false,
     () => {},
   )
   const lengths = Array.from({ length: 2001 }, () => {
@@ -22,7 +20,7 @@ it('shortens log lines after 20 million characters', () => {
 it('sends a heartbeat after a single slow step', () => {
   let now = 0
   const write = vi.fn()
-  const recorder = new StreamingRecorder(0, createPlan({}), () => now, false, write)
+  const recorder = new StreamingRecorder({ kind: 'trial', trial: 0, plan: createPlan({}) }, () => now, write)
   recorder.heartbeat('n1', 'starting', 0)
   expect(write).not.toHaveBeenCalled()
   now = 150

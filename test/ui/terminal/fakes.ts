@@ -83,6 +83,8 @@ export function gradeEvents(report: Report, featuredRun: Trace = ringTrace()): G
       kind: 'run' as const,
       done: index + 1,
       runs,
+      outcome:
+        index === 8 && failed.some(({ required }) => required) ? ('incorrect' as const) : ('holds' as const),
       failed: index === 8 ? failed : [],
       trace: ringTrace(index + 1),
     })),

@@ -12,6 +12,7 @@ import {
 } from '../../../ui/text/report/fuzz-text.ts'
 import { printReport } from '../../printing/print-report.ts'
 import { createStatusLine } from '../../printing/status-line.ts'
+import { getExitCode } from '../../process/exit-code.ts'
 import { InterruptedError } from '../../process/interruption.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { FuzzInvocation } from './command.ts'
@@ -58,5 +59,5 @@ export async function run({ args: [name = ''], options, context }: FuzzInvocatio
     if (failure.featuredRun !== undefined) context.print(...renderFuzzFailure(result, context.style), '')
     await printReport(failure.report, failure.featuredRun, options, context)
   }
-  return failure === undefined ? 0 : 1
+  return getExitCode(failure ? [failure.report] : [])
 }

@@ -6,11 +6,12 @@ import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { loadGrader } from '../../../grading/grader/load-grader.ts'
 import { gradeInRealTime } from '../../../grading/real-time/grade-in-real-time.ts'
-import { defaultSeed, isPassed } from '../../../grading/submission/grade-submission.ts'
+import { defaultSeed } from '../../../grading/submission/grade-submission.ts'
 import type { SpawnCommand } from '../../../runtime/process/subprocess.ts'
 import { emptySourceMap } from '../../../runtime/program/source-location.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
+import { getExitCode } from '../../process/exit-code.ts'
 import { openProcesses } from '../../programs/open-processes.ts'
 import { describeProgramWarning, resolveExecutable } from '../../programs/resolve-program.ts'
 import type { GradeInvocation } from './command.ts'
@@ -45,7 +46,7 @@ export async function gradeExecutable(invocation: GradeInvocation, commandLine: 
   await reporter?.add(result)
   if (reporter === undefined) await printReport(report, featuredRun, options, context)
   else await reporter.print()
-  return isPassed(report) ? 0 : 1
+  return getExitCode([report])
 }
 
 /** Guesses the source file (node.py in `python3 node.py`) and wraps its hash in a placeholder bundle. */

@@ -22,6 +22,7 @@ import type { Plan } from '../../../simulator/trace/plan.ts'
 import { showProgress } from '../../printing/grading-progress.ts'
 import { printReport } from '../../printing/print-report.ts'
 import type { CliContext } from '../../process/context.ts'
+import { getExitCode } from '../../process/exit-code.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { GradeInvocation } from './command.ts'
 import { createReporter } from './reporter.ts'
@@ -71,7 +72,7 @@ export async function run(invocation: GradeInvocation): Promise<number> {
   await reporter?.print()
   // Thrown last, so that the learner sees the verdict even if the disk is full.
   if (recordErrors.length > 0) throw recordErrors[0]
-  return reports.every(isPassed) ? 0 : 1
+  return getExitCode(reports)
 }
 
 function selectSubmissions({ args, options, context }: GradeInvocation): TaskSubmission[] {
@@ -130,7 +131,7 @@ async function watchAndGrade(
   const { renderRerunResult } = await import('../../../ui/text/report/result-lines.ts')
   const progress = await showProgress(context)
   const quit = listenForQuit(context)
-  let passed = false
+  let exitCode = 1
   /** The most recent failing run, which is rerun first after a save. */
   let failingPlan: Plan | undefined
   const onEvent = (event: GradeEvent) => {
@@ -153,8 +154,9 @@ async function watchAndGrade(
     await printResult(submission, result, sandbox, invocation)
     // A long report scrolls its first line off the screen.
     if (context.interactive) context.print('', ...renderVerdict(report, context.style))
-    passed = isPassed(report)
-    failingPlan = passed ? undefined : (featuredRun?.plan ?? failingPlan)
+    exitCode = getExitCode([report])
+    failingPlan =
+      isPassed(report) || report.verdict === 'inconclusive' ? undefined : (featuredRun?.plan ?? failingPlan)
     if (recordError !== undefined) throw recordError
   }
 
@@ -172,7 +174,7 @@ async function watchAndGrade(
     if (quit.aborted || context.isStdoutClosed()) break
     context.notify(context.interactive ? 'Watching. Save to regrade, or press q to quit.' : '')
   }
-  return passed ? 0 : 1
+  return exitCode
 }
 
 /** Aborts when the user presses q. Without a terminal, it never aborts. */

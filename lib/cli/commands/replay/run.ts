@@ -3,7 +3,6 @@ import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { locateWorkspace } from '../../../course/workspace/learner.ts'
 import { isPlanFilePath } from '../../../grading/playground/plan-file.ts'
 import { isFailedOutcome } from '../../../grading/playground/replay-plan.ts'
-import { isPassed } from '../../../grading/submission/grade-submission.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { buildNetworkView } from '../../../ui/models/cluster/network-view.ts'
 import { renderProblemOutcome } from '../../../ui/text/course/task-overview.ts'
@@ -13,6 +12,7 @@ import { renderLogs } from '../../../ui/text/report/logs-text.ts'
 import { renderPlanReplay } from '../../../ui/text/report/plan-replay.ts'
 import { renderReport } from '../../../ui/text/report/report-text.ts'
 import { renderSpaceTime } from '../../../ui/text/space-time/folded-diagram.ts'
+import { getExitCode } from '../../process/exit-code.ts'
 import { loadProblem } from '../../programs/load-problem.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import { resolvePlanFile } from '../../programs/resolve-plan-file.ts'
@@ -36,7 +36,7 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
   const finalState = featuredRun ? renderFinalState(buildNetworkView(featuredRun), context.style) : []
   if (finalState.length > 0) context.print(...finalState, '')
   context.print(...renderReport(report, { ...context.style, base: context.cwd, fileArg: options.file }))
-  return isPassed(report) ? 0 : 1
+  return getExitCode([report])
 }
 
 /** The run is expected to fall short, so this succeeds. */
@@ -66,6 +66,7 @@ async function replayPlanFile(invocation: ReplayInvocation): Promise<number> {
   const { featuredRun } = result
   if (featuredRun) printDetails(task.number, featuredRun, invocation)
   context.print(...renderPlanReplay({ task, file, result }, { ...context.style, base: context.cwd }))
+  if (result.outcome.kind === 'error') return getExitCode([result.outcome.error])
   return isFailedOutcome(result.outcome) ? 1 : 0
 }
 

@@ -2,7 +2,7 @@ import type { ClassOverview, Standing } from '../../../grading/class/overview.ts
 import type { SkipReason } from '../../../grading/class/skipped.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import { formatVerdictLabel } from './verdict-wording.ts'
+import { formatVerdictLabel, getVerdictBadge } from './verdict-wording.ts'
 
 export function getStandingBadge(
   standing: Standing,
@@ -11,11 +11,11 @@ export function getStandingBadge(
   switch (standing.kind) {
     case 'graded': {
       const { verdict, stars } = standing.report
-      const isPassed = verdict === 'passed'
+      const { glyph, tone } = getVerdictBadge(verdict, { passed, failed })
       return {
-        glyph: isPassed ? passed + star.repeat(stars) : failed,
+        glyph: verdict === 'passed' ? glyph + star.repeat(stars) : glyph,
         label: formatVerdictLabel(verdict),
-        tone: isPassed ? 'good' : 'bad',
+        tone,
       }
     }
     case 'missing':

@@ -7,7 +7,7 @@ export const crashCheckId = 'end'
 
 /** Presents a fatal error as a failed check, so that the viewer can show both the same way. */
 export function createCrashCheck(report: Report, { plan, end }: Trace): CheckResult | undefined {
-  if (report.fatalError === '') return undefined
+  if (report.fatalError === '' || report.verdict === 'inconclusive') return undefined
   const { scenario, seed } = plan
   const { line, sourceLine, fatalError } = report
   const node = ('node' in end && end.node) || undefined

@@ -2,6 +2,7 @@ import { formatDuration, pluralize } from '../../../common/format.ts'
 import type { EarlyVerdict, GradingStage } from '../../../grading/report/grade-event.ts'
 import type { Report, Verdict } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
+import { type Symbols, unicodeSymbols } from '../../format/symbols.ts'
 import { formatFailureCount } from './check-wording.ts'
 
 const labels: { readonly [V in Verdict]: string } = {
@@ -12,6 +13,20 @@ const labels: { readonly [V in Verdict]: string } = {
   stuck: 'got stuck',
   'out-of-memory': 'ran out of memory',
   'budget-exceeded': 'exceeded a resource limit',
+  inconclusive: 'no verdict',
+}
+
+/** A cross would claim a failure. */
+export const noVerdictGlyph = '?'
+
+export function getVerdictBadge(
+  verdict: Verdict,
+  symbols: Pick<Symbols, 'passed' | 'failed'>,
+): { glyph: string; tone: Tone } {
+  if (verdict === 'inconclusive') return { glyph: noVerdictGlyph, tone: 'warn' }
+  return verdict === 'passed'
+    ? { glyph: symbols.passed, tone: 'good' }
+    : { glyph: symbols.failed, tone: 'bad' }
 }
 
 export const formatBudgetLabel = ({ isCorrect }: NonNullable<Report['overBudget']>) =>
@@ -23,7 +38,7 @@ export function describeEarlyVerdict({ verdict, isStub, overBudget }: EarlyVerdi
 } {
   if (isStub) return { label: 'not started', tone: 'strong' }
   if (overBudget) return { label: formatBudgetLabel(overBudget), tone: 'warn' }
-  return { label: labels[verdict], tone: verdict === 'passed' ? 'good' : 'bad' }
+  return { label: labels[verdict], tone: getVerdictBadge(verdict, unicodeSymbols).tone }
 }
 
 export const stageLabels: Record<GradingStage, string> = {
@@ -83,5 +98,7 @@ export function describeVerdict({
       return 'The program ran out of memory.'
     case 'budget-exceeded':
       return 'The program exceeded a resource limit.'
+    case 'inconclusive':
+      return `No verdict: a run was too heavy to finish.${duration}`
   }
 }

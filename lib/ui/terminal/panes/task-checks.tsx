@@ -1,6 +1,7 @@
 import { Box } from 'ink'
 import type { CheckDescription } from '../../../course/track/task-sections.ts'
-import type { CheckResult, Report } from '../../../grading/report/report.ts'
+import type { CheckResult, Report, Verdict } from '../../../grading/report/report.ts'
+import { formatVerdictLabel, getVerdictBadge } from '../../models/report/verdict-wording.ts'
 import { Field } from '../components/text.tsx'
 import { type Theme, useTheme } from '../hooks/use-theme.ts'
 
@@ -26,15 +27,24 @@ export function CheckList({ checks, report }: CheckListProps) {
   )
 }
 
+const summaries: { [verdict in Verdict]?: string } = {
+  'build-error': 'build failed',
+  threw: 'program crashed',
+}
+
 export function summarizeChecks(report: Report | undefined, { paint, symbols }: Theme): string {
   if (!report) return 'not graded yet'
   if (report.verdict === 'passed') return paint('good', `${symbols.passed} passed`)
   if (report.overBudget) return paint('warn', `${symbols.failed} over budget`)
   const required = report.checks.filter((check) => check.required)
   const failed = required.filter(({ status }) => status === 'failed')
-  const crash = report.verdict === 'build-error' ? 'build failed' : 'program crashed'
-  const summary = report.verdict === 'violated' ? `${failed.length} of ${required.length} failed` : crash
-  return paint('bad', `${symbols.failed} ${summary}`)
+  const { verdict } = report
+  const summary =
+    verdict === 'violated'
+      ? `${failed.length} of ${required.length} failed`
+      : (summaries[verdict] ?? formatVerdictLabel(verdict))
+  const { glyph, tone } = getVerdictBadge(verdict, symbols)
+  return paint(tone, `${glyph} ${summary}`)
 }
 
 function getGlyph(status: CheckResult['status'] | undefined, isStar: boolean, { paint, symbols }: Theme) {

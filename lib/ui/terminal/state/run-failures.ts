@@ -46,8 +46,8 @@ export function findRequired(checks: CheckResult[]): CheckResult | undefined {
   return checks.find(({ required }) => required)
 }
 
-export function hasFailed({ crashed, failed }: CompletedRun): boolean {
-  return crashed || findRequired(failed) !== undefined
+export function hasFailed({ outcome, failed }: CompletedRun): boolean {
+  return outcome === 'fatal' || findRequired(failed) !== undefined
 }
 
 /** A shrunk run counts as the same run as its original. */
@@ -83,7 +83,7 @@ function findCounterexample(
 
 function listCrashes(run: RunState): Failure[] {
   const report = getReport(run)
-  const trace = run.completed.find(({ crashed }) => crashed)?.trace ?? run.smallest?.trace
+  const trace = run.completed.find(({ outcome }) => outcome === 'fatal')?.trace ?? run.smallest?.trace
   const check = report && trace && createCrashCheck(report, trace)
   return check && trace ? [{ check, trace }] : []
 }

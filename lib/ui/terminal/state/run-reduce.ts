@@ -163,15 +163,14 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
 
 type EventOf<Kind> = Extract<GradeEvent, { kind: Kind }>
 
-function recordRun(run: RunState, { trace, failed, runs }: EventOf<'run'>): RunState {
+function recordRun(run: RunState, { trace, outcome, failed, runs }: EventOf<'run'>): RunState {
   const { scenario, seed } = trace.plan
-  const crashed = trace.end.kind !== 'finished'
   const eventCount = run.completed.reduce(
     (sum, other) => sum + (other.trace?.events.length ?? 0),
     trace.events.length,
   )
-  const isRetained = eventCount <= maxRetainedEvents || crashed || failed.length > 0
-  const completed = { scenario, seed, failed, crashed, trace: isRetained ? trace : undefined }
+  const isRetained = eventCount <= maxRetainedEvents || outcome === 'fatal' || failed.length > 0
+  const completed = { scenario, seed, failed, outcome, trace: isRetained ? trace : undefined }
   return { ...run, plannedRuns: runs, completed: [...run.completed, completed] }
 }
 

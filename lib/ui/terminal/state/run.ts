@@ -1,7 +1,7 @@
 import type { Debrief } from '../../../grading/grader/lesson.ts'
 import type { ProblemProgram } from '../../../grading/lesson/run-problem.ts'
 import type { EarlyVerdict, GradingStage } from '../../../grading/report/grade-event.ts'
-import type { CheckResult, Report } from '../../../grading/report/report.ts'
+import type { CheckResult, Report, RunOutcome } from '../../../grading/report/report.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { listLogs } from '../../models/playback/message-events.ts'
@@ -54,7 +54,7 @@ export type CompletedRun = {
   scenario: string
   seed: number
   failed: CheckResult[]
-  crashed: boolean
+  outcome: RunOutcome
   /** Passing traces are discarded once they use too much memory. */
   trace: Trace | undefined
 }

@@ -20,8 +20,9 @@ export function formatFuzzProgress({ coverage, durationMs }: FuzzResult): string
 }
 
 /** The line that precedes the report of a failing run. */
-export function renderFuzzFailure({ coverage }: FuzzResult, { width }: RenderOptions): string[] {
-  return wrap(`Generated run ${formatNumber(coverage.runs + 1)} failed.`, width)
+export function renderFuzzFailure({ coverage, failure }: FuzzResult, { width }: RenderOptions): string[] {
+  const outcome = failure?.report.verdict === 'inconclusive' ? "didn't finish" : 'failed'
+  return wrap(`Generated run ${formatNumber(coverage.runs + 1)} ${outcome}.`, width)
 }
 
 /** What the search had found when it was interrupted. */

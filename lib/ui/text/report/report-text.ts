@@ -19,7 +19,7 @@ import {
   formatReplayCommand,
 } from '../../models/report/commands.ts'
 import { listMetrics } from '../../models/report/metrics.ts'
-import { describeVerdict } from '../../models/report/verdict-wording.ts'
+import { describeVerdict, getVerdictBadge } from '../../models/report/verdict-wording.ts'
 import { type ReportRenderOptions, renderCheck } from './check-text.ts'
 import { renderFindings, renderNotes } from './debrief-text.ts'
 
@@ -88,9 +88,9 @@ function dedupeSkipMessages(checks: CheckResult[]): CheckResult[] {
 
 export function renderVerdict(report: Report, { width, paint, symbols }: RenderOptions): string[] {
   if (report.isStub) return wrapIndented(`${report.task} `, paint('strong', describeVerdict(report)), width)
-  const passed = report.verdict === 'passed'
-  const tone: Tone = passed ? 'good' : report.overBudget || report.differences?.isCorrect ? 'warn' : 'bad'
-  const prefix = `${passed ? symbols.passed : symbols.failed} ${report.task} `
+  const badge = getVerdictBadge(report.verdict, symbols)
+  const tone: Tone = report.overBudget || report.differences?.isCorrect ? 'warn' : badge.tone
+  const prefix = `${badge.glyph} ${report.task} `
   const stars = report.stars > 0 ? ` ${paint('star', symbols.star.repeat(report.stars))}` : ''
   return wrapIndented(paint(tone, prefix), `${paint('strong', describeVerdict(report))}${stars}`, width)
 }

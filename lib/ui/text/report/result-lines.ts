@@ -6,7 +6,12 @@ import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { justify, sanitize, wrap, wrapIndented } from '../../format/text.ts'
 import { formatFailureCount } from '../../models/report/check-wording.ts'
-import { formatBudgetLabel, formatVerdictLabel } from '../../models/report/verdict-wording.ts'
+import {
+  formatBudgetLabel,
+  formatVerdictLabel,
+  getVerdictBadge,
+  noVerdictGlyph,
+} from '../../models/report/verdict-wording.ts'
 
 /** One task's line in `grade --all`. */
 export function renderResultLine(
@@ -16,13 +21,13 @@ export function renderResultLine(
 ): string {
   if (report.isStub) return justify(`  ${number} ${title}`, 'not started', width, symbols.ellipsis)
   const { verdict, stars, overBudget } = report
-  const glyph = verdict === 'passed' ? paint('good', symbols.passed) : paint('bad', symbols.failed)
+  const { glyph, tone } = getVerdictBadge(verdict, symbols)
   const failure = overBudget ? formatBudgetLabel(overBudget) : formatFailureCount(report, { isShort: true })
   const outcome = verdict === 'violated' ? failure : formatVerdictLabel(verdict)
   const starGlyphs =
     paint('star', symbols.star.repeat(stars)) + symbols.noStar.repeat(countStars(report) - stars)
   const right = verdict === 'passed' && countStars(report) > 0 ? `${starGlyphs} ${outcome}` : outcome
-  return justify(`${glyph} ${number} ${title}`, right, width, symbols.ellipsis)
+  return justify(`${paint(tone, glyph)} ${number} ${title}`, right, width, symbols.ellipsis)
 }
 
 export function renderResultTotals(reports: Report[], style: RenderOptions): string[] {
@@ -44,13 +49,15 @@ const countStars = ({ checks }: Report) => checks.filter(({ required }) => !requ
 
 /** Reports whether a previously failing run passes now. */
 export function renderRerunResult(
-  { id, trace, failed }: GradeEvent & { kind: 'rerun' },
+  { id, outcome, failed }: GradeEvent & { kind: 'rerun' },
   { paint, symbols, width }: RenderOptions,
 ): string[] {
   const run = `The run ${id}`
   const renderFailure = (message: string) => wrapIndented(paint('bad', `${symbols.failed} `), message, width)
-  if (trace.end.kind !== 'finished') return renderFailure(`${run} now ends with an error.`)
   const check = failed.find(({ required }) => required)
+  if (outcome === 'fatal') return renderFailure(`${run} now ends with an error.`)
+  if (outcome === 'inconclusive')
+    return wrapIndented(paint('warn', `${noVerdictGlyph} `), `${run} is too heavy to finish.`, width)
   if (check !== undefined) return renderFailure(`${run} still fails. ${sanitize(check.message)}`)
   return wrapIndented(paint('good', `${symbols.passed} `), `${run} passes now.`, width)
 }

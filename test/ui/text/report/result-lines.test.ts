@@ -8,7 +8,7 @@ import { plainStyle } from '../../style.ts'
 const trace = floodTrace(ring(6), [broadcast(100, 'n1', 42)], { scenario: 'ring-of-6', seed: 3 })
 const render = (event: Partial<GradeEvent & { kind: 'rerun' }>) =>
   renderRerunResult(
-    { kind: 'rerun', id: '1.1-ring-of-6-s3', trace, failed: [], ...event },
+    { kind: 'rerun', id: '1.1-ring-of-6-s3', trace, outcome: 'holds', failed: [], ...event },
     plainStyle(500),
   ).join('\n')
 
@@ -28,6 +28,12 @@ describe('renderRerunResult', () => {
 
   it('reports a fatal error as a failure', () => {
     const end = { kind: 'no-program' as const, at: 0, detail: 'must export a function' }
-    expect(render({ trace: { ...trace, end } })).toBe('✗ The run 1.1-ring-of-6-s3 now ends with an error.')
+    expect(render({ trace: { ...trace, end }, outcome: 'fatal' })).toBe(
+      '✗ The run 1.1-ring-of-6-s3 now ends with an error.',
+    )
+  })
+
+  it("doesn't call a run that is too heavy a failure", () => {
+    expect(render({ outcome: 'inconclusive' })).toBe('? The run 1.1-ring-of-6-s3 is too heavy to finish.')
   })
 })

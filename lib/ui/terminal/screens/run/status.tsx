@@ -5,6 +5,8 @@ import {
   describeEarlyVerdict,
   formatBudgetLabel,
   formatVerdictLabel,
+  getVerdictBadge,
+  noVerdictGlyph,
   stageLabels,
 } from '../../../models/report/verdict-wording.ts'
 import { formatProblemProgram } from '../../../text/course/task-overview.ts'
@@ -43,7 +45,8 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
     verdict === 'violated'
       ? formatFailureCount({ checks }, { isShort: columns < minLongStatusColumns })
       : formatVerdictLabel(verdict)
-  return paint('strong', paint('bad', `${symbols.failed} ${label}`))
+  const { glyph, tone } = getVerdictBadge(verdict, symbols)
+  return paint('strong', paint(tone, `${glyph} ${label}`))
 }
 
 /** One glyph per run. If they don't all fit, each glyph stands for several runs and shows the worst result. */
@@ -55,8 +58,12 @@ export function RunStrip({ run: { completed, plannedRuns, viewer } }: { run: Run
   const firstRunOf = (cell: number) => Math.floor((cell * plannedRuns) / length)
   const glyphs = Array.from({ length }, (_, cell) => {
     const [start, end] = [firstRunOf(cell), firstRunOf(cell + 1)]
-    const result = end > completed.length ? paint('quiet', symbols.empty) : paint('good', symbols.passed)
-    const glyph = completed.slice(start, end).some(hasFailed) ? paint('bad', symbols.failed) : result
+    const runs = completed.slice(start, end)
+    const finished = runs.some(({ outcome }) => outcome === 'inconclusive')
+      ? paint('warn', noVerdictGlyph)
+      : paint('good', symbols.passed)
+    const result = end > completed.length ? paint('quiet', symbols.empty) : finished
+    const glyph = runs.some(hasFailed) ? paint('bad', symbols.failed) : result
     return start <= shown && shown < end ? paint('selected', glyph) : glyph
   })
   if (plannedRuns === 0) return null
@@ -77,8 +84,12 @@ export function RerunLine({ run: { rerun, previous, completed } }: { run: RunSta
   const { paint, symbols } = useTheme()
   if (!rerun) return null
   const describe = () => {
-    if (rerun.network.trace.end.kind !== 'finished')
-      return paint('bad', `${symbols.failed} The last failing run ends with an error.`)
+    const { kind } = rerun.network.trace.end
+    if (kind !== 'finished')
+      return paint(
+        'bad',
+        `${symbols.failed} The last failing run ${kind === 'threw' ? 'ends with an error' : "doesn't finish"}.`,
+      )
     if (rerun.explanation) {
       const isSameCheck = rerun.explanation.check.id === previous?.explanation?.check.id
       const result = isSameCheck ? 'still fails' : 'now fails a different check'

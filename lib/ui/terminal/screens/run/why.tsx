@@ -3,14 +3,14 @@ import { type Ref, useLayoutEffect, useRef, useState } from 'react'
 import { formatExactTime } from '../../../../common/format.ts'
 import { localizeCommands } from '../../../../course/launcher.ts'
 import type { StateComparison } from '../../../../grading/checks/state-comparison.ts'
-import type { CheckResult, Diagnosis } from '../../../../grading/report/report.ts'
+import type { CheckResult, Diagnosis, Report } from '../../../../grading/report/report.ts'
 import { paintCodeSpans } from '../../../format/paint.ts'
 import { formatPath, measureWidth, sanitize } from '../../../format/text.ts'
 import { failedChecks, formatShrinkage } from '../../../models/report/check-wording.ts'
 import { formatChallengeCommand } from '../../../models/report/commands.ts'
 import { crashCheckId } from '../../../models/report/crash-check.ts'
 import { describeOutcome } from '../../../models/report/step-outcome.ts'
-import { describeVerdict } from '../../../models/report/verdict-wording.ts'
+import { describeVerdict, noVerdictGlyph } from '../../../models/report/verdict-wording.ts'
 import { getStepIndex, type RunViewerState } from '../../../models/viewer/viewer-state.ts'
 import { formatStepTimes, renderComparison } from '../../../text/report/check-text.ts'
 import { renderNotes } from '../../../text/report/debrief-text.ts'
@@ -57,15 +57,16 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
       >
         {viewer && check && check.id !== crashCheckId ? (
           <>
-            <Failure title={check.name} message={check.message} isStar={!check.required} />
+            <Failure
+              title={check.name}
+              message={check.message}
+              glyph={check.required ? undefined : theme.symbols.noStar}
+            />
             {isStateFirst ? <CauseTitle mistake={diagnosis} /> : <LikelyCause run={run} check={check} />}
             <Difference run={run} check={check} baseFolder={baseFolder} />
             <Steps viewer={viewer} selectedRef={stepRef} />
             {isStateFirst && <LikelyCause run={run} check={check} hasTitle={false} />}
-            {report &&
-              renderNotes(report, { ...theme, width: Infinity }).map((note) => (
-                <Paragraph key={note}>{note}</Paragraph>
-              ))}
+            {report && <Notes report={report} />}
             {diagnosis && (
               <Box marginTop={1}>
                 <Paragraph>{paint('strong', 'Observed: ') + sanitize(diagnosis.evidence)}</Paragraph>
@@ -92,13 +93,20 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
   )
 }
 
-function Failure({ title, message, isStar }: { title: string; message: string; isStar?: boolean }) {
+function Notes({ report }: { report: Report }) {
+  const theme = useTheme()
+  return renderNotes(report, { ...theme, width: Infinity }).map((note) => (
+    <Paragraph key={note}>{note}</Paragraph>
+  ))
+}
+
+/** `glyph` replaces the cross, for something that doesn't fail the task. */
+function Failure({ title, message, glyph }: { title: string; message: string; glyph?: string | undefined }) {
   const { paint, symbols } = useTheme()
-  const emphasize = (text: string) => paint('strong', paint(isStar ? 'warn' : 'bad', text))
-  const glyph = isStar ? symbols.noStar : symbols.failed
+  const emphasize = (text: string) => paint('strong', paint(glyph ? 'warn' : 'bad', text))
   return (
     <Field
-      label={emphasize(glyph)}
+      label={emphasize(glyph ?? symbols.failed)}
     >{`${emphasize(sanitize(title))}\n${paintCodeSpans(sanitize(message), paint)}`}</Field>
   )
 }
@@ -221,9 +229,14 @@ function Summary({ run, baseFolder }: { run: RunState; baseFolder: string }) {
     const highlight = (line: string) => (line.startsWith('>') ? paint('strong', line) : line)
     return (
       <>
-        <Failure title={describeVerdict(report)} message={message} />
+        <Failure
+          title={describeVerdict(report)}
+          message={message}
+          glyph={report.verdict === 'inconclusive' ? noVerdictGlyph : undefined}
+        />
         <LikelyCause run={run} check={undefined} />
         <Difference run={run} check={undefined} baseFolder={baseFolder} />
+        <Notes report={report} />
         {codeFrame && <Lines lines={['', ...codeFrame.map(highlight)]} />}
       </>
     )

@@ -106,7 +106,14 @@ describe('a passing program', () => {
 })
 
 describe('after a save', () => {
-  const rerun = (failed: CheckResult[]) => ({ kind: 'rerun', id: '', trace: triangle, failed }) as const
+  const rerun = (failed: CheckResult[]) =>
+    ({
+      kind: 'rerun',
+      id: '',
+      trace: triangle,
+      outcome: failed.length > 0 ? 'incorrect' : 'holds',
+      failed,
+    }) as const
   const failed = failedChecks(violatedReport)
 
   it.each([

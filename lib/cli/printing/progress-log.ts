@@ -1,0 +1,27 @@
+import type { CliContext } from '../process/context.ts'
+
+const defaultIntervalSeconds = 5
+
+/**
+ * Prints the latest status on stderr at an interval, so that a long grading in a pipe or in CI doesn't look hung.
+ * `WORKBENCH_PROGRESS_SECONDS` sets the interval, and 0 turns the lines off.
+ */
+export function createProgressLog({ env, now, notify }: Pick<CliContext, 'env' | 'now' | 'notify'>) {
+  const seconds = Number(env.WORKBENCH_PROGRESS_SECONDS || Number.NaN)
+  const intervalMs = 1000 * (seconds >= 0 ? Math.min(seconds, 3600) : defaultIntervalSeconds)
+  let latest = ''
+  let timer: NodeJS.Timeout | undefined
+  return {
+    show({ status }: { status: string }): void {
+      latest = status.trim().replace(/([^.])$/, '$1.')
+      if (timer !== undefined || intervalMs === 0) return
+      const startedAt = now()
+      const print = () => notify(`Still grading after ${Math.round((now() - startedAt) / 1000)} s. ${latest}`)
+      timer = setInterval(print, intervalMs).unref()
+    },
+    clear(): void {
+      clearInterval(timer)
+      timer = undefined
+    },
+  }
+}

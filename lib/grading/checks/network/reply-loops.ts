@@ -1,0 +1,25 @@
+import { maxBy } from '../../../common/collections.ts'
+import { formatNumber, formatTime, formatType } from '../../../common/format.ts'
+import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
+import type { Run } from '../run.ts'
+
+/** Far more than any handshake, or a descent through a Merkle tree. */
+const minLoopLength = 50
+
+/** Describes two nodes that kept replying to each other's replies. */
+export function describeReplyLoop(run: Run): string | undefined {
+  const chains = new Map<SentMessage, { length: number; from: number }>()
+  for (const sent of run.index.serverMessages) {
+    const request = sent.isReply ? run.triggerOf(sent).message : undefined
+    if (!request?.isReply) continue
+    const { length, from } = chains.get(request) ?? { length: 1, from: request.event.at }
+    chains.delete(request)
+    chains.set(sent, { length: length + 1, from })
+  }
+  const longest = maxBy(chains, ([, { length }]) => length)
+  if (longest === undefined || longest[1].length < minLoopLength) return undefined
+  const [last, { length, from }] = longest
+  const { src, dest, body, at } = last.event
+  const request = run.triggerOf(last).body?.type
+  return `Your nodes reply to replies, in a loop: ${src} answered ${formatType(request)} reply from ${dest} with ${formatType(body.type)}. From ${formatTime(from)} to ${formatTime(at)} of the ${run.plan.scenario} run, these two nodes exchanged ${formatNumber(length)} replies in a row. Don't reply to a message that has \`in_reply_to\`.`
+}

@@ -1,0 +1,50 @@
+import type { SandboxRunOptions } from '../../runtime/sandbox/sandbox.ts'
+import { defaultCaps, type Plan, type ResourceCaps } from '../../simulator/trace/plan.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { isHeavyTraffic } from '../checks/network/heavy-traffic.ts'
+import { Run } from '../checks/run.ts'
+import type { Grader } from '../grader/grader.ts'
+import { evaluateRun, hasHitLimit } from './evaluate.ts'
+import { classifyRun } from './run-outcome.ts'
+
+export type MaxCaps = Pick<ResourceCaps, 'messages' | 'events' | 'bytes' | 'timers' | 'logFlood'>
+
+/** The most that one run may use: about half a minute and 1 GB. A plan's own caps are lower, to stop storms early. */
+export const maxCaps: MaxCaps = {
+  messages: 600_000,
+  events: 2_500_000,
+  bytes: 600_000_000,
+  timers: 100_000,
+  logFlood: 2_500_000,
+}
+
+const listCaps = (caps: MaxCaps) => Object.keys(caps) as (keyof MaxCaps)[]
+
+/** Lowers any of a plan's caps that exceed the maximum. */
+export function limitCaps(plan: Plan, max: MaxCaps): Plan {
+  const excessive = listCaps(max).filter((cap) => (plan.caps?.[cap] ?? defaultCaps[cap]) > max[cap])
+  if (excessive.length === 0) return plan
+  return { ...plan, caps: { ...plan.caps, ...Object.fromEntries(excessive.map((cap) => [cap, max[cap]])) } }
+}
+
+/**
+ * Lets a run that reaches one of its plan's caps go on from there, up to `max`, if its traffic is merely heavy and no
+ * required check has failed yet. Each decision depends only on that run, so timing can't affect it.
+ */
+export function superviseHeavyRuns(grader: Grader, max = maxCaps): SandboxRunOptions {
+  const classify = (run: Run) => classifyRun(evaluateRun(grader, run))
+  return {
+    raiseCaps(soFar) {
+      const caps = { ...defaultCaps, ...soFar.plan.caps }
+      if (listCaps(max).every((cap) => caps[cap] >= max[cap])) return undefined
+      return classify(new Run(soFar)) === 'inconclusive' ? { ...caps, ...max } : undefined
+    },
+    // Finding the slow line takes two more runs, and it's only a symptom if a check has failed and the state has exploded.
+    shouldDiagnose(soFar) {
+      const run = new Run(soFar)
+      return !isHeavyTraffic(run) || classify(run) === 'inconclusive'
+    },
+    // Whether a limit is fatal depends on the checks, so that's left to `getRunLimit`.
+    isFatal: (trace: Trace) => trace.end.kind !== 'finished' && !hasHitLimit({ trace }),
+  }
+}

@@ -1,0 +1,54 @@
+// The wording for a run that heavy traffic or an earlier violation kept from finishing.
+
+import { formatBytes, formatDuration, formatNumber, formatTime, pluralize } from '../../common/format.ts'
+import { stuckAfterMs } from '../../runtime/sandbox/limits.ts'
+import type { RunEnd } from '../../simulator/trace/event.ts'
+import { describeTraffic, isHeavyTraffic } from '../checks/network/heavy-traffic.ts'
+import type { Run } from '../checks/run.ts'
+
+/** For a run that is the reason for having no verdict. */
+export function explainInconclusiveRun(run: Run): string {
+  const { plan, end } = run.trace
+  const advice =
+    run.index.serverMessages.length === 0 || (end.kind === 'capped' && end.cap === 'events')
+      ? 'Use fewer timers and messages'
+      : 'Send fewer or smaller messages'
+  return `No check had failed when the ${describeRun(run)} reached the simulator's limit of ${formatLimit(end)}, at ${formatTime(end.at)} of ${formatTime(plan.until)}. ${describeTraffic(run)} ${advice}, so that the run can finish.`
+}
+
+/** For a run in a report that has a verdict anyway. */
+export function describeStoppedRun(run: Run): string {
+  const { plan, end } = run.trace
+  const traffic = isHeavyTraffic(run) ? ` ${describeTraffic(run)}` : ''
+  return `The ${describeRun(run)} was stopped at ${formatTime(end.at)} of ${formatTime(plan.until)}, after ${formatLimit(end)}.${traffic}`
+}
+
+const describeRun = ({ plan }: Run) => `${plan.scenario} run (${pluralize(plan.nodes.length, 'node')})`
+
+function formatLimit(end: RunEnd): string {
+  if (end.kind === 'out-of-memory') return `${end.limitMb} MB of memory`
+  if (end.kind !== 'capped') return `${formatDuration(stuckAfterMs)} of CPU time in one handler`
+  const { cap, limit } = end
+  switch (cap) {
+    case 'messages':
+      return pluralize(limit, 'message')
+    case 'bytes':
+      // The simulator estimates sizes. In a typical message, it counts fewer bytes than the JSON has.
+      return `about ${formatBytes(limit)} of messages`
+    case 'message-bytes':
+      return `${formatBytes(limit)} in one message`
+    case 'events':
+    case 'work':
+    case 'repeats':
+    case 'send-loop':
+      return `${formatNumber(limit)} timers and deliveries`
+    case 'timers':
+      return `${formatNumber(limit)} pending timers on one node`
+    case 'log-lines':
+      return `${formatNumber(limit)} log lines`
+    case 'trace-size':
+      return `${limit} MB of trace`
+    case 'step-time':
+      return `${formatDuration(limit)} of CPU time in one handler`
+  }
+}
