@@ -21,9 +21,12 @@ import {
 
 // Checks that several tasks share, so that each has the same ID and name in every task.
 
-/** One part of "Follows the protocol", which every task has. See protocol.md for what it may cover. */
+/**
+ * One part of "Follows the protocol", which every task has. See protocol.md for what it may cover. Unless `modes` is
+ * given, it also judges runs that were stopped early, so its rule must not wait for anything to happen.
+ */
 export const protocolCheck = (sentence: string, rule: Rule, options?: CheckOptions) => ({
-  ...check('protocol', 'Follows the protocol', rule, options),
+  ...check('protocol', 'Follows the protocol', rule, { modes: ['partial-runs'], ...options }),
   rule: sentence,
 })
 
@@ -88,7 +91,7 @@ export const readsOnlyWrittenValues = (workload: SetWorkload, options?: CheckOpt
   protocolCheck(
     'A read returns each value once, and only values that a client wrote and that reached the node in messages.',
     (run) => checkNoPhantoms(run, workload),
-    { ...options, modes: ['partial-runs'] },
+    options,
   )
 
 export const everyValueReachesEveryNode = (workload: SetWorkload, options?: CheckOptions) =>

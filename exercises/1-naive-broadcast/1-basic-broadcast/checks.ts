@@ -2,6 +2,7 @@ import { fail, format, groupBy, type Run, skip, step, sum } from '#checks'
 import { countEdges, describeMessageTypes } from '#gossip'
 import { findValuesInBody, findWrites, broadcastWorkload as workload } from '#sets'
 import type { SentMessage, Value } from '#trace'
+import { getContentKey } from '#trace'
 
 /** A value may cross each of the E edges once in each direction. */
 export function limitsForwards(run: Run) {
@@ -56,7 +57,7 @@ function explainRedundantForward(run: Run, forwards: SentMessage[], value: Value
   for (const forward of forwards) {
     const { event } = forward
     const { src, dest, body } = event
-    const payload = JSON.stringify({ ...body, msg_id: undefined })
+    const payload = getContentKey(body)
     const [previous, incoming] = [
       seen.get(`${src}>${dest} ${payload}`),
       seen.get(`${dest}>${src} ${payload}`),

@@ -1,6 +1,7 @@
 import { fail, format, groupBy, maxBy, type Run, step } from '#checks'
 import { findValuesInBody, findWrites, broadcastWorkload as workload } from '#sets'
-import { type SentMessage, valueKey, withoutIds } from '#trace'
+import type { Value } from '#trace'
+import { getContentKey, type SentMessage, valueKey } from '#trace'
 
 /** The deadline for replying to a client during a partition. */
 export const replyWithinMs = 1000
@@ -79,23 +80,24 @@ export function findRetryBursts(run: Run, forwards: SentMessage[]) {
   // The model checker shifts messages by microseconds. Narrow the window to compensate.
   const windowMs = run.plan.deliveryDelays === undefined ? 1000 : 999.5
   const written = new Set(findWrites(run, workload).keys())
-  const attempts = forwards.flatMap((sent) => {
-    const { src, dest, at, body } = sent.event
-    if (!run.partitionAt(at, sent.event)) return []
+  const blocked = forwards.filter(({ event }) => run.partitionAt(event.at, event))
+  // Listing every value of every message is slow, and unnecessary if the link as a whole is within the limit.
+  const busyLinks = [...groupBy(blocked, ({ event }) => `${event.src}>${event.dest}`).values()].filter(
+    (sends) => findBusiestWindow(sends, windowMs).length > retryLimit,
+  )
+  const attempts = new Map<string, { value: Value | undefined; sends: SentMessage[] }>()
+  for (const sent of busyLinks.flat().sort((a, b) => a.event.id - b.event.id)) {
+    const { src, dest, body } = sent.event
     const values = [...findValuesInBody(body, written)]
-    return (values.length > 0 ? values : [undefined]).map((value) => {
-      const payload = value === undefined ? JSON.stringify(withoutIds(body)) : valueKey(value)
-      return { sent, value, key: `${src}>${dest} ${payload}` }
-    })
-  })
-  return [...groupBy(attempts, ({ key }) => key).values()]
-    .map((group) => ({
-      value: group[0].value,
-      messages: findBusiestWindow(
-        group.map(({ sent }) => sent),
-        windowMs,
-      ),
-    }))
+    for (const value of values.length > 0 ? values : [undefined]) {
+      const key = `${src}>${dest} ${value === undefined ? getContentKey(body) : valueKey(value)}`
+      const group = attempts.get(key) ?? { value, sends: [] }
+      attempts.set(key, group)
+      group.sends.push(sent)
+    }
+  }
+  return [...attempts.values()]
+    .map(({ value, sends }) => ({ value, messages: findBusiestWindow(sends, windowMs) }))
     .filter(({ messages }) => messages.length > retryLimit)
     .sort((a, b) => (a.messages[0]?.event.at ?? 0) - (b.messages[0]?.event.at ?? 0))
 }

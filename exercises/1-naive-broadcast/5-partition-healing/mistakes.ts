@@ -66,11 +66,7 @@ export const mistakes: Mistake[] = [
     /** A partition dropped every attempt. The node then stopped retrying, or its backoff delayed the next retry. */
     *evidence(run) {
       if (run.trace.end.kind !== 'finished') return
-      const links = [...run.replicas.stored].flatMap((value) => {
-        const byLink = groupBy(run.messages({ carrying: value }), ({ event }) => `${event.src}>${event.dest}`)
-        return [...byLink.values()].map((sends) => ({ value, sends }))
-      })
-      for (const { value, sends } of links) {
+      for (const { value, sends } of listSendsByValueAndLink(run)) {
         const attempts = sends.flatMap(({ event, isReply, deliveries }) =>
           isReply || deliveries[0] ? [] : event,
         )
@@ -96,6 +92,21 @@ export const mistakes: Mistake[] = [
   },
   fireAndForget,
 ]
+
+/** Lazy, because a program that gossips its whole set sends every value on every link thousands of times. */
+function* listSendsByValueAndLink(run: Run) {
+  const links = [...groupBy(run.messages(), ({ event }) => `${event.src}>${event.dest}`).values()]
+  const lossyLinks = links.filter((sends) =>
+    sends.some(({ isReply, deliveries }) => !isReply && !deliveries[0]),
+  )
+  for (const value of run.replicas.stored)
+    yield* lossyLinks
+      .map((all) => ({
+        value,
+        sends: all.filter(({ event }) => run.replicas.isCarriedBy(event.body, value)),
+      }))
+      .sort((a, b) => (a.sends[0]?.event.id ?? 0) - (b.sends[0]?.event.id ?? 0))
+}
 
 function hasPromptReply({ reply, invokedAt }: Operation): boolean {
   return reply !== undefined && reply.body.type !== 'error' && reply.at - invokedAt <= promptReplyMs

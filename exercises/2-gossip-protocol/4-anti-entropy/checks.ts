@@ -109,7 +109,7 @@ export function* repairsBothSidesEveryTime(run: Run) {
   const learnsByStart = groupBy(run.events('learn'), (learn) => findExchangeStart(run, learn))
   for (const [start, messages] of groupBy(run.messages(), ({ event }) => findExchangeStart(run, event))) {
     // A timer that sends values may just be forwarding them, which needs to go only one way.
-    const opening = messages.find(({ event }) => run.replicas.valuesIn(event.body).size === 0)?.event
+    const opening = messages.find(({ event }) => run.replicas.countValuesIn(event.body) === 0)?.event
     if (start === undefined || opening?.cause !== start.id) continue
     // The second half may wait for a timer, so an exchange gets at least one interval, without a new partition.
     const to = Math.max(start.at + intervalMs, ...messages.map((sent) => sent.deliveries[0]?.at ?? Infinity))

@@ -31,7 +31,9 @@ export default defineGrader({
   checks: [
     repliesAsDocumented(replySchemas),
     readsAtOnceWithoutSideEffects(workload),
-    check('digests', 'Digests are equal exactly when the sets are; 1 and "1" differ', digestsMatchSets),
+    check('digests', 'Digests are equal exactly when the sets are; 1 and "1" differ', digestsMatchSets, {
+      modes: ['partial-runs'],
+    }),
     // These two come before convergence, because missing or one-way exchanges would be the root cause.
     check('interval', 'Starts an exchange at least every 500 ms, even if no peer replies', keepsInterval, {
       except: ['digests'],

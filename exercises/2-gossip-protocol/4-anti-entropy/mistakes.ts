@@ -1,5 +1,7 @@
 import { cite, format, groupBy, type Mistake, type Run } from '#checks'
 import { findGossipRounds, findIdleIntervals } from '#gossip'
+import type { Body, SentMessage } from '#trace'
+import { getContentKey } from '#trace'
 import { type DigestSample, findConflicts, getDigestSamples, idle } from './checks.ts'
 
 export const mistakes: Mistake[] = [
@@ -97,7 +99,7 @@ export const mistakes: Mistake[] = [
       const transfers = findGossipRounds(run).flatMap((round) => {
         if (round.triggeredBy || !intervals.some(({ from, to }) => round.at >= from && round.at < to))
           return []
-        const count = new Set(round.sends.flatMap(({ event }) => [...run.replicas.valuesIn(event.body)])).size
+        const count = countDistinctValues(run, round.sends)
         return count > total / 2 ? { ...round, count } : []
       })
       for (const { node, at, sends, count } of transfers) {
@@ -107,6 +109,12 @@ export const mistakes: Mistake[] = [
     },
   },
 ]
+
+function countDistinctValues({ replicas }: Run, sends: SentMessage[]): number {
+  const bodies = [...new Map(sends.map(({ event: { body } }) => [getContentKey(body), body])).values()]
+  if (bodies.length === 1) return replicas.countValuesIn(bodies[0] as Body)
+  return new Set(bodies.flatMap((body) => [...replicas.valuesIn(body)])).size
+}
 
 const findCollisions = (run: Run) =>
   findConflicts(getDigestSamples(run)).filter(({ isCollision }) => isCollision)

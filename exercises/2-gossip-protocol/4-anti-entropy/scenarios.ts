@@ -221,7 +221,7 @@ export const problem: Problem = {
   *evaluate(run) {
     const last = run.events('learn').at(-1)
     const later = run.messages().filter(({ event }) => event.at > (last?.at ?? 0))
-    const countValues = ({ event }: SentMessage) => run.replicas.valuesIn(event.body).size
+    const countValues = ({ event }: SentMessage) => run.replicas.countValuesIn(event.body)
     const final = later.findLast((sent) => countValues(sent) > 0)?.event
     if (last === undefined || final === undefined) return
     yield fail({

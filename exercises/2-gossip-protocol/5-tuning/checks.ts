@@ -1,4 +1,4 @@
-import { fail, failRequest, format, groupBy, maxBy, type Run, type Step, step } from '#checks'
+import { fail, failRequest, format, groupBy, maxBy, memoizePerRun, type Run, type Step, step } from '#checks'
 import { findWrites, broadcastWorkload as workload } from '#sets'
 import { isToOtherNode, type Value } from '#trace'
 
@@ -38,8 +38,15 @@ export function* reportsStats(run: Run) {
   }
 }
 
+const getSendsByNode = memoizePerRun((run) =>
+  groupBy(run.forwards().filter(isToOtherNode), ({ event }) => event.src),
+)
+
 function countStats(run: Run, node: string, { id }: { id: number }) {
-  const sent = run.forwards({ from: node }).filter((sent) => sent.event.id < id && isToOtherNode(sent)).length
+  const sent =
+    getSendsByNode(run)
+      .get(node)
+      ?.filter(({ event }) => event.id < id).length ?? 0
   const received = run
     .requests('broadcast')
     .filter((write) => write.node === node && (write.sent.deliveries[0]?.id ?? id) < id).length

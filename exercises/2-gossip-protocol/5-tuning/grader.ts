@@ -30,6 +30,7 @@ export default defineGrader({
     readsAtOnceWithoutSideEffects(workload, { only: ['mesh-5', 'partition'] }),
     check('stats', 'gossip_stats matches what the node really received, sent and stored', reportsStats, {
       except: ['load'],
+      modes: ['partial-runs'],
     }),
     check('message-cost', 'Costs under 30 messages per request', isCheap, {
       only: ['load'],

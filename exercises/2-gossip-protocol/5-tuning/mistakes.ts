@@ -20,11 +20,14 @@ export const mistakes: Mistake[] = [
     /** Values traveled one per message, over far more links than a spanning tree has. Retries on a link count once. */
     *evidence(run) {
       const forwards = run.forwards()
-      const singles = forwards.flatMap(({ event }) => {
-        const [value, ...others] = run.replicas.valuesIn(event.body)
-        if (value === undefined || others.length > 0) return []
-        return { event, key: `${event.src}>${event.dest} ${valueKey(value)}` }
-      })
+      const singles = []
+      for (const [index, { event }] of forwards.entries()) {
+        const values = run.replicas.valuesIn(event.body)
+        if (values.size === 1)
+          singles.push({ event, key: `${event.src}>${event.dest} ${[...values].map(valueKey)}` })
+        // Stop early, because scanning every message of full-state gossip takes seconds.
+        if (index - singles.length > 0.1 * forwards.length) return
+      }
       const count = groupBy(singles, ({ key }) => key).size
       const [values, treeEdges] = [run.replicas.stored.size, run.nodes.length - 1]
       if (count < 0.9 * forwards.length || count < 1.5 * treeEdges * values) return

@@ -1,19 +1,30 @@
-import { fail, format, groupBy, memoizePerRun, type Run, skip, step } from '#checks'
+import { fail, format, memoizePerRun, type Run, skip, step, sum } from '#checks'
 import { findValueForwards, getReportedNeighbors } from '#gossip'
 import { explainMissingValue, findWrites, broadcastWorkload as workload } from '#sets'
-import type { SentMessage, TraceEvent } from '#trace'
+import type { SentMessage, TraceEvent, Value } from '#trace'
 
-/** A copy is one value in one node-to-node message. Replies and retries of unanswered requests don't count. */
-export const findCopies = memoizePerRun((run) =>
-  findValueForwards(run, workload).flatMap(({ forward: sent, values }) =>
-    values.map((value) => ({ value, sent })),
-  ),
+/** The messages with copies. A copy is one value in one node-to-node message. Replies and retries of unanswered requests don't count. */
+export const getForwards = memoizePerRun((run) =>
+  findValueForwards(run, workload).filter(({ values }) => values.length > 0),
 )
+
+/** The messages with a copy of each value, in time order. */
+const groupCopies = memoizePerRun((run) => {
+  const copies = new Map<Value, SentMessage[]>()
+  for (const { forward, values } of getForwards(run))
+    for (const value of values) {
+      if (!copies.has(value)) copies.set(value, [])
+      copies.get(value)?.push(forward)
+    }
+  return copies
+})
+
+export const countCopies = (run: Run) => sum(getForwards(run).map(({ values }) => values.length))
 
 /** Every node except a value's origin must receive exactly one copy of it. */
 export function* sendsOneCopyPerNode(run: Run) {
   const expected = run.nodes.length - 1
-  const copiesByValue = groupBy(findCopies(run), ({ value }) => value)
+  const copiesByValue = groupCopies(run)
   for (const [value, [write]] of findWrites(run, workload)) {
     if (write === undefined) continue
     const describeTrigger = (effect: TraceEvent | SentMessage) => {
@@ -22,13 +33,17 @@ export function* sendsOneCopyPerNode(run: Run) {
     }
     const copies = copiesByValue.get(value) ?? []
     const firstCopies = new Map<string, SentMessage>()
-    for (const { sent } of copies) {
+    let hasDuplicate = false
+    for (const sent of copies) {
       const { dest } = sent.event
       const original = firstCopies.get(dest)
       if (original === undefined && dest !== write.node) {
         firstCopies.set(dest, sent)
         continue
       }
+      // One for each value is enough, and gossip has thousands.
+      if (hasDuplicate) continue
+      hasDuplicate = true
       const total = ` The total should be n − 1 = ${expected}, but the nodes sent ${copies.length}.`
       yield fail({
         reason: 'duplicate-copy',
@@ -62,7 +77,10 @@ export function* sendsOneCopyPerNode(run: Run) {
 export function* usesOnlyTreeEdges(run: Run) {
   const overlay = getReportedNeighbors(run)
   if (overlay.size === 0) yield skip('no node replied to "tree_info"')
-  for (const { value, sent } of findCopies(run)) {
+  for (const {
+    forward: sent,
+    values: [value],
+  } of getForwards(run)) {
     const { src, dest } = sent.event
     const [reporter, other] = overlay.has(src) ? [src, dest] : [dest, src]
     const neighbors = overlay.get(reporter)

@@ -2,7 +2,7 @@ import { type DebriefSpec, format } from '#checks'
 import { distancesFrom, getReportedNeighbors } from '#gossip'
 import { lineTopology, starTopology } from '#scenarios'
 import type { Topology } from '#trace'
-import { findCopies } from './checks.ts'
+import { countCopies } from './checks.ts'
 
 export const debrief: DebriefSpec = {
   scenarios: ['star-100'],
@@ -10,7 +10,7 @@ export const debrief: DebriefSpec = {
     const [run] = getGradedRuns('star-100')
     const size = run.nodes.length
     const own = measureTree(Object.fromEntries(getReportedNeighbors(run)))
-    const copies = findCopies(run).length / run.replicas.stored.size
+    const copies = countCopies(run) / run.replicas.stored.size
     const shapes = {
       chain: measureTree(lineTopology(size)),
       yours: own,

@@ -1,7 +1,7 @@
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { distancesFrom, getReportedNeighbors } from '#gossip'
 import { echoesToSender, noDedup } from '#mistakes'
-import { findCopies } from './checks.ts'
+import { getForwards } from './checks.ts'
 
 /** The simplest tree within the depth and degree limits. */
 const binaryTreeAdvice =
@@ -81,7 +81,10 @@ export const mistakes: Mistake[] = [
     *evidence(run, finding) {
       const write = run.requests('broadcast').find(({ request }) => request.message === finding?.value)
       if (write === undefined || finding?.value === undefined || usesBothDirections(run)) return
-      for (const { value, sent } of findCopies(run)) {
+      for (const {
+        forward: sent,
+        values: [value],
+      } of getForwards(run)) {
         const { src, dest } = sent.event
         if (dest !== write.node || run.replicas.learned(finding.value).has(src)) continue
         const text = `${src} sent ${format.value(value)} to ${dest}, but ${dest} never sent ${format.value(finding.value)} to ${src}. No edge carried values in both directions.`
@@ -111,7 +114,7 @@ function departsFromTopology(run: Run): boolean {
 }
 
 function usesBothDirections(run: Run): boolean {
-  const sends = findCopies(run).map(({ sent }) => sent.event)
+  const sends = getForwards(run).map(({ forward }) => forward.event)
   const links = new Set(sends.map(({ src, dest }) => `${src}>${dest}`))
   return sends.some(({ src, dest }) => links.has(`${dest}>${src}`))
 }

@@ -18,8 +18,11 @@ export default defineGrader({
     repliesAsDocumented(replySchemas),
     readsOwnWritesAtOnce(workload),
     // At most 8 neighbors per node, and a diameter of at most 4 · ⌈log₂ n⌉. The fallback's messages may use any link.
-    check('spanning-tree', 'Keeps one fixed tree, within the limits of 3.1', (run) =>
-      checkBalancedTree(run, 8),
+    check(
+      'spanning-tree',
+      'Keeps one fixed tree, within the limits of 3.1',
+      (run) => checkBalancedTree(run, 8),
+      { modes: ['partial-runs'] },
     ),
     check(
       'cost',

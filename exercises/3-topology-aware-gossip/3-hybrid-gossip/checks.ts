@@ -102,9 +102,12 @@ export function* limitsTreeMessages(run: Run) {
 /** Tree messages and gossip share one budget. */
 export function* limitsAllMessages(run: Run) {
   const size = run.nodes.length
-  const valueCount = findValuesWrittenSince(run, warmUpEndsAt).size
+  // The budget is for the whole plan. Scaling it down to a run that was stopped early would reject a burst.
+  const { operations, until } = run.plan
+  const writes = operations.filter(({ at, body }) => body.type === 'broadcast' && at >= warmUpEndsAt)
+  const valueCount = new Set(writes.map(({ body }) => body.message)).size
   const forwards = run.forwards().filter(({ event }) => event.at >= warmUpEndsAt)
-  const durationMs = Math.max(0, run.endsAt - warmUpEndsAt)
+  const durationMs = Math.max(0, until - warmUpEndsAt)
   const limit = Math.floor(
     treeFactor * valueCount * (size - 1) + (gossipPerSecond * size * durationMs) / 1000,
   )

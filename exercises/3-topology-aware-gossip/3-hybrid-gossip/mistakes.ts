@@ -23,7 +23,7 @@ export const mistakes: Mistake[] = [
     fix: 'Keep gossiping values no matter how old they are. Alternatively, let each peer request the values that it is missing.',
     *evidence(run, finding) {
       const value = finding?.value
-      const gossip = findGossip(run).filter(({ event }) => run.replicas.valuesIn(event.body).size > 0)
+      const gossip = findGossip(run).filter(({ event }) => run.replicas.countValuesIn(event.body) > 0)
       // In a pull protocol, a value may go unsent simply because no node requested it.
       if (value === undefined || gossip.some((sent) => run.triggerOf(sent).kind !== 'timer')) return
       const copies = gossip.map(({ event }) => event).filter(({ body }) => containsValue(body, value))

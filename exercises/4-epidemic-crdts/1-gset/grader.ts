@@ -26,7 +26,7 @@ export default defineGrader({
   featuredScenario: 'partition',
   checks: [
     // These two come first, because a wrong merge usually breaks the protocol too.
-    check('grow-only', "A node's set never shrinks", neverShrinks),
+    check('grow-only', "A node's set never shrinks", neverShrinks, { modes: ['partial-runs'] }),
     check('merge-laws', 'Merging is commutative, associative and idempotent', obeysLaws, {
       only: ['permutations', 'merge-laws'],
     }),

@@ -47,9 +47,11 @@ export default defineGrader({
       storesOnlyWrittenValues,
       { except: isolated },
     ),
-    check('clock', "A write's ts is its node's clock, unless it has seen a later ts", timestampsFollowClock),
+    check('clock', "A write's ts is its node's clock, unless it has seen a later ts", timestampsFollowClock, {
+      modes: ['partial-runs'],
+    }),
     check('order', keepsWinner, matchesModel(findWrongEntry), { only: isolated }),
-    check('order', keepsWinner, neverRegresses, { except: isolated }),
+    check('order', keepsWinner, neverRegresses, { except: isolated, modes: ['partial-runs'] }),
     check('writes-win', beatsSeenEntries, prerequisite(writesWin), { except: ['script', 'merge-orders'] }),
     check('writes-win', beatsSeenEntries, matchesModel(findLosingWrite), { only: ['script'] }),
     check('convergence', 'Converges within 5 s of the last update or of healing', converges, {

@@ -90,6 +90,23 @@ export function* readsWrittenVersions(run: Run) {
       }
     }
   }
+  // Duplicates can multiply so fast that the run is stopped before any client reads them.
+  for (const event of run.events('repeat')) {
+    const write = findOnlyWrite(run, event.value)
+    if (write === undefined) continue
+    const { message } = run.triggerOf(event)
+    yield fail({
+      reason: 'duplicate-version',
+      message: `${event.node} returned ${formatVersion(write)} more than once, although it was written only once.`,
+      at: event.at,
+      value: write.entryId,
+      steps: [
+        describeVersionedWrite(write),
+        message && step.received(message),
+        step.event(event, `${event.node} listed ${format.value(write.value)} again.`),
+      ],
+    })
+  }
 }
 
 /** Reads must have no side effects, and must return the values that the observer saw. */

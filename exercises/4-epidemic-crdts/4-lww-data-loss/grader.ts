@@ -47,7 +47,7 @@ export default defineGrader({
       'vectors',
       "A vc copies its context, but counts all its client's writes to the key",
       prerequisite(assignsVectors),
-      inVvMode,
+      { ...inVvMode, modes: ['partial-runs'] },
     ),
     protocolCheck(
       'A read returns only versions that a client wrote, each once and with its original vector.',
@@ -58,15 +58,17 @@ export default defineGrader({
       readValidator(readsConsistently),
     ),
     ...[readsSiblings, dropsOnlyDominatedVersions, dropsDominatedVersions, storesAckedWrites].map((rule) =>
-      check('siblings', 'vv mode drops a stored value exactly when another dominates it', rule, inVvMode),
+      check('siblings', 'vv mode drops a stored value exactly when another dominates it', rule, {
+        ...inVvMode,
+        // A stopped run may end between storing a version and dropping the one that it dominates.
+        modes: rule === dropsDominatedVersions ? [] : ['partial-runs'],
+      }),
     ),
     ...[readsLastWrite, storesAckedWrites].map((rule) =>
-      check(
-        'last-write',
-        'lww mode ignores vectors, and keeps only the last write, as in 4.3',
-        rule,
-        inLwwMode,
-      ),
+      check('last-write', 'lww mode ignores vectors, and keeps only the last write, as in 4.3', rule, {
+        ...inLwwMode,
+        modes: ['partial-runs'],
+      }),
     ),
     check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
       except: ['script-vv', 'script-lww', 'slow-clock-lww'],

@@ -38,9 +38,9 @@ export default defineGrader({
       storesOnlyWrittenValues,
     ),
     check('convergence', 'Converges within 5 s of the last write or of healing', converges),
-    check('no-reverts', 'An overwritten value never comes back', neverReverts),
+    check('no-reverts', 'An overwritten value never comes back', neverReverts, { modes: ['partial-runs'] }),
     check('metrics', 'Reports exact metrics, including retries and lost messages', reportsExactCounts, {
-      modes: ['loose-timing'],
+      modes: ['loose-timing', 'partial-runs'],
     }),
     star('replication-lag', "Reports convergence_ms: {p50, p95, max}, the lag of peers' writes", reportsLag),
   ],

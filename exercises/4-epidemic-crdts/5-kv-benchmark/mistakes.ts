@@ -1,6 +1,6 @@
 import { cite, format, groupBy, type Mistake, type Run } from '#checks'
 import { divisionByZero, fireAndForget, neverForwards } from '#mistakes'
-import { type EventOf, type TracePoint, withoutIds } from '#trace'
+import { type EventOf, getContentKey, type TracePoint } from '#trace'
 import { type Counter, listCounted, measureLags } from './checks.ts'
 
 /** What a node with a particular bug would report for `field` just before an event. */
@@ -36,7 +36,7 @@ const listWithoutRetries = (run: Run) =>
   listTypes(run).map((type) =>
     miscountGossip(`messages it sent, excluding retransmissions of "${type}"`, (sends) => {
       const ofType = sends.filter(({ body }) => body.type === type)
-      const copies = groupBy(ofType, ({ dest, body }) => JSON.stringify([dest, withoutIds(body)]))
+      const copies = groupBy(ofType, ({ dest, body }) => `${dest} ${getContentKey(body)}`)
       const repeats = [...copies.values()].flatMap((group) => group.slice(1))
       return sends.length - repeats.filter((send) => run.triggerOf(send).kind === 'timer').length
     }),

@@ -27,6 +27,8 @@ export default defineGrader({
     protocolCheck(
       'Answer "members" from memory. Start with every node, and list each member once, as "alive" or "suspect".',
       prerequisite(hasValidLists),
+      // A run that is stopped early may end in the middle of a node's first list.
+      { modes: [] },
     ),
     check(
       'no-false-drops',

@@ -27,6 +27,7 @@ export default defineGrader({
     ),
     check('no-overselling', 'Never oversells, and no balance goes below zero', neverOversells, {
       except: ['script'],
+      modes: ['partial-runs'],
     }),
     check(
       'no-false-rejections',

@@ -1,7 +1,8 @@
 import { type Body, type Value, valueKey } from '../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
+import { isLazyBody, memoizePerContent } from '../../simulator/trace/lazy-body.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import type { TraceIndex } from '../../simulator/trace/trace-index.ts'
+import { containsValue, type TraceIndex } from '../../simulator/trace/trace-index.ts'
 import { findValuesInBody } from './values-in-message.ts'
 
 /** An interval during which a node had a value. `endEvent` is undefined if the node kept it until the end. */
@@ -12,6 +13,7 @@ export class ReplicaHistory {
   /** By node, then by value. */
   readonly #spans = new Map<string, Map<Value, VisibilitySpan[]>>()
   readonly #index: TraceIndex
+  #bits: Map<Value, number> | undefined
   /** Every value that any node ever stored, in order of appearance. */
   readonly stored = new Set<Value>()
 
@@ -66,6 +68,32 @@ export class ReplicaHistory {
   valuesIn(body: Body): Set<Value> {
     return findValuesInBody(body, this.stored)
   }
+
+  /** Like `valuesIn(body).size`, but fast if a heavy run resends the same state. */
+  readonly countValuesIn = memoizePerContent((body) => this.valuesIn(body).size)
+
+  /** Whether the value appears at any depth of a message body. It's fast to ask about many values of a heavy run. */
+  isCarriedBy(body: Body, value: Value): boolean {
+    const bit = isLazyBody(body) ? this.#getBits().get(value) : undefined
+    if (bit === undefined) return containsValue(body, value)
+    return ((this.#toBitSet(body)[bit >> 3] as number) & (1 << (bit & 7))) !== 0
+  }
+
+  #getBits(): Map<Value, number> {
+    this.#bits ??= new Map([...this.stored].map((value, bit) => [value, bit]))
+    return this.#bits
+  }
+
+  /** One bit for each stored value, so that a body is decoded only once. */
+  readonly #toBitSet = memoizePerContent((body) => {
+    const bits = this.#getBits()
+    const bytes: number[] = new Array(Math.ceil(bits.size / 8)).fill(0)
+    for (const value of this.valuesIn(body)) {
+      const bit = bits.get(value) as number
+      bytes[bit >> 3] = (bytes[bit >> 3] as number) | (1 << (bit & 7))
+    }
+    return Buffer.from(bytes)
+  })
 
   #close(node: string, value: Value, event: TraceEvent): void {
     const last = this.spansOf(node, value).at(-1)

@@ -3,7 +3,6 @@ import type { DropReason, EventOf, TraceEvent, TraceEventKind } from '../../simu
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import {
-  containsValue,
   indexTrace,
   isAcknowledged,
   isForward,
@@ -96,7 +95,7 @@ export class Run {
         (to === undefined || dest === to) &&
         (type === undefined || body.type === type) &&
         (droppedBy === undefined || drops.some(({ reason }) => reason === droppedBy)) &&
-        (carrying === undefined || containsValue(body, carrying)),
+        (carrying === undefined || this.replicas.isCarriedBy(body, carrying)),
     )
   }
 

@@ -105,7 +105,6 @@ export function summarizeCheck(
   const [smallest] = sortBySize(failingRuns)
   if (smallest !== undefined) return buildFailedResult(check, task, smallest)
   const skip = (message: string) => buildResult(check, 'skipped', message)
-  // Holding in a prefix of a run isn't a pass.
   if (tooHeavy.length > 0)
     return skip(`Not checked in ${formatList([...new Set(tooHeavy)])}, where a run didn't finish.`)
   if (evaluated < planned || evaluated === 0) {

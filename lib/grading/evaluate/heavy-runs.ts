@@ -29,9 +29,9 @@ export function limitCaps(plan: Plan, max: MaxCaps): Plan {
 
 /**
  * Lets a run that reaches one of its plan's caps go on from there, up to `max`, if its traffic is merely heavy and no
- * required check has failed yet. Each decision depends only on that run, so timing can't affect it.
+ * required check has failed yet. That depends only on the run itself, so timing can't affect it.
  */
-export function superviseHeavyRuns(grader: Grader, max = maxCaps): SandboxRunOptions {
+export function superviseHeavyRuns(grader: Grader, max = maxCaps, canPass = () => true): SandboxRunOptions {
   const classify = (run: Run) => classifyRun(evaluateRun(grader, run))
   return {
     raiseCaps(soFar) {
@@ -39,10 +39,11 @@ export function superviseHeavyRuns(grader: Grader, max = maxCaps): SandboxRunOpt
       if (listCaps(max).every((cap) => caps[cap] >= max[cap])) return undefined
       return classify(new Run(soFar)) === 'inconclusive' ? { ...caps, ...max } : undefined
     },
-    // Finding the slow line takes two more runs, and it's only a symptom if a check has failed and the state has exploded.
-    shouldDiagnose(soFar) {
+    onSlowStep(soFar) {
       const run = new Run(soFar)
-      return !isHeavyTraffic(run) || classify(run) === 'inconclusive'
+      if (!isHeavyTraffic(run)) return 'diagnose'
+      // Large messages explain a slow handler. If the program has already failed, it's not worth waiting for.
+      return canPass() && classify(run) === 'inconclusive' ? 'wait' : 'stop'
     },
     // Whether a limit is fatal depends on the checks, so that's left to `getRunLimit`.
     isFatal: (trace: Trace) => trace.end.kind !== 'finished' && !hasHitLimit({ trace }),

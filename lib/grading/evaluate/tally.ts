@@ -132,7 +132,8 @@ function addFindings(checks: Tally['checks'], { run, findings }: RunEvaluation):
     const { evaluated, skipReasons, failingRuns } = counts
     updated.set(check, {
       ...counts,
-      evaluated: evaluated + 1,
+      // Holding in a prefix of a run doesn't count as holding in the run.
+      evaluated: evaluated + (run.trace.end.kind === 'finished' ? 1 : 0),
       skipReasons: finding.kind === 'skipped' ? [...skipReasons, finding.skipReason] : skipReasons,
       failingRuns: finding.kind === 'fails' ? [...failingRuns, { run, finding }] : failingRuns,
     })

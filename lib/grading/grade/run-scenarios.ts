@@ -1,3 +1,4 @@
+import { heavyWork } from '../../runtime/sandbox/run-batch.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateChecks, evaluateRun, listFailedResults, type RunEvaluation } from '../evaluate/evaluate.ts'
@@ -15,14 +16,12 @@ import {
 import type { PlannedRun } from '../grader/planned-runs.ts'
 import type { GradingJob } from './job.ts'
 
-/** Once the program can't pass, a run that takes more work is abandoned. It's about two seconds of CPU time. */
-const maxWorkAfterFailure = 150_000
-
 /** The run and tally stages: evaluates the runs in order, until more seeds can't change the verdict. */
 export async function runScenarios(job: GradingJob): Promise<Tally> {
   const { task, grader, runs, bundled, execution, sandbox, pause, onEvent, caps = maxCaps } = job
   let tally = createTally(grader, runs)
   if (bundled.kind !== 'built') return tally
+  const canPass = () => tally.standing === 'holds'
   let done = 0
   let prepared: RunEvaluation | undefined
   const onTrace = (trace: Trace) => {
@@ -36,13 +35,16 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
   const scenarioCount = new Set(runs.map(({ scenario }) => scenario)).size
   const plans = runs.map(({ plan }) => limitCaps(plan, caps))
   await sandbox.run(bundled.bundle, plans, onTrace, {
-    ...superviseHeavyRuns(grader, caps),
+    ...superviseHeavyRuns(grader, caps, canPass),
     getRunLimit: () => (tally.fatalRun ? 0 : isDecided(tally) ? scenarioCount : runs.length),
-    getMaxWork: () =>
-      tally.standing === 'holds' ? Number.POSITIVE_INFINITY : maxWorkAfterFailure / execution.slowdown,
-    onAbandon(index) {
-      tally = addAbandonedRun(tally, (runs[index] as PlannedRun).plan)
-      done++
+    // A heavy run can't change the verdict of a program that can no longer pass.
+    abandonment: {
+      maxWork: heavyWork / execution.slowdown,
+      isActive: () => !canPass(),
+      onAbandon(index) {
+        tally = addAbandonedRun(tally, (runs[index] as PlannedRun).plan)
+        done++
+      },
     },
     beforeTrace:
       pause &&

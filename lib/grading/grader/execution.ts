@@ -24,6 +24,6 @@ const integersOnly = { adaptGrader: toIntegerGrader, adaptPlan: toIntegerPlan }
 export function selectExecution(bundled: BundleResult, commandLine?: string[]): Execution {
   if (commandLine !== undefined) return { kind: 'real-time', slowdown: 1, ...integersOnly }
   if (bundled.kind === 'built' && isStdioProgram(bundled.bundle.code))
-    return { kind: 'stdio', slowdown: isGoProgram(bundled.bundle.code) ? 25 : 2, ...integersOnly }
+    return { kind: 'stdio', slowdown: isGoProgram(bundled.bundle.code) ? 50 : 4, ...integersOnly }
   return { kind: 'simulated', slowdown: 1, adaptGrader: (grader) => grader, adaptPlan: (plan) => plan }
 }

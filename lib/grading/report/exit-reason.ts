@@ -19,7 +19,7 @@ export type ExitReason = { verdict: Verdict; fatalError: string; isUnsupported?:
 export function getExitReason(
   end: RunEnd,
   file: string,
-  { isRealTime = false, isStorm = false } = {},
+  { isRealTime = false, isStorm = false, hasLargeMessages = false } = {},
 ): ExitReason {
   if (end.kind === 'finished') return undefined
   const name = path.basename(file)
@@ -39,7 +39,7 @@ export function getExitReason(
     case 'stuck':
       return {
         verdict: 'stuck',
-        fatalError: `${location}: the program was unresponsive for 2 seconds of real time, ${activity}. Look for an infinite loop.${name.endsWith('.go') ? busyGoroutineHint : ''}`,
+        fatalError: `${location}: the program was unresponsive for 2 seconds of real time, ${activity}. ${hasLargeMessages ? slowHandlerAdvice : 'Look for an infinite loop.'}${name.endsWith('.go') ? busyGoroutineHint : ''}`,
       }
     case 'out-of-memory':
       return {
@@ -61,6 +61,9 @@ function getErrorHint(error: string): string {
 /** Maelstrom's Go library replies even to a message from `Send`, and exits when such a reply arrives. */
 const unexpectedReplyHint =
   ' A peer replied to a message that has no `msg_id`. Use `RPC` instead of `Send`, or reply only to messages that have a `msg_id`.'
+
+const slowHandlerAdvice =
+  'The nodes were sending large messages, so check how the work of this code grows with their size.'
 
 const busyGoroutineHint =
   ' In the simulator, a goroutine that busy-waits blocks all the others: add a time.Sleep, or build the program and pass the binary with --bin.'

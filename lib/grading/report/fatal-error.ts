@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { Task } from '../../course/track/task.ts'
 import { type BuildError, type Bundle, readCodeFrame } from '../../runtime/program/source-location.ts'
-import { isHeavyTraffic } from '../checks/network/heavy-traffic.ts'
+import { hasLargeMessages, isHeavyTraffic } from '../checks/network/heavy-traffic.ts'
 import { isStorm } from '../checks/network/storms.ts'
 import type { Run } from '../checks/run.ts'
 import type { Execution } from '../grader/execution.ts'
@@ -37,6 +37,7 @@ export async function explainExit(
   const reason = getExitReason(trace.end, file, {
     isRealTime: execution.kind === 'real-time',
     isStorm: isStorm(run),
+    hasLargeMessages: hasLargeMessages(run),
   })
   if (reason === undefined) return undefined
   const { plan, end } = trace

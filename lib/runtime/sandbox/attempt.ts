@@ -7,10 +7,12 @@ import { describeExit } from '../process/subprocess.ts'
 import type { ProbedStep } from '../program/probe-api.ts'
 import { EventUnpacker } from './event-packing.ts'
 import type { RunnerMessage, RunnerStep, UnhandledRejection, WatchMode } from './ipc.ts'
-import { memoryLimitBytes } from './limits.ts'
+import { memoryLimitBytes, stuckAfterMs } from './limits.ts'
 import { type RunnerExit, type RunnerProcess, wasKilled } from './runner-process.ts'
 
 const tickMs = 100
+/** Most unwanted runs end within this time, which saves starting a new runner. */
+const maxUnwantedMs = 400
 /** How long a runner may go without output or CPU use. Long enough to outlast a stall of the whole machine. */
 const idleAfterMs = 60_000
 /** Limit on a runner's total memory, including typed arrays. */
@@ -42,7 +44,7 @@ type AttemptStatus =
     }
   /** Used `heartbeatTimeoutMs` of CPU time without sending a message. */
   | { kind: 'unresponsive' }
-  /** `getMaxWork` fell during the run, to less than its work. */
+  /** `getMaxWork` fell during the run, to less than its work, or the run was unwanted. */
   | { kind: 'abandoned' }
   | { kind: 'out-of-memory' }
   /** Crashed, hung without using CPU, or sent an invalid message. `isExternal` means that it was killed or stalled. */
@@ -68,6 +70,15 @@ export type AttemptOptions = {
   raiseCaps?: ((soFar: Trace) => ResourceCaps | undefined) | undefined
   /** The run is cut short once its `work` exceeds this. It's called again for each batch of events. */
   getMaxWork?: (() => number) | undefined
+  /** Called for each batch of events. If it returns a promise, the run waits for that. */
+  waitToContinue?: ((work: number) => Promise<void> | undefined) | undefined
+  /** Called periodically. If it keeps returning true, the run is abandoned. */
+  isUnwanted?: (() => boolean) | undefined
+  /**
+   * Called with the run so far when a step exceeds `heartbeatTimeoutMs`. `diagnose`, the default, ends the attempt as
+   * unresponsive. `wait` allows each step `stuckAfterMs` from then on, and `stop` ends the run where it is.
+   */
+  onSlowStep?: ((soFar: Trace) => 'diagnose' | 'wait' | 'stop') | undefined
   /** Called periodically with the simulated time. */
   onProgress?: ((ms: number) => void) | undefined
   /** Called for each batch of events, which starts at `from`. A result ends the run after `length` events. */
@@ -101,6 +112,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
     let stack: string | undefined
     let end: RunEnd | undefined
     let isSettled = false
+    let isHeld = false
     let traceBytes = 0
 
     const settle = (status: AttemptStatus) => {
@@ -126,6 +138,12 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       })
     }
 
+    const hold = async (resumed: Promise<void>) => {
+      isHeld = true
+      await runner.holdUntil(resumed)
+      isHeld = false
+    }
+
     runner.onMessage = (message: RunnerMessage, length) => {
       if (message.kind === 'events' || message.kind === 'code') traceBytes += length
       const maxTraceBytes = getMaxTraceBytes(plan, compressAfterBytes !== undefined)
@@ -146,6 +164,8 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
           // A runner stops by itself at the limit that it was given, and can then be reused.
           const maxWork = getMaxWork()
           if (maxWork < initialMaxWork && work > maxWork) return settle({ kind: 'abandoned' })
+          const resumed = isHeld ? undefined : options.waitToContinue?.(work)
+          if (resumed !== undefined) void hold(resumed)
           traceBytes += (events.length - from) * bytesPerEvent
           options.onProgress?.(events.at(-1)?.at ?? 0)
           const cutoff = options.findCutoff?.(events, from)
@@ -209,17 +229,37 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
     let lastChunkCount = -1
     let ticks = 0
     let lastCpuMs = 0
+    let timeoutMs = heartbeatTimeoutMs
+    /** The runner's count of chunks at the first step that we waited for. */
+    let firstSlowStep: number | undefined
+    const handleSlowStep = (residentBytes: number) => {
+      const { events } = unpacker
+      const slowEnd = createCutoffEnd('step-time', timeoutMs, events.at(-1)?.at ?? 0)
+      // Unless an earlier slow step has returned, this one may be an infinite loop.
+      const mayBeLoop = timeoutMs >= stuckAfterMs && (firstSlowStep ?? lastChunkCount) === lastChunkCount
+      const choice = options.onSlowStep?.({ version: 1, plan, events, end: slowEnd }) ?? 'diagnose'
+      if (choice === 'wait' && timeoutMs < stuckAfterMs) {
+        timeoutMs = stuckAfterMs
+        firstSlowStep = lastChunkCount
+      } else if (choice === 'diagnose' || (choice === 'wait' && mayBeLoop))
+        settle({ kind: residentBytes > memoryLimitBytes ? 'out-of-memory' : 'unresponsive' })
+      else settle({ kind: 'ended', end: slowEnd, isOverBufferLimit: false, isReusable: false })
+    }
+    let unwantedMs = 0
     const tick = async () => {
+      if (options.isUnwanted?.()) unwantedMs += tickMs
+      if (unwantedMs > maxUnwantedMs) return settle({ kind: 'abandoned' })
       const usage = await runner.readUsage()
       // Read pending output first, in case it was this process that stalled.
       await setImmediate()
+      if (isSettled) return
       const availableBytes =
         maxTotalBytes === undefined ? maxBytes : maxTotalBytes - process.memoryUsage.rss()
       if (usage !== undefined && usage.residentBytes > Math.min(maxBytes, availableBytes)) {
         settle({ kind: 'out-of-memory' })
         return
       }
-      if (runner.chunksReceived !== lastChunkCount && stack === undefined) {
+      if (isHeld || (runner.chunksReceived !== lastChunkCount && stack === undefined)) {
         lastChunkCount = runner.chunksReceived
         ticks = 0
         lastCpuMs = usage?.cpuMs ?? 0
@@ -228,8 +268,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       // Count ticks rather than wall time, so that a stall here isn't blamed on the runner.
       ticks++
       const busyMs = usage === undefined ? ticks * tickMs : usage.cpuMs - lastCpuMs
-      if (busyMs >= heartbeatTimeoutMs)
-        settle({ kind: (usage?.residentBytes ?? 0) > memoryLimitBytes ? 'out-of-memory' : 'unresponsive' })
+      if (busyMs >= timeoutMs) handleSlowStep(usage?.residentBytes ?? 0)
       else if (ticks * tickMs >= idleAfterMs)
         settle({
           kind: 'runner-failed',

@@ -4,12 +4,7 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib'
 import { LRUCache } from 'lru-cache'
 import type { Body } from '../../simulator/protocol/message.ts'
-import {
-  type BodyContent,
-  digestContent,
-  minLazyLength,
-  serializeContent,
-} from '../../simulator/trace/lazy-body.ts'
+import { type BodyContent, digestContent, minLazyLength, toContent } from '../../simulator/trace/lazy-body.ts'
 
 /** `data` is base64 of the compressed contents, one JSON line each. The arrays have an entry for each line. */
 export type BodyBlock = { data: string; digests: string[]; bytes: number[] }
@@ -22,7 +17,7 @@ const maxInflatedBytes = 2 ** 24
 /** Numbers a run's distinct contents from 0, and collects them in blocks. */
 export class BodyBlockWriter {
   readonly #ids = new Map<string, number>()
-  #last = { json: '', id: -1 }
+  #last: { content: Body; id: number } | undefined
   #lines: string[] = []
   #digests: string[] = []
   #length = 0
@@ -30,10 +25,12 @@ export class BodyBlockWriter {
 
   /** Returns the number of the body's content, or undefined if it's too short to be worth it. */
   add(body: Body): number | undefined {
-    const json = serializeContent(body)
+    const content = toContent(body)
+    // A round of gossip sends the same content several times in a row, and comparing is much faster than serializing.
+    if (this.#last !== undefined && isSameJson(content, this.#last.content)) return this.#last.id
+    const json = JSON.stringify(content)
     if (json.length < minLazyLength) return undefined
-    // A round of gossip sends the same content several times in a row.
-    if (json !== this.#last.json) this.#last = { json, id: this.#store(json) }
+    this.#last = { content, id: this.#store(json) }
     return this.#last.id
   }
 
@@ -67,6 +64,18 @@ export class BodyBlockWriter {
     this.#digests = []
     this.#length = 0
   }
+}
+
+/** Unlike a deep comparison, this also compares the order of fields. */
+function isSameJson(a: unknown, b: unknown): boolean {
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b
+  if (Array.isArray(a) !== Array.isArray(b)) return false
+  if (!Array.isArray(a) || !Array.isArray(b))
+    return isSameJson(Object.keys(a), Object.keys(b)) && isSameJson(Object.values(a), Object.values(b))
+  if (a.length !== b.length) return false
+  for (let index = 0; index < a.length; index++)
+    if (a[index] !== b[index] && !isSameJson(a[index], b[index])) return false
+  return true
 }
 
 /** Returns the block's contents in order, without decoding them. */

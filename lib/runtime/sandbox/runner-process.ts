@@ -91,6 +91,13 @@ export class RunnerProcess {
     pipe?.write(`${JSON.stringify(answer)}\n`)
   }
 
+  /** Stops reading the runner's output, which blocks it as soon as the pipe is full. */
+  async holdUntil(resumed: Promise<void>): Promise<void> {
+    this.#child.stdout?.pause()
+    await resumed
+    this.#child.stdout?.resume()
+  }
+
   kill(): void {
     this.#child.kill('SIGKILL')
   }

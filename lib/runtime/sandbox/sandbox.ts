@@ -1,5 +1,4 @@
 import path from 'node:path'
-import { setImmediate } from 'node:timers/promises'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { Bundle } from '../program/source-location.ts'
@@ -10,30 +9,16 @@ import { stuckAfterMs } from './limits.ts'
 import { createLiveRun, type LiveRun } from './live-run.ts'
 import { PrioritySemaphore } from './priority-semaphore.ts'
 import { Reaper } from './reaper.ts'
+import { type BatchOptions, runBatch } from './run-batch.ts'
 import { RunnerProcess } from './runner-process.ts'
 import { type RunnerSearchOptions, type RunnerSearchResult, searchInRunner } from './search-in-runner.ts'
 import { type RunListeners, runTrial, type TrialResult } from './trial.ts'
 
-export type SandboxRunOptions = RunListeners & {
-  /** Whether to skip the plans after this run. By default, they're skipped after an abnormal end. */
-  isFatal?: (trace: Trace) => boolean
-  /** Called instead of `onTrace` for a run that exceeds `getMaxWork` when its turn comes. */
-  onAbandon?: (index: number) => void
-  getRunLimit?: () => number
-  /** Awaited just before each call to `onTrace`, while the runners continue. Real-time runners ignore it. */
-  beforeTrace?: ((trace: Trace) => Promise<void>) | undefined
-}
+export type SandboxRunOptions = BatchOptions &
+  Omit<RunListeners, 'getMaxWork' | 'isUnwanted' | 'waitToContinue'>
 
 /** Light runs stay below this, and don't pay for decoding. */
 const compressAfterBytes = 4_000_000
-
-/** `getMaxWork` must not return less. */
-const alwaysKeptWork = 2000
-
-/** A run that won't be reported is killed after this much work. A shorter one ends sooner than a new runner starts. */
-const maxUnwantedWork = 15_000
-
-const hasEndedAbnormally = ({ end }: Trace) => end.kind !== 'finished'
 
 /** Real-time runners don't support `search` or `record`. */
 export type ProgramRunner = Pick<Sandbox, 'run'> & Partial<Pick<Sandbox, 'search' | 'record'>>
@@ -71,9 +56,8 @@ export class Sandbox {
   }
 
   /**
-   * Runs the plans concurrently and calls `onTrace` in plan order. Skips the remaining plans after a fatal run or beyond
-   * `getRunLimit`, which is called after each trace. Timing never affects which traces are reported, provided that
-   * `getMaxWork` only decreases. Earlier calls take priority over later ones.
+   * Runs the plans concurrently and calls `onTrace` in plan order. `options` can skip the remaining plans.
+   * Timing never affects which traces are reported. Earlier calls take priority over later ones.
    */
   async run(
     bundle: Bundle,
@@ -89,63 +73,20 @@ export class Sandbox {
     bundle: Bundle,
     plans: Plan[],
     onTrace: (trace: Trace, index: number) => void,
-    {
-      isFatal = hasEndedAbnormally,
-      getRunLimit,
-      beforeTrace,
-      onAbandon,
-      ...listeners
-    }: SandboxRunOptions = {},
+    options: SandboxRunOptions = {},
   ): Promise<void> {
-    const unreported = new Map<number, { trace: Trace; work: number }>()
-    const isTooHeavy = (work: number) => work > (listeners.getMaxWork?.() ?? work)
-    let next = 0
-    let reported = 0
-    let limit = plans.length
-    const runNext = async () => {
-      if (next >= limit || this.#closed) return
-      const index = next++
-      const getMaxWork = () =>
-        Math.min(listeners.getMaxWork?.() ?? Infinity, index < limit ? Infinity : maxUnwantedWork)
-      const { trace, work } = await this.#runTrial(bundle, index, plans[index] as Plan, {
-        ...listeners,
-        getMaxWork,
-      })
-      if (this.#closed) return
-      unreported.set(index, { trace, work })
-      // A larger run may yet be abandoned, and then its end doesn't count.
-      if (work <= alwaysKeptWork && isFatal(trace)) limit = Math.min(limit, index + 1)
-    }
-    const reportTraces = async () => {
-      while (reported < limit && !this.#closed) {
-        const result = unreported.get(reported)
-        if (result === undefined) return
-        unreported.delete(reported)
-        if (isTooHeavy(result.work)) onAbandon?.(reported++)
-        else {
-          if (beforeTrace) await beforeTrace(result.trace)
-          if (reported >= limit || this.#closed) return
-          onTrace(result.trace, reported++)
-          if (isFatal(result.trace)) limit = Math.min(limit, reported)
-        }
-        limit = Math.min(limit, getRunLimit?.() ?? limit)
-      }
-    }
-    // Queue plans up front, so that lower-priority callers can't get in between them.
-    const queued = plans.map(() => this.#semaphore.run(priority, runNext))
-    let reporting = Promise.resolve()
-    const reportAfter = async (running: Promise<void>) => {
-      await running
-      // Yield, so that the runner starts its next run while this trace is checked.
-      await setImmediate()
-      reporting = reporting.then(reportTraces)
-      await reporting
-    }
     try {
-      await Promise.all(queued.map(reportAfter))
+      await runBatch({
+        ...options,
+        size: plans.length,
+        schedule: (run) => this.#semaphore.run(priority, run),
+        runTrial: (index, listeners) =>
+          this.#runTrial(bundle, index, plans[index] as Plan, { ...options, ...listeners }),
+        onTrace,
+        isClosed: () => this.#closed,
+      })
     } catch (error) {
-      limit = 0
-      throw this.#closed ? new Error(closedMessage) : error
+      if (!this.#closed) throw error
     }
     if (this.#closed) throw new Error(closedMessage)
   }

@@ -1,7 +1,6 @@
 import { HarnessFailure } from '../../common/harness-failure.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import {
-  type CapName,
   createCutoffEnd,
   type ExitSite,
   type RunEnd,
@@ -28,11 +27,16 @@ export type TrialResult = { trace: Trace; work: number; runner: RunnerProcess | 
 
 export type RunListeners = Pick<
   AttemptOptions,
-  'onProgress' | 'findCutoff' | 'maxTotalBytes' | 'compressAfterBytes' | 'raiseCaps' | 'getMaxWork'
-> & {
-  /** Called with the run so far when a step is slow. If it returns false, the run ends there instead of being repeated. */
-  shouldDiagnose?: ((soFar: Trace) => boolean) | undefined
-}
+  | 'onProgress'
+  | 'findCutoff'
+  | 'maxTotalBytes'
+  | 'compressAfterBytes'
+  | 'raiseCaps'
+  | 'getMaxWork'
+  | 'waitToContinue'
+  | 'isUnwanted'
+  | 'onSlowStep'
+>
 
 type TrialOptions = {
   runner: RunnerProcess
@@ -53,13 +57,7 @@ export async function runTrial(options: TrialOptions): Promise<TrialResult> {
   if (first.kind === 'ended' || first.kind === 'abandoned')
     return resolveAttempt(first, options.runner, options)
   options.runner.kill()
-  if (first.kind === 'unresponsive' && options.shouldDiagnose) {
-    const trace = createStoppedTrace(first, 'step-time', suspectAfterMs)
-    if (!options.shouldDiagnose(trace)) {
-      locateLogs(trace.events, options.bundle)
-      return { trace, work: first.work, runner: undefined }
-    }
-  }
+  if (options.isUnwanted?.()) return resolveAttempt({ ...first, kind: 'abandoned' }, options.runner, options)
   // Free the events before the rerun produces them again.
   first.events.length = 0
   const [second, runner] = await rerunWatched(options, 'steps')
@@ -111,7 +109,7 @@ async function resolveAttempt(
       return finish(applySourceMap(isCause ? threw : end, bundle), attempt, isReusable)
     }
     case 'abandoned':
-      return finish(createStoppedTrace(attempt, 'work', 0).end)
+      return finish(createCutoffEnd('work', 0, attempt.events.at(-1)?.at ?? 0))
     case 'out-of-memory': {
       runner.kill()
       if (!runner.isReady) throw createFailure(runner, 'it ran out of memory')
@@ -169,11 +167,6 @@ async function locateInfiniteLoop(stack: string, step: RunnerStep, options: Tria
     end.kind === 'threw' && end.node === step.node && end.at === step.at ? end.error : rejection?.error
   const loop = resolveStack(error ?? '', bundle)
   return loop.location ? loop : sampled
-}
-
-/** The run so far, for a limit that the parent enforces without knowing which node is running. */
-function createStoppedTrace({ plan, events }: AttemptResult, cap: CapName, limit: number): Trace {
-  return { version: 1, plan, events, end: createCutoffEnd(cap, limit, events.at(-1)?.at ?? 0) }
 }
 
 const isSameStep = (a: RunnerStep | undefined, b: RunnerStep) => JSON.stringify(a) === JSON.stringify(b)

@@ -104,6 +104,17 @@ function copyArray(
       if (item === previousItems[index] && copyScalar(item, context) !== undefined) continue
       copy = previousItems.slice(0, index)
     }
+    // Gossip consists mostly of numbers. Calls aren't inlined, and would take most of the time.
+    if (
+      typeof item === 'number' &&
+      item !== 0 &&
+      item - item === 0 &&
+      context.size + 4 <= context.sizeLimit
+    ) {
+      context.size += 4
+      copy.push(item)
+      continue
+    }
     // With the sandbox's frozen prototypes, `push` is eight times faster than assigning past the end. The path is
     // built only on the slow branch.
     copy.push(copyScalar(item, context) ?? copyValue(item, context, `${path}[${index}]`, depth + 1))

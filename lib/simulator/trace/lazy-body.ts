@@ -46,13 +46,13 @@ function getContent(body: unknown): BodyContent | undefined {
   return (body as { [contentKey]?: BodyContent } | null | undefined)?.[contentKey]
 }
 
-/** The JSON of a body's content. The IDs become 0, so that the fields keep their order. */
-export function serializeContent(body: Body): string {
-  if (body.msg_id === undefined && body.in_reply_to === undefined) return JSON.stringify(body)
+/** A body's content. The IDs become 0, so that the fields keep their order. */
+export function toContent(body: Body): Body {
+  if (body.msg_id === undefined && body.in_reply_to === undefined) return body
   const content = { ...body }
   if (content.msg_id !== undefined) content.msg_id = 0
   if (content.in_reply_to !== undefined) content.in_reply_to = 0
-  return JSON.stringify(content)
+  return content
 }
 
 export function digestContent(json: string): string {
@@ -66,7 +66,7 @@ export const minLazyLength = 128
 export function getContentKey(body: Body): string {
   const digest = getContent(body)?.digest
   if (digest !== undefined) return digest
-  const json = serializeContent(body)
+  const json = JSON.stringify(toContent(body))
   return json.length < minLazyLength ? json : digestContent(json)
 }
 
@@ -92,4 +92,8 @@ export function memoizePerContent<Result>(compute: (payload: Body) => Result): (
     if (!cache.has(content)) cache.set(content, compute(content.read()))
     return cache.get(content) as Result
   }
+}
+
+export function isLazyBody(body: Body): boolean {
+  return getContent(body) !== undefined
 }

@@ -1,8 +1,8 @@
-import { groupBy } from '../../../common/collections.ts'
 import { formatTime, formatValue } from '../../../common/format.ts'
 import type { Value } from '../../../simulator/protocol/message.ts'
-import { containsValue, type ValueReplicas } from '../../../simulator/trace/trace-index.ts'
+import type { ValueReplicas } from '../../../simulator/trace/trace-index.ts'
 import { cite } from '../evidence.ts'
+import { memoizePerRun } from '../memoize-per-run.ts'
 import type { Run } from '../run.ts'
 import { findSearchToken } from '../store/explain.ts'
 import { findValuesInBody } from '../values-in-message.ts'
@@ -19,12 +19,14 @@ export const fireAndForget: Mistake = {
   fix: 'Resend each value every 500 ms to 1 s until the peer acks it. Or, if the task allows it, send all values in every round of gossip.',
   exampleTask: '1.5',
   *evidence(run) {
+    // This comes first, because nodes that resend their whole state have millions of sends to list.
+    if (hasResent(run)) return
     const byToken = indexByToken(run)
-    const sends = findTokenSends(run, byToken)
+    const sends = [...findTokenSends(run, byToken)]
     // Messages of other types, such as digests, suggest a repair mechanism with a different bug.
     const payloadTypes = new Set(sends.map(({ sent }) => sent.event.body.type))
     if (run.forwards().some(({ event }) => !payloadTypes.has(event.body.type))) return
-    if (run.endsAt < (sends.at(-1)?.sent.event.at ?? 0) + retryWindowMs || hasResent(run)) return
+    if (run.endsAt < (sends.at(-1)?.sent.event.at ?? 0) + retryWindowMs) return
     for (const { sent, token } of sends) {
       const { src, dest, at } = sent.event
       const { value, record, learned, holders } = byToken.get(token) as ValueReplicas
@@ -38,21 +40,26 @@ export const fireAndForget: Mistake = {
       )
     }
   },
-  isRefutedBy: hasResent,
+  isRefutedBy: (run) => hasResent(run),
 }
 
 /** Whether a node sent a value at two different times, without having received it again. */
-export function hasResent(run: Run): boolean {
-  const byToken = indexByToken(run)
-  const sends = findTokenSends(run, byToken)
-  return [...groupBy(sends, ({ sent, token }) => `${sent.event.src} ${typeof token} ${token}`).values()].some(
-    ([first, ...later]) =>
-      later.some(
-        ({ sent, token }) =>
-          sent.event.at > first.sent.event.at && !containsValue(run.triggerOf(sent).body, token),
-      ),
-  )
-}
+export const hasResent = memoizePerRun((run): boolean => {
+  const firstSentAt = new Map(run.nodes.map((node) => [node, new Map<Value, number>()]))
+  const tokens = new Set(indexByToken(run).keys())
+  for (const sent of run.forwards()) {
+    const { src, at, body } = sent.event
+    const times = firstSentAt.get(src)
+    const { body: trigger } = run.triggerOf(sent)
+    const received = trigger && findValuesInBody(trigger, tokens)
+    for (const token of findValuesInBody(body, tokens)) {
+      const first = times?.get(token)
+      if (first === undefined) times?.set(token, at)
+      else if (at > first && !received?.has(token)) return true
+    }
+  }
+  return false
+})
 
 /** The values of a set or the entries of a store, by a part that can't appear in a message by coincidence. */
 function indexByToken({ index }: Run): Map<Value, ValueReplicas> {
@@ -64,9 +71,8 @@ function indexByToken({ index }: Run): Map<Value, ValueReplicas> {
   )
 }
 
-function findTokenSends(run: Run, byToken: Map<Value, ValueReplicas>) {
+function* findTokenSends(run: Run, byToken: Map<Value, ValueReplicas>) {
   const tokens = new Set(byToken.keys())
-  return run
-    .forwards()
-    .flatMap((sent) => [...findValuesInBody(sent.event.body, tokens)].map((token) => ({ sent, token })))
+  for (const sent of run.forwards())
+    for (const token of findValuesInBody(sent.event.body, tokens)) yield { sent, token }
 }

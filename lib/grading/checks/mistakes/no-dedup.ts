@@ -1,6 +1,5 @@
 import { formatOccurrences, formatTime, formatValue } from '../../../common/format.ts'
-import { isClient } from '../../../simulator/protocol/message.ts'
-import { containsValue, isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { cite } from '../evidence.ts'
 import type { Mistake } from './mistake.ts'
 
@@ -16,16 +15,18 @@ export const noDedup: Mistake = {
    * a node may forward those and still deduplicate messages from its peers.
    */
   *evidence(run) {
+    const relays = run.forwards().flatMap((sent) => {
+      const trigger = run.triggerOf(sent)
+      return trigger.kind === 'node' ? { sent, received: trigger.body } : []
+    })
     for (const value of run.replicas.stored) {
+      const label = formatValue(value)
       const sendsByLink = new Map<string, SentMessage[]>()
       const counted = new Set<string>()
-      for (const sent of run.index.serverMessages) {
+      for (const { sent, received } of relays) {
         const { src, dest, body, cause } = sent.event
-        if (!isForward(sent) || !containsValue(body, value)) continue
-        const trigger = run.trace.events[cause ?? -1]
-        if (trigger?.kind !== 'deliver' || isClient(trigger.src)) continue
-        if (!containsValue(run.index.sent[trigger.message]?.event.body, value)) continue
-        const description = `${src} sent ${formatValue(value)} to ${dest}`
+        if (!run.replicas.isCarriedBy(body, value) || !run.replicas.isCarriedBy(received, value)) continue
+        const description = `${src} sent ${label} to ${dest}`
         // Several sends for one delivery indicate a different mistake.
         if (counted.has(`${description} ${cause}`)) continue
         counted.add(`${description} ${cause}`)

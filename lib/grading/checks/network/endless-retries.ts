@@ -1,6 +1,6 @@
 import { groupBy, maxBy } from '../../../common/collections.ts'
 import { formatOccurrences, formatValue } from '../../../common/format.ts'
-import { withoutIds } from '../../../simulator/protocol/message.ts'
+import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 
@@ -12,9 +12,7 @@ const minCopies = 5
  */
 export function describeEndlessRetries(run: Run): string | undefined {
   const requests = run.forwards().filter(({ event, deliveries }) => event.body.msg_id && deliveries[0])
-  const groups = groupBy(requests, ({ event }) =>
-    JSON.stringify([event.src, event.dest, withoutIds(event.body)]),
-  )
+  const groups = groupBy(requests, ({ event }) => `${event.src} ${event.dest} ${getContentKey(event.body)}`)
   const retries = [...groups.values()].flatMap((group) => {
     const { src, dest, body } = group[0].event
     const values = group.length < minCopies ? [] : [...run.replicas.valuesIn(body)]

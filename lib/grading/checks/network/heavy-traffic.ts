@@ -18,9 +18,8 @@ export const isHeavyTraffic = memoizePerRun((run): boolean => {
     case 'finished':
     case 'no-program':
     case 'threw':
-      return false
     case 'stuck':
-      return hasLargeMessages(run) && !isStorm(run)
+      return false
     case 'out-of-memory':
       // If one handler is to blame, the end names its node.
       return (
@@ -67,7 +66,7 @@ function isCapFromTraffic(
 const largeMessageBytes = 20_000
 const recentMessages = 100
 
-function hasLargeMessages({ index }: Run): boolean {
+export function hasLargeMessages({ index }: Run): boolean {
   return index.serverMessages
     .slice(-recentMessages)
     .some(({ event }) => getBodyBytes(event.body) >= largeMessageBytes)

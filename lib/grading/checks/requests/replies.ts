@@ -83,7 +83,9 @@ export function describeError({ code, text }: Body): string {
 function checkReply(run: Run, operation: Operation, schema: ReplySchema): Finding {
   const { reply, client, node, request, sent, invokedAt: at, timedOutAt } = operation
   if (reply === undefined) {
-    if (!couldReply(run, operation)) return holds
+    // A run that was stopped early may have cut the wait short.
+    const isPending = timedOutAt === undefined && run.trace.end.kind !== 'finished'
+    if (isPending || !couldReply(run, operation)) return holds
     if (operation.unmatchedReply !== undefined) return explainUnmatchedReply(operation)
     const limit =
       timedOutAt === undefined ? 'the run ended' : `${client} timed out after ${formatTime(timedOutAt - at)}`

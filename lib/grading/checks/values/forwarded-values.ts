@@ -1,11 +1,12 @@
 import type { Value } from '../../../simulator/protocol/message.ts'
+import { getContentKey, memoizePerContent } from '../../../simulator/trace/lazy-body.ts'
 import { isForward, type SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import { findPayloadValues } from '../values-in-message.ts'
 import { findWrites, type SetWorkload } from './set-workload.ts'
 
 /** A forward and the broadcast values that it carries. */
-export type ValueForward = { forward: SentMessage; values: Value[] }
+export type ValueForward = { forward: SentMessage; values: readonly Value[] }
 
 export function getWrittenValues(run: Run, workload: SetWorkload): Set<Value> {
   return new Set(findWrites(run, workload).keys())
@@ -14,9 +15,10 @@ export function getWrittenValues(run: Run, workload: SetWorkload): Set<Value> {
 /** A run's forwards in time order, excluding retries. */
 export function findValueForwards(run: Run, workload: SetWorkload): ValueForward[] {
   const values = getWrittenValues(run, workload)
+  const findValues = memoizePerContent((body) => findPayloadValues(body, values))
   return findFirstAttempts(run).map((forward) => ({
     forward,
-    values: findPayloadValues(forward.event.body, values),
+    values: findValues(forward.event.body),
   }))
 }
 
@@ -29,7 +31,7 @@ function findFirstAttempts({ index }: Run): SentMessage[] {
     const { src, dest, at, body } = forward.event
     // A one-way message expects no reply, so repeating it isn't a retry.
     if (body.msg_id === undefined) return true
-    const requestKey = `${src}>${dest} ${JSON.stringify({ ...body, msg_id: undefined })}`
+    const requestKey = `${src}>${dest} ${getContentKey(body)}`
     const previous = lastAttempts.get(requestKey)
     lastAttempts.set(requestKey, forward)
     if (previous === undefined || at - previous.event.at < minRetryDelayMs) return true

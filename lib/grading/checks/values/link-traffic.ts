@@ -1,7 +1,8 @@
 import { groupBy, pairwise } from '../../../common/collections.ts'
-import { type Value, withoutIds } from '../../../simulator/protocol/message.ts'
+import type { Value } from '../../../simulator/protocol/message.ts'
 import type { EventOf, TraceEvent } from '../../../simulator/trace/event.ts'
-import { containsValue, type SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
+import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import type { Run } from '../run.ts'
 import { findPayloadValues } from '../values-in-message.ts'
 
@@ -66,8 +67,10 @@ export function findUnrepeatedDrops(
     .filter(({ event }) => (event.src === to || event.dest === to) && event.at <= until)
   const types = new Set(messages.filter(isLost).map(({ event }) => event.body.type))
   const copies = groupBy(
-    messages.filter(({ event }) => types.has(event.body.type) && !containsValue(event.body, value)),
-    ({ event }) => `${event.src} ${JSON.stringify(withoutIds(event.body))}`,
+    messages.filter(
+      ({ event }) => types.has(event.body.type) && !run.replicas.isCarriedBy(event.body, value),
+    ),
+    ({ event }) => `${event.src} ${getContentKey(event.body)}`,
   )
   const isStillRepeating = (group: SentMessage[]) => {
     const times = group.map(({ event }) => event.at)

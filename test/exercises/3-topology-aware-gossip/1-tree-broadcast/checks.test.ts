@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import {
-  findCopies,
+  countCopies,
   sendsOneCopyPerNode,
   usesOnlyTreeEdges,
 } from '../../../../exercises/3-topology-aware-gossip/1-tree-broadcast/checks.ts'
@@ -63,7 +63,7 @@ describe.each([
 
   it.each([1, 2, 3, 10])('passes all copy checks with %i nodes', (size) => {
     const run = simulate(main, size)
-    expect(findCopies(run)).toHaveLength(size * (size - 1))
+    expect(countCopies(run)).toBe(size * (size - 1))
     const findings = [applyRule(sendsOneCopyPerNode, run), applyRule(usesOnlyTreeEdges, run)]
     expect(findings).toEqual([{ kind: 'holds' }, { kind: 'holds' }])
   })

@@ -1,0 +1,99 @@
+import { EventEmitter, once } from 'node:events'
+import { setImmediate } from 'node:timers/promises'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import type { RunListeners, TrialResult } from './trial.ts'
+
+export type BatchOptions = {
+  /** Whether to skip the plans after this run. By default, they're skipped after an abnormal end. */
+  isFatal?: (trace: Trace) => boolean
+  /** How many plans to run. It's called after each trace. */
+  getRunLimit?: () => number
+  /** Awaited just before each call to `onTrace`, while the runners continue. Real-time runners ignore it. */
+  beforeTrace?: ((trace: Trace) => Promise<void>) | undefined
+  /**
+   * Once `isActive` returns true, which it must then keep doing, a run that takes more than `maxWork` is cut short, and
+   * `onAbandon` is called in place of `onTrace`. See `AttemptResult.work`.
+   */
+  abandonment?: { maxWork: number; isActive(): boolean; onAbandon(index: number): void }
+}
+
+type Batch = BatchOptions & {
+  size: number
+  /** Calls `run` when a runner is free. */
+  schedule(run: () => Promise<void>): Promise<void>
+  runTrial(index: number, listeners: RunListeners): Promise<TrialResult>
+  onTrace(trace: Trace, index: number): void
+  isClosed(): boolean
+}
+
+/**
+ * About two seconds of CPU time. Beyond this, a run waits until the earlier ones are reported, because they may make it
+ * unnecessary. That also keeps two huge traces from growing at once.
+ */
+export const heavyWork = 150_000
+
+const hasEndedAbnormally = ({ end }: Trace) => end.kind !== 'finished'
+
+/** Runs trials concurrently, and reports them in order. Timing never affects which ones are reported. */
+export async function runBatch(batch: Batch): Promise<void> {
+  const { size, isFatal = hasEndedAbnormally, getRunLimit, beforeTrace, abandonment, isClosed } = batch
+  const getMaxWork = () => (abandonment?.isActive() ? abandonment.maxWork : Number.POSITIVE_INFINITY)
+  const unreported = new Map<number, TrialResult>()
+  const progress = new EventEmitter().setMaxListeners(0)
+  let next = 0
+  let reported = 0
+  let limit = size
+
+  async function runNext(): Promise<void> {
+    if (next >= limit || isClosed()) return
+    const index = next++
+    const mustWait = () => reported < index && index < limit
+    const waitForTurn = async () => {
+      while (mustWait()) await once(progress, 'progress')
+    }
+    const result = await batch.runTrial(index, {
+      getMaxWork,
+      isUnwanted: () => index >= limit,
+      waitToContinue: (work) => (abandonment && work > heavyWork && mustWait() ? waitForTurn() : undefined),
+    })
+    unreported.set(index, result)
+    // A heavy run may yet be abandoned, and then its end doesn't count.
+    const mayBeAbandoned = abandonment !== undefined && result.work > abandonment.maxWork
+    if (!mayBeAbandoned && isFatal(result.trace)) limit = Math.min(limit, index + 1)
+  }
+
+  async function reportTraces(): Promise<void> {
+    while (reported < limit && !isClosed()) {
+      const result = unreported.get(reported)
+      if (result === undefined) return
+      unreported.delete(reported)
+      const { trace, work } = result
+      if (work > getMaxWork()) abandonment?.onAbandon(reported++)
+      else {
+        if (beforeTrace) await beforeTrace(trace)
+        if (reported >= limit || isClosed()) return
+        batch.onTrace(trace, reported++)
+        if (isFatal(trace)) limit = reported
+      }
+      limit = Math.min(limit, getRunLimit?.() ?? limit)
+      progress.emit('progress')
+    }
+  }
+
+  // Queue the trials up front, so that lower-priority callers can't get in between them.
+  const queued = Array.from({ length: size }, () => batch.schedule(runNext))
+  let reporting = Promise.resolve()
+  async function reportAfter(running: Promise<void>): Promise<void> {
+    await running
+    // Yield, so that the runner starts its next run while this trace is checked.
+    await setImmediate()
+    reporting = reporting.then(reportTraces)
+    await reporting
+  }
+  try {
+    await Promise.all(queued.map(reportAfter))
+  } finally {
+    limit = 0
+    progress.emit('progress')
+  }
+}
