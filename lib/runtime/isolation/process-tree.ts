@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 export type TreeUsage = { cpuMs: number; residentBytes: number }
 
 /** Lists a process and its descendants. Outside Linux, lists only the process. */
-function listProcessTree(pid: number): number[] {
+export function listProcessTree(pid: number): number[] {
   const tree = [pid]
   for (const parent of tree)
     for (const thread of tryRead(() => readdirSync(`/proc/${parent}/task`)) ?? []) {
@@ -14,17 +14,33 @@ function listProcessTree(pid: number): number[] {
   return tree
 }
 
-/** Sums the usage of a process and its descendants. Returns zeros outside Linux. Source: proc_pid_stat(5). */
+/** Sums the usage of a process and its descendants. Returns zeros outside Linux. */
 export function readTreeUsage(pid: number): TreeUsage {
-  const usage = { cpuMs: 0, residentBytes: 0 }
+  const total = { cpuMs: 0, residentBytes: 0 }
   for (const member of listProcessTree(pid)) {
-    const stat = tryRead(() => readFileSync(`/proc/${member}/stat`, 'utf8')) ?? ''
-    // The fields follow the parenthesized command name, which may contain anything.
-    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-    for (const ticks of fields.slice(11, 15)) usage.cpuMs += Number(ticks) * 10
-    usage.residentBytes += Number(fields[21] ?? 0) * 4096
+    const usage = readProcessUsage(member)
+    if (usage === undefined) continue
+    total.cpuMs += usage.ownCpuMs + usage.reapedCpuMs
+    total.residentBytes += usage.residentBytes
   }
-  return usage
+  return total
+}
+
+/** `reapedCpuMs` is the CPU time of the children that the process has waited for. */
+type ProcessUsage = { ownCpuMs: number; reapedCpuMs: number; residentBytes: number }
+
+/** Returns undefined if the process is gone, and outside Linux. Source: proc_pid_stat(5). */
+export function readProcessUsage(pid: number): ProcessUsage | undefined {
+  const stat = tryRead(() => readFileSync(`/proc/${pid}/stat`, 'utf8'))
+  if (stat === undefined) return undefined
+  // The fields follow the parenthesized command name, which may contain anything.
+  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+  const [user = 0, system = 0, reapedUser = 0, reapedSystem = 0] = fields.slice(11, 15).map(Number)
+  return {
+    ownCpuMs: (user + system) * 10,
+    reapedCpuMs: (reapedUser + reapedSystem) * 10,
+    residentBytes: Number(fields[21] ?? 0) * 4096,
+  }
 }
 
 /** A process can exit at any time. */

@@ -1,0 +1,58 @@
+import { type SpawnOptions, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { listProcessTree, readProcessUsage } from '../../lib/runtime/isolation/process-tree.ts'
+
+const sampleEveryMs = 20
+
+export type MeterResult = {
+  cpuMs: number
+  /** The peak of the tree's summed RSS, which counts a shared page once per process. */
+  peakBytes: number
+  wallMs: number
+  stdout: string
+  /** The exit code, or null if a signal ended the command. */
+  status: number | null
+}
+
+/**
+ * Runs a command, and measures its whole process tree. Linux only. The command's stderr passes through.
+ *
+ * The workbench often exits without waiting for the runners that it kills, so the kernel never adds their CPU time to
+ * its own. This samples each process instead, and misses only what a process uses after its last sample.
+ */
+export async function meter(
+  command: string,
+  args: readonly string[],
+  options: Omit<SpawnOptions, 'stdio'> = {},
+): Promise<MeterResult> {
+  if (process.platform !== 'linux') throw new Error('This benchmark reads /proc, so it needs Linux.')
+  const startedAt = performance.now()
+  const child = spawn(command, args, { ...options, stdio: ['ignore', 'pipe', 'inherit'] })
+  const cpuMsByPid = new Map<number, number>()
+  let peakBytes = 0
+  let stdout = ''
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
+    stdout += chunk
+  })
+
+  function sample(): void {
+    if (child.pid === undefined) return
+    let residentBytes = 0
+    for (const pid of listProcessTree(child.pid)) {
+      const usage = readProcessUsage(pid)
+      if (usage === undefined) continue
+      cpuMsByPid.set(pid, usage.ownCpuMs)
+      residentBytes += usage.residentBytes
+    }
+    peakBytes = Math.max(peakBytes, residentBytes)
+  }
+
+  const sampler = setInterval(sample, sampleEveryMs)
+  try {
+    const [status] = (await once(child, 'close')) as [number | null]
+    const cpuMs = [...cpuMsByPid.values()].reduce((total, ms) => total + ms, 0)
+    return { cpuMs, peakBytes, wallMs: performance.now() - startedAt, stdout, status }
+  } finally {
+    clearInterval(sampler)
+  }
+}
