@@ -43,7 +43,12 @@ export interface ClusterOptions {
   task?: string
   /** Runs a plan file that the playground saved, and continues from its end. Allows no other option but `file`. */
   plan?: ProgramPath
-  /** The number of nodes, from 1 to 100. Their IDs are `n1`, `n2`, and so on. Default: 3. */
+  /**
+   * The number of nodes, from 1 to 10,000. Their IDs are `n1`, `n2`, and so on. Default: 3.
+   *
+   * The limit is 1,000 with a `'mesh'` topology, 200 for a program that uses stdin and stdout or modifies `globalThis`
+   * or a built-in, and 100 for a Go program.
+   */
   nodes?: number
   /** The same program, seed and calls always produce the same trace. Default: 1. */
   seed?: number
@@ -72,7 +77,12 @@ export interface Cluster {
   readonly nodes: readonly string[]
   /** The simulated milliseconds since the cluster started. */
   readonly now: number
-  /** Every event so far, such as sends, deliveries, drops and log lines. Still readable after the program fails. */
+  /**
+   * Every event so far, such as sends, deliveries, drops and log lines. Still readable after the program fails.
+   *
+   * It keeps only the first 1,000 log lines, or 100,000 with `task`, `plan` or more than 200 nodes. Stdin/stdout nodes
+   * always split 1,000 lines evenly. Reading a trace that has reached its limit prints a warning.
+   */
   readonly trace: readonly TraceEvent[]
   /**
    * The state of each live node, as the grader observes it: the values of a set, or a label for each entry of a store.

@@ -19,25 +19,38 @@ import { observesReplicas, type Plan, type PlannedOperation } from '../simulator
 import type { Trace } from '../simulator/trace/trace.ts'
 import type * as api from './api.ts'
 import { checkArguments, withArgumentChecks } from './arguments.ts'
+import { describeDroppedLogs, findLimitError, requireProgramFits } from './limits.ts'
 import { copyRequest, loadInitialPlan, resolveProgram, toLatency } from './options.ts'
-import { withSandbox } from './shared-sandbox.ts'
+import { runPlan } from './shared-sandbox.ts'
 
 const maxTrafficMs = 3_600_000
 
-/** Runs are deterministic, so the cluster keeps no process alive: each call extends a plan and reruns it. */
+/** Runs are deterministic, so the cluster owns no process: each call extends a plan, and `runPlan` produces its trace. */
 export const createCluster: typeof api.createCluster = async (options) => {
   checkArguments('createCluster', [options])
   const file = resolveProgram(options.file)
   const { plan: initialPlan, grader } = await loadInitialPlan(options)
   let plan = initialPlan
   const bundle = await buildProgram(file)
+  requireProgramFits(bundle, plan)
   let trace: Trace
+  const checkedTraces = new WeakSet<Trace>()
+  let hasWarned = false
   const enqueue = createQueue()
 
   async function commit(next: Plan): Promise<void> {
     trace = await runPlan(bundle, next)
     plan = next
     throwIfFailed(trace, file)
+  }
+
+  /** Warns at most once, and only a test that reads the trace. */
+  function warnOfDroppedLogs(): void {
+    if (hasWarned || checkedTraces.has(trace)) return
+    checkedTraces.add(trace)
+    const warning = describeDroppedLogs(trace, bundle)
+    hasWarned = warning !== undefined
+    if (warning !== undefined) process.emitWarning(warning, { code: 'logs-dropped' })
   }
 
   const act = (action: LiveAction) => enqueue(() => commit(applyAction(plan, action)))
@@ -104,6 +117,7 @@ export const createCluster: typeof api.createCluster = async (options) => {
       return plan.until
     },
     get trace() {
+      warnOfDroppedLogs()
       return trace.events
     },
     get replicas() {
@@ -120,15 +134,9 @@ async function buildProgram(file: string): Promise<Bundle> {
   throw new UserError('build-error', frame === undefined ? message : `${message}\n\n${frame}`)
 }
 
-function runPlan(bundle: Bundle, plan: Plan): Promise<Trace> {
-  return withSandbox(async (sandbox) => {
-    const traces: Trace[] = []
-    await sandbox.run(bundle, [plan], (trace) => traces.push(trace))
-    return traces[0] as Trace
-  })
-}
-
 function throwIfFailed(trace: Trace, file: string): void {
+  const limitError = findLimitError(trace)
+  if (limitError !== undefined) throw limitError
   const reason = getExitReason(trace.end, file)
   if (reason === undefined) return
   throw new UserError(reason.verdict, [reason.fatalError, ...describeExitContext(trace)].join(' '))

@@ -7,7 +7,11 @@ import { checkProgramFile } from '../course/workspace/program-file.ts'
 import type { Grader } from '../grading/grader/grader.ts'
 import { loadGrader } from '../grading/grader/load-grader.ts'
 import { readPlanFile } from '../grading/playground/plan-file.ts'
-import { createPlaygroundPlan, preparePlanForPlayground } from '../grading/playground/setup.ts'
+import {
+  createTaskPlan,
+  getPlaygroundDefaults,
+  preparePlanForPlayground,
+} from '../grading/playground/setup.ts'
 import {
   type LivePlanSetup,
   maxMs,
@@ -27,8 +31,8 @@ import { copyBody } from '../simulator/protocol/json-copy.ts'
 import type { Body } from '../simulator/protocol/message.ts'
 import { defaultCaps, type Latency, type Plan, type Topology } from '../simulator/trace/plan.ts'
 import type { ClusterOptions, LatencyMs, ProgramPath } from './api.ts'
+import { buildTopology, maxNodes, raiseCapsIfLarge } from './limits.ts'
 
-const maxNodes = 100
 /** The same limit as `--seed`. */
 const maxSeed = 999_999_999_999
 
@@ -69,20 +73,23 @@ export async function loadInitialPlan(options: ClusterOptions): Promise<{ plan: 
     )
     return { plan: preparePlanForPlayground(plan), grader: await loadTaskGrader(task) }
   }
-  if (options.task === undefined) return { plan: startLivePlan(toPlanSetup(options)) }
-  const { nodes, seed, ...overrides } = structuredClone(others)
+  if (options.task === undefined) return { plan: raiseCapsIfLarge(startLivePlan(toPlanSetup(options))) }
+  const overrides = structuredClone(others)
   const grader = await loadTaskGrader(options.task)
-  const { topology: taskTopology, ...base } = createPlaygroundPlan(grader, { nodes, seed: resolveSeed(seed) })
-  const custom = toPlanSetup({ ...overrides, nodes: base.nodes.length })
-  const topology = overrides.topology === undefined ? taskTopology : custom.topology
+  const defaults = getPlaygroundDefaults(grader)
+  const { nodes: count = defaults.count } = overrides
+  const custom = toPlanSetup({ ...overrides, nodes: count, topology: overrides.topology ?? false })
+  const topology =
+    overrides.topology === undefined
+      ? defaults.shape && buildTopology(defaults.shape, count)
+      : custom.topology
   const plan = {
-    ...base,
-    ...(topology && { topology }),
+    ...createTaskPlan(grader, { count, seed: custom.seed, topology }),
     ...(overrides.latencyMs !== undefined && { latency: custom.latency }),
     ...(overrides.duplicate !== undefined && { duplicate: overrides.duplicate }),
     ...(overrides.clockSkewMs !== undefined && { skew: overrides.clockSkewMs }),
   }
-  return { plan, grader }
+  return { plan: raiseCapsIfLarge(plan), grader }
 }
 
 function loadTaskGrader(name: string): Promise<Grader> {
@@ -125,7 +132,7 @@ function toTopology(
     requireNodes(nodes, Object.entries(topology).flat(2))
     return Object.fromEntries(nodes.map((node) => [node, [...(topology[node] ?? [])]]))
   }
-  if (Object.hasOwn(shapes, topology)) return shapes[topology](nodes.length)
+  if (Object.hasOwn(shapes, topology)) return buildTopology(shapes[topology], nodes.length)
   throw new UserError(
     'unknown-topology',
     `Unknown topology "${topology}". Use ${Object.keys(shapes).join(', ')}, or a map from each node to its neighbors.`,

@@ -1,6 +1,7 @@
 import path from 'node:path'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { benchGrade } from './grade.ts'
+import { benchNodes } from './nodes.ts'
 import { benchScreens } from './screens.ts'
 import { benchVerdict } from './verdict.ts'
 
@@ -8,8 +9,9 @@ const root = findPackageRoot()
 const [name, baseline] = process.argv.slice(2)
 if (name === 'verdict') await benchVerdict(root)
 else if (name === 'grade' && baseline !== undefined) benchGrade(root, path.resolve(baseline))
+else if (name === 'nodes') await benchNodes(root)
 else if (name === 'screens') await benchScreens(root)
 else {
-  console.error('Usage: npm run bench -- verdict | grade <path of another built checkout> | screens')
+  console.error('Usage: npm run bench -- verdict | grade <path of another built checkout> | nodes | screens')
   process.exitCode = 2
 }

@@ -1,5 +1,5 @@
 import { UserError } from '../../common/user-error.ts'
-import type { Plan, PlannedOperation, ResourceCaps } from '../../simulator/trace/plan.ts'
+import type { Plan, PlannedOperation, ResourceCaps, Topology } from '../../simulator/trace/plan.ts'
 import { listDocumentedPolls } from '../../simulator/trace/plan.ts'
 import type { Grader, Scenario } from '../grader/grader.ts'
 import { buildSeededPlan } from '../grader/planned-runs.ts'
@@ -27,25 +27,40 @@ export function createPlaygroundPlan(
   grader: Grader,
   options: { nodes?: number | undefined; seed: number },
 ): Plan {
-  const { playground = {}, scenarios, featuredScenario, contract } = grader
-  const { nodes: count = playground.nodes ?? 5, seed } = options
+  const defaults = getPlaygroundDefaults(grader)
+  const { nodes: count = defaults.count, seed } = options
   if (!Number.isInteger(count) || count < 1 || count > maxPlaygroundNodes)
     throw new UserError(
       'out-of-range',
       `A playground must have 1 to ${maxPlaygroundNodes} nodes, but got ${count}.`,
     )
+  return createTaskPlan(grader, { count, seed, topology: defaults.shape?.(count) })
+}
+
+/** The playground's cluster size, and its topology's shape if the task has a `topology` request. */
+export function getPlaygroundDefaults({ playground = {}, contract }: Grader) {
+  const { nodes: count = 5, topology = createGrid } = playground
+  return { count, shape: 'topology' in contract ? topology : undefined }
+}
+
+/** Like `createPlaygroundPlan`, but for a cluster of any size and topology. */
+export function createTaskPlan(
+  grader: Grader,
+  { count, seed, topology }: { count: number; seed: number; topology: Topology | undefined },
+): Plan {
+  const { playground = {}, scenarios, featuredScenario, contract } = grader
   // A fixed seed, so that `seed` changes the run but not the setup.
   const featured = buildSeededPlan(scenarios.find(({ name }) => name === featuredScenario) as Scenario, 1)
   const { observe, chart, services, allowsAnyLink } = featured
   const polls = listDocumentedPolls(featured)
-  const { topology = createGrid, latency = { kind: 'constant', ms: 100 } } = playground
+  const { latency = { kind: 'constant', ms: 100 } } = playground
   const hasKeys = 'key' in (contract[grader.writeType ?? ''] ?? {})
   const nodes = nodeIds(count)
   const plan = startLivePlan({
     scenario: 'playground',
     seed,
     nodes,
-    ...('topology' in contract && { topology: topology(count) }),
+    ...(topology && { topology }),
     latency,
     ...(observe && { observe: hasKeys ? { ...observe, keys: storeKeys } : observe }),
     ...(chart && { chart }),

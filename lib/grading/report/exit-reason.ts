@@ -70,7 +70,7 @@ function describeThrow(end: AbnormalExit, isRealTime: boolean): string {
   if (isProtocolViolation(end.while))
     return isRealTime && end.at === 0 ? '' : `That was ${describeTime(end.at, isRealTime)}.`
   if (end.while === unhandledRejectionLabel)
-    return `It was thrown on ${end.node} in ${end.while}: await it, or catch its errors.`
+    return `It was thrown ${end.node === '' ? '' : `on ${end.node} `}in ${end.while}: await it, or catch its errors.`
   return `It was thrown ${describeActivity(end, isRealTime)} and nothing caught it.`
 }
 
@@ -108,5 +108,7 @@ function describeCap(cap: CapName, limit: number): string {
       return `a message of more than ${max} bytes`
     case 'log-lines':
       return `more than ${max} lines were logged in one run`
+    case 'realms':
+      return `the program modifies \`globalThis\` or a built-in, which the sandbox supports on at most ${max} nodes`
   }
 }

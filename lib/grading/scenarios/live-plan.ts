@@ -2,6 +2,7 @@
 // that is still active ends there. Each function only appends at that time, so rerunning the longer plan reproduces the
 // earlier events exactly.
 
+import { formatList } from '../../common/format.ts'
 import { UserError } from '../../common/user-error.ts'
 import type { Body } from '../../simulator/protocol/message.ts'
 import { roundToMicrosecond } from '../../simulator/trace/clock.ts'
@@ -152,9 +153,10 @@ export function requireNumber(name: string, value: number, min: number, max: num
 }
 
 export function requireNodes(known: readonly string[], nodes: readonly string[]): void {
+  const knownSet = new Set(known)
   for (const node of nodes)
-    if (!known.includes(node))
-      throw new UserError('unknown-node', `Unknown node "${node}". The nodes are ${known.join(', ')}.`)
+    if (!knownSet.has(node))
+      throw new UserError('unknown-node', `Unknown node "${node}". The nodes are ${formatList(known, 10)}.`)
 }
 
 /** Extends the active faults to the new time, except for those that end now. */
@@ -171,9 +173,10 @@ function addFault(plan: Plan, fault: Fault): Plan {
 }
 
 function createPartition(plan: Plan, action: LiveAction & { kind: 'partition' }): Fault {
-  const { from, to = plan.nodes.filter((node) => !from.includes(node)), isOneWay } = action
+  const fromSet = new Set(action.from)
+  const { from, to = plan.nodes.filter((node) => !fromSet.has(node)), isOneWay } = action
   requireNodes(plan.nodes, [...from, ...to])
-  if (from.length === 0 || to.length === 0 || from.some((node) => to.includes(node)))
+  if (from.length === 0 || to.length === 0 || to.some((node) => fromSet.has(node)))
     throw new UserError('invalid-partition', 'A partition needs two nonempty sides with no node in common.')
   const name = action.name ?? getUnusedPartitionName(plan)
   const links = (isOneWay ? partitionOneWay : partitionBetween)(from, to)

@@ -57,7 +57,6 @@ export function treeTopology(count: number, branchingFactor: number): Topology {
 }
 
 export function fullMeshTopology(count: number): Topology {
-  const edges: [number, number][] = []
-  for (let a = 0; a < count; a++) for (let b = a + 1; b < count; b++) edges.push([a, b])
-  return connect(count, edges)
+  const nodes = nodeIds(count)
+  return Object.fromEntries(nodes.map((node, index) => [node, nodes.toSpliced(index, 1)]))
 }

@@ -3,6 +3,7 @@ import type { NodeRuntime } from '../../simulator/node/runtime.ts'
 import { StdioNode } from '../../simulator/node/stdio-node.ts'
 import { protocolViolation, truncateLine } from '../../simulator/protocol/parse-line.ts'
 import { getHandlerLabel, startupLabel } from '../../simulator/trace/event.ts'
+import { maxStdioLogLines } from '../../simulator/trace/plan.ts'
 import type { LoadedProgram, ProcessInfo, ProgramFactory, WasmContext } from '../realm/bridge.ts'
 import { resolveDefaultExport } from '../realm/default-export.ts'
 import { runGo } from './go.ts'
@@ -12,9 +13,6 @@ export { loadModule } from './modules.ts'
 
 // Entry point of the Node.js shim. It's bundled into one script and evaluated for each node incarnation.
 
-/** Split evenly among the nodes. Maelstrom programs log every message, which would dominate the run time. */
-const maxClusterLogLines = 1000
-
 /** Runs the program over stdin and stdout, unless it exports a function and doesn't read stdin. */
 export function run(
   program: ProgramFactory,
@@ -23,7 +21,7 @@ export function run(
   wasm: WasmContext | undefined,
   processInfo: ProcessInfo,
 ): LoadedProgram {
-  const maxLogLines = maxClusterLogLines / port.nodeIds.length
+  const maxLogLines = maxStdioLogLines / port.nodeIds.length
   if (wasm !== undefined)
     return { kind: 'stdio', receiver: runGo(program, port, runtime, { wasm, maxLogLines, processInfo }) }
   let exported: unknown

@@ -2,8 +2,9 @@ import type { NodePort } from '../../simulator/node/port.ts'
 import { createRuntime } from '../../simulator/node/runtime.ts'
 import { isThenable } from '../../simulator/node/timers.ts'
 import { copyBody, defineOwnProperty } from '../../simulator/protocol/json-copy.ts'
-import type { Body, Json, Message } from '../../simulator/protocol/message.ts'
+import { type Body, isStartupTopology, type Json, type Message } from '../../simulator/protocol/message.ts'
 import { startupLabel, unsupportedFeatureLabel } from '../../simulator/trace/event.ts'
+import { maxSmallClusterNodes } from '../../simulator/trace/plan.ts'
 import type {
   Environment,
   HostBridge,
@@ -16,6 +17,7 @@ import type {
   RealmInstance,
   WasmContext,
 } from './bridge.ts'
+import { copyNodeIds, copyRecordLazily } from './cluster-copies.ts'
 import { type ConsoleStream, createConsole } from './console.ts'
 import { resolveDefaultExport } from './default-export.ts'
 import { captureShortStack, describeError, getStack } from './errors.ts'
@@ -134,6 +136,14 @@ export function boot(bridge: HostBridge): RealmInstance {
     }
   }
 
+  /** Most nodes read only their own neighbors, so each entry is copied when it's first used. */
+  function tryCopyTopologyIn(message: Message): Message | undefined {
+    const topology = message.body.topology as { [node: string]: Json }
+    const copy = tryCopyIn<Message>({ ...message, body: { ...message.body, topology: null } })
+    if (copy !== undefined) copy.body.topology = copyRecordLazily(topology, copyIn)
+    return copy
+  }
+
   return {
     start(program, nodeJs, module) {
       resume()
@@ -160,7 +170,8 @@ export function boot(bridge: HostBridge): RealmInstance {
     },
     receive(message, contractViolation) {
       resume()
-      const copy = tryCopyIn(message)
+      const hasLargeTopology = bridge.nodeIds.length > maxSmallClusterNodes && isStartupTopology(message)
+      const copy = hasLargeTopology ? tryCopyTopologyIn(message) : tryCopyIn(message)
       if (copy !== undefined) receiver.receive(copy, contractViolation)
     },
     fireTimer(timer) {
@@ -224,7 +235,7 @@ function createPort(
   return {
     skipStackTraces: bridge.skipStackTraces,
     id: bridge.id,
-    nodeIds: copyIn(bridge.nodeIds) as string[],
+    ...copyNodeIds(bridge.nodeIds, bridge.id),
     send(dest, body, msgId, inReplyTo) {
       const rejection = callHost(() => {
         const copied = copyBody(body, maxMessageBytes, jsonFactory)

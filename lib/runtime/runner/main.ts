@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { PlanExtension } from '../../simulator/cluster/plan-scheduler.ts'
 import { type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
+import { isLargeCluster, maxSmallClusterNodes } from '../../simulator/trace/plan.ts'
 import type { Environment } from '../realm/bridge.ts'
 import type { RunnerCommand, UnhandledRejection } from '../sandbox/ipc.ts'
 import { isOverBufferLimit, watchBuffers } from './buffers.ts'
@@ -49,15 +50,17 @@ async function handleCommand(command: RunnerCommand): Promise<void> {
 
 async function runTrial(command: TrialCommand): Promise<void> {
   const { trial, watch, isInstrumented } = command
-  // A program without any statement has the same code when it's instrumented.
-  const key = isInstrumented ? `instrumented ${code}` : code
+  const canIsolate = !isLargeCluster(command.plan)
+  // A program without any statement has the same code when it's instrumented. A cached program stays isolated, so
+  // large clusters need an entry of their own.
+  const key = isInstrumented ? `instrumented ${code}` : canIsolate ? code : `large ${code}`
   program =
     programs.get(key) ??
     new RealmProgram(code, watch === 'memory' ? new RealmPool(watchBuffers()) : realms, {
       isInstrumented,
       env,
     })
-  if (watch !== undefined) program.isolateRealms()
+  if (watch !== undefined && canIsolate) program.isolateRealms()
   programs.set(key, program)
   for (const oldest of programs.keys()) if (programs.size > maxCachedPrograms) programs.delete(oldest)
   program.skipStackTraces = watch === undefined
@@ -67,16 +70,17 @@ async function runTrial(command: TrialCommand): Promise<void> {
     return runOnce(target, command)
   }
   if (program.isShared && program.hasModifiedRealm) {
-    program.isolateRealms()
-    end = await rerun(program)
+    if (canIsolate) program.isolateRealms()
+    end = canIsolate ? await rerun(program) : discardRun(trial)
   }
   if (program.skipStackTraces && (end.kind === 'threw' || rejection !== undefined)) {
     program.skipStackTraces = false
     // Attributing a rejection to a node requires one realm per node.
-    if (rejection === undefined) program.release({ reusable: false })
+    if (rejection === undefined || !canIsolate) program.release({ reusable: false })
     else program.isolateRealms()
     end = await rerun(program)
   }
+  if (rejection !== undefined && !canIsolate) rejection.node = ''
   sendToParent({
     kind: 'done',
     trial,
@@ -89,6 +93,16 @@ async function runTrial(command: TrialCommand): Promise<void> {
   else program.release({ reusable: isClean })
 }
 
+/** Ends a large run without any events, because its nodes may have shared state through their realm. */
+function discardRun(trial: number): RunEnd {
+  const site = { at: 0, node: '', while: '', stack: '' }
+  const end: RunEnd = { kind: 'capped', cap: 'realms', limit: maxSmallClusterNodes, ...site }
+  rejection = undefined
+  sendToParent({ kind: 'restart', trial })
+  sendToParent({ kind: 'end', trial, end })
+  return end
+}
+
 async function extendTrial(extension: PlanExtension): Promise<void> {
   if (openTrial === undefined) throw new Error('There is no open trial to extend')
   const { command, program } = openTrial
@@ -96,8 +110,11 @@ async function extendTrial(extension: PlanExtension): Promise<void> {
   command.plan = { ...plan, ...extension, operations: plan.operations.concat(extension.operations) }
   const end = program.extend(extension)
   await nextTurn()
-  if (end.kind === 'finished' && rejection === undefined && !(program.isShared && program.hasModifiedRealm)) {
+  // A large cluster would take as long again to reach the same cap.
+  const isFinal = end.kind === 'finished' || (end.kind === 'capped' && isLargeCluster(plan))
+  if (isFinal && rejection === undefined && !(program.isShared && program.hasModifiedRealm)) {
     sendToParent({ kind: 'done', trial, isOverBufferLimit: isOverBufferLimit() })
+    if (end.kind !== 'finished') closeOpenTrial({ reusable: false })
     return
   }
   // Starting over gives exactly the result of an ordinary trial, including its stack traces.

@@ -151,6 +151,8 @@ export class RealmProgram implements NodeProgram {
     const realms = this.#inUse.map(({ realm }) => realm)
     this.#inUse.length = 0
     if (reusable) this.#pool.release(realms.filter((realm) => this.#isShared || this.#pool.isPristine(realm)))
+    // A discarded realm can outlive several collections, and would keep the whole simulation alive.
+    else for (const realm of realms) realm.reset()
   }
 
   /** Call when one incarnation ends while the run continues. */

@@ -1,7 +1,7 @@
 import { HarnessFailure } from '../../common/harness-failure.ts'
 import { protocolViolation } from '../../simulator/protocol/parse-line.ts'
 import { type ExitSite, type RunEnd, unhandledRejectionLabel } from '../../simulator/trace/event.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
+import { isLargeCluster, type Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { locateLogs } from '../program/locate-logs.ts'
 import { type Bundle, resolveStack } from '../program/source-location.ts'
@@ -39,8 +39,11 @@ type TrialOptions = {
  * Throws HarnessFailure only if the program never started, or if the runner was killed or stalled from outside.
  */
 export async function runTrial(options: TrialOptions): Promise<TrialResult> {
-  const first = await runAttempt({ ...options, heartbeatTimeoutMs: suspectAfterMs })
-  if (first.kind === 'ended') return resolveAttempt(first, options.runner, options)
+  // In a large cluster, one garbage collection can take `suspectAfterMs`, and filling the heap again takes too long.
+  const isLarge = isLargeCluster(options.plan)
+  const first = await runAttempt({ ...options, heartbeatTimeoutMs: isLarge ? stuckAfterMs : suspectAfterMs })
+  if (first.kind === 'ended' || (first.kind === 'out-of-memory' && isLarge))
+    return resolveAttempt(first, options.runner, options)
   options.runner.kill()
   // Free the events before the rerun produces them again.
   first.events.length = 0

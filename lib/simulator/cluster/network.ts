@@ -17,9 +17,19 @@ type Link = {
   /** Created on first use. */
   rng: Rng | undefined
   /** Names of the partitions that currently block this link. */
-  partitions: string[]
+  partitions: readonly string[]
+  /** How many partition changes `partitions` reflects. */
+  appliedChanges: number
   sentCount: number
 }
+
+type PartitionChange = {
+  kind: 'partition' | 'heal'
+  name: string
+  links: { from: Set<string>; to: Set<string> }[]
+}
+
+const noPartitions: readonly string[] = []
 
 const lostOutcome: DeliveryOutcome = { kind: 'dropped', reason: 'loss' }
 
@@ -28,6 +38,8 @@ export class SimNetwork {
   readonly #plan: Plan
   /** Keyed by sender, then by receiver. */
   readonly #links = new Map<string, Map<string, Link>>()
+  /** Each link applies these when it's next used, because a partition of a large cluster blocks millions of links. */
+  readonly #partitionChanges: PartitionChange[] = []
   /** Probabilities of the active loss faults, applied in addition to `plan.loss`. */
   readonly #losses: number[] = []
   #latencies: LatencyOverride[] = []
@@ -66,12 +78,11 @@ export class SimNetwork {
   }
 
   partition(name: string, links: PartitionLinks): void {
-    for (const link of this.#expandLinks(links)) link.partitions.push(name)
+    this.#addPartitionChange('partition', name, links)
   }
 
   heal(name: string, links: PartitionLinks): void {
-    for (const link of this.#expandLinks(links))
-      link.partitions = link.partitions.filter((other) => other !== name)
+    this.#addPartitionChange('heal', name, links)
   }
 
   addLoss(probability: number): void {
@@ -100,21 +111,28 @@ export class SimNetwork {
     return toMicros(base + reorderDelay)
   }
 
+  #addPartitionChange(kind: PartitionChange['kind'], name: string, links: PartitionLinks): void {
+    const sets = links.map(({ from, to }) => ({ from: new Set(from), to: new Set(to) }))
+    this.#partitionChanges.push({ kind, name, links: sets })
+  }
+
   #getLink(src: string, dest: string): Link {
-    const from = this.#links.get(src)
-    const existing = from?.get(dest)
-    if (existing !== undefined) return existing
-    const name = `${src}>${dest}`
-    const latency = this.#plan.links?.[name] ?? this.#plan.latency
-    const link = { name, latency, rng: undefined, partitions: [], sentCount: 0 }
-    this.#links.set(src, (from ?? new Map<string, Link>()).set(dest, link))
+    const link = this.#links.get(src)?.get(dest) ?? this.#createLink(src, dest)
+    while (link.appliedChanges < this.#partitionChanges.length) {
+      const { kind, name, links } = this.#partitionChanges[link.appliedChanges++] as PartitionChange
+      if (src === dest || !links.some(({ from, to }) => from.has(src) && to.has(dest))) continue
+      link.partitions =
+        kind === 'partition' ? [...link.partitions, name] : link.partitions.filter((other) => other !== name)
+    }
     return link
   }
 
-  *#expandLinks(links: PartitionLinks): Generator<Link> {
-    for (const { from, to } of links) {
-      for (const src of from) for (const dest of to) if (src !== dest) yield this.#getLink(src, dest)
-    }
+  #createLink(src: string, dest: string): Link {
+    const name = `${src}>${dest}`
+    const latency = this.#plan.links?.[name] ?? this.#plan.latency
+    const link = { name, latency, rng: undefined, partitions: noPartitions, appliedChanges: 0, sentCount: 0 }
+    this.#links.set(src, (this.#links.get(src) ?? new Map<string, Link>()).set(dest, link))
+    return link
   }
 }
 

@@ -1,8 +1,8 @@
 import { findContractViolation } from '../protocol/contract.ts'
-import { type Body, isClient, type Message, maxIdLength } from '../protocol/message.ts'
+import { type Body, isClient, isStartupTopology, type Message, maxIdLength } from '../protocol/message.ts'
 import { createRng } from '../random.ts'
 import { getEpochMs } from '../trace/clock.ts'
-import type { Plan } from '../trace/plan.ts'
+import { isLargeCluster, type Plan } from '../trace/plan.ts'
 import type { EventCause } from './cause.ts'
 import { type Micros, toMicros, toMs } from './event-queue.ts'
 import { StateObserver } from './observer.ts'
@@ -106,8 +106,11 @@ export class SimNode {
   }
 
   receive(message: Message): void {
+    const { plan } = this.#context
     const isRequest = message.body.msg_id !== undefined && isClient(message.src)
-    const violation = isRequest ? findContractViolation(this.#context.plan.contract, message.body) : undefined
+    // Validating the plan's own topology once per node would take quadratic time.
+    const needsValidation = isRequest && !(isLargeCluster(plan) && isStartupTopology(message))
+    const violation = needsValidation ? findContractViolation(plan.contract, message.body) : undefined
     this.#instance?.receive(message, violation)
   }
 

@@ -4,6 +4,8 @@ export type NodePort = {
   skipStackTraces?: boolean
   id: string
   nodeIds: string[]
+  /** Defaults to a copy of `nodeIds` without `id`. */
+  peers?: string[] | undefined
   /** Sends a copy of `body` with the given IDs. Throws a TypeError with the path of any non-JSON value. */
   send(dest: string, body: object, msgId: number | undefined, inReplyTo: number | undefined): void
   /** Schedules one call to `NodeRuntime.fireTimer`. */

@@ -127,7 +127,7 @@ export function createRuntime(port: NodePort): NodeRuntime {
   const node: Api.Node = {
     id: port.id,
     nodeIds: port.nodeIds,
-    peers: without(port.nodeIds, port.id),
+    peers: port.peers ?? without(port.nodeIds, port.id),
     on(type, run) {
       if (typeof run !== 'function') throw new TypeError(`node.on("${type}", …) needs a function`)
       const registeredAt = port.skipStackTraces ? undefined : new ErrorConstructor()

@@ -112,3 +112,5 @@ export type CapName =
   | 'bytes'
   | 'message-bytes'
   | 'log-lines'
+  /** The program needs a realm per node, and the cluster is too large for that. */
+  | 'realms'

@@ -159,6 +159,13 @@ export function observesReplicas({ observe, chart }: Plan): boolean {
   return observe !== undefined && (chart === undefined || chart.kind === 'members')
 }
 
+/** The largest cluster in which each node can have its own JavaScript realm, and its own copy of the topology. */
+export const maxSmallClusterNodes = 200
+
+export function isLargeCluster({ nodes }: Pick<Plan, 'nodes'>): boolean {
+  return nodes.length > maxSmallClusterNodes
+}
+
 /** Limits that stop a runaway program. `bytes` is the total size of all message bodies. */
 export type ResourceCaps = {
   messages: number
@@ -181,3 +188,6 @@ export const defaultCaps: ResourceCaps = {
   logLines: 1_000,
   logFlood: 100_000,
 }
+
+/** Split evenly among stdin/stdout nodes. Maelstrom programs log every message, which would dominate the run time. */
+export const maxStdioLogLines = 1000

@@ -139,6 +139,21 @@ describe('a link’s RNG', () => {
 })
 
 describe('a partition', () => {
+  it('applies in order to links that are first used after it', () => {
+    const network = createNetwork({})
+    const links = [{ from: ['n1'], to: ['n2', 'n3'] }]
+    network.partition('first', links)
+    network.partition('second', links)
+    expect(network.findPartition('n1', 'n2')).toBe('first')
+    network.heal('first', links)
+    network.partition('first', links)
+    expect([network.findPartition('n1', 'n2'), network.findPartition('n1', 'n3')]).toEqual([
+      'second',
+      'second',
+    ])
+    expect(network.findPartition('n2', 'n1')).toBeUndefined()
+  })
+
   it('never blocks a node’s link to itself', () => {
     const network = createNetwork({})
     network.partition('split', [{ from: ['n1', 'n2'], to: ['n1', 'n2'] }])
