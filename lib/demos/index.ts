@@ -8,6 +8,7 @@ export {
 } from './compare/broadcast-metrics.ts'
 export type { Comparison, ComparisonMetric, ComparisonTrial, Contender } from './compare/comparison.ts'
 export { createHalvesFault } from './compare/halves.ts'
+export { createRumorMetrics } from './compare/rumor-metrics.ts'
 export {
   findRequestedElements,
   lingeringElementsMetric,

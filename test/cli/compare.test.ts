@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
+import type { MetricEstimate } from '../../lib/demos/compare/comparison.ts'
 import { readCodeBlock } from '../package/docs.ts'
 import { repository } from '../package/npm.ts'
 import { expectSuccess, runJson, runWorkbench } from './in-process.ts'
@@ -10,11 +11,13 @@ type ComparisonJson = {
   slug: string
   title: string
   seed: number
+  runs?: number
   contenders: { name: string; program: string }[]
   trials: {
     name: string
     metrics: { id: string }[]
     results: { contender: string; [id: string]: number | string | null }[]
+    estimates?: { residue: MetricEstimate; traffic: MetricEstimate; maxDelay: MetricEstimate }[]
   }[]
 }
 
@@ -104,6 +107,17 @@ describe('workbench compare', () => {
     }
   })
 
+  it('reproduces the residue, traffic and t_last of Demers et al.', () => {
+    const estimates = comparisons
+      .flatMap(({ trials }) => trials.flatMap((trial) => trial.estimates ?? []))
+      .flatMap(({ residue, traffic, maxDelay }) => [residue, traffic, maxDelay])
+    expect(estimates).toHaveLength(18)
+    expect(estimates.filter(({ differs }) => differs)).toEqual([])
+    // Wide intervals would match anything.
+    expect(findResult('demers', 'k2', 'push, feedback, counter')?.traffic).toBeCloseTo(3.3, 1)
+    expect(findResult('demers', 'k2', 'pull, feedback, counter')?.traffic).toBeCloseTo(4.5, 1)
+  })
+
   it('is deterministic', async () => {
     expect(await runJson('compare push-pull')).toEqual(comparisons.filter(({ slug }) => slug === 'push-pull'))
   })
@@ -129,9 +143,9 @@ describe('workbench compare', () => {
   it('only lists the comparisons when given no arguments', async () => {
     const { code, stdout, stderr } = await runWorkbench('compare')
     expect(code).toBe(0)
-    for (const { slug, title, contenders, trials } of comparisons) {
+    for (const { slug, title, contenders, trials, runs = 1 } of comparisons) {
       expect(stdout).toContain(`${slug}: ${title}\n`)
-      expect(stdout).toMatch(new RegExp(`${contenders.length} programs\\D+${trials.length} `))
+      expect(stdout).toMatch(new RegExp(`${contenders.length} programs\\D+${trials.length * runs} `))
     }
     expect(stdout).not.toMatch(/\n {2}push +\d/)
     expect(measureWidth(stdout)).toBeLessThanOrEqual(80)

@@ -114,10 +114,16 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
         const options = { seed: defaultSeed, onEvent, shrinkSignal }
         return (await gradeSubmission(runner, { task, file: program }, context, options)).report
       }),
-    runComparison: (comparison, signal) =>
+    runComparison: (comparison, signal, onProgress) =>
       runCancelable(signal, async (runner) => {
         const { runComparison } = await import('../../demos/compare/compare.ts')
-        return runComparison({ comparison, root: findPackageRoot(), seed: defaultSeed, sandbox: runner })
+        return runComparison({
+          comparison,
+          root: findPackageRoot(),
+          seed: defaultSeed,
+          sandbox: runner,
+          onProgress,
+        })
       }),
     compare: (signal) =>
       runCancelable(signal, async (runner) =>

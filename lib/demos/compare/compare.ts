@@ -3,7 +3,15 @@ import { Run } from '../../grading/checks/run.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import type { Comparison, ComparisonChartData, ComparisonResult, Contender } from './comparison.ts'
+import type {
+  Comparison,
+  ComparisonChartData,
+  ComparisonProgress,
+  ComparisonResult,
+  ComparisonTrial,
+  Contender,
+} from './comparison.ts'
+import { estimateMetrics } from './estimates.ts'
 
 export type ComparisonOptions = {
   comparison: Comparison
@@ -11,6 +19,8 @@ export type ComparisonOptions = {
   root: string
   seed: number
   sandbox: ProgramRunner
+  /** Called after each run. */
+  onProgress?: (progress: ComparisonProgress) => void
 }
 
 /** Runs every contender through every trial. Throws if a run ends early, since the programs are ours. */
@@ -19,20 +29,30 @@ export async function runComparison({
   root,
   seed,
   sandbox,
+  onProgress,
 }: ComparisonOptions): Promise<ComparisonResult> {
-  const { slug, title, question, contenders, trials } = comparison
-  const valuesByContender: (number | null)[][][] = []
+  const { slug, title, question, contenders, trials, paper } = comparison
+  // Different values of `seed` share no runs.
+  const seeds = paper ? Array.from({ length: paper.runs }, (_, run) => seed * paper.runs + run) : [seed]
+  const total = contenders.length * trials.length * seeds.length
+  let finished = 0
+  /** By contender, trial, seed and metric. */
+  const samples: (number | null)[][][][] = []
   const charts = new Map<number, ComparisonChartData>()
   for (const contender of contenders) {
     const bundled = await bundleProgram(path.join(root, contender.program))
     if (bundled.kind === 'build-error') throw new Error(`${contender.name}: ${bundled.error.message}`)
-    const plans = trials.map(({ name, plan }) => ({ scenario: name, seed, ...plan(seed, contender) }))
-    const values: (number | null)[][] = []
-    await sandbox.run(bundled.bundle, plans, (trace, index) => {
+    const plans = trials.flatMap(({ name, plan }) =>
+      seeds.map((seed) => ({ scenario: name, seed, ...plan(seed, contender) })),
+    )
+    const samplesByTrial = trials.map((): (number | null)[][] => [])
+    await sandbox.run(bundled.bundle, plans, (trace, planIndex) => {
       if (trace.end.kind !== 'finished') throw new Error(describeFailure(contender, trace))
+      const index = Math.floor(planIndex / seeds.length)
+      const { metrics, chart } = trials[index] as ComparisonTrial
       const run = new Run(trace)
-      values[index] = trials[index]?.metrics.map(({ measure }) => measure(run) ?? null) ?? []
-      const chart = trials[index]?.chart
+      samplesByTrial[index]?.push(metrics.map(({ measure }) => measure(run) ?? null))
+      onProgress?.({ finished: ++finished, total })
       if (chart === undefined) return
       const { incrementTimes, caption, limit } = chart
       const partitions = run.partitions.map(({ from, to }) => ({ from, to }))
@@ -45,7 +65,7 @@ export async function runComparison({
         incrementTimes: [...series, incrementTimes(run)],
       })
     })
-    valuesByContender.push(values)
+    samples.push(samplesByTrial)
   }
   return {
     slug,
@@ -53,13 +73,20 @@ export async function runComparison({
     question,
     seed,
     contenders,
+    ...(paper && { paper }),
     trials: trials.map(({ name, title, metrics }, index) => {
       const chart = charts.get(index)
+      const runsByContender = samples.map((samplesByTrial) => samplesByTrial[index] ?? [])
+      const estimates =
+        paper &&
+        runsByContender.map((runs, row) => estimateMetrics(metrics, runs, paper.values[row]?.[index] ?? []))
       return {
         name,
         title,
         metrics: metrics.map(({ measure: _, ...metric }) => metric),
-        rows: valuesByContender.map((values) => values[index] ?? []),
+        rows:
+          estimates?.map((row) => row.map(({ mean }) => mean)) ?? runsByContender.map(([run = []]) => run),
+        ...(estimates && { estimates }),
         ...(chart === undefined ? {} : { chart }),
       }
     }),

@@ -10,6 +10,17 @@ export type Comparison = {
   question: string
   contenders: Contender[]
   trials: ComparisonTrial[]
+  /** Makes the comparison repeat each run, and show the means beside published results. */
+  paper?: PublishedResults
+}
+
+export type PublishedResults = {
+  /** How many seeds each contender runs each trial with. At least 5. */
+  runs: number
+  /** By contender, trial and metric. Strings keep the printed precision, and a missing value is null. */
+  values: (string | null)[][][]
+  /** Paragraphs that follow the tables. They must be true of the results on any seed. */
+  notes: string[]
 }
 
 export type Contender = {
@@ -43,11 +54,16 @@ export type ComparisonMetric = {
   id: string
   heading: string
   unit: 'count' | 'bytes' | 'ms'
+  /** Set if the metric is a fraction of this many nodes. It may then be too rare for an interval based on its variance. */
+  population?: number
   /** Labels the contender with the lowest value, such as "fewest messages". Omit it if lower isn't better. */
   winnerLabel?: string
   /** Returns undefined if the measured event never happened. */
   measure(run: Run): number | undefined
 }
+
+/** Counts runs. */
+export type ComparisonProgress = { finished: number; total: number }
 
 export type ComparisonResult = Omit<Comparison, 'trials'> & { seed: number; trials: ComparisonTrialResult[] }
 
@@ -57,7 +73,19 @@ export type ComparisonTrialResult = {
   metrics: Omit<ComparisonMetric, 'measure'>[]
   /** One row per contender and one column per metric. Null if the measured event never happened. */
   rows: (number | null)[][]
+  /** Set if the comparison has a `paper`, and indexed like `rows`, which then holds the means. */
+  estimates?: MetricEstimate[][]
   chart?: ComparisonChartData
+}
+
+/** A mean over several seeds, its approximate 95% confidence interval, and the paper's value. */
+export type MetricEstimate = {
+  mean: number
+  low: number
+  high: number
+  published: string | null
+  /** Whether the interval excludes every number that rounds to the published value. */
+  differs: boolean
 }
 
 export type ComparisonChartData = Omit<Chart, 'incrementTimes'> & {

@@ -28,6 +28,8 @@ export type Symbols = {
   spinner: readonly string[]
   /** May be wider than one column. */
   ellipsis: string
+  /** May be wider than one column. */
+  plusMinus: string
 }
 
 /** Every node and edge state has its own glyph, so diagrams work without color. */
@@ -114,6 +116,7 @@ export const unicodeSymbols: Symbols = {
   play: '▶',
   spinner: ['◐', '◓', '◑', '◒'],
   ellipsis: '…',
+  plusMinus: '±',
 }
 
 export const asciiSymbols: Symbols = {
@@ -162,6 +165,7 @@ export const asciiSymbols: Symbols = {
   play: '>',
   spinner: ['|', '/', '-', '\\'],
   ellipsis: '...',
+  plusMinus: '+/-',
 }
 
 /** Omits decorative glyphs and spells out the meaningful ones. */

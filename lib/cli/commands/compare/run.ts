@@ -7,7 +7,11 @@ import type { Comparison, ComparisonResult } from '../../../demos/compare/compar
 import { loadComparisons } from '../../../demos/compare/load.ts'
 import { compareOwnPrograms } from '../../../demos/compare/own-programs.ts'
 import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
-import { renderComparison, renderComparisonList } from '../../../ui/text/comparison/comparison-text.ts'
+import {
+  formatComparisonProgress,
+  renderComparison,
+  renderComparisonList,
+} from '../../../ui/text/comparison/comparison-text.ts'
 import { renderOwnComparison } from '../../../ui/text/comparison/own-comparison.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { CompareInvocation } from './command.ts'
@@ -27,9 +31,17 @@ export async function run(invocation: CompareInvocation): Promise<number> {
     return 0
   }
   const sandbox = openSandbox(context)
+  // The status line needs string-width, which would slow down the list.
+  const showStatus = (await import('../../printing/status-line.ts')).createStatusLine(context)
   const results: ComparisonResult[] = []
   for (const comparison of selected) {
-    const result = await runComparison({ comparison, root, seed, sandbox })
+    const result = await runComparison({
+      comparison,
+      root,
+      seed,
+      sandbox,
+      onProgress: (progress) => showStatus(`${comparison.slug}: ${formatComparisonProgress(progress)}`),
+    }).finally(() => showStatus(''))
     context.signal.throwIfAborted()
     results.push(result)
     if (json) continue
@@ -76,20 +88,25 @@ function requireComparison(all: Comparison[], name: string): Comparison {
 }
 
 /** A metric is null if it has no value, such as the convergence time of a run that never converged. */
-function toJson({ slug, title, question, seed, contenders, trials }: ComparisonResult) {
+function toJson({ slug, title, question, seed, contenders, trials, paper }: ComparisonResult) {
   return {
     slug,
     title,
     question,
     seed,
+    runs: paper?.runs,
     contenders,
-    trials: trials.map(({ name, title, metrics, rows, chart }) => ({
+    trials: trials.map(({ name, title, metrics, rows, estimates, chart }) => ({
       name,
       title,
       metrics: metrics.map(({ id, heading, unit }) => ({ id, heading, unit })),
       results: rows.map((row, index) => ({
         contender: contenders[index]?.name,
         ...Object.fromEntries(metrics.map(({ id }, column) => [id, row[column] ?? null])),
+      })),
+      estimates: estimates?.map((row, index) => ({
+        contender: contenders[index]?.name,
+        ...Object.fromEntries(metrics.map(({ id }, column) => [id, row[column]])),
       })),
       chart,
     })),

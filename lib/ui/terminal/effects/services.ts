@@ -2,7 +2,7 @@ import type { Track } from '../../../course/track/load.ts'
 import type { Task } from '../../../course/track/task.ts'
 import type { TaskSections } from '../../../course/track/task-sections.ts'
 import type { Hint } from '../../../course/track/task-text.ts'
-import type { Comparison, ComparisonResult } from '../../../demos/compare/comparison.ts'
+import type { Comparison, ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
 import type { RaceConfig } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
@@ -55,7 +55,11 @@ export type TuiServices = {
     shrinkSignal: AbortSignal,
   ): Promise<Report>
   /** Rejects soon after `signal` aborts. */
-  runComparison(comparison: Comparison, signal: AbortSignal): Promise<ComparisonResult>
+  runComparison(
+    comparison: Comparison,
+    signal: AbortSignal,
+    onProgress: (progress: ComparisonProgress) => void,
+  ): Promise<ComparisonResult>
   /** Runs all of the learner's broadcast programs, and sums up their progress. Rejects soon after `signal` aborts. */
   compare(signal: AbortSignal): Promise<Ending>
   /** Repeats a run of the program in `file` with instrumentation, for the Code tab. */

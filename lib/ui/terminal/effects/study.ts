@@ -50,7 +50,10 @@ export function createComparisonLoader(services: TuiServices, { dispatch, getSta
   async function measure(item: ComparisonItem, signal: AbortSignal): Promise<Measurement> {
     try {
       if ('isOwn' in item) return { kind: 'own', ending: await services.compare(signal) }
-      return { kind: 'designs', result: await services.runComparison(item, signal) }
+      const result = await services.runComparison(item, signal, (progress) => {
+        if (!signal.aborted) dispatch({ kind: 'study-measured', measurement: { kind: 'running', progress } })
+      })
+      return { kind: 'designs', result }
     } catch (error) {
       return { kind: 'error', message: formatError(error) }
     }

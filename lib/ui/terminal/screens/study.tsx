@@ -2,7 +2,11 @@ import { Box, Text } from 'ink'
 import { useCallback } from 'react'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { hardWrap, sanitize, wrap } from '../../format/text.ts'
-import { renderComparison, renderComparisonIntro } from '../../text/comparison/comparison-text.ts'
+import {
+  formatComparisonProgress,
+  renderComparison,
+  renderComparisonIntro,
+} from '../../text/comparison/comparison-text.ts'
 import { renderOwnComparison } from '../../text/comparison/own-comparison.ts'
 import { renderEnding } from '../../text/course/ending-text.ts'
 import { renderCauseAndFix, renderMistake } from '../../text/course/mistake-text.ts'
@@ -164,6 +168,8 @@ function renderComparisonItem(
   switch (measurement?.kind) {
     case undefined:
       return renderStatus(`Running the programs${symbols.ellipsis} Press esc to cancel.`)
+    case 'running':
+      return renderStatus(`${formatComparisonProgress(measurement.progress)} Press esc to cancel.`)
     case 'error':
       return renderStatus(paint('bad', sanitize(measurement.message)))
     case 'designs':

@@ -1,4 +1,4 @@
-import type { ComparisonResult } from '../../../demos/compare/comparison.ts'
+import type { ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
 import { cycle } from '../../models/viewer/viewer-actions.ts'
 import type { Ending } from '../../text/course/ending-text.ts'
 import {
@@ -31,11 +31,12 @@ export type StudyState = {
   focus: 'list' | 'search' | 'reader'
   /** Whether another screen opened the reader, so that closing it returns there. */
   isOpenedDirectly: boolean
-  /** The results of the open comparison, once it has run. */
+  /** The progress or the results of the open comparison. */
   measurement?: Measurement | undefined
 }
 
 export type Measurement =
+  | { kind: 'running'; progress: ComparisonProgress }
   | { kind: 'designs'; result: ComparisonResult }
   | { kind: 'own'; ending: Ending }
   | { kind: 'error'; message: string }

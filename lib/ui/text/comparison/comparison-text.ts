@@ -1,6 +1,7 @@
 import { capitalize, formatDuration, formatFullList, formatMetric } from '../../../common/format.ts'
 import type {
   Comparison,
+  ComparisonProgress,
   ComparisonResult,
   ComparisonTrialResult,
 } from '../../../demos/compare/comparison.ts'
@@ -9,6 +10,7 @@ import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
 import { renderTable } from '../../format/simple-table.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { renderCountChart } from './count-chart.ts'
+import { renderPaperTables } from './paper-tables.ts'
 
 type Metric = ComparisonTrialResult['metrics'][number]
 
@@ -29,18 +31,27 @@ export function renderComparisonIntro(
 }
 
 export function renderComparison(result: ComparisonResult, style: RenderOptions): string[] {
-  const { slug, seed, contenders, trials } = result
-  const { width, paint } = style
-  const names = contenders.map(({ name }) => name)
+  const { slug, seed, paper } = result
   return [
     ...renderComparisonIntro(result, style),
+    ...(paper ? renderPaperTables(result, paper, style) : renderTrials(result, style)),
+    ...renderSuggestedCommand('Another seed:', `npx workbench compare ${slug} --seed ${seed + 1}`, style),
+  ]
+}
+
+export function formatComparisonProgress({ finished, total }: ComparisonProgress): string {
+  return `Finished ${finished} of ${total} runs.`
+}
+
+function renderTrials({ seed, contenders, trials }: ComparisonResult, style: RenderOptions): string[] {
+  const names = contenders.map(({ name }) => name)
+  return [
     ...trials.flatMap((trial) => ['', ...renderTrial(trial, names, style)]),
     '',
     ...wrapSimple(
       `${formatLegend(trials)}Measured just now, all on the same requests and faults (seed ${seed}).`,
-      width,
-    ).map((line) => paint('quiet', line)),
-    ...renderSuggestedCommand('Another seed:', `npx workbench compare ${slug} --seed ${seed + 1}`, style),
+      style.width,
+    ).map((line) => style.paint('quiet', line)),
   ]
 }
 
@@ -115,12 +126,12 @@ export function renderComparisonList(
   comparisons: readonly Comparison[],
   { width, paint }: RenderOptions,
 ): string[] {
-  return comparisons.flatMap(({ slug, title, question, contenders, trials }, index) => [
+  return comparisons.flatMap(({ slug, title, question, contenders, trials, paper }, index) => [
     ...(index === 0 ? [] : ['']),
     ...wrapSimple(`${slug}: ${title}`, width).map((line) => paint('title', line)),
     ...wrapIndentedSimple('  ', question, width),
-    ...wrapIndentedSimple('  ', formatSize(contenders.length, trials.length), width).map((line) =>
-      paint('quiet', line),
+    ...wrapIndentedSimple('  ', formatSize(contenders.length, trials.length * (paper?.runs ?? 1)), width).map(
+      (line) => paint('quiet', line),
     ),
   ])
 }

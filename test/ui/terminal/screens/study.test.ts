@@ -121,6 +121,16 @@ describe('a comparison', () => {
     expect(session.state.study?.measurement?.kind).toBe('own')
   })
 
+  it('shows its progress', async () => {
+    const { press } = await renderApp({
+      runComparison(_comparison, _signal, onProgress) {
+        onProgress({ finished: 3, total: 48 })
+        return new Promise(() => {})
+      },
+    })
+    expect(await press('c', 'enter')).toContain('3 of 48')
+  })
+
   it('reports an error', async () => {
     const { press } = await renderApp({ runComparison: () => Promise.reject(new Error('no sandbox')) })
     expect(await press('c', 'enter')).toContain('no sandbox')

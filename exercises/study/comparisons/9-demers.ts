@@ -1,0 +1,81 @@
+import { type Comparison, type ComparisonTrial, createRumorMetrics } from '#demos'
+import { nodeIds } from '#scenarios'
+
+const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
+const nodes = nodeIds(1000)
+const cycleMs = 100
+/** A run with push ends when the rumor dies out, long before this. */
+const maxPushCycles = 1000
+/** Nodes that pull never stop polling, and the polls dominate the cost of a run. */
+const maxPullCycles = 30
+
+const pull = {
+  name: 'pull, feedback, counter',
+  program: `${programDir}/rumor-pull-counter.ts`,
+  description: 'the same counter, but every node polls a peer',
+}
+
+function createTrial(k: number): ComparisonTrial {
+  return {
+    name: `k${k}`,
+    title: `k = ${k}`,
+    plan: (_seed, contender) => ({
+      nodes,
+      // All messages of a cycle arrive before the next one starts, as in the paper's synchronous model.
+      latency: { kind: 'constant', ms: 10 },
+      faults: [],
+      operations: [{ at: cycleMs / 2, client: 'c1', node: 'n1', body: { type: 'start', k } }],
+      until: cycleMs * (1 + (contender === pull ? maxPullCycles : maxPushCycles)),
+      contract: {},
+      caps: { messages: 100_000 },
+    }),
+    metrics: createRumorMetrics(nodes.length, cycleMs),
+  }
+}
+
+const comparison: Comparison = {
+  slug: 'demers',
+  title: 'Rumor mongering, as in Demers et al. (1987)',
+  question: `One of 1,000 nodes starts a rumor. In each ${cycleMs} ms cycle, the nodes that know it spread it to random peers, until they lose interest. How many nodes never hear it, and do our programs match the paper?`,
+  contenders: [
+    {
+      name: 'push, feedback, counter',
+      program: `${programDir}/rumor-push-counter.ts`,
+      description: 'stops after k unneeded sends in a row',
+    },
+    {
+      name: 'push, blind, coin',
+      program: `${programDir}/rumor-push-coin.ts`,
+      description: 'stops with probability 1/k after each send',
+    },
+    pull,
+  ],
+  trials: [1, 2].map(createTrial),
+  paper: {
+    runs: 8,
+    // Tables 1 to 3 of A. Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987. The
+    // columns are s, m, t_ave and t_last.
+    values: [
+      [
+        ['0.18', '1.7', '11.0', '16.8'],
+        ['0.037', '3.3', '12.1', '16.9'],
+      ],
+      [
+        ['0.96', '0.04', '19', '38'],
+        ['0.20', '1.6', '17', '33'],
+      ],
+      [
+        ['0.031', '2.7', null, '17.6'],
+        ['0.00058', '4.5', null, '15.4'],
+      ],
+    ],
+    notes: [
+      'Residue: the fraction of nodes that never got the rumor. Traffic: rumors sent per node, without polls and feedback. t_ave and t_last: the mean and the last cycle in which a node first got the rumor.',
+      "Over many runs, our t_ave for push is lower than the paper's, except with a coin and k = 1. We don't know why. We couldn't verify the paper's t_ave for pull, so it's omitted.",
+      'With a coin and k = 1, the rumor follows a single chain of nodes. Its length varies widely and is skewed toward long chains, so those intervals are rough.',
+      `The network has no faults. To save time, runs with pull stop after ${maxPullCycles} cycles, and we skip the paper's rows for larger k.`,
+    ],
+  },
+}
+
+export default comparison
