@@ -12,11 +12,14 @@ export function createInProcessSandbox(programs: { [name: string]: ProgramMain }
       { file }: Bundle,
       plans: Plan[],
       onTrace: (trace: Trace, index: number) => void,
-      { getRunLimit }: SandboxRunOptions = {},
+      { getRunLimit, beforeTrace }: SandboxRunOptions = {},
     ) {
-      for (const [index, plan] of plans.entries())
-        if (index < (getRunLimit?.() ?? plans.length))
-          onTrace(simulateProgram(programs[file] as ProgramMain, plan).trace, index)
+      for (const [index, plan] of plans.entries()) {
+        if (index >= (getRunLimit?.() ?? plans.length)) break
+        const { trace } = simulateProgram(programs[file] as ProgramMain, plan)
+        await beforeTrace?.(trace)
+        onTrace(trace, index)
+      }
     },
   }
   return sandbox as unknown as Sandbox

@@ -36,8 +36,19 @@ export function superviseHeavyRuns(grader: Grader, max = maxCaps, canPass = () =
   return {
     raiseCaps(soFar) {
       const caps = { ...defaultCaps, ...soFar.plan.caps }
-      if (listCaps(max).every((cap) => caps[cap] >= max[cap])) return undefined
-      return classify(new Run(soFar)) === 'inconclusive' ? { ...caps, ...max } : undefined
+      const raiseTo = (limits: MaxCaps) => {
+        const raised = listCaps(max).map(
+          (cap) => [cap, Math.max(caps[cap], Math.min(limits[cap], max[cap]))] as const,
+        )
+        return raised.some(([cap, limit]) => limit > caps[cap])
+          ? { ...caps, ...Object.fromEntries(raised) }
+          : undefined
+      }
+      const raised = raiseTo(max)
+      const outcome = raised && classify(new Run(soFar))
+      // Over budget, a little more room may still show whether the program is correct.
+      if (outcome === 'over-budget') return raiseTo(defaultCaps)
+      return outcome === 'inconclusive' ? raised : undefined
     },
     onSlowStep(soFar) {
       const run = new Run(soFar)

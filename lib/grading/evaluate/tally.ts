@@ -150,6 +150,11 @@ export function cancelRuns(tally: Tally, runs: PlannedRun[]): Tally {
   return { ...tally, checks: new Map(checks) }
 }
 
+/** Whether the remaining runs would probably crash or explode too, and slowly. */
+export function isFinal({ fatalRun, stoppedRun, standing }: Tally): boolean {
+  return fatalRun !== undefined || (stoppedRun !== undefined && standing === 'incorrect')
+}
+
 /** Whether further seeds are no longer worth running. Being over budget must not hide a correctness failure. */
 export function isDecided({ standing, events, stoppedRun, abandoned }: Tally): boolean {
   if (standing === 'holds') return false

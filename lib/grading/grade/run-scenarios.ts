@@ -10,6 +10,7 @@ import {
   cancelRuns,
   createTally,
   isDecided,
+  isFinal,
   selectChecks,
   type Tally,
 } from '../evaluate/tally.ts'
@@ -36,7 +37,7 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
   const plans = runs.map(({ plan }) => limitCaps(plan, caps))
   await sandbox.run(bundled.bundle, plans, onTrace, {
     ...superviseHeavyRuns(grader, caps, canPass),
-    getRunLimit: () => (tally.fatalRun ? 0 : isDecided(tally) ? scenarioCount : runs.length),
+    getRunLimit: () => (isFinal(tally) ? 0 : isDecided(tally) ? scenarioCount : runs.length),
     // A heavy run can't change the verdict of a program that can no longer pass.
     abandonment: {
       maxWork: heavyWork / execution.slowdown,
@@ -52,7 +53,7 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
         prepared = await evaluateWithPauses(tally, trace, pause)
       }),
   })
-  return tally.fatalRun === undefined && done >= scenarioCount ? cancelRuns(tally, runs.slice(done)) : tally
+  return !isFinal(tally) && done >= scenarioCount ? cancelRuns(tally, runs.slice(done)) : tally
 }
 
 const evaluateNext = (tally: Tally, run: Run) => evaluateRun(selectChecks(tally, run), run)

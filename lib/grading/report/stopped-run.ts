@@ -48,6 +48,8 @@ function formatLimit(end: RunEnd): string {
       return `${formatNumber(limit)} log lines`
     case 'trace-size':
       return `${limit} MB of trace`
+    case 'realms':
+      return `${pluralize(limit, 'node')} with globals of their own`
     case 'step-time':
       return `${formatDuration(limit)} of CPU time in one handler`
   }

@@ -120,3 +120,5 @@ export type CapName =
   | 'step-time'
   /** The run was abandoned, so its trace is never reported. */
   | 'work'
+  /** The program needs a realm per node, and the cluster is too large for that. */
+  | 'realms'

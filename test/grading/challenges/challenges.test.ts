@@ -143,7 +143,7 @@ describe('the difference from the original challenge', () => {
     ['node-ids', '1.5', 'partitioned-line', "getTargets = () => ['n0']"],
     ['neighbors-only', '1.1', 'line-of-5', 'getTargets = () => ids'],
     ['periodic-gossip', '1.1', 'line-of-5', 'gossipEvery(500, () => neighbors)'],
-    ['periodic-gossip', '1.1', 'mesh-25', `${onlyGossips} gossipEvery(100, () => neighbors)`],
+    ['periodic-gossip', '1.1', 'mesh-25', `${onlyGossips} gossipEvery(200, () => neighbors)`],
     ['message-budget', '1.1', 'line-of-5', 'getTargets = () => [...neighbors, ...neighbors]'],
     [
       'one-way-acks',

@@ -49,10 +49,11 @@ it('passes periodic gossip that exceeds a cap, without a star or a note', async 
   expect(report.notes).toBeUndefined()
 })
 
-it('judges a run that is too large on fewer nodes', async () => {
+it('stops a heavy run that is over budget, and passes no check on it', async () => {
   const report = await gradeOn('1.1', gossip.replace('intervalMs = 100', 'intervalMs = 10'), ['mesh-25'])
-  expect(report).toMatchObject({ overBudget: { isCorrect: false }, notes: [{ id: 'smaller-runs' }] })
-  expect(report.checks.find(({ id }) => id === 'no-lost-values')?.status).toBe('passed')
+  expect(report).toMatchObject({ overBudget: { isCorrect: false }, notes: [{ id: 'stopped-run' }] })
+  expect(failedChecks(report)).toMatchObject([{ id: 'forwards', size: { nodes: 25 } }])
+  expect(report.checks.filter(({ status }) => status === 'passed')).toEqual([])
 })
 
 it('still calls forwarding duplicates a storm', async () => {

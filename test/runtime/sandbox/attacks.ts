@@ -210,14 +210,18 @@ const floods: Attack[] = [
     expected: { ...inSnippet, cap: 'messages', limit: 20_000 },
   },
   {
-    name: 'a state that keeps changing to large values',
-    program: inHandler('node.every(1, () => { seen.clear(); seen.add("x".repeat(5e5) + node.now()) })'),
-    expected: { node: 'n1', cap: 'trace-size', limit: 25 },
-  },
-  {
     name: 'a message of fifty megabytes',
     program: inHandler('node.send("n1", { type: "x", p: "x".repeat(50e6) })'),
     expected: { ...inBroadcast, ...atLine(7, 10), cap: 'message-bytes', limit: 1_000_000 },
+  },
+]
+
+/** These break a check before they hit their limit, so that's what the report leads with. */
+const violations: Attack[] = [
+  {
+    name: 'a state that keeps changing to large values',
+    program: inHandler('node.every(1, () => { seen.clear(); seen.add("x".repeat(5e5) + node.now()) })'),
+    expected: { node: 'n1', cap: 'trace-size', limit: 25 },
   },
 ]
 
@@ -291,6 +295,7 @@ export const attacksByVerdict: [Verdict, Attack[]][] = [
   ['threw', exceptions],
   ['build-error', buildErrors],
   ['budget-exceeded', floods],
+  ['violated', violations],
   ['stuck', hangs],
   ['out-of-memory', memoryLeaks],
 ]

@@ -190,7 +190,7 @@ describe('the sandbox', () => {
   const runsAll = process.env.ALL_PROGRAMS === '1'
   const listAttacks = (...verdicts: Verdict[]) =>
     attacksByVerdict.flatMap(([verdict, attacks]) => (verdicts.includes(verdict) ? attacks : []))
-  const endingAttacks = listAttacks('threw', 'budget-exceeded').filter(
+  const endingAttacks = listAttacks('threw', 'budget-exceeded', 'violated').filter(
     ({ name }) => runsAll || !name.includes('swallows'),
   )
 

@@ -55,6 +55,7 @@ function isCapFromTraffic(
     case 'message-bytes':
     case 'step-time':
       return hasLargeMessages(run)
+    case 'realms':
     case 'work':
     case 'repeats':
     case 'send-loop':
