@@ -22,8 +22,11 @@ export async function recordCode(
     return { kind: 'unavailable', reason: 'unsupported-language' }
   if (trace.end.kind === 'stuck' || trace.end.kind === 'out-of-memory')
     return { kind: 'unavailable', reason: 'did-not-finish' }
-  // The parent cuts off a message storm, so the runner wouldn't stop at the same event.
-  if (trace.end.kind === 'capped' && ['repeats', 'send-loop', 'trace-size'].includes(trace.end.cap))
+  // The parent cuts off a message storm or a slow step, so the runner wouldn't stop at the same event.
+  if (
+    trace.end.kind === 'capped' &&
+    ['repeats', 'send-loop', 'trace-size', 'step-time'].includes(trace.end.cap)
+  )
     return { kind: 'unavailable', reason: 'too-large' }
   const instrumented = tryInstrument(bundle, auditsWrites)
   if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }

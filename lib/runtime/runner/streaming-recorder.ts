@@ -5,7 +5,7 @@ import { minLazyLength } from '../../simulator/trace/lazy-body.ts'
 import type { Plan, ResourceCaps } from '../../simulator/trace/plan.ts'
 import { BodyBlockWriter } from '../sandbox/body-blocks.ts'
 import { type PackedEvents, packEvent } from '../sandbox/event-packing.ts'
-import { type CapAnswer, capAnswerFd, type RunnerCommand, type RunnerMessage } from '../sandbox/ipc.ts'
+import { answerFd, type RunnerAnswer, type RunnerCommand, type RunnerMessage } from '../sandbox/ipc.ts'
 import { getMaxLogLineLength, truncateText } from './truncate.ts'
 
 const batchSize = 1500
@@ -30,15 +30,15 @@ export function sendToParent(message: RunnerMessage): void {
 }
 
 /** Blocks until the parent answers. If the parent has exited, the run ends. */
-function readCapAnswer(): CapAnswer {
+function readAnswer(): RunnerAnswer {
   const buffer = Buffer.alloc(1000)
   let text = ''
   while (!text.endsWith('\n')) {
-    const length = readSync(capAnswerFd, buffer)
-    if (length === 0) return null
+    const length = readSync(answerFd, buffer)
+    if (length === 0) return false
     text += buffer.toString('utf8', 0, length)
   }
-  return JSON.parse(text) as CapAnswer
+  return JSON.parse(text) as RunnerAnswer
 }
 
 export type TrialCommand = RunnerCommand & { kind: 'trial' }
@@ -52,7 +52,8 @@ export class StreamingRecorder implements Recorder {
   readonly #write: typeof sendToParent
   readonly #compressAfterBytes: number
   readonly #asksAtCap: boolean
-  readonly #maxWork: number
+  readonly #checkpointWork: number
+  #nextCheckpoint: number
   readonly #bodies = new BodyBlockWriter()
   #sentBytes = 0
   #batch: PackedEvents = []
@@ -68,7 +69,8 @@ export class StreamingRecorder implements Recorder {
     this.#plan = command.plan
     this.#compressAfterBytes = command.compressAfterBytes ?? Number.POSITIVE_INFINITY
     this.#asksAtCap = command.asksAtCap === true
-    this.#maxWork = command.maxWork ?? Number.POSITIVE_INFINITY
+    this.#checkpointWork = command.checkpointWork ?? Number.POSITIVE_INFINITY
+    this.#nextCheckpoint = this.#checkpointWork
     this.#now = now
     this.#lastSentAt = now()
   }
@@ -81,8 +83,12 @@ export class StreamingRecorder implements Recorder {
     return this.#count + this.#sentBytes / bodyBytesPerEvent
   }
 
-  isFull(): boolean {
-    return this.#work > this.#maxWork
+  shouldStop(): boolean {
+    if (this.#work <= this.#nextCheckpoint) return false
+    this.#nextCheckpoint = this.#work + this.#checkpointWork
+    this.flush()
+    this.#send({ kind: 'checkpoint' })
+    return readAnswer() === false
   }
 
   record(event: Parameters<Recorder['record']>[0], bodyBytes = 0): number {
@@ -109,7 +115,8 @@ export class StreamingRecorder implements Recorder {
     if (!this.#asksAtCap) return undefined
     this.flush()
     this.#send({ kind: 'at-cap', end })
-    return readCapAnswer() ?? undefined
+    const answer = readAnswer()
+    return typeof answer === 'object' ? answer : undefined
   }
 
   end(end: RunEnd): void {

@@ -44,7 +44,7 @@ type AttemptStatus =
     }
   /** Used `heartbeatTimeoutMs` of CPU time without sending a message. */
   | { kind: 'unresponsive' }
-  /** `getMaxWork` fell during the run, to less than its work, or the run was unwanted. */
+  /** `isUnwanted` kept returning true. */
   | { kind: 'abandoned' }
   | { kind: 'out-of-memory' }
   /** Crashed, hung without using CPU, or sent an invalid message. `isExternal` means that it was killed or stalled. */
@@ -68,10 +68,8 @@ export type AttemptOptions = {
   compressAfterBytes?: number | undefined
   /** Called with the run so far when it reaches a cap. It continues from there if this returns higher caps. */
   raiseCaps?: ((soFar: Trace) => ResourceCaps | undefined) | undefined
-  /** The run is cut short once its `work` exceeds this. It's called again for each batch of events. */
-  getMaxWork?: (() => number) | undefined
-  /** Called for each batch of events. If it returns a promise, the run waits for that. */
-  waitToContinue?: ((work: number) => Promise<void> | undefined) | undefined
+  /** After every `everyWork` units of `AttemptResult.work`, the run waits for `shouldContinue`, and ends if that is false. */
+  checkpoints?: { everyWork: number; shouldContinue(work: number): Promise<boolean> } | undefined
   /** Called periodically. If it keeps returning true, the run is abandoned. */
   isUnwanted?: (() => boolean) | undefined
   /**
@@ -100,9 +98,8 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
     maxTotalBytes,
     compressAfterBytes,
     raiseCaps,
-    getMaxWork = () => Number.POSITIVE_INFINITY,
+    checkpoints,
   } = options
-  const initialMaxWork = getMaxWork()
   return new Promise((resolve) => {
     let { plan } = options
     let work = 0
@@ -138,10 +135,11 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       })
     }
 
-    const hold = async (resumed: Promise<void>) => {
+    const answerCheckpoint = async () => {
       isHeld = true
-      await runner.holdUntil(resumed)
+      const shouldContinue = (await checkpoints?.shouldContinue(work)) ?? true
       isHeld = false
+      if (!isSettled) runner.answer(shouldContinue)
     }
 
     runner.onMessage = (message: RunnerMessage, length) => {
@@ -161,11 +159,6 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
           const from = events.length
           unpacker.add(message.events, message.blocks)
           work = message.work
-          // A runner stops by itself at the limit that it was given, and can then be reused.
-          const maxWork = getMaxWork()
-          if (maxWork < initialMaxWork && work > maxWork) return settle({ kind: 'abandoned' })
-          const resumed = isHeld ? undefined : options.waitToContinue?.(work)
-          if (resumed !== undefined) void hold(resumed)
           traceBytes += (events.length - from) * bytesPerEvent
           options.onProgress?.(events.at(-1)?.at ?? 0)
           const cutoff = options.findCutoff?.(events, from)
@@ -177,9 +170,12 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
         case 'at-cap': {
           const caps = raiseCaps?.({ version: 1, plan, events: unpacker.events, end: message.end })
           if (caps !== undefined) plan = { ...plan, caps }
-          runner.answerAtCap(caps ?? null)
+          runner.answer(caps ?? false)
           break
         }
+        case 'checkpoint':
+          void answerCheckpoint()
+          break
         case 'step':
           step = message.step
           stack = undefined
@@ -297,7 +293,7 @@ export function runAttempt(options: AttemptOptions): Promise<AttemptResult> {
       ...(isInstrumented && { isInstrumented }),
       ...(live && { isLive: true }),
       ...(raiseCaps && { asksAtCap: true }),
-      ...(Number.isFinite(initialMaxWork) && { maxWork: initialMaxWork }),
+      checkpointWork: checkpoints?.everyWork,
       compressAfterBytes,
     })
   })

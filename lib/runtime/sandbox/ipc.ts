@@ -23,16 +23,17 @@ export type RunnerCommand =
       compressAfterBytes?: number | undefined
       /** The runner sends `at-cap` instead of ending the run. */
       asksAtCap?: boolean
-      /** The run ends once its work exceeds this. */
-      maxWork?: number
+      /** The runner sends `checkpoint` each time that the run has done this much more work. */
+      checkpointWork?: number | undefined
     }
   | { kind: 'extend'; extension: PlanExtension }
   | { kind: 'search'; config: SearchConfig; maxCost: number }
 
-/** The caps to continue with, or null to end the run. It has its own pipe, which the runner can read in mid-step. */
-export type CapAnswer = ResourceCaps | null
+/** Answers have their own pipe, which the runner can read in the middle of a run. */
+export const answerFd = 3
 
-export const capAnswerFd = 3
+/** To `at-cap`, the caps to continue with, and to `checkpoint`, true. False ends the run. */
+export type RunnerAnswer = ResourceCaps | boolean
 
 /** Diagnostic modes. Both report every step, and `memory` also locates excessive buffer allocations. */
 export type WatchMode = 'steps' | 'memory'
@@ -44,8 +45,10 @@ export type RunnerMessage =
   | { kind: 'heartbeat'; trial: number }
   /** `work` is the run's total so far; see `AttemptResult`. */
   | { kind: 'events'; trial: number; events: PackedEvents; blocks?: BodyBlock[]; work: number }
-  /** The run would end like this. The runner blocks until it gets a `CapAnswer`. */
+  /** The run would end like this. The runner blocks until it gets a `RunnerAnswer`. */
   | { kind: 'at-cap'; end: RunEnd }
+  /** The runner blocks for a `RunnerAnswer` here too. */
+  | { kind: 'checkpoint' }
   /** Watch mode only: sent before each step. */
   | { kind: 'step'; step: RunnerStep }
   /** Watch mode only: the location of an excessive allocation or an infinite promise loop. */

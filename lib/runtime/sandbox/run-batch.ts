@@ -37,7 +37,7 @@ const hasEndedAbnormally = ({ end }: Trace) => end.kind !== 'finished'
 /** Runs trials concurrently, and reports them in order. Timing never affects which ones are reported. */
 export async function runBatch(batch: Batch): Promise<void> {
   const { size, isFatal = hasEndedAbnormally, getRunLimit, beforeTrace, abandonment, isClosed } = batch
-  const getMaxWork = () => (abandonment?.isActive() ? abandonment.maxWork : Number.POSITIVE_INFINITY)
+  const isHeavy = (work: number) => abandonment !== undefined && work > abandonment.maxWork
   const unreported = new Map<number, TrialResult>()
   const progress = new EventEmitter().setMaxListeners(0)
   let next = 0
@@ -47,19 +47,18 @@ export async function runBatch(batch: Batch): Promise<void> {
   async function runNext(): Promise<void> {
     if (next >= limit || isClosed()) return
     const index = next++
-    const mustWait = () => reported < index && index < limit
-    const waitForTurn = async () => {
-      while (mustWait()) await once(progress, 'progress')
+    const shouldContinue = async (work: number) => {
+      const isWanted = () => index < limit && !abandonment?.isActive()
+      while (work > heavyWork && reported < index && isWanted()) await once(progress, 'progress')
+      return isWanted()
     }
     const result = await batch.runTrial(index, {
-      getMaxWork,
+      checkpoints: abandonment && { everyWork: abandonment.maxWork, shouldContinue },
       isUnwanted: () => index >= limit,
-      waitToContinue: (work) => (abandonment && work > heavyWork && mustWait() ? waitForTurn() : undefined),
     })
     unreported.set(index, result)
     // A heavy run may yet be abandoned, and then its end doesn't count.
-    const mayBeAbandoned = abandonment !== undefined && result.work > abandonment.maxWork
-    if (!mayBeAbandoned && isFatal(result.trace)) limit = Math.min(limit, index + 1)
+    if (!isHeavy(result.work) && isFatal(result.trace)) limit = Math.min(limit, index + 1)
   }
 
   async function reportTraces(): Promise<void> {
@@ -68,7 +67,7 @@ export async function runBatch(batch: Batch): Promise<void> {
       if (result === undefined) return
       unreported.delete(reported)
       const { trace, work } = result
-      if (work > getMaxWork()) abandonment?.onAbandon(reported++)
+      if (isHeavy(work) && abandonment?.isActive()) abandonment.onAbandon(reported++)
       else {
         if (beforeTrace) await beforeTrace(trace)
         if (reported >= limit || isClosed()) return

@@ -4,7 +4,7 @@ import { getPriority, setPriority } from 'node:os'
 import path from 'node:path'
 import type { Writable } from 'node:stream'
 import type { Environment } from '../realm/bridge.ts'
-import { type CapAnswer, capAnswerFd, type RunnerCommand, type RunnerMessage, type WatchMode } from './ipc.ts'
+import { answerFd, type RunnerAnswer, type RunnerCommand, type RunnerMessage, type WatchMode } from './ipc.ts'
 import { jitFlags } from './jit-flags.ts'
 import { memoryLimitMb } from './limits.ts'
 
@@ -60,7 +60,7 @@ export class RunnerProcess {
     })
     // Ignore writes after exit: the 'close' event reports the failure.
     this.#child.stdin?.on('error', () => {})
-    this.#child.stdio[capAnswerFd]?.on('error', () => {})
+    this.#child.stdio[answerFd]?.on('error', () => {})
     this.#child.on('error', (error) => this.#handleExit({ code: null, signal: null, stderr: String(error) }))
     this.#child.on('close', (code, signal) => this.#handleExit({ code, signal, stderr: this.#stderr }))
   }
@@ -86,16 +86,9 @@ export class RunnerProcess {
     this.#child.stdin?.write(`${JSON.stringify(command)}\n`)
   }
 
-  answerAtCap(answer: CapAnswer): void {
-    const pipe = this.#child.stdio[capAnswerFd] as Writable | null
+  answer(answer: RunnerAnswer): void {
+    const pipe = this.#child.stdio[answerFd] as Writable | null
     pipe?.write(`${JSON.stringify(answer)}\n`)
-  }
-
-  /** Stops reading the runner's output, which blocks it as soon as the pipe is full. */
-  async holdUntil(resumed: Promise<void>): Promise<void> {
-    this.#child.stdout?.pause()
-    await resumed
-    this.#child.stdout?.resume()
   }
 
   kill(): void {

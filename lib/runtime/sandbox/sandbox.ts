@@ -14,8 +14,7 @@ import { RunnerProcess } from './runner-process.ts'
 import { type RunnerSearchOptions, type RunnerSearchResult, searchInRunner } from './search-in-runner.ts'
 import { type RunListeners, runTrial, type TrialResult } from './trial.ts'
 
-export type SandboxRunOptions = BatchOptions &
-  Omit<RunListeners, 'getMaxWork' | 'isUnwanted' | 'waitToContinue'>
+export type SandboxRunOptions = BatchOptions & Omit<RunListeners, 'checkpoints' | 'isUnwanted'>
 
 /** Light runs stay below this, and don't pay for decoding. */
 const compressAfterBytes = 4_000_000

@@ -22,7 +22,7 @@ const suspectAfterMs = 500
 /** Locating an allocation takes another copy of the trace, which a long run has no room for. */
 const maxEventsToLocate = 200_000
 
-/** `runner` is undefined if the process can't be reused. A run whose `work` exceeds `getMaxWork` may have been abandoned. */
+/** `runner` is undefined if the process can't be reused. */
 export type TrialResult = { trace: Trace; work: number; runner: RunnerProcess | undefined }
 
 export type RunListeners = Pick<
@@ -32,8 +32,7 @@ export type RunListeners = Pick<
   | 'maxTotalBytes'
   | 'compressAfterBytes'
   | 'raiseCaps'
-  | 'getMaxWork'
-  | 'waitToContinue'
+  | 'checkpoints'
   | 'isUnwanted'
   | 'onSlowStep'
 >

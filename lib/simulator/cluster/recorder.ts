@@ -14,7 +14,7 @@ export type Recorder = {
   /** Called when a cap is about to cause this end. The run continues if it fits the caps that this returns. */
   raiseCaps?(end: RunEnd): ResourceCaps | undefined
   /** Called between steps. If it returns true, the run ends. */
-  isFull?(): boolean
+  shouldStop?(): boolean
   /** Called once per run, and again after each extension. */
   end(end: RunEnd): void
   /** Called before each step, so that a watchdog can distinguish a hung program from a slow one. */

@@ -86,7 +86,7 @@ export class Simulation implements SimContext {
       if (due === undefined) return this.#finish({ kind: 'finished', at: this.#nowMs })
       if (due >= until && !this.isAwaitingReplies())
         return this.#finish({ kind: 'finished', at: toMs(Math.max(until, this.#queue.now)) })
-      if (this.#recorder.isFull?.()) return this.#finish(createCutoffEnd('work', 0, this.#nowMs))
+      if (this.#recorder.shouldStop?.()) return this.#finish(createCutoffEnd('work', 0, this.#nowMs))
       this.#execute(this.#queue.next() as SimAction)
     }
     return this.#end
