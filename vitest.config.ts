@@ -11,7 +11,7 @@ const slowTests = [
   /\/(regressions|lessons|mutated-programs|saved-sessions|any-screen|keymap)\.test/,
   /\/(challenges\/|viewer\/selection|run\/layout)/,
   // Programs that attack the sandbox or run into its limits.
-  /attacks|isolation\.test|realm-boundary|live-run|message-storm|untrusted-output|test-limits|large-cluster/,
+  /attacks|isolation\.test|realm-boundary|live-run|message-storm|untrusted-output|test-limits|\/heavy\/|large-cluster/,
   // Real terminals, browsers, debuggers, Go and processes.
   /\/e2e\/|terminal\.test|accessibility|-page\.test|inspect\.test|\bgo\.test|other-languages/,
   /real-time-runner|start-up|kill\.test/,

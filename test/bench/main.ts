@@ -1,8 +1,9 @@
 import path from 'node:path'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { benchGrade } from './grade.ts'
+import { benchHeavy, benchMessages } from './heavy.ts'
 import { benchNodes } from './nodes.ts'
-import { benchScreens } from './screens.ts'
+import { benchMemory, benchScreens } from './screens.ts'
 import { benchVerdict } from './verdict.ts'
 
 const root = findPackageRoot()
@@ -10,8 +11,13 @@ const [name, baseline] = process.argv.slice(2)
 if (name === 'verdict') await benchVerdict(root)
 else if (name === 'grade' && baseline !== undefined) benchGrade(root, path.resolve(baseline))
 else if (name === 'nodes') await benchNodes(root)
+else if (name === 'messages') await benchMessages(root)
+else if (name === 'heavy') await benchHeavy(root)
+else if (name === 'memory') await benchMemory(root)
 else if (name === 'screens') await benchScreens(root)
 else {
-  console.error('Usage: npm run bench -- verdict | grade <path of another built checkout> | nodes | screens')
+  console.error(
+    'Usage: npm run bench -- verdict | grade <path of another built checkout> | heavy | nodes | messages | memory | screens',
+  )
   process.exitCode = 2
 }

@@ -4,17 +4,21 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { loadTrack } from '../../lib/course/track/load.ts'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
-import { solutionFile } from '../../lib/course/track/solutions.ts'
+import { listPrograms, solutionFile } from '../../lib/course/track/solutions.ts'
+import { readAttempts } from '../../lib/course/workspace/record.ts'
 import { taskFilePath } from '../../lib/course/workspace/workspace.ts'
+import { readProcessUsage, readTreeUsage } from '../../lib/runtime/isolation/process-tree.ts'
 import { keys } from '../ui/terminal/harness/keys.ts'
 import { startInTerminal, type Terminal } from '../ui/terminal/harness/terminal.ts'
 import { formatMs, formatTarget, print, quantile } from './measure.ts'
 
 // For a quick run, set BENCH_KEYS=10.
 const keyCount = Number(process.env.BENCH_KEYS ?? 100)
+const gradingCount = Number(process.env.BENCH_GRADINGS ?? 500)
 
 const size = { columns: 120, rows: 40 }
 const maxKeyMs = 100
+const maxGrowthMb = 100
 
 const gradingStatus = /^.* grading\n/
 const passedStatus = /^.*✓ passed/
@@ -50,6 +54,41 @@ export async function benchScreens(root: string): Promise<void> {
   )
 }
 
+/** Measures growth from the first grading to the last, in watch mode, cycling through the programs of task 1.1. */
+export async function benchMemory(root: string): Promise<void> {
+  const { terminal, task, workspace, save, close } = await openTask(root, '1.1')
+  const programs = [...listPrograms(task, 'mistakes'), solutionFile(task)]
+  terminal.press(':watch\r')
+  await terminal.waitForText('Watch mode is on')
+  const samples = { UI: [] as number[], 'UI and runners': [] as number[] }
+  for (let index = 0; index < gradingCount; index++) {
+    const attempts = readAttempts(workspace, task.number).length
+    save(programs[index % programs.length] as string)
+    while (readAttempts(workspace, task.number).length === attempts) await sleep(100)
+    samples.UI.push(toMb(readProcessUsage(terminal.pid)))
+    samples['UI and runners'].push(toMb(readTreeUsage(terminal.pid)))
+  }
+  // Memory depends on the program and on garbage collection, so compare medians over one cycle of programs.
+  const windowSize = Math.min(programs.length, Math.ceil(gradingCount / 2))
+  for (const [name, values] of Object.entries(samples)) {
+    const medianAt = (fraction: number) => {
+      const start = Math.round(fraction * (values.length - windowSize))
+      return quantile(values.slice(start, start + windowSize), 0.5)
+    }
+    const growth = medianAt(1) - medianAt(0)
+    const trend = [0, 0.25, 0.5, 0.75, 1].map(medianAt).join(' → ')
+    print(
+      `memory growth over ${gradingCount} gradings, ${name}`,
+      `${growth} MB`,
+      `${formatTarget(growth < maxGrowthMb, `< ${maxGrowthMb} MB`)}; ${trend} MB`,
+    )
+  }
+  await close()
+}
+
+const toMb = (usage: { residentBytes: number } | undefined) =>
+  Math.round((usage?.residentBytes ?? 0) / 2 ** 20)
+
 /** The time from a key press to the first complete frame that matches. */
 async function timeKey(terminal: Terminal, key: string, expected: RegExp): Promise<number> {
   const startedAt = performance.now()
@@ -63,15 +102,19 @@ async function openTask(root: string, number: string) {
   const folder = mkdtempSync(path.join(tmpdir(), 'bench-'))
   const task = requireTask(loadTrack(root), number, folder)
   const workspace = { folder: path.join(folder, 'gossip-workspace') }
+  const save = (program: string) => copyFileSync(program, taskFilePath(workspace, task))
   const terminal = startInTerminal(process.execPath, [path.join(root, 'dist/workbench.js')], size, {}, folder)
   await terminal.waitForText('Gossip Workbench')
-  copyFileSync(solutionFile(task), taskFilePath(workspace, task))
+  save(solutionFile(task))
   terminal.press('/', number, keys.enter)
   await terminal.waitForText('g grade')
   // Simulate the minimum time spent reading the task.
   await sleep(1000)
   return {
     terminal,
+    task,
+    workspace,
+    save,
     async close() {
       terminal.press('q')
       await terminal.exited

@@ -1,0 +1,77 @@
+import { describe, expect, it } from 'vitest'
+import { grade } from '../../../lib/grading/grade/grade.ts'
+import type { Trace } from '../../../lib/simulator/trace/trace.ts'
+import { failedChecks } from '../../../lib/ui/models/report/check-wording.ts'
+import { setUpHarness } from '../../runtime/sandbox/harness.ts'
+import { growingFlood, readHeavyProgram } from './programs.ts'
+
+const harness = await setUpHarness(2)
+
+async function gradeSource(task: string, source: string, name = 'program.ts') {
+  const runs: { scenario: string; nodes: number; end: Trace['end']['kind'] }[] = []
+  const { report } = await grade({
+    ...(await harness.createGradeOptions(task, source, name)),
+    onEvent(event) {
+      if (event.kind !== 'run') return
+      const { plan, end } = event.trace
+      runs.push({ scenario: plan.scenario, nodes: plan.nodes.length, end: end.kind })
+    },
+  })
+  return { report, runs, noteIds: report.notes?.map(({ id }) => id) }
+}
+
+const gradeFile = (name: string, file?: string) => gradeSource(name.slice(0, 3), readHeavyProgram(name), file)
+
+describe('full-state gossip on 2.5', () => {
+  it.each(['2.5-over-budget', '2.5-over-budget-rotated'])(
+    '%s costs 33 messages per request',
+    async (name) => {
+      const { report, runs, noteIds } = await gradeFile(name)
+      expect(runs).toContainEqual({ scenario: 'load', nodes: 25, end: 'finished' })
+      expect(failedChecks(report)).toMatchObject([
+        { id: 'message-cost', traffic: { measured: 33, limit: 30 }, size: { nodes: 25 } },
+      ])
+      // The heavy generated run was skipped, so the program isn't called correct.
+      expect(report).toMatchObject({ verdict: 'violated', overBudget: { isCorrect: false } })
+      expect(noteIds).toEqual(['skipped-runs'])
+      expect(report.checks.find(({ id }) => id === 'convergence')?.status).toBe('skipped')
+    },
+  )
+
+  it('passes within the budget, after finishing every run', async () => {
+    const { report, runs, noteIds } = await gradeFile('2.5-within-budget')
+    expect([report.verdict, noteIds]).toEqual(['passed', undefined])
+    expect(runs.map(({ end }) => end)).toEqual(Array(8).fill('finished'))
+    expect(runs).toContainEqual({ scenario: 'load', nodes: 25, end: 'finished' })
+    expect(report.checks.find(({ id }) => id === 'low-cost')).toMatchObject({ status: 'failed' })
+  })
+})
+
+it('reports the violation that made the state explode, not the limit', async () => {
+  const { report, noteIds } = await gradeFile('4.4-siblings-multiply')
+  expect(report).toMatchObject({ verdict: 'violated', fatalError: '', mistakes: [{ check: 'protocol' }] })
+  expect(failedChecks(report)).toMatchObject([{ reason: 'duplicate-version' }])
+  expect(noteIds).toEqual(['stopped-run'])
+})
+
+it('stops at the first run in which nodes reply to replies, and shows the loop', async () => {
+  const { report, runs, noteIds } = await gradeFile('1.5-error-ping-pong', 'node.cjs')
+  expect([report.verdict, runs.length, noteIds]).toEqual(['budget-exceeded', 1, ['reply-loop']])
+})
+
+it('gives no verdict, and passes no check of that scenario, if a run cannot finish', async () => {
+  const { report } = await gradeSource('1.1', growingFlood)
+  expect(report).toMatchObject({
+    verdict: 'inconclusive',
+    stars: 0,
+    mistakes: [],
+    endedIn: { scenario: 'line-of-5' },
+  })
+  expect(report.checks.filter(({ status }) => status !== 'skipped')).toEqual([])
+})
+
+it('still finds an infinite loop among large messages', async () => {
+  const source = growingFlood.replace('padding += padding + padding + padding', 'while (seen.size > 1) {}')
+  const { report } = await gradeSource('1.1', source)
+  expect(report).toMatchObject({ verdict: 'stuck', line: 14 })
+})

@@ -1,0 +1,50 @@
+import { expect, it } from 'vitest'
+import { allTasks, loadTrack } from '../../../lib/course/track/load.ts'
+import { listPrograms, solutionFile } from '../../../lib/course/track/solutions.ts'
+import { Run } from '../../../lib/grading/checks/run.ts'
+import { evaluateRun, isRequiredFailure } from '../../../lib/grading/evaluate/evaluate.ts'
+import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
+import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
+import { createRng } from '../../../lib/simulator/random.ts'
+import { createCutoffEnd } from '../../../lib/simulator/trace/event.ts'
+import type { Trace } from '../../../lib/simulator/trace/trace.ts'
+import { bundleOrThrow, loadTask, setUpHarness } from '../../runtime/sandbox/harness.ts'
+
+const harness = await setUpHarness()
+
+/** Half of the cuts are next to a change of state or a reply, where a handler is only partly recorded. */
+function* listPrefixes(trace: Trace) {
+  const { events } = trace
+  const rng = createRng(1, trace.plan.scenario)
+  const pick = <Item>(items: Item[]) => items[Math.floor(rng() * items.length)]
+  const effects = events.filter(
+    (event) => 'value' in event || (event.kind === 'send' && event.dest.startsWith('c')),
+  )
+  const count = Math.max(2, Math.min(40, 30_000 / events.length))
+  for (let cut = 0; cut < count; cut++) {
+    const { id = 0 } = pick(cut % 2 === 0 ? effects : events) ?? {}
+    const prefix = events.slice(0, id + 1 + Math.floor(3 * rng()))
+    yield { ...trace, events: prefix, end: createCutoffEnd('messages', 0, prefix.at(-1)?.at ?? 0) }
+  }
+}
+
+// A check with the mode `partial-runs` can fail a program that a limit has stopped, so it must never fail a correct one.
+it.each(allTasks(loadTrack()).map(({ number }) => number))(
+  'no check of %s fails a prefix of a correct run',
+  async (number) => {
+    const { task, grader } = await loadTask(number)
+    const plans = planRuns(grader, 1).flatMap(({ plan }) => (plan.seed === 1001 ? plan : []))
+    const failures = new Set<string>()
+    for (const file of [
+      solutionFile(task),
+      ...(process.env.ALL_PROGRAMS ? listPrograms(task, 'variants') : []),
+    ])
+      for (const trace of await runBundle(harness.sandbox, await bundleOrThrow(file), plans))
+        for (const prefix of listPrefixes(trace))
+          for (const { check } of evaluateRun(grader, new Run(prefix)).findings.filter(isRequiredFailure))
+            failures.add(
+              `${check.id} in ${trace.plan.scenario} after ${prefix.events.length} events of ${file}`,
+            )
+    expect([...failures]).toEqual([])
+  },
+)
