@@ -83,7 +83,8 @@ function listNotes({ tally, fatalError }: Judgment): NonNullable<Report['notes']
   if (stoppedRun && !fatalError) notes.push({ id: 'stopped-run', message: describeStoppedRun(stoppedRun) })
   if (abandoned.length > 0) {
     const scenarios = formatList([...new Set(abandoned.map(({ scenario }) => scenario))])
-    const message = `The program could no longer pass, so grading skipped ${pluralize(abandoned.length, 'heavy run')}: ${scenarios}.`
+    const reason = standing === 'inconclusive' ? "One run couldn't finish" : 'The program had already failed'
+    const message = `${reason}, so grading skipped ${pluralize(abandoned.length, 'heavy run')}: ${scenarios}.`
     notes.push({ id: 'skipped-runs', message })
   }
   return notes
