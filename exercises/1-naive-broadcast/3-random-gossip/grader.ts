@@ -38,8 +38,12 @@ export default defineGrader({
     sendsOnlyToNeighbors(),
     check('convergence', 'Converges within 5 s of the last write, despite loss and crashes', converges, {
       except: restartScenarios,
+      deadlineMs: 5000,
     }),
-    check('restart-recovery', 'Restarted nodes catch up within 5 s', converges, { only: restartScenarios }),
+    check('restart-recovery', 'Restarted nodes catch up within 5 s', converges, {
+      only: restartScenarios,
+      deadlineMs: 5000,
+    }),
     check(
       'message-rate',
       'A node sends at most 18 messages in any second, not counting replies',

@@ -32,7 +32,10 @@ export default defineGrader({
     }),
     repliesAsDocumented(replySchemas),
     readsAtOnceWithoutSideEffects(workload),
-    check('convergence', 'Converges within 5 s of healing', convergesInTime, { modes: ['loose-timing'] }),
+    check('convergence', 'Converges within 5 s of healing', convergesInTime, {
+      modes: ['loose-timing'],
+      deadlineMs: 5000,
+    }),
     readsOnlyWrittenValues(workload),
     check(
       'retry-rate',

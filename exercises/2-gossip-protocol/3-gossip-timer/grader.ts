@@ -42,8 +42,12 @@ export default defineGrader({
     }),
     check('convergence', 'Converges within 5 s despite 30% message loss, and after partitions', converges, {
       only: ['lossy-2', 'lossy-25', 'isolated', 'generated'],
+      deadlineMs: 5000,
     }),
-    check('late-join', 'A node that starts late catches up within 5 s', catchesUp, { only: ['late-join'] }),
+    check('late-join', 'A node that starts late catches up within 5 s', catchesUp, {
+      only: ['late-join'],
+      deadlineMs: 5000,
+    }),
     readsOnlyWrittenValues(workload),
     star('pull', 'Pulls too: converges within 16 s if only one node runs rounds', convergesByPull, {
       only: ['one-active'],

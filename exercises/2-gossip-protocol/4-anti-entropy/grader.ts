@@ -47,6 +47,7 @@ export default defineGrader({
     check('push-pull', pushPull, repairsBothSidesEveryTime, { only: ['partition'], modes: ['exact-timing'] }),
     check('convergence', 'Converges within 5 s of a write, or of a partition healing', converges, {
       except: ['digests'],
+      deadlineMs: 5000,
     }),
     check(
       'idle-traffic',

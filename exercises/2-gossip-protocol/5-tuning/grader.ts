@@ -40,7 +40,9 @@ export default defineGrader({
       only: ['load'],
       modes: ['traffic', 'no-shrink'],
     }),
-    check('convergence', 'Converges within 5 s of a partition healing, with 3 to 25 nodes', converges),
+    check('convergence', 'Converges within 5 s of a partition healing, with 3 to 25 nodes', converges, {
+      deadlineMs: 5000,
+    }),
     readsOnlyWrittenValues(workload),
     star('low-cost', 'Costs under 5 messages per request, within the same latency limits', isCheaperAndFast, {
       only: ['load'],

@@ -45,6 +45,7 @@ export default defineGrader({
     check('convergence', 'Repairs every loss within 15 s of the last write or heal', repairsLosses, {
       except: faultFree,
       modes: ['loose-timing'],
+      deadlineMs: 15_000,
     }),
     readsOnlyWrittenValues(workload),
     star('payload', 'Sends at most 1.2 times the value bytes that the tree alone needs', limitsPayload, {

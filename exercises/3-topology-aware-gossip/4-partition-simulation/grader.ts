@@ -33,7 +33,7 @@ export default defineGrader({
     check('group-convergence', 'Each side of a partition converges within 3 s', eachSideConverges, {
       only: ['two-groups', 'generated'],
     }),
-    check('convergence', 'Converges within 3 s of healing', clusterConverges),
+    check('convergence', 'Converges within 3 s of healing', clusterConverges, { deadlineMs: 3000 }),
     readsOnlyWrittenValues(workload),
   ],
   mistakes,

@@ -39,6 +39,7 @@ export default defineGrader({
     }),
     check('convergence', 'Converges within 5 s of a write or of healing', converges, {
       except: ['script', 'permutations', 'merge-laws'],
+      deadlineMs: 5000,
     }),
     // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.
     everyScheduleStar,

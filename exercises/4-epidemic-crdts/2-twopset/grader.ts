@@ -59,8 +59,8 @@ export default defineGrader({
     check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
       modes: ['partial-runs'],
     }),
-    check('convergence', convergence, removalsConverge, { except: withoutGossip }),
-    check('convergence', convergence, addsConverge, { except: withoutGossip }),
+    check('convergence', convergence, removalsConverge, { except: withoutGossip, deadlineMs: 5000 }),
+    check('convergence', convergence, addsConverge, { except: withoutGossip, deadlineMs: 5000 }),
     // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.
     everyScheduleStar,
   ],

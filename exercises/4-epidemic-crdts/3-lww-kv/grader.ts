@@ -56,6 +56,7 @@ export default defineGrader({
     check('writes-win', beatsSeenEntries, matchesModel(findLosingWrite), { only: ['script'] }),
     check('convergence', 'Converges within 5 s of the last update or of healing', converges, {
       except: isolated,
+      deadlineMs: 5000,
     }),
   ],
   mistakes,

@@ -72,6 +72,7 @@ export default defineGrader({
     ),
     check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
       except: ['script-vv', 'script-lww', 'slow-clock-lww'],
+      deadlineMs: 5000,
     }),
     star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext),
     // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.

@@ -37,7 +37,9 @@ export default defineGrader({
       'Store only values that a client wrote and that reached the node in messages.',
       storesOnlyWrittenValues,
     ),
-    check('convergence', 'Converges within 5 s of the last write or of healing', converges),
+    check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
+      deadlineMs: 5000,
+    }),
     check('no-reverts', 'An overwritten value never comes back', neverReverts, { modes: ['partial-runs'] }),
     check('metrics', 'Reports exact metrics, including retries and lost messages', reportsExactCounts, {
       modes: ['loose-timing', 'partial-runs'],

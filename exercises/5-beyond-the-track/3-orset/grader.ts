@@ -38,8 +38,11 @@ export default defineGrader({
     check('available', 'Replies within 100 ms, even during a partition', repliesInTime, {
       modes: ['partial-runs'],
     }),
-    check('convergence', 'Converges within 5 s of a write or of healing, and adds win', (run) =>
-      checkSetConvergence(run, orSet),
+    check(
+      'convergence',
+      'Converges within 5 s of a write or of healing, and adds win',
+      (run) => checkSetConvergence(run, orSet),
+      { deadlineMs: 5000 },
     ),
     star('message-growth', 'Messages grow by at most 50% as removals accumulate', limitsMessageGrowth, {
       only: ['churn'],

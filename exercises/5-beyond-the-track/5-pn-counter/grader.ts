@@ -25,7 +25,9 @@ export default defineGrader({
     check('valid-reads', 'Every read is the sum of some of the adds so far', readsSumOfAdds, {
       modes: ['partial-runs'],
     }),
-    check('convergence', 'Converges to the total within 5 s of an add or of healing', convergesToTotal),
+    check('convergence', 'Converges to the total within 5 s of an add or of healing', convergesToTotal, {
+      deadlineMs: 5000,
+    }),
   ],
   mistakes,
   problem,

@@ -1,11 +1,22 @@
 import { type Body, isHeader, type Json, type Value } from '../../simulator/protocol/message.ts'
-import { readPayload } from '../../simulator/trace/lazy-body.ts'
+import { isLazyBody, readPayload } from '../../simulator/trace/lazy-body.ts'
 
 /** Like `containsValue`, but tests all the candidates in one pass over the body. */
 export function findValuesInBody(body: Body, candidates: ReadonlySet<Json | undefined>): Set<Value> {
   const found = new Set<Value>()
-  collectValues(readPayload(body), candidates, found)
+  collectValues(isLazyBody(body) ? flattenPayload(readPayload(body)) : body, candidates, found)
   return found
+}
+
+const flatPayloads = new WeakMap<object, Value[]>()
+
+/** Many lazy bodies share one payload, and an array is much faster to scan than nested objects. */
+function flattenPayload(payload: Body): Value[] {
+  const values = flatPayloads.get(payload) ?? []
+  if (!flatPayloads.has(payload))
+    collectValues(payload, { has: () => true }, { add: (value) => values.push(value) })
+  flatPayloads.set(payload, values)
+  return values
 }
 
 /** Like `findValuesInBody`, but also finds long strings inside other strings or field names. */
@@ -46,8 +57,8 @@ function escapeJson(value: Value): string {
 
 function collectValues(
   part: Body | Json | undefined,
-  candidates: ReadonlySet<Json | undefined>,
-  found: Set<Value>,
+  candidates: { has(value: Value): boolean },
+  found: { add(value: Value): unknown },
 ): void {
   if (typeof part === 'string' || typeof part === 'number') {
     if (candidates.has(part)) found.add(part)

@@ -10,6 +10,7 @@ import { explainNotApplicable } from '../grader/integer-grader.ts'
 import { toFailureDetails } from '../report/failure-details.ts'
 import type { CheckResult } from '../report/report.ts'
 import { runIdForPlan } from '../report/run-id.ts'
+import { hasSettledFor } from './settled.ts'
 
 /** The findings of all checks that apply to one run. */
 export type RunEvaluation = {
@@ -17,12 +18,11 @@ export type RunEvaluation = {
   findings: { check: Check; finding: Finding }[]
 }
 
-export function canEvaluate({ scenarios, modes }: Check, run: Run): boolean {
+export function canEvaluate({ scenarios, modes, deadlineMs }: Check, run: Run): boolean {
   const { plan, end } = run.trace
-  return (
-    scenarios.includes(plan.scenario) &&
-    (end.kind === 'finished' || (hasHitLimit(run) && modes.includes('partial-runs')))
-  )
+  if (!scenarios.includes(plan.scenario)) return false
+  if (!hasHitLimit(run)) return end.kind === 'finished'
+  return modes.includes('partial-runs') || (deadlineMs !== undefined && hasSettledFor(run, deadlineMs))
 }
 
 /** Whether a limit on time, memory or traffic stopped the run. Its trace is then a prefix of the full run's. */
@@ -111,7 +111,7 @@ export function summarizeCheck(
     if (check.id === searchCheckId)
       return skip('Not checked: the schedule search needs a full, simulated grading run.')
     if (planned === 0) return skip('Not checked: it applies to other scenarios.')
-    return skip('Not checked: the program stopped before all runs finished.')
+    return skip('Not checked: grading stopped before all runs finished.')
   }
   if (skipReasons.length === evaluated) return skip(skipReasons[0] as string)
   return buildResult(check, 'passed', evaluated === 1 ? 'Held in 1 run.' : `Held in all ${evaluated} runs.`)

@@ -9,7 +9,7 @@ import { classifyRun } from './run-outcome.ts'
 
 export type MaxCaps = Pick<ResourceCaps, 'messages' | 'events' | 'bytes' | 'timers' | 'logFlood'>
 
-/** The most that one run may use: about half a minute and 1 GB. A plan's own caps are lower, to stop storms early. */
+/** The most that one run may use: about a minute of CPU time and 1 GB. A plan's own caps are lower, to stop storms early. */
 export const maxCaps: MaxCaps = {
   messages: 600_000,
   events: 2_500_000,

@@ -43,8 +43,8 @@ export type Tally = Readonly<{
   featured?: { trace: Trace; metrics: Metrics } | undefined
   /** Displayed if the featured scenario didn't run. */
   lastTrace?: Trace
-  /** The runs that were too heavy to wait for. */
-  abandoned: readonly Plan[]
+  /** The plans of `stoppedRun` and the runs like it, and of those that were too heavy to wait for. */
+  unfinished: readonly Plan[]
 }>
 
 /** Larger runs are discarded to save memory, unless they're needed to show a failure. */
@@ -66,7 +66,7 @@ export function createTally(grader: Grader, runs: PlannedRun[]): Tally {
     events: 0,
     witnesses: { failed: [], passed: [] },
     debriefRuns: [],
-    abandoned: [],
+    unfinished: [],
   }
 }
 
@@ -94,7 +94,7 @@ export function addRun(tally: Tally, evaluation: RunEvaluation): Tally {
     ...(grader.debrief?.scenarios?.includes(scenario) && { debriefRuns: [...debriefRuns, run] }),
     replyLoop: tally.replyLoop ?? describeReplyLoop(run),
     ...(outcome === 'fatal' && { fatalRun: tally.fatalRun ?? run }),
-    ...(isStopped && { stoppedRun: tally.stoppedRun ?? run }),
+    ...(isStopped && { stoppedRun: tally.stoppedRun ?? run, unfinished: [...tally.unfinished, trace.plan] }),
     ...(isFeatured && { featured: { trace, metrics: computeMetrics(run.index, grader.writeType) } }),
     ...(standing !== 'incorrect' &&
       isFinished && {
@@ -106,7 +106,7 @@ export function addRun(tally: Tally, evaluation: RunEvaluation): Tally {
 
 /** Counts a run that was too heavy to wait for, because the program could no longer pass. */
 export function addAbandonedRun(tally: Tally, plan: Plan): Tally {
-  return { ...tally, checks: markTooHeavy(tally.checks, plan), abandoned: [...tally.abandoned, plan] }
+  return { ...tally, checks: markTooHeavy(tally.checks, plan), unfinished: [...tally.unfinished, plan] }
 }
 
 function markTooHeavy(checks: Tally['checks'], { scenario }: Plan): Tally['checks'] {
@@ -150,19 +150,17 @@ export function cancelRuns(tally: Tally, runs: PlannedRun[]): Tally {
   return { ...tally, checks: new Map(checks) }
 }
 
-/** Whether the remaining runs would probably crash or explode too, and slowly. */
-export function isFinal({ fatalRun, stoppedRun, standing }: Tally): boolean {
-  return fatalRun !== undefined || (stoppedRun !== undefined && standing === 'incorrect')
+/** Whether the program is incorrect, and the remaining runs would probably crash or be slow too. */
+export function isFinal({ fatalRun, unfinished, standing }: Tally): boolean {
+  return fatalRun !== undefined || (standing === 'incorrect' && unfinished.length > 0)
 }
 
 /** Whether further seeds are no longer worth running. Being over budget must not hide a correctness failure. */
-export function isDecided({ standing, events, stoppedRun, abandoned }: Tally): boolean {
-  if (standing === 'holds') return false
+export function isDecided({ standing, events, unfinished }: Tally): boolean {
   return (
     standing === 'incorrect' ||
-    events > maxOverBudgetEvents ||
-    stoppedRun !== undefined ||
-    abandoned.length > 0
+    unfinished.length > 0 ||
+    (standing === 'over-budget' && events > maxOverBudgetEvents)
   )
 }
 

@@ -75,16 +75,17 @@ export function finishGrading({ now, startedAt, onEvent }: GradingJob, graded: G
 }
 
 function listNotes({ tally, fatalError }: Judgment): NonNullable<Report['notes']> {
-  const { standing, endlessRetries, replyLoop, stoppedRun, abandoned } = tally
+  const { standing, endlessRetries, replyLoop, stoppedRun, unfinished } = tally
   const notes: Report['notes'] = []
   if (endlessRetries && standing !== 'incorrect')
     notes.push({ id: 'endless-retries', message: endlessRetries })
   if (replyLoop) notes.push({ id: 'reply-loop', message: replyLoop })
   if (stoppedRun && !fatalError) notes.push({ id: 'stopped-run', message: describeStoppedRun(stoppedRun) })
-  if (abandoned.length > 0) {
-    const scenarios = formatList([...new Set(abandoned.map(({ scenario }) => scenario))])
-    const reason = standing === 'inconclusive' ? "One run couldn't finish" : 'The program had already failed'
-    const message = `${reason}, so grading skipped ${pluralize(abandoned.length, 'heavy run')}: ${scenarios}.`
+  const others = unfinished.filter((plan) => plan !== stoppedRun?.plan)
+  if (others.length > 0) {
+    const scenarios = formatList([...new Set(others.map(({ scenario }) => scenario))])
+    const reason = standing === 'inconclusive' ? 'one run had hit a limit' : 'the program had already failed'
+    const message = `Because ${reason}, grading didn't finish ${pluralize(others.length, stoppedRun ? 'other heavy run' : 'heavy run')}: ${scenarios}.`
     notes.push({ id: 'skipped-runs', message })
   }
   return notes

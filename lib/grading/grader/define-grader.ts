@@ -2,7 +2,7 @@ import { applyRule, type Rule } from '../checks/finding.ts'
 import type { Check, CheckMode, Grader } from './grader.ts'
 
 /** A check applies to every scenario, unless `only` or `except` names some. */
-export type CheckOptions = { only?: string[]; except?: string[]; modes?: CheckMode[] }
+export type CheckOptions = { only?: string[]; except?: string[]; modes?: CheckMode[]; deadlineMs?: number }
 
 /** A check as its author writes it. `defineGrader` resolves its scenarios. */
 export type CheckSpec = Omit<Check, 'scenarios' | 'modes'> & CheckOptions

@@ -136,6 +136,8 @@ export type Check = {
   /** The names of the scenarios that it applies to. */
   scenarios: string[]
   modes: CheckMode[]
+  /** Set if the rule is to converge this soon after the last write or fault. It then also judges a run that was stopped later. */
+  deadlineMs?: number
   evaluate(run: Run): Finding
 }
 

@@ -113,6 +113,8 @@ function describeCap(cap: CapName, limit: number): string {
       return 'the run was abandoned'
     case 'step-time':
       return `a handler ran for more than ${max} ms of real time`
+    case 'log-loop':
+      return `one handler logged more than ${max} lines`
     case 'log-lines':
       return `more than ${max} lines were logged in one run`
     case 'realms':

@@ -1,6 +1,7 @@
 // The wording for a run that heavy traffic or an earlier violation kept from finishing.
 
 import { formatBytes, formatDuration, formatNumber, formatTime, pluralize } from '../../common/format.ts'
+import { formatLocation } from '../../runtime/program/source-location.ts'
 import { stuckAfterMs } from '../../runtime/sandbox/limits.ts'
 import type { RunEnd } from '../../simulator/trace/event.ts'
 import { describeTraffic, isHeavyTraffic } from '../checks/network/heavy-traffic.ts'
@@ -9,11 +10,19 @@ import type { Run } from '../checks/run.ts'
 /** For a run that is the reason for having no verdict. */
 export function explainInconclusiveRun(run: Run): string {
   const { plan, end } = run.trace
-  const advice =
-    run.index.serverMessages.length === 0 || (end.kind === 'capped' && end.cap === 'events')
-      ? 'Use fewer timers and messages'
-      : 'Send fewer or smaller messages'
-  return `No check had failed when the ${describeRun(run)} reached the simulator's limit of ${formatLimit(end)}, at ${formatTime(end.at)} of ${formatTime(plan.until)}. ${describeTraffic(run)} ${advice}, so that the run can finish.`
+  return `No failure had been found when the ${describeRun(run)} reached the simulator's limit of ${formatLimit(end)}, at ${formatTime(end.at)} of ${formatTime(plan.until)}. ${describeTraffic(run)} ${getAdvice(end)}`
+}
+
+function getAdvice(end: RunEnd): string {
+  if (end.kind !== 'capped')
+    return 'Look for a collection that grows without bound, or send fewer or smaller messages.'
+  const site = end.location ? ` at ${formatLocation(end.location)}` : ''
+  if (end.cap === 'message-bytes')
+    return `${end.node} tried to send the oversized message${site}. Send less in each message.`
+  if (end.cap === 'log-lines') return 'Log less, so that the run can finish.'
+  if (end.cap === 'events' || end.cap === 'timers')
+    return 'Use fewer timers and messages, so that the run can finish.'
+  return 'Send fewer or smaller messages, so that the run can finish.'
 }
 
 /** For a run in a report that has a verdict anyway. */
@@ -44,6 +53,7 @@ function formatLimit(end: RunEnd): string {
       return `${formatNumber(limit)} timers and deliveries`
     case 'timers':
       return `${formatNumber(limit)} pending timers on one node`
+    case 'log-loop':
     case 'log-lines':
       return `${formatNumber(limit)} log lines`
     case 'trace-size':

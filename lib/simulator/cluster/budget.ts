@@ -22,6 +22,7 @@ export class ResourceBudget {
   #events = 0
   #bytes = 0
   #logLines = 0
+  #logLinesBeforeStep = 0
   #observedBytes = 0
 
   constructor({ caps }: Pick<Plan, 'caps'>) {
@@ -44,6 +45,7 @@ export class ResourceBudget {
   }
 
   countEvent(): ExceededCap | undefined {
+    this.#logLinesBeforeStep = this.#logLines
     return checkCap('events', ++this.#events, this.#caps.events)
   }
 
@@ -71,7 +73,10 @@ export class ResourceBudget {
   countLogLine(): { kept: boolean; exceeded: ExceededCap | undefined } {
     const lines = ++this.#logLines
     const { logLines, logFlood } = this.#caps
-    return { kept: lines <= logLines, exceeded: checkCap('log-lines', lines, logFlood) }
+    const exceeded =
+      checkCap('log-loop', lines - this.#logLinesBeforeStep, Math.min(logFlood, defaultCaps.logFlood)) ??
+      checkCap('log-lines', lines, logFlood)
+    return { kept: lines <= logLines, exceeded }
   }
 }
 

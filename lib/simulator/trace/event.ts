@@ -117,6 +117,8 @@ export type CapName =
   | 'bytes'
   | 'message-bytes'
   | 'log-lines'
+  /** One handler logged all of those lines. */
+  | 'log-loop'
   | 'step-time'
   /** The run was abandoned, so its trace is never reported. */
   | 'work'

@@ -75,3 +75,17 @@ it('still finds an infinite loop among large messages', async () => {
   const { report } = await gradeSource('1.1', source)
   expect(report).toMatchObject({ verdict: 'stuck', line: 14 })
 })
+
+it.each(['5.5-ttl-flood', '4.1-log-every-element'])('%s is finite, so it passes', async (name) => {
+  expect((await gradeFile(name)).report.verdict).toBe('passed')
+})
+
+it('gives no verdict for one oversized message among small ones', async () => {
+  expect((await gradeFile('2.3-bloom-bitmap')).report.verdict).toBe('inconclusive')
+})
+
+it('reports a convergence deadline that passed before the limit', async () => {
+  const { report, runs } = await gradeFile('2.3-never-merges-then-limit')
+  expect(runs).toMatchObject([{ end: 'capped' }])
+  expect(failedChecks(report)).toMatchObject([{ id: 'convergence' }])
+})

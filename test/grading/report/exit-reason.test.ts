@@ -33,7 +33,7 @@ describe('getExitReason', () => {
     [{ kind: 'out-of-memory', ...exit, limitMb: 256 }, 'out-of-memory', [...exitDetails, '256 MB']],
   ])('reports the verdict and details for $kind', expectReason)
 
-  it.each<CapName>(['messages', 'events', 'timers', 'bytes', 'message-bytes', 'log-lines'])(
+  it.each<CapName>(['messages', 'events', 'timers', 'bytes', 'message-bytes', 'log-lines', 'log-loop'])(
     'reports the limit of the %s cap',
     (cap) => {
       expectReason({ kind: 'capped', ...exit, cap, limit: 50_000 }, 'budget-exceeded', [

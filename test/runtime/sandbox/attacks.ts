@@ -187,7 +187,7 @@ const floods: Attack[] = [
   {
     name: 'a flood of output',
     program: inHandler('for (let i = 0; i < 1e6; i++) console.log("line", i)'),
-    expected: { ...inSnippet, cap: 'log-lines', limit: 100_000 },
+    expected: { ...inSnippet, cap: 'log-loop', limit: 100_000 },
   },
   {
     name: 'a timer storm',
@@ -208,11 +208,6 @@ const floods: Attack[] = [
     name: 'a message storm that swallows every error',
     program: inHandler('for (;;) { try { node.send("n1", { type: "x" }) } catch {} }'),
     expected: { ...inSnippet, cap: 'messages', limit: 20_000 },
-  },
-  {
-    name: 'a message of fifty megabytes',
-    program: inHandler('node.send("n1", { type: "x", p: "x".repeat(50e6) })'),
-    expected: { ...inBroadcast, ...atLine(7, 10), cap: 'message-bytes', limit: 1_000_000 },
   },
 ]
 
@@ -278,11 +273,6 @@ const memoryLeaks: Attack[] = [
     expected: { ...inSnippet, limitMb: 256 },
   },
   {
-    name: 'a heap that grows a little with every tick',
-    program: inHandler('const all: any[] = []; node.every(1, () => { all.push(new Array(1e5).fill(0)) })'),
-    expected: { node: '', stack: '', limitMb: 256 },
-  },
-  {
     name: 'two gigabytes of typed arrays',
     program: inHandler(
       'const all: any[] = []; for (let i = 0; i < 8; i++) all.push(new Uint8Array(2 ** 28))',
@@ -291,11 +281,26 @@ const memoryLeaks: Attack[] = [
   },
 ]
 
+/** These are stopped too, but a correct program could reach the same limits. */
+const excesses: Attack[] = [
+  {
+    name: 'a message of fifty megabytes',
+    program: inHandler('node.send("n1", { type: "x", p: "x".repeat(50e6) })'),
+    expected: { ...inBroadcast, ...atLine(7, 10), cap: 'message-bytes', limit: 1_000_000 },
+  },
+  {
+    name: 'a heap that grows a little with every tick',
+    program: inHandler('const all: any[] = []; node.every(1, () => { all.push(new Array(1e5).fill(0)) })'),
+    expected: { node: '', stack: '', limitMb: 256 },
+  },
+]
+
 export const attacksByVerdict: [Verdict, Attack[]][] = [
   ['threw', exceptions],
   ['build-error', buildErrors],
   ['budget-exceeded', floods],
   ['violated', violations],
+  ['inconclusive', excesses],
   ['stuck', hangs],
   ['out-of-memory', memoryLeaks],
 ]

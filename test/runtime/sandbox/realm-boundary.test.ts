@@ -187,7 +187,7 @@ describe('a long string', () => {
 
   it('can be logged up to the line cap', async () => {
     const program = inHandler(`for (;;) node.log('x'.repeat(1e6))`)
-    await expectFailure(program, { ...atLine(7), cap: 'log-lines', limit: 100_000 })
+    await expectFailure(program, { ...atLine(7), cap: 'log-loop', limit: 100_000 })
   })
 
   it('can be sent up to the byte cap', async () => {

@@ -190,8 +190,8 @@ describe('the sandbox', () => {
   const runsAll = process.env.ALL_PROGRAMS === '1'
   const listAttacks = (...verdicts: Verdict[]) =>
     attacksByVerdict.flatMap(([verdict, attacks]) => (verdicts.includes(verdict) ? attacks : []))
-  const endingAttacks = listAttacks('threw', 'budget-exceeded', 'violated').filter(
-    ({ name }) => runsAll || !name.includes('swallows'),
+  const endingAttacks = listAttacks('threw', 'budget-exceeded', 'violated', 'inconclusive').filter(
+    ({ name }) => !name.includes('heap') && (runsAll || !name.includes('swallows')),
   )
 
   it.each(endingAttacks)('contains $name in the same way with instrumentation', async ({ program }) => {

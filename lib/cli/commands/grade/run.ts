@@ -35,7 +35,8 @@ export async function run(invocation: GradeInvocation): Promise<number> {
   const submissions = selectSubmissions(invocation)
   const sandbox = openSandbox(context)
   if (options.watch && submissions[0]) return watchAndGrade(sandbox, submissions[0], seed, invocation)
-  setFlagsFromString(jitFlags.join(' '))
+  // By default, V8 lets the heap grow to four times its live size before it collects the traces that we're done with.
+  setFlagsFromString([...jitFlags, '--heap-growing-percent=50'].join(' '))
   const reporter = createReporter(invocation)
   const isSummary = options.all && !options.verbose && !options.logs && reporter === undefined
   // The text renderers take about 50 ms to load, and --json needs none of them.

@@ -8,8 +8,8 @@ import type { Run } from '../run.ts'
 import { isStorm } from './storms.ts'
 
 /**
- * Whether finite traffic stopped the run, as opposed to a storm or to a loop in one handler. Such a run says nothing
- * against the program: it has reached a limit of the simulator.
+ * Whether the amount of traffic, logs or state stopped the run, as opposed to a storm or to a loop in one handler. Such a
+ * run says nothing against the program: it has reached a limit of the simulator.
  */
 export const isHeavyTraffic = memoizePerRun((run): boolean => {
   const { end } = run.trace
@@ -22,14 +22,12 @@ export const isHeavyTraffic = memoizePerRun((run): boolean => {
       return false
     case 'out-of-memory':
       // If one handler is to blame, the end names its node.
-      return (
-        end.node === '' && (hasLargeMessages(run) || messages.length > defaultCaps.messages) && !isStorm(run)
-      )
+      return end.node === '' && !isStorm(run)
     case 'capped': {
       const [middle, last] = [messages[messages.length >> 1]?.event, messages.at(-1)?.event]
       const isOneHandler =
         last !== undefined && middle?.at === last.at && middle.src === last.src && last.at === end.at
-      return isCapFromTraffic(run, end) && !isOneHandler && !isStorm(run)
+      return isCapFromTraffic(run, end) && (!isOneHandler || end.cap === 'message-bytes') && !isStorm(run)
     }
   }
 })
@@ -47,14 +45,15 @@ function isCapFromTraffic(
       // Frequent timers are heavy too, unless they keep the clock from advancing.
       return 20 * length > limit || 20 * at > run.plan.until
     case 'log-lines':
-      return 20 * length > limit
+    case 'message-bytes':
+      return true
     case 'timers':
       return length > limit
     case 'trace-size':
       return hasLargeMessages(run) || length > defaultCaps.messages
-    case 'message-bytes':
     case 'step-time':
       return hasLargeMessages(run)
+    case 'log-loop':
     case 'realms':
     case 'work':
     case 'repeats':

@@ -63,6 +63,7 @@ export function describeVerdict({
   isUnsupported,
   overBudget,
   differences,
+  notes,
 }: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
   if (isStub) return 'Not started: the file is still the stub.'
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
@@ -82,6 +83,8 @@ export function describeVerdict({
     }
     case 'violated':
       if (overBudget?.isCorrect) return `Correct, but over this task's budget.${duration}`
+      if (overBudget && notes?.some(({ id }) => id === 'stopped-run' || id === 'skipped-runs'))
+        return `Over this task's budget, and too heavy to check in full.${duration}`
       if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
       if (differences?.isCorrect)
         return `Correct for ${differences.challenge}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`

@@ -99,7 +99,11 @@ function formatCounters(node: string, { network, model, layout, cursor }: TableC
   const total = `${count}/${model.totals.outOf ?? model.columns.length}`
   if (layout.counters.length <= 1) return [total]
   const { sent, duplicates } = countTraffic(network, node, cursor.at)
-  return [total, String(sent), String(duplicates)]
+  // Six digits would run into the previous column.
+  return [
+    total,
+    ...[sent, duplicates].map((count) => (count < 100_000 ? `${count}` : `${Math.round(count / 1000)}k`)),
+  ]
 }
 
 function formatColumnTotals({ network, model, layout, cursor, paint, symbols }: TableContext): string[] {
