@@ -113,7 +113,7 @@ describe('resource caps', () => {
     ['timers', forever((node) => node.after(1000, () => {})), { timers: 30 }, { limit: 30, node: 'n1' }],
     ['bytes', forever(sendText(100)), { bytes: 1000 }, { limit: 1000 }],
     ['log-loop', forever((node) => node.log('again')), { logFlood: 40 }, { limit: 40 }],
-    ['log-lines', (node) => node.every(1, () => node.log('again')), { logFlood: 40 }, { limit: 40 }],
+    ['log-lines', (node) => void node.every(1, () => node.log('again')), { logFlood: 40 }, { limit: 40 }],
   ])('limit %s', (cap, action, caps, expected) => {
     expect(runCapped(action, caps).trace.end).toMatchObject({ kind: 'capped', cap, ...expected })
   })
