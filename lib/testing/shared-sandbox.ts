@@ -35,7 +35,8 @@ export function runPlan(bundle: Bundle, plan: Plan): Promise<Trace> {
   return withSandbox(async (sandbox) => {
     if (isLargeCluster(plan) && !openCluster?.isBusy) return await continueRun(sandbox, bundle, plan)
     const traces: Trace[] = []
-    await sandbox.run(bundle, [plan], (trace) => traces.push(trace))
+    // Tests get the trace, so its bodies must be plain objects.
+    await sandbox.run(bundle, [plan], (trace) => traces.push(trace), { compressAfterBytes: undefined })
     return traces[0] as Trace
   })
 }

@@ -15,7 +15,15 @@ it('a run that is too heavy names the limit and the traffic, and exits with 3', 
   expect(stdout).toMatch(
     /line-of-5 run \(5 nodes\).*limit of 1 MB in one message.*"broadcast" messages of up to 400 kB/,
   )
+  const junit = await runWorkbench('grade 1.1 --file node.js --reporter junit', { cwd })
+  expect(junit.stdout).toMatch(/<testsuites [^>]*failures="0" errors="1"/)
   expect((await runWorkbench('replay 1.1-line-of-5-s1001 --file node.js', { cwd })).code).toBe(3)
+})
+
+it("explore doesn't call a schedule that hit a limit a counterexample", async () => {
+  const cwd = createTempDir({ 'node.js': growingFlood.replace('100_000', '2_000_000') })
+  const { code, stdout } = await runWorkbench('explore 1.1 --file node.js --json', { cwd })
+  expect([code, JSON.parse(stdout)]).toMatchObject([3, { end: 'inconclusive', found: null }])
 })
 
 it('a pipe gets progress on stderr only while a long grading lasts', async () => {

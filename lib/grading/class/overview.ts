@@ -33,7 +33,7 @@ export function summarizeClass(
     const standing: Standing =
       outcome.kind === 'graded' ? { kind: 'graded', task, report: outcome.report } : { ...outcome, task }
     learners.set(learner, [...(learners.get(learner) ?? []), standing])
-    if (standing.kind !== 'graded' || standing.report.verdict === 'passed') continue
+    if (standing.kind !== 'graded' || ['passed', 'inconclusive'].includes(standing.report.verdict)) continue
     for (const { slug, title, fix } of standing.report.mistakes)
       addToGroup(mistakes, `${task} ${slug}`, { task, slug, title, fix }, learner)
     const failures = standing.report.checks.filter((check) => check.required && check.status === 'failed')

@@ -31,7 +31,7 @@ export function limitCaps(plan: Plan, max: MaxCaps): Plan {
  * Lets a run that reaches one of its plan's caps go on from there, up to `max`, if its traffic is merely heavy and no
  * required check has failed yet. That depends only on the run itself, so timing can't affect it.
  */
-export function superviseHeavyRuns(grader: Grader, max = maxCaps, canPass = () => true): SandboxRunOptions {
+export function superviseHeavyRuns(grader: Grader, max = maxCaps): SandboxRunOptions {
   const classify = (run: Run) => classifyRun(evaluateRun(grader, run))
   return {
     raiseCaps(soFar) {
@@ -53,8 +53,8 @@ export function superviseHeavyRuns(grader: Grader, max = maxCaps, canPass = () =
     onSlowStep(soFar) {
       const run = new Run(soFar)
       if (!isHeavyTraffic(run)) return 'diagnose'
-      // Large messages explain a slow handler. If the program has already failed, it's not worth waiting for.
-      return canPass() && classify(run) === 'inconclusive' ? 'wait' : 'stop'
+      // Large messages explain a slow handler. If the run has already failed, it's not worth waiting for.
+      return classify(run) === 'inconclusive' ? 'wait' : 'stop'
     },
     // Whether a limit is fatal depends on the checks, so that's left to `getRunLimit`.
     isFatal: (trace: Trace) => trace.end.kind !== 'finished' && !hasHitLimit({ trace }),

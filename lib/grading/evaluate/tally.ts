@@ -1,3 +1,4 @@
+import type { RunEnd } from '../../simulator/trace/event.ts'
 import { computeMetrics, type Metrics } from '../../simulator/trace/metrics.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
@@ -43,8 +44,8 @@ export type Tally = Readonly<{
   featured?: { trace: Trace; metrics: Metrics } | undefined
   /** Displayed if the featured scenario didn't run. */
   lastTrace?: Trace
-  /** The plans of `stoppedRun` and the runs like it, and of those that were too heavy to wait for. */
-  unfinished: readonly Plan[]
+  /** The runs that hit a limit, including `stoppedRun`, or were too heavy to wait for. */
+  unfinished: readonly { plan: Plan; end: RunEnd | 'abandoned' }[]
 }>
 
 /** Larger runs are discarded to save memory, unless they're needed to show a failure. */
@@ -52,6 +53,8 @@ const maxKeptEvents = 20_000
 const hugeRunEvents = 40_000
 /** How long to keep looking for a correctness failure in a program that is over budget. */
 const maxOverBudgetEvents = 500_000
+/** How many heavy runs to sit through while looking for a failure in a program that has no verdict. */
+const maxSlowRuns = 3
 
 export function createTally(grader: Grader, runs: PlannedRun[]): Tally {
   const checks = grader.checks.map((check): [Check, CheckTally] => [
@@ -94,7 +97,10 @@ export function addRun(tally: Tally, evaluation: RunEvaluation): Tally {
     ...(grader.debrief?.scenarios?.includes(scenario) && { debriefRuns: [...debriefRuns, run] }),
     replyLoop: tally.replyLoop ?? describeReplyLoop(run),
     ...(outcome === 'fatal' && { fatalRun: tally.fatalRun ?? run }),
-    ...(isStopped && { stoppedRun: tally.stoppedRun ?? run, unfinished: [...tally.unfinished, trace.plan] }),
+    ...(isStopped && {
+      stoppedRun: tally.stoppedRun ?? run,
+      unfinished: [...tally.unfinished, { plan: trace.plan, end: trace.end }],
+    }),
     ...(isFeatured && { featured: { trace, metrics: computeMetrics(run.index, grader.writeType) } }),
     ...(standing !== 'incorrect' &&
       isFinished && {
@@ -106,7 +112,11 @@ export function addRun(tally: Tally, evaluation: RunEvaluation): Tally {
 
 /** Counts a run that was too heavy to wait for, because the program could no longer pass. */
 export function addAbandonedRun(tally: Tally, plan: Plan): Tally {
-  return { ...tally, checks: markTooHeavy(tally.checks, plan), unfinished: [...tally.unfinished, plan] }
+  return {
+    ...tally,
+    checks: markTooHeavy(tally.checks, plan),
+    unfinished: [...tally.unfinished, { plan, end: 'abandoned' }],
+  }
 }
 
 function markTooHeavy(checks: Tally['checks'], { scenario }: Plan): Tally['checks'] {
@@ -157,11 +167,12 @@ export function isFinal({ fatalRun, unfinished, standing }: Tally): boolean {
 
 /** Whether further seeds are no longer worth running. Being over budget must not hide a correctness failure. */
 export function isDecided({ standing, events, unfinished }: Tally): boolean {
-  return (
-    standing === 'incorrect' ||
-    unfinished.length > 0 ||
-    (standing === 'over-budget' && events > maxOverBudgetEvents)
+  if (standing === 'over-budget') return events > maxOverBudgetEvents || unfinished.length > 0
+  // Without a verdict, a later seed may still find a failure. Only an oversized message ends a run cheaply.
+  const slow = unfinished.filter(
+    ({ end }) => end === 'abandoned' || end.kind !== 'capped' || end.cap !== 'message-bytes',
   )
+  return standing === 'incorrect' || slow.length > maxSlowRuns
 }
 
 /** Cost rules are slow on a huge run, and keeping it takes memory, so they see one only if it can change their result. */

@@ -22,6 +22,7 @@ export type ExplorationEnd =
   | { kind: 'complete' }
   /** Time ran out while searching `size`. */
   | { kind: 'timeout'; size: SearchSize }
+  | { kind: 'inconclusive'; size: SearchSize; explanation: string }
   | { kind: 'error'; size: SearchSize; detail: string }
 
 /** An omitted dimension is searched over its default range. */
@@ -96,6 +97,7 @@ export async function exploreSizes(
           model,
           end: { size, ...result, steps: describeSchedule(result.evaluation.run).map(formatStep) },
         }
+      case 'inconclusive':
       case 'error':
         return { finished, model, end: { size, ...result } }
     }

@@ -8,8 +8,11 @@ import type { CandidateSchedule, SearchStats } from '../../simulator/model-check
 import type { Plan } from '../../simulator/trace/plan.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import { classifyRun } from '../evaluate/run-outcome.ts'
 import type { Grader, ScheduleSpace } from '../grader/grader.ts'
 import { runBundle } from '../grader/run-plans.ts'
+import { explainInconclusiveRun } from '../report/stopped-run.ts'
 import { buildSearchConfig, scheduleToPlan } from './schedule-plan.ts'
 import type { SearchSize } from './search-size.ts'
 
@@ -35,6 +38,8 @@ export type ExploreResult =
   /** A counterexample: the program fails on this schedule, and the reference solution passes. */
   | { kind: 'counterexample'; evaluation: RunEvaluation }
   | { kind: 'aborted' }
+  /** A schedule was too heavy to finish, so the search proves nothing. */
+  | { kind: 'inconclusive'; explanation: string }
   /** The search itself crashed or hung. */
   | { kind: 'error'; detail: string }
 
@@ -59,13 +64,18 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
   signal?.addEventListener('abort', stop, { once: true })
   if (signal?.aborted) stop()
   let counterexample: RunEvaluation | undefined
+  let unfinished: Run | undefined
   let reference: BundleResult | undefined
   let evaluationQueue = Promise.resolve()
   const evaluateCandidate = async (candidate: CandidateSchedule) => {
-    if (counterexample !== undefined || signal?.aborted) return
+    if (counterexample !== undefined || unfinished !== undefined || signal?.aborted) return
     const plan = scheduleToPlan(schedules, size, candidate)
     const failure = await findFailure(options, program, plan)
     if (failure === undefined) return
+    if (classifyRun(failure) === 'inconclusive') {
+      unfinished = failure.run
+      return controller.abort()
+    }
     reference ??= await bundleProgram(solutionFile(options.task))
     if (reference.kind === 'build-error') throw new HarnessFailure(reference.error.message)
     if ((await findFailure(options, reference.bundle, plan)) !== undefined) return
@@ -86,6 +96,8 @@ export async function exploreSchedules(options: ExploreOptions): Promise<Explore
   signal?.removeEventListener('abort', stop)
   await evaluationQueue
   if (counterexample !== undefined) return { kind: 'counterexample', evaluation: counterexample }
+  if (unfinished !== undefined)
+    return { kind: 'inconclusive', explanation: explainInconclusiveRun(unfinished) }
   // An abort may have skipped some candidates even though the search finished.
   if (signal?.aborted) return { kind: 'aborted' }
   return result.kind === 'searched' ? { kind: 'holds', stats: result.stats } : result
@@ -96,7 +108,7 @@ async function findFailure(
   program: Bundle,
   plan: Plan,
 ): Promise<RunEvaluation | undefined> {
-  const [trace] = await runBundle(sandbox, program, [plan])
+  const [trace] = await runBundle(sandbox, program, [plan], superviseHeavyRuns(grader))
   if (trace === undefined) return undefined
   const evaluation = evaluateRun(grader, new Run(trace))
   return hasFailed(evaluation) ? evaluation : undefined

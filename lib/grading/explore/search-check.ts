@@ -49,6 +49,14 @@ export async function runSearchCheck(
       const finding = explainCounterexample(search.evaluation, program)
       return { result: buildFailedResult(check, task.number, { run, finding }), trace: run.trace }
     }
+    if (search.kind === 'inconclusive')
+      return {
+        result: buildResult(
+          check,
+          'skipped',
+          `Not checked: a schedule was too heavy to finish. ${search.explanation}`,
+        ),
+      }
     if (search.kind === 'error') {
       const details = toFailureDetails(explainSearchCrash(size, search.detail))
       return { result: { ...buildResult(check, 'failed', details.message), ...details } }

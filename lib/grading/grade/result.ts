@@ -81,12 +81,21 @@ function listNotes({ tally, fatalError }: Judgment): NonNullable<Report['notes']
     notes.push({ id: 'endless-retries', message: endlessRetries })
   if (replyLoop) notes.push({ id: 'reply-loop', message: replyLoop })
   if (stoppedRun && !fatalError) notes.push({ id: 'stopped-run', message: describeStoppedRun(stoppedRun) })
-  const others = unfinished.filter((plan) => plan !== stoppedRun?.plan)
-  if (others.length > 0) {
-    const scenarios = formatList([...new Set(others.map(({ scenario }) => scenario))])
-    const reason = standing === 'inconclusive' ? 'one run had hit a limit' : 'the program had already failed'
-    const message = `Because ${reason}, grading didn't finish ${pluralize(others.length, stoppedRun ? 'other heavy run' : 'heavy run')}: ${scenarios}.`
-    notes.push({ id: 'skipped-runs', message })
+  const others = unfinished.filter(({ plan }) => plan !== stoppedRun?.plan)
+  const describe = (isAbandoned: boolean, noun: string) => {
+    const scenarios = others.flatMap(({ plan, end }) =>
+      (end === 'abandoned') === isAbandoned ? plan.scenario : [],
+    )
+    return (
+      scenarios.length > 0 && `${pluralize(scenarios.length, noun)} (${formatList([...new Set(scenarios)])})`
+    )
   }
+  const [stopped, abandoned] = [describe(false, 'other run'), describe(true, 'heavy run')]
+  const sentences = [
+    stopped && `${stopped} also hit a limit.`,
+    abandoned &&
+      `Grading skipped ${abandoned}, because ${standing === 'inconclusive' ? "an earlier run hadn't finished" : 'the program had already failed'}.`,
+  ]
+  if (others.length > 0) notes.push({ id: 'skipped-runs', message: sentences.filter(Boolean).join(' ') })
   return notes
 }

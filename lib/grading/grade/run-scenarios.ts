@@ -17,12 +17,11 @@ import {
 import type { PlannedRun } from '../grader/planned-runs.ts'
 import type { GradingJob } from './job.ts'
 
-/** The run and tally stages: evaluates the runs in order, until more seeds can't change the verdict. */
+/** The run and tally stages: evaluates the runs in order, until the rest aren't worth waiting for. */
 export async function runScenarios(job: GradingJob): Promise<Tally> {
   const { task, grader, runs, bundled, execution, sandbox, pause, onEvent, caps = maxCaps } = job
   let tally = createTally(grader, runs)
   if (bundled.kind !== 'built') return tally
-  const canPass = () => tally.standing === 'holds'
   let done = 0
   let prepared: RunEvaluation | undefined
   const onTrace = (trace: Trace) => {
@@ -36,12 +35,12 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
   const scenarioCount = new Set(runs.map(({ scenario }) => scenario)).size
   const plans = runs.map(({ plan }) => limitCaps(plan, caps))
   await sandbox.run(bundled.bundle, plans, onTrace, {
-    ...superviseHeavyRuns(grader, caps, canPass),
+    ...superviseHeavyRuns(grader, caps),
     getRunLimit: () => (isFinal(tally) ? 0 : isDecided(tally) ? scenarioCount : runs.length),
-    // A heavy run can't change the verdict of a program that can no longer pass.
+    // Once the program can't pass, a prompt answer matters more than what a heavy run might add.
     abandonment: {
       maxWork: heavyWork / execution.slowdown,
-      isActive: () => !canPass(),
+      isActive: () => tally.standing !== 'holds',
       onAbandon(index) {
         tally = addAbandonedRun(tally, (runs[index] as PlannedRun).plan)
         done++

@@ -70,9 +70,9 @@ async function confirmOutcome(
   const attempts: FailedAttempt[] = []
   for (let timed = first; ; timed = await retry()) {
     const { trace } = timed
-    // Lag can't cause a crash, a protocol violation or a message storm.
-    if (trace.end.kind !== 'finished') return { kind: 'fails', trace }
     const evaluation = evaluateRun(grader, new Run(trace))
+    // Lag can't cause a crash, a protocol violation or a message storm. It can fail a check before a limit.
+    if (['fatal', 'inconclusive'].includes(classifyRun(evaluation))) return { kind: 'fails', trace }
     const failures = evaluation.findings.filter(isRequiredFailure)
     if (failures.length === 0) return { kind: 'holds', trace }
     if (failures.every(({ check }) => exceeded.has(check.id))) return { kind: 'over-budget', trace }

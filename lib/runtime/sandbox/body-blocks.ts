@@ -1,18 +1,14 @@
 // The large bodies of a heavy run cross to the parent in compressed blocks, and stay that way. Each distinct content is
 // sent once. DEFLATE then shares what similar bodies have in common, however the program nests or orders its data.
 
-import { deflateRawSync, inflateRawSync } from 'node:zlib'
-import { LRUCache } from 'lru-cache'
 import type { Body } from '../../simulator/protocol/message.ts'
-import { type BodyContent, digestContent, minLazyLength, toContent } from '../../simulator/trace/lazy-body.ts'
+import { digestContent, minLazyLength, toContent } from '../../simulator/trace/lazy-body.ts'
 
 /** `data` is base64 of the compressed contents, one JSON line each. The arrays have an entry for each line. */
 export type BodyBlock = { data: string; digests: string[]; bytes: number[] }
 
 /** Reading any body inflates its whole block, so blocks are small. DEFLATE looks back only 32 kB anyway. */
 const blockLength = 64_000
-/** Stops a compromised runner's compression bomb. The JSON of a valid 1 MB message can be several times as long. */
-const maxInflatedBytes = 2 ** 24
 
 /** Numbers a run's distinct contents from 0, and collects them in blocks. */
 export class BodyBlockWriter {
@@ -54,6 +50,8 @@ export class BodyBlockWriter {
 
   #closeBlock(): void {
     if (this.#lines.length === 0) return
+    // Loaded on first use, because every runner would pay for it at startup.
+    const { deflateRawSync } = process.getBuiltinModule('node:zlib')
     const data = deflateRawSync(this.#lines.join('\n'), { level: 1 }).toString('base64')
     this.#blocks.push({
       data,
@@ -76,43 +74,4 @@ function isSameJson(a: unknown, b: unknown): boolean {
   for (let index = 0; index < a.length; index++)
     if (a[index] !== b[index] && !isSameJson(a[index], b[index])) return false
   return true
-}
-
-/** Returns the block's contents in order, without decoding them. */
-export function readBodyBlock({ data, digests, bytes }: BodyBlock): BodyContent[] {
-  const compressed = Buffer.from(data, 'base64')
-  return digests.map((digest, line) => new CompressedContent(compressed, line, digest, Number(bytes[line])))
-}
-
-// Checks read bodies roughly in time order, so the caches need to cover only the messages that are in flight together.
-const inflatedBlocks = new LRUCache<Buffer, string[]>({ max: 64 })
-const decodedContents = new LRUCache<BodyContent, Body>({
-  maxSize: 2_000_000,
-  sizeCalculation: (_, { bytes }) => Math.min(bytes, 200_000),
-})
-
-class CompressedContent implements BodyContent {
-  readonly #block: Buffer
-  readonly #line: number
-  readonly digest: string
-  readonly bytes: number
-
-  constructor(block: Buffer, line: number, digest: string, bytes: number) {
-    this.#block = block
-    this.#line = line
-    this.digest = digest
-    this.bytes = bytes
-  }
-
-  read(): Body {
-    const cached = decodedContents.get(this)
-    if (cached !== undefined) return cached
-    const lines =
-      inflatedBlocks.get(this.#block) ??
-      inflateRawSync(this.#block, { maxOutputLength: maxInflatedBytes }).toString().split('\n')
-    inflatedBlocks.set(this.#block, lines)
-    const body = JSON.parse(lines[this.#line] as string) as Body
-    decodedContents.set(this, body)
-    return body
-  }
 }

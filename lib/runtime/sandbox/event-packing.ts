@@ -3,7 +3,8 @@ import { type Body, harnessClientId, type Value } from '../../simulator/protocol
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import { type BodyContent, createLazyBody } from '../../simulator/trace/lazy-body.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { type BodyBlock, readBodyBlock } from './body-blocks.ts'
+import type { BodyBlock } from './body-blocks.ts'
+import { readBodyBlock } from './read-body-block.ts'
 
 /**
  * A flat encoding of events for IPC. Common kinds become a tag, the time in microseconds, the cause, and the fields

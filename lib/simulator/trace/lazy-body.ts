@@ -1,7 +1,7 @@
 // A heavy run sends gigabytes, so its trace holds large bodies compressed, and shares equal ones. Nothing is left out:
-// a lazy body reads like any other. The functions here answer the common questions about a body without decoding it.
+// a lazy body reads like any other, though `structuredClone` rejects it.
+// The functions here answer the common questions about a body without decoding it.
 
-import { createHash } from 'node:crypto'
 import { type Body, isHeader } from '../protocol/message.ts'
 
 /** The part of a body that a resend repeats: everything but the values of its IDs. */
@@ -19,7 +19,20 @@ export type BodyHeader = Pick<Body, 'type' | 'msg_id' | 'in_reply_to'>
 
 const contentKey = Symbol('content')
 
-type Target = { header: BodyHeader; content: BodyContent }
+class Target {
+  readonly header: BodyHeader
+  readonly content: BodyContent
+
+  constructor(header: BodyHeader, content: BodyContent) {
+    this.header = header
+    this.content = content
+  }
+
+  /** `util.inspect` bypasses a proxy's traps, but calls this method of its target with the proxy as `this`. */
+  [Symbol.for('nodejs.util.inspect.custom')](): object {
+    return { ...this }
+  }
+}
 
 function readField({ header, content }: Target, field: string | symbol): unknown {
   if (field === contentKey) return content
@@ -34,12 +47,13 @@ const handler: ProxyHandler<Target> = {
     Object.hasOwn(target.content.read(), field)
       ? { value: readField(target, field), enumerable: true, configurable: true }
       : undefined,
+  getPrototypeOf: () => Object.prototype,
   set: () => false,
 }
 
 /** A read-only body that is decoded whenever a field outside its header is read. */
 export function createLazyBody(header: BodyHeader, content: BodyContent): Body {
-  return new Proxy({ header, content }, handler) as unknown as Body
+  return new Proxy(new Target(header, content), handler) as unknown as Body
 }
 
 function getContent(body: unknown): BodyContent | undefined {
@@ -56,7 +70,8 @@ export function toContent(body: Body): Body {
 }
 
 export function digestContent(json: string): string {
-  return createHash('sha1').update(json).digest('base64')
+  // Loaded on first use, because every runner would pay for it at startup.
+  return process.getBuiltinModule('node:crypto').createHash('sha1').update(json).digest('base64')
 }
 
 /** No body with shorter JSON is lazy, because the proxy would take more memory than the body. */

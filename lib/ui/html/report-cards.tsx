@@ -30,7 +30,7 @@ export function VerdictCard({ report, fileArg }: CardProps) {
   const check = findFeaturedCheck(report)
   const replay = check?.replay ?? endedIn?.replay
   return (
-    <div className={`card verdict ${hasPassed ? 'passed' : 'failed'}`}>
+    <div className={`card verdict ${hasPassed ? 'passed' : tone === 'bad' ? 'failed' : ''}`}>
       <h2 className={tone}>
         {`${glyph} ${describeVerdict({ ...report, durationMs: 0 })} `}
         {stars > 0 && <span className="badge warn">{'★'.repeat(stars)}</span>}

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { grade } from '../../../lib/grading/grade/grade.ts'
+import { maxCaps } from '../../../lib/grading/evaluate/heavy-runs.ts'
+import { grade, gradeRuns } from '../../../lib/grading/grade/grade.ts'
+import { type PlannedRun, planRuns } from '../../../lib/grading/grader/planned-runs.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
 import { failedChecks } from '../../../lib/ui/models/report/check-wording.ts'
 import { setUpHarness } from '../../runtime/sandbox/harness.ts'
@@ -88,4 +90,19 @@ it('reports a convergence deadline that passed before the limit', async () => {
   const { report, runs } = await gradeFile('2.3-never-merges-then-limit')
   expect(runs).toMatchObject([{ end: 'capped' }])
   expect(failedChecks(report)).toMatchObject([{ id: 'convergence' }])
+})
+
+it("doesn't take one large flood with a hop limit for a storm", async () => {
+  const options = await harness.createGradeOptions('5.5')
+  const flood = `
+    const relay = (ttl) => { if (ttl > 0) for (const peer of node.peers) node.send(peer, { type: 'hello', ttl: ttl - 1 }) }
+    node.on('hello', ({ ttl }) => relay(ttl))
+    if (node.id === 'n1' && node.nodeIds.length === 5) relay(8)`
+  const source = `import main from ${JSON.stringify(options.file)}\nexport default (node) => { main(node); ${flood} }`
+  const run = planRuns(options.grader, 1).find(
+    ({ plan }) => plan.nodes.length === 5 && !plan.loss,
+  ) as PlannedRun
+  const { report, featuredRun } = await gradeRuns(await harness.createGradeOptions('5.5', source), [run])
+  expect(report.verdict).toBe('passed')
+  expect(featuredRun?.plan.caps?.messages).toBe(maxCaps.messages)
 })

@@ -1,6 +1,8 @@
+import { inspect } from 'node:util'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { BodyBlockWriter, readBodyBlock } from '../../../lib/runtime/sandbox/body-blocks.ts'
+import { BodyBlockWriter } from '../../../lib/runtime/sandbox/body-blocks.ts'
+import { readBodyBlock } from '../../../lib/runtime/sandbox/read-body-block.ts'
 import { type Body, withoutIds } from '../../../lib/simulator/protocol/message.ts'
 import {
   type BodyContent,
@@ -40,6 +42,7 @@ it('a lazy body reads like the original', () => {
         bodies.map((body) => Object.entries(withoutIds(body))),
       )
       expect(lazy.map(getBodyBytes)).toEqual(bodies.map((body) => Buffer.byteLength(JSON.stringify(body))))
+      expect(inspect(lazy)).toBe(inspect(bodies))
       expect(lazy.map(getContentKey)).toEqual(bodies.map(getContentKey))
     }),
     { seed: 53 },

@@ -29,6 +29,7 @@ export async function run({ args: [name = ''], options, context }: ExploreInvoca
     if (gradeResult)
       await printReport(gradeResult.report, gradeResult.featuredRun, { ...options, verbose: true }, context)
   }
+  if (exploration?.end.kind === 'inconclusive') return 3
   return gradeResult !== undefined || exploration?.end.kind === 'error' ? 1 : 0
 }
 
@@ -47,6 +48,7 @@ function toJson(
     end: end?.kind ?? 'build-error',
     report: gradeResult?.report,
   }
+  if (end?.kind === 'inconclusive') return { ...result, found: null, detail: end.explanation }
   if (end?.kind !== 'counterexample')
     return { ...result, found: null, ...(end?.kind === 'error' && { detail: end.detail }) }
   const { plan } = end.evaluation.run.trace

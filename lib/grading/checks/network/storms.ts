@@ -4,30 +4,33 @@ import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
 
 /**
- * Whether the traffic feeds itself, however much of it there is: most messages repeat a node's response to a message
- * that it already handled in the same cascade, and that cascade never ends. A timer or a client starts a new cascade, so
- * gossip rounds and retries never count. Neither does the reply to a request, or a flood that a hop limit has ended.
+ * Whether the traffic feeds itself, however much of it there is: most messages repeat a response that their node gave
+ * earlier in the same cascade, and that cascade is still going. A timer or a client starts a new cascade, so gossip rounds
+ * and retries never count. Neither does the reply to a request, or a flood with a hop limit, whose body differs at each hop.
  */
 export const isStorm = memoizePerRun((run) => {
-  const cascades = new Map<SentMessage, number>()
-  const firstTriggers = new Map<string, SentMessage>()
+  const positions = new Map<SentMessage, { cascade: number; hops: number }>()
+  const firstHops = new Map<string, number>()
   const repeats = new Map<number, number>()
   const ongoing = new Set<number>()
   let counted = 0
   for (const sent of run.index.serverMessages) {
     const { id, cause, src, dest, body } = sent.event
     const trigger = run.triggerOf(sent)
-    const cascade = (trigger.message && cascades.get(trigger.message)) ?? cause ?? id
-    cascades.set(sent, cascade)
+    const { cascade, hops } = (trigger.message && positions.get(trigger.message)) ?? {
+      cascade: cause ?? id,
+      hops: 0,
+    }
+    positions.set(sent, { cascade, hops: hops + 1 })
     // A run that is stopped in a handler ends at the moment of that delivery.
     if (((sent.deliveries[0] ?? sent.drops[0])?.at ?? Infinity) >= run.trace.end.at) ongoing.add(cascade)
     if (sent.isReply && !trigger.message?.isReply) continue
     counted++
     if (trigger.kind !== 'node') continue
     const key = `${cascade} ${src} ${dest} ${getContentKey(body)} ${getContentKey(trigger.body)}`
-    const first = firstTriggers.get(key)
-    if (first === undefined) firstTriggers.set(key, trigger.message)
-    else if (first !== trigger.message) repeats.set(cascade, (repeats.get(cascade) ?? 0) + 1)
+    const first = firstHops.get(key)
+    if (first === undefined) firstHops.set(key, hops)
+    else if (first !== hops) repeats.set(cascade, (repeats.get(cascade) ?? 0) + 1)
   }
   return sum([...ongoing].map((cascade) => repeats.get(cascade) ?? 0)) > counted / 2
 })

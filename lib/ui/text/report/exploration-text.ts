@@ -8,6 +8,7 @@ import type { SearchSize } from '../../../grading/explore/search-size.ts'
 import { formatSearchSize } from '../../../grading/explore/search-size.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { sanitize, wrap, wrapIndented } from '../../format/text.ts'
+import { noVerdictGlyph } from '../../models/report/verdict-wording.ts'
 
 /** The model checker's result. Only sizes that were searched exhaustively are reported as verified. */
 export function renderExploration(
@@ -32,6 +33,15 @@ export function renderExploration(
       const advice = 'To search longer, run the same command with a higher --seconds.'
       return [...verified, ...wrap(`${describeTimeout(end.size)} ${advice}`, width), ...assumptions]
     }
+    case 'inconclusive':
+      return [
+        ...verified,
+        ...wrapIndented(
+          style.paint('warn', `${noVerdictGlyph} `),
+          `No verdict: the search had to stop at ${formatSearchSize(end.size)}. ${sanitize(end.explanation)}`,
+          style.width,
+        ),
+      ]
     case 'error':
       return [
         ...verified,

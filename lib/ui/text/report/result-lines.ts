@@ -42,7 +42,11 @@ function renderNextCommand(unfinished: Report[], style: RenderOptions): string[]
     return renderSuggestedCommand('See what you built, and where to go next:', 'npx workbench status', style)
   return next.isStub
     ? renderSuggestedCommand('Read the next task:', `npx workbench show ${next.task}`, style)
-    : renderSuggestedCommand('See the first failure:', `npx workbench grade ${next.task}`, style)
+    : renderSuggestedCommand(
+        next.verdict === 'inconclusive' ? 'See why there is no verdict:' : 'See the first failure:',
+        `npx workbench grade ${next.task}`,
+        style,
+      )
 }
 
 const countStars = ({ checks }: Report) => checks.filter(({ required }) => !required).length

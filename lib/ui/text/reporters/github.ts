@@ -9,7 +9,7 @@ import { buildTestCases, type ReporterInput, type ReporterTestCase } from './tes
 export function renderGithubAnnotations(reports: ReporterInput[]): string[] {
   return reports.flatMap((input) => {
     const { report, path } = input
-    const failed = buildTestCases(input).filter(({ outcome }) => outcome === 'failed')
+    const failed = buildTestCases(input).filter(({ outcome }) => outcome === 'failed' || outcome === 'error')
     const title = (name: string) => `${report.task} ${name}`
     return [
       `${report.task} ${describeVerdict(report)}`,
@@ -21,10 +21,15 @@ export function renderGithubAnnotations(reports: ReporterInput[]): string[] {
         ),
       ),
       ...failed.map((failure) =>
-        formatCommand('error', { file: failure.path, line: failure.line, title: title(failure.name) }, [
-          failure.text,
-          ...explainLine(failure),
-        ]),
+        formatCommand(
+          'error',
+          {
+            file: failure.path,
+            line: failure.line,
+            title: title(failure.outcome === 'error' ? 'No verdict' : failure.name),
+          },
+          [failure.text, ...explainLine(failure)],
+        ),
       ),
     ]
   })

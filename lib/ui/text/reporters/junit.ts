@@ -65,6 +65,8 @@ function renderTestCase(
       return [
         `${openTag}><failure${formatAttributes({ message })}>${escapeMarkup(text)}</failure></testcase>`,
       ]
+    case 'error':
+      return [`${openTag}><error${formatAttributes({ message })}>${escapeMarkup(text)}</error></testcase>`]
     case 'skipped':
       return [`${openTag}><skipped${formatAttributes({ message })}/></testcase>`]
   }
@@ -76,7 +78,7 @@ function formatCounts(cases: ReporterTestCase[]): string {
   return formatAttributes({
     tests: String(cases.length),
     failures: count('failed'),
-    errors: '0',
+    errors: count('error'),
     skipped: count('skipped'),
   })
 }

@@ -18,7 +18,8 @@ export type ReporterInput = {
 /** A format-independent test case. A missed star counts as skipped, so that it doesn't fail the build. */
 export type ReporterTestCase = {
   name: string
-  outcome: 'passed' | 'failed' | 'skipped'
+  /** `error` means no verdict. Reporting that as skipped would let a CI system show the task as passed. */
+  outcome: 'passed' | 'failed' | 'skipped' | 'error'
   message: string
   /** The full failure details, without line wrapping. */
   text: string
@@ -35,7 +36,7 @@ export function buildTestCases({ report, path, fileArg }: ReporterInput): Report
   const { fatalError, line } = report
   const buildAndRun: ReporterTestCase = {
     name: 'The program builds and runs without errors',
-    outcome: fatalError === '' ? 'passed' : 'failed',
+    outcome: fatalError === '' ? 'passed' : report.verdict === 'inconclusive' ? 'error' : 'failed',
     message: sanitize(fatalError),
     text: renderFatalError(report, style).join('\n'),
     path,
