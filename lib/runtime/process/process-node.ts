@@ -210,8 +210,8 @@ export class ProcessNode implements ProgramInstance {
   }
 
   #fail(error: string, during = protocolViolation): void {
-    this.#resolveReady({ error: error, while: during })
-    this.#host?.fail({ during, error: error, stack: '' })
+    this.#resolveReady({ error, while: during })
+    this.#host?.fail({ during, error, stack: '' })
   }
 
   /** Queues a task to run inside the simulation. During the first `init` handshake, runs it immediately. */

@@ -19,7 +19,7 @@ describe('checkScript passes', () => {
     ['when every reply matches', [expectRead(), writeOne, expectRead(1)]],
     ['regardless of array order', [writeOne, broadcastStep('a'), expectRead('a', 1)]],
     [
-      'when a validator reports no detail',
+      'when a validator reports no mismatch',
       [{ request: { type: 'read' }, expect: ({ type }) => (type === 'read_ok' ? undefined : 'no') }],
     ],
   ])('%s', (_, steps) => {
@@ -95,10 +95,10 @@ describe('checkScript fails', () => {
   })
 
   it('when a validator reports a problem, and quotes it', () => {
-    const step: ScriptStep = { request: { type: 'read' }, expect: () => 'custom detail' }
+    const step: ScriptStep = { request: { type: 'read' }, expect: () => 'custom mismatch' }
     expect(check([step])).toMatchObject({
       reason: 'wrong-reply',
-      message: expect.stringContaining('custom detail'),
+      message: expect.stringContaining('custom mismatch'),
     })
   })
 })
