@@ -52,6 +52,7 @@ declare module 'gossip-workbench' {
     '2.2': {
       calc_fanout: { request: { nodes: number; target_prob: number; rounds: number; model?: string }; reply: { type: 'calc_fanout_ok'; min_fanout: number; miss_prob: number } }
       simulate_gossip: { request: { nodes: number; fanout: number; rounds: number; trials: number }; reply: { type: 'simulate_gossip_ok'; delivery_rate: number; avg_rounds_to_all: number | null } }
+      find_fanout: { request: { nodes: number; rounds: number }; reply: { type: 'find_fanout_ok'; min_fanout: number } }
     }
     /** Add Periodic Gossip Rounds on a Timer */
     '2.3': {
@@ -70,6 +71,7 @@ declare module 'gossip-workbench' {
       topology: { request: { topology: { [node: string]: string[] } }; reply: { type: 'topology_ok' } }
       broadcast: { request: { message: number | string }; reply: { type: 'broadcast_ok' } }
       read: { request: object; reply: { type: 'read_ok'; messages: (number | string)[] } }
+      configure: { request: { fanout: number; gossip_interval_ms: number }; reply: { type: 'configure_ok' } }
       gossip_stats: { request: object; reply: { type: 'gossip_stats_ok'; broadcasts_received: number; gossip_messages_sent: number; messages_per_op: number; unique_messages: number } }
     }
     /** Implement Tree-Based Broadcast Overlay */

@@ -2,6 +2,7 @@ import {
   broadcastDifferences,
   type Challenge,
   createDifference,
+  noServices,
   oneWayAcks,
   periodicGossip,
 } from '#challenges'
@@ -12,6 +13,7 @@ export const challenge: Challenge = {
   test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10 },
   requests: ['topology', 'broadcast', 'read'],
   differences: [
+    noServices,
     ...broadcastDifferences,
     periodicGossip,
     createDifference(

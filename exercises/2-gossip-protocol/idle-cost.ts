@@ -1,5 +1,6 @@
-import type { Run } from '#checks'
+import { type Run, sum } from '#checks'
 import { measureBytesPerNodeSecond } from '#demos'
+import { findGossipRounds } from '#gossip'
 import { definePlans, nodeIds, periodicContract, type Rng, randomBroadcasts } from '#scenarios'
 import type { PlanDraft } from '#trace'
 
@@ -22,4 +23,14 @@ export function buildIdlePlan(rng: Rng, count: number): PlanDraft {
 /** Bytes per node and second, once the nodes of an idle plan have converged. */
 export function measureIdleBytes(run: Run): number {
   return measureBytesPerNodeSecond(run, idle.from, idle.to)
+}
+
+/** An exchange is one peer that a node contacts on a timer. Its bytes include the replies. */
+export function measureIdleExchanges(run: Run) {
+  const rounds = findGossipRounds(run).filter(
+    ({ at, sends }) => at >= idle.from && at < idle.to && run.triggerOf(sends[0]).kind === 'timer',
+  )
+  const seconds = (idle.to - idle.from) / 1000
+  const perSecond = sum(rounds.map(({ peers }) => peers.length)) / run.nodes.length / seconds
+  return { perSecond, bytes: perSecond === 0 ? 0 : measureIdleBytes(run) / perSecond }
 }

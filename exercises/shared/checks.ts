@@ -1,13 +1,4 @@
-import {
-  applyRule,
-  type CheckOptions,
-  check,
-  checkReplies,
-  checkScript,
-  format,
-  type Rule,
-  star,
-} from '#checks'
+import { applyRule, type CheckOptions, check, checkReplies, checkScript, format, type Rule } from '#checks'
 import { checkNeighborsOnly, checkQuiescence } from '#gossip'
 import type { ReplySchemas, ScriptStep } from '#scenarios'
 import {
@@ -115,13 +106,3 @@ export const sendsOnlyToNeighbors = (options?: CheckOptions) =>
     ...options,
     modes: ['traffic', 'partial-runs'],
   })
-
-/** This ID makes the workbench search the grader's `schedules`, so the star has no rule or scenarios. */
-export const everyScheduleStar = star(
-  'schedules',
-  'Passes in every order of events with 2 nodes, 2 requests and 1 fault',
-  () => [],
-  {
-    only: [],
-  },
-)

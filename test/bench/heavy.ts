@@ -57,7 +57,7 @@ export async function benchMessages(root: string): Promise<void> {
     const file = path.join(folder, 'node.ts')
     // In ascending order, so that an earlier run's memory doesn't inflate a later one's.
     for (const fanout of [1, 2, 4, 6]) {
-      writeFileSync(file, readProgram(root, '2.5-over-budget').replace('k < 6', `k < ${fanout}`))
+      writeFileSync(file, readProgram(root, '2.5-over-budget').replace('fanout = 6', `fanout = ${fanout}`))
       const before = readTreeUsage(process.pid)
       const sandbox = new Sandbox(path.join(root, 'dist'), 1)
       const { report } = await gradeRuns({ task, grader, file, seed: 1, sandbox, now: () => 0 }, [run])

@@ -33,7 +33,7 @@ describe('workbench compare', () => {
   beforeAll(async () => {
     comparisons = await runJson('compare --all')
     text = await expectSuccess('compare spreading push-pull')
-  })
+  }, 480_000)
 
   it("runs every comparison, and every contender's program exists", () => {
     const files = readdirSync(path.join(repository, 'exercises', 'study', 'comparisons'))
@@ -84,7 +84,13 @@ describe('workbench compare', () => {
     const idleBytes = (name: string) =>
       Number(findResult('anti-entropy', 'small-difference', name)?.idleBytesPerNodeSecond)
     expect(idleBytes('digest')).toBeLessThan(idleBytes('full state') / 4)
-    expect(idleBytes('buckets')).toBeLessThan(idleBytes('full state') / 4)
+    expect(idleBytes('buckets')).toBe(idleBytes('digest'))
+  })
+
+  it('shows that push-pull refills a restarted node fastest, wherever in a round it restarts', () => {
+    const catchUpMs = (name: string) => Number(findResult('push-pull', 'restart', name)?.catchUpMs)
+    expect(catchUpMs('push-pull')).toBeLessThan(Math.min(catchUpMs('push'), catchUpMs('pull')))
+    expect(catchUpMs('push')).toBeGreaterThan(50)
   })
 
   it('shows how each CRDT set handles removals', () => {

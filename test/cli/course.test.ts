@@ -1,4 +1,4 @@
-import { copyFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { requireTask } from '../../lib/course/track/resolve-task.ts'
@@ -34,12 +34,55 @@ it('adds a row to compare --mine for each broadcast task that is passed', async 
   await expectUsageError('compare --mine', 'nothing-passed', cwd)
   for (const task of ['1.1', '1.2', '1.3', '2.2']) solve(task)
   for (const task of ['1.2', '1.3', '2.2']) markPassed(task)
-  const { rows }: OwnComparison = await runJson('compare --mine', { cwd })
-  expect(rows).toMatchObject([
-    { task: '1.2', result: { messagesPerValue: 15 } },
+  const { broadcasts }: OwnComparison = await runJson('compare --mine', { cwd })
+  expect(broadcasts).toMatchObject([
+    { task: '1.2', result: { messagesPerValue: 15, idleMessages: 0, delivered: { restart: 0 } } },
     { task: '1.3', result: { delivered: { loss: 1, crash: 1, partition: 1 } } },
   ])
-  expect(Math.max(...Object.values(rows[0]?.result?.delivered ?? {}).map(Number))).toBeLessThan(1)
+  const { loss, crash, partition } = broadcasts[0]?.result?.delivered ?? {}
+  expect(Math.max(...[loss, crash, partition].map(Number))).toBeLessThan(1)
+})
+
+it("crashes the center of a tree in compare --mine, even if it isn't the busiest node", async () => {
+  const { cwd, solve, markPassed } = await setUp()
+  solve('3.1')
+  markPassed('3.1')
+  const { broadcasts }: OwnComparison = await runJson('compare --mine', { cwd })
+  expect(broadcasts[0]?.result?.delivered.crash).toBeLessThan(0.5)
+})
+
+it('measures which updates each CRDT keeps in compare --mine', async () => {
+  const { cwd, solve, markPassed } = await setUp()
+  for (const task of ['4.1', '4.2', '4.3', '4.4', '4.5', '5.3', '5.4', '5.5']) {
+    solve(task)
+    markPassed(task)
+  }
+  const { crdts, escrow }: OwnComparison = await runJson('compare --mine', { cwd })
+  expect(crdts.map(({ task, result }) => [task, result?.partition?.kept, result?.reAdded])).toEqual([
+    ['4.1', 10, undefined],
+    ['4.2', 10, 0],
+    ['4.3', 5, undefined],
+    ['4.4', 10, undefined],
+    ['4.5', 5, undefined],
+    ['5.3', 10, 5],
+    ['5.5', 10, undefined],
+  ])
+  expect(escrow).toMatchObject([{ task: '5.4', result: { sold: 8, rejected: 12 } }])
+})
+
+it('says why compare --mine has no figures for a program that once passed', async () => {
+  const { cwd, getFile, markPassed } = await setUp()
+  for (const task of ['1.1', '1.2', '1.3', '1.4', '4.1']) markPassed(task)
+  writeFileSync(getFile('1.1'), 'export default (')
+  rmSync(getFile('1.2'))
+  writeFileSync(getFile('1.3'), "export default () => { throw new Error('broken') }")
+  const { broadcasts, crdts }: OwnComparison = await runJson('compare --mine', { cwd })
+  expect([...broadcasts, ...crdts]).toMatchObject(
+    ['build-error', 'missing', 'unfinished', expect.any(String), expect.any(String)].map((problem) => ({
+      result: null,
+      problem,
+    })),
+  )
 })
 
 it('ends the track with the last pass, in whatever order the tasks were solved', async () => {

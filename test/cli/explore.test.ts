@@ -65,19 +65,17 @@ describe('explore', () => {
   })
 })
 
-describe('the model-checking star', () => {
-  const gradeStar = async (file: string) => {
-    const { verdict, stars, checks } = (await gradeAsJson(['4.1', '--file', file])).report
-    return { verdict, stars, ...checks.find(({ id }) => id === 'schedules') }
-  }
-
-  it('reports the verified node, value and fault counts', async () => {
-    const { stars, message } = await gradeStar(gsetProgram('solution'))
-    expect(stars).toBe(1)
-    expect(message).toMatch(/2\D+2\D+1/)
+describe('the search during grading', () => {
+  it('reports the node, value and fault counts that it verified', async () => {
+    const { report } = await gradeAsJson(['4.1', '--file', gsetProgram('solution')])
+    expect(report).toMatchObject({
+      verdict: 'passed',
+      stars: 0,
+      search: { kind: 'exhaustive', nodes: 2, values: 2, faults: 1 },
+    })
   })
 
-  it('is withheld from a passing program whose bug only shows with two nodes', async () => {
+  it('fails the check that its counterexample breaks, and replays with the same steps', async () => {
     const greetsOnce = patchSolution(
       /node\.every\(gossipIntervalMs, \(\) => \{\s+for \(const peer of node\.peers\)/,
       `const greeted = new Set()
@@ -85,13 +83,16 @@ describe('the model-checking star', () => {
        node.after(200, () => { for (const peer of node.peers) node.send(peer, { type: 'hello' }) })
        node.every(gossipIntervalMs, () => { for (const peer of greeted)`,
     )
-    const star = await gradeStar(greetsOnce)
-    expect(star).toMatchObject({ verdict: 'passed', stars: 0, status: 'failed' })
-    expect(star.reason).toBe('schedule-fails-check')
-    expect(star.steps).toContainEqual(
-      expect.objectContaining({ kind: 'send', at: 200, link: expect.anything() }),
+    const { report } = await gradeAsJson(['4.1', '--file', greetsOnce])
+    const failure = report.checks.find(({ status }) => status === 'failed')
+    expect(report.verdict).toBe('violated')
+    expect(failure).toMatchObject({ id: 'convergence', required: true, scenario: 'any-schedule' })
+    expect(failure?.steps).toContainEqual(
+      expect.objectContaining({ kind: 'send', at: 200, link: expect.anything(), source: expect.anything() }),
     )
-    expect((await runWorkbench(['replay', `${star.replay}`, '--file', greetsOnce])).code).toBe(1)
+    const replayed = await runWorkbench(['replay', `${failure?.replay}`, '--file', greetsOnce])
+    expect(replayed.code).toBe(1)
+    for (const { text } of failure?.steps ?? []) expect(collapseWhitespace(replayed.stdout)).toContain(text)
   })
 })
 

@@ -48,7 +48,7 @@ it('reports a build error', async () => {
 })
 
 it.each([
-  ['fuzz 1.1', 'no-fault-model'],
+  ['fuzz 2.2', 'no-fault-model'],
   ['fuzz 1.5 --runs 5 --seconds 5', /--runs.*--seconds|--seconds.*--runs/],
   ['fuzz 1.5 --runs 0', /--runs/],
 ])('rejects %s', async (args, expected) => {

@@ -17,7 +17,7 @@ it.each([
   'show',
   'status',
   'show 2.2 --all',
-  'interview --all',
+  'interview --all --answer',
   'mistakes no-dedup',
   `grade 1.1 --file ${Object.keys(files)[0]}`,
 ])('%s suggests commands in the local form, unbroken', async (args) => {

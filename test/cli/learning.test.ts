@@ -36,6 +36,12 @@ describe.concurrent('show', () => {
     expect(all.stderr).toBe('')
     expect(all.stdout).toMatch(/── .+ ──.*## Details.*## In practice/s)
   })
+
+  it("doesn't mark a star in the details as earned", async () => {
+    const { stdout } = await runWorkbench('show 5.1 --all')
+    expect(stdout).toContain('### ☆ A message mentions')
+    expect(stdout).not.toContain('★')
+  })
 })
 
 describe.concurrent('hint', () => {

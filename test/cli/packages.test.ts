@@ -48,6 +48,21 @@ it("respects Buffer's offsets and multi-byte searches", async () => {
   expect(report.isUnsupported).toBeUndefined()
 })
 
+/** A program for the node API, which imports the package "helper". */
+const createApiProject = (helper: string, files = {}) =>
+  createTempDir({
+    'node.js': `import 'helper'
+      export default (node) => node.on('echo', ({ echo }) => ({ type: 'echo_ok', echo }))`,
+    'node_modules/helper/index.js': helper,
+    ...files,
+  })
+
+it('gives a package an empty `process.env`', async () => {
+  const cwd = createApiProject(`const { PATH } = process.env
+    if (process.env.NODE_ENV || process.env.DEBUG || PATH || typeof process !== 'undefined') throw new Error()`)
+  expect((await gradeAsJson(['0.1', '--file', 'node.js'], { cwd })).report.verdict).toBe('passed')
+})
+
 describe('something that the sandbox lacks', () => {
   it.each([
     ['"node:net"', "require('node:net')"],
@@ -59,6 +74,7 @@ describe('something that the sandbox lacks', () => {
     ['"base64url" in a stream', "process.stdin.setEncoding('base64url')"],
     ['performance.mark', "performance.mark('start')"],
     ['fs.readFileSync', "require('fs').readFileSync('config.json')"],
+    ['WebAssembly', "require('fs').readFileSync(__dirname + '/core.wasm')"],
     ['fetch', "try { fetch('http://localhost') } catch {}"],
     ['Intl', 'try { new Intl.Collator() } catch {}'],
     ['WeakRef', "typeof WeakRef === 'function' || new WeakRef({})"],
@@ -77,6 +93,24 @@ describe('something that the sandbox lacks', () => {
       /Not graded: .* WebAssembly isn't available in the sandbox, and the package "helper"/,
     )
     expect(output).not.toMatch(/thrown|failed with/)
+  })
+
+  it.each([
+    ['WebAssembly', 'new WebAssembly.Memory({ initial: 1 })'],
+    ['WebAssembly', "import * as core from './core.wasm'; core.start()"],
+    ['native code', "require('./core.node')"],
+    ['"node:net"', "import 'node:net'"],
+  ])('gives `grade` no verdict if a package needs %s: %s', async (feature, helper) => {
+    const cwd = createApiProject(helper, {
+      'node_modules/helper/core.wasm': '',
+      'node_modules/helper/core.node': '',
+    })
+    const { stdout, code } = await runWorkbench('grade 0.1 --file node.js', { cwd })
+    expect(code).toBe(3)
+    expect(stdout).toContain('Not graded')
+    expect(collapseWhitespace(stdout)).toContain(
+      `${feature} isn't available in the sandbox, and the package "helper" needs it`,
+    )
   })
 })
 

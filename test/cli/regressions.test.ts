@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { gradeRuns } from '../../lib/grading/grade/grade.ts'
 import { planRuns } from '../../lib/grading/grader/planned-runs.ts'
+import { reportSchema } from '../../lib/grading/report/report-schema.ts'
 import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { hasGoToolchain } from '../../lib/runtime/build/go-build.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
@@ -44,9 +45,11 @@ it.each([
   '2.4-pushes-back-only-if-larger',
   '3.2-acks-after-first-copy',
   '3.3-repaired-values-not-passed-on',
+  '4.2-silent-while-set-is-empty',
   '4.2-tombstones-expire',
   '4.3-node-ids-as-numbers',
   '4.3-watermark-without-node',
+  '4.4-numeric-tie-break',
   '4.5-same-millisecond-writes-tie',
   '5.1-old-timer-drops-new-suspicion',
   '5.1-piggybacks-only-latest-update',
@@ -77,6 +80,7 @@ it.each([
 it('recognizes a second value that overwrites the pending one', async () => {
   const { report } = await gradeProgram('3.2-one-pending-per-neighbor')
   expect(report.mistakes).toMatchObject([{ slug: 'one-pending-per-neighbor' }])
+  expect(report.checks.filter(({ history }) => history)).toEqual([])
 })
 
 it.skipIf(!(await hasGoToolchain()))(
@@ -113,6 +117,14 @@ it('shows the message that made a node acknowledge past a gap', async () => {
     passesIf: 'lost',
     effect: { changes: [{ path: ['streams', expect.any(String), 'got'] }] },
   })
+})
+
+it('shows the timer that discarded a tombstone', async () => {
+  const { report, failure } = await gradeProgram('4.2-tombstones-expire')
+  expect(failure?.history?.find(({ trigger }) => trigger?.kind === 'timer')?.changes).toMatchObject([
+    { kind: 'removed', path: ['tombstones'], source: { file: 'program.ts', line: 17 } },
+  ])
+  expect(reportSchema.parse(report).checks).toEqual(report.checks)
 })
 
 async function readShrunkPlan(program: string) {

@@ -47,7 +47,7 @@ const cwd = createTempDir({
   'broken.ts': 'export default function ( {',
 })
 const floods = programPath('1.1', 'solution.ts')
-const retries = programPath('1.5', 'solution.ts')
+const retries = programPath('1.5', 'variants/batched-acks.ts')
 
 describe.concurrent('a plan file', () => {
   it.each([

@@ -69,7 +69,7 @@ it('shows the ack that covered a gap', async () => {
 
 it('shows the lost tree copy and the lost request for it', async () => {
   const { messages, cause } = await explain('3.3-asks-only-once', {
-    scenario: 'generated-large',
+    scenario: 'generated-crashes',
     deliveryDelays: { 'n1>n2#1': [], 'n2>n1#1': [] },
     operations: [broadcast(1000, 'n1', 4242)],
     until: 17_000,

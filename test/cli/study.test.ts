@@ -75,8 +75,17 @@ async function listEntries<Entry>(schema: z.ZodType<Entry>, args: string): Promi
 }
 
 describe.concurrent('interview', () => {
+  it('prints only the question into a pipe, with a number that selects its answer', async () => {
+    const { stdout, stderr } = await runWorkbench(['interview'])
+    expect(stdout).not.toContain('Model answer')
+    const [, number = '', start = ''] = /^(\d+)\. (.+)/.exec(stdout) ?? []
+    expect(stderr).toContain(`npx workbench interview ${number} --answer`)
+    const answered = await expectSuccess(['interview', number, '--answer'])
+    expect(answered.slice(0, start.length)).toBe(start)
+  })
+
   it('prints one question and answer as plain text in 80 columns', async () => {
-    const stdout = await expectSuccess(['interview'])
+    const stdout = await expectSuccess(['interview', '--answer'])
     expect(stdout.match(/^Model answer$/gm)).toHaveLength(1)
     expect(stdout).not.toMatch(escapeSequence)
     expect(findOverflowingLines(stdout.split('\n'), 80)).toEqual([])

@@ -87,12 +87,12 @@ describe.concurrent('in a terminal', () => {
     expect(screen[0]).toMatch(/^✗ 1\.1 /)
   })
 
-  it('grade shows a pass while the search is still running', async () => {
+  it('grade shows no verdict while the search is still running', async () => {
     const file = join(findPackageRoot(), 'solutions/1-naive-broadcast/5-partition-healing/solution.ts')
     const { text } = await runInTerminal(['grade', '1.5', '--file', file])
-    expect(stripVTControlCharacters(text)).toMatch(
-      /Verdict: passed\. Still searching schedules\..*✓ 1\.5 Passed/s,
-    )
+    const output = stripVTControlCharacters(text)
+    expect(output).toMatch(/Still searching schedules\..*✓ 1\.5 Passed/s)
+    expect(output).not.toMatch(/Verdict: passed.*Still searching/s)
   })
 
   it('grade fits its progress in a short window without clearing the screen', async () => {
@@ -166,6 +166,13 @@ describe.concurrent('in a terminal', () => {
     const { code, text } = await runInTerminal([], { inputs })
     expect(code).toBe(0)
     expect(text).toMatch(/n2's clock is 500 ms ahead/)
+  })
+
+  it('interview waits for Enter before it shows the answer', async () => {
+    const inputs = [{ after: /Enter for the answer/, keys: '\r' }]
+    const { code, text } = await runInTerminal(['interview'], { inputs })
+    expect(code).toBe(0)
+    expect(text).toMatch(/Enter for the answer.*Model answer/s)
   })
 
   it('interview --practice reveals the answer on Enter and quits on q', async () => {

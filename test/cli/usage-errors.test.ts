@@ -45,6 +45,8 @@ const cases: [args: string, error: string | RegExp, detail?: string][] = [
   ['dev power program.ts', 'no-task'],
   ['explore 2.1', 'no-schedules', '4.1'],
   ['interview --practice', 'no-terminal'],
+  ['interview 2.1', 'unknown-question'],
+  ['interview 3 --all', 'number-and-filter'],
   ['interview --task 9.9', 'unknown-task'],
   ['mistakes no-dedupe', 'unknown-mistake', 'no-dedup?'],
 ]

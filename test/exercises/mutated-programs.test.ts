@@ -29,12 +29,12 @@ const mutations: Mutation[] = [
   ['4.3', 'no-tie-breaker', 'variants/versions.js', 'part !== b[index]', 'part === b[index]', 'merge-orders script'],
   ['4.3', 'ignores-remote-timestamps', 'variants/versions.js', 'current.ts +', 'current.ts -', 'script slow-clock'],
   ['4.3', 'no-tie-breaker', 'solution.ts', 'compare(entry, current) > 0', 'entry.ts > current.ts || (entry.ts === current.ts && entry.node > node.id)', 'script merge-orders'],
-  ['4.3', 'lost-epsilon', 'mistakes/wall-clock-only.ts', "'write_ok', ts }", "'write_ok', ts: store.get(key).ts }", 'clock-jump slow-clock generated'],
+  ['4.3', 'lost-epsilon', 'mistakes/wall-clock-only.ts', "'write_ok', ts }", "'write_ok', ts: store.get(key).ts }", 'clock-jump slow-clock generated:1001 generated:1002 generated:1003 generated:1004 generated:1006 generated:1007 generated:1008'],
   ['4.5', 'counts-replicated-writes', 'solution.ts', 'total_writes: writes', 'total_writes: messages', 'tied-writes'],
   ['2.4', 'ambiguous-digest-encoding', 'variants/three-legs.ts', '+ fingerprint(message)', '+ (Number(message) || 0)', 'digests generated:1001 generated:1002 generated:1003 generated:1004 generated:1005 generated:1006'],
-  ['2.5', 'excessive-hop-delay', 'solution.ts', 'of node.peers) send', 'of node.peers.slice(1)) send', 'load'],
+  ['2.5', 'excessive-hop-delay', 'variants/hub.ts', 'of node.peers) send', 'of node.peers.slice(1)) send', 'load'],
   ['5.5', 'double-counting', 'solution.ts', 'sum(increments) - sum', 'sum(increments) + sum', 'up-and-down partition'],
-  ['5.5', 'merge-picks-one-total', 'variants/operation-log.ts', 'if (applied.has(id))', 'if (applied.size > 0)', 'increments'],
+  ['5.5', 'merge-picks-one-total', 'shortcuts/operation-log.ts', 'if (applied.has(id))', 'if (applied.size > 0)', 'increments'],
   ['5.5', 'merge-drops-decrements', 'variants/versioned-totals.js', 'node.every(2000, publish)', '', 'partition'],
 ]
 
@@ -100,9 +100,9 @@ const otherSpellings: Mutation[] = [
   ['4.5', 'uncounted-retries', 'solution.ts', 'node.send(peer, body)', "node.send(peer, body); if (body.type === 'push') node.after(300, () => node.send(peer, body))", 'tied-writes'],
   ['2.4', 'ambiguous-digest-encoding', 'solution.ts', 'JSON.stringify(value)', 'String(value)', 'digests'],
   ['2.4', 'stale-digest', 'variants/three-legs.ts', 'learn(messages)', 'for (const value of messages) seen.add(value)', 'small-set:1001 small-set:1002'],
-  ['2.5', 'excessive-hop-delay', 'solution.ts', 'batchDelayMs = 150', 'batchDelayMs = 600', 'load'],
-  ['2.5', 'fire-and-forget', 'solution.ts', 'node.every(1000, repair)', '', 'partition'],
-  ['5.5', 'double-counting', 'variants/operation-log.ts', 'if (applied.has(id)) return', '', 'increments'],
+  ['2.5', 'excessive-hop-delay', 'variants/hub.ts', 'batchDelayMs = 150', 'batchDelayMs = 600', 'load'],
+  ['2.5', 'fire-and-forget', 'variants/hub.ts', 'node.every(1000, repair)', 'node.after(0, () => {})', 'partition'],
+  ['5.5', 'double-counting', 'shortcuts/operation-log.ts', 'if (applied.has(id)) return', '', 'increments'],
   ['5.5', 'merge-picks-one-total', 'solution.ts', 'counter[node.id]', 'counter.shared', 'increments'],
   ['5.5', 'merge-drops-decrements', 'solution.ts', 'merge(decrements, state.decrements)', '', 'up-and-down'],
 ]

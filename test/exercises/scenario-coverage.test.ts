@@ -8,7 +8,7 @@ const loadTask = await setUpMutants()
 it.each([
   ['1.3', 'gossips its last 100 values', 'restart', 'variants/push-forever.ts', "'gossip', messages: [...seen]", "'gossip', messages: [...seen].slice(-100)"],
   ['1.3', 'stops gossiping after 20 s', 'after-idle', 'solution.ts', 'stale.length === 0', 'node.now() - (globalThis.startedAt ??= node.now()) > 20_000 || stale.length === 0'],
-  ['1.5', 'queues 100 values per link', 'partitioned-at-startup', 'solution.ts', 'link.unacked.add(', 'if (link.unacked.size < 100) link.unacked.add('],
+  ['1.5', 'queues 100 values per link', 'partitioned-at-startup', 'variants/batched-acks.ts', 'link.unacked.add(', 'if (link.unacked.size < 100) link.unacked.add('],
   ['2.3', 'gossips its last 50 values', 'isolated', 'solution.ts', "[...seen].filter((value) => !remoteValues.has(value))\n    learn(messages)", '[]; learn(messages.slice(-50))'],
   ['3.3', 'announces its last 100 IDs', 'backlog', 'solution.ts', "'i_have', ids }", "'i_have', ids: ids.slice(-100) }"],
   ['3.4', 'accepts 100 values from peers', 'replaced-list', 'solution.ts', 'of messages) seen.add(message)', 'of messages) if (seen.size < 100) seen.add(message)'],
@@ -19,7 +19,7 @@ it.each([
   ['4.4', 'sends only its first 50 keys', 'backlog', 'solution.ts', '[...store]', '[...store].slice(0, 50)'],
   ['4.5', 'sends only its first 50 entries', 'backlog', 'variants/full-state.js', '[...store]', '[...store].slice(0, 50)'],
   ['5.3', 'sends only its 100 newest tags', 'backlog', 'variants/tags.ts', 'added: [...added]', 'added: [...added].slice(-100)'],
-  ['5.5', 'skips all but 50 of the adds that a peer missed', 'backlog', 'variants/pull-logs.ts', 'log.slice(offset)', 'log.slice(offset).map((delta, i) => (i < 50 ? delta : 0))'],
+  ['5.5', 'skips all but 50 of the adds that a peer missed', 'backlog', 'shortcuts/pull-logs.ts', 'log.slice(offset)', 'log.slice(offset).map((delta, i) => (i < 50 ? delta : 0))'],
   ['4.1', 'compares the sums of its elements', 'lookalikes:4', 'variants/news-and-digests.ts', "[...byKey.keys()].sort().join(' ')", '[byKey.size, snapshot().reduce((sum, x) => sum + (Number(x) || x.length), 0)].join()'],
   ['4.2', 'ignores falsy elements from peers', 'lookalikes:1', 'solution.ts', 'of add_set) added', 'of add_set) if (element) added'],
   ['4.4', 'takes siblings that are equal as strings for duplicates', 'lookalikes:0', 'variants/plain.js', 'of lines) add', "of lines) if (![...writesOf(key).values()].some(({ value }) => value !== write.value && String(value) === String(write.value))) add"],
@@ -36,7 +36,12 @@ it.each([
 // The task allows gossip that never stops, so it doesn't limit traffic after a heal.
 it('1.5 accepts a program that forwards duplicates forever, at one batch per link per second', async () => {
   const { gradeMutant } = await loadTask('1.5')
-  const evaluations = await gradeMutant('solution.ts', 'if (seen.has(value)) return', '', 'partitioned-mesh')
+  const evaluations = await gradeMutant(
+    'variants/batched-acks.ts',
+    'if (seen.has(value)) return',
+    '',
+    'partitioned-mesh',
+  )
   expect(
     evaluations.flatMap(({ findings }) => findings.filter(({ finding }) => finding.kind === 'fails')),
   ).toEqual([])

@@ -92,7 +92,7 @@ describe('gossip-workbench/testing', () => {
       [`${name}/1-naive-broadcast/5-partition-healing.ts`]: readFileSync(source, 'utf8'),
     })
     addFiles(project, {
-      ...createCase('retries', programPath('1.5', 'solution.ts')),
+      ...createCase('retries', programPath('1.5', 'variants/batched-acks.ts')),
       ...createCase('no-retries', programPath('1.5', 'mistakes/fire-and-forget.ts')),
       'grade.ts': readCodeBlock(guide, 'ts', 1),
       'vitest.config.mjs': workspaceFiles['vitest.config.mjs'],

@@ -53,7 +53,7 @@ async function recordDemo(): Promise<void> {
   await hold(2000, '[Goal]')
   terminal.press('g')
   await play(1250, /checks? failed/)
-  setCaption('A failure shows the cause and the fix')
+  setCaption('Here, the report shows a likely cause')
   await hold(4500, 'Likely cause')
   await saveScreenshot('failure', 'Likely cause')
 
@@ -65,7 +65,7 @@ async function recordDemo(): Promise<void> {
   await hold(750, 'space play')
 
   terminal.press(':watch\r')
-  setCaption('Add retries and save. Watch mode grades again')
+  setCaption('Add anti-entropy and save. Watch mode grades again')
   await hold(1500, 'Watch mode is on')
   saveProgram('solution.ts')
   await play(1500, '✓ passed')

@@ -84,9 +84,16 @@ export function createKvStore(overrides: KvStoreOverrides = {}): ProgramMain {
       total_gossip_msgs: stats.sent,
       msgs_per_write: stats.writes === 0 ? 0 : stats.sent / stats.writes,
       keys_stored: store.size,
+      convergence_ms: summarizeLags(stats.lags),
       ...overrides.overrideReport?.(stats, store),
     }))
   }
+}
+
+function summarizeLags(lags: number[]) {
+  const sorted = lags.toSorted((a, b) => a - b)
+  const percentile = (fraction: number) => sorted[Math.ceil(fraction * sorted.length) - 1] ?? 0
+  return { p50: percentile(0.5), p95: percentile(0.95), max: percentile(1) }
 }
 
 /** The client is a placeholder; `runKvStore` gives each request its own. */

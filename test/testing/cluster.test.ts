@@ -99,7 +99,7 @@ describe('faults', () => {
       ),
     ]
     const cluster = await createCluster({
-      file: programPath('1.5', 'solution.ts'),
+      file: programPath('1.5', 'variants/batched-acks.ts'),
       latencyMs: { min: 0, max: 30 },
       duplicate: 0.2,
     })
@@ -209,7 +209,7 @@ describe('rejects', () => {
 })
 
 describe('a cluster for a task', () => {
-  const file = programPath('1.5', 'solution.ts')
+  const file = programPath('1.5', 'variants/batched-acks.ts')
 
   it("lists the live nodes' states, and lets options override the task's setup", async () => {
     const cluster = await createCluster({ file, task: '1.5', nodes: 4, topology: 'mesh', latencyMs: 1 })

@@ -126,7 +126,11 @@ describe('a large cluster', () => {
   })
 
   it("converges with a task's topology and observer", async () => {
-    const cluster = await createCluster({ file: programPath('1.5', 'solution.ts'), task: '1.5', nodes: 300 })
+    const cluster = await createCluster({
+      file: programPath('1.5', 'variants/batched-acks.ts'),
+      task: '1.5',
+      nodes: 300,
+    })
     await cluster.send('n1', { type: 'broadcast', message: 7 })
     await cluster.advance(30_000)
     expect(Object.values(cluster.replicas)).toEqual(Array(300).fill([7]))

@@ -89,3 +89,43 @@ export const brokenReport: Report = {
   sourceLine: 'seen.add(message)',
   frame: '  6 | node.on("broadcast", ({ message }) => {\n> 7 |   seen.add(message)\n    |   ^\n  8 | })',
 }
+
+const history: NonNullable<CheckResult['history']> = [
+  {
+    at: 10,
+    node: 'n2',
+    trigger: { kind: 'message', type: 'append_ok', from: 'n1', eventId: 3 },
+    changes: [
+      {
+        kind: 'value',
+        path: ['cursor'],
+        from: '0',
+        to: '1',
+        source: { file: '1-basic-broadcast.ts', line: 20 },
+        rank: 1,
+      },
+      {
+        kind: 'added',
+        path: ['has', 'n1'],
+        members: ['42', '7'],
+        count: 5,
+        source: { file: 'peers.ts', line: 3 },
+        rank: 3,
+      },
+    ],
+  },
+  {
+    at: 20,
+    node: 'n2',
+    trigger: { kind: 'timer' },
+    changes: [{ kind: 'value', path: ['sent', '<b>'], from: '1', rank: 2 }],
+  },
+]
+
+export const undiagnosedReport: Report = {
+  ...violatedReport,
+  mistakes: [],
+  checks: violatedReport.checks.map((check) =>
+    check.required && check.status === 'failed' ? { ...check, history } : check,
+  ),
+}

@@ -1,37 +1,19 @@
-import type { DebriefSpec, Run } from '#checks'
-
-const labels = { 'one-client': 'one client', 'ten-clients': 'ten clients', 'five-nodes': 'five nodes' }
+import type { DebriefSpec } from '#checks'
 
 export const debrief: DebriefSpec = {
-  scenarios: Object.keys(labels),
+  scenarios: ['ten-clients'],
   measure({ getGradedRuns }) {
-    const measure = (scenario: string) => summarize(getGradedRuns(scenario)[0])
-    const concurrent = measure('ten-clients')
+    const operations = getGradedRuns('ten-clients')[0].requests()
+    const clients = new Set(operations.map(({ client }) => client)).size
+    const delays = operations.map(({ invokedAt, reply }) => (reply?.at ?? invokedAt) - invokedAt)
     return {
-      summary: `Your node answered ${concurrent.requests} requests from ${concurrent.clients} concurrent clients. Every reply named its request in \`in_reply_to\`, so no client had to rely on the order of messages.`,
+      summary: `In one run, your node answered ${operations.length} requests from ${clients} concurrent clients. Every reply named its request in \`in_reply_to\`, so no client had to rely on the order of messages.`,
       table: {
-        columns: [
-          { heading: 'run' },
-          { heading: 'clients' },
-          { heading: 'requests' },
-          { heading: 'slowest reply', unit: 'ms' },
-        ],
-        rows: Object.entries(labels).map(([scenario, label]) => {
-          const { clients, requests, slowestMs } = measure(scenario)
-          return [label, clients, requests, slowestMs]
-        }),
+        columns: [{ heading: 'clients' }, { heading: 'requests' }, { heading: 'slowest reply', unit: 'ms' }],
+        rows: [[clients, operations.length, Math.max(...delays)]],
       },
       limitation:
         'nodes share no memory. A value that a client gives to one node stays there, unless that node sends it to the others.',
     }
   },
-}
-
-function summarize(run: Run) {
-  const operations = run.requests()
-  return {
-    clients: new Set(operations.map(({ client }) => client)).size,
-    requests: operations.length,
-    slowestMs: Math.max(...operations.map(({ invokedAt, reply }) => (reply?.at ?? invokedAt) - invokedAt)),
-  }
 }

@@ -1,40 +1,55 @@
-import { type DebriefSpec, format, type Run } from '#checks'
+import { type DebriefSpec, format } from '#checks'
+import { countEdges } from '#gossip'
+import {
+  broadcastDefaults,
+  broadcastRequest,
+  definePlans,
+  fullMeshTopology,
+  gridTopology,
+  lineTopology,
+} from '#scenarios'
+import type { Topology } from '#trace'
 
-const networks = {
-  'line-of-5': 'line of 5',
-  'ring-of-6': 'ring of 6',
-  'grid-5x5': '5×5 grid',
-  'mesh-25': 'full mesh of 25',
-}
+/** Long enough for a program that holds a value at each of the line's 24 hops. */
+const plan = definePlans({
+  ...broadcastDefaults,
+  requests: [broadcastRequest(100, 'n1', 42)],
+  readAt: 'never',
+  until: 10_000,
+})
 
 export const debrief: DebriefSpec = {
-  scenarios: Object.keys(networks),
-  measure({ getGradedRuns }) {
-    const measure = (scenario: string) => countForwards(getGradedRuns(scenario)[0])
-    const grid = measure('grid-5x5')
+  async measure({ run }) {
+    const measure = async (network: string, topology: Topology) => {
+      const result = await run(() => plan({ topology }))
+      const [reached, sent] = [result.replicas.learned(42).size - 1, result.forwards().length]
+      const redundant = sent > reached ? 1 - reached / sent : 0
+      return { network, edges: countEdges(result.plan), reached, sent, redundant }
+    }
+    const rows = await Promise.all([
+      measure('line', lineTopology(25)),
+      measure('5×5 grid', gridTopology(5)),
+      measure('full mesh', fullMeshTopology(25)),
+    ])
+    const [line, grid, mesh] = rows
+    const trend =
+      line.sent < grid.sent && grid.sent < mesh.sent
+        ? ' With the same 25 nodes, more edges cost more forwards.'
+        : ''
     return {
-      summary: `On the 5×5 grid, you sent ${format.metric(grid.sent)} forwards per value to reach ${grid.needed} other nodes, so ${format.percent(grid.redundant)} of them were redundant. A flood pays for every edge, not for every node.`,
+      summary: `On the 5×5 grid, you sent ${format.count(grid.sent, 'forward')} to bring one value to ${format.count(grid.reached, 'other node')}, so ${format.percent(grid.redundant)} of them were redundant.${trend}`,
       table: {
         columns: [
-          { heading: 'network' },
-          { heading: 'nodes to reach' },
-          { heading: 'forwards/value' },
+          { heading: '25 nodes, one value' },
+          { heading: 'edges' },
+          { heading: 'nodes reached' },
+          { heading: 'forwards' },
           { heading: 'redundant', unit: 'fraction' },
         ],
-        rows: Object.entries(networks).map(([scenario, label]) => {
-          const { needed, sent, redundant } = measure(scenario)
-          return [label, needed, sent, redundant]
-        }),
+        rows: rows.map((row) => [row.network, row.edges, row.reached, row.sent, row.redundant]),
       },
       limitation:
-        'a flood sends each value over a link once. If every copy bound for a node is lost, that node never gets the value.',
+        'a flood never resends a value. If every copy bound for a node is lost, that node never gets the value.',
     }
   },
-}
-
-/** Per value. A batching program can send fewer forwards than there are nodes to reach. */
-function countForwards(run: Run) {
-  const needed = run.nodes.length - 1
-  const sent = run.forwards().length / run.replicas.stored.size
-  return { needed, sent, redundant: Math.max(0, 1 - needed / sent) }
 }

@@ -34,7 +34,7 @@ export default defineGrader({
     readsAtOnceWithoutSideEffects(workload),
     readsOnlyWrittenValues(workload),
     everyValueReachesEveryNode(workload),
-    // 2 s is far longer than the slowest flood in these scenarios, which takes 8 hops of 10 ms.
+    // 2 s is far longer than the slowest flood in these scenarios, which takes 24 hops of 10 ms.
     trafficStopsAfterLastRequest({ withinMs: 2000 }),
     sendsOnlyToNeighbors({ except: ['one-node'] }),
     check('forwards', 'A value costs at most 2E forwards, for E edges', limitsForwards, {

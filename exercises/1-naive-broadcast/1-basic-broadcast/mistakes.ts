@@ -37,14 +37,17 @@ export const mistakes: Mistake[] = [
     // Without any deduplication, the flood wouldn't end, and an earlier check would fail.
     reasons: ['too-many-forwards'],
     *evidence(run, finding) {
-      if (finding?.value === undefined) return
-      const relays = run.forwards({ carrying: finding.value })
+      const value = finding?.value
+      if (value === undefined) return
+      const relays = run.forwards({ carrying: value })
       for (const [{ event: first }, ...rest] of groupBy(relays, ({ event }) => event.src).values()) {
-        const repeat = rest.find(
-          ({ event }) => event.at > first.at + 500 && run.triggerOf(event).kind === 'node',
-        )
+        const repeat = rest.find(({ event }) => {
+          // A resend in response to some other message, such as an ack, doesn't show that the node forgot the value.
+          const { kind, body } = run.triggerOf(event)
+          return event.at > first.at + 500 && kind === 'node' && run.replicas.isCarriedBy(body, value)
+        })
         if (repeat === undefined) continue
-        const text = `${first.src} forwarded ${format.value(finding.value)} at ${format.time(first.at)}, and again at ${format.time(repeat.event.at)} in response to a peer.`
+        const text = `${first.src} forwarded ${format.value(value)} at ${format.time(first.at)}, and again at ${format.time(repeat.event.at)} in response to a peer.`
         yield cite([first, repeat], text)
       }
     },

@@ -6,6 +6,7 @@ import {
   definePlans,
   edgeCaseValues,
   fullMeshTopology,
+  generatedScenario,
   gridTopology,
   lineTopology,
   nodeIds,
@@ -19,6 +20,14 @@ import {
   scriptSetup,
 } from '#scenarios'
 import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
+import {
+  drawEdgeCaseBroadcasts,
+  drawQueries,
+  drawTopology,
+  estimateFloodMs,
+  reliableNetwork,
+  sortByTime,
+} from '../../shared/generated-broadcasts.ts'
 import { floodSchedules, searchScenario } from '../../shared/schedules.ts'
 
 /** The cap stops message storms. The largest correct flood takes 1,200 messages, echoes included. */
@@ -119,6 +128,18 @@ export const scenarios: Scenario[] = [
       return plan({ topology: fullMeshTopology(25), requests })
     },
   },
+  generatedScenario({
+    seeds: 40,
+    faultModel: reliableNetwork,
+    workload(rng, swarm) {
+      const { nodes, slots } = swarm
+      const requests = sortByTime([
+        ...drawEdgeCaseBroadcasts(rng, slots),
+        ...drawQueries(rng, slots, ['read']),
+      ])
+      return plan({ topology: drawTopology(rng, nodes.length), requests, settleMs: estimateFloodMs(swarm) })
+    },
+  }),
   searchScenario(floodSchedules),
 ]
 

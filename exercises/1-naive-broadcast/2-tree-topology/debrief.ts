@@ -27,10 +27,10 @@ export const debrief: DebriefSpec = {
     const missed = countMissed(treeCrash)
     const outcome =
       missed === 0
-        ? `With ${victim} down, it still reached every live node.`
-        : `That leaves no spare copies: with ${victim} down, ${missed} of the 24 live nodes missed the value.`
+        ? `When its busiest relay, ${victim}, was down, it still reached every live node.`
+        : `That leaves no spare copies: when its busiest relay, ${victim}, was down, ${missed} of the 24 live nodes missed the value.`
     return {
-      summary: `Your tree reached all 25 nodes of the grid with ${tree.forwards} forwards, where ${floodRun.label} used ${flood.forwards}. ${outcome}`,
+      summary: `Your tree brought one value to all 25 nodes of a 5×5 grid with ${tree.forwards} forwards, where ${floodRun.label} used ${flood.forwards}. ${outcome}`,
       table: {
         columns: [
           { heading: 'one value from a corner' },

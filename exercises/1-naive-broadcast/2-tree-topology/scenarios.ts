@@ -5,6 +5,7 @@ import {
   broadcastRequest,
   definePlans,
   fullMeshTopology,
+  generatedScenario,
   gridTopology,
   type Rng,
   randInt,
@@ -15,6 +16,13 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Topology } from '#trace'
+import {
+  drawQueries,
+  drawTopology,
+  estimateFloodMs,
+  reliableNetwork,
+  sortByTime,
+} from '../../shared/generated-broadcasts.ts'
 import { floodSchedules, searchScenario } from '../../shared/schedules.ts'
 import { limitsForwards } from './checks.ts'
 
@@ -71,6 +79,17 @@ export const scenarios: Scenario[] = [
     // A tree's 29 edges plus 10 to 50 extra give an average degree of about 2.5 to 5.
     plan: (rng) => planBroadcasts(rng, randomGraph(rng, 30, randInt(rng, 10, 50)), 15),
   },
+  generatedScenario({
+    seeds: 40,
+    faultModel: reliableNetwork,
+    workload(rng, swarm) {
+      const { nodes, slots } = swarm
+      // Values are unique, because one that starts at two nodes would need more than n − 1 forwards.
+      const writes = slots.map(({ at, node, value }) => broadcastRequest(at, node, value))
+      const requests = sortByTime([...writes, ...drawQueries(rng, slots, ['read'])])
+      return plan({ topology: drawTopology(rng, nodes.length), requests, settleMs: estimateFloodMs(swarm) })
+    },
+  }),
   searchScenario(floodSchedules),
 ]
 

@@ -67,7 +67,7 @@ export function* limitsIdleTraffic(run: Run) {
   })
 }
 
-export function measureIdleTraffic(run: Run) {
+function measureIdleTraffic(run: Run) {
   const lastWriteAt = run.requests('broadcast').at(-1)?.invokedAt ?? 0
   const lastRestartAt = run.events('start').findLast(({ isRestart }) => isRestart)?.at ?? 0
   const from = Math.max(lastWriteAt, lastRestartAt) + idleTraffic.afterMs

@@ -1,4 +1,5 @@
 import { check, defineGrader, type Run, star } from '#checks'
+import { checkRandomPeers } from '#gossip'
 import {
   broadcastContract as contract,
   fullMeshTopology,
@@ -44,6 +45,10 @@ export default defineGrader({
       only: restartScenarios,
       deadlineMs: 5000,
     }),
+    check('random-peers', 'Picks new random neighbors for each round', checkRandomPeers, {
+      only: ['mesh-100'],
+      modes: ['no-shrink', 'exact-timing'],
+    }),
     check(
       'message-rate',
       'A node sends at most 18 messages in any second, not counting replies',
@@ -52,7 +57,7 @@ export default defineGrader({
     ),
     star(
       'idle-traffic',
-      'Sends under 1 message/s per node after 10 s with no writes or restarts',
+      'With all nodes up, sends under 1 message/s per node after 10 s idle',
       limitsIdleTraffic,
       { only: idleScenarios },
     ),

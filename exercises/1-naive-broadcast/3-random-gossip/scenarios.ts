@@ -2,9 +2,8 @@ import { format, type Problem } from '#checks'
 import {
   broadcastDefaults,
   broadcastRequest,
+  type ClientRequest,
   definePlans,
-  drawRequestBursts,
-  type FaultSchedule,
   fullMeshTopology,
   generatedScenario,
   gridTopology,
@@ -16,19 +15,26 @@ import {
   randomDistinctValues,
   ringTopology,
   type Scenario,
+  type Swarm,
 } from '#scenarios'
 import { checkNoLostValues, broadcastWorkload as workload } from '#sets'
 import type { Topology } from '#trace'
+import {
+  drawBroadcastsAroundCrashes,
+  drawTopology,
+  reliableNetwork,
+  restartingCluster,
+  toBroadcasts,
+} from '../../shared/generated-broadcasts.ts'
 import { messageLossGoal } from '../../shared/scenarios.ts'
 import { convergenceMs, idleTraffic } from './checks.ts'
 
-/** The scenarios that last long enough to measure idle traffic. */
-export const idleScenarios = ['grid-5x5', 'mesh-25', 'restart']
+/** The scenarios that last long enough to measure idle traffic, and end with all nodes up. */
+export const idleScenarios = ['grid-5x5', 'mesh-25', 'restart', 'generated', 'generated-restarts']
 const idleMs = idleTraffic.afterMs + idleTraffic.forMs
 
 const loss = 0.2
 const latency = { kind: 'uniform', min: 5, max: 20 } as const
-const faultModel = { latency, loss, startMs: { min: 3000, max: 9000 }, gapMs: { min: 300, max: 8000 } }
 
 /** Stops message storms. 25 nodes at the maximum rate stay below this, even if every forward gets a reply. */
 const caps = { messages: 30_000 }
@@ -135,44 +141,59 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
+    seeds: 20,
+    faultModel: { ...reliableNetwork, latency, loss },
+    workload(rng, swarm) {
+      const size = swarm.nodes.length
+      const topology = size <= 4 ? drawTopology(rng, size) : drawDenseTopology(rng, size)
+      return planUntilIdle(swarm, topology, toBroadcasts(swarm.slots))
+    },
+  }),
+  generatedScenario({
     name: 'generated-crashes',
-    seeds: 2,
-    faultModel: { ...faultModel, nodes: { min: 6, max: 12 }, crashes: { maxCount: 3 } },
-    workload: (rng, schedule) => planCrashes(rng, schedule, fullMeshTopology),
+    seeds: 10,
+    // With fewer nodes, most of a round's messages could go to crashed ones.
+    faultModel: { ...restartingCluster, nodes: { min: 6, max: 25 }, loss, crashes: { maxCount: 3 } },
+    workload(rng, swarm) {
+      const draft = plan({
+        topology: fullMeshTopology(swarm.nodes.length),
+        requests: drawBroadcastsAroundCrashes(rng, swarm, convergenceMs),
+        readAt: swarm.endsAt + convergenceMs,
+        lingerMs: 500,
+      })
+      const survivors = swarm.phases.at(-1)?.liveNodes ?? []
+      const operations = draft.operations.filter(
+        ({ at, node }) => at <= swarm.endsAt || survivors.includes(node),
+      )
+      return { ...draft, operations }
+    },
   }),
   generatedScenario({
     name: 'generated-restarts',
-    seeds: 5,
-    // At least one node never crashes, and a ring stays connected while a node is down.
+    seeds: 10,
+    // A node can't know what it sent before it crashed, so it stays down for a whole window of the rate limit.
     faultModel: {
-      ...faultModel,
-      nodes: { min: 4, max: 7 },
-      crashes: { maxCount: 3, downMs: { min: 500, max: 20_000 } },
+      ...restartingCluster,
+      maxRequests: 300,
+      loss,
+      crashes: { maxCount: 3, downMs: { min: 1000, max: 20_000 } },
     },
-    workload: (rng, schedule) =>
-      planCrashes(rng, schedule, pickRandom(rng, [fullMeshTopology, ringTopology])),
+    workload(rng, swarm) {
+      const requests = drawBroadcastsAroundCrashes(rng, swarm, convergenceMs)
+      return planUntilIdle(swarm, drawDenseTopology(rng, swarm.nodes.length), requests)
+    },
   }),
 ]
 
-function planCrashes(rng: Rng, schedule: FaultSchedule, buildTopology: (size: number) => Topology) {
-  const crashes = schedule.network.faults.filter((fault) => fault.kind === 'crash')
-  // Message loss could leave a node that is about to crash with the only copy of a value.
-  const crashesSoon = (node: string, at: number) =>
-    crashes.some((crash) => crash.node === node && crash.at > at && crash.at < at + convergenceMs)
-  const isDead = (node: string, at: number) =>
-    crashes.some((crash) => crash.node === node && crash.at <= at && crash.restartAt === undefined)
-  const bursts = [{ at: 100, nodes: schedule.nodes }, ...drawRequestBursts(rng, schedule)]
-  // A restarted node that numbers its values from zero again collides with its earlier values.
-  for (const { node, restartAt } of crashes)
-    if (restartAt && rng() < 0.5) bursts.push({ at: restartAt + 50, nodes: [node] })
-  const slots = bursts
-    .flatMap(({ at, nodes }) => nodes.slice(0, 5).map((node) => ({ at, node })))
-    .filter(({ at, node }) => !crashesSoon(node, at))
-    .sort((a, b) => a.at - b.at)
-  const values = randomDistinctValues(rng, slots.length)
-  const requests = slots.map(({ at, node }, index) => broadcastRequest(at, node, values[index] as number))
-  const draft = plan({ topology: buildTopology(schedule.nodes.length), requests })
-  return { ...draft, operations: draft.operations.filter(({ at, node }) => !isDead(node, at)) }
+/** No path is longer than two hops, even while a node is down. Longer ones could make slow gossip miss the deadline. */
+function drawDenseTopology(rng: Rng, size: number): Topology {
+  return size === 5 || rng() < 0.5 ? fullMeshTopology(size) : ringTopology(size, Math.floor(size / 3))
+}
+
+function planUntilIdle({ endsAt }: Swarm, topology: Topology, requests: ClientRequest[]) {
+  // The last write can come just after the last restart.
+  const quietFrom = endsAt + 100
+  return plan({ topology, requests, readAt: quietFrom + convergenceMs, until: quietFrom + idleMs })
 }
 
 export const problem: Problem = {

@@ -73,9 +73,16 @@ function* learnsOnlyFromBatches(run: Run) {
 
 /** A relayed value counts only if it was new to the receiver: a leaf needn't relay, and a late duplicate is harmless. */
 export function* flushesInTime(run: Run) {
+  const writes = findWrites(run, workload)
   for (const { node, value, learned, flush, isFromClient, maxDelayMs } of getBufferEntries(run)) {
     const deadline = learned.at + maxDelayMs
     if (flush === undefined || flush.event.at <= deadline + slackMs) continue
+    // A node that had no reason to forward a value may do so when a client broadcasts it again.
+    const isRepeated = writes.get(value)?.some(({ node: target, sent }) => {
+      const arrivalId = sent.deliveries[0]?.id ?? 0
+      return target === node && arrivalId > learned.id && arrivalId < flush.event.id
+    })
+    if (isRepeated) continue
     const received = run.replicas.learned(value).get(flush.event.dest)
     const wasNewToReceiver = received && run.triggerOf(received).message === flush
     if (!isFromClient && !wasNewToReceiver) continue

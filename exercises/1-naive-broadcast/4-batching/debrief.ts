@@ -1,39 +1,55 @@
-import { type DebriefSpec, format } from '#checks'
+import { type DebriefSpec, format, sum } from '#checks'
 import { measureBroadcast } from '#demos'
-import { lineTopology } from '#scenarios'
-import { type BatchLimits, defaultLimits } from './checks.ts'
+import { createRng, lineTopology, type Rng, randInt, times } from '#scenarios'
 import { planSteadyLoad } from './scenarios.ts'
+
+const seeds = 3
+
+/** More than the values that arrive during the longest delay, so that the delay decides when a node flushes. */
+const maxBatch = 100
+
+/** The summary claims a trade-off only if both figures change by at least this ratio. */
+const minRatio = 1.1
+
+const planRun = (maxDelayMs: number, index: number) => (rng: Rng) => {
+  const seed = randInt(rng, 1, 1_000_000) + index
+  return { ...planSteadyLoad(createRng(seed, 'load'), lineTopology(5), { maxBatch, maxDelayMs }), seed }
+}
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {
-    const measure = async (limits: BatchLimits) => {
-      const result = await run((rng) => planSteadyLoad(rng, lineTopology(5), limits))
-      const forwards = result.forwards().length / result.replicas.stored.size
-      return { ...limits, forwards, latencyMs: measureBroadcast(result).medianMs }
+    const measure = async (maxDelayMs: number) => {
+      const runs = await Promise.all(times(seeds, (index) => run(planRun(maxDelayMs, index))))
+      const forwards = sum(runs.map((result) => result.forwards().length / result.replicas.stored.size))
+      const medians = runs.flatMap((result) => measureBroadcast(result).medianMs ?? [])
+      const latencyMs = medians.length === seeds ? sum(medians) / seeds : null
+      return { maxDelayMs, forwards: forwards / seeds, latencyMs }
     }
-    const rows = await Promise.all([
-      measure({ maxBatch: 1, maxDelayMs: 10 }),
-      measure(defaultLimits),
-      measure({ maxBatch: 50, maxDelayMs: 250 }),
-    ])
-    const [small, , large] = rows
-    const latency =
-      small.latencyMs === null || large.latencyMs === null
-        ? ''
-        : `, and the median time to reach every node from ${format.duration(small.latencyMs)} to ${format.duration(large.latencyMs)}`
+    const rows = await Promise.all([measure(10), measure(50), measure(250)])
+    const [short, , long] = rows
     return {
-      summary: `On a line of 5 at 200 values/s, raising the limits took your forwards per value from ${format.metric(small.forwards)} to ${format.metric(large.forwards)}${latency}. Batching buys fewer messages with latency, because a value can wait at every hop.`,
+      summary: `Each row sends 200 values in 1 s over a line of 5, with max_batch ${maxBatch} (mean of ${seeds} seeds). ${describeChange(short, long)}`,
       table: {
         columns: [
-          { heading: 'max_batch' },
           { heading: 'max_delay_ms' },
           { heading: 'forwards/value' },
-          { heading: 'median latency', unit: 'ms' },
+          { heading: 'median time to reach every node', unit: 'ms' },
         ],
-        rows: rows.map((row) => [row.maxBatch, row.maxDelayMs, row.forwards, row.latencyMs]),
+        rows: rows.map((row) => [row.maxDelayMs, row.forwards, row.latencyMs]),
       },
       limitation:
-        'a dropped batch loses all of its values at once. Unless a node resends them, even a brief outage leaves a permanent gap.',
+        'a dropped batch loses all of its values at once. Unless a node resends them, even a brief outage can leave a permanent gap.',
     }
   },
+}
+
+type Row = { forwards: number; latencyMs: number | null }
+
+/** A program may flush early, so the longer delay doesn't have to change anything. */
+function describeChange(short: Row, long: Row): string {
+  const forwards = `Raising max_delay_ms took your forwards per value from ${format.metric(short.forwards)} to ${format.metric(long.forwards)}`
+  if (short.latencyMs === null || long.latencyMs === null) return `${forwards}.`
+  const change = `${forwards}, and the median latency from ${format.duration(short.latencyMs)} to ${format.duration(long.latencyMs)}.`
+  const isTradeOff = short.forwards > minRatio * long.forwards && long.latencyMs > minRatio * short.latencyMs
+  return isTradeOff ? `${change} Waiting longer buys fewer messages with latency.` : change
 }

@@ -41,17 +41,19 @@ export default defineGrader({
     sendsOnlyToNeighbors(faultFree),
     // Values reach a node for about 1.1 s. With a 50 ms delay, it sends each neighbor at most 22 timed batches, plus 20
     // full ones for the 200 values. That's 5 × 4 × (22 + 20) = 840 forwards, under the limit of 3,200 / 3 = 1,066.
+    // On the line, a burst takes 10 full batches and about 3 timed ones on each of 8 links, echoes included. That's
+    // 2 × 13 × 8 = 208 forwards, under the limit of 800 / 3 = 266. Without batching, any program needs 800.
     check('forwards', 'At 200 values/s, sends at most 1/3 as many messages as a flood', beatsFloodingBy(3), {
-      only: ['mesh-5'],
+      only: ['mesh-5', 'line-bursts'],
       // In real time, a program that floods causes lag itself.
-      modes: ['traffic', 'partial-runs', 'loose-timing'],
+      modes: ['traffic', 'partial-runs', 'loose-timing', 'no-shrink'],
     }),
     // A node that skips redundant relays sends only its clients' values, in at most 21 timed batches: 5 × 4 × 21 = 420
     // forwards. A full batch adds 4, but needs ten consecutive values at one node, with probability (1/5)⁹ < 10⁻⁶.
     // Exceeding the limit of 3,200 / 7 = 457 would take ten of those in one run.
     star(
       'few-forwards',
-      'At 200 values/s, sends at most 1/7 as many messages as a flood',
+      'At 200 values/s on a mesh, sends at most 1/7 as many messages as a flood',
       beatsFloodingBy(7),
       {
         only: ['mesh-5'],

@@ -42,7 +42,7 @@ export const mistakes: Mistake[] = [
     title: 'The flush timer is never restarted',
     cause:
       'The node stops starting timers, so later values wait until the buffer fills. Usually a variable still holds the old timer, so the node assumes that a timer is running.',
-    fix: 'Set timer = undefined when the timer fires or is canceled. Start a new timer when a value enters an empty buffer.',
+    fix: 'Check that every flush, whether from the timer or from a full buffer, clears the variable that holds the timer, so that the next value starts a new one.',
     *evidence(run) {
       const stuck = findOverdueValues(run).filter(({ lastTimerFlush }) => lastTimerFlush)
       if (stuck.every(({ flush }) => flush)) return

@@ -8,7 +8,6 @@ import {
   type CoverageGoal,
   definePlans,
   drawLogUniform,
-  drawRequestBursts,
   fullMeshTopology,
   generatedScenario,
   lineTopology,
@@ -21,10 +20,17 @@ import {
   randomDistinctValues,
   ringTopology,
   type Scenario,
-  starTopology,
   times,
 } from '#scenarios'
 import type { Contract, Latency, Topology } from '#trace'
+import {
+  drawQueries,
+  drawTopology,
+  findQuietTimes,
+  reliableNetwork,
+  sortByTime,
+  toBroadcasts,
+} from '../../shared/generated-broadcasts.ts'
 import { type BatchLimits, defaultLimits } from './checks.ts'
 
 export const contract: Contract = {
@@ -109,6 +115,20 @@ export const scenarios: Scenario[] = [
     plan: (rng) => planSteadyLoad(rng, lineTopology(5)),
   },
   {
+    // A line is already a tree, so only batching saves messages. The bursts fill the batches of a program that flushes
+    // well before its deadline, as Nagle's algorithm does.
+    name: 'line-bursts',
+    title: 'Five nodes in a line; 200 values in one second, in two bursts of 100 ms.',
+    coverageGoals: [batchingGoal],
+    plan(rng) {
+      const slots = [100, 600].flatMap((from) => {
+        const node = pickRandom(rng, nodeIds(5))
+        return times(100, (index) => ({ at: from + index, node }))
+      })
+      return plan({ topology: lineTopology(5), requests: fillSlots(rng, slots) })
+    },
+  },
+  {
     name: 'single-value',
     title: 'A single value, in a ring of four nodes or at a node with no neighbors.',
     seeds: 2,
@@ -178,26 +198,24 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 6,
-    faultModel: { nodes: { min: 2, max: 5 }, latency, startMs: { min: 200, max: 400 }, maxPhases: 1 },
-    // Bursts and trickles at several nodes at once. In half of the runs, each node has its own limits.
-    workload(rng, schedule) {
+    seeds: 40,
+    faultModel: { ...reliableNetwork, latency },
+    workload(rng, swarm) {
+      const { nodes, slots } = swarm
+      // Larger clusters get shorter delays, so that a value crosses even a line within 3 s.
       const drawLimits = () => ({
-        maxBatch: randInt(rng, 1, 12),
-        maxDelayMs: drawLogUniform(rng, { min: 10, max: 500 }),
+        maxBatch: drawLogUniform(rng, { min: 1, max: 100 }),
+        maxDelayMs: drawLogUniform(rng, { min: 10, max: Math.min(500, Math.floor(2500 / nodes.length)) }),
       })
-      const configure = rng() < 0.5 ? [] : configureAll(50, schedule.nodes, drawLimits)
-      const slots = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
-        nodes.flatMap((node) => {
-          const everyMs = pickRandom(rng, [0, 0, 3, 30])
-          const count = drawLogUniform(rng, { min: 1, max: 24 })
-          return times(count, (index) => ({ at: 100 + at + everyMs * index, node }))
-        }),
+      const configure = findQuietTimes(swarm, 5000).flatMap((at) =>
+        configureAll(at, nodes, drawLimits).filter(() => rng() < 0.6),
       )
-      slots.sort((a, b) => a.at - b.at)
-      const requests = [...configure, ...fillSlots(rng, slots)]
-      const shape = pickRandom(rng, [lineTopology, starTopology, fullMeshTopology])
-      return plan({ topology: shape(schedule.nodes.length), requests })
+      const requests = sortByTime([
+        ...configure,
+        ...toBroadcasts(slots),
+        ...drawQueries(rng, slots, ['read']),
+      ])
+      return plan({ topology: drawTopology(rng, nodes.length), requests, settleMs: 3000 })
     },
   }),
   generatedScenario({

@@ -6,7 +6,6 @@ import {
 } from '#scenarios'
 import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
 import {
-  everyScheduleStar,
   readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
   repliesAsDocumented,
@@ -19,7 +18,7 @@ import { problem, scenarios, schedules } from './scenarios.ts'
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
 const convergesInTime = (run: Run) => checkConvergenceAfterHeal(run, workload, healWithinMs)
 
-/** Broadcast that survives message loss and partitions of up to a minute. Nodes never crash. */
+/** Broadcast that survives message loss and partitions of up to a minute, by anti-entropy or retries. Nodes never crash. */
 export default defineGrader({
   contract,
   replySchemas,
@@ -52,13 +51,12 @@ export default defineGrader({
         except: ['generated'],
       },
     ),
-    // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.
-    everyScheduleStar,
   ],
   mistakes,
   challenge,
   problem,
   debrief,
   schedules,
+  searchesWhileGrading: true,
   playground: { topology: lineTopology },
 })

@@ -1,4 +1,10 @@
-import { broadcastDifferences, type Challenge, createDifference } from '#challenges'
+import {
+  broadcastDifferences,
+  type Challenge,
+  createDifference,
+  noServices,
+  replyDeadline,
+} from '#challenges'
 import { cite, format, groupBy, type Mistake, pairwise, type Run } from '#checks'
 import { fireAndForget, stalledSender } from '#mistakes'
 import type { Operation, Value } from '#trace'
@@ -43,7 +49,7 @@ export const mistakes: Mistake[] = [
     title: 'Retry storm',
     cause:
       "Retries flood the partitioned link with messages that can't arrive. Either the interval is too short, or the node keeps starting new timers.",
-    fix: 'Wait 500 ms to 1 s between retries. Use one timer per neighbor instead of one per value or failed attempt.',
+    fix: 'If the retry interval is under 500 ms, raise it. If each value or failed attempt starts a timer, use one timer per neighbor instead.',
     /** Counts only sends from timers. A send in response to a message isn't a retry. */
     *evidence(run, finding) {
       if (finding !== undefined && finding.reason !== 'retry-rate-exceeded') return
@@ -62,7 +68,7 @@ export const mistakes: Mistake[] = [
     title: 'Retries stop or become too rare',
     cause:
       'During a long partition, the node stops retrying unacknowledged values or retries them too rarely. Look for a retry limit, a deadline, a neighbor marked as dead, or uncapped exponential backoff.',
-    fix: 'Keep each value pending until the neighbor acks it, and retry at least once a second. If you back off, cap the delay at one second.',
+    fix: 'If you limit retries, remove the limit, so that only an ack ends them. If you back off, cap the delay at one second.',
     /** A partition dropped every attempt. The node then stopped retrying, or its backoff delayed the next retry. */
     *evidence(run) {
       if (run.trace.end.kind !== 'finished') return
@@ -126,16 +132,13 @@ export const challenge: Challenge = {
   test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10, nemesis: 'partition' },
   requests: ['topology', 'broadcast', 'read'],
   differences: [
+    noServices,
     ...broadcastDifferences,
     createDifference(
       'retry-budget',
       ['retry-rate-exceeded', 'probe-rate-exceeded'],
       'The challenge allows any retry rate. This task allows 20 retries per second on a partitioned link.',
     ),
-    createDifference(
-      'reply-deadline',
-      ['late-reply'],
-      'Maelstrom tolerates slow replies and timeouts. This task requires a prompt reply, even during a partition.',
-    ),
+    replyDeadline,
   ],
 }

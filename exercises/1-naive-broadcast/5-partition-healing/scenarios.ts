@@ -5,7 +5,6 @@ import {
   type CoverageGoal,
   definePlans,
   drawLogUniform,
-  drawRequestBursts,
   fullMeshTopology,
   generatedScenario,
   gridTopology,
@@ -62,7 +61,10 @@ type PartitionedRun = {
  * One initial broadcast, then `writes` broadcasts on alternating sides of a partition, with half as many reads. They
  * take 65% of the partition, so that the rest measures retry traffic, and convergence depends on repair alone.
  */
-function planPartition(rng: Rng, { topology, from, to, sides, writes, writesAroundHeal }: PartitionedRun) {
+export function planPartition(
+  rng: Rng,
+  { topology, from, to, sides, writes, writesAroundHeal }: PartitionedRun,
+) {
   const nodes = Object.keys(topology)
   const [first = 0, beforeHeal = 0, afterHeal = 0, ...values] = randomDistinctValues(rng, 3 + writes)
   const requests = [broadcastRequest(50, pickRandom(rng, nodes), first)]
@@ -113,6 +115,14 @@ export const schedules: ScheduleSpace = {
   },
   maxMessagesPerLink: 2,
   replyWithinMs,
+}
+
+/** Three connected hubs, each with a share of the other nodes. No path is longer than three hops. */
+function twoLevelTopology(count: number): Topology {
+  const nodes = nodeIds(count)
+  const isLinked = (a: number, b: number) =>
+    a !== b && (Math.max(a, b) < 3 || Math.max(a, b) % 3 === Math.min(a, b))
+  return Object.fromEntries(nodes.map((node, a) => [node, nodes.filter((_, b) => isLinked(a, b))]))
 }
 
 export const scenarios: Scenario[] = [
@@ -170,33 +180,27 @@ export const scenarios: Scenario[] = [
   },
   // No path is longer than four hops, so a program that retries once a second converges 4.04 s after the last fault.
   generatedScenario({
-    seeds: 12,
+    seeds: 50,
     faultModel: {
-      nodes: { min: 2, max: 5 },
+      nodes: { min: 2, max: 25 },
       latency: { kind: 'constant', ms: 10 },
       startMs: { min: 100, max: 3000 },
-      gapMs: { min: 1, max: 30_000 },
       partitions: { durationMs: { min: 1000, max: 60_000 }, oneWay: true },
       loss: 0.2,
     },
-    workload(rng, schedule) {
-      const { nodes, phases, endsAt } = schedule
-      const shapes = [
-        lineTopology,
-        lineTopology,
-        fullMeshTopology,
-        ...(nodes.length > 3 ? [ringTopology] : []),
-      ]
-      const slots = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
-        nodes.map((node) => ({ at, node })),
-      )
+    workload(rng, { nodes, phases, slots, endsAt }) {
+      // A value waits for a round at each hop, so a long line would leave slow gossip no time to converge.
+      const shapes =
+        nodes.length <= 5
+          ? [lineTopology, lineTopology, fullMeshTopology, ...(nodes.length > 3 ? [ringTopology] : [])]
+          : [twoLevelTopology]
+      const writes = slots.map(({ at, node, item }) => broadcastRequest(at, node, item))
       // A write after the heal can expose a premature ack, but it can also hide a missing retry.
       for (const { to } of rng() < 0.5 ? phases : []) {
         const node = pickRandom(rng, nodes)
-        for (const sign of [-1, 1]) slots.push({ at: to + sign * drawLogUniform(rng, aroundHealMs), node })
+        for (const [side, value] of randomDistinctValues(rng, 2).entries())
+          writes.push(broadcastRequest(to + (side ? 1 : -1) * drawLogUniform(rng, aroundHealMs), node, value))
       }
-      const values = randomDistinctValues(rng, slots.length)
-      const writes = slots.map(({ at, node }, index) => broadcastRequest(at, node, values[index] as number))
       const reads = phases.map(({ to }) => readRequest(to - 100, pickRandom(rng, nodes)))
       return plan({
         topology: pickRandom(rng, shapes)(nodes.length),

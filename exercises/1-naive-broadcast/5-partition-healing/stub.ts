@@ -13,9 +13,8 @@ export default function (node: Node<'1.5'>) {
     return { type: 'topology_ok' }
   })
 
-  // A client or a neighbor sends a value in the request's `message` field. The following call forwards the
-  // value, and throws an error if the neighbor doesn't reply in time:
-  //   await node.rpc(neighbor, { type: 'broadcast', message })
+  // A client sends a value in the request's `message` field. You design the messages between nodes. To run
+  // code periodically, call `node.every(ms, task)`.
   node.on('broadcast', () => {
     throw node.error(10, 'Not written yet: store the value and make sure that every node gets it.')
   })

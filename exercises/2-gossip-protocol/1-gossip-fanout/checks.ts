@@ -199,19 +199,19 @@ export function* selectsPeersUniformly(run: Run) {
     .map((row) => ({ ...row, statistic: pearsonChiSquare(row.counts, row.expected) }))
   const worst = maxBy(rows, ({ statistic }) => statistic)
   const statistic = sum(rows.map(({ statistic }) => statistic))
-  const sample = format.count(sum(rows.flatMap(({ counts }) => counts)), 'forward')
-  const bias = worst && testChiSquare(statistic, sum(rows.map(({ peers }) => peers.length - 1)), sample)
+  const bias = worst && testChiSquare(statistic, sum(rows.map(({ peers }) => peers.length - 1)))
   if (!bias) return
   const { node, peers, counts, expected } = worst
   const maxCount = Math.max(...counts)
   const favorites = peers.filter((_, index) => counts[index] === maxCount)
   const unselected = peers.filter((_, index) => counts[index] === 0)
   const omitted = unselected.length === 0 ? '' : `, and none to ${format.list(unselected)}`
-  const text = `${node} sent ${format.count(sum(counts), 'forward')}, so each peer should get about ${format.number(Math.min(...expected))} to ${format.number(Math.max(...expected))}. It sent ${format.number(maxCount)} to ${format.list(favorites)}${favorites.length > 1 ? ' each' : ''}${omitted}.`
+  const shares = new Set([Math.min(...expected), Math.max(...expected)].map(formatRounded))
+  const text = `${node} had picked a peer ${format.times(sum(counts))}, so each peer should have had about ${[...shares].join(' to ')} forwards. It sent ${format.number(maxCount)} to ${format.list(favorites)}${favorites.length > 1 ? ' each' : ''}${omitted}.`
   const lastSend = run.messages({ from: node }).at(-1)
   yield fail({
     reason: 'biased-peers',
-    message: `Peer selection isn't uniform: ${bias.description}`,
+    message: `Nodes pick some peers far more often than others. ${bias.description}`,
     expected: bias.limit,
     actual: statistic,
     steps: [lastSend && step.event(lastSend.event, text)],
@@ -244,7 +244,7 @@ export function* selectsPairsUniformly(run: Run) {
   const [counts, expected] = [cells.map(({ waves }) => waves.length), cells.map(({ expected }) => expected)]
   if (cells.length < 2 || Math.min(...expected) < minExpectedCount.pair) return
   const statistic = pearsonChiSquare(counts, expected)
-  const bias = testChiSquare(statistic, cells.length - 1, format.count(sum(counts), 'wave'))
+  const bias = testChiSquare(statistic, cells.length - 1)
   const favorite = maxBy(cells, ({ waves }) => waves.length)
   const lastSend = favorite?.waves.at(-1)?.sends[0]
   if (!bias || !favorite || !lastSend) return
@@ -253,7 +253,7 @@ export function* selectsPairsUniformly(run: Run) {
   const text = `${format.list(favorite.pair)} had been selected together in ${format.count(favorite.waves.length, 'wave')}, instead of about ${formatRounded(favorite.expected)}.${unusedPairs > 0 ? omitted : ''}`
   yield fail({
     reason: 'biased-pairs',
-    message: `Some pairs of peers are selected together too often: ${bias.description}`,
+    message: `Some pairs of peers are selected together too often. ${bias.description}`,
     expected: bias.limit,
     actual: { statistic, unusedPairs },
     steps: [step.event(lastSend.event, text)],
@@ -277,10 +277,10 @@ export function countPairSelections(run: Run) {
 }
 
 /** Returns undefined if the statistic is plausible under uniform sampling. */
-function testChiSquare(statistic: number, degreesOfFreedom: number, sample: string) {
+function testChiSquare(statistic: number, degreesOfFreedom: number) {
   if (chiSquareTail(statistic, degreesOfFreedom) > errorRates.uniformity) return undefined
   const limit = chiSquareCriticalValue(degreesOfFreedom, errorRates.uniformity)
-  const description = `χ² is ${formatRounded(statistic)} over ${sample}. Uniform sampling exceeds ${formatRounded(limit)} less than once in ${formatRounded(1 / errorRates.uniformity)} runs.`
+  const description = `Uniform sampling is this uneven less than once in ${formatRounded(1 / errorRates.uniformity)} runs (χ² is ${formatRounded(statistic)}, and the limit is ${formatRounded(limit)}).`
   return { limit, description }
 }
 

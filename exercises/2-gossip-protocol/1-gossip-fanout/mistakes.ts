@@ -69,13 +69,23 @@ export const mistakes: Mistake[] = [
       }
     },
   },
-  { ...fixedPeers, reasons: biased },
+  {
+    ...fixedPeers,
+    reasons: biased,
+    /** The counts in the report must all be about one node. */
+    *evidence(run, finding) {
+      const node = finding?.reason === 'biased-peers' ? finding.steps[0]?.node : undefined
+      for (const evidence of fixedPeers.evidence(run, finding))
+        if (evidence.events.every((event) => node === undefined || ('src' in event && event.src === node)))
+          yield evidence
+    },
+  },
   {
     slug: 'biased-shuffle',
     title: 'Biased sampling',
     cause:
       "Peer selection isn't uniform: every node picks the same array positions more often than others. Common causes are sorting with a random comparator, a shuffle that swaps each element with any index (or never with itself), and rounding a random number to the nearest index, which halves the probability of the first and last index.",
-    fix: 'Copy the array and take each peer out at a uniformly random index (round down), or use a Fisher–Yates shuffle: swap each element with itself or with one not yet visited.',
+    fix: 'Check that each pick is uniform. A random index must round down, and a Fisher–Yates shuffle swaps each element with itself or with one not yet visited. Sorting with a random comparator is biased.',
     reasons: biased,
     /** Every peer gets selected, but a χ² test shows that some positions in the candidate list are favored. */
     *evidence(run) {

@@ -4,7 +4,9 @@ import {
   broadcastRequest,
   type ClientRequest,
   definePlans,
+  drawLogUniform,
   fullMeshTopology,
+  generatedScenario,
   nodeIds,
   periodicContract,
   periodicDefaults,
@@ -17,13 +19,20 @@ import {
   sendToAll,
 } from '#scenarios'
 import type { Contract } from '#trace'
+import {
+  findQuietTimes,
+  reliableNetwork,
+  sortByTime,
+  toBroadcasts,
+} from '../../shared/generated-broadcasts.ts'
 import { getWaves } from './checks.ts'
 
 export { periodicReplySchemas as replySchemas } from '#scenarios'
 export const contract: Contract = { ...periodicContract, configure: { fanout: 'integer' } }
 
 /** The final reads wait for a value to pass through 25 nodes, with 20 ms of latency and the maximum delay at each. */
-const plan = definePlans({ ...periodicDefaults, contract, settleMs: 2000, caps: { messages: 5000 } })
+const settleMs = 2000
+const plan = definePlans({ ...periodicDefaults, contract, settleMs, caps: { messages: 5000 } })
 const planMesh = (size: number, requests: ClientRequest[]) =>
   plan({ topology: fullMeshTopology(size), requests })
 
@@ -122,6 +131,20 @@ export const scenarios: Scenario[] = [
     ],
     plan: (rng) => planCoverage(rng, 1000),
   },
+  generatedScenario({
+    seeds: 40,
+    faultModel: { ...reliableNetwork, latency: { kind: 'uniform', min: 5, max: 20 } },
+    workload(rng, swarm) {
+      const { nodes, slots } = swarm
+      const settings = findQuietTimes(swarm, settleMs).flatMap((at) =>
+        nodes.flatMap((node) =>
+          rng() < 0.6 ? configure(at, [node], drawLogUniform(rng, { min: 1, max: 12 })) : [],
+        ),
+      )
+      const requests = sortByTime([...settings, ...toBroadcasts(slots)])
+      return { ...planMesh(nodes.length, requests), caps: { messages: 15_000 } }
+    },
+  }),
 ]
 
 export const problem: Problem = {

@@ -95,6 +95,27 @@ export function* findsMinFanout(run: Run, model: Model) {
   }
 }
 
+/** `find_fanout` must reach every node with this probability. */
+export const allNodesTarget = 0.99
+
+export function* findsFanoutForAllNodes(run: Run) {
+  for (const { operation, request, reply } of run.exchanges('find_fanout')) {
+    const params = { nodes: request.nodes, rounds: request.rounds, target: allNodesTarget } as Calculation
+    const expected = epidemicModel.findFanout(params)
+    if (reply.min_fanout === expected) continue
+    const describe = (fanout: number) =>
+      `Fanout ${fanout} reaches every node with probability ${formatProbability(1 - epidemicModel.computeMiss(params, fanout))}.`
+    const advice = 'For each K, run at least 1,000 trials, and count those that reach every node.'
+    const fanouts = expected > 1 ? [expected - 1, expected] : [expected]
+    yield failWithNotes(operation, [...fanouts.map(describe), advice], {
+      reason: 'wrong-fanout',
+      message: `To reach all ${params.nodes} nodes in ${format.count(params.rounds, 'round')} with probability ${allNodesTarget}, min_fanout should be ${expected}, not ${format.value(reply.min_fanout)}.`,
+      expected,
+      actual: reply.min_fanout ?? null,
+    })
+  }
+}
+
 /** A trial is a success if it reaches every node. `contradiction` says why the reply can't be true in any model. */
 function findSimulations(run: Run) {
   return run.exchanges('simulate_gossip').map(({ operation, request, reply }) => {

@@ -8,11 +8,12 @@ const [nodes, rounds, target] = [25, 5, 0.99]
 /** The grader asks this question too, so every passing program gave this answer. */
 const bound = independentModel.findFanout({ nodes, rounds, target })
 
-const tryFanout = (fanout: number, repeats: number) =>
-  simulate({ nodes, fanout, rounds, trials: 100 }, repeats)
+/** Fanout 3 only just meets the target, so it takes this many trials to tell. */
+const [batches, batchSize] = [20, 100]
 
-/** K = 3 only just meets the target, so it takes many more trials to tell. */
-const requests = [tryFanout(2, 2), tryFanout(3, 25), tryFanout(4, 1), tryFanout(bound, 1)].flat()
+const requests = [2, 3, 4, bound].flatMap((fanout) =>
+  simulate({ nodes, fanout, rounds, trials: batchSize }, batches),
+)
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {
@@ -25,27 +26,30 @@ export const debrief: DebriefSpec = {
       table: {
         columns: [
           { heading: 'K' },
-          { heading: 'one sender reaches a peer', unit: 'fraction' },
-          { heading: 'your gossip reaches all', unit: 'fraction' },
-          { heading: 'theory', unit: 'fraction' },
+          { heading: 'one sender reaches a peer' },
+          { heading: 'your gossip reaches all' },
+          { heading: 'theory' },
           { heading: 'trials' },
         ],
         rows: pools.map(({ params, successes, trials, theory }) => [
           params.fanout,
-          1 - computeSingleSenderMiss(params, params.fanout),
-          successes / trials,
-          theory.pSuccess,
+          formatRate(1 - computeSingleSenderMiss(params, params.fanout)),
+          formatRate(successes / trials),
+          formatRate(theory.pSuccess),
           trials,
         ]),
       },
-      limitation: `repeating for ${rounds} rounds beats forwarding once (2.1), but it still stops. A node that is down until then never gets the value, however large K is.`,
+      limitation: `this gossip stops after ${rounds} rounds. A node that is down until then never gets the value, however large K is.`,
     }
   },
 }
+
+/** Whole percentages would hide whether a rate meets the target. */
+const formatRate = (rate: number) => (rate < 1 && rate > 0.99995 ? '>99.99%' : `${(100 * rate).toFixed(2)}%`)
 
 function describeSimulatedFanout(fanout: number): string {
   const senders = solveGossip({ nodes, fanout, rounds: rounds - 1 }).map(({ missed }) =>
     Math.round(nodes - missed),
   )
-  return `Your simulation says that K = ${fanout} is enough. The bound answers a different question: reaching one given peer, not all ${nodes} nodes. It also ignores forwarding, which multiplies the senders each round (about ${senders.join(', ')}).`
+  return `Your simulation says that K = ${fanout} is enough. The bound answers a different question: reaching one given peer, not all ${nodes} nodes. It also ignores forwarding, which adds senders each round (with that K, in theory about ${senders.join(', ')}).`
 }

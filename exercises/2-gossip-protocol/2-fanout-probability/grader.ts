@@ -1,14 +1,21 @@
 import { check, checkReplies, defineGrader, star } from '#checks'
 import { repliesAsDocumented } from '../../shared/checks.ts'
-import { epidemicModel, findsMinFanout, independentModel, matchesTheory, variesResults } from './checks.ts'
+import {
+  epidemicModel,
+  findsFanoutForAllNodes,
+  findsMinFanout,
+  independentModel,
+  matchesTheory,
+  variesResults,
+} from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
 /**
  * A calculator on one node. In each round, a sender picks K distinct random peers. `calc_fanout` assumes that only the
- * first node sends, so `miss_prob` is (1 − K/(nodes − 1))^rounds for a given peer. In `simulate_gossip` and in the
- * epidemic model, every informed node sends, and the question is whether any node is missed.
+ * first node sends, so `miss_prob` is (1 − K/(nodes − 1))^rounds for a given peer. In `simulate_gossip`,
+ * `find_fanout` and the epidemic model, every informed node sends, and the question is whether any node is missed.
  */
 export default defineGrader({
   contract,
@@ -18,12 +25,6 @@ export default defineGrader({
   checks: [
     // A program that doesn't attempt the star may reject its requests.
     repliesAsDocumented(replySchemas, { except: ['epidemic'] }),
-    check(
-      'min-fanout',
-      'calc_fanout finds the smallest K with miss_prob ≤ 1 − target_prob',
-      (run) => findsMinFanout(run, independentModel),
-      { only: ['examples', 'random-cases'] },
-    ),
     // Runs before the comparison with theory, which would misreport a reused seed as a wrong model.
     check('independent-trials', 'simulate_gossip runs new random trials for every request', variesResults, {
       only: ['simulations'],
@@ -34,6 +35,19 @@ export default defineGrader({
       'The simulated delivery rate and rounds are right, within sampling error',
       matchesTheory,
       { only: ['simulations'] },
+    ),
+    // Comes after the simulation checks, because a wrong simulation would be the root cause.
+    check(
+      'all-nodes',
+      'find_fanout finds the smallest K that reaches all nodes 99% of the time',
+      findsFanoutForAllNodes,
+      { only: ['all-nodes'] },
+    ),
+    check(
+      'min-fanout',
+      'calc_fanout finds the smallest K with miss_prob ≤ 1 − target_prob',
+      (run) => findsMinFanout(run, independentModel),
+      { only: ['examples', 'random-cases'] },
     ),
     star(
       'epidemic',

@@ -1,4 +1,4 @@
-import { fail, format, type Problem, step } from '#checks'
+import { fail, format, groupBy, type Problem, step } from '#checks'
 import {
   broadcastRequest,
   definePlans,
@@ -15,6 +15,7 @@ import {
 } from '#scenarios'
 import type { Body, Contract } from '#trace'
 import {
+  allNodesTarget,
   type Calculation,
   epidemicModel,
   independentModel,
@@ -26,6 +27,7 @@ import {
 export const contract: Contract = {
   calc_fanout: { nodes: 'number', target_prob: 'number', rounds: 'number', 'model?': 'string' },
   simulate_gossip: { nodes: 'number', fanout: 'number', rounds: 'number', trials: 'number' },
+  find_fanout: { nodes: 'number', rounds: 'number' },
 }
 
 export const replySchemas: ReplySchemas = {
@@ -34,6 +36,7 @@ export const replySchemas: ReplySchemas = {
     type: 'simulate_gossip_ok',
     fields: { delivery_rate: 'number', avg_rounds_to_all: 'number|null' },
   },
+  find_fanout: { type: 'find_fanout_ok', fields: { min_fanout: 'integer' } },
 }
 
 export const planScript = (requests: Body[]) =>
@@ -81,6 +84,38 @@ function isUnambiguous(params: Calculation, model: Model): boolean {
   return isClear(fanout - 1) && isClear(fanout)
 }
 
+/**
+ * Whether a simulation can tell the answer from the fanout below it. With 1,000 trials per fanout, a correct program
+ * fails by chance less than once in a million runs. See grader.test.ts.
+ */
+function hasClearMargin(params: Calculation): boolean {
+  const fanout = epidemicModel.findFanout(params)
+  const miss = (k: number) => epidemicModel.computeMiss(params, k)
+  return miss(fanout) <= 0.001 && (fanout === 1 || miss(fanout - 1) >= 0.04)
+}
+
+const allNodesCase = (nodes: number, rounds: number) => ({ nodes, rounds, target: allNodesTarget })
+
+/** Small clusters, so that even a slow simulation stays within the time limit for a handler. */
+export const listClearCases = () =>
+  times(17, (size) => times(9, (round) => allNodesCase(4 + size, 2 + round)))
+    .flat()
+    .filter(hasClearMargin)
+
+export const fixedCases = [
+  // Fanout 1 reaches over 99% of the nodes on average, but all of them in only 92% of trials.
+  allNodesCase(12, 8),
+  // In a single round, the first node must send to every peer.
+  allNodesCase(9, 1),
+]
+
+/** Most clear cases have the answer 2, so this draws a few for each answer. */
+function drawFanoutSearches(rng: Rng): Body[] {
+  const byAnswer = groupBy(toShuffled(rng, listClearCases()), (params) => epidemicModel.findFanout(params))
+  const cases = [...fixedCases, ...[...byAnswer.values()].flatMap((group) => group.slice(0, 3))]
+  return cases.map(({ nodes, rounds }) => ({ type: 'find_fanout', nodes, rounds }))
+}
+
 export const scenarios: Scenario[] = [
   {
     name: 'examples',
@@ -107,6 +142,11 @@ export const scenarios: Scenario[] = [
     title: 'One node runs repeated gossip simulations.',
     plan: (rng) =>
       planScript(toShuffled(rng, [...simulations, ...times(4, () => drawSimulation(rng))].flat())),
+  },
+  {
+    name: 'all-nodes',
+    title: 'One node finds the fanout that reaches every node, for clusters of various sizes.',
+    plan: (rng) => planScript(drawFanoutSearches(rng)),
   },
   {
     name: 'epidemic',

@@ -1,4 +1,5 @@
 import { check, defineGrader, type Run, star } from '#checks'
+import { checkRandomPeers } from '#gossip'
 import { periodicContract as contract, periodicReplySchemas as replySchemas } from '#scenarios'
 import {
   checkAckedValuesAfterHeal,
@@ -44,9 +45,13 @@ export default defineGrader({
       only: ['lossy-2', 'lossy-25', 'isolated', 'generated'],
       deadlineMs: 5000,
     }),
-    check('late-join', 'A node that starts late catches up within 5 s', catchesUp, {
-      only: ['late-join'],
+    check('late-join', 'A node that starts late, or restarts empty, catches up within 5 s', catchesUp, {
+      only: ['late-join', 'restart', 'generated-restarts'],
       deadlineMs: 5000,
+    }),
+    check('random-peers', 'Picks new random peers for each round', checkRandomPeers, {
+      only: ['lossy-25'],
+      modes: ['no-shrink', 'exact-timing'],
     }),
     readsOnlyWrittenValues(workload),
     star('pull', 'Pulls too: converges within 16 s if only one node runs rounds', convergesByPull, {

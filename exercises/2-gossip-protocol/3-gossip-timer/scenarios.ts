@@ -13,10 +13,16 @@ import {
   randomBroadcasts,
   randomDistinctValues,
   type Scenario,
+  times,
   toShuffled,
 } from '#scenarios'
+import {
+  drawBroadcastsAroundCrashes,
+  restartingCluster,
+  sortByTime,
+  toBroadcasts,
+} from '../../shared/generated-broadcasts.ts'
 import { messageLossGoal } from '../../shared/scenarios.ts'
-import { drawBroadcasts } from '../generated-broadcasts.ts'
 import { deadlineMs, pullDeadlineMs } from './checks.ts'
 
 export const loss = 0.3
@@ -42,7 +48,7 @@ const lossyScenario = (nodes: string[], title: string): Scenario => ({
 
 export const scenarios: Scenario[] = [
   lossyScenario(nodeIds(2), 'Two nodes with 30% message loss.'),
-  lossyScenario(nodeIds(25), 'Twenty-five nodes with 30% message loss.'),
+  { ...lossyScenario(nodeIds(25), 'Twenty-five nodes with 30% message loss.'), seeds: 3 },
   {
     name: 'isolated',
     title: 'Five nodes, all isolated for one second while two of them receive 110 values.',
@@ -56,6 +62,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'late-join',
     title: 'Nine nodes. One starts four seconds late and gets no values from clients.',
+    seeds: 3,
     plan(rng) {
       const [lateNode = '', ...initialNodes] = toShuffled(rng, nodeIds(9))
       return plan({
@@ -63,6 +70,20 @@ export const scenarios: Scenario[] = [
         requests: broadcasts(rng, initialNodes, 4, 300),
         faults: [{ kind: 'crash', node: lateNode, at: 1, restartAt: 4500 }],
         readAt: afterDeadline(4500),
+      })
+    },
+  },
+  {
+    name: 'restart',
+    title: 'Three nodes converge. Then one crashes, and restarts with no values.',
+    plan(rng) {
+      const [restarted = '', ...others] = toShuffled(rng, nodeIds(3))
+      return plan({
+        nodes: nodeIds(3),
+        requests: broadcasts(rng, others, 4, 300),
+        // Too brief for a timeout to reveal the crash.
+        faults: [{ kind: 'crash', node: restarted, at: 4050, restartAt: 4100 }],
+        readAt: afterDeadline(4100),
       })
     },
   },
@@ -105,19 +126,47 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 6,
+    seeds: 10,
     faultModel: {
-      nodes: { min: 2, max: 6 },
+      nodes: { min: 2, max: 25 },
       latency: { kind: 'uniform', min: 5, max: 20 },
       startMs: { min: 50, max: 2000 },
       maxPhases: 2,
       partitions: { durationMs: { min: 200, max: 60_000 } },
       loss,
     },
-    workload(rng, schedule) {
-      const { nodes, endsAt } = schedule
-      const requests = drawBroadcasts(rng, schedule)
+    workload(rng, { nodes, slots, endsAt }) {
+      // No setting is slower than the defaults, so the deadline still applies.
+      const settings = times(pickRandom(rng, [0, 0, 1, 4]), () =>
+        configureRequest(
+          randInt(rng, 20, endsAt),
+          pickRandom(rng, nodes),
+          randInt(rng, 2, 5),
+          randInt(rng, 80, 200),
+        ),
+      )
+      const requests = sortByTime([...settings, ...toBroadcasts(slots)])
       return plan({ nodes, requests, faultFreeAt: endsAt, readAt: afterDeadline(endsAt), lingerMs: 100 })
+    },
+  }),
+  generatedScenario({
+    name: 'generated-restarts',
+    seeds: 10,
+    // Gossip never stops, so these runs are kept small and short.
+    faultModel: {
+      ...restartingCluster,
+      nodes: { min: 3, max: 7 },
+      maxRequests: 60,
+      startMs: { min: 2200, max: 3000 },
+      gapMs: { min: 300, max: 2000 },
+      maxPhases: 2,
+      crashes: { maxCount: 2, downMs: { min: 50, max: 3000 } },
+      loss,
+    },
+    workload(rng, swarm) {
+      // In 2 s, a node sends a value at least 18 times.
+      const requests = drawBroadcastsAroundCrashes(rng, swarm, 2000)
+      return plan({ nodes: swarm.nodes, requests, readAt: afterDeadline(swarm.endsAt + 100) })
     },
   }),
 ]

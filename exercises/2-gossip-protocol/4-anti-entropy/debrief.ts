@@ -1,6 +1,6 @@
 import { type DebriefSpec, format, type Run } from '#checks'
 import type { Rng } from '#scenarios'
-import { buildIdlePlan, idleSetSizes, measureIdleBytes } from '../idle-cost.ts'
+import { buildIdlePlan, idleSetSizes, measureIdleExchanges } from '../idle-cost.ts'
 import { measureRepair } from './checks.ts'
 
 export const debrief: DebriefSpec = {
@@ -13,33 +13,41 @@ export const debrief: DebriefSpec = {
         return {
           size,
           label: earlier.label,
-          before: measureIdleBytes(earlier.run),
-          after: measureIdleBytes(own),
+          before: measureIdleExchanges(earlier.run),
+          after: measureIdleExchanges(own),
         }
       }),
     )
     const { size, label, before, after } = rows.at(-1) as (typeof rows)[number]
     return {
-      summary: `In sync with ${format.number(size)} values, each of your nodes sends ${format.bytes(after)}/s, and ${label} sends ${format.bytes(before)}/s. A digest is the same size for any set, so confirming that two nodes agree stays cheap as the set grows.`,
+      summary: `Three nodes are in sync. Each of yours starts ${formatRate(after.perSecond)}, and ${label} starts ${formatRate(before.perSecond)}, so the table compares one exchange, including replies. With ${format.number(size)} values and equal rates, ${describeSaving(label, before.bytes / after.bytes)}.`,
       table: {
         columns: [
           { heading: 'values stored' },
-          { heading: `${label}, bytes/s`, unit: 'bytes' },
-          { heading: 'with digests, bytes/s', unit: 'bytes' },
+          { heading: `${label}, per exchange`, unit: 'bytes' },
+          { heading: 'your 2.4, per exchange', unit: 'bytes' },
         ],
-        rows: rows.map((row) => [row.size, row.before, row.after]),
+        rows: rows.map((row) => [row.size, row.before.bytes, row.after.bytes]),
       },
       limitation: describeRepair(getGradedRuns('small-difference')[0]),
     }
   },
 }
 
+const formatRate = (perSecond: number) =>
+  `about ${Number(perSecond.toPrecision(perSecond < 10 ? 1 : 2))} exchanges/s`
+
+/** The learner's 2.3 may already avoid sending its set. */
+function describeSaving(label: string, ratio: number): string {
+  if (ratio >= 1.5) return `${label} sends ${format.number(Number(ratio.toPrecision(2)))} times as many bytes`
+  return ratio > 1 ? 'your digests save little' : 'your digests save nothing'
+}
+
 function describeRepair(run: Run): string {
+  const staleness = 'replicas that differ stay that way until an exchange repairs them.'
   const repair = measureRepair(run)
-  if (repair === undefined) return 'a lost value stays lost until the next exchange.'
+  if (repair === undefined) return staleness
   const { bytes, maxBytes, fullStateBytes, description } = repair
-  const cost = `Repairing ${description} took ${format.bytes(bytes)}, counting every message in both directions. That set of long strings is ${format.bytes(fullStateBytes)}.`
-  return bytes > maxBytes
-    ? `one digest shows that two sets differ, but not where. ${cost}`
-    : `digests save bytes only while writes are rare; under steady load, most of them differ. ${cost}`
+  const cost = `In one run, repairing ${description} took ${format.bytes(bytes)}, counting every message in both directions. That set of long strings is ${format.bytes(fullStateBytes)}.`
+  return `${bytes > maxBytes ? 'a small difference is expensive to repair.' : staleness} ${cost}`
 }

@@ -1,5 +1,5 @@
 import { check, defineGrader, type Run, star } from '#checks'
-import { checkConvergenceAfterHeal, broadcastWorkload as workload } from '#sets'
+import { checkConvergenceAfterHeal, checkConvergenceDeadline, broadcastWorkload as workload } from '#sets'
 import {
   readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
@@ -18,7 +18,10 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
+const restarts = ['restart', 'generated-restarts']
 const pushPull = 'An exchange repairs both nodes, not just one'
+const convergence = 'Converges within 5 s of a write, a partition healing or a restart'
+const catchesUp = (run: Run) => checkConvergenceDeadline(run, workload, deadlineMs)
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, deadlineMs)
 
 /** Anti-entropy. In an exchange, two nodes compare digests of their sets and repair any difference. */
@@ -36,7 +39,7 @@ export default defineGrader({
     }),
     // These two come before convergence, because missing or one-way exchanges would be the root cause.
     check('interval', 'Starts an exchange at least every 500 ms, even if no peer replies', keepsInterval, {
-      except: ['digests'],
+      except: ['digests', ...restarts],
       modes: ['exact-timing'],
     }),
     check('push-pull', pushPull, repairsBothSides, {
@@ -45,10 +48,8 @@ export default defineGrader({
       modes: ['exact-timing', 'no-shrink'],
     }),
     check('push-pull', pushPull, repairsBothSidesEveryTime, { only: ['partition'], modes: ['exact-timing'] }),
-    check('convergence', 'Converges within 5 s of a write, or of a partition healing', converges, {
-      except: ['digests'],
-      deadlineMs: 5000,
-    }),
+    check('convergence', convergence, converges, { except: ['digests', ...restarts], deadlineMs: 5000 }),
+    check('convergence', convergence, catchesUp, { only: restarts, deadlineMs: 5000 }),
     check(
       'idle-traffic',
       'Sends at most 2,000 bytes/s per node while in sync, with 2,000 values',

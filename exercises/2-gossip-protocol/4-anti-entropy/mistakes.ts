@@ -4,6 +4,9 @@ import type { Body, SentMessage } from '#trace'
 import { getContentKey } from '#trace'
 import { type DigestSample, findConflicts, getDigestSamples, idle } from './checks.ts'
 
+/** Fewer exchanges don't show what a node does every time. */
+const minExchanges = 10
+
 export const mistakes: Mistake[] = [
   {
     slug: 'order-dependent-digest',
@@ -96,14 +99,17 @@ export const mistakes: Mistake[] = [
     *evidence(run) {
       const total = run.replicas.stored.size
       const intervals = findIdleIntervals(run, idle.afterMs)
-      const transfers = findGossipRounds(run).flatMap((round) => {
-        if (round.triggeredBy || !intervals.some(({ from, to }) => round.at >= from && round.at < to))
-          return []
-        const count = countDistinctValues(run, round.sends)
-        return count > total / 2 ? { ...round, count } : []
-      })
+      const transfers = findGossipRounds(run)
+        .filter(
+          ({ at, triggeredBy }) => !triggeredBy && intervals.some(({ from, to }) => at >= from && at < to),
+        )
+        .map((round) => ({ ...round, count: countDistinctValues(run, round.sends) }))
+      if (transfers.length < minExchanges || transfers.some(({ count }) => count <= total / 2)) return
+      // A node may send everything only on its first contact with each peer.
+      const links = groupBy(transfers, ({ node, peers }) => `${node} ${peers}`)
+      if (links.size === transfers.length) return
       for (const { node, at, sends, count } of transfers) {
-        const text = `At ${format.time(at)}, after convergence, ${node} sent ${format.number(count)} of ${format.count(total, 'value')} that no peer had requested. Nodes did that ${format.times(transfers.length)}.`
+        const text = `At ${format.time(at)}, after convergence, ${node} sent ${format.number(count)} of ${format.count(total, 'value')} that no peer had requested. All ${format.count(transfers.length, 'exchange')} after convergence began with most of the values.`
         yield cite(sends, text)
       }
     },

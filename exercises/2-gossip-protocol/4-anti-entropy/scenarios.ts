@@ -21,8 +21,14 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Contract, SentMessage, Value } from '#trace'
+import {
+  drawBroadcastsAroundCrashes,
+  drawEdgeCaseBroadcasts,
+  drawQueries,
+  restartingCluster,
+  sortByTime,
+} from '../../shared/generated-broadcasts.ts'
 import { divergenceGoal } from '../../shared/scenarios.ts'
-import { drawBroadcasts } from '../generated-broadcasts.ts'
 import { deadlineMs, idle, sizeOf } from './checks.ts'
 
 const { topology: _request, ...baseContract } = broadcastContract
@@ -155,6 +161,34 @@ export const scenarios: Scenario[] = [
     },
   },
   {
+    name: 'same-size',
+    title:
+      'Two nodes each receive one value during a partition, so their sets differ but have the same size.',
+    plan(rng) {
+      const nodes = nodeIds(2)
+      const requests = [
+        ...distribute(nodes, randomDistinctValues(rng, 2), 200),
+        ...readDigestsAndValues(afterDeadline(2000), nodes),
+      ]
+      return plan({ nodes, requests, faults: [isolateAll(nodes, 100, 2000)] })
+    },
+  },
+  {
+    name: 'restart',
+    title: 'Three nodes converge. Then one crashes, and restarts with an empty set.',
+    plan(rng) {
+      const nodes = nodeIds(3)
+      const [restarted = '', ...others] = toShuffled(rng, nodes)
+      // Late enough for every pair of nodes to have met, and too brief for a timeout to reveal the crash.
+      const [at, restartAt] = [8050, 8100]
+      const requests = [
+        ...distribute(others, randomDistinctValues(rng, 6)),
+        ...readDigestsAndValues(afterDeadline(restartAt), nodes),
+      ]
+      return plan({ nodes, requests, faults: [{ kind: 'crash', node: restarted, at, restartAt }] })
+    },
+  },
+  {
     name: 'large-set',
     title: 'Ten nodes share 2,000 values. Much later, five of them receive three more.',
     plan(rng) {
@@ -194,19 +228,32 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
-    seeds: 6,
+    seeds: 30,
     faultModel: {
-      nodes: { min: 2, max: 8 },
+      nodes: { min: 2, max: 25 },
       latency: { kind: 'uniform', min: 5, max: 20 },
       startMs: { min: 50, max: 2000 },
       maxPhases: 3,
       partitions: { durationMs: { min: 200, max: 60_000 } },
     },
-    workload(rng, schedule) {
-      const { nodes, endsAt } = schedule
-      const writes = drawBroadcasts(rng, schedule, ['1', 1, '__proto__', '', 0])
-      const requests = [...writes, ...readDigestsAndValues(afterDeadline(endsAt), nodes)]
+    workload(rng, { nodes, slots, endsAt }) {
+      const requests = sortByTime([
+        ...drawEdgeCaseBroadcasts(rng, slots),
+        ...drawQueries(rng, slots, ['digest', 'read']),
+        ...readDigestsAndValues(afterDeadline(endsAt), nodes),
+      ])
       return plan({ nodes, requests, lingerMs: 500 })
+    },
+  }),
+  generatedScenario({
+    name: 'generated-restarts',
+    seeds: 10,
+    // With fewer nodes, too many exchanges could go to the node that is down.
+    faultModel: { ...restartingCluster, nodes: { min: 5, max: 25 } },
+    workload(rng, swarm) {
+      const { nodes, endsAt } = swarm
+      const writes = drawBroadcastsAroundCrashes(rng, swarm, deadlineMs)
+      return plan({ nodes, requests: [...writes, ...readDigestsAndValues(afterDeadline(endsAt), nodes)] })
     },
   }),
 ]

@@ -8,8 +8,8 @@ export const limits = { perOp: 30, starPerOp: 5, medianMs: 400, maxMs: 600 }
 /** The convergence deadline, counted from the last heal or the value's ack, whichever is later. */
 export const healWithinMs = 5000
 
-/** Messages count from the first request until this long after the last. */
-export const drainMs = 2000
+/** Messages count from the first request until this fraction of the load's duration after the last: 2 s after 20 s. */
+const drainFraction = 0.1
 
 const statsFields = [
   { field: 'broadcasts_received', meaning: 'broadcasts received from clients' },
@@ -59,25 +59,32 @@ function countStats(run: Run, node: string, { id }: { id: number }) {
 }
 
 export function* limitsCost(run: Run, limit: number) {
-  const { requests, messages, perOp } = measureCost(run)
+  const { requests, drainMs, counted, messages, perOp } = measureCost(run)
   if (!isUnderLoad(run) || perOp < limit) return
-  const byType = [...groupBy(run.messages(), ({ event }) => event.body.type).values()]
+  const byType = [...groupBy(counted, ({ event }) => event.body.type).values()]
   const mostCommon = byType.sort((a, b) => b.length - a.length).slice(0, 3)
   const { kind, at } = run.trace.end
+  const isPartitioned = run.plan.faults.length > 0
+  const setting = isPartitioned ? 'In a run with a partition, ' : ''
   yield fail({
-    reason: 'too-many-messages',
+    reason: isPartitioned ? 'too-many-messages-in-partition' : 'too-many-messages',
     message:
       kind === 'finished'
-        ? `${format.count(requests, 'request')} cost ${format.count(messages, 'message')}. That's ${format.number(perOp)} per request, and it should be under ${limit}.`
+        ? `${setting}${format.count(requests, 'request')} cost ${format.count(messages, 'message')}, counted until ${format.duration(Math.round(drainMs / 100) * 100)} after the last one. That's ${format.number(perOp)} per request, and it should be under ${limit}.`
         : `The nodes used up the budget for all ${format.count(requests, 'request')} (under ${limit} messages each) by ${format.time(at)}, so the run was stopped after ${format.count(messages, 'message')}.`,
     at,
     expected: limit,
     actual: perOp,
-    steps: mostCommon.map((sends) => {
-      const { event } = sends.at(-1) ?? sends[0]
-      const total = format.count(sends.length, `"${event.body.type}" message`)
-      return step.event(event, `The nodes had sent ${total}.`)
-    }),
+    steps: [
+      ...run.events('partition', 'heal').map(step.fault),
+      ...mostCommon.map((sends) => {
+        const { event } = sends.at(-1) ?? sends[0]
+        const total = format.count(sends.length, `"${event.body.type}" message`)
+        const dropped = sends.filter(({ drops }) => drops.some(({ reason }) => reason === 'partition')).length
+        const losses = dropped > 0 ? `, and the partition had dropped ${format.number(dropped)}` : ''
+        return step.event(event, `The nodes had sent ${total}${losses}.`)
+      }),
+    ],
   })
 }
 
@@ -86,10 +93,17 @@ const isUnderLoad = (run: Run) => run.plan.operations.length >= 500
 
 /** Counts all planned requests, even if the run was stopped early. */
 export function measureCost(run: Run) {
-  const times = run.plan.operations.map(({ at }) => at)
-  const [from, to] = [Math.min(...times), Math.max(...times) + drainMs]
-  const messages = run.messages().filter(({ event }) => event.at >= from && event.at < to).length
-  return { requests: times.length, messages, perOp: messages / times.length }
+  const times = run.plan.operations.filter(({ body }) => body.type !== 'configure').map(({ at }) => at)
+  const [from, last] = [Math.min(...times), Math.max(...times)]
+  const drainMs = drainFraction * (last - from)
+  const counted = run.messages().filter(({ event }) => event.at >= from && event.at < last + drainMs)
+  return {
+    requests: times.length,
+    drainMs,
+    counted,
+    messages: counted.length,
+    perOp: counted.length / times.length,
+  }
 }
 
 export function* limitsLatency(run: Run) {

@@ -1,62 +1,56 @@
 import { type DebriefSpec, format, groupBy, maxBy, type Run } from '#checks'
-import type { Rng } from '#scenarios'
-import { drainMs, limits, measureCost, measureLatency } from './checks.ts'
-import { planLoad } from './scenarios.ts'
+import { limits, measureCost, measureLatency } from './checks.ts'
+import { planSweep, type Settings, sweepLoadMs, sweepTailMs } from './scenarios.ts'
 
-/** The full load would take too long for four more programs. */
-const shortLoad = { from: 100, to: 1600 }
+const sweep: Settings[] = [200, 50].flatMap((intervalMs) =>
+  [2, 4, 8].map((fanout) => ({ fanout, intervalMs })),
+)
 
 export const debrief: DebriefSpec = {
-  scenarios: ['load'],
-  async measure({ getGradedRuns, runEarlier, runReference }) {
-    const [graded] = getGradedRuns('load')
-    const { perOp, requests } = measureCost(graded)
-    const slowPlan = (rng: Rng) => planLoad(rng, shortLoad, 3000)
-    const [flood, periodic, gossip, hub] = await Promise.all([
-      runEarlier('1.1', slowPlan),
-      runEarlier('2.3', slowPlan),
-      runReference('tuned-gossip', (rng) => planLoad(rng, shortLoad, limits.maxMs)),
-      runReference('hub', slowPlan),
-    ])
-    const toScaledRow = (design: string, run: Run) => toRow(design, run, scaleCost(run, requests))
+  scenarios: ['load', 'load-partitioned'],
+  async measure({ getGradedRuns, run }) {
+    const [[graded], [partitioned]] = [getGradedRuns('load'), getGradedRuns('load-partitioned')]
+    const [cost, partitionedCost] = [graded, partitioned].map((load) =>
+      format.metric(measureCost(load).perOp),
+    )
+    const results = await Promise.all(
+      [undefined, ...sweep].map(async (settings, index) => {
+        const swept = await run((rng) => planSweep(rng, settings))
+        const { medianMs, maxMs, isFast } = measureLatency(swept)
+        const [label, { perOp }] = [String.fromCharCode(65 + index), measureCost(swept)]
+        const row = [
+          label,
+          settings ? `${settings.fanout} / ${settings.intervalMs} ms` : 'defaults',
+          perOp,
+          // The run gives each value only this long, so a longer latency is unknown.
+          ...[medianMs, maxMs].map((ms) => (ms <= sweepTailMs ? ms : `> ${format.duration(sweepTailMs)}`)),
+        ]
+        return { label, perOp, isFast, row }
+      }),
+    )
+    const cheapest = maxBy(
+      results.filter(({ isFast }) => isFast),
+      ({ perOp }) => -perOp,
+    )
+    const best = cheapest
+      ? ` With a median under ${limits.medianMs} ms and a max under ${limits.maxMs} ms, none is cheaper than ${cheapest.label}.`
+      : ''
     return {
-      summary: `Your broadcast costs ${format.metric(perOp)} messages per request, with a median latency of ${format.duration(measureLatency(graded).medianMs)}. The other rows ran a shorter load. Our hub is cheap, but sends every value through one node. Our tuned gossip fits the budget without one.`,
+      summary: `In grading, your defaults cost ${cost} messages per request, or ${partitionedCost} with a partition. Below, each setting ran the same ${format.duration(sweepLoadMs)} load once, without faults.${best}`,
       table: {
         columns: [
-          { heading: 'design' },
-          { heading: 'messages/request' },
+          { heading: '' },
+          { heading: 'K / interval' },
+          { heading: 'cost' },
           { heading: 'median', unit: 'ms' },
-          { heading: 'maximum', unit: 'ms' },
-          { heading: 'budget' },
+          { heading: 'max', unit: 'ms' },
         ],
-        rows: [
-          toRow('this program', graded, perOp),
-          toScaledRow(`${flood.label}, flooding`, flood.run),
-          toScaledRow(`${periodic.label}, gossip`, periodic.run),
-          toScaledRow('our gossip, 6 peers every 60 ms', gossip),
-          toScaledRow('our hub, with batches', hub),
-        ],
+        rows: results.map(({ row }) => row),
       },
+      plot: { x: { column: 3, limit: limits.medianMs }, y: { column: 2, limit: limits.perOp } },
       limitation: describeBusiestNode(graded),
     }
   },
-}
-
-/** Traffic that continues after the load counts as it would in the graded run. Otherwise it would inflate a short load's cost. */
-function scaleCost(run: Run, gradedRequests: number): number {
-  const { until, operations } = run.plan
-  const countSince = (from: number) =>
-    run.messages().filter(({ event }) => event.at >= from && event.at < until).length
-  const idleMs = Math.min(drainMs, until - shortLoad.to)
-  const idleRate = countSince(until - idleMs) / idleMs
-  const underLoad = countSince(shortLoad.from) - idleRate * (until - shortLoad.to)
-  return underLoad / operations.length + (idleRate * drainMs) / gradedRequests
-}
-
-function toRow(design: string, run: Run, perOp: number) {
-  const { medianMs, maxMs, isFast } = measureLatency(run)
-  const verdict = perOp >= limits.perOp ? 'too costly' : isFast ? 'met' : 'too slow'
-  return [design, perOp, ...[medianMs, maxMs].map((ms) => (Number.isFinite(ms) ? ms : null)), verdict]
 }
 
 function describeBusiestNode(run: Run): string {

@@ -8,6 +8,7 @@ import {
 import { healWithinMs, limits, limitsCost, limitsLatency, reportsStats } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { challenge, mistakes } from './mistakes.ts'
+import { followsConfiguration } from './rounds.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const isCheap = (run: Run) => limitsCost(run, limits.perOp)
@@ -15,7 +16,7 @@ const isCheaperAndFast = (run: Run) => [...limitsCost(run, limits.starPerOp), ..
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, healWithinMs)
 
 /**
- * Broadcast within a budget. The `load` scenario has 25 nodes, 100 ms per hop and 100 requests/s, half of them reads.
+ * Tunable gossip within a budget. The `load` scenario has 25 nodes, 100 ms per hop and 100 requests/s, half of them reads.
  * Cost is messages between nodes, replies included, per client request. A value's latency lasts until every node has
  * it. `gossip_stats` reports a node's client broadcasts, its messages other than replies, their ratio, and its values.
  */
@@ -29,11 +30,11 @@ export default defineGrader({
     repliesAsDocumented(replySchemas),
     readsAtOnceWithoutSideEffects(workload, { only: ['mesh-5', 'partition'] }),
     check('stats', 'gossip_stats matches what the node really received, sent and stored', reportsStats, {
-      except: ['load'],
+      except: ['load', 'load-partitioned'],
       modes: ['partial-runs'],
     }),
-    check('message-cost', 'Costs under 30 messages per request', isCheap, {
-      only: ['load'],
+    check('message-cost', 'Costs under 30 messages per request, with or without a partition', isCheap, {
+      only: ['load', 'load-partitioned'],
       modes: ['traffic', 'no-shrink', 'partial-runs'],
     }),
     check('latency', 'Latency is under 400 ms for the median value, and 600 ms for all', limitsLatency, {
@@ -41,7 +42,13 @@ export default defineGrader({
       modes: ['traffic', 'no-shrink'],
     }),
     check('convergence', 'Converges within 5 s of a partition healing, with 3 to 25 nodes', converges, {
+      // Some of its settings are too slow for any deadline.
+      except: ['configured'],
       deadlineMs: 5000,
+    }),
+    check('configure', 'Rounds follow the fanout and interval of the last configure', followsConfiguration, {
+      only: ['configured'],
+      modes: ['exact-timing', 'no-shrink'],
     }),
     readsOnlyWrittenValues(workload),
     star('low-cost', 'Costs under 5 messages per request, within the same latency limits', isCheaperAndFast, {

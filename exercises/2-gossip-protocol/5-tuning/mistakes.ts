@@ -1,4 +1,4 @@
-import { broadcastDifferences, type Challenge } from '#challenges'
+import { broadcastDifferences, type Challenge, createDifference } from '#challenges'
 import { cite, format, groupBy, type Mistake, maxBy } from '#checks'
 import { divisionByZero, evictsPeers, fireAndForget } from '#mistakes'
 import { valueKey } from '#trace'
@@ -15,7 +15,7 @@ export const mistakes: Mistake[] = [
     title: 'Unbatched flooding',
     cause:
       'Each node immediately forwards every new value to all its neighbors. In a topology with cycles, most of those messages are duplicates, and acks double the cost.',
-    fix: 'Forward along a tree or through a few hubs, so that each node receives a value once. Batch values that arrive close together.',
+    fix: 'Let values wait for the next gossip round, so that one message carries many, or forward them along a tree.',
     reasons: ['too-many-messages'],
     /** Values traveled one per message, over far more links than a spanning tree has. Retries on a link count once. */
     *evidence(run) {
@@ -40,7 +40,7 @@ export const mistakes: Mistake[] = [
     title: 'Too much delay per hop',
     cause:
       'The value waits for a gossip timer or a batch at each hop. That wait adds to 100 ms of network latency per hop.',
-    fix: 'Shorten the wait or use fewer hops. For example, when a client broadcasts a value, send it to all peers immediately. Count those messages in your stats.',
+    fix: 'Shorten the wait, or raise the fanout so that values take fewer hops. Both cost messages, so check the budget.',
     reasons: ['latency-too-high'],
     /** The slowest value waited at a hop. If most peers had been sent it by then, one was skipped rather than delayed. */
     *evidence(run, finding) {
@@ -65,8 +65,21 @@ export const mistakes: Mistake[] = [
 
 /** Why a node that was written for Maelstrom may fail this task. */
 export const challenge: Challenge = {
-  name: "Fly.io's challenges 3d and 3e",
+  name: "Fly.io's challenge 3d",
   test: { workload: 'broadcast', nodeCount: 25, timeLimit: 20, rate: 100, latency: 100 },
   requests: ['topology', 'broadcast', 'read'],
-  differences: broadcastDifferences,
+  differences: [
+    ...broadcastDifferences,
+    createDifference(
+      'partition-budget',
+      ['too-many-messages-in-partition'],
+      'The challenge counts messages only without faults. This task also counts them during a partition.',
+    ),
+    createDifference(
+      'configurable-rounds',
+      ['wrong-round-size', 'wrong-round-rate', 'empty-rounds'],
+      'The challenge allows any design. This task requires rounds of "gossip_sync" that follow "configure".',
+    ),
+  ],
+  extraScenarios: ['configured'],
 }

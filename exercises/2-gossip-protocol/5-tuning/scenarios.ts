@@ -4,6 +4,7 @@ import {
   broadcastObserver,
   broadcastReplySchemas,
   broadcastRequest,
+  configureRequest,
   definePlans,
   fullMeshTopology,
   generatedScenario,
@@ -11,6 +12,8 @@ import {
   nodeIds,
   partition,
   partitionInHalf,
+  periodicContract,
+  periodicReplySchemas,
   pickRandom,
   type ReplySchemas,
   type Rng,
@@ -23,13 +26,14 @@ import {
   times,
   toShuffled,
 } from '#scenarios'
-import { drawBroadcasts } from '../generated-broadcasts.ts'
-import { drainMs, healWithinMs, limits } from './checks.ts'
+import { drawQueries, sortByTime, toBroadcasts } from '../../shared/generated-broadcasts.ts'
+import { healWithinMs, limits } from './checks.ts'
 
-export const contract = { ...broadcastContract, gossip_stats: {} }
+export const contract = { ...broadcastContract, ...periodicContract, gossip_stats: {} }
 
 export const replySchemas: ReplySchemas = {
   ...broadcastReplySchemas,
+  ...periodicReplySchemas,
   gossip_stats: {
     type: 'gossip_stats_ok',
     fields: {
@@ -61,8 +65,28 @@ function drawLoad(rng: Rng, nodes: string[], from: number, to: number) {
 }
 
 /** A fault-free load on the grid, followed by `idleMs` without requests. */
-export function planLoad(rng: Rng, { from, to }: { from: number; to: number }, idleMs = drainMs) {
+export function planLoad(rng: Rng, { from, to }: { from: number; to: number }, idleMs = 2000) {
   return plan({ topology: grid, requests: drawLoad(rng, nodeIds(25), from, to), until: to + idleMs })
+}
+
+export type Settings = { fanout: number; intervalMs: number }
+
+/** The full load would take too long for every setting of the debrief. */
+export const sweepLoadMs = 2000
+export const sweepTailMs = 2000
+
+/** A short load, after every node has received these settings, if any. */
+export function planSweep(rng: Rng, settings: Settings | undefined) {
+  const nodes = nodeIds(25)
+  const setup = settings
+    ? nodes.map((node) => configureRequest(0, node, settings.fanout, settings.intervalMs))
+    : []
+  const [from, to] = [100, 100 + sweepLoadMs]
+  return plan({
+    topology: grid,
+    requests: [...setup, ...drawLoad(rng, nodes, from, to)],
+    until: to + sweepTailMs,
+  })
 }
 
 export const scenarios: Scenario[] = [
@@ -83,6 +107,30 @@ export const scenarios: Scenario[] = [
         ...requestStats(8000, nodes),
       ]
       return plan({ topology: fullMeshTopology(5), requests, readAt: 8000, lingerMs: 500 })
+    },
+  },
+  {
+    name: 'configured',
+    title: 'Nine nodes that each get a value every 100 ms. Clients change their fanouts and intervals twice.',
+    plan(rng) {
+      const nodes = nodeIds(9)
+      const settings = [
+        [1, 500],
+        [2, 120],
+        [4, 250],
+        [20, 1000],
+      ] as const
+      const changes = [0, 1].flatMap((phase) =>
+        nodes.map((node, index) => {
+          const [fanout, intervalMs] = settings[(index + phase) % settings.length] ?? settings[0]
+          return configureRequest(300 + 3000 * phase + randInt(rng, 0, 99), node, fanout, intervalMs)
+        }),
+      )
+      const writes = randomDistinctValues(rng, 63 * nodes.length).map((value, index) =>
+        broadcastRequest(100 + (100 * index) / nodes.length, nodes[index % nodes.length] as string, value),
+      )
+      const requests = [...changes, ...writes].sort((a, b) => a.at - b.at)
+      return plan({ topology: gridTopology(3), requests, lingerMs: 100 })
     },
   },
   {
@@ -107,26 +155,31 @@ export const scenarios: Scenario[] = [
     title: 'Twenty-five nodes in a grid with 100 ms latency, at 100 requests/s for 20 seconds.',
     plan: (rng) => planLoad(rng, { from: 1000, to: 21_000 }),
   },
+  {
+    name: 'load-partitioned',
+    title: 'The same load for 10 seconds. The cluster is split in half for seven of them.',
+    plan(rng) {
+      const halves = partition('two halves', 1000, 8000, partitionInHalf(toShuffled(rng, nodeIds(25))))
+      return { ...planLoad(rng, { from: 100, to: 10_100 }, 3000), faults: [halves] }
+    },
+  },
   generatedScenario({
-    seeds: 4,
+    seeds: 20,
     faultModel: {
       nodes: { min: 3, max: 25 },
       latency,
+      maxRequests: 400,
       startMs: { min: 500, max: 2000 },
       maxPhases: 3,
       partitions: { durationMs: { min: 200, max: 60_000 } },
     },
-    workload(rng, schedule) {
-      const { nodes, phases, endsAt } = schedule
+    workload(rng, { nodes, slots, endsAt }) {
       const topology = Object.fromEntries(
         nodes.map((node) => [node, nodes.filter((other) => grid[node]?.includes(other))]),
       )
-      // A backlog exposes repair that covers only the latest values.
-      const { from, to } = pickRandom(rng, phases)
-      const backlog = drawLoad(rng, nodes, from, Math.min(to, from + 3000))
-      const writes = [...drawBroadcasts(rng, schedule), ...backlog].sort((a, b) => a.at - b.at)
+      const load = sortByTime([...toBroadcasts(slots), ...drawQueries(rng, slots, ['gossip_stats', 'read'])])
       const readAt = endsAt + healWithinMs + 100
-      return plan({ topology, requests: [...writes, ...requestStats(readAt, nodes)], readAt, lingerMs: 400 })
+      return plan({ topology, requests: [...load, ...requestStats(readAt, nodes)], readAt, lingerMs: 400 })
     },
   }),
 ]

@@ -22,6 +22,15 @@ export default function (node: Node<'2.5'>) {
     throw node.error(10, 'Not written yet: store the value and deliver it to every node efficiently.')
   })
 
+  // As in 2.3, the request's `fanout` field sets the number of peers per round, and `gossip_interval_ms` sets
+  // the time between rounds. You choose the defaults.
+  node.on('configure', () => {
+    return { type: 'configure_ok' }
+  })
+
+  // A peer sends this message in each of its rounds. You choose the fields.
+  node.on('gossip_sync', () => {})
+
   node.on('gossip_stats', () => {
     return {
       type: 'gossip_stats_ok',

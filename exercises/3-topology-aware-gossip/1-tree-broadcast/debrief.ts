@@ -17,7 +17,7 @@ export const debrief: DebriefSpec = {
       star: measureTree(starTopology(size)),
     }
     return {
-      summary: `Your tree reached ${size} nodes with ${format.metric(copies)} copies per value, as any tree would. Its shape sets the load and the latency: your busiest node has ${own.degree} neighbors, and a value needs at most ${own.diameter} hops.`,
+      summary: `Your tree reached ${size} nodes with ${format.metric(copies)} copies per value, as any tree would. Its shape sets the load and the latency: your busiest node has ${own.degree} neighbors, and a value needs at most ${own.diameter} hops. The table compares three trees of ${size} nodes.`,
       table: {
         columns: [
           { heading: 'tree' },

@@ -35,7 +35,7 @@ export default defineGrader({
       inClusters,
     ),
     check('degree', 'A node has at most 8 neighbors', (run) => checkMaxDegree(run, 8), inClusters),
-    check('diameter', 'The diameter is at most 4 · ⌈log₂ n⌉ hops, for n nodes', checkDiameter, inClusters),
+    check('diameter', 'The diameter is at most 2 · ⌈log₂ n⌉ hops, for n nodes', checkDiameter, inClusters),
     // Three rules, reported as one check. A copy is a value in a message to a peer, except for a reply or a retry.
     check('copies', oneCopy, findCopyFailures('missing-copy'), inClusters),
     check('copies', oneCopy, findCopyFailures('duplicate-copy'), asTraffic),

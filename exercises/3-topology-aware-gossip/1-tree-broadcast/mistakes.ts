@@ -30,7 +30,7 @@ export const mistakes: Mistake[] = [
     title: 'Asymmetric neighbor lists',
     cause:
       'The nodes disagree about the tree. They may be building it from node.peers, which is different on every node. Other causes are a neighbor list that omits the parent, and mismatched parent and child formulas.',
-    fix: "Compute the tree from node.nodeIds, which is identical on every node. A node's neighbors are its parent and its children.",
+    fix: 'Check that the tree comes from node.nodeIds, which is identical on every node, that a node lists its parent as well as its children, and that the two formulas agree.',
     reasons: ['asymmetric-edge'],
     *evidence(run, finding) {
       const overlay = getReportedNeighbors(run)

@@ -9,6 +9,7 @@ import {
   type ClientRequest,
   definePlans,
   fullMeshTopology,
+  generatedScenario,
   gridTopology,
   lineTopology,
   pickRandom,
@@ -24,6 +25,7 @@ import {
   toShuffled,
 } from '#scenarios'
 import type { Contract, Topology } from '#trace'
+import { routeRepeatsToOrigin } from '../../shared/repeated-values.ts'
 
 export const contract: Contract = { ...broadcastContract, tree_info: {} }
 
@@ -35,11 +37,22 @@ export const replySchemas: ReplySchemas = {
 /** Nodes receive the topology at 0 ms and must have built the tree by this time. */
 const treeReadyAt = 1000
 
+/** The time that a value gets to reach every node. */
+const spreadMs = 2000
+
 /** The cap stops programs that flood, which takes about 120,000 messages in the largest cluster. */
 const caps = { messages: 30_000 }
 const plan = definePlans({ contract, observe: broadcastObserver, caps, lingerMs: 5100, allowsAnyLink: true })
 
-/** Overlapping broadcasts from different origins, with duplicates mixed in, and `tree_info` before and after. */
+/** Adds `tree_info` before and after the broadcasts. */
+function planTree(topology: Topology, broadcasts: ClientRequest[]) {
+  // Crossing the largest allowed diameter takes 280 ms.
+  const readAt = Math.max(...broadcasts.map(({ at }) => at)) + spreadMs
+  const treeInfo = (at: number) => sendToAll(at, Object.keys(topology), { type: 'tree_info' })
+  return plan({ topology, requests: [...treeInfo(treeReadyAt), ...broadcasts, ...treeInfo(readAt)], readAt })
+}
+
+/** Overlapping broadcasts from different origins, with duplicates mixed in. */
 function planBroadcasts(rng: Rng, topology: Topology, maxOrigins: number) {
   const nodes = Object.keys(topology)
   const origins = toShuffled(rng, nodes).slice(0, maxOrigins)
@@ -52,11 +65,7 @@ function planBroadcasts(rng: Rng, topology: Topology, maxOrigins: number) {
     { ...first, at: last.at + 1000 },
     { ...last, at: last.at + 1020, node: pickRandom(rng, nodes) },
   ]
-  // 2 s after the last duplicate. Crossing the largest allowed diameter takes 560 ms.
-  const readAt = last.at + 3020
-  const treeInfo = (at: number) => sendToAll(at, nodes, { type: 'tree_info' })
-  const requests = [...treeInfo(treeReadyAt), ...broadcasts, ...duplicates, ...treeInfo(readAt)]
-  return plan({ topology, requests, readAt })
+  return planTree(topology, [...broadcasts, ...duplicates])
 }
 
 /** Relabels and reorders the nodes, so that an ID reveals nothing about a node's position. */
@@ -66,6 +75,22 @@ function shuffleIds(rng: Rng, topology: Topology): Topology {
   const rename = (id: string) => shuffled[ids.indexOf(id)] as string
   return Object.fromEntries(toShuffled(rng, ids).map((id) => [rename(id), (topology[id] ?? []).map(rename)]))
 }
+
+/** A random tree without the edges that leave a random group of nodes. */
+function drawDisconnectedTopology(rng: Rng, size: number): Topology {
+  const topology = randomTree(rng, size)
+  const island = toShuffled(rng, Object.keys(topology)).slice(0, Math.floor(size / 2))
+  for (const [node, neighbors] of Object.entries(topology))
+    topology[node] = neighbors.filter((other) => island.includes(node) === island.includes(other))
+  return topology
+}
+
+const listShapes = (rng: Rng) => [
+  lineTopology,
+  starTopology,
+  (size: number) => randomTree(rng, size),
+  fullMeshTopology,
+]
 
 export const scenarios: Scenario[] = [
   {
@@ -86,13 +111,7 @@ export const scenarios: Scenario[] = [
   {
     name: 'disconnected',
     title: 'Nine nodes in a disconnected topology, with one broadcast each.',
-    plan(rng) {
-      const topology = randomTree(rng, 9)
-      const island = toShuffled(rng, Object.keys(topology)).slice(0, 4)
-      for (const [node, neighbors] of Object.entries(topology))
-        topology[node] = neighbors.filter((other) => island.includes(node) === island.includes(other))
-      return planBroadcasts(rng, topology, 9)
-    },
+    plan: (rng) => planBroadcasts(rng, drawDisconnectedTopology(rng, 9), 9),
   },
   {
     name: 'grid-25',
@@ -110,7 +129,7 @@ export const scenarios: Scenario[] = [
     // Seeds are consecutive, so four runs cover all four topologies.
     seeds: 4,
     plan(rng, seed) {
-      const shapes = [lineTopology, starTopology, (size: number) => randomTree(rng, size), fullMeshTopology]
+      const shapes = listShapes(rng)
       const topology = shapes[seed % shapes.length]?.(randInt(rng, 4, 40)) as Topology
       return planBroadcasts(rng, shuffleIds(rng, topology), 12)
     },
@@ -127,6 +146,25 @@ export const scenarios: Scenario[] = [
     seeds: 6,
     plan: (rng) => planBroadcasts(rng, shuffleIds(rng, randomTree(rng, 100)), 1),
   },
+  generatedScenario({
+    seeds: 50,
+    faultModel: {
+      nodes: { min: 2, max: 25 },
+      latency: { kind: 'uniform', min: 5, max: 20 },
+      requestsFromMs: treeReadyAt + 100,
+      startMs: { min: treeReadyAt + 100, max: 3000 },
+    },
+    workload(rng, { nodes, slots }) {
+      const shape = pickRandom(rng, [
+        ...listShapes(rng),
+        (size: number) => drawDisconnectedTopology(rng, size),
+      ])
+      const broadcasts = routeRepeatsToOrigin(slots, spreadMs).map(({ at, node, item }) =>
+        broadcastRequest(at, node, item),
+      )
+      return planTree(shuffleIds(rng, shape(nodes.length)), broadcasts)
+    },
+  }),
 ]
 
 export const problem: Problem = {
@@ -134,16 +172,16 @@ export const problem: Problem = {
   name: 'Reaches every node in a few hops',
   plan: () =>
     definePlans(broadcastDefaults)({
-      topology: lineTopology(9),
+      topology: lineTopology(12),
       requests: [broadcastRequest(100, 'n1', 42)],
     }),
   *evaluate(run) {
     const arrivals = findFirstArrivals(run)
-    const last = arrivals.get('n9 42')
-    if (last === undefined || last.hops < 8) return
+    const last = arrivals.get('n12 42')
+    if (last === undefined || last.hops < 11) return
     yield fail({
       reason: 'deep-tree',
-      message: `On a line of 9 nodes, 42 took ${last.hops} hops and ${format.time(last.delivery.at - 100)} to get from n1 to n9. A direct message takes 10 ms.`,
+      message: `On a line of 12 nodes, 42 took ${last.hops} hops and ${format.time(last.delivery.at - 100)} to get from n1 to n12. A direct message takes 10 ms.`,
       value: 42,
       steps: getPropagationPath(arrivals, last).map(({ node, from, hops, delivery }) => {
         const text = from ? `Hop ${hops}: ${node} got 42 from ${from}.` : `A client broadcast 42 to ${node}.`

@@ -7,7 +7,7 @@ import {
   findWrites,
   broadcastWorkload as workload,
 } from '#sets'
-import { isAcknowledged, type Operation, type SentMessage, type Value } from '#trace'
+import { containsValue, isAcknowledged, type Operation, type SentMessage, type Value } from '#trace'
 
 /** The time a node has to ack a value when no node fails. */
 const ackDeadlineMs = 500
@@ -27,7 +27,7 @@ export function* crossesEachEdgeOnce(run: Run) {
       if (neighbors === undefined || neighbors.includes(dest)) continue
       yield fail({
         reason: 'off-tree-edge',
-        message: `No node failed, so ${format.value(value)} should have followed the tree. ${dest} isn't among ${src}'s tree neighbors (${format.list(neighbors, 8)}).`,
+        message: `No node failed, so ${format.value(value)} should have followed the tree. ${dest} isn't among ${src}'s tree neighbors (${format.list(neighbors, 8)}).${sent.isReply ? " A reply counts too, unless it's an ack." : ''}`,
         value,
         steps: [step.sent(sent, value)],
       })
@@ -103,7 +103,13 @@ export function* reachesLiveNodes(run: Run) {
   }
 }
 
+/** A timeout can't tell a paused node from a crashed one, and a node that catches up may ask for everything. */
 export function* avoidsResends(run: Run) {
+  const [outage, ...others] = findOutages(run)
+  if (outage?.kind !== 'crash' || outage.to !== Infinity || others.length > 0) {
+    yield skip('no run had a single, permanent crash')
+    return
+  }
   for (const value of run.replicas.stored) {
     const resends = findNeedlessSends(run, value)
     const [first] = resends
@@ -128,7 +134,13 @@ export function* catchesUp(run: Run) {
   if (restarts.length === 0) yield skip('no node restarted')
   const getDeadline = (node: string, writtenAt: number) => {
     const last = restarts.findLast((outage) => outage.node === node && outage.to > writtenAt)
-    return last && last.to + deliveryDeadlineMs
+    if (last === undefined) return undefined
+    const deadline = last.to + deliveryDeadlineMs
+    // The nodes that it would ask may be unavailable.
+    const isDisturbed = findOutages(run).some(
+      (other) => other !== last && other.from <= deadline && other.to >= last.to,
+    )
+    return isDisturbed ? undefined : deadline
   }
   for (const { value, write, deadline, missing } of findLateValues(run, getDeadline))
     yield fail({
@@ -224,18 +236,22 @@ export function describeOutages(run: Run, until: number): Step[] {
 }
 
 /**
- * The node-to-node messages that deliver each value. Replies, `*_ack` messages and messages to a node that had the
- * value first are treated as acks, unless some node learned a value from a message of the same type.
+ * The node-to-node messages that deliver each value. `*_ack` messages, replies that repeat their request's value and
+ * messages to a node that had the value first are treated as acks, unless some node learned a value from a message of
+ * the same type. Any other reply counts, or polling every peer would pass for a fallback.
  */
 const getSendsByValue = memoizePerRun((run) => {
   const written = new Set(findWrites(run, workload).keys())
   const deliveryTypes = new Set(run.events('learn').map((learn) => run.triggerOf(learn).body?.type))
+  const requestsByReply = new Map(run.messages().map(({ reply, event }) => [reply, event.body]))
   const copies = run.messages().flatMap((sent) => {
     const { src, dest, body } = sent.event
     return findPayloadValues(body, written).flatMap((value) => {
       const learned = run.replicas.learned(value)
       const receiverHadItFirst = (learned.get(dest)?.id ?? Infinity) < (learned.get(src)?.id ?? -Infinity)
-      const looksLikeAck = sent.isReply || body.type.endsWith('_ack') || receiverHadItFirst
+      const request = requestsByReply.get(sent)
+      const repeatsRequest = request !== undefined && containsValue(request, value)
+      const looksLikeAck = repeatsRequest || body.type.endsWith('_ack') || receiverHadItFirst
       return looksLikeAck && !deliveryTypes.has(body.type) ? [] : { value, sent }
     })
   })
@@ -264,7 +280,13 @@ export const findNeedlessSends = (run: Run, value: Value) =>
 export const wasDelivered = (run: Run, value: Value, node: string) =>
   findSends(run, value).some(({ event, deliveries }) => event.dest === node && deliveries.length > 0)
 
+const getAcksByValue = memoizePerRun((run) =>
+  groupBy(run.messages({ type: 'broadcast_ack' }), ({ event }) => event.body.message),
+)
+
 export const findAck = (run: Run, node: string, value: Value) =>
-  run.messages({ from: node, type: 'broadcast_ack' }).find(({ event }) => event.body.message === value)
+  getAcksByValue(run)
+    .get(value)
+    ?.find(({ event }) => event.src === node)
 
 export const listReceivers = (sends: SentMessage[]) => [...new Set(sends.map(({ event }) => event.dest))]

@@ -9,20 +9,20 @@ export const debrief: DebriefSpec = {
   scenarios: ['crash'],
   async measure({ getGradedRuns, run }) {
     const spreads = getGradedRuns('crash').flatMap(measureSpreads)
-    const { ms, needless } = summarize(spreads)
+    const { ms, needless } = summarize(spreads.filter(({ crashed }) => crashed !== 'none'))
     const missing = (await run(planPartition)).replicas.nodesMissing(42)
     const waste =
       needless === 0
         ? 'Your fallback sent a value only to nodes that lacked it.'
-        : `Your fallback also resent a value to up to ${format.count(needless, 'node')} that already had it. A timeout can't tell you where a value stopped.`
+        : `Your fallback also resent a value to up to ${format.count(needless, 'node')} that already had it.`
     return {
-      summary: `With one of 10 nodes down, your values reached all the others within ${format.duration(ms)}. ${waste}`,
+      summary: `In 10 runs, a different one of 10 nodes crashed. Later values reached the other 9 within ${format.duration(ms)}. ${waste} The first row is from before the crashes.`,
       table: {
         columns: [
           { heading: 'crashed node' },
           { heading: 'slowest delivery', unit: 'ms' },
           { heading: 'direct sends/value' },
-          { heading: 'needless recipients' },
+          { heading: 'max needless recipients' },
         ],
         rows: ['none', 'a leaf', 'an inner node'].flatMap((crashed) => {
           const group = spreads.filter((spread) => spread.crashed === crashed)

@@ -7,6 +7,8 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
+const faultFree = ['fault-free', 'generated-fault-free']
+
 /** 3.1's tree, plus acks and a fallback for nodes that crash, restart with no state, or pause. */
 export default defineGrader({
   contract,
@@ -17,7 +19,7 @@ export default defineGrader({
   checks: [
     repliesAsDocumented(replySchemas),
     readsOwnWritesAtOnce(workload),
-    // At most 8 neighbors per node, and a diameter of at most 4 · ⌈log₂ n⌉. The fallback's messages may use any link.
+    // At most 8 neighbors per node, and a diameter of at most 2 · ⌈log₂ n⌉. The fallback's messages may use any link.
     check(
       'spanning-tree',
       'Keeps one fixed tree, within the limits of 3.1',
@@ -28,18 +30,18 @@ export default defineGrader({
       'cost',
       'Without failures, a value crosses each tree edge once, and no other link',
       crossesEachEdgeOnce,
-      { only: ['fault-free'], modes: ['traffic', 'exact-timing', 'partial-runs'] },
+      { only: faultFree, modes: ['traffic', 'exact-timing', 'partial-runs'] },
     ),
     check('acks', 'Without failures, a node acks each value from a peer within 500 ms', acksInTime, {
-      only: ['fault-free'],
+      only: faultFree,
     }),
     check('delivery', 'Every live node gets each new value within 2 s, despite failures', reachesLiveNodes),
     readsOnlyWrittenValues(workload),
     star('no-resends', 'A crash causes no resends to nodes that already have the value', avoidsResends, {
-      only: ['crash'],
+      except: faultFree,
       modes: ['exact-timing'],
     }),
-    star('catch-up', 'Restarted nodes catch up within 2 s', catchesUp, { only: ['restart'] }),
+    star('catch-up', 'Restarted nodes catch up within 2 s', catchesUp, { except: faultFree }),
   ],
   mistakes,
   problem,

@@ -38,7 +38,7 @@ export const mistakes: Mistake[] = [
     title: 'The fallback never runs',
     cause:
       'No node notices that an ack is overdue. Perhaps no node waits for acks, the timeout never fires, or one ack ends the wait for all the others.',
-    fix: 'Start a timer when you send a value. When it fires, send the value directly to the nodes that may have missed it.',
+    fix: 'Check that each send starts a timer that only its own ack cancels, and that the timer sends the value directly to the nodes that may have missed it.',
     *evidence(run, finding) {
       const gap = findGap(run, finding)
       if (gap === undefined || gap.ack || gap.direct.length > 0) return
@@ -106,7 +106,10 @@ function findGap(run: Run, finding: Violation | undefined) {
   const lost = findSends(run, value).find(({ event }) => event.dest === crashed)
   if (crashed === undefined || lost === undefined || wasDelivered(run, value, skipped)) return undefined
   const ack = findAck(run, crashed, value)?.event
-  return { value, crashed, skipped, lost, ack, direct: findDirectSends(run, value) }
+  const direct = findDirectSends(run, value)
+  // If the fallback did try that node, its choice of targets isn't the bug.
+  if (direct.some(({ event }) => event.dest === skipped)) return undefined
+  return { value, crashed, skipped, lost, ack, direct }
 }
 
 function findAllDirectSends(run: Run) {

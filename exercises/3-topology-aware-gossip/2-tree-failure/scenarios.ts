@@ -5,9 +5,7 @@ import {
   broadcastReplySchemas,
   broadcastRequest,
   definePlans,
-  drawRequestBursts,
   type FaultModel,
-  type FaultSchedule,
   fullMeshTopology,
   generatedScenario,
   nodeIds,
@@ -18,9 +16,11 @@ import {
   randomDistinctValues,
   randomGraph,
   type Scenario,
+  type Swarm,
   toShuffled,
 } from '#scenarios'
 import type { Contract, Fault, Value } from '#trace'
+import { routeRepeatsToOrigin } from '../../shared/repeated-values.ts'
 import { deliveryDeadlineMs, describeOutages } from './checks.ts'
 
 export const contract: Contract = { ...broadcastContract, tree_info: {} }
@@ -36,13 +36,13 @@ const treeReadyAt = 1000
 const plan = definePlans({ ...broadcastDefaults, allowsAnyLink: true })
 
 type Broadcast = [at: number, node: string | undefined, value: Value | undefined]
-type Workload = { broadcasts: Broadcast[]; faults?: Fault[]; settleMs?: number }
+type Workload = { broadcasts: Broadcast[]; faults?: Fault[]; faultsEndAt?: number; settleMs?: number }
 
 /** Sends every node `tree_info` at the start, and again with the final reads. */
 export function planFailure(rng: Rng, nodes: string[], workload: Workload) {
-  const { broadcasts, faults = [], settleMs = deliveryDeadlineMs + 200 } = workload
+  const { broadcasts, faults = [], faultsEndAt = 0, settleMs = deliveryDeadlineMs + 200 } = workload
   const requests = broadcasts.map(([at, node = '', value = '']) => broadcastRequest(at, node, value))
-  const readAt = Math.max(...requests.map(({ at }) => at)) + settleMs
+  const readAt = Math.max(faultsEndAt, ...requests.map(({ at }) => at)) + settleMs
   const topology = randomGraph(rng, nodes.length, randInt(rng, 0, nodes.length))
   const polls = [
     { from: treeReadyAt, everyMs: readAt - treeReadyAt, rounds: [[{ type: 'tree_info' }]] },
@@ -65,35 +65,59 @@ const withVictim =
 /** A multiple of the 10 ms latency. Both bounds are inclusive. */
 const drawTime = (rng: Rng, min: number, max: number) => 10 * randInt(rng, min / 10, max / 10)
 
-const faultModel: FaultModel = {
-  nodes: { min: 6, max: 15 },
+const network: FaultModel = {
+  nodes: { min: 2, max: 25 },
   latency: { kind: 'constant', ms: 10 },
+  requestsFromMs: treeReadyAt + 100,
   startMs: { min: 1300, max: 2000 },
   maxPhases: 2,
-  gapMs: { min: 20, max: 1500 },
-  pauses: { durationMs: { min: 1000, max: 4000 } },
 }
 
-function planAroundFaults(rng: Rng, schedule: FaultSchedule) {
-  const { nodes, phases } = schedule
-  // A value's origin must stay up, so a node gets broadcasts only after it recovers from its last fault.
-  const isHealthyFrom = (at: number, node: string) =>
-    phases.every(({ to, fault }) => {
-      if (fault === undefined || !('node' in fault) || fault.node !== node) return true
-      return to < at && (fault.kind !== 'crash' || fault.restartAt !== undefined)
-    })
-  const times = [
-    // These values are in flight when the fault starts, and the next ones right after it ends.
-    ...phases.flatMap(({ from, to }) => [from - randInt(rng, 1, 60), to + randInt(rng, 100, 1000)]),
-    ...drawRequestBursts(rng, schedule).flatMap(({ at, nodes: burst }) => burst.slice(0, 2).map(() => at)),
-  ]
-  const values = randomDistinctValues(rng, times.length)
-  const broadcasts = times.map((time, index): Broadcast => {
-    const at = Math.max(time, treeReadyAt + 100)
-    const healthy = nodes.filter((node) => isHealthyFrom(at, node))
-    return [at, pickRandom(rng, healthy), values[index]]
+const faultModel: FaultModel = {
+  ...network,
+  gapMs: { min: 20, max: 10_000 },
+  pauses: { durationMs: { min: 1000, max: 8000 } },
+}
+
+/** If the phases have fewer than two faults, one node may also crash right after an ack. */
+function drawCrashAfterAck(rng: Rng, { nodes, phases, requestsFrom, endsAt }: Swarm): Fault[] {
+  const candidates = nodes.filter((node) => phases.every(({ liveNodes }) => liveNodes.includes(node)))
+  if (phases.filter(({ fault }) => fault).length > 1 || candidates.length < 2 || rng() < 0.5) return []
+  const from = pickRandom(rng, [requestsFrom, randInt(rng, requestsFrom, endsAt)])
+  return [{ kind: 'crash-after-sending', node: pickRandom(rng, candidates), type: 'broadcast_ack', from }]
+}
+
+/** When a node has recovered from its last fault. */
+function getRecoveryTime(faults: Fault[], node: string) {
+  const recoveries = faults.map((fault) => {
+    if (!('node' in fault) || fault.node !== node) return 0
+    if (fault.kind === 'pause') return fault.to
+    return (fault.kind === 'crash' ? fault.restartAt : undefined) ?? Infinity
   })
-  return planFailure(rng, nodes, { broadcasts: broadcasts.sort(([a], [b]) => a - b) })
+  return Math.max(0, ...recoveries)
+}
+
+function planAroundFaults(rng: Rng, { nodes, phases, slots, endsAt, network }: Swarm) {
+  // These values are in flight when a fault starts, or follow right after it ends.
+  const edges = phases.flatMap(({ from, to, fault }) =>
+    fault && rng() < 0.75 ? [from - randInt(rng, 1, 60), to + randInt(rng, 100, 1000)] : [],
+  )
+  const edgeWrites = randomDistinctValues(rng, edges.length).map((item, index) => ({
+    at: edges[index] as number,
+    node: pickRandom(rng, nodes),
+    item,
+  }))
+  // A value's origin must stay up, so a node gets broadcasts only after it recovers from its last fault.
+  const writes = [...slots, ...edgeWrites].flatMap(({ at, node, item }) => {
+    const healthy = nodes.filter((other) => getRecoveryTime(network.faults, other) < at)
+    if (healthy.length === 0) return []
+    return { at, node: healthy.includes(node) ? node : pickRandom(rng, healthy), item }
+  })
+  // A later failure can double the time that a value has to spread.
+  const broadcasts = routeRepeatsToOrigin(writes, 2 * deliveryDeadlineMs).map(
+    ({ at, node, item }): Broadcast => [at, node, item],
+  )
+  return planFailure(rng, nodes, { broadcasts, faultsEndAt: endsAt, settleMs: deliveryDeadlineMs + 700 })
 }
 
 // With ten nodes and at most eight neighbors each, every tree has an internal node besides the root.
@@ -188,14 +212,22 @@ export const scenarios: Scenario[] = [
     }),
   },
   generatedScenario({
-    seeds: 4,
-    faultModel: { ...faultModel, crashes: { maxCount: 2, downMs: { min: 2000, max: 4000 } } },
+    seeds: 10,
+    faultModel: { ...faultModel, crashes: { maxCount: 2, downMs: { min: 1000, max: 8000 } } },
+    extraFaults: drawCrashAfterAck,
     workload: planAroundFaults,
   }),
   generatedScenario({
     name: 'generated-no-restarts',
-    seeds: 2,
+    seeds: 10,
     faultModel: { ...faultModel, crashes: { maxCount: 2 } },
+    extraFaults: drawCrashAfterAck,
+    workload: planAroundFaults,
+  }),
+  generatedScenario({
+    name: 'generated-fault-free',
+    seeds: 10,
+    faultModel: network,
     workload: planAroundFaults,
   }),
 ]

@@ -1,5 +1,5 @@
-import { fail, format, maxBy, type Run, skip, step, sum } from '#checks'
-import { describeMessageTypes, findFirstArrivals, maxTreeDiameter, treeMessageType } from '#gossip'
+import { fail, format, groupBy, maxBy, Run, skip, step, sum } from '#checks'
+import { describeMessageTypes, findFirstArrivals, treeMessageType } from '#gossip'
 import {
   checkAckedValuesAfterHeal,
   checkConvergenceDeadline,
@@ -31,9 +31,9 @@ const payloadFactor = 1.2
 /** Per node, excluding replies. */
 const gossipPerSecond = 10
 
-/** A value must reach every node in the time it takes to cross the deepest allowed tree. */
+/** Allows twice 3.1's diameter, because a tree that grows by pruning, or batches its values, is slower than a balanced one. */
 export function* spreadsAtTreeSpeed(run: Run) {
-  const hops = maxTreeDiameter(run.nodes.length)
+  const hops = 4 * Math.ceil(Math.log2(run.nodes.length))
   for (const [value, [write]] of findWrites(run, workload)) {
     const broadcastAt = write?.sent.deliveries[0]?.at ?? 0
     const learned = run.replicas.learned(value)
@@ -61,6 +61,37 @@ export function* spreadsAtTreeSpeed(run: Run) {
         : explainMissingValue(run, value, [first], write),
     })
   }
+}
+
+/**
+ * Rejects an origin that sends to every node itself. It doesn't limit the number of neighbors, because pruning a flood
+ * of the whole cluster leaves a star, and doesn't require fixed edges, because each origin may have its own tree.
+ */
+export function* relaysValues(run: Run) {
+  const arrivals = findPeerArrivals(run, warmUpEndsAt)
+  if (arrivals.length === 0) yield skip('no value traveled between nodes')
+  const writes = findWrites(run, workload)
+  const direct = arrivals.filter(({ from, value }) => from === writes.get(value)?.[0]?.node)
+  if (direct.length <= arrivals.length / 2) return
+  const widest = maxBy(
+    groupBy(direct, ({ value }) => value),
+    ([, { length }]) => length,
+  )
+  if (widest === undefined) return
+  const [value, copies] = widest
+  const [write] = writes.get(value) ?? []
+  const text = `${copies[0].from} delivered it to ${format.count(copies.length, 'node')} itself: ${format.list(copies.map(({ node }) => node))}.`
+  yield fail({
+    reason: 'origin-sends-directly',
+    message: `${direct.length} of ${format.count(arrivals.length, 'delivery', 'deliveries')} came straight from the value's origin. Expected at most half, because a tree spreads that load. Send each value to a few tree neighbors, and have them forward it.`,
+    value,
+    expected: Math.floor(arrivals.length / 2),
+    actual: direct.length,
+    steps: [
+      write && step.requested(write, value),
+      step.event(run.messageOf(copies[0].delivery).event, text, value),
+    ],
+  })
 }
 
 export function* treeBeatsGossip(run: Run) {
@@ -123,11 +154,24 @@ export function* limitsAllMessages(run: Run) {
   })
 }
 
-export function* repairsLosses(run: Run) {
+export function* repairsLosses(wholeRun: Run) {
+  const run = omitUnrecoverableWrites(wholeRun)
   yield run.plan.faults.some(({ kind }) => kind === 'partition')
     ? checkAckedValuesAfterHeal(run, workload, repairMs)
     : checkConvergenceDeadline(run, workload, repairMs)
   yield checkNoLostValues(run, workload)
+}
+
+/** No program can recover a value if every node that stored it has crashed. */
+function omitUnrecoverableWrites(run: Run): Run {
+  const isUnrecoverable = (value: Value) =>
+    run.replicas.stored.has(value) && run.liveNodes.every((node) => !run.replicas.learned(value).has(node))
+  const exempt = [...findWrites(run, workload)].flatMap(([value, writes]) =>
+    isUnrecoverable(value) && writes.every(({ node }) => !run.liveNodes.includes(node)) ? writes : [],
+  )
+  if (exempt.length === 0) return run
+  const operations = run.requests().filter((operation) => !exempt.includes(operation))
+  return new Run(run.trace, { ...run.index, operations })
 }
 
 /** Limits the JSON bytes of all values sent, including values embedded in strings, relative to a pure tree. */
@@ -155,10 +199,26 @@ export function* limitsPayload(run: Run) {
   })
 }
 
-/** The messages from peers that gave a node a new value. */
+/** The messages from peers that gave a node a new value, in order of arrival. */
 export function findPeerArrivals(run: Run, since = 0) {
-  const values = findValuesWrittenSince(run, since)
-  return [...findFirstArrivals(run).values()].filter(({ from, value }) => from && values.has(value))
+  const arrivals = [...findValuesWrittenSince(run, since)].flatMap((value) =>
+    [...run.replicas.learned(value)].flatMap(([node, learn]) => {
+      // If the messages encode the value, use the one that the node was handling when it stored the value.
+      const delivery =
+        findFirstArrivals(run).get(`${node} ${valueKey(value)}`)?.delivery ?? run.triggerOf(learn).arrival
+      if (delivery === undefined || !run.nodes.includes(delivery.src)) return []
+      const { type } = run.messageOf(delivery).event.body
+      return {
+        node,
+        value,
+        from: delivery.src,
+        type,
+        via: type === treeMessageType ? 'tree' : 'gossip',
+        delivery,
+      }
+    }),
+  )
+  return arrivals.sort((a, b) => a.delivery.id - b.delivery.id)
 }
 
 function findValuesWrittenSince(run: Run, since: number): Set<Value> {

@@ -1,48 +1,116 @@
-import { type DebriefSpec, format, type Run } from '#checks'
-import { findPeerArrivals, warmUpEndsAt } from './checks.ts'
+import { type DebriefSpec, format, type Run, sum } from '#checks'
+import {
+  broadcastRequest,
+  fullMeshTopology,
+  nodeIds,
+  partition,
+  partitionInHalf,
+  type Rng,
+  randInt,
+  randomDistinctValues,
+  times,
+} from '#scenarios'
+import type { Fault } from '#trace'
+import { findPeerArrivals, repairMs, warmUpEndsAt } from './checks.ts'
+import { plan } from './scenarios.ts'
+
+const nodes = nodeIds(8)
+/** A different pair crashes in each trial, so any tree loses an inner node. */
+const trials = nodes.length / 2
+const valueCount = 6
+const faultsAt = warmUpEndsAt - 100
+const healAt = faultsAt + 2000
+
+const conditions: { [label: string]: (victims: string[]) => Fault[] } = {
+  'no faults': () => [],
+  '10% loss': () => [{ kind: 'loss', from: faultsAt, to: healAt + repairMs, probability: 0.1 }],
+  'two crashes': (victims) => victims.map((node) => ({ kind: 'crash', node, at: faultsAt })),
+  '2 s partition': () => [partition('halves', faultsAt, healAt, partitionInHalf(nodes))],
+}
 
 export const debrief: DebriefSpec = {
-  scenarios: ['fault-free-25', 'crash-7', 'generated'],
-  measure({ getGradedRuns }) {
-    const faultFree = measureDeliveries('no faults', getGradedRuns('fault-free-25'), warmUpEndsAt)
-    const crashes = measureDeliveries('two crashes', getGradedRuns('crash-7'))
-    const partitions = measureDeliveries('loss, partitions', getGradedRuns('generated'))
-    const lesson =
-      crashes.gossip === 0
-        ? 'Your repairs are `tree_broadcast` messages too, so they count as the tree.'
-        : 'The tree provides the speed, and gossip provides the reliability.'
+  async measure({ run }) {
+    const rows = await Promise.all(
+      Object.entries(conditions).map(async ([label, getFaults]) => {
+        const runs = times(trials, (trial) => run((rng) => planTrial(rng, trial, getFaults)))
+        return { label, ...measureDeliveries(await Promise.all(runs)) }
+      }),
+    )
+    const { slowestMs } = rows.at(-1) as Deliveries
+    const wait =
+      slowestMs === null
+        ? 'some values never reached every node'
+        : `a value took up to ${format.duration(slowestMs)} to reach every node`
     return {
-      summary:
-        faultFree.tree === undefined || crashes.gossip === undefined
-          ? "Your messages encode their values, so the workbench can't tell whether the tree or gossip delivered them."
-          : `Without faults, your tree made ${format.percent(faultFree.tree)} of the deliveries. With two nodes crashed, your gossip made ${format.percent(crashes.gossip)}. ${lesson}`,
+      summary: `${describeShares(rows)} Each row is ${trials} runs of the same ${nodes.length} nodes and ${valueCount} writes; only the fault differs.`,
       table: {
         columns: [
-          { heading: 'conditions' },
-          { heading: 'by tree', unit: 'fraction' },
-          { heading: 'by gossip', unit: 'fraction' },
+          { heading: 'fault' },
+          { heading: 'in tree_broadcast', unit: 'fraction' },
+          { heading: 'in gossip', unit: 'fraction' },
           { heading: 'slowest delivery', unit: 'ms' },
         ],
-        rows: [faultFree, crashes, partitions].map(
-          ({ label, tree = 'unknown', gossip = 'unknown', slowestMs }) => [label, tree, gossip, slowestMs],
-        ),
+        rows: rows.map(({ label, gossip, slowestMs }) => [
+          label,
+          gossip === undefined ? 'unknown' : 1 - gossip,
+          gossip ?? 'unknown',
+          slowestMs,
+        ]),
       },
-      limitation: `gossip can't cross a partition. Including the wait for a heal, a value took up to ${format.duration(partitions.slowestMs)} to reach every node. Until then, nodes gave different answers to the same read.`,
+      limitation: `gossip can't cross a partition. With a 2 s partition, ${wait}.`,
     }
   },
 }
 
-/** `tree` and `gossip` are shares of the messages that gave a node a new value. */
-function measureDeliveries(label: string, runs: Run[], since = 0) {
-  const arrivals = runs.flatMap((run) => findPeerArrivals(run, since))
-  const spreadTimes = runs.flatMap(({ replicas }) =>
-    [...replicas.stored].map((value) => {
-      const times = [...replicas.learned(value).values()].map(({ at }) => at)
-      return Math.min(...times) < since ? 0 : Math.max(...times) - Math.min(...times)
-    }),
+/** `gossip` is its share of the deliveries, unless some can't be traced to a message. */
+type Deliveries = { gossip: number | undefined; slowestMs: number | null }
+
+/** The trace shows a message's type but not its purpose, so this never says which deliveries were repairs. */
+function describeShares(rows: Deliveries[]): string {
+  const shares = rows.flatMap(({ gossip }) => gossip ?? [])
+  if (shares.length < rows.length) return "The workbench can't tell which messages delivered your values."
+  const [faultFree = 0, ...faulty] = shares
+  const highest = Math.max(...faulty)
+  if (faultFree === 0 && highest === 0)
+    return 'Every delivery came in a `tree_broadcast` message, with or without faults.'
+  return `Without faults, your tree made ${format.percent(1 - faultFree)} of the deliveries. With faults, your gossip's share was as high as ${format.percent(highest)}.`
+}
+
+function planTrial(rng: Rng, trial: number, getFaults: (victims: string[]) => Fault[]) {
+  const writers = [...nodes]
+  const victims = writers.splice(2 * trial, 2)
+  const requests = randomDistinctValues(rng, valueCount + 1).map((value, index) => {
+    const at = index === 0 ? warmUpEndsAt - 1000 : warmUpEndsAt + 70 * index
+    return broadcastRequest(at, writers[index % writers.length] as string, value)
+  })
+  const setup = { topology: fullMeshTopology(nodes.length), requests, faults: getFaults(victims) }
+  // Every extra run gets the same RNG, so each trial needs its own seed.
+  return {
+    ...plan({ ...setup, readAt: 'never', until: healAt + repairMs }),
+    seed: randInt(rng, 1, 1_000_000) + trial,
+  }
+}
+
+function measureDeliveries(runs: Run[]): Deliveries {
+  const arrivals = runs.flatMap((run) => findPeerArrivals(run, warmUpEndsAt))
+  const spreads = runs.flatMap((run) =>
+    run
+      .requests('broadcast')
+      .filter(({ invokedAt }) => invokedAt >= warmUpEndsAt)
+      .map(({ request }) => {
+        const value = request.message as number
+        const learnedAt = [...run.replicas.learned(value).values()].map(({ at }) => at)
+        const ms =
+          run.replicas.nodesMissing(value).length > 0
+            ? Infinity
+            : Math.max(...learnedAt) - Math.min(...learnedAt)
+        return { ms, deliveries: learnedAt.length - 1 }
+      }),
   )
-  const slowestMs = Math.max(...spreadTimes)
-  if (arrivals.length === 0) return { label, slowestMs }
-  const tree = arrivals.filter(({ via }) => via === 'tree').length / arrivals.length
-  return { label, tree, gossip: 1 - tree, slowestMs }
+  const slowestMs = Math.max(...spreads.map(({ ms }) => ms))
+  const isTraced = arrivals.length > 0 && arrivals.length === sum(spreads.map(({ deliveries }) => deliveries))
+  return {
+    gossip: isTraced ? arrivals.filter(({ via }) => via === 'gossip').length / arrivals.length : undefined,
+    slowestMs: Number.isFinite(slowestMs) ? slowestMs : null,
+  }
 }

@@ -6,6 +6,7 @@ import {
   limitsAllMessages,
   limitsPayload,
   limitsTreeMessages,
+  relaysValues,
   repairsLosses,
   spreadsAtTreeSpeed,
   treeBeatsGossip,
@@ -15,6 +16,8 @@ import { mistakes } from './mistakes.ts'
 import { problem, scenarios } from './scenarios.ts'
 
 const faultFree = ['line-3', 'fault-free-25', 'long-values']
+/** Speed is promised for every value. Costs are averages, which mean little over a generated run's few values. */
+const allFaultFree = [...faultFree, 'generated-fault-free']
 const budget = 'At most 1.5(n − 1) tree messages per value, plus 10/s per node to gossip'
 const budgetOptions: CheckOptions = { only: faultFree, modes: ['traffic', 'no-shrink', 'partial-runs'] }
 
@@ -35,20 +38,25 @@ export default defineGrader({
       'latency',
       'Without faults, a value reaches every node in 4 · ⌈log₂ n⌉ × 25 ms',
       spreadsAtTreeSpeed,
-      { only: faultFree },
+      { only: allFaultFree },
     ),
+    check('relays', 'The tree relays values: origins make at most half of the deliveries', relaysValues, {
+      // In a small cluster, an origin's tree neighbors can be most of the nodes.
+      only: ['fault-free-25'],
+      modes: ['no-shrink'],
+    }),
     check('tree-share', 'Without faults, the tree beats gossip to a node 95% of the time', treeBeatsGossip, {
       only: ['fault-free-25', 'long-values'],
     }),
     check('cost', budget, limitsTreeMessages, budgetOptions),
     check('cost', budget, limitsAllMessages, budgetOptions),
     check('convergence', 'Repairs every loss within 15 s of the last write or heal', repairsLosses, {
-      except: faultFree,
+      except: allFaultFree,
       modes: ['loose-timing'],
       deadlineMs: 15_000,
     }),
     readsOnlyWrittenValues(workload),
-    star('payload', 'Sends at most 1.2 times the value bytes that the tree alone needs', limitsPayload, {
+    star('payload', 'Long values take at most 1.2 times the bytes that the tree alone needs', limitsPayload, {
       only: ['long-values'],
       modes: ['long-strings'],
     }),

@@ -4,8 +4,6 @@ import {
   broadcastRequest,
   type ClientRequest,
   definePlans,
-  drawRequestBursts,
-  type FaultSchedule,
   fullMeshTopology,
   generatedScenario,
   gridTopology,
@@ -13,6 +11,7 @@ import {
   lineTopology,
   nodeIds,
   partition,
+  partitionBetween,
   partitionInHalf,
   pickRandom,
   type Rng,
@@ -20,16 +19,18 @@ import {
   randomDistinctValues,
   ringTopology,
   type Scenario,
+  type Swarm,
   sendToAll,
   toShuffled,
 } from '#scenarios'
-import type { Fault, Topology, Value } from '#trace'
+import type { Fault, Topology } from '#trace'
+import { routeRepeatsToOrigin } from '../../shared/repeated-values.ts'
 import { hopMs, repairMs, warmUpEndsAt } from './checks.ts'
 
 /** When clients start. */
 const startAt = warmUpEndsAt - 1000
 
-const plan = definePlans({
+export const plan = definePlans({
   ...broadcastDefaults,
   allowsAnyLink: true,
   latency: { kind: 'constant', ms: hopMs },
@@ -57,29 +58,26 @@ function shuffleNodeOrder(rng: Rng, topology: Topology): Topology {
 }
 
 const network = {
+  nodes: { min: 2, max: 25 },
   latency: { kind: 'constant', ms: hopMs },
+  requestsFromMs: startAt,
   startMs: { min: startAt + 200, max: startAt + 1000 },
   maxPhases: 2,
+  partitions: { durationMs: { min: 200, max: 60_000 } },
   loss: 0.1,
 } as const
 
-function planAroundFaults(rng: Rng, schedule: FaultSchedule) {
-  const { nodes, endsAt } = schedule
-  const down = schedule.network.faults.flatMap((fault) => (fault.kind === 'crash' ? fault.node : []))
-  // A node that is partitioned and then crashes would take its values with it, so only survivors get writes.
-  const survivorsOf = (group: string[]) => group.filter((node) => !down.includes(node))
-  const writers = drawRequestBursts(rng, schedule).flatMap((burst) => {
-    const targets = survivorsOf(burst.nodes).slice(0, 3)
-    return targets.map((node) => ({ at: Math.max(burst.at, startAt), node }))
-  })
-  const values = randomDistinctValues(rng, writers.length)
-  // One write in ten repeats the previous value, which may give that value two origins.
-  const writes = writers.map(({ at, node }, index) =>
-    broadcastRequest(at, node, values[index > 0 && rng() < 0.1 ? index - 1 : index] as Value),
-  )
+function planAroundFaults(rng: Rng, { nodes, slots, endsAt, network }: Swarm) {
+  const down = network.faults.flatMap((fault) => (fault.kind === 'crash' ? fault.node : []))
+  const survivors = nodes.filter((node) => !down.includes(node))
+  const writes = slots.map(({ at, node, item }) => broadcastRequest(at, node, item))
   const topology = shuffleNodeOrder(rng, lineTopology(nodes.length))
-  const requests = [...writes, ...finalReads(survivorsOf(Object.keys(topology)), endsAt)]
-  return plan({ topology, requests, readAt: 'never', faultFreeAt: endsAt })
+  return plan({
+    topology,
+    requests: [...writes, ...finalReads(survivors, endsAt)],
+    readAt: 'never',
+    faultFreeAt: endsAt,
+  })
 }
 
 type IsolatedWrites = { size: number; crashCount: number; writers: number; count: number }
@@ -153,6 +151,30 @@ export const scenarios: Scenario[] = [
     },
   },
   {
+    name: 'origin-crash',
+    title:
+      'Six nodes. Two accept a write while two others are cut off, and crash before the partition heals.',
+    // Three runs make every node an origin once.
+    seeds: 3,
+    plan(rng, seed) {
+      const survivors = nodeIds(6)
+      const origins = survivors.splice(2 * (seed % 3), 2)
+      const cutOff = toShuffled(rng, survivors).slice(0, 2)
+      const connected = nodeIds(6).filter((node) => !cutOff.includes(node))
+      // Even if the partition blocks all of an origin's tree edges, its gossip has 3 s to reach a survivor.
+      const [crashAt, healAt] = [startAt + 3000, startAt + 3500]
+      const faults = [
+        partition('two cut off', startAt - 100, healAt, partitionBetween(connected, cutOff)),
+        ...origins.map((node): Fault => ({ kind: 'crash', node, at: crashAt })),
+      ]
+      const writes = randomDistinctValues(rng, 2).map((value, index) =>
+        broadcastRequest(startAt, origins[index] as string, value),
+      )
+      const requests = [...writes, ...finalReads(survivors, healAt)]
+      return plan({ topology: fullMeshTopology(6), requests, faults, readAt: 'never' })
+    },
+  },
+  {
     name: 'all-faults-25',
     title: '25 nodes with 10% message loss and two crashes. Eight get a write while all are isolated.',
     plan: (rng) => planIsolatedWrites(rng, { size: 25, crashCount: 2, writers: 8, count: 8 }),
@@ -162,26 +184,60 @@ export const scenarios: Scenario[] = [
     title: 'Three nodes with 10% message loss. One gets 110 writes while all are isolated.',
     plan: (rng) => planIsolatedWrites(rng, { size: 3, crashCount: 0, writers: 1, count: 110 }),
   },
-  generatedScenario({
-    seeds: 4,
-    faultModel: {
-      ...network,
-      nodes: { min: 3, max: 6 },
-      partitions: { durationMs: { min: 1000, max: 60_000 } },
+  {
+    name: 'long-partition',
+    title:
+      'Two nodes, partitioned for a minute. One gets a write at the start, and another just before the heal.',
+    // Gossip about the second value shows that a node that omits the first one hasn't simply stopped.
+    plan(rng) {
+      const [nodes, healAt] = [nodeIds(2), startAt + 60_000]
+      const writes = [startAt, healAt - 100].flatMap((at) => drawBroadcast(rng, ['n1'], at))
+      const requests = [...writes, ...finalReads(nodes, healAt)]
+      return plan({
+        topology: lineTopology(2),
+        requests,
+        faults: [isolateAll(nodes, startAt, healAt)],
+        readAt: 'never',
+      })
     },
-    workload: planAroundFaults,
-  }),
-  // Gossip in a large cluster is expensive to simulate, so its partitions are short.
+  },
+  generatedScenario({ seeds: 10, faultModel: network, workload: planAroundFaults }),
+  // Most nodes survive, because random gossip is slow to find the only other survivor of a small cluster.
   generatedScenario({
-    name: 'generated-large',
-    seeds: 1,
+    name: 'generated-crashes',
+    seeds: 10,
     faultModel: {
       ...network,
-      nodes: { min: 7, max: 15 },
+      nodes: { min: 6, max: 12 },
+      maxRequests: 40,
+      maxPhases: 3,
+      // Gossip in a larger cluster is expensive to simulate, so these runs are short.
+      gapMs: { min: 1, max: 2000 },
       partitions: { durationMs: { min: 200, max: 4000 } },
       crashes: { maxCount: 2 },
     },
     workload: planAroundFaults,
+  }),
+  generatedScenario({
+    name: 'generated-fault-free',
+    seeds: 10,
+    faultModel: {
+      nodes: network.nodes,
+      latency: network.latency,
+      requestsFromMs: warmUpEndsAt,
+      startMs: { min: warmUpEndsAt, max: warmUpEndsAt + 1000 },
+      maxPhases: 2,
+    },
+    workload(rng, { nodes, slots, endsAt }) {
+      const writes = routeRepeatsToOrigin(slots, 1000).map(({ at, node, item }) =>
+        broadcastRequest(at, node, item),
+      )
+      return plan({
+        topology: shuffleNodeOrder(rng, fullMeshTopology(nodes.length)),
+        requests: [...drawBroadcast(rng, nodes, startAt), ...writes],
+        readAt: endsAt + 1000,
+      })
+    },
   }),
 ]
 

@@ -105,6 +105,9 @@ export function findLeakedValues(run: Run) {
   return run.events('learn').flatMap((learn) => {
     const trigger = byDeliveryId.get(learn.cause ?? -1)
     if (trigger) return { ...trigger, learn }
+    // Most values have an obvious source, which saves searching every message for each of them.
+    const { arrival, body } = run.triggerOf(learn)
+    if (arrival && body && !byDeliveryId.has(arrival.id) && containsValue(body, learn.value)) return []
     const precedesLearn = ({ dest, id }: EventOf<'deliver'>) => dest === learn.node && id < learn.id
     const buffered = arrivals.find(
       ({ sent, delivery }) => precedesLearn(delivery) && containsValue(sent.event.body, learn.value),

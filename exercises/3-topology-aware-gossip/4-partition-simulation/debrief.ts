@@ -1,36 +1,42 @@
-import { type DebriefSpec, format } from '#checks'
-import { broadcastRequest, sendToAll } from '#scenarios'
+import { type DebriefSpec, format, type Run } from '#checks'
+import { broadcastRequest, type Rng, randInt, sendToAll } from '#scenarios'
 import type { Operation } from '#trace'
 import { findBlockedArrivals } from './checks.ts'
 import { healRequest, partitionRequest, planMesh } from './scenarios.ts'
 
 const left = ['n1', 'n2']
 const right = ['n3', 'n4', 'n5']
-const healAt = 8000
+
+/** The time to merge depends on where a heal falls between two gossip rounds, so these avoid round numbers. */
+const healTimes = [8037, 8251, 8463, 8679, 8883]
 
 /** Each read comes more than 3 s after the last change, when every passing program has settled. */
-const reads = { 'before the partition': 3500, 'after a write on each side': 7500, 'after healing': 11_500 }
+const reads = { 'before the partition': 3500, 'after a write on each side': 7500, 'after healing': 12_000 }
 
 /** Only one side blocks, so that the other keeps sending and the trace shows the dropped messages. */
-const requests = [
-  broadcastRequest(100, 'n1', 11),
-  ...left.flatMap((node) => [partitionRequest(4000, node, right), healRequest(healAt, node)]),
-  broadcastRequest(4200, 'n1', 22),
-  broadcastRequest(4200, 'n5', 33),
-  ...Object.values(reads).flatMap((at) => sendToAll(at, ['n1', 'n5'], { type: 'read' })),
-]
+function planPartition(rng: Rng, healAt: number) {
+  const requests = [
+    broadcastRequest(100, 'n1', 11),
+    ...left.flatMap((node) => [partitionRequest(4000, node, right), healRequest(healAt, node)]),
+    broadcastRequest(4200, 'n1', 22),
+    broadcastRequest(4200, 'n5', 33),
+    ...Object.values(reads).flatMap((at) => sendToAll(at, ['n1', 'n5'], { type: 'read' })),
+  ]
+  // Every extra run gets the same RNG, so each heal time needs its own seed.
+  return { ...planMesh(5, requests), seed: randInt(rng, 1, 1_000_000) + healAt }
+}
 
 export const debrief: DebriefSpec = {
   async measure(context) {
-    const run = await context.run(() => planMesh(5, requests))
-    const hasMerged = [...run.replicas.stored].every((value) => run.replicas.nodesMissing(value).length === 0)
-    const merge = hasMerged && run.events('learn').at(-1)
-    const outcome = merge
-      ? `merged ${format.duration(merge.at - healAt)} after healing`
-      : "hadn't merged when the run ended"
+    const runs = await Promise.all(healTimes.map((at) => context.run((rng) => planPartition(rng, at))))
+    const [run] = runs as [Run]
+    const mergeTimes = runs.map(measureMergeMs)
+    const outcome = mergeTimes.every(Number.isFinite)
+      ? `merged ${format.duration(Math.min(...mergeTimes))} to ${format.duration(Math.max(...mergeTimes))} after healing`
+      : "hadn't always merged by the end"
     const readsAt = (at: number) => run.requests('read').filter(({ invokedAt }) => invokedAt === at)
     return {
-      summary: `Only ${format.list(left)} were told to block the rest, so they dropped the ${format.count(findBlockedArrivals(run).length, 'message')} that the rest still sent. The two sides diverged, and ${outcome}. That's the CAP trade-off: you stayed available during the partition, and gave up consistency, since each side's reads missed the other's write.`,
+      summary: `${format.list(left)} blocked the other three nodes, and dropped ${format.count(findBlockedArrivals(run).length, 'message')} from them in the run below. Both sides stayed available, but each side's read missed the other's write: that's the CAP trade-off. In ${runs.length} runs with different heal times, the sides ${outcome}.`,
       table: {
         columns: [{ heading: 'when' }, { heading: 'n1 read' }, { heading: 'n5 read' }],
         rows: Object.entries(reads).map(([label, at]) => [label, ...readsAt(at).map(formatRead)]),
@@ -44,4 +50,12 @@ export const debrief: DebriefSpec = {
 function formatRead({ reply }: Operation): string {
   const messages = reply?.body.messages
   return Array.isArray(messages) ? `[${messages.toSorted().join(', ')}]` : 'nothing'
+}
+
+/** Infinite if the sides never merged. */
+function measureMergeMs(run: Run): number {
+  const hasMerged = [...run.replicas.stored].every((value) => run.replicas.nodesMissing(value).length === 0)
+  const [heal] = run.requests('heal')
+  const last = run.events('learn').at(-1)
+  return hasMerged && heal && last ? last.at - heal.invokedAt : Infinity
 }

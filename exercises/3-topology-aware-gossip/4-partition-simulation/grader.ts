@@ -33,7 +33,10 @@ export default defineGrader({
     check('group-convergence', 'Each side of a partition converges within 3 s', eachSideConverges, {
       only: ['two-groups', 'generated'],
     }),
-    check('convergence', 'Converges within 3 s of healing', clusterConverges, { deadlineMs: 3000 }),
+    check('convergence', 'Converges within 3 s of healing', clusterConverges, {
+      except: ['generated-large'],
+      deadlineMs: 3000,
+    }),
     readsOnlyWrittenValues(workload),
   ],
   mistakes,

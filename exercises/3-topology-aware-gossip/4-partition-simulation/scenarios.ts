@@ -4,7 +4,6 @@ import {
   broadcastRequest,
   type ClientRequest,
   definePlans,
-  drawRequestBursts,
   type FaultSchedule,
   fullMeshTopology,
   generatedScenario,
@@ -16,6 +15,7 @@ import {
   randomDistinctValues,
   readRequest,
   type Scenario,
+  type Swarm,
   toShuffled,
 } from '#scenarios'
 import { describeArrival } from '#sets'
@@ -36,6 +36,8 @@ export const healRequest = (at: number, node: string): ClientRequest => ({ at, n
 
 /** Keeps commands from reaching all nodes at once. */
 const jitter = (rng: Rng) => randInt(rng, 0, 30)
+
+const latency = { kind: 'uniform', min: 5, max: 120 } as const
 
 export const scenarios: Scenario[] = [
   {
@@ -121,43 +123,67 @@ export const scenarios: Scenario[] = [
       return planMesh(5, requests, { latency: { kind: 'uniform', min: 40, max: 120 }, readAt: healAt + 3300 })
     },
   },
+  // With more than five nodes, gossip with one random peer per round would sometimes miss the 3 s deadlines.
   generatedScenario({
-    seeds: 5,
+    seeds: 20,
     faultModel: {
-      nodes: { min: 3, max: 5 },
-      latency: { kind: 'uniform', min: 5, max: 20 },
+      nodes: { min: 2, max: 5 },
+      latency,
       startMs: { min: 300, max: 1500 },
       maxPhases: 3,
       partitions: { durationMs: { min: 500, max: 60_000 }, oneWay: true },
     },
     faultsAreRequests: true,
-    workload(rng, schedule) {
-      const { nodes, endsAt } = schedule
-      const slots = drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
-        nodes.slice(0, 2).map((node) => ({ at, node })),
-      )
-      const values = randomDistinctValues(rng, slots.length)
-      const requests = [
-        ...nodes.flatMap((node) => buildCommands(rng, schedule, node)),
-        ...slots.map(({ at, node }, index) => broadcastRequest(at, node, values[index] as number)),
-      ]
-      return planMesh(nodes.length, requests, { readAt: endsAt + convergeWithinMs + 200 })
+    // A node wastes rounds on peers that block it without its knowledge, so only small clusters have one-sided blocks.
+    workload: (rng, swarm) =>
+      planBlocks(rng, swarm, { isMutual: swarm.nodes.length > 3, settleMs: convergeWithinMs + 200 }),
+  }),
+  // These runs have no deadlines. They test the blocklist, including IDs such as n1 and n10.
+  generatedScenario({
+    name: 'generated-large',
+    seeds: 10,
+    faultModel: {
+      nodes: { min: 6, max: 12 },
+      latency,
+      maxRequests: 12,
+      startMs: { min: 100, max: 500 },
+      maxPhases: 2,
+      gapMs: { min: 1, max: 500 },
+      partitions: { durationMs: { min: 500, max: 1500 }, oneWay: true },
     },
+    faultsAreRequests: true,
+    workload: (rng, swarm) => planBlocks(rng, swarm, { isMutual: false, settleMs: 200 }),
   }),
 ]
 
-/** Tells a node to block the peers that each partition stops it from sending to. */
-function buildCommands(rng: Rng, { phases }: FaultSchedule, node: string): ClientRequest[] {
+function planBlocks(rng: Rng, swarm: Swarm, { isMutual, settleMs }: { isMutual: boolean; settleMs: number }) {
+  const { nodes, slots, endsAt } = swarm
+  const requests = [
+    ...nodes.flatMap((node) => buildCommands(rng, swarm, node, isMutual)),
+    ...slots.map(({ at, node, item }) => broadcastRequest(at, node, item)),
+  ]
+  return planMesh(nodes.length, requests, { readAt: endsAt + settleMs })
+}
+
+/** Tells a node to block the peers that each partition stops it from sending to. If `isMutual`, they block it too. */
+function buildCommands(
+  rng: Rng,
+  { phases }: FaultSchedule,
+  node: string,
+  isMutual: boolean,
+): ClientRequest[] {
   // One delay per node keeps its commands in order.
   const delayMs = jitter(rng)
   const blocks = phases.flatMap(({ from, to, fault }) => {
-    const links = fault?.kind === 'partition' ? fault.links : []
+    const oneWay = fault?.kind === 'partition' ? fault.links : []
+    const links = isMutual ? oneWay.flatMap((link) => [link, { from: link.to, to: link.from }]) : oneWay
     const peers = [...new Set(links.flatMap((link) => (link.from.includes(node) ? link.to : [])))]
     return peers.length > 0 ? { from: from + delayMs, to: to + delayMs, peers } : []
   })
   return blocks.flatMap(({ from, to, peers }, index) => {
     const block = partitionRequest(from, node, toShuffled(rng, peers))
-    if (blocks[index + 1]?.from === to) return block
+    // The next block could overtake this heal.
+    if ((blocks[index + 1]?.from ?? Infinity) <= to + latency.max) return block
     return [block, rng() < 0.3 ? partitionRequest(to, node, []) : healRequest(to, node)]
   })
 }

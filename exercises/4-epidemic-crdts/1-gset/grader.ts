@@ -2,15 +2,15 @@ import { check, checkAvailability, defineGrader, type Run } from '#checks'
 import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import { checkConvergenceAfterHeal, checkMergeLaws } from '#sets'
 import {
-  everyScheduleStar,
   readsAtOnceWithoutSideEffects,
   readsOnlyWrittenValues,
   readsOwnAckedWrites,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
+import { challenge } from './challenge.ts'
 import { contract, laws, neverShrinks, replySchemas, workload } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { challenge, mistakes } from './mistakes.ts'
+import { mistakes } from './mistakes.ts'
 import { problem, scenarios, schedules } from './scenarios.ts'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
@@ -41,12 +41,11 @@ export default defineGrader({
       except: ['script', 'permutations', 'merge-laws'],
       deadlineMs: 5000,
     }),
-    // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.
-    everyScheduleStar,
   ],
   mistakes,
   challenge,
   problem,
   debrief,
   schedules,
+  searchesWhileGrading: true,
 })

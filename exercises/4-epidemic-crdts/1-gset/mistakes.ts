@@ -1,4 +1,3 @@
-import { type Challenge, extraRequests, nodeNumbering } from '#challenges'
 import { cite, format, groupBy, type Mistake, type Run } from '#checks'
 import { fireAndForget, neverForwards, noDedup, noTimer, stalledSender, typeCoercion } from '#mistakes'
 import { findWrites } from '#sets'
@@ -38,7 +37,7 @@ export const mistakes: Mistake[] = [
       for (const [value, [write]] of findOnlyMerged(run)) {
         const missing = run.replicas.nodesMissing(value)
         if (!write || missing.length === 0 || missing.includes(write.node)) continue
-        const text = `${write.node} merged ${format.value(value)} at ${format.time(write.invokedAt)}, but ${format.list(missing)} never received it. Added elements spread, such as ${format.value(example)}, but no merged one did.`
+        const text = `${write.node} merged ${format.value(value)} at ${format.time(write.sent.deliveries[0]?.at ?? write.invokedAt)}, but ${format.list(missing)} never received it. Added elements spread, such as ${format.value(example)}, but no merged one did.`
         yield cite([write], text)
       }
     },
@@ -104,23 +103,4 @@ function isBareAck(run: Run, { event, isReply }: SentMessage): boolean {
   const { type, ...fields } = withoutIds(event.body)
   const isBare = Object.values(fields).every((field) => field === true || field === event.src)
   return isBare && !isReply && run.triggerOf(event).from === event.dest
-}
-
-/** Why a node that was written for Maelstrom may fail this task. */
-export const challenge: Challenge = {
-  name: "Maelstrom's g-set workload",
-  test: { workload: 'g-set', timeLimit: 20, rate: 10, nemesis: 'partition' },
-  requests: ['add', 'read'],
-  differences: [
-    nodeNumbering,
-    extraRequests,
-    {
-      id: 'read-field',
-      explain: (run, finding) =>
-        finding?.reason === 'missing-field' &&
-        run.requests().some(({ reply }) => Array.isArray(reply?.body.value) && !reply.body.elements)
-          ? 'Maelstrom expects the set in the `value` field of "read_ok". This task expects it in `elements`.'
-          : undefined,
-    },
-  ],
 }

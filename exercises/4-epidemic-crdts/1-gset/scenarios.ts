@@ -147,11 +147,7 @@ export const scenarios: Scenario[] = [
     plan({ nodes, requests: writes.map(({ at, node, value }) => ({ at, node, body: add(value) })) }),
   ),
   staleAckScenario(schedules, add),
-  ...generatedSetScenarios({
-    contract,
-    canRemove: false,
-    buildRequest: (_, element, rng) => (rng() < 0.3 ? merge([element]) : add(element)),
-  }),
+  ...generatedSetScenarios({ contract, canRemove: false, buildMerge: merge }),
   searchScenario(schedules),
 ]
 

@@ -146,6 +146,6 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   const lastMention = mentions.findLast(({ event }) => event.at < deadline) ?? mentions[0]
   if (lastMention?.deliveries[0])
     return [step.delivered(lastMention.deliveries[0], lastMention.event.body, value), notRemoved]
-  const text = `${removal.node}'s removal never reached ${node}: no message that arrived afterward mentioned ${label}.`
+  const text = `${removal.node}'s removal never reached ${node}, which received no later message that mentioned ${label}.`
   return [step.missing(deadline, text, { node: removal.node, link: { from: removal.node, to: node }, value })]
 }

@@ -4,13 +4,14 @@ import { addRequest, findLargestMessage, removeRequest } from '../../shared/sets
 import { plan } from './scenarios.ts'
 
 const nodes = ['n1', 'n2']
+const healAt = 700
 const addAgainAt = 3000
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {
     const measure = async (removed: number) => {
       const result = await run(() => planRemovals(removed))
-      const { bytes } = findLargestMessage(result, 0, addAgainAt)
+      const { bytes } = findLargestMessage(result, healAt, addAgainAt)
       return {
         removed,
         bytes,
@@ -20,14 +21,14 @@ export const debrief: DebriefSpec = {
     const [few, some, many] = await Promise.all([measure(1), measure(10), measure(100)])
     const cost =
       many.bytes > 2 * few.bytes
-        ? `your largest message still grew from ${format.bytes(few.bytes)} to ${format.bytes(many.bytes)}`
-        : 'your nodes have to remember every one'
+        ? `your largest message after healing was ${format.bytes(few.bytes)} for ${few.removed} element and ${format.bytes(many.bytes)} for ${many.removed}`
+        : 'your nodes still had to remember each element'
     return {
-      summary: `One node added and removed up to ${many.removed} elements during a partition. Removing them frees nothing: ${cost}. A tombstone is what stops old gossip from bringing an element back, and it stops a new add too.`,
+      summary: `While two nodes were partitioned, one added some elements and removed them all. Only their number differs between rows. The set was then empty, but ${cost}. A tombstone is what stops old gossip from bringing an element back, and it stops a new add too.`,
       table: {
         columns: [
           { heading: 'elements removed' },
-          { heading: 'largest message', unit: 'bytes' },
+          { heading: 'largest message after healing', unit: 'bytes' },
           { heading: 'back after adding again' },
         ],
         rows: [few, some, many].map(({ removed, bytes, returned }) => [removed, bytes, returned]),
@@ -45,5 +46,5 @@ function planRemovals(count: number) {
     { at: 400, node: 'n1', body: removeRequest(element) },
     { at: addAgainAt, node: 'n1', body: addRequest(element) },
   ])
-  return plan({ nodes, requests, faults: [partition('halves', 0, 700, partitionInHalf(nodes))] })
+  return plan({ nodes, requests, faults: [partition('halves', 0, healAt, partitionInHalf(nodes))] })
 }

@@ -2,7 +2,6 @@ import { check, checkAvailability, defineGrader, type Run } from '#checks'
 import { convergeWithinMs, replyWithinMs } from '#scenarios'
 import { checkConvergenceAfterHeal, checkMergeLaws, checkSetModel, checkSetReads } from '#sets'
 import {
-  everyScheduleStar,
   protocolCheck,
   readsOnlyWrittenValues,
   readsOwnAckedWrites,
@@ -61,12 +60,11 @@ export default defineGrader({
     }),
     check('convergence', convergence, removalsConverge, { except: withoutGossip, deadlineMs: 5000 }),
     check('convergence', convergence, addsConverge, { except: withoutGossip, deadlineMs: 5000 }),
-    // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.
-    everyScheduleStar,
   ],
   mistakes,
   problem,
   debrief,
   schedules,
+  searchesWhileGrading: true,
   playground: { defaults: { merge: () => ({ remove_set: [] }) } },
 })

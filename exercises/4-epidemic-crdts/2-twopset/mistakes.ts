@@ -10,7 +10,7 @@ export const mistakes: Mistake[] = [
     title: 'No permanent tombstones',
     cause:
       'The node deletes the element without keeping a tombstone, or lets any incoming copy overwrite the tombstone. Old gossip then looks like a new add.',
-    fix: "Keep two grow-only sets, added and removed, and gossip both. An element is present if it's in the added set but not in the removed set.",
+    fix: 'Check that a remove leaves a tombstone, that no merge or add deletes it, and that it hides the element from then on.',
     *evidence(run) {
       for (const { node, value, removal, reappearance } of findResurrections(run)) {
         const { kind, from } = run.triggerOf(reappearance)
@@ -34,7 +34,7 @@ export const mistakes: Mistake[] = [
         )
         // After a valid removal on any node, the element is supposed to be missing.
         if (!remove || removes.some(({ wasPresent }) => wasPresent)) continue
-        const text = `At ${format.time(remove.arrival.at)}, ${add.node} received a remove for ${format.value(value)}, which it didn't have. It acknowledged an add at ${format.time(add.invokedAt)}, but the element didn't appear.`
+        const text = `At ${format.time(remove.arrival.at)}, ${add.node} received a remove for ${format.value(value)}, which it didn't have. It acknowledged an add at ${format.time(add.sent.reply?.event.at ?? add.invokedAt)}, but the element didn't appear.`
         yield cite([remove.operation, add], text)
       }
     },
@@ -85,7 +85,7 @@ export const mistakes: Mistake[] = [
     title: 'Tombstones are not replicated',
     cause:
       "The node either doesn't gossip tombstones or ignores them when merging. As a result, removals never reach other nodes.",
-    fix: 'Send both sets in every message, and merge each by union.',
+    fix: 'Check both ends: gossip must include the tombstones, and the receiver must add them to its own.',
     *evidence(run) {
       if (!run.events('learn').some((event) => run.triggerOf(event).kind === 'node')) return
       for (const removal of run.events('forget')) {

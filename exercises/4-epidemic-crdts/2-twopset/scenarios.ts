@@ -194,14 +194,7 @@ export const scenarios: Scenario[] = [
   },
   ...twoReplicaScenarios('set', ({ nodes, writes }) => plan({ nodes, requests: toSetRequests(writes) })),
   staleAckScenario(schedules, add),
-  ...generatedSetScenarios({
-    contract,
-    canRemove: true,
-    buildRequest(type, element, rng) {
-      if (rng() < 0.75) return { type, element }
-      return type === 'add' ? merge([element], []) : merge([], [element])
-    },
-  }),
+  ...generatedSetScenarios({ contract, canRemove: true, buildMerge: merge }),
   searchScenario(schedules),
 ]
 

@@ -32,7 +32,9 @@ import {
   type Entry,
   findNextInputId,
   findRestampedUpdate,
+  findStoredCandidates,
   findStoredUpdates,
+  findUpdate,
   formatEntry,
   getUpdates,
   isStoredAfter,
@@ -126,6 +128,8 @@ export const matchesModel = (findMismatch: (result: ModelResult) => Mismatch) =>
         .slice(0, index)
         .flatMap(({ merges }) => merges)
         .filter(({ update }) => update.node === node && update.key === request.key)
+      // If a write got too low a timestamp, the bug is the timestamp, and not that the node stored the write.
+      if (mismatch.reason === 'wrong-entry' && earlier.some(isLosingWrite)) continue
       const steps = [
         ...earlier.slice(-3).map(({ update }) => describeUpdate(update)),
         step.requested(result.operation),
@@ -157,8 +161,11 @@ export function findWrongEntry({ operation: { request, reply }, expected }: Mode
   return { reason: 'wrong-entry', message, expected, actual }
 }
 
+const isLosingWrite = ({ update, after }: ModelResult['merges'][number]) =>
+  !update.isMerge && after !== update.entry
+
 export function findLosingWrite({ merges: [merge] }: ModelResult): Mismatch {
-  if (!merge || merge.update.isMerge || merge.after === merge.update.entry) return undefined
+  if (!merge || !isLosingWrite(merge)) return undefined
   const { node, entry } = merge.update
   const message = `A write must beat the stored entry, ${formatEntry(merge.before)}, but ${node} assigned it ts ${entry.ts}.`
   return { reason: 'write-loses', message, actual: entry }
@@ -212,6 +219,10 @@ export function findReplacements(run: Run) {
 export function* neverRegresses(run: Run) {
   for (const { before, after, event } of findReplacements(run)) {
     if (compareEntries(after.entry, before.entry) >= 0) continue
+    // `writesWin` reports the timestamp that led to this, but it judges only finished runs.
+    const isOwnLosingWrite =
+      event.node === after.node && getLosingWrites(run).some(({ write }) => write === after)
+    if (isOwnLosingWrite && run.trace.end.kind === 'finished') continue
     const [had, has] = [[before.entry], [after.entry]]
     const states = { had, received: has, expected: had, has }
     const trigger = run.trace.events[event.cause ?? -1]
@@ -272,17 +283,20 @@ export function* findInvisibleUpdates(run: Run) {
   for (const update of getUpdates(run)) {
     const { node, key, entry, acknowledged } = update
     if (!getStoreHistory(run).observedKeys.includes(key)) continue
-    const stored = storedUpdateAt(run, node, key, findNextInputId(run, node, acknowledged))
-    if (stored && compareEntries(stored.entry, entry) >= 0) continue
+    const nextId = findNextInputId(run, node, acknowledged)
+    if (findStoredCandidates(run, node, key, nextId).some((other) => compareEntries(other.entry, entry) >= 0))
+      continue
+    const stored = storedUpdateAt(run, node, key, nextId)
+    const [actual] = storedVersionsAt(run, node, key, nextId)
     const before = storedUpdateAt(run, node, key, update.received.id) ?? update
     const deviation = explainDeviation(run, update, entry, (findWinner([before, update]) as Update).entry)
     yield fail({
       reason: 'write-not-visible',
-      message: `After acknowledging ${formatKeyValue(update)}, ${node} should have that entry or one that beats it. It had ${formatEntry(stored?.entry)}.`,
+      message: `After acknowledging ${formatKeyValue(update)}, ${node} should have that entry or one that beats it. It had ${formatEntry(actual)}.`,
       at: acknowledged.at,
       value: update.entryId,
       expected: entry,
-      actual: stored?.entry,
+      actual,
       steps: [stored && describeUpdate(stored), describeUpdate(update), ...deviation],
     })
   }
@@ -306,16 +320,18 @@ export function* converges(run: Run) {
     if (!getStoreHistory(run).observedKeys.includes(key)) continue
     const winner = findWinner(keyUpdates) as Update
     for (const node of run.nodes) {
-      const atDeadline = storedUpdateAt(run, node, key, deadlineId)
-      const stored = atDeadline === winner ? storedUpdateAt(run, node, key) : atDeadline
-      if (stored === winner) continue
+      const hasWinner = (eventId?: number) => findStoredCandidates(run, node, key, eventId).includes(winner)
+      if (hasWinner(deadlineId) && hasWinner()) continue
+      const wrongAtId = hasWinner(deadlineId) ? undefined : deadlineId
+      const stored = storedUpdateAt(run, node, key, wrongAtId)
+      const [actual] = storedVersionsAt(run, node, key, wrongAtId)
       yield fail({
         reason: 'not-converged',
-        message: `${format.time(convergeWithinMs)} after the last ${healedAt > updatedAt ? 'partition healed' : 'update'}, every node should have the winning entry for ${format.value(key)}, ${formatEntry(winner.entry)}. ${node} had ${formatEntry(stored?.entry)}.`,
+        message: `${format.time(convergeWithinMs)} after the last ${healedAt > updatedAt ? 'partition healed' : 'update'}, every node should have the winning entry for ${format.value(key)}, ${formatEntry(winner.entry)}. ${node} had ${formatEntry(actual)}.`,
         at: deadline,
         value: winner.entryId,
         expected: winner.entry,
-        actual: stored?.entry,
+        actual,
         steps: [
           stored && describeUpdate(stored),
           describeUpdate(winner),
@@ -328,6 +344,8 @@ export function* converges(run: Run) {
 
 /** Shows the node rejecting the winner, if it did, and otherwise why the winner never arrived. */
 function explainMissingWinner(run: Run, winner: Update, node: string, deadline: number): Step[] {
+  // A message that carries a repeated value may be about another update.
+  if (findUpdate(run, winner.entryId) === undefined) return []
   const steps = explainMissingWrite(run, winner, node, deadline)
   const token = findSearchToken(winner.value)
   if (token === undefined) return steps

@@ -28,13 +28,13 @@ export const debrief: DebriefSpec = {
     )
     const kept = rows.filter(({ final }) => final === 'new').length
     return {
-      summary: `A client wrote "old" to n1, and ${gapMs / 1000} s later another wrote "new" to n2. Your store kept the newer write in ${kept} of ${rows.length} runs. With skew, n2's clock was ${skewMs / 1000} s behind n1's. LWW keeps the highest timestamp, which isn't always the last write. Below, \`ts\` is in seconds since the run began.`,
+      summary: `A client wrote "old" to n1, and ${gapMs / 1000} s later another wrote "new" to n2. Your store kept the newer write under ${kept} of ${rows.length} faults. With skew, n1's clock was ${skewMs / 1000} s ahead of n2's. LWW keeps the highest timestamp, which isn't always the last write. Below, \`ts\` is in seconds since the run began.`,
       table: {
         columns: ['fault', 'ts of "old"', 'ts of "new"', 'final value'].map((heading) => ({ heading })),
         rows: rows.map(({ label, timestamps, final }) => [label, ...timestamps, final]),
       },
       limitation:
-        "a node can only beat the timestamps that it has seen. During a partition, a write on a slow clock is acknowledged, and then loses to an older one. Even perfect clocks can't save both of two concurrent writes.",
+        "a node can only beat the timestamps that it has seen. During a partition, an acknowledged write can lose to an older one from a faster clock. Even perfect clocks can't save both of two concurrent writes.",
     }
   },
 }

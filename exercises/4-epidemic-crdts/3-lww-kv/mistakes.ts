@@ -1,7 +1,7 @@
 import { cite, format, type Mistake, type Run, type Violation } from '#checks'
 import { fireAndForget, neverForwards } from '#mistakes'
 import { formatKeyValue } from '#stores'
-import { type Body, createClockReader, modifiedPrototypeMessage } from '#trace'
+import { createClockReader, modifiedPrototypeMessage } from '#trace'
 import {
   findInvisibleUpdates,
   findReplacements,
@@ -24,6 +24,9 @@ import {
 /** Clocks are read in whole milliseconds, and a timestamp may add a small increment. */
 const clockPrecisionSeconds = 0.002
 
+/** A larger increment survives rounding at the current Unix time. */
+const minIncrementSeconds = 5e-7
+
 const rulesWithoutTieBreaker: MergeRule[] = [(a, b) => a.ts > b.ts, (a, b) => a.ts >= b.ts]
 
 export const mistakes: Mistake[] = [
@@ -44,7 +47,7 @@ export const mistakes: Mistake[] = [
       const wrongReads = runReferenceModel(run).filter(findWrongKeyStatus)
       if (wrongReads.some(({ operation }) => !(String(operation.request.key) in Object.prototype))) return
       for (const { operation, expected } of wrongReads) {
-        const text = `At ${format.time(operation.invokedAt)}, ${operation.node} didn't return error 20 for the key ${format.value(operation.request.key)}, which was never written. Ordinary keys were not affected.`
+        const text = `At ${format.time(operation.sent.reply?.event.at ?? operation.invokedAt)}, ${operation.node} didn't return error 20 for the key ${format.value(operation.request.key)}, which was never written. Ordinary keys were not affected.`
         if (expected === undefined) yield cite([operation], text)
       }
     },
@@ -54,7 +57,7 @@ export const mistakes: Mistake[] = [
     title: 'Timestamp increment is missing or lost to rounding',
     cause:
       'The node gives a new write the same timestamp as the entry that it should replace. Floating-point numbers near 1.8e9, the current Unix time, are 2.4e-7 apart, so adding 1e-9 or Number.EPSILON has no effect.',
-    fix: 'Advance the timestamp by a larger step, such as a microsecond (1e-6).',
+    fix: 'To beat a stored timestamp, add at least a microsecond (1e-6) to it.',
     /** An equal timestamp that is ahead of the clock must have been derived from the stored one. */
     evidence: (run, finding) =>
       citeLosingWrite(
@@ -65,7 +68,8 @@ export const mistakes: Mistake[] = [
     /** A lost increment never gives a lower timestamp, and the write is still stored if it wins the tie. */
     isRefutedBy: (run) =>
       getLosingWrites(run).some(({ write, winner }) => write.entry.ts < winner.entry.ts) ||
-      [...findInvisibleUpdates(run)].some(({ actual }) => actual !== undefined),
+      [...findInvisibleUpdates(run)].some(({ actual }) => actual !== undefined) ||
+      hasWorkingIncrement(run),
   },
   {
     slug: 'wall-clock-only',
@@ -95,7 +99,9 @@ export const mistakes: Mistake[] = [
         finding,
         (write, winner) => !isLocal(write, winner) && write.entry.ts < winner.entry.ts,
       ),
-    isRefutedBy: (run) => getLosingWrites(run).some(({ write, winner }) => isLocal(write, winner)),
+    isRefutedBy: (run) =>
+      getLosingWrites(run).some(({ write, winner }) => isLocal(write, winner)) ||
+      followsRemoteTimestamps(run),
   },
   {
     slug: 'no-tie-breaker',
@@ -119,7 +125,7 @@ export const mistakes: Mistake[] = [
     title: 'Last arrival wins',
     cause:
       'The node stores an entry from kv_merge or from a peer without comparing it with the current one, so a stale entry overwrites a newer one.',
-    fix: 'Route writes, kv_merge and gossip through one function that keeps the entry with the higher ts. On a tie, the higher node ID wins.',
+    fix: 'Check that every path that stores an entry (write, kv_merge, gossip and replies) first compares it with the stored one.',
     reasons: ['wrong-entry', 'winner-overwritten'],
     *evidence(run) {
       // Without an older entry in the run, only the tie-breaker may be wrong.
@@ -148,6 +154,30 @@ const readClock = (run: Run, { node, received }: Update) =>
 const usesClock = (run: Run, write: Update) =>
   Math.abs(write.entry.ts - readClock(run, write)) < clockPrecisionSeconds
 
+/** Whether a write that was ahead of its clock got a timestamp that differs measurably from all earlier ones. */
+function hasWorkingIncrement(run: Run): boolean {
+  return getUpdates(run).some((write, index, updates) => {
+    if (write.isMerge || write.entry.ts < readClock(run, write) + clockPrecisionSeconds) return false
+    return updates
+      .slice(0, index)
+      .every(({ entry }) => Math.abs(write.entry.ts - entry.ts) > minIncrementSeconds)
+  })
+}
+
+/** Whether a write's timestamp jumped past its node's clock and its node's earlier writes, up to another node's timestamp. */
+function followsRemoteTimestamps(run: Run): boolean {
+  return getUpdates(run).some((write, index, updates) => {
+    if (write.isMerge) return false
+    const earlier = updates.slice(0, index)
+    const own = earlier.filter((other) => isLocal(write, other)).map(({ entry }) => entry.ts)
+    const localLimit = Math.max(readClock(run, write), ...own) + clockPrecisionSeconds
+    return earlier.some(
+      ({ entry: { ts } }) =>
+        ts > localLimit && write.entry.ts > Math.max(localLimit, ts - clockPrecisionSeconds),
+    )
+  })
+}
+
 /** Timestamps come from replies, so they prove nothing if the replies contradict each other. */
 const hasRestampedReads = (run: Run) => run.requests('kv_read').some((read) => findRestampedUpdate(run, read))
 
@@ -160,9 +190,7 @@ function* citeLosingWrite(
   const [losing] = getLosingWrites(run)
   if (!losing || !matches(losing.write, losing.winner) || hasRestampedReads(run)) return
   const { write, winner } = losing
-  // A node that stores the losing write anyway fails when a read returns it.
-  const wasRead = finding?.reason === 'wrong-entry' && (finding.actual as Body).value === write.value
-  if (finding && finding.reason !== 'write-loses' && !wasRead) return
+  if (finding && finding.reason !== 'write-loses') return
   const text = `At ${format.time(write.acknowledged.at)}, ${write.node}'s clock read ${readClock(run, write).toFixed(3)} s and it assigned ts ${write.entry.ts} to ${formatKeyValue(write)}. That doesn't beat its stored entry, ${formatEntry(winner.entry)}.`
   if (winner === storedUpdateAt(run, write.node, write.key, write.received.id))
     yield cite([write.operation], text)
@@ -191,7 +219,7 @@ function* citeWrongMerges(run: Run, rule: MergeRule) {
       after === entry
         ? `replaced ${formatEntry(before)} with ${formatEntry(entry)}`
         : `kept ${formatEntry(before)} and rejected ${formatEntry(entry)}`
-    const text = `At ${format.time(operation.invokedAt)}, ${operation.node} ${choice} for the key ${format.value(key)}.`
+    const text = `At ${format.time(update.received.at)}, ${operation.node} ${choice} for the key ${format.value(key)}.`
     if (isStoredAfter(run, update, after)) yield cite([operation], text)
   }
 }

@@ -13,8 +13,9 @@ export function compareEntries(a: Entry, b: Entry): number {
   return a.node < b.node ? -1 : a.node > b.node ? 1 : 0
 }
 
-export function formatEntry(entry: Entry | undefined): string {
-  return entry ? `${format.value(entry.value)} (ts ${entry.ts}, node ${entry.node})` : 'no value'
+export function formatEntry(entry: Entry | { value: Json } | undefined): string {
+  if (entry === undefined) return 'no value'
+  return format.value(entry.value) + ('ts' in entry ? ` (ts ${entry.ts}, node ${entry.node})` : '')
 }
 
 export type Update = ReturnType<typeof getUpdates>[number]
@@ -39,7 +40,7 @@ export const getUpdates = memoizePerRun((run) =>
 const getUpdatesByEntryId = memoizePerRun((run) => groupBy(getUpdates(run), ({ entryId }) => entryId))
 
 /** The observer sees values but not timestamps, so a value that different entries share identifies no update. */
-function findUpdate(run: Run, entryId: string): Update | undefined {
+export function findUpdate(run: Run, entryId: string): Update | undefined {
   const [first, ...others] = getUpdatesByEntryId(run).get(entryId) ?? []
   return first && others.every(({ entry }) => compareEntries(entry, first.entry) === 0) ? first : undefined
 }
@@ -65,6 +66,12 @@ export function findStoredUpdates(run: Run, node: string, key: string) {
 export function storedUpdateAt(run: Run, node: string, key: string, eventId?: number): Update | undefined {
   const span = getStoreHistory(run).entryAt(node, key, eventId)
   return span && findUpdate(run, span.entryId)
+}
+
+/** Every update that could be the source of a node's value just before an event. Updates may repeat a value. */
+export function findStoredCandidates(run: Run, node: string, key: string, eventId?: number): Update[] {
+  const span = getStoreHistory(run).entryAt(node, key, eventId)
+  return (span && getUpdatesByEntryId(run).get(span.entryId)) ?? []
 }
 
 /** What a node had for a key just before an event. A value that identifies no update has no known timestamp. */

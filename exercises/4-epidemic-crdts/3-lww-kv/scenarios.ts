@@ -1,9 +1,10 @@
 import { fail, type Problem, step } from '#checks'
 import {
+  type ClientRequest,
   convergeWithinMs,
   definePlans,
-  drawRequestBursts,
-  type FaultSchedule,
+  drawKeySlots,
+  drawOperationMix,
   generatedScenario,
   type HistoryRequest,
   isolatedSetup,
@@ -17,7 +18,9 @@ import {
   randInt,
   randomDistinctValues,
   replicaDefaults,
+  replicaFaultModel,
   type Scenario,
+  type Swarm,
   times,
   toShuffled,
   twoReplicaScenarios,
@@ -67,9 +70,9 @@ const planIsolated = (histories: HistoryRequest[][], observedKeys: string[], unt
 
 /** Sends the requests, then reads every key on every node after the convergence deadline. */
 export function planCluster(setup: PlanSetup, observedKeys = keys) {
-  const { nodes = [], requests = [], faults = [] } = setup
+  const { nodes = [], requests = [], faults = [], faultFreeAt = 0 } = setup
   const healTimes = faults.flatMap((fault) => (fault.kind === 'partition' ? fault.to : []))
-  const at = Math.max(...requests.map(({ at }) => at), ...healTimes) + replicaDefaults.settleMs
+  const at = Math.max(...requests.map(({ at }) => at), ...healTimes, faultFreeAt) + replicaDefaults.settleMs
   const reads = nodes.flatMap((node) => observedKeys.map((key) => ({ at, node, ...read(key) })))
   return plan({ ...setup, requests: [...requests, ...reads], observe: observeKeys(observedKeys) })
 }
@@ -156,41 +159,65 @@ function drawTiedPairs(rng: Rng): Json[][] {
   })
 }
 
-/** Four falsy values, and others that wrap a unique number, so that checks can identify an entry by its value. */
+const falsyValues: Json[] = [null, false, 0, '']
+
+/** A value that contains the number, so that a report can trace it through messages. */
+const wrapNumber = (number: number, index: number) =>
+  [number, `text ${number}`, { number, of: null }, [number]][index % 4] as Json
+
+/** Distinct values, so that checks can identify an entry by its value. */
 function drawValues(rng: Rng, count: number): Json[] {
-  const truthy = randomDistinctValues(rng, count - 4).map(
-    (number, index) => [number, `text ${number}`, { number, of: null }, [number]][index % 4] as Json,
-  )
-  return toShuffled(rng, [null, false, 0, '', ...truthy])
+  const truthy = randomDistinctValues(rng, count - falsyValues.length).map(wrapNumber)
+  return toShuffled(rng, [...falsyValues, ...truthy])
 }
 
-/** The writers of merged entries, in string order, where "n10" is below "n9". None of them is in the cluster. */
-const remoteNodes = times(15, (index) => `n${index + 6}`).sort()
+/** Consecutive merges of different keys become one batch if they share a node and a millisecond. */
+function addMerge(requests: ClientRequest[], at: number, node: string, key: string, merged: Json) {
+  const last = requests.at(-1)
+  const batch = last?.at === at && last.node === node ? Object.entries(last.body.entries ?? {}) : []
+  const joinsBatch = batch.length > 0 && batch.every(([other]) => other !== key)
+  if (joinsBatch) requests.pop()
+  requests.push({ at, node, ...merge(...(joinsBatch ? batch : []), [key, merged]) })
+}
 
-/**
- * In each burst, several nodes update one key in the same millisecond. Two more keys receive only entries that share
- * a timestamp: in random order for "tied", and with each entry beating the last for "rising".
- */
-function drawWorkload(rng: Rng, schedule: FaultSchedule) {
-  const bursts = drawRequestBursts(rng, schedule)
-  const values = drawValues(rng, bursts.length * (schedule.nodes.length + 3) + 4)
-  const nextValue = () => values.pop() as Json
-  const shuffledNodes = toShuffled(rng, remoteNodes)
-  const tiedAt = randInt(rng, -100, 100)
-  const requests = bursts.flatMap(({ at, nodes }, index) => {
-    const key = pickRandom(rng, keys)
-    const writes = nodes.map((node) => ({ at, node, ...write(key, nextValue()) }))
-    // Without clock skew, an offset of 0 ties with the writes.
-    const ts = at / 1000 + pickRandom(rng, [-60, 0, 60])
-    const entries: [string, Json][] = [
-      ['tied', entry(nextValue(), tiedAt, shuffledNodes[index] as string)],
-      ['rising', entry(nextValue(), tiedAt, remoteNodes[index] as string)],
-    ]
-    if (rng() < 0.3) entries.push([key, entry(nextValue(), ts, shuffledNodes[index] as string)])
-    return toShuffled(rng, [...writes, { at, node: pickRandom(rng, nodes), ...merge(...entries) }])
-  })
-  const { nodes, network } = schedule
-  return planCluster({ nodes, requests, faults: network.faults }, [...keys, 'tied', 'rising'])
+/** Returns a sampler of values. In some runs they repeat, and in others a few are falsy. */
+function drawValueStyle(rng: Rng): (number: number) => Json {
+  const style = pickRandom(rng, ['distinct', 'distinct', 'falsy', 'repeated'])
+  const repeated = randomDistinctValues(rng, 2)
+  if (style === 'repeated') return () => pickRandom(rng, repeated)
+  const falsy = style === 'falsy' ? toShuffled(rng, falsyValues) : []
+  return (number) => (falsy.length > 0 && rng() < 0.5 ? (falsy.pop() as Json) : wrapNumber(number, number))
+}
+
+/** Merged entries are old, current or far ahead. After a "tie", another entry with the same ts arrives a little later. */
+function planGenerated(rng: Rng, swarm: Swarm) {
+  const { nodes, endsAt } = swarm
+  const { slots, observedKeys } = drawKeySlots(rng, swarm, { keys })
+  const drawType = drawOperationMix(rng, ['write', 'write', 'write and read', 'merge', 'tie', 'tie'] as const)
+  const drawValue = drawValueStyle(rng)
+  const fixedTs = rng() < 0.5 ? randInt(rng, past, future) : undefined
+  // Each merged entry has its own writer outside the cluster, because two entries must not share both a ts and a node.
+  const outsiders = times(2 * slots.length + 10, (index) => `n${nodes.length + 1 + index}`)
+  const writers = pickRandom(rng, [toShuffled(rng, outsiders), outsiders.toSorted()])
+  const requests: ClientRequest[] = []
+  for (const { at, node, key, value } of slots) {
+    const type = drawType()
+    const ts = fixedTs ?? at / 1000 + pickRandom(rng, [-60, 0, 60])
+    const drawEntry = (number: number) => entry(drawValue(number), ts, writers.shift() as string)
+    if (type === 'merge' || type === 'tie') addMerge(requests, at, node, key, drawEntry(value))
+    else requests.push({ at, node, ...write(key, drawValue(value)) })
+    if (type === 'write and read') requests.push({ at, node, ...read(key) })
+    if (type === 'tie')
+      addMerge(
+        requests,
+        at + randInt(rng, 1, 1500),
+        pickRandom(rng, nodes),
+        key,
+        drawEntry(randomDistinctValues(rng, 1)[0] as number),
+      )
+  }
+  requests.sort((a, b) => a.at - b.at)
+  return planCluster({ nodes, requests, faultFreeAt: endsAt }, observedKeys)
 }
 
 export const scenarios: Scenario[] = [
@@ -270,20 +297,15 @@ export const scenarios: Scenario[] = [
     return planCluster({ nodes, requests }, keys)
   }),
   generatedScenario({
-    seeds: 4,
+    seeds: 20,
     faultModel: {
-      nodes: { min: 2, max: 5 },
-      latency: { kind: 'uniform', min: 5, max: 20 },
-      startMs: { min: 500, max: 2000 },
-      maxPhases: 2,
-      partitions: { durationMs: { min: 100, max: 60_000 } },
-      loss: 0.2,
-      duplicate: 0.1,
+      ...replicaFaultModel,
+      maxRequests: 300,
       reorder: { probability: 0.2, maxDelayMs: 300 },
       clockSkewMs: { min: -maxSkewMs, max: maxSkewMs },
       clockStepMs: { min: -5000, max: -1000 },
     },
-    workload: drawWorkload,
+    workload: planGenerated,
   }),
 ]
 

@@ -19,23 +19,21 @@ import {
   type VersionedValue,
 } from '#stores'
 import { canonicalJson, type Json, type TracePoint } from '#trace'
+import { findPossibleWinners, overwrites, winsByClock } from './lww-order.ts'
 import {
   describeVersionedWrite,
   explainDeviation,
-  findOnlyWrite,
   findStoredWrites,
   findSurvivors,
   formatVersion,
   formatVersions,
   getReads,
-  getWrites,
   getWritesUntil,
-  isLwwMode,
   isSameVersion,
   type Read,
   returnsWrite,
-  type Write,
 } from './model.ts'
+import { findOnlyWrite, getWrites, isLwwMode, type Write } from './writes.ts'
 
 export function* assignsVectors(run: Run) {
   for (const write of getWrites(run)) {
@@ -226,13 +224,55 @@ export function* readsLastWrite(run: Run) {
   }
 }
 
+/** Once a node has stored a write, it must never store a value that the write overwrote. */
+export function* neverUndoesOverwrites(run: Run) {
+  const history = getStoreHistory(run)
+  for (const { key, entryId, startEvent } of history.allSpans) {
+    const { node, at } = startEvent
+    const old = findOnlyWrite(run, entryId)
+    if (old === undefined) continue
+    const overwrite = history
+      .spans(node, key)
+      .filter((span) => span.startEvent.id < startEvent.id)
+      .flatMap((span) => findOnlyWrite(run, span.entryId) ?? [])
+      .findLast((write) => overwrites(run, write, old))
+    if (overwrite === undefined) continue
+    yield fail({
+      reason: 'overwrite-undone',
+      message: `${node} stored ${formatKeyValue(old)} after ${format.value(overwrite.value)}. ${explainOverwrite(overwrite, old)}`,
+      at,
+      value: overwrite.entryId,
+      expected: overwrite.value,
+      actual: old.value,
+      steps: [
+        describeVersionedWrite(old),
+        describeVersionedWrite(overwrite),
+        describeStoreChange(run, startEvent),
+      ],
+    })
+  }
+}
+
+function explainOverwrite(write: Write, old: Write): string {
+  const rule = `${format.value(write.value)} overwrote ${format.value(old.value)} on ${write.node}, so it must win on every node.`
+  if (write.clock > old.clock) return rule
+  const clocks =
+    write.clock === old.clock
+      ? `both were written at a clock time of ${format.time(write.clock)}`
+      : `its clock time, ${format.time(write.clock)}, is before ${format.time(old.clock)}`
+  return `${rule} It needs the higher timestamp, although ${clocks}.`
+}
+
 /** Reads after the deadline must return exactly the versions that survive conflict resolution. */
 export function* converges(run: Run) {
   const finalReads = findFinalReads(run)
   if (finalReads.length === 0) yield skip('no client read a key after the convergence deadline')
   for (const { read, quietMs } of finalReads) {
     const { versions = [], earlierWrites, node, key, received } = read
-    const expected = findSurvivors(run, earlierWrites)
+    const chosen = finalReads
+      .filter(({ read: other }) => other.key === key && other.earlierWrites.length === earlierWrites.length)
+      .flatMap(({ read: other }) => earlierWrites.filter((write) => returnsWrite(other, write)))
+    const expected = findSurvivors(run, earlierWrites, chosen)
     const missing = expected.find((write) => !returnsWrite(read, write))
     const hasExtra = versions.some((version) => !expected.some((write) => isSameVersion(write, version)))
     if (!missing && !hasExtra) continue
@@ -263,10 +303,17 @@ export function findFinalReads(run: Run) {
   })
 }
 
-function explainSurvivors(run: Run, [winner, ...siblings]: Write[], { earlierWrites }: Read): string {
+function explainSurvivors(run: Run, [winner, ...siblings]: Write[], read: Read): string {
   if (!winner || siblings.length > 0) return 'These versions are concurrent.'
   if (!isLwwMode(run)) return 'Its vector dominates all others.'
-  const tied = earlierWrites.find((write) => write !== winner && write.clock === winner.clock)
+  const losers = read.earlierWrites.filter((write) => write !== winner)
+  const returned = losers.find((write) => returnsWrite(read, write))
+  if (returned && overwrites(run, winner, returned)) return explainOverwrite(winner, returned)
+  if (findPossibleWinners(run, read.earlierWrites).length > 1)
+    return 'Another write could have won instead, but every node must pick the same one.'
+  if (!losers.every((write) => winsByClock(run, winner, write)))
+    return 'Every other write was overwritten, or has a lower timestamp.'
+  const tied = losers.find((write) => write.clock === winner.clock)
   return tied
     ? `It ties with ${tied.node}'s ${format.value(tied.value)} at ${format.time(winner.clock)}, and ${winner.node} is the higher node ID.`
     : `It has the latest timestamp, ${format.time(winner.clock)} on ${winner.node}'s clock.`

@@ -1,7 +1,8 @@
 import { type DebriefSpec, format, type Run } from '#checks'
 import { formatVector } from '#stores'
-import { getReads, getWrites, returnsWrite } from './model.ts'
+import { getReads, returnsWrite } from './model.ts'
 import { planCartRace } from './scenarios.ts'
+import { getWrites } from './writes.ts'
 
 export const debrief: DebriefSpec = {
   async measure({ run }) {
@@ -9,7 +10,7 @@ export const debrief: DebriefSpec = {
     const vv = summarize(await run(() => planCartRace('vv')))
     const siblings = vv.versions.map(({ value, vc }) => `${value} ${formatVector(vc)}`)
     return {
-      summary: `Two clients wrote to one cart on opposite sides of a partition. On the same race, your store ${describeLoss(lww)} in lww mode, and ${describeLoss(vv)} in vv mode. Vectors can tell a concurrent write from an overwrite, and wall clocks can't. For a bigger race, run \`npx workbench lww-demo --mine\`.`,
+      summary: `Two clients wrote to one cart on opposite sides of a partition. On the same race, your store ${describeLoss(lww)} in lww mode, and ${describeLoss(vv)} in vv mode. Neither write had seen the other, so neither vector dominates. For a bigger race, run \`npx workbench lww-demo --mine\`.`,
       table: {
         columns: ['mode', 'acknowledged', 'read after healing', 'lost'].map((heading) => ({ heading })),
         rows: [

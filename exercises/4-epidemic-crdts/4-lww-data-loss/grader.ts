@@ -4,18 +4,13 @@ import {
   repairContexts,
   versionsReplySchemas as replySchemas,
 } from '#scenarios'
-import {
-  everyScheduleStar,
-  prerequisite,
-  protocolCheck,
-  readValidator,
-  repliesAsDocumented,
-} from '../../shared/checks.ts'
+import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   assignsVectors,
   converges,
   dropsDominatedVersions,
   dropsOnlyDominatedVersions,
+  neverUndoesOverwrites,
   readsConsistently,
   readsLastWrite,
   readsSiblings,
@@ -31,7 +26,7 @@ const lwwScenarios = scenarios.map(({ name }) => name).filter((name) => name.end
 const [inVvMode, inLwwMode] = [{ except: lwwScenarios }, { only: lwwScenarios }]
 
 /**
- * A store that keeps concurrent writes as siblings (vv mode), or picks the latest by clock and then node ID (lww mode).
+ * A store that keeps concurrent writes as siblings (vv mode), or picks one by timestamp and node ID (lww mode).
  * A value's version vector, `vc`, has a count for each client, and dominates another if none of its counts is lower.
  * A write's `context` is the vector that its client read. The network loses, duplicates, reorders and partitions.
  */
@@ -45,7 +40,7 @@ export default defineGrader({
     repliesAsDocumented(replySchemas),
     check(
       'vectors',
-      "A vc copies its context, but counts all its client's writes to the key",
+      "A client's nth write to a key has count n; other counts come from context",
       prerequisite(assignsVectors),
       { ...inVvMode, modes: ['partial-runs'] },
     ),
@@ -64,24 +59,23 @@ export default defineGrader({
         modes: rule === dropsDominatedVersions ? [] : ['partial-runs'],
       }),
     ),
-    ...[readsLastWrite, storesAckedWrites].map((rule) =>
-      check('last-write', 'lww mode ignores vectors, and keeps only the last write, as in 4.3', rule, {
+    ...[readsLastWrite, storesAckedWrites, neverUndoesOverwrites].map((rule) =>
+      check('last-write', 'lww mode picks one value as in 4.3; clock skew never undoes an overwrite', rule, {
         ...inLwwMode,
         modes: ['partial-runs'],
       }),
     ),
     check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
-      except: ['script-vv', 'script-lww', 'slow-clock-lww'],
+      except: ['script-vv', 'script-lww'],
       deadlineMs: 5000,
     }),
     star('context', 'Reads include a context: the element-wise maximum of their vectors', returnsContext),
-    // The required checks must hold in every order of events, with 2 nodes, 2 requests and 1 fault.
-    everyScheduleStar,
   ],
   mistakes,
   problem,
   debrief,
   schedules,
+  searchesWhileGrading: true,
   repairPlan: repairContexts,
   playground: { readBeforeWrite: { readType: 'vv_read', field: 'context' } },
 })

@@ -6,16 +6,13 @@ import { findFinalReads } from './checks.ts'
 import {
   describeVersionedWrite,
   findDeviation,
-  findOnlyWrite,
   findTransitions,
   formatVersion,
   formatVersions,
   getReads,
-  getWrites,
   getWritesUntil,
-  isLwwMode,
-  type Write,
 } from './model.ts'
+import { findOnlyWrite, getWrites, isLwwMode, type Write } from './writes.ts'
 
 export const mistakes: Mistake[] = [
   {
@@ -113,7 +110,7 @@ export const mistakes: Mistake[] = [
     title: 'Local write loses to a faster clock',
     cause:
       "In lww mode, the node wrongly discards a client's write when the stored version has a later timestamp. If the node's clock is behind, the write is lost before it is even acknowledged.",
-    fix: "In lww mode, a client's write should always replace the stored version. Reserve timestamp comparisons for merges. Assign vectors the same way in both modes.",
+    fix: "In lww mode, a client's write must beat the stored version. Give it a higher timestamp, such as Math.max(node.now(), stored + 1).",
     *evidence(run, finding) {
       const failing = findFailingTransition(run, finding)
       if (!isLwwMode(run) || !failing?.isClientWrite) return

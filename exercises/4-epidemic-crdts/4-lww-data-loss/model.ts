@@ -9,55 +9,14 @@ import {
   formatVector,
   getStoreHistory,
   isKeyNotFound,
-  isVersionVector,
   parseReadVersions,
   type VersionedValue,
-  type VersionVector,
 } from '#stores'
-import {
-  canonicalJson,
-  createClockReader,
-  findStoreWrites,
-  getEpochMs,
-  isClient,
-  type StoreWrite,
-  type TracePoint,
-  type Value,
-} from '#trace'
-
-export type Write = StoreWrite & {
-  context: VersionVector
-  /** The correct vector. In lww mode, where vectors don't decide conflicts, this is the reported one. */
-  vc: VersionVector
-  /** The vector in the reply, if it is well formed. */
-  reportedVc: VersionVector | undefined
-  /** The node's clock when the write arrived, in ms since the start of the run. */
-  clock: number
-}
+import { canonicalJson, isClient, type TracePoint } from '#trace'
+import { findPossibleWinners, winsByClock } from './lww-order.ts'
+import { getWrites, isLwwMode, type Write } from './writes.ts'
 
 export type Read = ReturnType<typeof getReads>[number]
-
-export const isLwwMode = (run: Run) => run.requests('set_mode').some(({ request }) => request.mode === 'lww')
-
-/** All writes that weren't rejected, in order of arrival. */
-export const getWrites = memoizePerRun((run) => {
-  const readClock = createClockReader(run.trace)
-  const isLww = isLwwMode(run)
-  // Each client writes through a single node, so that node can number the client's writes to each key.
-  const counters = new Map<string, number>()
-  return findStoreWrites(run.index, { writeType: 'vv_write', readType: 'vv_read' })
-    .filter(({ operation }) => operation.reply?.body.type !== 'error')
-    .map((write): Write => {
-      const { request, client, reply } = write.operation
-      const counter = (counters.get(`${client} ${write.key}`) ?? 0) + 1
-      counters.set(`${client} ${write.key}`, counter)
-      const context = isVersionVector(request.context) ? request.context : {}
-      const reportedVc = isVersionVector(reply?.body.vc) ? reply.body.vc : undefined
-      const vc = isLww && reportedVc ? reportedVc : { ...context, [client]: counter }
-      const clock = Math.floor(readClock(write.node, write.received)) - getEpochMs(run.plan)
-      return { ...write, context, vc, reportedVc, clock }
-    })
-})
 
 /** The writes to a key on any node, up to and including an event. */
 export const getWritesUntil = (run: Run, key: string, { id }: TracePoint) =>
@@ -88,16 +47,15 @@ export function findStoredWrites(run: Run, node: string, key: string, event: Tra
   return getWrites(run).filter((write) => entries.some(({ entryId }) => entryId === write.entryId))
 }
 
-/** Undefined if the same value was written to the key twice, because the observer can't tell those writes apart. */
-export function findOnlyWrite(run: Run, entryId: Value | undefined): Write | undefined {
-  const writes = getWrites(run).filter((write) => write.entryId === entryId)
-  return writes.length === 1 ? writes[0] : undefined
-}
-
-/** The versions that remain once a replica has merged all these writes to one key. */
-export function findSurvivors(run: Run, writes: Write[]): Write[] {
+/**
+ * The versions that remain once a replica has merged all these writes to one key. If lww mode allows several winners,
+ * the first of them in `chosen`, the writes that the program kept, is correct.
+ */
+export function findSurvivors(run: Run, writes: Write[], chosen: Write[]): Write[] {
   if (!isLwwMode(run)) return findMaximalVersions(writes)
-  return writes.toSorted((a, b) => a.clock - b.clock || a.node.localeCompare(b.node)).slice(-1)
+  const winners = findPossibleWinners(run, writes)
+  const winner = chosen.find((write) => winners.includes(write)) ?? winners.at(-1)
+  return winner ? [winner] : []
 }
 
 /**
@@ -130,7 +88,8 @@ export function findTransitions(run: Run, key: string, node: string) {
     const [before, after] = [storedAfter(id - 1), storedAfter(id)]
     const incoming = [...(ignored.get(id) ?? []), ...after].filter((write) => !before.includes(write))
     const isClientWrite = trigger.kind === 'deliver' && isClient(trigger.src) && incoming.length > 0
-    const expected = isClientWrite && isLwwMode(run) ? incoming : findSurvivors(run, [...before, ...incoming])
+    const expected =
+      isClientWrite && isLwwMode(run) ? incoming : findSurvivors(run, [...before, ...incoming], after)
     // The versions that the node lost or shouldn't have kept.
     const wrong = writes.filter((write) => after.includes(write) !== expected.includes(write))
     return { trigger, node, isClientWrite, before, incoming, after, expected, wrong }
@@ -156,8 +115,14 @@ export function explainDeviation(run: Run, write: Write, node: string, until: nu
   const deviation = findDeviation(run, write, node, until)
   if (deviation === undefined) return undefined
   const { trigger, isClientWrite, before, incoming, expected, after } = deviation
-  const toVersion = ({ value, vc, clock, node }: Write) =>
-    isLwwMode(run) ? { value, clock, node } : { value, vc }
+  const toVersion = ({ value, vc, clock, node }: Write) => {
+    if (!isLwwMode(run)) return { value, vc }
+    // Clocks would point to the wrong winner if it needed a timestamp ahead of its clock.
+    const isDecidedByClock = [...before, ...incoming].every((loser) =>
+      expected.every((winner) => winner === loser || winsByClock(run, winner, loser)),
+    )
+    return isClientWrite || isDecidedByClock ? { value, clock, node } : { value }
+  }
   const reason = isClientWrite && isLwwMode(run) ? { reason: 'client-write' as const } : {}
   const [had, has] = [before.map(toVersion), after.map(toVersion)]
   const received = incoming.map(toVersion).map((version) => ({ ...version, ...reason }))

@@ -4,9 +4,9 @@ import {
   convergeWithinMs,
   createRng,
   definePlans,
-  drawRequestBursts,
+  drawKeySlots,
+  drawOperationMix,
   type FaultModel,
-  type FaultSchedule,
   generatedScenario,
   isolateNode,
   nodeIds,
@@ -15,8 +15,10 @@ import {
   pickRandom,
   type Rng,
   randInt,
+  replicaFaultModel,
   type Scenario,
   type ScheduleSpace,
+  type Swarm,
   toShuffled,
   twoReplicaScenarios,
   VersionedWorkload,
@@ -117,7 +119,7 @@ function planRace(mode: ConflictMode, seed: number) {
   return plan({ ...workload.setup, skew })
 }
 
-/** The fast node writes last, so the outcome is the same for programs that advance timestamps past the stored one. */
+/** The slow node writes repeatedly, while its clock is still behind the timestamp of the fast node's write. */
 function planSlowClock(rng: Rng) {
   const [slow = '', fast = ''] = toShuffled(rng, nodeIds(2))
   const [at, lagMs] = [200 + randInt(rng, 0, 99), 900]
@@ -133,45 +135,75 @@ function planSlowClock(rng: Rng) {
   return plan({ ...workload.setup, skew: { [fast]: lagMs } })
 }
 
-const faultModel: FaultModel = {
-  nodes: { min: 3, max: 5 },
-  latency: { kind: 'uniform', min: 5, max: 20 },
-  startMs: { min: 200, max: 1500 },
-  maxPhases: 3,
-  partitions: { durationMs: { min: 300, max: 30_000 } },
-  loss: 0.1,
-  duplicate: 0.1,
-  reorder: { probability: 0.2, maxDelayMs: 200 },
-  clockSkewMs: { min: 0, max: maxSkewMs },
+/** Each key's last write overwrites a value whose clock time is as high or higher, so the clock alone can't rank it. */
+function planOverwrites(rng: Rng) {
+  const [slow = '', fast = ''] = toShuffled(rng, nodeIds(2))
+  const at = 200 + randInt(rng, 0, 99)
+  const workload = new VersionedWorkload(nodeIds(2))
+  workload.setMode('lww')
+  workload.write({ at, ...via(fast), key: 'cart', value: 'milk' })
+  workload.write({ at, ...via(slow), key: 'note', value: 'call Ann' })
+  // By now, even the slowest correct program has replicated both values.
+  const overwriteAt = at + readDelayMs
+  workload.write({ at: overwriteAt, ...via(slow), key: 'cart', value: 'bread' })
+  // Two clients, so that both writes arrive in the same millisecond.
+  workload.write({ at: overwriteAt, ...via(fast), key: 'note', value: 'call Bob' })
+  workload.write({ at: overwriteAt, node: fast, client: 'c3', key: 'note', value: 'call Cy' })
+  workload.readAll(overwriteAt + readDelayMs)
+  // With a constant latency, the overwritten value arrives first, so a peer that sees a tie keeps it.
+  const latency = { kind: 'constant', ms: 10 } as const
+  return plan({ ...workload.setup, latency, skew: { [fast]: 2 * convergeWithinMs } })
 }
 
-/** In each burst, several nodes accept a write to one key at the same instant, so timestamps tie unless clocks are skewed. */
-const planBursts = (mode: ConflictMode) => (rng: Rng, schedule: FaultSchedule) => {
-  const workload = new VersionedWorkload(schedule.nodes)
+const faultModel: FaultModel = {
+  ...replicaFaultModel,
+  maxRequests: 300,
+  partitions: { durationMs: { min: 300, max: 30_000 }, oneWay: true },
+  clockSkewMs: { min: -2 * maxSkewMs, max: 2 * maxSkewMs },
+  clockStepMs: { min: -5000, max: -1000 },
+}
+
+const generatedKeys = ['cart', 'name', 'city', 'note', 'list']
+
+/** A client sends a write only after the reply to its previous one. Generated runs allow this long for that reply. */
+const turnaroundMs = 20
+
+type PlannedWrite = { key: string; client: string; vc: VersionVector; arrivesBy: number }
+
+/** The ways to choose the earlier writes that a client has read: none, all, its own, any one, or all up to some point. */
+const readStyles: ((rng: Rng, earlier: PlannedWrite[], client: string) => PlannedWrite[])[] = [
+  () => [],
+  (_, earlier) => earlier,
+  (_, earlier, client) => earlier.filter((write) => write.client === client),
+  (rng, earlier) => toShuffled(rng, earlier).slice(0, 1),
+  (rng, earlier) => earlier.slice(0, randInt(rng, 0, earlier.length)),
+]
+
+const planGenerated = (mode: ConflictMode) => (rng: Rng, swarm: Swarm) => {
+  const { nodes, endsAt } = swarm
+  // A merge may compare every pair of a key's versions, and a larger cluster merges more often.
+  const maxPerKey = Math.ceil((mode === 'vv' ? 150 : 300) / Math.max(4, nodes.length))
+  const { slots, observedKeys } = drawKeySlots(rng, swarm, { keys: generatedKeys, maxPerKey })
+  const drawReadStyle = drawOperationMix(rng, readStyles)
+  const clientsPerNode = randInt(rng, 1, 3)
+  const readProbability = pickRandom(rng, [0, 0.3])
+  // Equal values would hide which of many nodes' writes won.
+  const repeatsValues = swarm.size.kind !== 'wide' && rng() < 0.2
+  const workload = new VersionedWorkload(nodes)
   workload.setMode(mode)
-  const unusedKeys = ['cart', 'name', 'city', 'note', 'list', 'draft']
-  const writes: { at: number; node: string; client: string; key: string; vc: VersionVector }[] = []
-  // In lww mode, bursts are further apart than the skew. Advancing a timestamp past the stored one, which the task
-  // allows, then can't change the winner.
-  const minGapMs = mode === 'lww' && schedule.network.skew !== undefined ? maxSkewMs + 100 : 10
-  for (const { at, nodes } of [{ at: 5, nodes: schedule.nodes }, ...drawRequestBursts(rng, schedule)]) {
-    if (writes.some((write) => at < write.at + minGapMs)) continue
-    const isNewKey = workload.keys.length < 3 || rng() < 0.4
-    const key = (isNewKey ? unusedKeys.shift() : undefined) ?? pickRandom(rng, workload.keys)
-    const earlier = writes.filter((write) => write.key === key)
-    for (const node of nodes) {
-      // A client that may still be waiting for a reply would send its next write late.
-      const lastWrites = [...new Map(writes.map((write) => [write.client, write])).values()]
-      const idle = lastWrites.find((write) => write.node === node && write.at + replyWithinMs < at)
-      const client = idle?.client ?? `c${lastWrites.length + 1}`
-      const readProbability = pickRandom(rng, [0, 0.5, 1])
-      const context = mergeVectors(earlier.filter(() => rng() < readProbability).map(({ vc }) => vc))
-      const vc = workload.write({ at, node, client, key, value: `item ${writes.length + 1}`, context })
-      writes.push({ at, node, client, key, vc })
-    }
+  const writes: PlannedWrite[] = []
+  for (const { at, node, key, value: distinct } of slots) {
+    const client = `c${nodes.indexOf(node) + 1 + nodes.length * randInt(rng, 0, clientsPerNode - 1)}`
+    const earlier = writes.filter((write) => write.key === key && write.arrivesBy < at)
+    const context = mergeVectors(drawReadStyle()(rng, earlier, client).map(({ vc }) => vc))
+    const value = repeatsValues ? pickRandom(rng, ['milk', 'bread']) : distinct
+    const vc = workload.write({ at, node, client, key, value, context })
+    const previousBy = writes.findLast((write) => write.client === client)?.arrivesBy ?? -Infinity
+    writes.push({ key, client, vc, arrivesBy: Math.max(at, previousBy + turnaroundMs) })
+    if (rng() < readProbability) workload.read(at, pickRandom(rng, [node, pickRandom(rng, nodes)]), key)
   }
-  workload.readAll(schedule.endsAt + readDelayMs)
-  return plan({ ...workload.setup, lingerMs: replyWithinMs })
+  for (const key of observedKeys) for (const node of nodes) workload.read(endsAt + readDelayMs, node, key)
+  return plan({ ...workload.setup, observe: observeVersions(observedKeys), lingerMs: replyWithinMs })
 }
 
 /** In vv mode: two blind writes, one that dominates the first, and one that dominates all three. */
@@ -220,6 +252,12 @@ export const scenarios: Scenario[] = [
     title: "Two nodes in lww mode; the one with the slower clock overwrites the other's write.",
     plan: (_, seed) => planSlowClock(createRng(seed, 'behind')),
   },
+  {
+    name: 'overwrites-lww',
+    title:
+      'Two nodes in lww mode overwrite values from a clock that is 10 s ahead, and from the same millisecond.',
+    plan: planOverwrites,
+  },
   ...twoReplicaScenarios('store', ({ nodes, writes, keys, lastAt }) => {
     const workload = new VersionedWorkload(nodes)
     workload.setMode('vv')
@@ -228,9 +266,8 @@ export const scenarios: Scenario[] = [
     for (const key of keys) for (const node of nodes) workload.read(lastAt + readDelayMs, node, key)
     return plan({ ...workload.setup, observe: observeVersions(keys) })
   }),
-  ...modes.map((mode) =>
-    generatedScenario({ name: `generated-${mode}`, seeds: 3, faultModel, workload: planBursts(mode) }),
-  ),
+  generatedScenario({ name: 'generated-vv', seeds: 10, faultModel, workload: planGenerated('vv') }),
+  generatedScenario({ name: 'generated-lww', seeds: 20, faultModel, workload: planGenerated('lww') }),
   searchScenario(schedules),
 ]
 

@@ -163,18 +163,21 @@ function findDivergence(run: Run, key: string, eventId: number | undefined) {
   })
   const undelivered = gaps.find(({ newest, node }) => {
     const write = findWrite(run, newest)
-    return write && !history.everStored(node, newest) && !wasDelivered(run, write, node)
+    return write && !history.everStored(node, newest) && findFirstDeliveryId(run, write, node) === undefined
   })
   return undelivered ?? gaps[0]
 }
 
-/** Whether any message delivered to the node contains the write's value, even as part of a longer string. */
-function wasDelivered(run: Run, { value, received }: StoreWrite, node: string): boolean {
+/** The first delivery to the node of a message that contains the write's value, even as part of a longer string. */
+function findFirstDeliveryId(run: Run, { value, received }: StoreWrite, node: string): number | undefined {
   const text = typeof value === 'string' ? value : JSON.stringify(value)
-  return run
-    .messages({ to: node })
-    .filter(({ event, deliveries }) => event.at >= received.at && deliveries.length > 0)
-    .some(({ event }) => JSON.stringify(event.body).includes(text))
+  let first: number | undefined
+  for (const { event, deliveries } of run.messages({ to: node })) {
+    const id = deliveries[0]?.id
+    if (id === undefined || event.at < received.at || id > (first ?? Infinity)) continue
+    if (JSON.stringify(event.body).includes(text)) first = id
+  }
+  return first
 }
 
 /** Replicas must never return to a value that they replaced, end on an overwritten one, or lose a key. */
@@ -226,6 +229,8 @@ function* findLostWrites(run: Run, deadline: number) {
     const previous = history.entryAt(write.node, write.key, write.received.id)
     const stale = finalEntries.find(({ entryId }) => entryId === previous?.entryId)
     if (!previous || !stale || previous.entryId === write.entryId) continue
+    // So is an old value on only some nodes. If it had come back on one of them, that would be reported first.
+    if (finalEntries.some(({ entryId }) => entryId !== stale.entryId)) continue
     yield fail({
       reason: 'overwritten-value-kept',
       message: `${stale.startEvent.node} ended the run with ${formatKeyValue(stale)}, although a client had overwritten that value with ${format.value(write.value)} on ${write.node}.`,
@@ -314,30 +319,93 @@ export function findPercentile(times: number[], percent: number, offset = 0): nu
   return times.toSorted((a, b) => a - b)[Math.min(Math.max(rank, 1), times.length) - 1] ?? 0
 }
 
+const percentiles = { p50: 50, p95: 95, max: 100 }
+
+function readNumber(summary: Json | undefined, field: string): number | undefined {
+  const value = typeof summary === 'object' && !Array.isArray(summary) ? summary?.[field] : undefined
+  return typeof value === 'number' ? value : undefined
+}
+
+/** The part of the check that doesn't depend on timing. */
+export function* reportsLagSummary(run: Run) {
+  for (const { operation, node, reply } of run.exchanges('bench_report')) {
+    const summary = reply.convergence_ms
+    if (Object.keys(percentiles).every((field) => readNumber(summary, field) !== undefined)) continue
+    const message = `${node}'s report should have convergence_ms, an object with the numbers p50, p95 and max, but ${summary === undefined ? 'the field was missing' : `it was ${format.value(summary)}`}.`
+    yield failRequest(operation, { reason: 'missing-lag-summary', message, actual: summary })
+  }
+}
+
 /** `convergence_ms` must summarize the node's replication lag, as of either the request or the reply. */
 export function* reportsLag(run: Run) {
   for (const { operation, node, reply, arrival, replyEvent } of run.exchanges('bench_report')) {
     const summary = reply.convergence_ms
-    if (typeof summary !== 'object' || summary === null || Array.isArray(summary)) {
-      const message = `Expected convergence_ms to be an object with p50, p95 and max, but got ${format.value(summary)}.`
-      yield failRequest(operation, { reason: 'missing-lag-summary', message, actual: summary })
-      continue
-    }
-    const [before, after] = [measureLags(run, node, arrival), measureLags(run, node, replyEvent)]
-    for (const [field, percent] of Object.entries({ p50: 50, p95: 95, max: 100 })) {
-      const [expected, actual] = [findPercentile(before, percent), summary[field]]
-      if (isAccurate(actual, before, percent) || isAccurate(actual, after, percent)) continue
-      const message = `${node} reported convergence_ms.${field}: ${format.value(actual)}. It had stored ${format.count(before.length, 'write')} from other nodes, with a ${field} lag of ${format.time(expected)}.`
+    for (const [field, percent] of Object.entries(percentiles)) {
+      const actual = readNumber(summary, field)
+      if (actual === undefined) continue
+      const isAccurateAt = (point: TracePoint) => {
+        const lags = measureLags(run, node, point)
+        return (
+          isAccurate(actual, percent, lags, []) ||
+          isAccurate(actual, percent, lags, measureHiddenLags(run, node, point))
+        )
+      }
+      if (isAccurateAt(arrival) || isAccurateAt(replyEvent)) continue
+      const lags = measureLags(run, node, arrival)
+      const expected = findPercentile(lags, percent)
+      const stored = `It had stored ${format.count(lags.length, 'write')} from other nodes`
+      const message = `${node} reported convergence_ms.${field}: ${format.value(actual)}. Expected ${format.number(expected)}. ${stored}${lags.length === 0 ? '' : `, which took ${formatLags(lags)} ms from the client's write`}.`
       yield failRequest(operation, { reason: `wrong-lag-${field}`, message, expected, actual })
     }
   }
 }
 
-/** Definitions of percentiles vary, so all but the maximum may be off by one rank. */
-function isAccurate(actual: Json | undefined, lags: number[], percent: number): boolean {
-  const [min, max] = [findPercentile(lags, percent, percent < 100 ? -1 : 0), findPercentile(lags, percent, 1)]
-  return typeof actual === 'number' && actual >= min - lagToleranceMs && actual <= max + lagToleranceMs
+function formatLags(lags: number[]): string {
+  const sorted = lags.toSorted((a, b) => a - b).map(Math.round)
+  return sorted.length <= maxEventsShown
+    ? format.list(sorted.map(String))
+    : `${sorted[0]} to ${sorted.at(-1)}`
 }
+
+/**
+ * Definitions of percentiles vary, so all but the maximum may be off by one rank. The samples may include any of the
+ * `optional` ones. A percentile is lowest with only the shortest of those, and highest with only the longest.
+ */
+function isAccurate(actual: number, percent: number, lags: number[], optional: number[]): boolean {
+  const sorted = optional.toSorted((a, b) => a - b)
+  const samples = [
+    lags,
+    ...sorted.flatMap((_, i) =>
+      [sorted.slice(0, i + 1), sorted.slice(i)].map((extra) => [...lags, ...extra]),
+    ),
+  ]
+  const min = Math.min(...samples.map((times) => findPercentile(times, percent, percent < 100 ? -1 : 0)))
+  const max = Math.max(...samples.map((times) => findPercentile(times, percent, 1)))
+  return actual >= min - lagToleranceMs && actual <= max + lagToleranceMs
+}
+
+/**
+ * A node that applies a batch may store a write and replace it in the same handler, which the observer can't see. These
+ * are the lags of the writes that the node could have stored in that way before `until`.
+ */
+function measureHiddenLags(run: Run, node: string, until: TracePoint): number[] {
+  return getHiddenStores(run).flatMap(({ write, event }) =>
+    event.node === node && event.id < until.id ? event.at - write.received.at : [],
+  )
+}
+
+/** Each write that reached a node but never appeared there, with the next change to its key. */
+const getHiddenStores = memoizePerRun((run) => {
+  const history = getStoreHistory(run)
+  return getWrites(run).flatMap((write) =>
+    run.nodes.flatMap((node) => {
+      if (write.node === node || history.everStored(node, write)) return []
+      const deliveryId = findFirstDeliveryId(run, write, node) ?? Infinity
+      const next = history.spans(node, write.key).find(({ startEvent }) => startEvent.id > deliveryId)
+      return next ? { write, event: next.startEvent } : []
+    }),
+  )
+})
 
 /** How long each write to another node took to be stored on this one, for those stored before `until`. */
 export function measureLags(run: Run, node: string, until: TracePoint): number[] {

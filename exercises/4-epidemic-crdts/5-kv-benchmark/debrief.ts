@@ -1,4 +1,5 @@
 import { type DebriefSpec, format, type Run, sum } from '#checks'
+import { convergeWithinMs, randInt, times } from '#scenarios'
 import { isKeyNotFound } from '#stores'
 import {
   envelopeBytes,
@@ -9,55 +10,74 @@ import {
   type StoreWrite,
 } from '#trace'
 import { findPercentile, getWrites } from './checks.ts'
+import { type DebriefFault, fixedLoad, load, partitionMs, planFixedLoad } from './scenarios.ts'
+
+const seeds = 3
 
 export const debrief: DebriefSpec = {
-  scenarios: ['replicas-5', 'replicas-10', 'replicas-25', 'replicas-25-loss', 'replicas-25-partition'],
-  measure({ getGradedRuns }) {
-    const measure = (scenario: string, fault = 'none') => ({
-      fault,
-      ...measureStore(getGradedRuns(scenario)[0]),
-    })
-    const [small, large] = [measure('replicas-5'), measure('replicas-25')]
-    const partitioned = measure('replicas-25-partition', 'partition')
-    const rows = [small, measure('replicas-10'), large, measure('replicas-25-loss', '10% loss'), partitioned]
+  async measure({ run }) {
+    const measure = async (size: number, fault: DebriefFault) => {
+      const runs = await Promise.all(
+        times(seeds, (index) => run((rng) => planFixedLoad(size, fault, randInt(rng, 1, 1_000_000) + index))),
+      )
+      return { size, fault, ...measureStore(runs) }
+    }
+    // Every other row differs from the baseline in one way.
+    const rows = await Promise.all([
+      measure(10, 'none'),
+      measure(5, 'none'),
+      measure(25, 'none'),
+      measure(10, '10% loss'),
+      measure(10, 'partition'),
+    ])
+    const [baseline, , , , partitioned] = rows
+    const { writes, readDelayMs } = fixedLoad
     return {
-      summary: `A write cost your store ${format.metric(small.msgsPerWrite)} messages on ${small.nodes} nodes and ${format.metric(large.msgsPerWrite)} on ${large.nodes}, counting replies and idle gossip. The larger clusters also got more writes. A read is stale if it misses a write.`,
+      summary: `Convergence time, below, runs from a write until all replicas have it or a newer value. Each row pools ${seeds} seeds of the same load: ${writes} writes in ${format.duration(load.to - load.from)}, then ${format.duration(convergeWithinMs)} idle. Only the size or the fault differs from the first row. Costs include replies and idle gossip. A read is stale if it misses a write made ${readDelayMs} ms earlier on another node.`,
       table: {
         columns: [
           { heading: 'nodes' },
           { heading: 'fault' },
-          { heading: 'median convergence', unit: 'ms' },
-          { heading: 'messages/write' },
+          { heading: 'median', unit: 'ms' },
+          { heading: 'p95', unit: 'ms' },
+          { heading: 'max', unit: 'ms' },
+          { heading: 'msgs/write' },
           { heading: 'bytes/write', unit: 'bytes' },
-          { heading: 'stale reads', unit: 'fraction' },
+          { heading: 'stale', unit: 'fraction' },
         ],
         rows: rows.map((row) => [
-          row.nodes,
+          row.size,
           row.fault,
           row.medianMs,
+          row.p95Ms,
+          row.maxMs,
           row.msgsPerWrite,
           row.bytesPerWrite,
           row.staleFraction,
         ]),
       },
-      limitation: `on ${large.nodes} nodes, ${format.percent(large.staleFraction)} of your reads were stale without faults, and ${format.percent(partitioned.staleFraction)} with a partition. To rule out stale reads, a store must wait for its peers, and refuse some requests during a partition.`,
+      limitation: `on ${baseline.size} nodes, ${format.percent(baseline.staleFraction)} of reads ${readDelayMs} ms after a write were stale without faults, and ${format.percent(partitioned.staleFraction)} with a ${format.duration(partitionMs)} partition. To rule out stale reads, a store must wait for its peers, and reject some requests during a partition.`,
     }
   },
 }
 
-/** The program passed, so every request got a valid reply. */
-export function measureStore(run: Run) {
-  const writes = getWrites(run)
-  const times = writes.map((write) => measureConvergence(run, write)).filter(Number.isFinite)
-  const messages = run.messages().filter(isToOtherNode)
+/** Pools the writes and reads of the runs. A write that never converged counts as the slowest, and is shown as null. */
+export function measureStore(runs: Run[]) {
+  const durations = runs.flatMap((run) => getWrites(run).map((write) => measureConvergence(run, write)))
+  const getPercentile = (percent: number) => {
+    const ms = findPercentile(durations, percent)
+    return Number.isFinite(ms) ? ms : null
+  }
+  const messages = runs.flatMap((run) => run.messages().filter(isToOtherNode))
   const bytes = sum(messages.map(({ event }) => envelopeBytes(event.src, event.dest, event.body)))
-  const reads = run.requests('bench_read')
+  const staleness = runs.flatMap((run) => run.requests('bench_read').map((read) => isStale(run, read)))
   return {
-    nodes: run.nodes.length,
-    medianMs: times.length > 0 ? findPercentile(times, 50) : null,
-    msgsPerWrite: messages.length / writes.length,
-    bytesPerWrite: bytes / writes.length,
-    staleFraction: reads.filter((read) => isStale(run, read)).length / reads.length,
+    medianMs: getPercentile(50),
+    p95Ms: getPercentile(95),
+    maxMs: getPercentile(100),
+    msgsPerWrite: messages.length / durations.length,
+    bytesPerWrite: bytes / durations.length,
+    staleFraction: staleness.filter(Boolean).length / staleness.length,
   }
 }
 

@@ -1,4 +1,4 @@
-import { check, defineGrader, star } from '#checks'
+import { check, defineGrader } from '#checks'
 import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   converges,
@@ -6,6 +6,7 @@ import {
   readsMatchStore,
   reportsExactCounts,
   reportsLag,
+  reportsLagSummary,
   storesOnlyWrittenValues,
   writesAreVisible,
 } from './checks.ts'
@@ -13,9 +14,11 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
+const convergenceTime = 'Reports convergence time: its median, 95th percentile and maximum'
+
 /**
  * A last-writer-wins store, under loss and partitions. `bench_report` returns a node's counts of writes, messages and
- * keys.
+ * keys, and how long other nodes' writes took to reach it.
  */
 export default defineGrader({
   contract,
@@ -37,14 +40,16 @@ export default defineGrader({
       'Store only values that a client wrote and that reached the node in messages.',
       storesOnlyWrittenValues,
     ),
+    // A value that comes back also keeps replicas from converging, so it's reported first.
+    check('no-reverts', 'An overwritten value never comes back', neverReverts, { modes: ['partial-runs'] }),
     check('convergence', 'Converges within 5 s of the last write or of healing', converges, {
       deadlineMs: 5000,
     }),
-    check('no-reverts', 'An overwritten value never comes back', neverReverts, { modes: ['partial-runs'] }),
     check('metrics', 'Reports exact metrics, including retries and lost messages', reportsExactCounts, {
       modes: ['loose-timing', 'partial-runs'],
     }),
-    star('replication-lag', "Reports convergence_ms: {p50, p95, max}, the lag of peers' writes", reportsLag),
+    check('convergence-time', convergenceTime, reportsLagSummary, { modes: ['partial-runs'] }),
+    check('convergence-time', convergenceTime, reportsLag, { modes: ['exact-timing'] }),
   ],
   mistakes,
   problem,

@@ -2,9 +2,10 @@ import { fail, format, type Problem, step } from '#checks'
 import {
   type ClientRequest,
   convergeWithinMs,
+  createRng,
   definePlans,
-  drawRequestBursts,
-  type FaultSchedule,
+  drawKeySlots,
+  drawOperationMix,
   generatedScenario,
   nodeIds,
   type PlanSetup,
@@ -16,7 +17,9 @@ import {
   randInt,
   randomDistinctValues,
   replicaDefaults,
+  replicaFaultModel,
   type Scenario,
+  type Swarm,
   sendToAll,
   times,
   toShuffled,
@@ -49,7 +52,7 @@ export const replySchemas: ReplySchemas = {
 const keys = ['k1', 'k2', 'k3', 'k4']
 
 /** When clients write and read in the benchmark. Its partitions heal when the load ends. */
-const load = { from: 300, to: 2500 }
+export const load = { from: 300, to: 2500 }
 
 const write = (at: number, node: string, key: string, value: Json) => ({
   at,
@@ -128,15 +131,19 @@ function drawLoad(rng: Rng, nodes: string[]): ClientRequest[] {
   return [...writes, ...reads].sort((a, b) => a.at - b.at)
 }
 
+export const partitionMs = 1800
+
+const partitionDuringLoad = (rng: Rng, nodes: string[]) => ({
+  faults: [partition('two halves', load.to - partitionMs, load.to, partitionInHalf(toShuffled(rng, nodes)))],
+})
+
 const benchmarkFaults = [
   { suffix: '', description: 'no faults' },
   { suffix: '-loss', description: '10% message loss', setup: () => ({ loss: 0.1 }) },
   {
     suffix: '-partition',
     description: 'a 1.8 s partition',
-    setup: (rng: Rng, nodes: string[]) => ({
-      faults: [partition('two halves', 700, load.to, partitionInHalf(toShuffled(rng, nodes)))],
-    }),
+    setup: partitionDuringLoad,
   },
 ]
 
@@ -163,18 +170,56 @@ const benchmarks = [5, 10, 25].flatMap((size) =>
   })),
 )
 
-/** In each burst, several nodes write one key in the same millisecond, and a few of them overwrite it right away. */
-function drawWorkload(rng: Rng, schedule: FaultSchedule) {
-  const bursts = drawRequestBursts(rng, schedule)
-  const values = randomDistinctValues(rng, 2 * bursts.length * schedule.nodes.length)
-  const requests = bursts.flatMap(({ at, nodes }) => {
-    const key = pickRandom(rng, keys)
-    const writers = [...nodes, ...nodes.filter(() => rng() < 0.25)]
-    const writes = writers.map((node) => write(at, node, key, values.pop() ?? 0))
-    return [...writes, ...reports(at, [pickRandom(rng, schedule.nodes)])]
+/** The debrief's load, which is the same at every cluster size. */
+export const fixedLoad = { writes: 20, readsPerWrite: 4, readDelayMs: 50 }
+
+const debriefFaults = {
+  none: () => ({}),
+  '10% loss': () => ({ loss: 0.1 }),
+  partition: partitionDuringLoad,
+}
+
+export type DebriefFault = keyof typeof debriefFaults
+
+/** Keys take turns, so the latest write to a key is always the one that its reads follow. */
+export function planFixedLoad(size: number, fault: DebriefFault, seed: number) {
+  const [nodes, rng] = [nodeIds(size), createRng(seed, 'fixed load')]
+  const gapMs = (load.to - load.from) / fixedLoad.writes
+  const writeTimes = times(fixedLoad.writes, (index) => load.from + Math.floor((index + rng()) * gapMs))
+  const requests = writeTimes.flatMap((at, index) => {
+    const [writer = '', ...others] = toShuffled(rng, nodes)
+    const key = keys[index % keys.length] as string
+    const readers = others.slice(0, fixedLoad.readsPerWrite)
+    return [
+      write(at, writer, key, 1001 + index),
+      ...readers.map((node) => read(at + fixedLoad.readDelayMs, node, key)),
+    ]
   })
-  const finalReports = reports(schedule.endsAt + replicaDefaults.settleMs, schedule.nodes)
-  return planStore(schedule.nodes, [...requests, ...finalReports])
+  const until = load.to + convergeWithinMs
+  return { ...planStore(nodes, requests, { ...debriefFaults[fault](rng, nodes), until }), seed }
+}
+
+/** A key never gets the same value twice, because that would look like an overwritten value coming back. */
+function planGenerated(rng: Rng, swarm: Swarm) {
+  const { nodes, endsAt } = swarm
+  const { slots, observedKeys } = drawKeySlots(rng, swarm, { keys, maxPerKey: 150 })
+  // The expected metrics depend on the history of every key.
+  const canReport = slots.every(({ key }) => observedKeys.includes(key))
+  const drawFollowUp = drawOperationMix(rng, ['none', 'read', 'report'])
+  const followUpProbability = Math.min(1, 20 / slots.length)
+  const requests = slots.flatMap(({ at, node, key, value }): ClientRequest[] => {
+    const followUp = rng() < followUpProbability ? drawFollowUp() : 'none'
+    const [laterAt, target] = [at + pickRandom(rng, [0, randInt(rng, 1, 500)]), pickRandom(rng, nodes)]
+    return [
+      write(at, node, key, value),
+      ...(followUp === 'read' ? [read(laterAt, target, key)] : []),
+      ...(followUp === 'report' && canReport ? reports(laterAt, [target]) : []),
+    ]
+  })
+  const finalAt = endsAt + replicaDefaults.settleMs
+  const finalReports = canReport ? reports(finalAt, nodes) : []
+  const setup = { observe: observeKeys(observedKeys), until: finalAt + 200 }
+  return planStore(nodes, [...requests, ...finalReports], setup)
 }
 
 export const scenarios: Scenario[] = [
@@ -189,16 +234,16 @@ export const scenarios: Scenario[] = [
   }),
   ...benchmarks,
   generatedScenario({
-    seeds: 4,
+    seeds: 20,
     faultModel: {
-      nodes: { min: 2, max: 5 },
-      latency: { kind: 'uniform', min: 5, max: 20 },
+      nodes: replicaFaultModel.nodes,
+      latency: replicaFaultModel.latency,
       startMs: { min: 300, max: 1000 },
       maxPhases: 3,
-      partitions: { durationMs: { min: 100, max: 30_000 } },
+      partitions: { durationMs: { min: 100, max: 30_000 }, oneWay: true },
       loss: 0.1,
     },
-    workload: drawWorkload,
+    workload: planGenerated,
   }),
 ]
 

@@ -27,6 +27,7 @@ export default function (node: Node<'4.5'>) {
       total_gossip_msgs: messages,
       msgs_per_write: 0,
       keys_stored: store.size,
+      convergence_ms: { p50: 0, p95: 0, max: 0 },
     }
   })
 }

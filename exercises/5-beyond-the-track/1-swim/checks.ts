@@ -157,6 +157,50 @@ export function* dropsCrashedNodes(run: Run) {
       })
     }
   }
+  yield* detectsByPinging(run)
+}
+
+/** How long before a crash the ping that detects it may have been sent. */
+const pingInFlightMs = 1000
+
+/**
+ * Rules out two designs that meet the deadlines without SWIM: hiding suspicions, which makes indirect pings unnecessary,
+ * and timing out gossiped heartbeats. Loss and stalls cause suspicions of their own, so runs with those are exempt.
+ */
+function* detectsByPinging(run: Run) {
+  if (run.events('pause').length > 0 || run.messages({ droppedBy: 'loss' }).length > 0) return
+  // In real time, lists are polled, so the first suspicion that the workbench sees may be secondhand.
+  const isPolled = run.events('learn').some(({ observedAt }) => observedAt !== undefined)
+  for (const crash of run.events('crash')) {
+    const member = crash.node
+    const first = findSuspicions(run, member).find(({ event }) => event.id > crash.id)
+    if (!first || findLastFault(run, member, first.at) !== crash) continue
+    // Gossip may still be spreading a suspicion from before the crash.
+    const isTrusted = (node: string) => entryAt(run, node, member, crash.at)?.state === 'alive'
+    if (!run.nodes.filter((node) => findLastFault(run, node, crash.at)?.kind !== 'crash').every(isTrusted))
+      continue
+    const { observer, state, event } = first
+    const blame = (reason: string, message: string) =>
+      fail({
+        reason,
+        message,
+        value: member,
+        steps: [step.fault(crash), step.cause(describeChange(run, first))],
+      })
+    if (state === 'dropped')
+      yield blame(
+        'dropped-without-suspicion',
+        `${observer} dropped ${member}, but no node had listed it as "suspect" since it crashed. A list must show a suspect for 10 s before the drop.`,
+      )
+    const hasPinged = run
+      .messages({ from: observer, to: member })
+      .some((sent) => sent.event.at >= crash.at - pingInFlightMs && sent.event.id < event.id)
+    if (!hasPinged && !isPolled)
+      yield blame(
+        'suspected-without-ping',
+        `${observer} was the first node to suspect ${member}, but it had sent ${member} nothing since the crash. A suspicion must start with a ping that gets no ack.`,
+      )
+  }
 }
 
 const getStartsAndCrashes = memoizePerRun((run) => run.events('crash', 'start'))

@@ -15,7 +15,7 @@ export const debrief: DebriefSpec = {
     const measure = async (size: number) => summarize(await run(() => planCrashes(size)))
     const [small, medium, large] = await Promise.all([measure(5), measure(15), measure(30)])
     return {
-      summary: `With ${large.nodes} nodes, you sent ${format.metric(large.load)} messages/s per node, where all-to-all heartbeats send ${large.nodes - 1}. In SWIM, each node is pinged about once a second at any size, so a large cluster notices a crash about as quickly as a small one. ${describeStall(getGradedRuns('stall')[0])}`,
+      summary: `Only the cluster size changes between rows. From ${small.nodes} to ${large.nodes} nodes, your load ${describeTrend(format.metric(small.load), format.metric(large.load))} messages/s per node, where a heartbeat per second to every peer would go from ${small.nodes - 1} to ${large.nodes - 1}. Your time to notice a crash ${describeTrend(formatDetection(small.detectionMs), formatDetection(large.detectionMs))}, though ${crashCount} crashes are a small sample. ${describeStall(getGradedRuns('stall')[0])}`,
       table: {
         columns: [
           { heading: 'nodes' },
@@ -27,14 +27,18 @@ export const debrief: DebriefSpec = {
           nodes,
           load,
           nodes - 1,
-          detectionMs < downMs ? detectionMs : `over ${format.time(downMs)}`,
+          detectionMs < downMs ? detectionMs : formatDetection(detectionMs),
         ]),
       },
       limitation:
-        "SWIM's timeouts are fixed, so they fit only one network. On a slower one, it suspects healthy nodes.",
+        'a fixed ping timeout fits only one network. On a much slower one, SWIM suspects healthy nodes.',
     }
   },
 }
+
+const describeTrend = (from: string, to: string) =>
+  from === to ? `stayed at ${to}` : `went from ${from} to ${to}`
+const formatDetection = (ms: number) => (ms < downMs ? format.duration(ms) : `over ${format.time(downMs)}`)
 
 function planCrashes(size: number) {
   // The extra fraction of a second spreads the crashes evenly over the ping period.
@@ -64,6 +68,6 @@ function describeStall(run: Run): string {
   const suspicions = findSuspicions(run, stalled).filter(({ observer }) => observer !== stalled)
   const { size } = new Set(suspicions.map(({ observer }) => observer))
   return size === 0
-    ? 'When a node stalled for 4 s, no peer suspected it.'
-    : `When a node stalled for 4 s, ${size} of ${run.nodes.length - 1} peers suspected it, but none dropped it.`
+    ? 'In one run with a 4 s stall, no peer suspected the stalled node.'
+    : `In one run with a 4 s stall, ${size} of ${run.nodes.length - 1} peers suspected the stalled node, but none dropped it.`
 }

@@ -16,6 +16,8 @@ import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 /** Failures aren't shrunk, because a smaller cluster would behave differently throughout. */
 const modes: CheckOptions['modes'] = ['no-shrink']
 
+const withCrashes = ['crash', 'generated-crashes', 'generated-small', 'generated-rolling']
+
 /** SWIM membership. Each node's list shows members as alive or suspect, and omits those that it has dropped. */
 export default defineGrader({
   contract,
@@ -37,27 +39,26 @@ export default defineGrader({
       { modes },
     ),
     check('no-false-suspicions', 'One broken link causes no suspicion', trustsReachableNodes, {
-      only: ['fault-free', 'broken-link'],
+      only: ['fault-free', 'broken-link', 'generated-broken-link'],
       modes,
     }),
-    check('crash-detection', 'Every node drops a crashed node within 32 s', dropsCrashedNodes, {
-      only: ['crash', 'generated-crashes'],
-      modes,
-    }),
+    check(
+      'crash-detection',
+      'A crashed node is pinged, suspected, and dropped by all within 32 s',
+      dropsCrashedNodes,
+      { only: withCrashes, modes },
+    ),
     check(
       'rejoin',
       'A node that restarts with no state is back on every list within 15 s',
       relistsRestartedNodes,
-      { only: ['crash', 'generated-crashes'], modes },
+      { only: withCrashes, modes },
     ),
     check('load', 'Sends at most 5 messages/s per node when there are no faults', limitsLoad, {
       only: ['fault-free'],
       modes: ['traffic', ...modes, 'partial-runs'],
     }),
-    star('message-size', 'A message mentions at most 8 nodes', limitsMessageSize, {
-      only: ['fault-free', 'crash'],
-      modes,
-    }),
+    star('message-size', 'A message mentions at most 8 nodes', limitsMessageSize, { modes }),
   ],
   mistakes,
   problem,

@@ -38,7 +38,7 @@ export const mistakes: Mistake[] = [
     title: 'No suspicion period',
     cause:
       'The node drops a slow peer without giving it time to refute the suspicion, or omits suspects from its membership list.',
-    fix: 'Mark an unresponsive node as "suspect" and keep listing it. Drop it only if it does not refute the suspicion within 10 s.',
+    fix: 'Check that an unresponsive node stays in the membership list as "suspect", and is dropped only if it doesn\'t refute the suspicion within 10 s.',
     reasons: ['live-member-dropped'],
     isRefutedBy: (run) => getAllChanges(run).some(({ state }) => state === 'suspect'),
     *evidence(run, finding: Violation) {
@@ -93,7 +93,7 @@ export const mistakes: Mistake[] = [
     title: "A restarted node doesn't refute being dropped",
     cause:
       'The node restarts at incarnation 0, so its "dropped" status still takes precedence. The node never learns that it was dropped, ignores the update, or fails to raise its incarnation above the one in the update.',
-    fix: 'Reply to pings even from dropped nodes. In every message, tell the receiver its status in your table. Refute "dropped" just as you refute "suspect", with an incarnation above the one in the update.',
+    fix: 'Check that a dropped node\'s pings still get replies, that a reply tells the node its status, and that it refutes "dropped" with an incarnation above the one in the update.',
     reasons: ['restarted-member-missing'],
     isRefutedBy: dropsLiveNode,
     *evidence(run, finding: Violation) {

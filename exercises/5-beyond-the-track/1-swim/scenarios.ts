@@ -1,14 +1,18 @@
 import type { Problem } from '#checks'
 import {
   definePlans,
+  drawLogUniform,
+  type FaultModel,
   generatedScenario,
   nodeIds,
   partition,
   partitionBetween,
   pickRandom,
   type ReplySchemas,
+  type Rng,
   randInt,
   type Scenario,
+  type Swarm,
   toShuffled,
 } from '#scenarios'
 import type { Contract, Fault } from '#trace'
@@ -28,6 +32,46 @@ export const plan = definePlans({ contract, observe, latency, chart: { kind: 'me
 const stallMs = 4000
 /** Long enough for a restarted node to rejoin before the next fault. */
 const recoveryMs = rejoinWithinMs + 1000
+
+const network = {
+  // Stays below 50 ms, so that a constant latency can't tie with a timeout of exactly one round trip.
+  latency: { ...latency, max: 49 },
+  startMs: { min: 500, max: 3000 },
+}
+
+/** Each fault is followed by time to recover. */
+const outages = {
+  ...network,
+  maxPhases: 2,
+  pauses: { durationMs: { min: 2000, max: 3000 } },
+  crashes: { maxCount: 2, downMs: { min: 5000, max: 40_000 } },
+  gapMs: { min: recoveryMs, max: recoveryMs + 2000 },
+} satisfies Partial<FaultModel>
+
+/** The last node to fail later crashes permanently, because leftover state from its recovery can hide that crash. */
+function drawFinalCrash(rng: Rng, { nodes, phases, endsAt }: Swarm): Fault[] {
+  const node = nodes.find((other) => !phases.at(-1)?.liveNodes.includes(other)) ?? pickRandom(rng, nodes)
+  return [{ kind: 'crash', node, at: endsAt + recoveryMs }]
+}
+
+/** Twelve nodes crash, three at a time, so that the updates of one wave fit in a message. The last three stay down. */
+function drawRollingRestart(rng: Rng, { nodes, endsAt }: Swarm): Fault[] {
+  const victims = toShuffled(rng, nodes)
+  const faults: Fault[] = []
+  let at = endsAt
+  for (let wave = 1; wave <= 4; wave++) {
+    const restartAt = at + drawLogUniform(rng, { min: 5000, max: 15_000 })
+    for (const node of victims.splice(0, 3))
+      faults.push({ kind: 'crash', node, at, ...(wave < 4 && { restartAt }) })
+    at = restartAt + recoveryMs
+  }
+  return faults
+}
+
+function planUntilLastDrop(_: Rng, { nodes, network }: Swarm) {
+  const crashTimes = network.faults.flatMap((fault) => (fault.kind === 'crash' ? fault.at : []))
+  return plan({ nodes, readAt: Math.max(...crashTimes) + dropWithinMs })
+}
 
 export const scenarios: Scenario[] = [
   {
@@ -70,13 +114,13 @@ export const scenarios: Scenario[] = [
       return plan({ nodes: nodeIds(24), faults, readAt: second + recoveryMs + rejoinWithinMs })
     },
   },
+  // Loss needs 4 to 6 nodes. Fewer have too few helpers, and with more, a refutation sometimes spreads too slowly.
   generatedScenario({
     name: 'generated-stalls',
-    seeds: 4,
+    seeds: 6,
     faultModel: {
+      ...network,
       nodes: { min: 4, max: 6 },
-      latency,
-      startMs: { min: 500, max: 2000 },
       maxPhases: 6,
       pauses: { durationMs: { min: 2500, max: stallMs } },
       // A node needs about 5 s between stalls to learn of a suspicion and spread its refutation.
@@ -90,23 +134,35 @@ export const scenarios: Scenario[] = [
   }),
   generatedScenario({
     name: 'generated-crashes',
-    seeds: 2,
-    faultModel: {
-      nodes: { min: 4, max: 6 },
-      latency,
-      startMs: { min: 1000, max: 3000 },
-      maxPhases: 2,
-      pauses: { durationMs: { min: 2000, max: 3000 } },
-      crashes: { maxCount: 2, downMs: { min: 5000, max: 40_000 } },
-      gapMs: { min: recoveryMs, max: recoveryMs + 2000 },
-      loss: 0.05,
+    seeds: 4,
+    faultModel: { ...outages, nodes: { min: 4, max: 6 }, loss: 0.05 },
+    extraFaults: drawFinalCrash,
+    workload: planUntilLastDrop,
+  }),
+  generatedScenario({
+    name: 'generated-small',
+    seeds: 10,
+    faultModel: { ...outages, nodes: { min: 2, max: 3 } },
+    extraFaults: drawFinalCrash,
+    workload: planUntilLastDrop,
+  }),
+  // These runs are long, so a grading has only one.
+  generatedScenario({
+    name: 'generated-rolling',
+    seeds: 1,
+    faultModel: { ...network, nodes: { min: 12, max: 25 }, maxPhases: 1 },
+    extraFaults: drawRollingRestart,
+    workload: planUntilLastDrop,
+  }),
+  generatedScenario({
+    name: 'generated-broken-link',
+    seeds: 10,
+    faultModel: { ...network, nodes: { min: 3, max: 25 }, maxPhases: 1 },
+    extraFaults(rng, { nodes, endsAt }) {
+      const [a = '', b = ''] = toShuffled(rng, nodes)
+      return [partition('one link', randInt(rng, 0, endsAt), endsAt + 12_000, partitionBetween([a], [b]))]
     },
-    // The last node to fail later crashes permanently, because leftover state from its recovery can hide that crash.
-    extraFaults(rng, { nodes, phases, endsAt }) {
-      const node = nodes.find((other) => !phases.at(-1)?.liveNodes.includes(other)) ?? pickRandom(rng, nodes)
-      return [{ kind: 'crash', node, at: endsAt + recoveryMs }]
-    },
-    workload: (_, { nodes, endsAt }) => plan({ nodes, readAt: endsAt + recoveryMs + dropWithinMs }),
+    workload: (_, { nodes, endsAt }) => plan({ nodes, readAt: endsAt + 13_000 }),
   }),
 ]
 

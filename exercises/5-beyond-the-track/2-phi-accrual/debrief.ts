@@ -1,45 +1,42 @@
 import { type DebriefSpec, format, type Run } from '#checks'
+import { times } from '#scenarios'
 import { mean, type PhiReading, replayReference } from './checks.ts'
 import { planPolls, thresholds } from './scenarios.ts'
 
-/** Readings before this time don't count, because φ is 0 until a node has enough gaps. */
-const warmUpMs = 30_000
-const crash = { kind: 'crash', node: 'n4', at: 150_000 } as const
-/** Leaves time for φ to reach 8 on the lossy network. */
-const untilMs = 300_000
+const nodeCount = 4
+const runCount = 5
+const crashedNode = 'n4'
+/** False alarms are counted in this interval. Before it, φ may be 0 for lack of gaps. After it, a node crashes. */
+const healthy = { from: 30_000, to: 120_000 }
+/** Leaves time for the crashed node's last heartbeat to spread on the lossy network. */
+const untilMs = 170_000
 
-type SuspicionRule = { label: string; suspects(reading: PhiReading): boolean }
-
-const phiAbove = (threshold: number): SuspicionRule => ({
-  label: `your φ > ${threshold}`,
-  suspects: ({ actual }) => Number(actual) > threshold,
-})
-
-/** Applied to the heartbeats that the learner's nodes received. */
-const fixedTimeout: SuspicionRule = {
-  label: '5 s timeout',
-  suspects: ({ at, peerState }) => at - (peerState?.at ?? 0) > 5000,
-}
-
+/** A longer wait always lowers false alarms, so each threshold is compared with a timeout that is equally fast. */
 export const debrief: DebriefSpec = {
   async measure({ run }) {
-    const runWithLoss = (loss: number) => run(() => ({ ...planPolls(4, untilMs, [crash]), loss }))
-    const [reliable, lossy] = await Promise.all([runWithLoss(0), runWithLoss(0.5)])
-    const formatFalseAlarms = (rule: SuspicionRule) => format.percent(measureFalseAlarms(lossy, rule))
+    const measure = async (loss: number) => {
+      const runs = await Promise.all(times(runCount, (index) => run(() => planCrash(loss, index))))
+      return thresholds.map((threshold) => ({ loss, threshold, ...compareWithTimeout(runs, threshold) }))
+    }
+    const [reliable, lossy] = await Promise.all([measure(0), measure(0.5)])
     return {
-      summary: `At 50% loss, a 5 s timeout would have suspected healthy peers ${formatFalseAlarms(fixedTimeout)} of the time, and your φ > 3 did so ${formatFalseAlarms(phiAbove(3))} of the time. φ adapts to a worse network by waiting longer, and its threshold trades false alarms against detection time.`,
+      summary: `Each row compares your φ with the fixed timeout that detects a crash equally fast, on the same heartbeats (${nodeCount} nodes, mean of ${runCount} runs). Detection counts from the crash, and a timeout from the last heartbeat. False alarms are the share of time that a healthy peer is suspected. ${describeRetuning(reliable[0], lossy[0])}`,
       table: {
         columns: [
-          { heading: 'rule' },
+          { heading: 'loss', unit: 'fraction' },
+          { heading: 'your rule' },
+          { heading: 'detects in', unit: 'ms' },
           { heading: 'false alarms', unit: 'fraction' },
-          { heading: 'at 50% loss', unit: 'fraction' },
-          { heading: 'detects a crash in', unit: 'ms' },
-          { heading: 'at 50% loss', unit: 'ms' },
+          { heading: 'equal timeout', unit: 'ms' },
+          { heading: 'its false alarms', unit: 'fraction' },
         ],
-        rows: [fixedTimeout, ...thresholds.map(phiAbove)].map((rule) => [
-          rule.label,
-          ...[reliable, lossy].map((network) => measureFalseAlarms(network, rule)),
-          ...[reliable, lossy].map((network) => measureDetectionMs(network, rule)),
+        rows: [...reliable, ...lossy].map(({ loss, threshold, falseAlarms, detectionMs, timeout }) => [
+          loss,
+          `φ > ${threshold}`,
+          detectionMs,
+          falseAlarms,
+          timeout?.ms ?? 'none',
+          timeout?.falseAlarms ?? 'none',
         ]),
       },
       limitation:
@@ -48,21 +45,71 @@ export const debrief: DebriefSpec = {
   },
 }
 
-const getPeerReadings = (run: Run) => replayReference(run).readings.filter(({ node, peer }) => node !== peer)
+function planCrash(loss: number, index: number) {
+  // The crashes are spread evenly over the heartbeat period.
+  const at = healthy.to + Math.round((1000 * (index + 0.5)) / runCount)
+  return {
+    ...planPolls(nodeCount, untilMs, [{ kind: 'crash', node: crashedNode, at }]),
+    loss,
+    seed: index + 1,
+  }
+}
+
+type Comparison = {
+  falseAlarms: number
+  /** Null if some survivor never suspects the crashed node. No timeout is then equally fast. */
+  detectionMs: number | null
+  timeout?: { ms: number; falseAlarms: number }
+}
+
+function compareWithTimeout(runs: Run[], threshold: number): Comparison {
+  const falseAlarms = measureFalseAlarms(runs, ({ actual }) => Number(actual) > threshold)
+  const survivors = runs.flatMap(observeCrash)
+  if (!survivors.every(({ msPerPhi }) => Number.isFinite(msPerPhi))) return { falseAlarms, detectionMs: null }
+  const measureDetectionMs = (getWaitMs: (survivor: Survivor) => number) =>
+    mean(survivors.map((survivor) => Math.max(0, survivor.lastHeardMs + getWaitMs(survivor))))
+  const detectionMs = measureDetectionMs(({ msPerPhi }) => threshold * msPerPhi)
+  // Bisect: a longer timeout never detects sooner.
+  let [low, high] = [0, untilMs + detectionMs]
+  while (high - low > 1) {
+    const middle = (low + high) / 2
+    if (measureDetectionMs(() => middle) < detectionMs) low = middle
+    else high = middle
+  }
+  const timeout = {
+    ms: high,
+    falseAlarms: measureFalseAlarms(runs, (reading) => getSilenceMs(reading) > high),
+  }
+  return { falseAlarms, detectionMs, timeout }
+}
+
+const getSilenceMs = ({ at, peerState }: PhiReading) => at - (peerState?.at ?? 0)
 
 /** The share of readings before the crash that suspect a peer. */
-function measureFalseAlarms(run: Run, { suspects }: SuspicionRule): number {
-  const readings = getPeerReadings(run).filter(({ at }) => warmUpMs <= at && at < crash.at)
+function measureFalseAlarms(runs: Run[], suspects: (reading: PhiReading) => boolean): number {
+  const readings = runs
+    .flatMap((run) => replayReference(run).readings)
+    .filter(({ node, peer, at }) => node !== peer && healthy.from <= at && at < healthy.to)
   return readings.filter(suspects).length / Math.max(1, readings.length)
 }
 
-/** The mean time until a survivor suspects the crashed node for good, or null if one never does. */
-function measureDetectionMs(run: Run, { suspects }: SuspicionRule): number | null {
-  const readings = getPeerReadings(run).filter(({ peer, at }) => peer === crash.node && at >= crash.at)
-  const delays = run.liveNodes.map((survivor) => {
-    const own = readings.filter(({ node }) => node === survivor)
-    const detection = own[own.findLastIndex((reading) => !suspects(reading)) + 1]
-    return (detection?.at ?? Number.POSITIVE_INFINITY) - crash.at
+/** `lastHeardMs` is relative to the crash. `msPerPhi` is the silence that raises the survivor's φ by 1. */
+type Survivor = { lastHeardMs: number; msPerPhi: number }
+
+/** φ grows linearly, so the last reading gives the time at which it crosses any threshold, even between two polls. */
+function observeCrash(run: Run): Survivor[] {
+  const crashedAt = run.events('crash')[0]?.at ?? 0
+  return run.liveNodes.map((survivor) => {
+    const last = replayReference(run).readings.findLast(
+      ({ node, peer }) => node === survivor && peer === crashedNode,
+    )
+    if (!last?.peerState) return { lastHeardMs: 0, msPerPhi: Number.POSITIVE_INFINITY }
+    return { lastHeardMs: last.peerState.at - crashedAt, msPerPhi: getSilenceMs(last) / Number(last.actual) }
   })
-  return delays.every(Number.isFinite) ? mean(delays) : null
+}
+
+function describeRetuning(reliable?: Comparison & { threshold: number }, lossy?: Comparison): string {
+  if (!reliable?.timeout || !lossy?.timeout) return 'Your φ missed some crashes.'
+  const [from, to] = [reliable.timeout.ms, lossy.timeout.ms].map((ms) => format.duration(ms))
+  return `φ adapts by itself: to match φ > ${reliable.threshold}, a timeout must be ${from} without loss, and ${to} with it.`
 }

@@ -15,6 +15,9 @@ import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 /** There are no requests to remove, and the first scenarios have only two or three nodes. */
 const modes: CheckOptions['modes'] = ['no-shrink']
 
+/** Only the star judges these runs. */
+const normalModel = ['normal-model', 'generated-normal-model']
+
 /**
  * A phi accrual failure detector. Nodes gossip a table of heartbeat versions. A peer's φ is t / (m · ln 10), where t
  * is the time since its last heartbeat, and m is the mean of its last 20 gaps.
@@ -25,7 +28,7 @@ export default defineGrader({
   scenarios,
   featuredScenario: 'relayed',
   checks: [
-    repliesAsDocumented(replySchemas, { except: ['normal-model'], modes }),
+    repliesAsDocumented(replySchemas, { except: normalModel, modes }),
     check('heartbeat-rate', 'Each node sends one table per second', sendsEverySecond, {
       only: ['clock-jump', 'fault-free'],
       modes,
@@ -34,14 +37,14 @@ export default defineGrader({
       'valid-entries',
       'Each table has a newer entry for its sender, and relays others unchanged',
       prerequisite(hasValidEntries),
-      { except: ['normal-model'], modes },
+      { except: normalModel, modes },
     ),
     check('phi', 'φ is within 2% of the formula, despite loss, restarts and clock jumps', matchesPhi, {
-      except: ['normal-model'],
+      except: normalModel,
       modes: [...modes, 'exact-timing'],
     }),
     check('suspects', 'Suspects exactly the peers whose φ exceeds the threshold', suspectsByThreshold, {
-      except: ['normal-model'],
+      except: normalModel,
       modes,
     }),
     check(
@@ -51,7 +54,7 @@ export default defineGrader({
       { only: ['fault-free'], modes },
     ),
     star('normal-model', 'Supports model: "normal", for normally distributed gaps', matchesNormalPhi, {
-      only: ['normal-model'],
+      only: normalModel,
       modes: [...modes, 'exact-timing'],
     }),
   ],

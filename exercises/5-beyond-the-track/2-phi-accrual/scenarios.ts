@@ -1,6 +1,7 @@
 import { fail, format, type Problem, step } from '#checks'
 import {
   definePlans,
+  type FaultModel,
   generatedScenario,
   nodeIds,
   partition,
@@ -22,18 +23,46 @@ export const replySchemas: ReplySchemas = {
 export const thresholds = [1, 3, 8]
 
 const latency = { kind: 'uniform', min: 10, max: 50 } as const
-const plan = definePlans({ contract, latency, chart: { kind: 'levels', field: 'phi', lines: thresholds } })
+const plan = definePlans({ contract, latency })
 
-/** Polls every node, cycling through the thresholds. Small clusters are polled more often for a smoother chart. */
-export function planPolls(size: number, until: number, faults: Fault[] = [], model?: string) {
-  const rounds = thresholds.map((threshold) => [{ type: 'suspicion', threshold, ...(model && { model }) }])
+/** Polls every node, cycling through the thresholds in `lines`. Small clusters are polled more often for a smoother chart. */
+export function planPolls(
+  size: number,
+  until: number,
+  faults: Fault[] = [],
+  model?: string,
+  lines = thresholds,
+) {
+  const rounds = lines.map((threshold) => [{ type: 'suspicion', threshold, ...(model && { model }) }])
   const polls = [{ from: 250, everyMs: size <= 3 ? 700 : 2500, rounds }]
-  return plan({ nodes: nodeIds(size), polls, faults, until })
+  return plan({ nodes: nodeIds(size), polls, faults, until, chart: { kind: 'levels', field: 'phi', lines } })
 }
 
 function drawClockJump(rng: Rng, nodes: string[], from: number, to: number): Fault {
   return { kind: 'clock-step', node: pickRandom(rng, nodes), at: randInt(rng, from, to), stepMs: 60_000 }
 }
+
+const faultModel: FaultModel = {
+  nodes: { min: 2, max: 25 },
+  latency,
+  startMs: { min: 4000, max: 14_000 },
+  maxPhases: 3,
+  // A node stays up for 2 s between crashes, so a generation may count whole seconds.
+  gapMs: { min: 2000, max: 12_000 },
+  partitions: { durationMs: { min: 1000, max: 60_000 }, oneWay: true },
+  loss: 0.4,
+  clockStepMs: { min: 1000, max: 120_000 },
+}
+
+/** Enough for a restarted node's peers to record five gaps. */
+const settleMs = 20_000
+
+const drawThresholds = (rng: Rng) =>
+  [
+    [0.25, 0.5, 1],
+    [2, 2.5, 3],
+    [8, 10, 12],
+  ].map((choices) => pickRandom(rng, choices))
 
 export const scenarios: Scenario[] = [
   {
@@ -71,19 +100,16 @@ export const scenarios: Scenario[] = [
       planPolls(3, 40_000, [{ kind: 'crash', node: 'n3', at: randInt(rng, 24_000, 27_000) }], 'normal'),
   },
   generatedScenario({
-    seeds: 6,
-    faultModel: {
-      nodes: { min: 3, max: 6 },
-      latency,
-      startMs: { min: 8000, max: 14_000 },
-      maxPhases: 3,
-      gapMs: { min: 2000, max: 12_000 },
-      partitions: { durationMs: { min: 3000, max: 60_000 } },
-      crashes: { maxCount: 3, downMs: { min: 1500, max: 30_000 } },
-      loss: 0.4,
-    },
-    extraFaults: (rng, { nodes, endsAt }) => (rng() < 0.5 ? [drawClockJump(rng, nodes, 1000, endsAt)] : []),
-    workload: (_, { nodes, endsAt }) => planPolls(nodes.length, endsAt + 14_000),
+    seeds: 20,
+    faultModel: { ...faultModel, crashes: { maxCount: 3, downMs: { min: 200, max: 30_000 } } },
+    workload: (rng, { nodes, endsAt }) =>
+      planPolls(nodes.length, endsAt + settleMs, [], undefined, drawThresholds(rng)),
+  }),
+  generatedScenario({
+    name: 'generated-normal-model',
+    seeds: 10,
+    faultModel,
+    workload: (_, { nodes, endsAt }) => planPolls(nodes.length, endsAt + settleMs, [], 'normal'),
   }),
 ]
 

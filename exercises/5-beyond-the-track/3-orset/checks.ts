@@ -17,7 +17,7 @@ export const workload: SetWorkload = { ...baseWorkload, removeType: 'remove' }
 
 export const orSet: SetSpec = { workload, removeCancels: 'observed', convergeWithinMs }
 
-const [earlyUntil, lateFrom] = [8000, 20_000]
+export const [earlyUntil, lateFrom] = [8000, 20_000]
 
 /** Limits the size of late messages relative to early ones. The slack allows counters to gain a digit. */
 const maxGrowth = 1.5

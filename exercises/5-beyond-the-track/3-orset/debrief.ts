@@ -1,7 +1,7 @@
 import { type DebriefSpec, format, type Run } from '#checks'
 import { convergeWithinMs, partition, partitionInHalf } from '#scenarios'
 import { addRequest as add, afterDeadline, removeRequest as remove } from '../../shared/sets.ts'
-import { measureMessageGrowth } from './checks.ts'
+import { earlyUntil, lateFrom, measureMessageGrowth } from './checks.ts'
 import { plan } from './scenarios.ts'
 
 const nodes = ['n1', 'n2']
@@ -30,10 +30,10 @@ export const debrief: DebriefSpec = {
     const [churn] = getGradedRuns('churn')
     const { early, late, isBounded } = measureMessageGrowth(churn)
     const trend = isBounded
-      ? "past removals don't pile up in your gossip"
+      ? 'repeated removals add little or nothing to your gossip'
       : 'your gossip grows with the history of the set'
     return {
-      summary: `Your remove cancels the adds that it observed, not the element. Over ${churn.requests('remove').length} removals, your largest message went from ${format.bytes(early.bytes)} to ${format.bytes(late.bytes)}: ${trend}.`,
+      summary: `Your remove cancels the adds that it observed, not the element. In a run that the table doesn't show, clients removed and re-added five elements, ${churn.requests('remove').length} times in total. Your largest message was ${format.bytes(early.bytes)} in the first ${format.time(earlyUntil)}, and ${format.bytes(late.bytes)} after ${format.time(lateFrom)}, so ${trend}.`,
       table: {
         columns: ['from {1,2,3}, while partitioned', earlier.label, 'your 5.3'].map((heading) => ({
           heading,

@@ -44,10 +44,15 @@ export default defineGrader({
       (run) => checkSetConvergence(run, orSet),
       { deadlineMs: 5000 },
     ),
-    star('message-growth', 'Messages grow by at most 50% as removals accumulate', limitsMessageGrowth, {
-      only: ['churn'],
-      modes: ['no-shrink'],
-    }),
+    star(
+      'message-growth',
+      'Messages grow by at most 50% in 24 s of re-adding five elements',
+      limitsMessageGrowth,
+      {
+        only: ['churn'],
+        modes: ['no-shrink'],
+      },
+    ),
   ],
   mistakes,
   problem,

@@ -94,9 +94,9 @@ export const scenarios: Scenario[] = [
   ...twoReplicaScenarios('set', ({ nodes, writes }) => plan({ nodes, requests: toSetRequests(writes) })),
   ...generatedSetScenarios({
     contract,
-    clockSkewMs: { min: 0, max: clockSkewMs },
+    maxNodes: 16,
     canRemove: true,
-    buildRequest: (type, element) => ({ type, element }),
+    clockSkewMs: { min: 0, max: clockSkewMs },
   }),
 ]
 

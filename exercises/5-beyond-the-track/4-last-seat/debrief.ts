@@ -22,7 +22,7 @@ export const debrief: DebriefSpec = {
       sell('all at n1, partitioned', ['n1'], [isolation]),
     ])
     return {
-      summary: `We offered ${seats} seats to ${seats} buyers. With the buyers spread evenly, you served ${format.percent(spread.immediate / seats)} of them at once, and with all of them at one node, ${format.percent(busy.immediate / seats)}. Escrow needs coordination only when a node's balance runs out.`,
+      summary: `Each row is one run with ${replicaIds.length} nodes, ${seats} seats and ${seats} buyers, ${everyMs} ms apart. With the buyers spread evenly, you served ${format.percent(spread.immediate / seats)} of them at once, and with all of them at one node, ${format.percent(busy.immediate / seats)}. Escrow lets a node sell its own balance without waiting for a peer.`,
       table: {
         columns: [
           { heading: 'buyers' },

@@ -33,7 +33,7 @@ export default defineGrader({
       'no-false-rejections',
       'Without faults, a lone buyer gets a seat if any node has one left',
       servesLoneBuyers,
-      { only: ['hot-node', 'three-seats'] },
+      { only: ['hot-node', 'three-seats', 'generated-lone-buyers'] },
     ),
     check('partition-sales', 'Each node can sell its share during a partition', sellsOwnShares, {
       only: ['partition', 'partition-hot-nodes'],
@@ -45,7 +45,7 @@ export default defineGrader({
     }),
     star(
       'pooled-sales',
-      'During a partition, one node can sell all the seats on its side',
+      'In a 10 s partition without loss, one node can sell all seats on its side',
       sellsPooledShares,
       { only: ['partition-hot-nodes'] },
     ),

@@ -2,8 +2,8 @@ import { fail, type Problem, step } from '#checks'
 import {
   type ClientRequest,
   definePlans,
-  drawRequestBursts,
   evenlySpacedTimes,
+  type FaultModel,
   generatedScenario,
   nodeIds,
   type PlanSetup,
@@ -16,6 +16,7 @@ import {
   replicaIds,
   type Scenario,
   type ScriptStep,
+  type Swarm,
   scriptSetup,
   toShuffled,
 } from '#scenarios'
@@ -92,6 +93,38 @@ function planPartition(rng: Rng, seats: number, everyMs: number, maxSellersPerSi
   return planSale(seats, buys, { faults: [partition('halves', from, to, partitionInHalf(order))] })
 }
 
+const cluster: FaultModel = {
+  nodes: { min: 2, max: 5 },
+  latency: { kind: 'uniform', min: 5, max: 20 },
+  startMs: { min: 200, max: 1500 },
+}
+
+const buy = (at: number, node: string): ClientRequest => ({ at, node, body: { type: 'buy' } })
+
+/** Buyers are further apart than the timeout, so that purchases never overlap. */
+function planLoneBuyers(rng: Rng, { nodes, slots }: Swarm) {
+  const buys = slots.map(({ node }, index) => buy(100 + index * (buyerTimeoutMs + 200), node))
+  return planSale(randInt(rng, 1, slots.length + 1), buys, { nodes })
+}
+
+/** Seats are scarce enough that nodes run out during the faults. */
+function planRush(rng: Rng, { nodes, phases, slots, endsAt }: Swarm) {
+  const seats = randInt(rng, 1, Math.min(150, 2 * (slots.length + nodes.length)))
+  const share = Math.ceil(seats / nodes.length)
+  // A node may sell out just before a fault, which then hits a transfer in flight.
+  const sellOuts = phases
+    .filter(() => rng() < 0.75)
+    .flatMap(({ from }) => buysAt([pickRandom(rng, nodes)], from - 20 - share, from - 18, 1))
+  // Transfers get 10 s to recover. Then there are buyers for every seat, and spare ones in case a reply is slow.
+  const lateBuys = buysAt([pickRandom(rng, nodes)], endsAt + 500, endsAt + 10_500 + 750 * seats, 500)
+  const buys = [...sellOuts, ...slots.map(({ at, node }) => buy(at, node)), ...lateBuys]
+  return planSale(
+    seats,
+    buys.toSorted((a, b) => a.at - b.at),
+    { nodes },
+  )
+}
+
 export const scenarios: Scenario[] = [
   {
     name: 'script',
@@ -138,34 +171,22 @@ export const scenarios: Scenario[] = [
     },
   },
   generatedScenario({
+    name: 'generated-lone-buyers',
     seeds: 10,
+    faultModel: { ...cluster, maxRequests: 60 },
+    workload: planLoneBuyers,
+  }),
+  generatedScenario({
+    seeds: 30,
     faultModel: {
-      nodes: { min: 2, max: 5 },
-      latency: { kind: 'uniform', min: 5, max: 20 },
-      startMs: { min: 200, max: 1500 },
+      ...cluster,
       maxPhases: 3,
-      partitions: { durationMs: { min: 300, max: 30_000 } },
+      partitions: { durationMs: { min: 300, max: 30_000 }, oneWay: true },
       loss: 0.2,
       duplicate: 0.1,
       reorder: { probability: 0.2, maxDelayMs: 200 },
     },
-    workload(rng, schedule) {
-      const { nodes, phases, endsAt } = schedule
-      const seats = randInt(rng, 1, 30)
-      const share = Math.ceil(seats / nodes.length)
-      const buys = [
-        // One node sells out just before each fault, which then hits a transfer in flight.
-        ...phases.flatMap(({ from }) =>
-          buysAt([nodes[from % nodes.length] as string], from - 20 - share, from - 18, 1),
-        ),
-        ...drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
-          nodes.flatMap((node) => buysAt([node], at, at + randInt(rng, 0, 1), 1)),
-        ),
-        // Transfers get 10 s to recover, and then there are still enough buyers for every seat.
-        ...buysAt([pickRandom(rng, nodes)], endsAt + 500, endsAt + 10_500 + 500 * seats, 500),
-      ].sort((a, b) => a.at - b.at)
-      return planSale(seats, buys, { nodes })
-    },
+    workload: planRush,
   }),
 ]
 

@@ -1,11 +1,14 @@
-import { fail, failRequest, format, memoizePerRun, type Run, step, sum } from '#checks'
+import { fail, failRequest, format, groupBy, memoizePerRun, type Run, step, sum } from '#checks'
 import { getStoreHistory } from '#stores'
-import { type Operation, type SentMessage, withoutIds } from '#trace'
+import { getBodyBytes, getContentKey, type Operation, type SentMessage, withoutIds } from '#trace'
 
 export const replyWithinMs = 1000
 
 /** Measured from the last fault or the last add, whichever is later. */
 export const convergeWithinMs = 5000
+
+/** One entry per node takes about 100 bytes. A list of the missed deltas takes over 7,000. */
+const maxCatchUpBytes = 3000
 
 export const getDelta = ({ request }: Operation) => request.delta as number
 export const sumDeltas = (adds: Operation[]) => sum(adds.map(getDelta))
@@ -74,7 +77,43 @@ export function* convergesToTotal(run: Run) {
   }
 }
 
-const listDeltas = (adds: Operation[]) => adds.map(getDelta).join(', ') || 'none'
+/**
+ * The grader can't see a node's memory, but it can see what a node needs in order to catch up. Repeated messages count
+ * once, so that the gossip interval doesn't matter.
+ */
+export function* catchesUpCheaply(run: Run) {
+  const adds = run.requests('add')
+  const total = sumDeltas(adds)
+  for (const { node, at, after, event } of getChanges(run)) {
+    if (after !== total || adds.some((add) => add.node === node)) continue
+    const received = run
+      .messages({ to: node })
+      .filter(({ deliveries: [first] }) => first && first.at >= (run.healedAt ?? 0) && first.id < event.id)
+    const distinct = [...groupBy(received, (sent) => getContentKey(sent.event.body)).values()]
+    const bytes = sum(distinct.map(([first]) => getBodyBytes(first.event.body)))
+    if (bytes < maxCatchUpBytes) continue
+    yield fail({
+      reason: 'state-grows-with-adds',
+      message: `${node} missed ${format.count(adds.length, 'add')}, and received ${format.bytes(bytes)} in ${format.count(distinct.length, 'distinct message')} to catch up. It should need under ${format.bytes(maxCatchUpBytes)}, however many adds it missed. Send totals instead of individual adds.`,
+      at,
+      expected: maxCatchUpBytes,
+      actual: bytes,
+      steps: [
+        ...run.events('partition', 'heal').map(step.fault),
+        ...received.slice(-1).map((sent) => step.received(sent)),
+        step.event(event, `${node} reached the total, ${total}.`),
+      ],
+    })
+  }
+}
+
+const maxListedDeltas = 8
+
+function listDeltas(adds: Operation[]): string {
+  const others = adds.length > maxListedDeltas ? ` and ${adds.length - maxListedDeltas} more` : ''
+  return adds.slice(0, maxListedDeltas).map(getDelta).join(', ') + others || 'none'
+}
+
 const hasPayload = ({ event }: SentMessage) => Object.keys(withoutIds(event.body)).length > 1
 
 /** Shows only the last few adds, in case the run couldn't be shrunk. */

@@ -11,9 +11,11 @@ export const debrief: DebriefSpec = {
       getChanges(run).findLast(({ node, at }) => node === id && at < time)?.after ?? 0
     const [left, right] = [readBefore('n1', healedAt), readBefore('n5', healedAt)]
     return {
-      summary: `When the partition healed, n1 read ${left} and n5 read ${right}. Merging those totals gives ${left + right} by sum, or ${Math.max(left, right)} by maximum. Your nodes converged on ${sumDeltas(adds)}. A total alone doesn't say which adds it includes.`,
+      summary: `In one run, a partition separated n1 from n5 for 10 s. When it healed, n1 read ${left} and n5 read ${right}. Merging those totals gives ${left + right} by sum, or ${Math.max(left, right)} by maximum. Your nodes converged on ${sumDeltas(adds)}. A total alone doesn't say which adds it includes.`,
       table: {
-        columns: ['node', 'its own adds', 'value at the heal', 'final value'].map((heading) => ({ heading })),
+        columns: ['node', 'all of its own adds', 'value at the heal', 'final value'].map((heading) => ({
+          heading,
+        })),
         rows: nodes.map((id) => [
           id,
           sumDeltas(adds.filter(({ node }) => node === id)),

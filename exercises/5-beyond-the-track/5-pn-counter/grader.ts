@@ -1,7 +1,14 @@
 import { check, checkAvailability, defineGrader, type Run } from '#checks'
 import { findUnreadableStore } from '#stores'
 import { prerequisite, protocolCheck, repliesAsDocumented } from '../../shared/checks.ts'
-import { convergesToTotal, readsAreIntegers, readsSumOfAdds, replyWithinMs } from './checks.ts'
+import { challenge } from './challenge.ts'
+import {
+  catchesUpCheaply,
+  convergesToTotal,
+  readsAreIntegers,
+  readsSumOfAdds,
+  replyWithinMs,
+} from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
@@ -23,13 +30,20 @@ export default defineGrader({
     protocolCheck('Reads come from memory and change nothing.', prerequisite(findUnreadableStore)),
     protocolCheck('The value is an integer.', prerequisite(readsAreIntegers)),
     check('valid-reads', 'Every read is the sum of some of the adds so far', readsSumOfAdds, {
+      // So many large deltas have too many possible sums.
+      except: ['many-adds'],
       modes: ['partial-runs'],
     }),
     check('convergence', 'Converges to the total within 5 s of an add or of healing', convergesToTotal, {
       deadlineMs: 5000,
     }),
+    check('bounded-state', 'Catches up on 1,000 missed adds from under 3 kB of messages', catchesUpCheaply, {
+      only: ['many-adds'],
+      modes: ['traffic', 'no-shrink'],
+    }),
   ],
   mistakes,
+  challenge,
   problem,
   debrief,
 })

@@ -14,7 +14,7 @@ export const mistakes: Mistake[] = [
     slug: 'double-counting',
     title: 'Adds are counted more than once',
     cause: "The program adds a peer's total or delta to its own, even if it has already counted it.",
-    fix: "Make the merge idempotent. Keep one entry per node and take each entry's maximum, or give each add a unique ID and ignore IDs that you've seen.",
+    fix: "Make the merge idempotent: receiving the same message twice must not change the value. One way is to take the maximum of each node's entry.",
     reasons: ['impossible-value', 'wrong-total'],
     *evidence(run) {
       for (const { node, at, after, from, message, event } of findMerges(run)) {
@@ -44,7 +44,7 @@ export const mistakes: Mistake[] = [
     slug: 'merge-drops-decrements',
     title: 'Merges ignore decrements',
     cause: 'The merge takes the maximum of a number that can go down, or it skips the decrements.',
-    fix: 'A maximum keeps the copy from before a decrement, so count decrements in a second grow-only counter. Merge both counters, and subtract when you read.',
+    fix: "A maximum keeps the copy from before a decrement, so decrements need a second grow-only counter. If you have one, check that it's sent and merged too.",
     reasons: ['wrong-total'],
     *evidence(run) {
       if (findMerges(run).length === 0) return

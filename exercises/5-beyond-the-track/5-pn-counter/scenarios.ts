@@ -2,7 +2,7 @@ import type { Problem } from '#checks'
 import {
   backlogScenario,
   definePlans,
-  drawRequestBursts,
+  drawOperationMix,
   generatedScenario,
   nodeIds,
   partition,
@@ -12,6 +12,7 @@ import {
   type Rng,
   randInt,
   type Scenario,
+  times,
 } from '#scenarios'
 import type { Contract } from '#trace'
 import { convergesToTotal, convergeWithinMs } from './checks.ts'
@@ -67,8 +68,19 @@ export const scenarios: Scenario[] = [
     },
   },
   backlogScenario(({ nodes, writes }) => plan({ nodes, requests: writes.map((w) => add(w.at, w.node, 1)) })),
+  {
+    name: 'many-adds',
+    title: 'Two nodes; one accepts 1,000 adds during a partition.',
+    plan(rng) {
+      const nodes = nodeIds(2)
+      // Large, irregular deltas don't compress.
+      const requests = times(1000, (index) => add(200 + index, 'n1', randInt(rng, -999_999, 999_999)))
+      const faults = [partition('halves', 100, 1500, partitionInHalf(nodes))]
+      return plan({ nodes, requests, faults, readAt: 1500 + settleMs })
+    },
+  },
   generatedScenario({
-    seeds: 10,
+    seeds: 60,
     faultModel: {
       nodes: { min: 2, max: 5 },
       latency: { kind: 'uniform', min: 5, max: 20 },
@@ -78,11 +90,11 @@ export const scenarios: Scenario[] = [
       duplicate: 0.2,
       reorder: { probability: 0.3, maxDelayMs: 400 },
     },
-    workload(rng, schedule) {
-      const { nodes, endsAt } = schedule
-      const requests = drawRequestBursts(rng, schedule).flatMap((burst) =>
-        addToEach(rng, burst.at, burst.nodes, pickRandom(rng, [1, -1])),
-      )
+    workload(rng, { nodes, slots, endsAt }) {
+      const drawSign = drawOperationMix(rng, [1, 1, -1, 0])
+      // Equal deltas expose deduplication by value. Many large ones would have too many possible sums to check.
+      const maxDelta = slots.length > 50 ? 3 : pickRandom(rng, [1, 50, 50])
+      const requests = slots.map(({ at, node }) => add(at, node, drawSign() * randInt(rng, 1, maxDelta)))
       return plan({ nodes, requests, faultFreeAt: endsAt, readAt: endsAt + settleMs })
     },
   }),

@@ -29,9 +29,10 @@ const plan = definePlans({
   readAt: 'never',
 })
 
-/** Broadcasts at random nodes. */
+/** Clients avoid the node that crashes. Otherwise, whether it took a value down with it would depend on the seed. */
 function buildPlan(seed: number, setup: PlanSetup) {
-  const requests = randomBroadcasts(createRng(seed, 'spreading'), nodes, { count: valueCount, ...writes })
+  const targets = nodes.filter((node) => node !== crashInteriorNode(seed).node)
+  const requests = randomBroadcasts(createRng(seed, 'spreading'), targets, { count: valueCount, ...writes })
   return plan({ requests, lingerMs: repairMs, ...setup })
 }
 
@@ -76,7 +77,8 @@ const comparison: Comparison = {
     },
     {
       name: 'crash',
-      title: 'Halfway through the writes, an interior tree node crashes permanently.',
+      title:
+        'Halfway through the writes, an interior tree node crashes permanently. No client uses that node.',
       plan: (seed) => buildPlan(seed, { faults: [crashInteriorNode(seed)] }),
       metrics: [metrics.lostValues, metrics.convergenceTime],
     },

@@ -5,8 +5,8 @@ import {
   nodeIds,
   type PlanSetup,
   periodicDefaults,
-  pickRandom,
   randomBroadcasts,
+  toShuffled,
 } from '#scenarios'
 
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
@@ -15,7 +15,10 @@ const valueCount = 20
 const everyMs = 150
 const latencyMs = 10
 const settleMs = 2000
-const downtimeMs = 1000
+const downtimeMs = 200
+const restartCount = 10
+/** The extra 10 ms spread the restarts evenly over a round, because a restart just before a round favors push. */
+const restartEveryMs = 310
 const loss = 0.3
 const lastWriteAt = 50 + (valueCount - 1) * everyMs
 
@@ -56,14 +59,16 @@ const comparison: Comparison = {
     },
     {
       name: 'restart',
-      title: `After the last value, one node crashes and restarts ${downtimeMs / 1000} s later with empty state.`,
+      title: `After the last value, ${restartCount} nodes restart in turn with empty state, each at a different point in a round.`,
       plan(seed) {
-        const at = lastWriteAt + 1500
-        const node = pickRandom(createRng(seed, 'crash'), nodes)
-        const crash = { kind: 'crash', node, at, restartAt: at + downtimeMs } as const
-        return buildPlan(seed, { faults: [crash], lingerMs: 5000 })
+        const victims = toShuffled(createRng(seed, 'crash'), nodes).slice(0, restartCount)
+        const faults = victims.map((node, index) => {
+          const at = lastWriteAt + 1505 + index * restartEveryMs
+          return { kind: 'crash', node, at, restartAt: at + downtimeMs } as const
+        })
+        return buildPlan(seed, { faults, lingerMs: 2500 + restartCount * restartEveryMs })
       },
-      metrics: [metrics.lostValues, metrics.convergenceTime],
+      metrics: [metrics.lostValues, metrics.catchUpTime],
     },
   ],
 }

@@ -1,5 +1,6 @@
 import {
   type Comparison,
+  type Contender,
   createBytesToConvergeMetric,
   createHalvesFault,
   measureBytesPerNodeSecond,
@@ -10,14 +11,16 @@ import {
   createRng,
   definePlans,
   nodeIds,
+  periodicContract,
   periodicDefaults,
   pickRandom,
   randomDistinctValues,
+  sendToAll,
   times,
 } from '#scenarios'
 import type { Fault } from '#trace'
 
-const taskDir = 'solutions/2-gossip-protocol/4-anti-entropy'
+const program = 'solutions/2-gossip-protocol/4-anti-entropy/references/three-designs.ts'
 const nodes = nodeIds(10)
 const initialCount = 200
 const addedCount = { few: 3, many: 20 }
@@ -26,10 +29,15 @@ const settledAt = 5000
 const divergeAt = 7000
 const partition = { from: settledAt, to: 7500 }
 
-const plan = definePlans({ ...periodicDefaults, nodes, until: 13_000 })
+const plan = definePlans({
+  ...periodicDefaults,
+  nodes,
+  contract: { ...periodicContract, configure: { design: 'string' } },
+  until: 13_000,
+})
 
 /** Loads the initial values round-robin in the first 100 ms, then adds one at a random node at each of `addedAt`. */
-function buildPlan(seed: number, addedAt: number[], faults: Fault[] = []) {
+function buildPlan(seed: number, { name }: Contender, addedAt: number[], faults: Fault[] = []) {
   const rng = createRng(seed, 'anti-entropy')
   const values = randomDistinctValues(rng, initialCount + addedCount.many)
   const initial = values
@@ -40,35 +48,36 @@ function buildPlan(seed: number, addedAt: number[], faults: Fault[] = []) {
   const added = addedAt.map((at, index) =>
     broadcastRequest(at, pickRandom(rng, nodes), values[initialCount + index] as number),
   )
-  return plan({ requests: [...initial, ...added], faults })
+  const configure = sendToAll(0, nodes, { type: 'configure', design: name })
+  return plan({ requests: [...configure, ...initial, ...added], faults })
 }
 
 const comparison: Comparison = {
   slug: 'anti-entropy',
   title: 'Full state, digest, bucketed digest',
-  question: `How do two replicas find their differences? ${nodes.length} nodes hold ${initialCount} values, and each syncs with a random peer about twice a second. Latency is 5 to 20 ms.`,
+  question: `How do two replicas find their differences? ${nodes.length} nodes hold ${initialCount} values, and each syncs with a random peer twice a second. Latency is 5 to 20 ms. The designs share one encoding, and each sync repairs both replicas.`,
   contenders: [
     {
       name: 'full state',
-      program: `${taskDir}/mistakes/always-full-state.ts`,
+      program,
       description: 'sends all values in every exchange',
     },
     {
       name: 'digest',
-      program: `${taskDir}/variants/full-state.ts`,
+      program,
       description: 'sends a digest, then all values on a mismatch',
     },
     {
       name: 'buckets',
-      program: `${taskDir}/solution.ts`,
-      description: 'sends a digest, then 64 bucket digests, then the values in mismatched buckets',
+      program,
+      description: 'sends a digest, then 16 bucket digests, then the values in mismatched buckets',
     },
   ],
   trials: [
     {
       name: 'small-difference',
       title: `The replicas are in sync for ${(divergeAt - settledAt) / 1000} s, then ${addedCount.few} new values arrive at once.`,
-      plan: (seed) => buildPlan(seed, Array(addedCount.few).fill(divergeAt)),
+      plan: (seed, contender) => buildPlan(seed, contender, Array(addedCount.few).fill(divergeAt)),
       metrics: [
         {
           id: 'idleBytesPerNodeSecond',
@@ -84,9 +93,9 @@ const comparison: Comparison = {
     {
       name: 'partition',
       title: `The network is partitioned in half for ${(partition.to - partition.from) / 1000} s, and ${addedCount.many} new values arrive.`,
-      plan(seed) {
+      plan(seed, contender) {
         const addedAt = times(addedCount.many, (index) => partition.from + 50 + 100 * index)
-        return buildPlan(seed, addedAt, [createHalvesFault(nodes, partition)])
+        return buildPlan(seed, contender, addedAt, [createHalvesFault(nodes, partition)])
       },
       metrics: [createBytesToConvergeMetric(partition.to), metrics.convergenceTime],
     },

@@ -19,15 +19,19 @@ const partition = { from: 1000, to: 3000 }
 
 const plan = definePlans({ ...periodicDefaults, nodes, latency: { kind: 'constant', ms: 10 }, lingerMs })
 
+/** Clients avoid n1. Otherwise, whether its crash took a value down with it would depend on the seed. */
 function buildPlan(seed: number, setup: PlanSetup = {}) {
   const rng = createRng(seed, 'registry')
-  return plan({ requests: randomBroadcasts(rng, nodes, { count: valueCount, from: 50, everyMs }), ...setup })
+  return plan({
+    requests: randomBroadcasts(rng, nodes.slice(1), { count: valueCount, from: 50, everyMs }),
+    ...setup,
+  })
 }
 
 const comparison: Comparison = {
   slug: 'registry',
   title: 'Gossip or a central registry',
-  question: `Centralized or peer-to-peer? Every 100 ms, each of ${nodes.length} nodes syncs with the registry or with a random peer. Clients broadcast ${valueCount} values, one every ${everyMs} ms.`,
+  question: `Centralized or peer-to-peer? Every 100 ms, each of ${nodes.length} nodes syncs with the registry or with a random peer. Clients broadcast ${valueCount} values, one every ${everyMs} ms, to nodes other than n1.`,
   contenders: [
     {
       name: 'registry',

@@ -69,6 +69,14 @@ function buildPlan(
   return plan({ requests, skew, faults })
 }
 
+/** Has no winner, because whether an add or a remove should win depends on the application. */
+const { winnerLabel: _, ...removeWins } = {
+  ...missingElementsMetric('conflicts won by the remove', (run) =>
+    findRequestedElements(run, 'add', phases.remove),
+  ),
+  legend: 'Neither outcome of a conflict is an error. The G-Set rejects every remove.',
+}
+
 const comparison: Comparison = {
   slug: 'crdt-sets',
   title: 'G-Set, 2P-Set, LWW-set, OR-set',
@@ -121,12 +129,7 @@ const comparison: Comparison = {
           ],
           [partition],
         ),
-      metrics: [
-        missingElementsMetric('concurrent adds lost', (run) =>
-          findRequestedElements(run, 'add', phases.remove),
-        ),
-        messageSizeMetric(phases.addAgain + 2 * phaseMs),
-      ],
+      metrics: [removeWins, messageSizeMetric(phases.addAgain + 2 * phaseMs)],
     },
   ],
 }

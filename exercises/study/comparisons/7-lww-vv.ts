@@ -19,13 +19,15 @@ const metrics: ComparisonMetric[] = [
   {
     id: 'writesLost',
     heading: 'writes lost',
+    legend: 'Writes lost: acknowledged, then discarded although no later writer had read them.',
     unit: 'count',
     winnerLabel: 'fewest writes lost',
     measure: (run) => countLostWrites(run).lost,
   },
   {
     id: 'valuesToSettle',
-    heading: 'final values',
+    heading: 'values at the end',
+    legend: 'Values at the end: more than one means siblings, which a client must merge.',
     unit: 'count',
     measure: countFinalValues,
   },

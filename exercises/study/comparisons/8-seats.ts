@@ -25,13 +25,13 @@ const oversold: ComparisonMetric = {
   id: 'oversold',
   heading: 'oversold',
   unit: 'count',
-  winnerLabel: 'never oversold',
+  winnerLabel: 'fewest seats oversold',
   measure: (run) => Math.max(0, findSales(run).length - seats),
 }
 
 const sold: ComparisonMetric = {
   id: 'sold',
-  heading: 'sold',
+  heading: 'seats sold',
   unit: 'count',
   measure: (run) => findSales(run).length,
 }
@@ -39,6 +39,7 @@ const sold: ComparisonMetric = {
 const rejectedEarly: ComparisonMetric = {
   id: 'rejectedEarly',
   heading: 'rejected early',
+  legend: 'Rejected early: buyers who were turned away while seats remained.',
   unit: 'count',
   winnerLabel: 'fewest rejections before selling out',
   measure: (run) => findEarlyRejections(run).length,
@@ -47,6 +48,7 @@ const rejectedEarly: ComparisonMetric = {
 const meanWait: ComparisonMetric = {
   id: 'meanWaitMs',
   heading: 'mean wait',
+  legend: 'Mean wait: from request to reply, for the buyers who got a seat.',
   unit: 'ms',
   winnerLabel: 'shortest wait',
   measure(run) {

@@ -12,7 +12,7 @@ import { readTaskSections } from '../../course/track/task-sections.ts'
 import { readTaskHints } from '../../course/track/task-text.ts'
 import { findEditor, noEditorMessage, openInEditor } from '../../course/workspace/editor.ts'
 import { journalPath } from '../../course/workspace/journal.ts'
-import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
+import { countEarnedStars, getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
 import { recordHint, recordSolution } from '../../course/workspace/record.ts'
 import { findStartingPoint, resetTask } from '../../course/workspace/reset.ts'
 import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
@@ -21,11 +21,15 @@ import { assertWorkspaceExists, taskFilePath, type Workspace } from '../../cours
 import { loadComparisons } from '../../demos/compare/load.ts'
 import { runRace } from '../../demos/lww/demo.ts'
 import { getReferenceStore } from '../../demos/lww/stores.ts'
-import { defaultSeed, gradeSubmission, recordGrading } from '../../grading/submission/grade-submission.ts'
+import {
+  defaultSeed,
+  gradeSubmission,
+  recordGrading,
+  tryToRecord,
+} from '../../grading/submission/grade-submission.ts'
 import { loadLastResult, reproduceRun } from '../../grading/submission/load-runs.ts'
 import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
 import type { TuiServices } from '../../ui/terminal/effects/services.ts'
-import { ownPrograms } from '../../ui/terminal/state/study-items.ts'
 import type { CliContext } from '../process/context.ts'
 import { openSandbox } from '../programs/open-sandbox.ts'
 import { pauseForInput } from './pause.ts'
@@ -66,8 +70,9 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
   return {
     track,
     getProgress(task) {
-      const { status, stars, attempts, hintsSeen } = getTaskProgress(readProgress(workspace), task)
-      return { status, stars, attempts, hints: hintsSeen }
+      const progress = readProgress(workspace)
+      const { status, attempts, hintsSeen } = getTaskProgress(progress, task)
+      return { status, stars: countEarnedStars(progress, task), attempts, hints: hintsSeen }
     },
     readTask: readTaskSections,
     runProblem: (task) =>
@@ -82,7 +87,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
         interview: loadInterviewQuestions(root, track),
         mistakes: await loadKnownMistakes(root, allTasks(track), loadKeyMistakes(root, track)),
         concepts: loadConcepts(root, track),
-        comparisons: [...(await loadComparisons(root)), ownPrograms],
+        comparisons: await loadComparisons(root),
         reading: loadReadingList(root, track),
         prerequisites: [...loadPrerequisites(root, track), { order: allTasks(track) }],
       }
@@ -102,6 +107,7 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
           seed: defaultSeed,
           onEvent,
           pause: pauseForInput,
+          keepPass: { signal, save: (passed) => void tryToRecord(submission, passed, defaultSeed, context) },
           ...(shrinkSignal && { shrinkSignal }),
           ...(rerunPlan && { rerunPlan }),
         })
@@ -125,9 +131,9 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
           onProgress,
         })
       }),
-    compare: (signal) =>
+    compare: (signal, onProgress) =>
       runCancelable(signal, async (runner) =>
-        (await import('../programs/load-ending.ts')).loadEnding(workspace, runner),
+        (await import('../programs/load-ending.ts')).loadEnding(workspace, runner, { onProgress }),
       ),
     async recordCode(file, trace) {
       const { bundleProgram } = await import('../../runtime/build/bundle.ts')

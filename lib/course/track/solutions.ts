@@ -14,7 +14,7 @@ export function solutionFile(task: Task): string {
 }
 
 /** Returns sorted absolute paths. */
-export function listPrograms(task: Task, kind: 'variants' | 'mistakes'): string[] {
+export function listPrograms(task: Task, kind: 'variants' | 'mistakes' | 'shortcuts'): string[] {
   const folder = path.join(solutionsFolder(task), kind)
   if (!existsSync(folder)) return []
   const files = readdirSync(folder).filter((file) => /\.[jt]s$/.test(file))

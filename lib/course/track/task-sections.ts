@@ -28,6 +28,10 @@ export function readTaskSections(task: Task): TaskSections {
   }
 }
 
+export function countTaskStars(task: Task): number {
+  return readTaskSections(task).checks.filter(({ isStar }) => isStar).length
+}
+
 /** Consecutive headings share the paragraph that follows them. */
 const checkSection = /((?:^### .+\n+)+)((?:.+\n?)+)/gm
 

@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import type { Task } from '../track/task.ts'
 import { findWorkspace } from './find.ts'
-import { getTaskProgress, type Progress, readProgress } from './progress.ts'
+import { countEarnedStars, getTaskProgress, type Progress, readProgress } from './progress.ts'
 import type { Workspace } from './workspace.ts'
 
 /** The parts of the running process that the CLI passes to lower layers. */
@@ -50,8 +50,8 @@ function loadLearner(workspace: Workspace): Learner {
 /** Pairs each task with the learner's progress. Without a learner, every task is new. */
 export function buildTrackEntries(tasks: Task[], learner: Learner | undefined) {
   return tasks.map((task) => {
-    const { status, stars } = getTaskProgress(learner?.progress, task)
-    return { task, status, stars }
+    const { status } = getTaskProgress(learner?.progress, task)
+    return { task, status, stars: countEarnedStars(learner?.progress, task) }
   })
 }
 

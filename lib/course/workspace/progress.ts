@@ -1,4 +1,5 @@
 import type { Task } from '../track/task.ts'
+import { countTaskStars } from '../track/task-sections.ts'
 import { type JournalEntry, readJournal } from './journal.ts'
 import type { Workspace } from './workspace.ts'
 
@@ -20,6 +21,12 @@ export function readProgress(workspace: Workspace): Progress {
 
 export function getTaskProgress(progress: Progress | undefined, task: Pick<Task, 'number'>): TaskProgress {
   return progress?.get(task.number) ?? notStarted
+}
+
+/** The journal may be from a version in which the task had more stars. */
+export function countEarnedStars(progress: Progress | undefined, task: Task): number {
+  const { stars } = getTaskProgress(progress, task)
+  return stars === 0 ? 0 : Math.min(stars, countTaskStars(task))
 }
 
 const notStarted: TaskProgress = { status: 'new', stars: 0, attempts: 0, hintsSeen: [] }

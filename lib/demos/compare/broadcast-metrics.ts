@@ -1,3 +1,4 @@
+import { sum } from '../../common/collections.ts'
 import type { Run } from '../../grading/checks/run.ts'
 import { broadcastWorkload, findWrites } from '../../grading/checks/values/set-workload.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
@@ -9,6 +10,7 @@ export const broadcastMetrics = {
   messagesPerValue: {
     id: 'messagesPerValue',
     heading: 'messages/value',
+    legend: 'Costs per value include idle rounds, so periodic gossip costs more per value at a lower load.',
     unit: 'count',
     winnerLabel: 'fewest messages',
     measure: (run) => run.index.serverMessages.length / findAckedWrites(run).length,
@@ -22,45 +24,57 @@ export const broadcastMetrics = {
   },
   halfCoverageTime: {
     id: 'halfMs',
-    heading: 'to half',
+    heading: 'median to half',
     unit: 'ms',
     winnerLabel: 'fastest to half the nodes',
     measure: (run) => measureTimeToCoverage(run, 0.5, 'median'),
   },
   medianLatency: {
     id: 'medianMs',
-    heading: 'latency',
+    heading: 'median to all',
+    legend: 'Median to all: the median time for a value to reach every node.',
     unit: 'ms',
     winnerLabel: 'lowest median latency',
     measure: (run) => measureTimeToCoverage(run, 1, 'median'),
   },
   maxLatency: {
     id: 'maxMs',
-    heading: 'maximum',
+    heading: 'slowest to all',
     unit: 'ms',
     winnerLabel: 'lowest maximum latency',
     measure: (run) => measureTimeToCoverage(run, 1, 'worst'),
   },
   lostValues: {
     id: 'valuesLost',
-    heading: 'values lost',
+    heading: 'incomplete values',
+    legend: 'Incomplete values: missing from at least one live node at the end.',
     unit: 'count',
-    winnerLabel: 'fewest values lost',
+    winnerLabel: 'fewest incomplete values',
     measure: (run) => findMissingCopies(run).filter((nodes) => nodes.length > 0).length,
   },
   missingCopies: {
     id: 'copiesMissing',
     heading: 'copies missing',
+    legend: 'Copies missing: one for each value that each node lacks.',
     unit: 'count',
     winnerLabel: 'fewest copies missing',
     measure: (run) => findMissingCopies(run).flat().length,
   },
   convergenceTime: {
     id: 'equalAgainMs',
-    heading: 'convergence',
+    heading: 'time to converge',
+    legend: 'Time to converge: from the last value or the end of the fault, whichever is later.',
     unit: 'ms',
     winnerLabel: 'fastest convergence',
     measure: measureTimeToConverge,
+  },
+  catchUpTime: {
+    id: 'catchUpMs',
+    heading: 'mean time to catch up',
+    legend: 'Time to catch up: from a restart until that node has every value again.',
+    unit: 'ms',
+    winnerLabel: 'fastest to catch up',
+    measure: measureTimeToCatchUp,
   },
 } satisfies { [name: string]: ComparisonMetric }
 
@@ -122,14 +136,27 @@ function measureTimeToConverge(run: Run): number | undefined {
   return Math.max(0, convergedAt - Math.max(lastWrite, ...recoveryTimes))
 }
 
+/** The mean over all restarts. Each node may restart only once, after the last write. */
+function measureTimeToCatchUp(run: Run): number | undefined {
+  const writes = findAckedWrites(run)
+  const delays = run
+    .events('start')
+    .filter(({ isRestart }) => isRestart)
+    .map(({ node, at }) => Math.max(...writes.map(({ value }) => findLastArrival(run, node, value))) - at)
+  const mean = sum(delays) / delays.length
+  return Number.isFinite(mean) ? mean : undefined
+}
+
+/** Infinite if the node lacks the value at the end. */
+function findLastArrival(run: Run, node: string, value: Value): number {
+  const last = run.replicas.spansOf(node, value).at(-1)
+  return last === undefined || last.endEvent !== undefined ? Number.POSITIVE_INFINITY : last.startEvent.at
+}
+
 /** The time after which every live node always holds every acknowledged value. */
 function findConvergenceTime(run: Run): number | undefined {
-  const history = run.replicas
   const arrivalTimes = findAckedWrites(run).flatMap(({ value }) =>
-    [...run.index.liveNodes].map((node) => {
-      const last = history.spansOf(node, value).at(-1)
-      return last === undefined || last.endEvent !== undefined ? Number.POSITIVE_INFINITY : last.startEvent.at
-    }),
+    run.liveNodes.map((node) => findLastArrival(run, node, value)),
   )
   const latest = Math.max(...arrivalTimes)
   return Number.isFinite(latest) ? latest : undefined
@@ -142,7 +169,7 @@ function findAckedWrites(run: Run): { value: Value; at: number }[] {
   })
 }
 
-function sumBytesBetween({ index }: Run, from: number, to: number): number {
+export function sumBytesBetween({ index }: Run, from: number, to: number): number {
   let bytes = 0
   for (const { event } of index.serverMessages)
     if (from <= event.at && event.at <= to) bytes += envelopeBytes(event.src, event.dest, event.body)

@@ -11,7 +11,9 @@ import type {
   ComparisonTrial,
   Contender,
 } from './comparison.ts'
+import { countRuns } from './comparison.ts'
 import { estimateMetrics } from './estimates.ts'
+import { averageSamples } from './winners.ts'
 
 export type ComparisonOptions = {
   comparison: Comparison
@@ -33,7 +35,8 @@ export async function runComparison({
 }: ComparisonOptions): Promise<ComparisonResult> {
   const { slug, title, question, contenders, trials, paper } = comparison
   // Different values of `seed` share no runs.
-  const seeds = paper ? Array.from({ length: paper.runs }, (_, run) => seed * paper.runs + run) : [seed]
+  const runCount = countRuns(comparison)
+  const seeds = Array.from({ length: runCount }, (_, run) => seed * runCount + run)
   const total = contenders.length * trials.length * seeds.length
   let finished = 0
   /** By contender, trial, seed and metric. */
@@ -53,7 +56,7 @@ export async function runComparison({
       const run = new Run(trace)
       samplesByTrial[index]?.push(metrics.map(({ measure }) => measure(run) ?? null))
       onProgress?.({ finished: ++finished, total })
-      if (chart === undefined) return
+      if (chart === undefined || planIndex % seeds.length > 0) return
       const { incrementTimes, caption, limit } = chart
       const partitions = run.partitions.map(({ from, to }) => ({ from, to }))
       const series = charts.get(index)?.incrementTimes ?? []
@@ -80,12 +83,15 @@ export async function runComparison({
       const estimates =
         paper &&
         runsByContender.map((runs, row) => estimateMetrics(metrics, runs, paper.values[row]?.[index] ?? []))
+      const trialSamples = runsByContender.map((runs) =>
+        metrics.map((_, column) => runs.map((values) => values[column] ?? null)),
+      )
       return {
         name,
         title,
         metrics: metrics.map(({ measure: _, ...metric }) => metric),
-        rows:
-          estimates?.map((row) => row.map(({ mean }) => mean)) ?? runsByContender.map(([run = []]) => run),
+        rows: trialSamples.map((row) => row.map(averageSamples)),
+        samples: trialSamples,
         ...(estimates && { estimates }),
         ...(chart === undefined ? {} : { chart }),
       }

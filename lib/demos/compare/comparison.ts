@@ -10,8 +10,15 @@ export type Comparison = {
   question: string
   contenders: Contender[]
   trials: ComparisonTrial[]
-  /** Makes the comparison repeat each run, and show the means beside published results. */
+  /** Makes the comparison show its means beside published results. */
   paper?: PublishedResults
+}
+
+const defaultRuns = 5
+
+/** How many seeds each contender runs each trial with. */
+export function countRuns({ paper }: { paper?: PublishedResults | undefined }): number {
+  return paper?.runs ?? defaultRuns
 }
 
 export type PublishedResults = {
@@ -30,7 +37,7 @@ export type Contender = {
   description: string
 }
 
-/** A scenario that every contender runs with the same seed. */
+/** A scenario that every contender runs with the same seeds. */
 export type ComparisonTrial = {
   /** Short and unique within the comparison, such as "crash". */
   name: string
@@ -41,7 +48,7 @@ export type ComparisonTrial = {
   chart?: Chart
 }
 
-/** A cumulative count over time, plotted against a limit. */
+/** A cumulative count over time, plotted against a limit. It shows the first seed. */
 type Chart = {
   caption: string
   limit: number
@@ -53,6 +60,8 @@ export type ComparisonMetric = {
   /** The key in JSON output. */
   id: string
   heading: string
+  /** A sentence that defines the metric, for the text below the tables. */
+  legend?: string
   unit: 'count' | 'bytes' | 'ms'
   /** Set if the metric is a fraction of this many nodes. It may then be too rare for an interval based on its variance. */
   population?: number
@@ -71,9 +80,11 @@ export type ComparisonTrialResult = {
   name: string
   title: string
   metrics: Omit<ComparisonMetric, 'measure'>[]
-  /** One row per contender and one column per metric. Null if the measured event never happened. */
+  /** The means: one row per contender and one column per metric. Null if the measured event didn't happen in every run. */
   rows: (number | null)[][]
-  /** Set if the comparison has a `paper`, and indexed like `rows`, which then holds the means. */
+  /** By contender, metric and seed. */
+  samples: (number | null)[][][]
+  /** Set if the comparison has a `paper`, and indexed like `rows`. */
   estimates?: MetricEstimate[][]
   chart?: ComparisonChartData
 }

@@ -7,9 +7,10 @@ import type { ComparisonMetric } from './comparison.ts'
 export function lingeringElementsMetric(elements: (run: Run) => Value[]): ComparisonMetric {
   return {
     id: 'stillThere',
-    heading: 'removes lost',
+    heading: 'still present after remove',
+    legend: 'Still present after remove: counts only the elements that no client added again.',
     unit: 'count',
-    winnerLabel: 'fewest removes lost',
+    winnerLabel: 'fewest ineffective removes',
     measure: (run) => elements(run).filter((element) => findHolders(element, run).length > 0).length,
   }
 }

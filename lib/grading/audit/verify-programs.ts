@@ -88,6 +88,18 @@ export async function verifyPrograms(task: Task, options: VerifyOptions): Promis
         : runs
       const { report } = await gradeRuns(getGradeOptions(file, seed), selectedRuns)
       stars = Math.min(stars, report.stars)
+      // Grading ignores an unfair plan, but its author should fix the generator or the check.
+      const unfair = report.notes?.find(({ id }) => id === 'unfair-runs')
+      if (unfair)
+        return {
+          task: task.number,
+          file,
+          passed: false,
+          seeds: seed,
+          stars,
+          diagnoses: [],
+          message: unfair.message,
+        }
       if (report.verdict === 'passed' && report.mistakes.length === 0) continue
       const [diagnoses, message] = [getMistakeSlugs(report), getFailureMessage(report)]
       return { task: task.number, file, passed: false, seeds: seed, stars, diagnoses, message }

@@ -18,6 +18,15 @@ export type Challenge = {
   requests: string[]
   /** Each failure is attributed to the first difference that explains it. */
   differences: Difference[]
+  /**
+   * Set it if the task's checks still make sense without the requests that it adds, apart from these scenarios. A node
+   * that can't handle those requests is then graded again without them.
+   */
+  extraScenarios?: string[]
+  /** Set it if Maelstrom expects the state in another field of `read_ok`. A node is then graded again on that field. */
+  readField?: { original: string; task: string }
+  /** Differences whose failures look like real bugs, so that they apply only to a node that has passed `test`. */
+  differencesAfterTest?: Difference[]
 }
 
 /** A rule of the task that the original challenge doesn't have. */
@@ -34,6 +43,8 @@ export type ChallengeDifferences = {
   rules: { id: string; message: string }[]
   /** Whether these rules explain every failure, and the node was run on the challenge's test and passed it. */
   isCorrect: boolean
+  /** What still failed when the node was graded without the task's extra requests. */
+  otherFailure?: string
   test: Challenge['test']
   /** The program and its arguments, if it was graded with `--bin`. */
   commandLine?: string[]

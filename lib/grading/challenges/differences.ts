@@ -1,9 +1,11 @@
 import { formatList, formatValue } from '../../common/format.ts'
 import { valueKey } from '../../simulator/protocol/message.ts'
+import type { Plan } from '../../simulator/trace/plan.ts'
 import { isForward, type Operation } from '../../simulator/trace/trace-index.ts'
 import type { Violation } from '../checks/finding.ts'
+import { findMissingService } from '../checks/network/missing-services.ts'
 import type { Run } from '../checks/run.ts'
-import type { Difference } from './challenge.ts'
+import type { Challenge, Difference } from './challenge.ts'
 
 const hasReason = (finding: Violation | undefined, ...reasons: string[]) =>
   reasons.includes(finding?.reason ?? '')
@@ -26,13 +28,49 @@ export const nodeNumbering: Difference = {
 
 export const extraRequests: Difference = {
   id: 'extra-requests',
-  explain(run, finding, { requests }) {
+  explain(run, finding, challenge) {
     const type = findUnansweredRequest(run, finding)?.request.type
-    if (type === undefined || requests.includes(type)) return undefined
-    const extra = Object.keys(run.trace.plan.contract).filter((other) => !requests.includes(other))
-    return `This task also sends ${formatList(extra.map(formatValue))} requests, which your node must handle.`
+    if (type === undefined || challenge.requests.includes(type)) return undefined
+    return describeExtraRequests(run.plan, challenge)
   },
 }
+
+export function describeExtraRequests({ contract }: Plan, { requests }: Challenge): string {
+  const extra = Object.keys(contract).filter((type) => !requests.includes(type))
+  return `This task's clients also send ${formatList(extra.map(formatValue))} requests, which your node must handle.`
+}
+
+export const noServices: Difference = {
+  id: 'no-services',
+  explain(run) {
+    const service = findMissingService(run)
+    return (
+      service &&
+      `Maelstrom provides services such as ${service}. This task has none, so the nodes must store and replicate the state themselves.`
+    )
+  },
+}
+
+export const renamedReadField: Difference = {
+  id: 'read-field',
+  explain(run, finding, { readField }) {
+    if (readField === undefined || !hasReason(finding, 'missing-field', 'unreadable-state')) return undefined
+    const usesOriginal = run
+      .requests('read')
+      .some(({ reply }) => reply && readField.original in reply.body && !(readField.task in reply.body))
+    return usesOriginal ? describeReadField(readField) : undefined
+  },
+}
+
+export function describeReadField({ original, task }: NonNullable<Challenge['readField']>): string {
+  return `Maelstrom expects the state in the \`${original}\` field of "read_ok". This task expects it in \`${task}\`.`
+}
+
+export const replyDeadline = createDifference(
+  'reply-deadline',
+  ['late-reply'],
+  'Maelstrom tolerates slow replies and timeouts. This task requires a prompt reply, even during a partition.',
+)
 
 const repeatedValues: Difference = {
   id: 'repeated-values',
@@ -53,7 +91,7 @@ const repeatedValues: Difference = {
   },
 }
 
-const localReads: Difference = {
+export const localReads: Difference = {
   id: 'local-reads',
   explain({ trace }, finding) {
     const event = trace.events.find((candidate) => candidate.kind === 'unreadable')

@@ -3,6 +3,7 @@ import type { EventOf } from '../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { Violation } from './finding.ts'
 import type { Run } from './run.ts'
+import { sortSteps } from './step-order.ts'
 import { findCauseStep, type Step, step } from './steps.ts'
 
 const maxSteps = 8
@@ -54,7 +55,7 @@ export function addContextSteps(run: Run, violation: Violation): Violation {
 
   const requests = findOtherRequests(run, shownMessages, until).map((request) => step.requested(request))
   const added = [...faults, ...requests, ...lossSteps].slice(0, Math.max(0, maxSteps - steps.length))
-  return { ...violation, steps: [...added, ...steps].sort((a, b) => a.at - b.at) }
+  return { ...violation, steps: sortSteps([...added, ...steps]) }
 }
 
 /** The planned requests that no step mentions, unless there are too many to all matter. Reads change nothing. */

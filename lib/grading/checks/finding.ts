@@ -1,6 +1,7 @@
 import type { Body, Json, Value } from '../../simulator/protocol/message.ts'
 import type { Operation } from '../../simulator/trace/trace-index.ts'
 import type { Run } from './run.ts'
+import { sortSteps } from './step-order.ts'
 import { type Step, step } from './steps.ts'
 
 /** The result of one check on one run. */
@@ -62,13 +63,13 @@ export function earliest(violations: Iterable<Violation>): Violation | undefined
 type ViolationInput = Omit<Violation, 'kind' | 'at' | 'steps'> & {
   /** Defaults to the time of the last step. */
   at?: number | undefined
-  /** Falsy entries are dropped. Steps with equal times keep their order. */
+  /** Falsy entries are dropped. The others are sorted; see `sortSteps`. */
   steps: (Step | false | undefined)[]
 }
 
 /** Creates a failed finding. At least one step must point at an event, or at the node that should have acted. */
 export function fail(input: ViolationInput): Violation {
-  const steps = input.steps.flatMap((step) => step || []).sort((a, b) => a.at - b.at)
+  const steps = sortSteps(input.steps.flatMap((step) => step || []))
   return { ...input, kind: 'fails', at: input.at ?? steps.at(-1)?.at ?? 0, steps }
 }
 

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatList, formatTime, formatValue } from '../../common/format.ts'
-import { type Body, isClient, isHeader, type Value } from '../../simulator/protocol/message.ts'
+import { type Body, isClient, isHeader, isService, type Value } from '../../simulator/protocol/message.ts'
 import { describeUnmatchedReply, inReplyToAdvice } from '../../simulator/protocol/parse-line.ts'
 import type { EventOf, TraceEvent } from '../../simulator/trace/event.ts'
 import type { Operation, SentMessage } from '../../simulator/trace/trace-index.ts'
@@ -37,10 +37,11 @@ export type Step = {
 
 type SourceLine = { file: string; line: number }
 
+/** `at` is when the message arrived, if that's later than its step. */
 export type HandlerEffect =
   /** `changes` has the most relevant ones, and `omitted` counts the others. */
-  | { kind: 'changed'; node: string; changes: StateChange[]; omitted: number }
-  | { kind: 'unchanged'; node: string; lastLine: SourceLine }
+  | { kind: 'changed'; node: string; changes: StateChange[]; omitted: number; at?: number }
+  | { kind: 'unchanged'; node: string; lastLine: SourceLine; at?: number }
 
 /** Like `VariableChange`. With `isMember`, `path` names a set or an array that gained `to` or lost `from`. */
 export type StateChange = { path: string[]; from?: string; to?: string; isMember?: true }
@@ -220,7 +221,7 @@ function describeDrop({ reason, src, dest }: EventOf<'drop'>, { type }: Body): s
     case 'unhandled':
       return `${dest} has no handler for "${type}".`
     case 'no-such-node':
-      return "That node doesn't exist."
+      return isService(dest) ? "This task doesn't provide that service." : "That node doesn't exist."
   }
 }
 

@@ -5,7 +5,11 @@ export {
   broadcastDifferences,
   createDifference,
   extraRequests,
+  localReads,
   nodeNumbering,
+  noServices,
   oneWayAcks,
   periodicGossip,
+  renamedReadField,
+  replyDeadline,
 } from '../challenges/differences.ts'

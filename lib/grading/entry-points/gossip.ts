@@ -16,10 +16,10 @@ export {
   checkDiameter,
   checkMaxDegree,
   checkSpanningTree,
-  maxTreeDiameter,
 } from '../checks/overlay/overlay.ts'
 export { getReportedNeighbors } from '../checks/overlay/tree-info.ts'
 export { findIdleIntervals } from '../checks/rounds/idle-intervals.ts'
+export { checkRandomPeers } from '../checks/rounds/random-peers.ts'
 export { findGossipRounds, type GossipRound } from '../checks/rounds/rounds.ts'
 export {
   type FirstArrival,

@@ -23,8 +23,10 @@ export {
 } from '../scenarios/define-plans.ts'
 export type { FaultModel } from '../scenarios/fault-model.ts'
 export type { FaultSchedule } from '../scenarios/fault-schedule.ts'
-export { drawRequestBursts, generatedScenario } from '../scenarios/generated.ts'
+export type { Swarm } from '../scenarios/generated.ts'
+export { generatedScenario } from '../scenarios/generated.ts'
 export { type HistoryRequest, isolatedSetup, permutations, withDuplicates } from '../scenarios/isolated.ts'
+export { drawKeySlots } from '../scenarios/key-slots.ts'
 export {
   isolateAll,
   isolateNode,
@@ -50,10 +52,12 @@ export {
   elementsObserver,
   replicaCaps,
   replicaDefaults,
+  replicaFaultModel,
   replicaIds,
   replicaLossRate,
   replyWithinMs,
 } from '../scenarios/replicas.ts'
+export { drawOperationMix, type RequestSlot } from '../scenarios/request-slots.ts'
 export {
   drawLogUniform,
   pickRandom,

@@ -1,6 +1,7 @@
 import type { Evidence } from '../checks/evidence.ts'
 import type { Violation } from '../checks/finding.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
+import { findMissingService } from '../checks/network/missing-services.ts'
 import type { Run } from '../checks/run.ts'
 import type { Check } from '../grader/grader.ts'
 import type { Diagnosis } from '../report/report.ts'
@@ -37,6 +38,8 @@ export function findEvidence(mistake: Mistake, failure: RunFailure): Evidence | 
   // A run that crashed or hung stops mid-handler, so a missing event in it proves nothing.
   const { kind } = run.trace.end
   if (finding === undefined && kind !== 'capped' && mistake.explainsCrashes !== true) return undefined
+  // A node that waits for a service that never answers has the symptoms of many bugs.
+  if (findMissingService(run) !== undefined) return undefined
   if (mistake.reasons?.includes(finding?.reason ?? kind) === false) return undefined
   return tryOr(undefined, () => {
     const isRelevant = relevanceTests.get(failure) ?? createRelevanceTest(run, finding)

@@ -5,7 +5,7 @@ import { type Finding, fail, skip, type Violation } from '../checks/finding.ts'
 import { afterMalformedReply } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
 import { step } from '../checks/steps.ts'
-import { type Check, type Grader, searchCheckId } from '../grader/grader.ts'
+import type { Check, Grader } from '../grader/grader.ts'
 import { explainNotApplicable } from '../grader/integer-grader.ts'
 import { toFailureDetails } from '../report/failure-details.ts'
 import type { CheckResult } from '../report/report.ts'
@@ -108,8 +108,6 @@ export function summarizeCheck(
   if (tooHeavy.length > 0)
     return skip(`Not checked in ${formatList([...new Set(tooHeavy)])}, where a run didn't finish.`)
   if (evaluated < planned || evaluated === 0) {
-    if (check.id === searchCheckId)
-      return skip('Not checked: the schedule search needs a full, simulated grading run.')
     if (planned === 0) return skip('Not checked: it applies to other scenarios.')
     return skip('Not checked: grading stopped before all runs finished.')
   }

@@ -2,6 +2,7 @@ import type { SandboxRunOptions } from '../../runtime/sandbox/sandbox.ts'
 import { defaultCaps, type Plan, type ResourceCaps } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { isHeavyTraffic } from '../checks/network/heavy-traffic.ts'
+import { isSelfFeeding } from '../checks/network/storms.ts'
 import { Run } from '../checks/run.ts'
 import type { Grader } from '../grader/grader.ts'
 import { evaluateRun, hasHitLimit } from './evaluate.ts'
@@ -44,8 +45,10 @@ export function superviseHeavyRuns(grader: Grader, max = maxCaps): SandboxRunOpt
           ? { ...caps, ...Object.fromEntries(raised) }
           : undefined
       }
-      const raised = raiseTo(max)
-      const outcome = raised && classify(new Run(soFar))
+      const run = new Run(soFar)
+      // What may be a storm gets room for its bytes, but keeps the plan's cap on messages.
+      const raised = raiseTo(isSelfFeeding(run) ? { ...caps, bytes: max.bytes } : max)
+      const outcome = raised && classify(run)
       // Over budget, a little more room may still show whether the program is correct.
       if (outcome === 'over-budget') return raiseTo(defaultCaps)
       return outcome === 'inconclusive' ? raised : undefined

@@ -44,6 +44,8 @@ export type Tally = Readonly<{
   featured?: { trace: Trace; metrics: Metrics } | undefined
   /** Displayed if the featured scenario didn't run. */
   lastTrace?: Trace
+  /** The generated plans that weren't counted, because our solution fails them too. */
+  unfairPlans: readonly Plan[]
   /** The runs that hit a limit, including `stoppedRun`, or were too heavy to wait for. */
   unfinished: readonly { plan: Plan; end: RunEnd | 'abandoned' }[]
 }>
@@ -70,6 +72,7 @@ export function createTally(grader: Grader, runs: PlannedRun[]): Tally {
     witnesses: { failed: [], passed: [] },
     debriefRuns: [],
     unfinished: [],
+    unfairPlans: [],
   }
 }
 
@@ -149,6 +152,10 @@ function addFindings(checks: Tally['checks'], { run, findings }: RunEvaluation):
     })
   }
   return updated
+}
+
+export function noteUnfairPlan(tally: Tally, plan: Plan): Tally {
+  return { ...tally, unfairPlans: [...tally.unfairPlans, plan] }
 }
 
 /** Stops expecting these runs, so that checks are judged on the others. */

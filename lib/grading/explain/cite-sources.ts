@@ -10,14 +10,19 @@ import type { Step } from '../checks/steps.ts'
 import type { CheckResult } from '../report/report.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { findHandlerEffects } from './handler-effects.ts'
+import { placeEffects } from './place-effects.ts'
+import { selectVariableHistory } from './select-history.ts'
 
 /** Beyond these sizes, the extra run would noticeably delay the report. */
 const maxEvents = 2000
 const maxCodeLength = 50_000
 
-type CitedRun = { task: string; sandbox: ProgramRunner; bundle: Bundle; trace: Trace }
+type CitedRun = { task: string; sandbox: ProgramRunner; bundle: Bundle; trace: Trace; addsHistory?: boolean }
 
-/** Adds `source` and `effect` to the steps of the checks that failed in this run. Reruns it, unless it's large. */
+/**
+ * Adds `source` and `effect` to the steps of the checks that failed in this run. Reruns it, unless it's large. With
+ * `addsHistory`, the first of those checks also gets its `history`.
+ */
 export async function citeSources(checks: CheckResult[], run: CitedRun): Promise<CheckResult[]> {
   const { task, sandbox, bundle, trace } = run
   const runId = runIdForPlan(task, trace.plan)
@@ -33,12 +38,15 @@ export async function citeSources(checks: CheckResult[], run: CitedRun): Promise
     file: path.relative(path.dirname(bundle.file), file).replaceAll(path.sep, '/'),
     line,
   })
+  // A traffic rule is about what the nodes sent, not about their state.
+  const candidates = run.addsHistory ? checks.filter((check) => isCitable(check) && !check.traffic) : []
+  const featured = candidates.find(({ required }) => required) ?? candidates[0]
   return checks.map((check) => {
     if (!isCitable(check)) return check
     const effects = findHandlerEffects(check, failedRun, recording.steps)
     const cite = (step: Step): Step => {
       const source = isAboutMessage(step) ? lines.get(step.eventId ?? -1) : undefined
-      const effect = effects.get(step)
+      const { effect } = step
       return {
         ...step,
         ...(source && { source: toSource(source) }),
@@ -47,7 +55,10 @@ export async function citeSources(checks: CheckResult[], run: CitedRun): Promise
         }),
       }
     }
-    return { ...check, steps: (check.steps ?? []).map(cite) }
+    const cited = { ...check, steps: placeEffects(check.steps ?? [], effects, failedRun).map(cite) }
+    const history =
+      check === featured ? selectVariableHistory(cited, failedRun, recording.steps, toSource) : []
+    return history.length > 0 ? { ...cited, history } : cited
   })
 }
 

@@ -6,6 +6,7 @@ import type { Fault, Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import { Run } from '../checks/run.ts'
+import { sortSteps } from '../checks/step-order.ts'
 import { type Step, step } from '../checks/steps.ts'
 import { evaluateRun, type FailedCheck, type FailingRun, hasFailed } from '../evaluate/evaluate.ts'
 import type { Grader } from '../grader/grader.ts'
@@ -73,7 +74,7 @@ export async function addCounterfactual(options: CounterfactualOptions): Promise
 
 function markStep(steps: Step[], { step: added, events }: Experiment): Step[] {
   const index = steps.findLastIndex(({ eventId }) => events.some(({ id }) => id === eventId))
-  if (index === -1) return [...steps, added].sort((a, b) => a.at - b.at)
+  if (index === -1) return sortSteps([...steps, added])
   return steps.with(index, { ...(steps[index] as Step), passesIf: added.passesIf })
 }
 
@@ -115,7 +116,8 @@ function loseDeliveredMessages(failingRun: FailingRun): Experiment[] {
       }
       return {
         plan: { ...plan, faults: [...plan.faults, drop] },
-        step: { ...step.sent(message), passesIf: 'lost' },
+        // The message does its harm when it arrives.
+        step: { ...step.received(message), passesIf: 'lost' },
         events: [message.event, ...message.deliveries],
       }
     },

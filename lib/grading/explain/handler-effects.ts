@@ -85,7 +85,7 @@ function describeHandler(
     return (isCounter || isCurrentTime) && !isInMessage(to)
   }
   const score = (summary: Summary) => 2 * Number(isAboutSubject(summary)) + Number(isUpdate(summary.change))
-  const all = summarizeChanges(changes)
+  const all = summarizeChanges(changes.map(({ line: _, ...change }) => change))
   const relevant = all.filter((summary) => !isNoise(summary)).sort((a, b) => score(b) - score(a))
   // Among many changes, two arbitrary ones would suggest that they matter.
   const candidates = relevant.length > 2 * maxChanges ? relevant.filter(isAboutSubject) : relevant

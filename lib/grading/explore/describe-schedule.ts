@@ -2,7 +2,8 @@ import { formatTime, formatValue } from '../../common/format.ts'
 import { toMicros } from '../../simulator/cluster/event-queue.ts'
 import { harnessClientId } from '../../simulator/protocol/message.ts'
 import type { Run } from '../checks/run.ts'
-import { type Step, step } from '../checks/steps.ts'
+import { findCauseStep, type Step, step } from '../checks/steps.ts'
+import type { FailingRun } from '../evaluate/evaluate.ts'
 
 /** The model checker's choices in time order: requests, partitions, and lost, duplicated or delayed messages. */
 export function describeSchedule(run: Run): Step[] {
@@ -15,6 +16,22 @@ export function describeSchedule(run: Run): Step[] {
     .filter((event) => event.kind === 'partition' || event.kind === 'heal')
     .map(step.fault)
   return [...requests, ...partitions, ...describeMessageFaults(run)].sort((a, b) => a.at - b.at)
+}
+
+/** A check's steps follow one value, so they may leave out the request or the fault that makes this schedule fail. */
+export function addScheduleSteps({ run, finding }: FailingRun): FailingRun {
+  const { steps, at } = finding
+  const shownIds = new Set(steps.map(({ eventId }) => eventId))
+  // The step for a partition may already say when it healed.
+  const hasPartition = steps.some(({ kind }) => kind === 'partition')
+  const added = describeSchedule(run).filter(
+    (other) => other.at <= at && !shownIds.has(other.eventId) && !(other.kind === 'heal' && hasPartition),
+  )
+  if (added.length === 0) return { run, finding }
+  // An added step must not take the place of a cause that is only implied by its position.
+  const cause = findCauseStep(steps)
+  const marked = steps.map((other) => (other === cause ? step.cause(other) : other))
+  return { run, finding: { ...finding, steps: [...added, ...marked].sort((a, b) => a.at - b.at) } }
 }
 
 function describeMessageFaults({ trace: { plan }, index }: Run): Step[] {

@@ -14,7 +14,7 @@ import type { Grader, ScheduleSpace } from '../grader/grader.ts'
 import { runBundle } from '../grader/run-plans.ts'
 import { explainInconclusiveRun } from '../report/stopped-run.ts'
 import { buildSearchConfig, scheduleToPlan } from './schedule-plan.ts'
-import type { SearchSize } from './search-size.ts'
+import type { SearchBounds } from './search-size.ts'
 
 type Searcher = Pick<Sandbox, 'run' | 'search'>
 
@@ -25,7 +25,7 @@ export type ExploreOptions = {
   grader: ExplorableGrader
   program: Bundle
   sandbox: Searcher
-  size: SearchSize
+  size: SearchBounds
   /** A deterministic limit on the search's work, as an alternative to a timeout. */
   maxEffort?: number
   onProgress?: (progress: { runs: number; histories: number }) => void

@@ -1,42 +1,26 @@
 // The stages that add to a report after its verdict is known.
 
-import { findDifferences } from '../challenges/challenge.ts'
+import { type Difference, findDifferences } from '../challenges/challenge.ts'
+import { extraRequests, noServices, renamedReadField } from '../challenges/differences.ts'
 import { tryOr } from '../evaluate/evaluate.ts'
 import { listFailures } from '../evaluate/select-failure.ts'
 import { citeSources } from '../explain/cite-sources.ts'
-import { runSearchCheck } from '../explore/search-check.ts'
 import { buildDebrief } from '../lesson/build-debrief.ts'
-import { runIdForPlan } from '../report/run-id.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
-import { amendReport, countStars, type GradeResult } from './result.ts'
+import { amendReport, type GradeResult } from './result.ts'
 
-/** Adds source lines to the steps of the displayed failure. */
+/** Adds source lines to the steps of the displayed failure and, if it has no diagnosis, what its variables did. */
 export async function addSourceLines(
   { task, sandbox }: Pick<GradingJob, 'task' | 'sandbox'>,
   result: GradeResult,
-  trace = result.featuredRun,
 ): Promise<GradeResult> {
-  const { report, bundle } = result
+  const { report, bundle, featuredRun: trace } = result
   if (bundle === undefined || trace === undefined) return result
+  const addsHistory = report.mistakes.length === 0 && report.fatalError === ''
   return amendReport(result, {
-    checks: await citeSources(report.checks, { task: task.number, sandbox, bundle, trace }),
+    checks: await citeSources(report.checks, { task: task.number, sandbox, bundle, trace, addsHistory }),
   })
-}
-
-/** After a pass, runs the task's schedule search, if it has one. */
-export async function addScheduleSearch(job: GradingJob, result: GradeResult): Promise<GradeResult> {
-  const { report, bundle, failures } = result
-  const search = bundle && report.verdict === 'passed' && (await runSearchCheck(job, bundle))
-  if (!search) return result
-  const { trace } = search
-  const checks = report.checks.map((check) => (check.id === search.result.id ? search.result : check))
-  const searched = amendReport(result, { checks, stars: countStars(checks) })
-  if (trace === undefined) return searched
-  const runs = job.runs.length + 1
-  job.onEvent({ kind: 'run', done: runs, runs, trace, outcome: 'holds', failed: [search.result] })
-  const failure = { id: runIdForPlan(report.task, trace.plan), trace }
-  return addSourceLines(job, { ...searched, failures: [...failures, failure] }, trace)
 }
 
 /** Lists the rules that a failing Maelstrom node broke, and that the original challenge doesn't have. */
@@ -63,13 +47,32 @@ export async function testOriginalChallenge(
     bundle,
     report: { verdict, overBudget, differences },
   } = result
-  // After a crash, too little of the task has run to call the node correct.
-  if (!bundle || !differences || verdict !== 'violated' || overBudget) return result
-  if (!findJobDifferences(job, judgment)?.explainsAll) return result
+  const { challenge } = job.grader
+  if (!bundle || !differences || !challenge || overBudget) return result
+  const breaks = (difference: Difference) => differences.rules.some(({ id }) => id === difference.id)
+  const shouldRegrade =
+    challenge.extraScenarios !== undefined &&
+    !breaks(noServices) &&
+    [extraRequests, renamedReadField].some(breaks)
+  // After a crash, too little of the task has run to call the node correct. Without its service, a node can't run any of it.
+  const canJudge = verdict === 'violated' || breaks(noServices)
+  if (!shouldRegrade && !(canJudge && findJobDifferences(job, judgment)?.explainsAll)) return result
   job.onEvent({ kind: 'stage', stage: 'testing-original' })
-  const { passesChallengeTest } = await import('./original-challenge.ts')
-  const isCorrect = await passesChallengeTest(job.sandbox, bundle, differences.test)
-  return amendReport(result, { differences: { ...differences, isCorrect } })
+  const { judgeOnChallenge } = await import('./original-challenge.ts')
+  const {
+    rules = [],
+    otherFailure,
+    isCorrect,
+  } = await judgeOnChallenge(job, bundle, challenge, { shouldRegrade })
+  const added = rules.filter(({ id }) => !differences.rules.some((rule) => rule.id === id))
+  return amendReport(result, {
+    differences: {
+      ...differences,
+      rules: [...differences.rules, ...added],
+      isCorrect,
+      ...(otherFailure && { otherFailure }),
+    },
+  })
 }
 
 function findJobDifferences({ execution, grader: { challenge } }: GradingJob, judgment: Judgment) {

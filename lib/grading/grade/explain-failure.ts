@@ -7,6 +7,7 @@ import type { Bundle } from '../../runtime/program/source-location.ts'
 import { buildFailedResult, type FailingRun } from '../evaluate/evaluate.ts'
 import type { FeaturedFailure } from '../evaluate/select-failure.ts'
 import { addCounterfactual } from '../explain/counterfactuals.ts'
+import { addScheduleSteps } from '../explore/describe-schedule.ts'
 import { shrinkFailure } from '../shrink/shrink.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
@@ -32,14 +33,16 @@ export function shrinkCounterexample(job: GradingJob, judgment: Judgment): Promi
   })
 }
 
-/** If no known mistake explains the failure, marks the one message or fault that decides it. */
+/** Adds the model checker's choices. If no known mistake explains the failure, marks the one message or fault that decides it. */
 export function explainCounterexample(job: GradingJob, judgment: Judgment): Promise<Judgment> {
   const { grader, sandbox, shrinkSignal: signal } = job
-  return replaceCounterexample(job, judgment, async (failure, program) =>
-    failure.mistake
-      ? failure.failingRun
-      : addCounterfactual({ ...failure, grader, sandbox, program, signal }),
-  )
+  return replaceCounterexample(job, judgment, async (failure, program) => {
+    const isFromSearch = failure.failingRun.run.plan.scenario === grader.schedules?.scenario
+    const failingRun = isFromSearch ? addScheduleSteps(failure.failingRun) : failure.failingRun
+    return failure.mistake
+      ? failingRun
+      : addCounterfactual({ ...failure, failingRun, grader, sandbox, program, signal })
+  })
 }
 
 async function replaceCounterexample(

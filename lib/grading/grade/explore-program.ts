@@ -8,7 +8,6 @@ import {
   type RequestedSearchSize,
 } from '../explore/explore-sizes.ts'
 import { selectExecution } from '../grader/execution.ts'
-import { searchCheckId } from '../grader/grader.ts'
 import { planRuns } from '../grader/planned-runs.ts'
 import type { Diagnosis } from '../report/report.ts'
 import { addSourceLines } from './amend-result.ts'
@@ -38,12 +37,7 @@ export async function exploreProgram(
   if (exploration.end.kind !== 'counterexample') return { exploration }
   const { plan } = exploration.end.evaluation.run.trace
   const runs = scenarios.filter(({ name }) => name === plan.scenario).map((scenario) => ({ scenario, plan }))
-  // Otherwise the search check would be listed as skipped, directly below the search's counterexample.
-  const grader = {
-    ...options.grader,
-    checks: options.grader.checks.filter(({ id }) => id !== searchCheckId),
-  }
-  const graded = await gradeRuns({ ...options, grader, bundled }, runs)
+  const graded = await gradeRuns({ ...options, bundled }, runs)
   const mistakes = await confirmDiagnoses(graded.report.mistakes, { ...options, bundled })
   return { exploration, gradeResult: await addSourceLines(options, amendReport(graded, { mistakes })) }
 }

@@ -3,10 +3,13 @@ import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
 import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { limitCaps, maxCaps, superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import { classifyRun } from '../evaluate/run-outcome.ts'
 import { addRun, createTally } from '../evaluate/tally.ts'
 import { selectExecution } from '../grader/execution.ts'
 import type { Scenario } from '../grader/grader.ts'
 import { buildSeededPlan, getGeneratedScenarios, type PlannedRun } from '../grader/planned-runs.ts'
+import { confirmDiagnosis } from './confirm-diagnosis.ts'
+import { keepIfFair } from './fairness.ts'
 import { addToCoverage, emptyCoverage, type FuzzCoverage } from './fuzz-coverage.ts'
 import { reportJudgment, shrinkAndExplain } from './grade.ts'
 import { buildJob, type GradeOptions } from './job.ts'
@@ -15,8 +18,13 @@ import { finishGrading, type GradeResult } from './result.ts'
 
 export type FuzzLimit = { runs: number } | { seconds: number }
 
-/** `coverage` counts only the runs that passed. `failure` is the shrunk failing run or the build error, if any. */
-export type FuzzResult = { coverage: FuzzCoverage; durationMs: number; failure?: GradeResult }
+/** `coverage` counts only the runs that passed, and `unfairRuns` those that our solution fails too. `failure` is the shrunk failing run or the build error, if any. */
+export type FuzzResult = {
+  coverage: FuzzCoverage
+  unfairRuns: number
+  durationMs: number
+  failure?: GradeResult
+}
 
 /** `hasFailed` is set as soon as a run fails, before that run is shrunk. */
 export type FuzzProgress = Omit<FuzzResult, 'failure'> & { hasFailed: boolean }
@@ -36,7 +44,8 @@ export async function fuzz(
   const { file, sandbox, now } = options
   const startedAt = now()
   let coverage = emptyCoverage
-  const getProgress = () => ({ coverage, durationMs: Math.round(now() - startedAt) })
+  let unfairRuns = 0
+  const getProgress = () => ({ coverage, unfairRuns, durationMs: Math.round(now() - startedAt) })
   const bundled = await bundleProgram(file)
   const grader = selectExecution(bundled).adaptGrader(options.grader)
   const explain = async (failed: { planned: PlannedRun; evaluation: RunEvaluation }[]) => {
@@ -45,7 +54,8 @@ export async function fuzz(
       failed.map(({ planned }) => planned),
     )
     const tally = failed.map(({ evaluation }) => evaluation).reduce(addRun, createTally(grader, job.runs))
-    const judgment = await shrinkAndExplain(job, await judgeTally(job, tally))
+    const confirmed = await confirmDiagnosis({ ...options, bundled }, await judgeTally(job, tally))
+    const judgment = await shrinkAndExplain(job, confirmed)
     const failure = finishGrading(job, await reportJudgment(job, judgment))
     return { ...getProgress(), failure }
   }
@@ -53,7 +63,7 @@ export async function fuzz(
   const maxRuns = 'runs' in limit ? limit.runs : Number.POSITIVE_INFINITY
   const isTimeUp = () => 'seconds' in limit && now() - startedAt >= limit.seconds * 1000
   do {
-    const first = coverage.runs
+    const first = coverage.runs + unfairRuns
     const length = Math.min(batchSize, maxRuns - first)
     const runs = Array.from({ length }, (_, offset) => planFuzzRun({ ...options, grader }, first + offset))
     const failed: Parameters<typeof explain>[0] = []
@@ -71,8 +81,12 @@ export async function fuzz(
       onTrace,
       { ...superviseHeavyRuns(grader), getRunLimit },
     )
-    if (failed.length > 0) return explain(failed)
-  } while (coverage.runs < maxRuns && !isTimeUp())
+    const [doubted] = failed
+    if (doubted === undefined) continue
+    const isFatal = classifyRun(doubted.evaluation) === 'fatal'
+    if (isFatal || (await keepIfFair({ ...options, grader }, doubted.evaluation))) return explain(failed)
+    unfairRuns++
+  } while (coverage.runs + unfairRuns < maxRuns && !isTimeUp())
   return getProgress()
 }
 

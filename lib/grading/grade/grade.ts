@@ -3,25 +3,23 @@
 // Each stage takes a value and returns a new one. `fuzz`, `replay` and `explore` compose the stages that they need.
 
 import { type PlannedRun, planRuns } from '../grader/planned-runs.ts'
-import {
-  addDebrief,
-  addDifferences,
-  addScheduleSearch,
-  addSourceLines,
-  testOriginalChallenge,
-} from './amend-result.ts'
+import { addDebrief, addDifferences, addSourceLines, testOriginalChallenge } from './amend-result.ts'
 import { explainCounterexample, shrinkCounterexample } from './explain-failure.ts'
 import { buildJob, type GradeOptions, type GradingJob } from './job.ts'
-import { type Judgment, judgeRuns } from './judge.ts'
+import { type Judgment, judgeProgram, judgeRuns } from './judge.ts'
 import { buildGradeResult, finishGrading, type GradeResult } from './result.ts'
 
 /** Grades a program on all of a task's scenarios. Throws HarnessFailure on an internal error. */
-export async function grade(options: GradeOptions): Promise<GradeResult> {
+export async function grade(
+  options: GradeOptions,
+  beforeDebrief?: (result: GradeResult) => void,
+): Promise<GradeResult> {
   const job = await buildJob(options, planRuns(options.grader, options.seed))
-  const judgment = await shrinkAndExplain(job, await judgeRuns(job))
+  const judgment = await shrinkAndExplain(job, await judgeProgram(job))
   let result = await reportJudgment(job, judgment)
   result = await testOriginalChallenge(job, judgment, result)
-  result = await addScheduleSearch(job, result)
+  // A debrief can take seconds, so a caller may want to keep the pass if it's interrupted.
+  if (job.passed && result.report.verdict === 'passed') beforeDebrief?.(result)
   result = await addDebrief(job, judgment, result)
   return finishGrading(job, result)
 }

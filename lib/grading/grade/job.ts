@@ -6,7 +6,7 @@ import type { Plan } from '../../simulator/trace/plan.ts'
 import { uniqueById } from '../evaluate/evaluate.ts'
 import type { MaxCaps } from '../evaluate/heavy-runs.ts'
 import { type Execution, selectExecution } from '../grader/execution.ts'
-import type { Grader } from '../grader/grader.ts'
+import type { Grader, Scenario } from '../grader/grader.ts'
 import type { PassedPrograms } from '../grader/lesson.ts'
 import type { PlannedRun } from '../grader/planned-runs.ts'
 import type { GradeEvent } from '../report/grade-event.ts'
@@ -28,7 +28,7 @@ export type GradeOptions = {
   /** A monotonic clock in ms, for the report's duration. */
   now(): number
   onEvent?: (event: GradeEvent) => void
-  /** A previously failing plan to run first. Its result is emitted as a `rerun` event and doesn't affect the report. */
+  /** A previously failing plan to run first. Its result is emitted as a `rerun` event. If it still fails, so does the program. */
   rerunPlan?: Plan
   /** Stops shrinking, and the reruns that follow it, and keeps the smallest counterexample found so far. */
   shrinkSignal?: AbortSignal
@@ -46,6 +46,8 @@ export type GradingJob = Readonly<
     bundled: BundleResult
     execution: Execution
     runs: PlannedRun[]
+    /** How many generated runs were left out, because the program is slow to simulate. */
+    omittedRuns: number
     onEvent: (event: GradeEvent) => void
     /** On the clock of `now`. */
     startedAt: number
@@ -53,7 +55,7 @@ export type GradingJob = Readonly<
 >
 
 /** The first stage: builds the program, and chooses how it runs. */
-export async function buildJob(options: GradeOptions, runs: PlannedRun[]): Promise<GradingJob> {
+export async function buildJob(options: GradeOptions, planned: PlannedRun[]): Promise<GradingJob> {
   const { onEvent = () => {} } = options
   const startedAt = options.now()
   const checks = uniqueById(options.grader.checks).map(({ id, name, isStar }) => ({
@@ -61,11 +63,17 @@ export async function buildJob(options: GradeOptions, runs: PlannedRun[]): Promi
     name,
     required: !isStar,
   }))
-  onEvent({ kind: 'planned', checks, runs: runs.length })
+  onEvent({ kind: 'planned', checks, runs: planned.length })
   const bundled = options.bundled ?? (await bundleProgram(options.file))
   const execution = selectExecution(bundled, options.commandLine)
+  const seen = new Map<Scenario, number>()
+  const runs = planned.filter(({ scenario }) => {
+    seen.set(scenario, (seen.get(scenario) ?? 0) + 1)
+    return scenario.faultModel === undefined || Number(seen.get(scenario)) <= execution.maxGeneratedRuns
+  })
   return {
     ...options,
+    omittedRuns: planned.length - runs.length,
     grader: execution.adaptGrader(options.grader),
     runs: runs.map((run) => ({ ...run, plan: execution.adaptPlan(run.plan) })),
     bundled,

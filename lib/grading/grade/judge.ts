@@ -1,22 +1,55 @@
 import { listCheckResults } from '../evaluate/check-results.ts'
+import type { RunEvaluation } from '../evaluate/evaluate.ts'
+import { listFailedResults } from '../evaluate/evaluate.ts'
+import { classifyRun } from '../evaluate/run-outcome.ts'
 import { type Selection, selectFailure } from '../evaluate/select-failure.ts'
-import type { Tally } from '../evaluate/tally.ts'
+import { addRun, type Tally } from '../evaluate/tally.ts'
+import { runGradingSearch } from '../explore/grading-search.ts'
 import { explainBuildError, explainExit, type FatalError } from '../report/fatal-error.ts'
 import type { EarlyVerdict } from '../report/grade-event.ts'
-import type { CheckResult } from '../report/report.ts'
+import type { CheckResult, SearchCoverage } from '../report/report.ts'
 import type { GradingJob } from './job.ts'
-import { rerunAndEvaluate } from './rerun.ts'
+import { rerunLastFailure } from './rerun.ts'
 import { runScenarios } from './run-scenarios.ts'
 
 /** The verdict, and the runs that it rests on. */
-export type Judgment = Selection & Readonly<{ verdict: EarlyVerdict; fatalError: FatalError | undefined }>
+export type Judgment = Selection &
+  Readonly<{ verdict: EarlyVerdict; fatalError: FatalError | undefined; search?: SearchCoverage }>
 
-/** Runs the program, selects the failure to show, and announces the verdict. */
+/** Runs the job's plans, selects the failure to show, and announces the verdict. */
 export async function judgeRuns(job: GradingJob): Promise<Judgment> {
-  const { bundled, rerunPlan, execution, onEvent } = job
-  if (bundled.kind === 'built' && rerunPlan)
-    onEvent(await rerunAndEvaluate(job, bundled.bundle, execution.adaptPlan(rerunPlan)))
   return judgeTally(job, await runScenarios(job))
+}
+
+/** Like `judgeRuns`, but a counterexample from the last failing run or from the schedule search also prevents a pass. */
+export async function judgeProgram(job: GradingJob): Promise<Judgment> {
+  const { bundled } = job
+  if (bundled.kind !== 'built') return judgeRuns(job)
+  const knownCounterexample = await rerunLastFailure(job, bundled.bundle)
+  const tally = await runScenarios(job)
+  if (tally.standing !== 'holds' || tally.missedGoal) return judgeTally(job, tally)
+  if (knownCounterexample) return judgeWithCounterexample(job, tally, knownCounterexample)
+  const search = await runGradingSearch(job, bundled.bundle)
+  if (search?.kind === 'counterexample') return judgeWithCounterexample(job, tally, search.evaluation)
+  return { ...(await judgeTally(job, tally)), ...(search && { search }) }
+}
+
+/** Counts the counterexample as one more run, so that it's diagnosed, shrunk and reported like any other. */
+function judgeWithCounterexample(
+  job: GradingJob,
+  tally: Tally,
+  evaluation: RunEvaluation,
+): Promise<Judgment> {
+  const runs = tally.scenarios.length + 1
+  job.onEvent({
+    kind: 'run',
+    done: runs,
+    runs,
+    trace: evaluation.run.trace,
+    outcome: classifyRun(evaluation),
+    failed: listFailedResults(evaluation, job.task.number),
+  })
+  return judgeTally(job, addRun(tally, evaluation))
 }
 
 export async function judgeTally(job: GradingJob, tally: Tally): Promise<Judgment> {

@@ -7,6 +7,7 @@ import { selectExecution } from '../grader/execution.ts'
 import { buildSeededPlan } from '../grader/planned-runs.ts'
 import { restrictGraderToPlan } from '../grader/restrict-grader.ts'
 import type { RunId } from '../report/run-id.ts'
+import { confirmDiagnosis } from './confirm-diagnosis.ts'
 import { explainCounterexample, shrinkCounterexample } from './explain-failure.ts'
 import { reportJudgment } from './grade.ts'
 import { buildJob, type GradeOptions } from './job.ts'
@@ -28,7 +29,9 @@ export async function replay(
   const job = await buildJob({ ...options, grader: await restrictGraderToPlan(options, plan) }, [
     { scenario, plan },
   ])
-  let judgment = await judgeRuns(job)
+  const canRebuild = plan.shrunkFrom !== undefined && name !== options.grader.schedules?.scenario
+  const original = canRebuild ? { scenario, plan: buildSeededPlan(scenario, seed) } : undefined
+  let judgment = await confirmDiagnosis({ ...options, bundled: job.bundled }, await judgeRuns(job), original)
   if (shrunk && savedPlan === undefined) judgment = await shrinkCounterexample(job, judgment)
   // A replay must show the same steps as the report that suggested it.
   const result = await reportJudgment(job, await explainCounterexample(job, judgment))

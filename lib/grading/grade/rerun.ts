@@ -1,30 +1,43 @@
 import type { Bundle } from '../../runtime/program/source-location.ts'
-import type { Plan } from '../../simulator/trace/plan.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
-import { evaluateRun, listFailedResults } from '../evaluate/evaluate.ts'
+import {
+  evaluateRun,
+  isRequiredFailure,
+  listFailedResults,
+  type RunEvaluation,
+} from '../evaluate/evaluate.ts'
 import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
 import { classifyRun } from '../evaluate/run-outcome.ts'
-import { type GradingContext, restrictGraderToPlan } from '../grader/restrict-grader.ts'
+import { restrictGraderToPlan } from '../grader/restrict-grader.ts'
 import { runBundle } from '../grader/run-plans.ts'
-import type { GradeEvent } from '../report/grade-event.ts'
 import { runIdForPlan } from '../report/run-id.ts'
+import type { GradingJob } from './job.ts'
 
-/** Runs a previously failing plan against the current version of the program. */
-export async function rerunAndEvaluate(
-  context: GradingContext,
-  program: Bundle,
-  plan: Plan,
-): Promise<GradeEvent & { kind: 'rerun' }> {
-  const grader = await restrictGraderToPlan(context, plan)
-  const [trace] = (await runBundle(context.sandbox, program, [plan], superviseHeavyRuns(grader))) as [Trace]
+/** Runs the job's `rerunPlan` against the current program, and announces the result. Returns it if it's still a counterexample. */
+export async function rerunLastFailure(job: GradingJob, program: Bundle): Promise<RunEvaluation | undefined> {
+  const { task, rerunPlan, execution, sandbox, onEvent } = job
+  if (rerunPlan === undefined) return undefined
+  const plan = execution.adaptPlan(rerunPlan)
+  const grader = await restrictGraderToPlan(job, plan)
+  const [trace] = (await runBundle(sandbox, program, [plan], superviseHeavyRuns(grader))) as [Trace]
   const evaluation = evaluateRun(grader, new Run(trace))
-  const failed = listFailedResults(evaluation, context.task.number)
-  return {
+  onEvent({
     kind: 'rerun',
-    id: runIdForPlan(context.task.number, plan),
+    id: runIdForPlan(task.number, plan),
     trace,
     outcome: classifyRun(evaluation),
-    failed,
-  }
+    failed: listFailedResults(evaluation, task.number),
+  })
+  const isGraded = grader.scenarios.some(({ name }) => name === plan.scenario)
+  return isGraded ? toCounterexample(evaluation) : undefined
+}
+
+/** A shrunk run proves only what the shrinker would accept: it finished, and broke a rule that applies at any size. */
+function toCounterexample(evaluation: RunEvaluation): RunEvaluation | undefined {
+  const { run } = evaluation
+  if (run.plan.shrunkFrom === undefined)
+    return ['holds', 'inconclusive'].includes(classifyRun(evaluation)) ? undefined : evaluation
+  const findings = evaluation.findings.filter(({ check }) => !check.modes.includes('no-shrink'))
+  return run.trace.end.kind === 'finished' && findings.some(isRequiredFailure) ? { run, findings } : undefined
 }

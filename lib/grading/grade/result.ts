@@ -4,6 +4,7 @@ import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { listCheckResults } from '../evaluate/check-results.ts'
 import { diagnoseSelection, getCounterexample } from '../evaluate/select-failure.ts'
+import { isGeneratedPlan } from '../grader/planned-runs.ts'
 import type { CheckResult, Report } from '../report/report.ts'
 import { runIdForPlan } from '../report/run-id.ts'
 import { describeStoppedRun } from '../report/stopped-run.ts'
@@ -23,11 +24,11 @@ export type GradeResult = {
 /** The report stage. Later stages may add to the report, but never change its verdict. */
 export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResult {
   const { task, file, bundled } = job
-  const { tally, failure, verdict, fatalError } = judgment
+  const { tally, failure, verdict, fatalError, search } = judgment
   const { featured } = tally
   const checks = listCheckResults(judgment, task.number)
   const diagnosis = diagnoseSelection(judgment)
-  const notes = listNotes(judgment)
+  const notes = listNotes(job, judgment)
   const report: Report = {
     task: task.number,
     slug: task.slug,
@@ -41,6 +42,7 @@ export function buildGradeResult(job: GradingJob, judgment: Judgment): GradeResu
     checks,
     mistakes: diagnosis ? [diagnosis] : [],
     ...(notes.length > 0 && { notes }),
+    ...(search && { search }),
     metrics: featured?.metrics ?? {},
     ...(featured && { measured: { scenario: featured.trace.plan.scenario, seed: featured.trace.plan.seed } }),
   }
@@ -63,7 +65,7 @@ export function amendReport(result: GradeResult, fields: Partial<Report>): Grade
   return { ...result, report: { ...result.report, ...fields } }
 }
 
-export function countStars(checks: CheckResult[]): number {
+function countStars(checks: CheckResult[]): number {
   return checks.filter(({ required, status }) => !required && status === 'passed').length
 }
 
@@ -74,7 +76,10 @@ export function finishGrading({ now, startedAt, onEvent }: GradingJob, graded: G
   return result
 }
 
-function listNotes({ tally, fatalError }: Judgment): NonNullable<Report['notes']> {
+function listNotes(
+  { task, grader, runs, omittedRuns }: GradingJob,
+  { tally, fatalError }: Judgment,
+): NonNullable<Report['notes']> {
   const { standing, endlessRetries, replyLoop, stoppedRun, unfinished } = tally
   const notes: Report['notes'] = []
   if (endlessRetries && standing !== 'incorrect')
@@ -97,5 +102,17 @@ function listNotes({ tally, fatalError }: Judgment): NonNullable<Report['notes']
       `Grading skipped ${abandoned}, because ${standing === 'inconclusive' ? "an earlier run hadn't finished" : 'the program had already failed'}.`,
   ]
   if (others.length > 0) notes.push({ id: 'skipped-runs', message: sentences.filter(Boolean).join(' ') })
+  const unfair = tally.unfairPlans.map((plan) => runIdForPlan(task.number, plan))
+  if (unfair.length > 0)
+    notes.push({
+      id: 'unfair-runs',
+      message: `Grading ignored ${pluralize(unfair.length, 'generated run')} that our solution fails too (${formatList(unfair)}).`,
+    })
+  const generated = runs.filter(({ plan }) => isGeneratedPlan(grader, plan)).length
+  if (omittedRuns > 0 && standing === 'holds')
+    notes.push({
+      id: 'fewer-runs',
+      message: `Go is slower to simulate, so this grading had ${generated} of the usual ${generated + omittedRuns} generated runs. \`npx workbench fuzz ${task.number}\` runs more.`,
+    })
   return notes
 }

@@ -1,3 +1,4 @@
+import type { Bundle } from '../../runtime/program/source-location.ts'
 import { heavyWork } from '../../runtime/sandbox/run-batch.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
@@ -9,12 +10,15 @@ import {
   addRun,
   cancelRuns,
   createTally,
+  getCheckTally,
   isDecided,
   isFinal,
+  noteUnfairPlan,
   selectChecks,
   type Tally,
 } from '../evaluate/tally.ts'
-import type { PlannedRun } from '../grader/planned-runs.ts'
+import { isGeneratedPlan, type PlannedRun } from '../grader/planned-runs.ts'
+import { keepIfFair } from './fairness.ts'
 import type { GradingJob } from './job.ts'
 
 /** The run and tally stages: evaluates the runs in order, until the rest aren't worth waiting for. */
@@ -23,36 +27,68 @@ export async function runScenarios(job: GradingJob): Promise<Tally> {
   let tally = createTally(grader, runs)
   if (bundled.kind !== 'built') return tally
   let done = 0
-  let prepared: RunEvaluation | undefined
-  const onTrace = (trace: Trace) => {
-    const evaluation = prepared ?? evaluateNext(tally, new Run(trace))
-    prepared = undefined
+  const count = (evaluation: RunEvaluation) => {
     tally = addRun(tally, evaluation)
-    const failed = listFailedResults(evaluation, task.number)
+    const [{ trace }, failed] = [evaluation.run, listFailedResults(evaluation, task.number)]
     onEvent({ kind: 'run', done: ++done, runs: runs.length, trace, outcome: classifyRun(evaluation), failed })
   }
   // Each scenario runs at least once, so that every check gets a result.
   const scenarioCount = new Set(runs.map(({ scenario }) => scenario)).size
-  const plans = runs.map(({ plan }) => limitCaps(plan, caps))
-  await sandbox.run(bundled.bundle, plans, onTrace, {
-    ...superviseHeavyRuns(grader, caps),
-    getRunLimit: () => (isFinal(tally) ? 0 : isDecided(tally) ? scenarioCount : runs.length),
-    // Once the program can't pass, a prompt answer matters more than what a heavy run might add.
-    abandonment: {
-      maxWork: heavyWork / execution.slowdown,
-      isActive: () => tally.standing !== 'holds',
-      onAbandon(index) {
-        tally = addAbandonedRun(tally, (runs[index] as PlannedRun).plan)
-        done++
+  const getRunLimit = () => (isFinal(tally) ? 0 : isDecided(tally) ? scenarioCount : runs.length)
+
+  /** Runs the remaining plans, but stops at a failure that may be unfair, and returns it uncounted. */
+  async function runUntilDoubt(bundle: Bundle): Promise<RunEvaluation | undefined> {
+    const first = done
+    let prepared: RunEvaluation | undefined
+    let doubted: RunEvaluation | undefined
+    const onTrace = (trace: Trace) => {
+      const evaluation = prepared ?? evaluateNext(tally, new Run(trace))
+      prepared = undefined
+      // Our solution can't run as real processes.
+      if (execution.kind !== 'real-time' && isNewGeneratedFailure(tally, evaluation)) doubted = evaluation
+      else count(evaluation)
+    }
+    const plans = runs.slice(first).map(({ plan }) => limitCaps(plan, caps))
+    await sandbox.run(bundle, plans, onTrace, {
+      ...superviseHeavyRuns(grader, caps),
+      getRunLimit: () => (doubted ? 0 : getRunLimit() - first),
+      // Once the program can't pass, a prompt answer matters more than what a heavy run might add.
+      abandonment: {
+        maxWork: heavyWork / execution.slowdown,
+        isActive: () => tally.standing !== 'holds',
+        onAbandon() {
+          tally = addAbandonedRun(tally, (runs[done++] as PlannedRun).plan)
+        },
       },
-    },
-    beforeTrace:
-      pause &&
-      (async (trace) => {
-        prepared = await evaluateWithPauses(tally, trace, pause)
-      }),
-  })
+      beforeTrace:
+        pause &&
+        (async (trace) => {
+          prepared = await evaluateWithPauses(tally, trace, pause)
+        }),
+    })
+    return doubted
+  }
+
+  while (done < getRunLimit()) {
+    const doubted = await runUntilDoubt(bundled.bundle)
+    if (doubted === undefined) break
+    const fair = await keepIfFair(job, doubted)
+    if (fair) count(fair)
+    else tally = noteUnfairPlan(cancelRuns(tally, [runs[done++] as PlannedRun]), doubted.run.plan)
+  }
   return !isFinal(tally) && done >= scenarioCount ? cancelRuns(tally, runs.slice(done)) : tally
+}
+
+/** A crash is a bug on any plan, and so is a failure of a check that has already failed in a fair run. */
+function isNewGeneratedFailure(tally: Tally, { run, findings }: RunEvaluation): boolean {
+  return (
+    isGeneratedPlan(tally.grader, run.plan) &&
+    classifyRun({ run, findings }) !== 'fatal' &&
+    findings.some(
+      ({ check, finding }) =>
+        finding.kind === 'fails' && getCheckTally(tally, check).failingRuns.length === 0,
+    )
+  )
 }
 
 const evaluateNext = (tally: Tally, run: Run) => evaluateRun(selectChecks(tally, run), run)

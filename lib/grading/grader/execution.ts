@@ -12,6 +12,8 @@ export type Execution = Readonly<{
   kind: 'simulated' | 'stdio' | 'real-time'
   /** Roughly how many times longer than usual the simulator takes for each event. */
   slowdown: number
+  /** For each generated scenario. */
+  maxGeneratedRuns: number
   /** Applying either twice changes nothing. */
   adaptGrader<Adapted extends Grader>(grader: Adapted): Adapted
   adaptPlan(plan: Plan): Plan
@@ -22,8 +24,16 @@ const integersOnly = { adaptGrader: toIntegerGrader, adaptPlan: toIntegerPlan }
 
 /** `commandLine` is set if the program runs as real processes. */
 export function selectExecution(bundled: BundleResult, commandLine?: string[]): Execution {
-  if (commandLine !== undefined) return { kind: 'real-time', slowdown: 1, ...integersOnly }
-  if (bundled.kind === 'built' && isStdioProgram(bundled.bundle.code))
-    return { kind: 'stdio', slowdown: isGoProgram(bundled.bundle.code) ? 50 : 2, ...integersOnly }
-  return { kind: 'simulated', slowdown: 1, adaptGrader: (grader) => grader, adaptPlan: (plan) => plan }
+  if (commandLine !== undefined)
+    return { kind: 'real-time', slowdown: 1, maxGeneratedRuns: Infinity, ...integersOnly }
+  const code = bundled.kind === 'built' ? bundled.bundle.code : ''
+  if (isGoProgram(code)) return { kind: 'stdio', slowdown: 50, maxGeneratedRuns: 10, ...integersOnly }
+  if (isStdioProgram(code)) return { kind: 'stdio', slowdown: 2, maxGeneratedRuns: Infinity, ...integersOnly }
+  return {
+    kind: 'simulated',
+    slowdown: 1,
+    maxGeneratedRuns: Infinity,
+    adaptGrader: (grader) => grader,
+    adaptPlan: (plan) => plan,
+  }
 }

@@ -29,6 +29,8 @@ export type Grader = {
   problem?: Problem
   debrief?: DebriefSpec
   schedules?: ScheduleSpace
+  /** Set if a program that passes every scenario must also pass a short search of `schedules`. */
+  searchesWhileGrading?: true
   playground?: PlaygroundSpec
   /** The ID of the check that the stub should fail. Omit it if the stub replies with a "Not written yet" error. */
   expectedStubFailure?: string
@@ -140,6 +142,3 @@ export type Check = {
   deadlineMs?: number
   evaluate(run: Run): Finding
 }
-
-/** The result of the check with this ID comes from searching the grader's `schedules`, instead of from its rule. */
-export const searchCheckId = 'schedules'

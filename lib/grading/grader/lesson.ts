@@ -43,6 +43,7 @@ export type DebriefFindings = {
   /** What the learner's program did, in its own numbers, and what that shows. */
   summary: string
   table: DebriefTable
+  plot?: DebriefPlot
   /** What still breaks this design. */
   limitation: string
 }
@@ -52,6 +53,11 @@ export type DebriefTable = {
   columns: { heading: string; unit?: 'ms' | 'bytes' | 'fraction' }[]
   rows: (number | string | null)[][]
 }
+
+/** Plots two of the table's columns, and shades the area under both limits. A row's first cell is its one-letter label. */
+export type DebriefPlot = { x: PlotAxis; y: PlotAxis }
+
+export type PlotAxis = { column: number; limit: number }
 
 /** What a report shows after a pass. */
 export type Debrief = {

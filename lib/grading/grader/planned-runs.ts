@@ -11,6 +11,9 @@ export function buildSeededPlan({ name, plan }: Pick<Scenario, 'name' | 'plan'>,
 /** Grading seed n uses the run seeds 1000n + 1, 1000n + 2, and so on. */
 const seedStride = 1000
 
+/** The seed of the grading that includes a run with this seed. */
+export const toGradingSeed = (runSeed: number) => Math.floor(runSeed / seedStride)
+
 /** Interleaves the scenarios: all of them with their first seed, then with their second, and so on. */
 export function planRuns(grader: Grader, seed: number): PlannedRun[] {
   const rounds = Math.max(...grader.scenarios.map(({ seeds = 1 }) => seeds))

@@ -18,12 +18,15 @@ export type FatalError = Pick<
   'verdict' | 'fatalError' | 'line' | 'sourceLine' | 'frame' | 'endedIn' | 'isUnsupported'
 >
 
-export function explainBuildError({ message, location, frame }: BuildError, file: string): FatalError {
+export function explainBuildError(error: BuildError, file: string): FatalError {
+  const { message, location, frame, isUnsupported } = error
   return {
     verdict: 'build-error',
     fatalError: message,
     ...(location?.file === file && { line: location.line }),
-    ...(frame !== undefined && { frame }),
+    // A package's source doesn't help a learner to do without a feature.
+    ...(frame !== undefined && (!isUnsupported || location?.file === file) && { frame }),
+    ...(isUnsupported && { isUnsupported }),
   }
 }
 

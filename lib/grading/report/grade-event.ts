@@ -1,7 +1,7 @@
 import type { Trace } from '../../simulator/trace/trace.ts'
 import type { CheckResult, Report, RunOutcome } from './report.ts'
 
-/** The part of a report that the scenarios decide. The stars, the counterexample and the debrief come later. */
+/** The part of a report that the runs and the schedule search decide. The stars, the counterexample and the debrief come later. */
 export type EarlyVerdict = Pick<Report, 'verdict' | 'isStub' | 'overBudget'>
 
 export type GradingStage = 'searching' | 'testing-original' | 'debriefing'
@@ -17,6 +17,6 @@ export type GradeEvent =
   | ({ kind: 'verdict' } & EarlyVerdict)
   /** Emitted when shrinking starts, and then for each smaller counterexample. */
   | { kind: 'shrinking'; trace: Trace; failed: CheckResult }
-  /** Slow work has started. If the schedule search finds a counterexample, it follows as one more `run`. */
+  /** Slow work has started. The schedule search comes before the verdict, and its counterexample is one more `run`. */
   | { kind: 'stage'; stage: GradingStage }
   | { kind: 'done'; report: Report; featuredRun?: Trace | undefined }

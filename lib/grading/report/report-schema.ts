@@ -5,6 +5,7 @@ import type { StateChange, Step } from '../checks/steps.ts'
 import type { Debrief } from '../grader/lesson.ts'
 import { maxMs } from '../scenarios/live-plan.ts'
 import type { CheckResult, Diagnosis, Report } from './report.ts'
+import type { VariableHistoryEntry } from './variable-history.ts'
 
 /** Makes a new field of the type a compile error until the schema has it too. */
 type Fields<Type> = Record<keyof Type, z.ZodType>
@@ -29,8 +30,14 @@ const stateChange = z.object({
 } satisfies Fields<StateChange>)
 
 const effect = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('changed'), node: string, changes: z.array(stateChange), omitted: count }),
-  z.object({ kind: z.literal('unchanged'), node: string, lastLine: sourceLine }),
+  z.object({
+    kind: z.literal('changed'),
+    node: string,
+    changes: z.array(stateChange),
+    omitted: count,
+    at: time.optional(),
+  }),
+  z.object({ kind: z.literal('unchanged'), node: string, lastLine: sourceLine, at: time.optional() }),
 ])
 
 const stateRow = z.object({
@@ -61,6 +68,30 @@ const step = z.object({
   passesIf: z.enum(['delivered', 'lost', 'removed']).optional(),
 } satisfies Fields<Step>)
 
+const historyChange = { path: strings, source: sourceLine.optional(), rank: count }
+
+const historyEntry = z.object({
+  at: time,
+  node: string,
+  trigger: z
+    .discriminatedUnion('kind', [
+      z.object({ kind: z.literal('message'), type: string, from: string, eventId: count }),
+      z.object({ kind: z.enum(['timer', 'restart']) }),
+    ])
+    .optional(),
+  changes: z.array(
+    z.discriminatedUnion('kind', [
+      z.object({
+        kind: z.literal('value'),
+        ...historyChange,
+        from: string.optional(),
+        to: string.optional(),
+      }),
+      z.object({ kind: z.enum(['added', 'removed']), ...historyChange, members: strings, count }),
+    ]),
+  ),
+} satisfies Fields<VariableHistoryEntry>)
+
 const check = z.object({
   id: string,
   name: string,
@@ -72,6 +103,7 @@ const check = z.object({
   reason: string.optional(),
   value: value.optional(),
   steps: z.array(step).optional(),
+  history: z.array(historyEntry).optional(),
   traffic: z.object({ measured: z.number().optional(), limit: z.number().optional() }).optional(),
   scenario: string.optional(),
   seed: count.optional(),
@@ -98,9 +130,12 @@ const table = z.object({
   rows: z.array(z.array(value.nullable())),
 })
 
+const axis = z.object({ column: count, limit: z.number().positive() })
+const plot = z.object({ x: axis, y: axis }).optional()
+
 const debrief = z.object({
   findings: z.discriminatedUnion('kind', [
-    z.object({ kind: z.literal('measured'), summary: string, table, limitation: string }),
+    z.object({ kind: z.literal('measured'), summary: string, table, plot, limitation: string }),
     z.object({ kind: z.literal('unmeasured'), reason: string }),
   ]),
   question: string,
@@ -108,6 +143,20 @@ const debrief = z.object({
   completesTrack: z.boolean(),
   next: z.object({ number: taskNumberSchema, title: string }).optional(),
 } satisfies Fields<Debrief>)
+
+const search = z.discriminatedUnion('kind', [
+  z.object({
+    kind: z.literal('exhaustive'),
+    schedules: z.number().min(0),
+    nodes: count,
+    values: count,
+    faults: count,
+    messagesPerLink: count,
+  }),
+  z.object({ kind: z.literal('too-many-schedules') }),
+  z.object({ kind: z.literal('too-heavy') }),
+  z.object({ kind: z.literal('crashed'), detail: string }),
+])
 
 const uninjectedFaults = z.array(z.enum(['pause', 'clock-skew', 'crash-after-sending']))
 
@@ -145,6 +194,7 @@ export const reportSchema = z.object({
       challenge: string,
       rules: z.array(z.object({ id: string, message: string })),
       isCorrect: z.boolean(),
+      otherFailure: string.optional(),
       test: z.object({
         workload: string,
         nodeCount: count.optional(),
@@ -160,11 +210,19 @@ export const reportSchema = z.object({
   notes: z
     .array(
       z.object({
-        id: z.enum(['endless-retries', 'reply-loop', 'stopped-run', 'skipped-runs']),
+        id: z.enum([
+          'endless-retries',
+          'reply-loop',
+          'stopped-run',
+          'skipped-runs',
+          'unfair-runs',
+          'fewer-runs',
+        ]),
         message: string,
       }),
     )
     .optional(),
+  search: search.optional(),
   metrics: z.record(string, z.number()),
   measured: z.object(run).optional(),
   debrief: debrief.optional(),

@@ -4,6 +4,7 @@ import type { RunSize } from '../../simulator/trace/plan.ts'
 import type { ChallengeDifferences } from '../challenges/challenge.ts'
 import type { Step } from '../checks/steps.ts'
 import type { Debrief } from '../grader/lesson.ts'
+import type { VariableHistoryEntry } from './variable-history.ts'
 
 /** The result of grading one program. The terminal, `--json`, JUnit and HTML output all derive from it. */
 export type Report = {
@@ -43,13 +44,34 @@ export type Report = {
   /** Set if only traffic rules failed. `isCorrect` means that every other required check held in every scenario. */
   overBudget?: { isCorrect: boolean }
   /** Observations that don't affect the verdict. */
-  notes?: { id: 'endless-retries' | 'reply-loop' | 'stopped-run' | 'skipped-runs'; message: string }[]
+  notes?: {
+    id: 'endless-retries' | 'reply-loop' | 'stopped-run' | 'skipped-runs' | 'unfair-runs' | 'fewer-runs'
+    message: string
+  }[]
+  /** Set if the schedule search ran and found no counterexample. */
+  search?: SearchCoverage
   metrics: { [name: string]: number }
   /** The run that `metrics` describes. */
   measured?: { scenario: string; seed: number }
   /** Set after a pass, if the caller asked for one. */
   debrief?: Debrief
 }
+
+/** How far the schedule search got. Only an exhaustive search proves anything, and only within its bounds. */
+export type SearchCoverage =
+  | {
+      kind: 'exhaustive'
+      schedules: number
+      nodes: number
+      values: number
+      faults: number
+      messagesPerLink: number
+    }
+  | { kind: 'too-many-schedules' }
+  /** One schedule hit a limit before any check had failed. */
+  | { kind: 'too-heavy' }
+  /** The search hung, ran out of memory or met an unhandled rejection, in an unknown schedule. */
+  | { kind: 'crashed'; detail: string }
 
 /** Faults that a task or `--nemesis` calls for, but that can't be injected into real processes on this platform. */
 export type UninjectedFaults = UnsupportedFault[]
@@ -91,6 +113,8 @@ export type CheckResult = {
   reason?: string | undefined
   value?: Value | undefined
   steps?: Step[]
+  /** What the program's variables did before the failure. Set on the displayed failure, if it has no diagnosis. */
+  history?: VariableHistoryEntry[]
   /** Set if the failed check is a traffic rule. A rule that counts something has both numbers. */
   traffic?: { measured?: number; limit?: number }
   /** The smallest failing run. */

@@ -9,22 +9,27 @@ export type Range = { min: number; max: number }
  */
 export type FaultModel = {
   nodes: Range
+  /** Half of the runs replace a range with one constant from it, so that a burst arrives in a single millisecond. */
   latency: Latency
+  /** The most request slots in one run. Defaults to 600. */
+  maxRequests?: number
+  /** The earliest request. Defaults to 20 ms. */
+  requestsFromMs?: number
   /** When the first phase may start. Leave time for any setup requests. */
   startMs: Range
   /** The maximum number of phases. Each phase has at most one partition, pause or crash. Defaults to 4. */
   maxPhases?: number
-  /** The fault-free time between phases. Without it, half of the phases follow each other immediately. */
+  /** The fault-free time between phases. Without it, half of the phases follow each other immediately, and some wait up to a minute. */
   gapMs?: Range
   partitions?: { durationMs: Range; oneWay?: boolean }
   pauses?: { durationMs: Range }
   /** Without `downMs`, a crashed node never restarts. */
   crashes?: { maxCount: number; downMs?: Range }
-  /** The probability of losing a message. Loss stops when the last phase ends. */
+  /** The highest probability of losing a message. Loss stops when the last phase ends. */
   loss?: number
   duplicate?: number
   reorder?: { probability: number; maxDelayMs: number }
-  /** Each node's clock offset is drawn uniformly from this range. */
+  /** Clock offsets are drawn uniformly from this range. Several nodes may share one. */
   clockSkewMs?: Range
   /** How far one node's clock jumps, once per run. Drawn uniformly; a negative step is a jump back. */
   clockStepMs?: Range

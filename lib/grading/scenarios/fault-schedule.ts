@@ -1,8 +1,9 @@
 import type { Rng } from '../../simulator/random.ts'
-import type { Fault, Plan } from '../../simulator/trace/plan.ts'
+import type { Fault, Latency, Plan } from '../../simulator/trace/plan.ts'
 import type { FaultModel, Range } from './fault-model.ts'
 import { isolateNode, majoritiesRing, partitionBetween, partitionOneWay } from './partitions.ts'
-import { drawLogUniform, pickRandom, randInt, scaleLogarithmically, toShuffled } from './sampling.ts'
+import { drawLogUniform, pickRandom, randInt, scaleLogarithmically, times, toShuffled } from './sampling.ts'
+import type { SwarmSize } from './swarm-size.ts'
 import { nodeIds } from './topologies.ts'
 
 /** A half-open interval with at most one fault. `liveNodes` are neither paused nor down during it. */
@@ -12,6 +13,7 @@ export type FaultPhase = { from: number; to: number; fault: Fault | undefined; l
 export type FaultSchedule = {
   nodes: string[]
   phases: FaultPhase[]
+  requestsFrom: number
   /** The end of the last phase. By then partitions have healed, loss has stopped and no more nodes crash. */
   endsAt: number
   network: Pick<Plan, 'latency' | 'faults' | 'duplicate' | 'reorder' | 'reorderMs' | 'skew'>
@@ -21,56 +23,70 @@ type PhaseKind = 'partitions' | 'pauses' | 'crashes'
 
 const quietPhaseMs: Range = { min: 200, max: 3000 }
 const defaultGapMs: Range = { min: 20, max: 6000 }
+/** Long enough for a program to back off, expire its state or stop its timers. */
+const longGapMs: Range = { min: 10_000, max: 60_000 }
 
 /**
  * Draws a schedule from a fault model. Each run enables a random subset of the fault types, because one fault can mask
  * the bug that another exposes (Groce et al., "Swarm Testing", 2012).
  */
-export function drawFaultSchedule(model: FaultModel, rng: Rng, seed: number): FaultSchedule {
-  const { min, max } = model.nodes
-  const nodes = nodeIds(min + Math.floor(spreadEvenly(seed, Math.SQRT2) * (max - min + 1)))
-  const phases = drawPhases(model, rng, seed, nodes)
+export function drawFaultSchedule(model: FaultModel, rng: Rng, seed: number, size: SwarmSize): FaultSchedule {
+  const nodes = nodeIds(size.nodes)
+  const phases = drawPhases(model, rng, seed, size)
   const endsAt = Math.max(...phases.map(({ to }) => to))
   const network: FaultSchedule['network'] = {
-    latency: model.latency,
+    latency: drawLatency(rng, model.latency),
     faults: phases.flatMap(({ fault }) => fault ?? []),
   }
   const { loss, duplicate, reorder, clockSkewMs } = model
   if (loss !== undefined && rng() < 0.5)
-    network.faults.push({ kind: 'loss', from: 0, to: endsAt, probability: loss })
+    network.faults.push({ kind: 'loss', from: 0, to: endsAt, probability: rng() < 0.5 ? loss : loss * rng() })
   if (duplicate !== undefined && rng() < 0.5) network.duplicate = duplicate
   if (reorder !== undefined && rng() < 0.5) {
     network.reorder = reorder.probability
     network.reorderMs = reorder.maxDelayMs
   }
-  if (clockSkewMs !== undefined && rng() < 0.5)
-    network.skew = Object.fromEntries(
-      nodes.map((node) => [node, randInt(rng, clockSkewMs.min, clockSkewMs.max)]),
-    )
+  if (clockSkewMs !== undefined && rng() < 0.5) network.skew = drawSkew(rng, nodes, clockSkewMs)
   if (model.clockStepMs !== undefined && rng() < 0.5) {
     const stepMs = randInt(rng, model.clockStepMs.min, model.clockStepMs.max)
     const at = randInt(rng, model.startMs.min, endsAt)
     network.faults.push({ kind: 'clock-step', node: pickRandom(rng, nodes), at, stepMs })
   }
-  return { nodes, phases, endsAt, network }
+  return { nodes, phases, requestsFrom: model.requestsFromMs ?? 20, endsAt, network }
 }
 
-function drawPhases(model: FaultModel, rng: Rng, seed: number, nodes: string[]): FaultPhase[] {
-  const kinds = drawPhaseKinds(model, rng)
-  const count = randInt(rng, 1, model.maxPhases ?? 4)
+/** Nodes share at most three clocks, because timestamps can't tie if every node has its own. */
+function drawSkew(rng: Rng, nodes: string[], { min, max }: Range): Record<string, number> {
+  const offsets = times(pickRandom(rng, [2, 2, 3]), () => randInt(rng, min, max))
+  return Object.fromEntries(nodes.map((node, index) => [node, offsets[index % offsets.length] as number]))
+}
+
+function drawLatency(rng: Rng, latency: Latency): Latency {
+  if (latency.kind !== 'uniform' || rng() < 0.5) return latency
+  return { kind: 'constant', ms: randInt(rng, latency.min, latency.max) }
+}
+
+function drawPhases(model: FaultModel, rng: Rng, seed: number, size: SwarmSize): FaultPhase[] {
+  const nodes = nodeIds(size.nodes)
+  const kinds = drawPhaseKinds(model, rng, size)
+  const count = randInt(rng, 1, size.maxPhases)
+  const limit = ({ min, max }: Range) => ({ min, max: Math.max(min, Math.min(max, size.maxIntervalMs)) })
   // Most faults hit the same node, because many bugs appear only when a node fails a second time.
   const preferredNode = pickRandom(rng, nodes)
   const evenlySpreadPhase = randInt(rng, 0, count - 1)
   const phases: FaultPhase[] = []
   let upNodes = nodes
+  let isAfterLongGap = false
   let from = randInt(rng, model.startMs.min, model.startMs.max)
   for (let index = 0; index < count; index++) {
     const crashCount = phases.filter(({ fault }) => fault?.kind === 'crash').length
     const canCrash = crashCount < (model.crashes?.maxCount ?? 0) && upNodes.length > 2
     const available = kinds.filter((kind) => kind !== 'crashes' || canCrash)
-    const kind = available.length === 0 ? undefined : pickRandom(rng, available)
+    // A fault-free phase after a fault tests what the program does once it has recovered.
+    const isFaultFree = available.length === 0 || (index > 0 && rng() < (isAfterLongGap ? 0.7 : 0.15))
+    const kind = isFaultFree ? undefined : pickRandom(rng, available)
     const quantile = index === evenlySpreadPhase ? spreadEvenly(seed, goldenRatio) : rng()
-    const to = from + scaleLogarithmically(getDurationRange(model, kind), quantile)
+    const to = from + scaleLogarithmically(limit(getDurationRange(model, kind)), quantile)
     const node = upNodes.includes(preferredNode) && rng() < 0.75 ? preferredNode : pickRandom(rng, upNodes)
     const others = upNodes.filter((other) => other !== node)
     switch (kind) {
@@ -94,16 +110,20 @@ function drawPhases(model: FaultModel, rng: Rng, seed: number, nodes: string[]):
         break
       }
     }
-    const isBackToBack = model.gapMs === undefined && rng() < 0.5
-    from = isBackToBack ? to : to + drawLogUniform(rng, model.gapMs ?? defaultGapMs)
+    isAfterLongGap = model.gapMs === undefined && size.kind === 'tiny' && rng() < 0.2
+    const isBackToBack = model.gapMs === undefined && !isAfterLongGap && rng() < 0.5
+    const gapMs = model.gapMs ?? (isAfterLongGap ? longGapMs : defaultGapMs)
+    from = isBackToBack ? to : to + drawLogUniform(rng, limit(gapMs))
   }
   return phases
 }
 
 /** One run in eight has no phase faults, so that loss, duplication and skew are also tested on their own. */
-function drawPhaseKinds(model: FaultModel, rng: Rng): PhaseKind[] {
+function drawPhaseKinds(model: FaultModel, rng: Rng, size: SwarmSize): PhaseKind[] {
   const allowed = (['partitions', 'pauses', 'crashes'] as const).filter((kind) => model[kind] !== undefined)
-  return rng() < 1 / 8 ? [] : toShuffled(rng, allowed).slice(0, randInt(rng, 1, allowed.length))
+  return size.kind !== 'deep' && rng() < 1 / 8
+    ? []
+    : toShuffled(rng, allowed).slice(0, randInt(rng, 1, allowed.length))
 }
 
 function getDurationRange(model: FaultModel, kind: PhaseKind | undefined): Range {
@@ -127,7 +147,7 @@ const goldenRatio = (1 + Math.sqrt(5)) / 2
 
 /**
  * Maps consecutive seeds to fractions that cover [0, 1) evenly (a Weyl sequence). Independent draws would let a grading
- * with a dozen runs miss the longest faults or the largest cluster.
+ * with a dozen runs miss the longest faults.
  */
 function spreadEvenly(seed: number, irrational: number): number {
   return ((seed % 1_000_003) * irrational) % 1

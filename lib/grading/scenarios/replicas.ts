@@ -1,4 +1,5 @@
 import type { ObserverConfig } from '../../simulator/trace/plan.ts'
+import type { FaultModel } from './fault-model.ts'
 import { nodeIds } from './topologies.ts'
 
 // Shared settings for the replicated-set tasks.
@@ -22,6 +23,21 @@ export const convergeWithinMs = 5000
 export const replyWithinMs = 100
 
 export const replicaLossRate = 0.2
+
+/**
+ * The limits of generated runs. Loss stops before the last deadline starts, which keeps 25 nodes fair: after 25 rounds of
+ * pushing to one random peer, an update has missed some node with a probability of about 25 × e^-20, or 5e-8.
+ */
+export const replicaFaultModel = {
+  nodes: { min: 2, max: 25 },
+  latency: { kind: 'uniform', min: 5, max: 20 },
+  startMs: { min: 600, max: 1500 },
+  maxPhases: 2,
+  partitions: { durationMs: { min: 300, max: 60_000 }, oneWay: true },
+  loss: replicaLossRate,
+  duplicate: 0.1,
+  reorder: { probability: 0.2, maxDelayMs: 200 },
+} satisfies FaultModel
 
 /** Allows all-to-all gossip 20 times per second, even among 32 isolated nodes. */
 export const replicaCaps = { messages: 40_000 }

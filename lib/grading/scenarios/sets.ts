@@ -1,59 +1,44 @@
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Value } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
-import type { PlanDraft } from '../../simulator/trace/plan.ts'
-import { definePlans } from './define-plans.ts'
-import type { FaultModel, Range } from './fault-model.ts'
-import type { FaultSchedule } from './fault-schedule.ts'
-import { drawRequestBursts, generatedScenario, type RequestBurst } from './generated.ts'
-import { replicaCaps, replicaDefaults, replicaLossRate } from './replicas.ts'
-import { drawLogUniform, pickRandom, randInt, randomDistinctValues, toShuffled } from './sampling.ts'
-
-type UpdateKind = 'add' | 'remove'
+import { type ClientRequest, definePlans } from './define-plans.ts'
+import type { Range } from './fault-model.ts'
+import { generatedScenario, type Swarm } from './generated.ts'
+import { replicaCaps, replicaDefaults, replicaFaultModel } from './replicas.ts'
+import { drawOperationMix, type RequestSlot } from './request-slots.ts'
+import { drawLogUniform, pickRandom, randInt, randomDistinctValues, times, toShuffled } from './sampling.ts'
 
 type SetScenarioSpec = {
   contract: Contract
+  /** Defaults to 25. */
+  maxNodes?: number
   clockSkewMs?: Range
   canRemove: boolean
-  buildRequest(kind: UpdateKind, element: Value, rng: Rng): Body
+  /** Set if clients can send several updates in one request. */
+  buildMerge?(added: Value[], removed: Value[]): Body
 }
 
-const networkFaults = {
-  latency: { kind: 'uniform', min: 5, max: 20 },
-  startMs: { min: 600, max: 1500 },
-  loss: replicaLossRate,
-  duplicate: 0.1,
-  reorder: { probability: 0.2, maxDelayMs: 200 },
-} satisfies Partial<FaultModel>
-
-const elementCount = 32
+type ElementUpdate = { at: number; node: string; type: 'add' | 'remove'; element: Value }
 
 /** A correct set may gossip its whole history, with a long unique tag for each add. */
 const caps = { ...replicaCaps, bytes: 64_000_000 }
 
-/** Long partitions get their own fault model with small clusters, because a minute of gossip is slow to simulate. */
+/**
+ * The generated runs of a replicated set. Long partitions get their own fault model with small clusters, because a
+ * minute of gossip is slow to simulate.
+ */
 export function generatedSetScenarios(spec: SetScenarioSpec) {
-  const { clockSkewMs } = spec
-  const faults = { ...networkFaults, ...(clockSkewMs && { clockSkewMs }) }
-  const workload = (rng: Rng, schedule: FaultSchedule) => drawSetWorkload(rng, schedule, spec)
+  const { maxNodes = replicaFaultModel.nodes.max, clockSkewMs } = spec
+  const faults = { ...replicaFaultModel, ...(clockSkewMs && { clockSkewMs }) }
+  const workload = (rng: Rng, swarm: Swarm) => planUpdates(rng, swarm, spec)
   return [
-    generatedScenario({
-      seeds: 3,
-      faultModel: {
-        ...faults,
-        nodes: { min: 3, max: 5 },
-        maxPhases: 3,
-        partitions: { durationMs: { min: 300, max: 10_000 } },
-      },
-      workload,
-    }),
+    generatedScenario({ seeds: 10, faultModel: { ...faults, nodes: { min: 2, max: maxNodes } }, workload }),
     generatedScenario({
       name: 'generated-long',
-      seeds: 3,
+      seeds: 10,
       faultModel: {
         ...faults,
         nodes: { min: 2, max: 3 },
-        maxPhases: 2,
         partitions: { durationMs: { min: 15_000, max: 60_000 } },
       },
       workload,
@@ -61,23 +46,61 @@ export function generatedSetScenarios(spec: SetScenarioSpec) {
   ]
 }
 
-/** Each element has its own history, so one run tests many conflicts. */
-function drawSetWorkload(
-  rng: Rng,
-  schedule: FaultSchedule,
-  { contract, canRemove, buildRequest }: SetScenarioSpec,
-): PlanDraft {
-  const { nodes, endsAt } = schedule
-  const bursts = drawRequestBursts(rng, schedule)
-  const requests = randomDistinctValues(rng, elementCount)
-    .flatMap((element) =>
-      drawHistory(rng, bursts, nodes, canRemove).flatMap(({ at, kind, nodes: writers }) =>
-        writers.map((node) => ({ at, node, body: buildRequest(kind, element, rng) })),
-      ),
-    )
-    .sort((a, b) => a.at - b.at)
+/** Each slot becomes a short history of conflicting updates to its element. */
+function planUpdates(rng: Rng, swarm: Swarm, { contract, canRemove, buildMerge }: SetScenarioSpec) {
+  const { nodes, endsAt } = swarm
+  const histories = drawHistories(rng, swarm, canRemove)
+  const updates = [...histories, ...(canRemove ? drawEnding(rng, histories, swarm) : [])]
+  const requests = toRequests(rng, updates, buildMerge).sort((a, b) => a.at - b.at)
   const readAt = Math.max(endsAt, requests.at(-1)?.at ?? 0) + replicaDefaults.settleMs
-  return definePlans({ ...replicaDefaults, contract })({ nodes, requests, caps, readAt })
+  return definePlans({ ...replicaDefaults, contract })({ nodes, requests, caps, faultFreeAt: endsAt, readAt })
+}
+
+/** Elements that are falsy, equal as strings, or inherited by plain objects. */
+const oddElements: Value[] = [0, '', '0', 1, '1', -1, 'a,b', 'constructor', '__proto__']
+
+/** Most runs use the items themselves, because a report can trace those through messages. */
+function drawElements(rng: Rng, slots: RequestSlot[]): Map<number, Value> {
+  const style = pickRandom(rng, ['numbers', 'numbers', 'numbers', 'mixed', 'odd'])
+  const odd = style === 'odd' ? toShuffled(rng, oddElements) : []
+  const items = [...new Set(slots.map(({ item }) => item))]
+  return new Map(
+    items.map((item, index) => [item, odd[index] ?? (style === 'mixed' && rng() < 0.5 ? `e${item}` : item)]),
+  )
+}
+
+/** A history has rounds of concurrent updates. A deep run already has many slots, so its histories are short. */
+function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdate[] {
+  const { nodes, size } = swarm
+  // Elements cost little in a small cluster, and each one is another chance of a rare race.
+  const copyCount = size.kind === 'tiny' ? pickRandom(rng, [0, 5]) : 0
+  const slots = swarm.slots.flatMap((slot) => [
+    slot,
+    ...randomDistinctValues(rng, copyCount).map((item) => ({ ...slot, item })),
+  ])
+  const isDeep = size.kind === 'deep'
+  const elements = drawElements(rng, slots)
+  const drawFollowUpCount = drawOperationMix(rng, isDeep || !canRemove ? [0, 0, 1] : [0, 1, 1, 1, 2, 3])
+  const drawWriters = (first: string) => {
+    const others = toShuffled(rng, nodes).filter((node) => node !== first)
+    return [first, ...others.slice(0, isDeep ? 0 : pickRandom(rng, [0, 1, 1, 2]))]
+  }
+  return slots.flatMap((slot) => {
+    const element = elements.get(slot.item) as Value
+    let writers = drawWriters(slot.node)
+    // A few histories start with a remove, which is rejected or leaves an early tombstone.
+    let type: ElementUpdate['type'] = canRemove && rng() < 0.05 ? 'remove' : 'add'
+    return drawRoundTimes(rng, slot.at, drawFollowUpCount(), swarm).flatMap((at) => {
+      const round = writers.map((node) => ({ at, node, type, element }))
+      // A node has certainly observed its own updates, so reusing writers keeps the outcome decidable.
+      writers =
+        rng() < 0.2
+          ? drawWriters(pickRandom(rng, nodes))
+          : pickRandom(rng, [writers, writers, writers.slice(0, 1)])
+      if (canRemove && rng() < 0.85) type = type === 'add' ? 'remove' : 'add'
+      return round
+    })
+  })
 }
 
 /** From less than a network delay to a few rounds of gossip. */
@@ -85,31 +108,71 @@ const followUpMs = { min: 2, max: 600 }
 
 const toNextSecond = (at: number) => Math.ceil(at / 1000) * 1000
 
-/** One element's updates, in rounds of concurrent requests. Adds and removes usually alternate. */
-function drawHistory(rng: Rng, bursts: RequestBurst[], nodes: string[], canRemove: boolean) {
-  const drawWriters = (candidates: string[]) =>
-    toShuffled(rng, candidates).slice(0, pickRandom(rng, [1, 2, 2, 3]))
-  const startsEarly = rng() < 0.4
-  // Most programs gossip on each whole second, so updates on both sides of a whole second race with messages in flight.
-  const racesGossip = !startsEarly && rng() < 0.5
-  const drawNextTime = (previous: number) => {
-    if (racesGossip) return toNextSecond(previous) + randInt(rng, 1, 4)
-    const upcoming = bursts.filter((burst) => burst.at > previous).slice(0, 3)
-    if (upcoming.length > 0 && rng() < 0.8) return pickRandom(rng, upcoming).at
-    return previous + drawLogUniform(rng, followUpMs)
+function drawRoundTimes(
+  rng: Rng,
+  slotAt: number,
+  followUpCount: number,
+  { phases, endsAt }: Swarm,
+): number[] {
+  if (followUpCount === 0) return [slotAt]
+  const timing = pickRandom(rng, [
+    'starts early',
+    'starts early',
+    'races gossip',
+    'races gossip',
+    'starts at slot',
+  ])
+  if (timing === 'races gossip') {
+    // Most programs gossip on each whole second, so updates on both sides of one race with messages in flight.
+    // A partition would drop those messages, so most races follow the last fault.
+    const second = toNextSecond(pickRandom(rng, [slotAt, endsAt + 50, endsAt + 50]))
+    const followUps = times(followUpCount, (round) => second + 1000 * round + randInt(rng, 1, 4))
+    return [second - randInt(rng, 1, 40), ...followUps]
   }
-  let at = pickRandom(rng, startsEarly ? bursts.slice(0, 1) : bursts).at
-  if (racesGossip) at = toNextSecond(at) - randInt(rng, 1, 40)
-  let writers = drawWriters(nodes)
-  let kind: UpdateKind = 'add'
-  const rounds: (RequestBurst & { kind: UpdateKind })[] = [{ at, kind, nodes: writers }]
-  const followUpCount = pickRandom(rng, canRemove ? [0, 1, 1, 1, 1, 1, 1, 2, 2, 3] : [0, 0, 1])
-  for (let round = 0; round < followUpCount; round++) {
-    at = drawNextTime(at)
-    // A node has certainly observed its own updates, so reusing writers keeps the outcome decidable.
-    writers = rng() < 0.2 ? drawWriters(nodes) : pickRandom(rng, [writers, writers.slice(0, 1)])
-    if (canRemove && rng() < 0.85) kind = kind === 'add' ? 'remove' : 'add'
-    rounds.push({ at, kind, nodes: writers })
+  // An early update has usually reached every node when the first fault starts.
+  const earlyAt = randInt(rng, 20, Math.min(slotAt, Math.floor((phases[0]?.from ?? 0) / 2)))
+  const rounds = timing === 'starts early' ? [earlyAt, slotAt] : [slotAt]
+  while (rounds.length <= followUpCount) {
+    const previous = rounds.at(-1) as number
+    const nextPhaseAt = phases.find(({ from }) => from > previous)?.from ?? previous
+    rounds.push(pickRandom(rng, [previous, nextPhaseAt]) + drawLogUniform(rng, followUpMs))
   }
   return rounds
+}
+
+/** After the other updates, some runs remove every element, and some add removed elements again on any node. */
+function drawEnding(rng: Rng, updates: ElementUpdate[], { nodes, endsAt }: Swarm): ElementUpdate[] {
+  const at = Math.max(endsAt, ...updates.map(({ at }) => at)) + randInt(rng, 100, 1500)
+  // An ending hides the outcome of the histories that it touches, so many are left alone.
+  const undone = pickRandom(rng, ['add', 'remove', 'nothing'])
+  const selected = updates.filter(({ type }) => type === undone && (type === 'add' || rng() < 0.5))
+  const distinct = new Map(selected.map((update) => [JSON.stringify([update.node, update.element]), update]))
+  return [...distinct.values()].map(({ node, element }) =>
+    undone === 'add'
+      ? { at, node, type: 'remove', element }
+      : { at, node: pickRandom(rng, nodes), type: 'add', element },
+  )
+}
+
+/** Some runs send updates as merges. One merge then carries all of those that share a node and a millisecond. */
+function toRequests(
+  rng: Rng,
+  updates: ElementUpdate[],
+  buildMerge: SetScenarioSpec['buildMerge'],
+): ClientRequest[] {
+  const drawIsMerged = drawOperationMix(rng, [false, false, true])
+  const batches = new Map<string, ElementUpdate[]>()
+  const requests: ClientRequest[] = []
+  for (const update of updates) {
+    const { at, node, type, element } = update
+    if (!buildMerge || !drawIsMerged()) requests.push({ at, node, body: { type, element } })
+    else batches.set(`${at} ${node}`, [...(batches.get(`${at} ${node}`) ?? []), update])
+  }
+  for (const batch of batches.values()) {
+    const { at, node } = batch[0] as ElementUpdate
+    const select = (wanted: string) =>
+      batch.flatMap(({ type, element }) => (type === wanted ? [element] : []))
+    if (buildMerge) requests.push({ at, node, body: buildMerge(select('add'), select('remove')) })
+  }
+  return requests
 }

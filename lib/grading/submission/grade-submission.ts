@@ -21,6 +21,8 @@ export async function gradeSubmission(
   { now }: Pick<UserSession, 'now'>,
   options: Omit<GradeOptions, 'task' | 'grader' | 'file' | 'sandbox' | 'now' | 'passed'> & {
     skipDebrief?: boolean
+    /** If `signal` aborts during the debrief, `save` gets the pass at once, so that it isn't lost. It must not throw. */
+    keepPass?: { signal: AbortSignal; save(result: GradeResult): void }
   },
 ): Promise<GradeResult> {
   const [{ grade }, { loadGrader }, { listPassedPrograms }] = await Promise.all([
@@ -31,7 +33,15 @@ export async function gradeSubmission(
   const grader = await loadGrader(findPackageRoot(), task)
   const debrief = options.skipDebrief ? {} : { passed: listPassedPrograms(workspace) }
   const isStub = isUntouchedStub(readFileSync(file, 'utf8'), task)
-  return grade({ task, grader, file, isStub, sandbox, now, ...options, ...debrief })
+  const { keepPass } = options
+  const finished = new AbortController()
+  const beforeDebrief = (result: GradeResult) =>
+    keepPass?.signal.addEventListener('abort', () => keepPass.save(result), { signal: finished.signal })
+  try {
+    return await grade({ task, grader, file, isStub, sandbox, now, ...options, ...debrief }, beforeDebrief)
+  } finally {
+    finished.abort()
+  }
 }
 
 /** Saves the failing runs and, for an edited workspace file, records the attempt. Throws a UserError if recording fails. */
@@ -48,6 +58,16 @@ export function recordGrading(
   const { task, verdict, stars } = report
   tryRefreshTypes(workspace)
   if (!report.isStub) recordAttempt(workspace, { task, at: session.date(), verdict, stars, seed })
+}
+
+/** Like `recordGrading`, but returns any error instead of throwing it. */
+export function tryToRecord(...args: Parameters<typeof recordGrading>): unknown {
+  try {
+    recordGrading(...args)
+    return undefined
+  } catch (recordError) {
+    return recordError
+  }
 }
 
 export function isPassed({ verdict }: Report): boolean {

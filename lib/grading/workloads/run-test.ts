@@ -137,8 +137,10 @@ async function buildCommand(file: string, { onExit }: TestContext): Promise<stri
   return [process.execPath, outfile]
 }
 
-const toUserError = ({ message, location }: BuildError) =>
-  new UserError('build-error', location ? `The program doesn't build. ${message}` : message)
+const toUserError = ({ message, location, isUnsupported }: BuildError) =>
+  isUnsupported
+    ? new UserError('unsupported', message)
+    : new UserError('build-error', location ? `The program doesn't build. ${message}` : message)
 
 type Cutoff = { length: number; end: RunEnd }
 

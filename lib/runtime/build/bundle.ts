@@ -27,18 +27,24 @@ export type Confinement = { plugin: Plugin; mayQuote(file: string): boolean }
  */
 export async function bundleProgram(file: string, confinement?: Confinement): Promise<BundleResult> {
   if (file.endsWith('.go')) return (await import('./go-build.ts')).buildGo(file)
-  const bundled = await bundleWith(
-    file,
-    {
-      entryPoints: [file],
-      format: 'iife',
-      globalName: '__program',
-      plugins: [shimModules(commonModuleNames)],
-      // Without `global`, packages such as lodash find the global object by evaluating a string, which is blocked.
-      define: { global: 'globalThis' },
-    },
-    confinement,
-  )
+  const bundleForNodeApi = (define = {}) =>
+    bundleWith(
+      file,
+      {
+        entryPoints: [file],
+        format: 'iife',
+        globalName: '__program',
+        plugins: [shimModules(commonModuleNames)],
+        // Without `global`, packages such as lodash find the global object by evaluating a string, which is blocked.
+        define: { global: 'globalThis', ...define },
+      },
+      confinement,
+    )
+  let bundled = await bundleForNodeApi()
+  // Packages such as Immer read `process.env.NODE_ENV` without testing for `process`. Defining it adds startup code to
+  // every module, so other programs go without.
+  if (bundled.kind === 'built' && bundled.bundle.code.includes('process.env'))
+    bundled = await bundleForNodeApi({ 'process.env': '{}' })
   if (bundled.kind === 'built' && !mayReadStdin(bundled.bundle.code)) return bundled
   const withShim = await bundleWith(file, createNodeJsBuildOptions(file), confinement, nodeJsHeader)
   // If both builds fail, don't report a missing module that the shim provides.
@@ -156,6 +162,12 @@ async function toBuildError({ text, location, detail }: BuildMessage, file: stri
   }
   const unresolvedImport =
     typeof detail === 'string' ? detail : /^Could not resolve "([^"]+)"/.exec(text)?.[1]
+  const feature = findUnsupportedImport(text, unresolvedImport)
+  if (feature !== undefined) {
+    const reason = describeUnsupported(feature, findPackageName(location?.file ?? ''))
+    const error = await createBuildError(sourceLocation ?? undefined, reason, file)
+    return { ...error, ...(unresolvedImport !== undefined && { unresolvedImport }), isUnsupported: true }
+  }
   if (unresolvedImport !== undefined) {
     const error = await createBuildError(
       sourceLocation ?? undefined,
@@ -168,6 +180,13 @@ async function toBuildError({ text, location, detail }: BuildMessage, file: stri
     ? "top-level await isn't supported. Move it into the exported function"
     : text
   return createBuildError(sourceLocation ?? undefined, reason, file)
+}
+
+/** The feature that an import needs, if the import would work outside the sandbox. */
+function findUnsupportedImport(errorText: string, unresolvedImport: string | undefined): string | undefined {
+  if (unresolvedImport !== undefined) return isBuiltin(unresolvedImport) ? `"${unresolvedImport}"` : undefined
+  if (errorText.startsWith('No loader is configured for ".wasm"')) return 'WebAssembly'
+  return errorText.startsWith('No loader is configured for ".node"') ? 'native code' : undefined
 }
 
 async function createBuildError(
@@ -188,7 +207,7 @@ async function createBuildError(
 function describeUnresolvedImport(name: string, importerName: string, importer: string): string {
   if (/^(\.|\/(?!\/))/.test(name)) return `the file "${name}" was not found`
   const user = findPackageName(importerName)
-  if (isBuiltin(name) || /^(\w+:|\/\/|#)/.test(name)) return describeUnsupported(`"${name}"`, user)
+  if (/^(\w+:|\/\/|#)/.test(name)) return describeUnsupported(`"${name}"`, user)
   const packageName = findPackageName(`node_modules/${name}`) ?? name
   const folders = createRequire(importer).resolve.paths(name) ?? []
   if (folders.some((folder) => existsSync(path.join(folder, packageName))))

@@ -39,6 +39,8 @@ const dummyFd = 3
 
 function createFailingRead(name: string) {
   return (file: unknown) => {
+    // A package reads its WebAssembly module before it uses the global, and that's the feature to name.
+    if (String(file).endsWith('.wasm')) host.rejectFeature('WebAssembly')
     if (file !== 0 && file !== devices[0]) host.rejectFeature(`fs.${name}`)
     throw new Error(
       `fs.${name} would block forever, because a node's stdin never ends. Use process.stdin.on('data', …) or readline`,

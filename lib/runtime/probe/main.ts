@@ -1,6 +1,7 @@
 import type { Probe, ProbeControl, ProbeHost } from '../program/probe-api.ts'
 import { formatValue, isObject, readOwn } from './values.ts'
 import { createVariableTracker } from './variables.ts'
+import { createWriteLog } from './writes.ts'
 
 // Entry point of the probe, which instrumented code reports to. It's bundled into one script and evaluated in the
 // program's realm. The methods of `Probe` never call the host, whose stack overflow errors must not reach the program.
@@ -16,7 +17,8 @@ type Table<T> = { [index: number]: T }
 
 export function createProbe(host: ProbeHost): ProbeControl {
   const { isProxy, onLine, onCaught, onEnd } = host
-  const tracker = createVariableTracker(host)
+  const writes = createWriteLog()
+  const tracker = createVariableTracker(host, writes)
   const counts: Table<number> = create(null)
   const order: Table<number> = create(null)
   const recentSites: Table<number> = create(null)
@@ -39,17 +41,30 @@ export function createProbe(host: ProbeHost): ProbeControl {
     isStarting: true,
     variable: (name, read) => (probe.isStarting ? tracker.variable(name, read) : tracker.noteUntracked(name)),
     privateField: tracker.privateField,
-    assigning: (name) => noteWrite(tracker.tracksVariable(name)),
-    writing(object) {
+    assigning(site, name) {
+      writes.addVariable(site, name)
+      noteWrite(tracker.tracksVariable(name))
+    },
+    writing(site, object, write, property) {
+      writes.addTarget(site, object, write)
+      if (property !== undefined) writes.addKey(site, write, property, true)
       noteWrite(tracker.findTrackedKind(object) !== undefined)
       return object
     },
-    mutating(collection) {
+    mutating(site, collection, write) {
+      writes.addTarget(site, collection, write)
       // Other objects, such as a WeakMap, may keep their entries where the tracker can't see them.
       noteWrite((tracker.findTrackedKind(collection) ?? 'object') !== 'object')
       return collection
     },
-    hiding: () => noteWrite(false),
+    keying(site, key, write, isProperty) {
+      writes.addKey(site, write, key, isProperty)
+      return key
+    },
+    hiding(isWrite) {
+      if (isWrite) writes.addUnknownTarget()
+      noteWrite(false)
+    },
     ran(site) {
       lastSite = site
       const count = counts[site] ?? 0
@@ -87,6 +102,7 @@ export function createProbe(host: ProbeHost): ProbeControl {
     probe,
     beginStep() {
       for (let index = 0; index < siteCount; index++) counts[order[index] as number] = 0
+      writes.reset()
       siteCount = 0
       passedCount = 0
       caughtCount = 0

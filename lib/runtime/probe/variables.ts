@@ -1,4 +1,4 @@
-import type { Probe, ProbeHost } from '../program/probe-api.ts'
+import { maxVariableDepth, type Probe, type ProbeHost } from '../program/probe-api.ts'
 import {
   formatPrimitive,
   formatValue,
@@ -8,6 +8,7 @@ import {
   shorten,
   stringify,
 } from './values.ts'
+import { combineSites, type WriteLog } from './writes.ts'
 
 type ForEach = (collection: object, visit: (value: never, key: unknown) => void) => void
 
@@ -31,7 +32,6 @@ const setSize = uncurry<(set: object) => number>(getOwnPropertyDescriptor(Set.pr
 const getTime = uncurry<(date: object) => number>(Date.prototype.getTime)
 
 const maxVariables = 200
-const maxDepth = 8
 /** Per collection. The displayed size still counts every entry. */
 const maxChildren = 2000
 /** Per step. Shared references can make a small object graph exponentially large as a tree. */
@@ -56,6 +56,8 @@ type Entry = {
   /** The last scan that found this entry, and how many children it found. */
   scan: number
   found: number
+  /** The site that replaced this value or one that contains it, in the last scan. Negative if it's uncertain. */
+  site: number | undefined
 }
 
 type Kind = 'leaf' | 'Map' | 'Set' | 'Array' | 'object'
@@ -64,7 +66,7 @@ type Variable = { name: string; read: () => unknown }
 type PrivateField = { name: string; has: (object: object) => boolean; read: (object: object) => unknown }
 
 /** Reports how the program's variables change, by comparing them with a tree of their previous values. */
-export function createVariableTracker({ isProxy, onChange }: ProbeHost) {
+export function createVariableTracker({ isProxy, onChange }: ProbeHost, writes: WriteLog) {
   const variables: { [index: number]: Variable } = create(null)
   const fields: { [index: number]: PrivateField } = create(null)
   const nameCounts: { [name: string]: number } = create(null)
@@ -90,14 +92,21 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost) {
     if (isReplaced) classify(entry, value)
     else if (entry.kind === 'leaf') return
     const text = describe(entry)
-    if (text !== entry.text) onChange(`[${entry.path}]`, text)
+    entry.site = isReplaced ? findWriteSite(parent, key) : parent.site
+    if (text !== entry.text) onChange(`[${entry.path}]`, text, entry.site ?? -1)
     // Two functions look the same, and so do two long strings with the same beginning.
     else if (entry.kind === 'leaf') hasUnreportedChange = true
     entry.text = text
     if (isReplaced && entry.kind !== 'leaf') weakSet(entriesByObject, value, entry)
     entry.found = 0
-    if (entry.kind !== 'leaf' && entry.depth < maxDepth) visitChildren(entry, value as object)
+    if (entry.kind !== 'leaf' && entry.depth < maxVariableDepth) visitChildren(entry, value as object)
     removeMissing(entry)
+  }
+
+  function findWriteSite(parent: Entry, key: unknown): number | undefined {
+    return parent.kind === 'leaf'
+      ? parent.site
+      : combineSites(parent.site, writes.findSite(parent.value, key))
   }
 
   function classify(entry: Entry, value: unknown): void {
@@ -137,13 +146,15 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost) {
     }
   }
 
-  function removeMissing({ children, found }: Entry): void {
+  function removeMissing(entry: Entry): void {
+    const { children, found } = entry
     if (children === undefined || (found <= maxChildren && mapSize(children) === found)) return
     mapForEach(children, (child: Entry, key) => {
       if (child.scan === scan) return
       child.found = 0
+      child.site = findWriteSite(entry, key)
       removeMissing(child)
-      onChange(`[${child.path}]`, undefined)
+      onChange(`[${child.path}]`, undefined, child.site ?? -1)
       mapDelete(children, key)
     })
   }
@@ -171,7 +182,7 @@ export function createVariableTracker({ isProxy, onChange }: ProbeHost) {
   function findTrackedKind(object: unknown): Kind | undefined {
     const entry = weakGet(entriesByObject, object)
     if (entry === undefined || entry.value !== object || entry.scan !== scan) return undefined
-    return entry.depth < maxDepth && entry.found < maxChildren ? entry.kind : undefined
+    return entry.depth < maxVariableDepth && entry.found < maxChildren ? entry.kind : undefined
   }
 
   function reportChanges(): { inspected: number; isComplete: boolean } {
@@ -211,6 +222,7 @@ function createEntry(parent: Entry | undefined, label: string): Entry {
     objectKeys: 0,
     scan: 0,
     found: 0,
+    site: undefined,
   }
 }
 

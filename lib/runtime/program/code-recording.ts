@@ -31,9 +31,9 @@ export type ChangeAccuracy = 'complete' | 'partial' | 'mixed'
 
 /**
  * A variable or a part of one, such as `["pending", "n2", "7"]`. Values are for display. `from` is absent if the entry is
- * new, and `to` is absent if it was removed.
+ * new, and `to` is absent if it was removed. With `auditsWrites`, `line` is set if exactly one line wrote there in the step.
  */
-export type VariableChange = { path: string[]; from?: string; to?: string }
+export type VariableChange = { path: string[]; from?: string; to?: string; line?: CodeLine }
 
 /** Omits the parts of a value that was added or removed as a whole, and the new size of a container whose parts changed. */
 export function dropImpliedChanges(changes: VariableChange[]): VariableChange[] {

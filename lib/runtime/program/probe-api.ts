@@ -3,6 +3,9 @@ import type { ChangeAccuracy } from './code-recording.ts'
 /** The variable through which instrumented code reaches its `Probe`. */
 export const probeName = '__workbenchProbe'
 
+/** The probe doesn't read the parts of a value that's nested this deeply. */
+export const maxVariableDepth = 8
+
 /** What instrumented code calls. A site is an index into the table of source lines that `instrument` returns. */
 export type Probe = {
   /** True during an incarnation's first step. Only the variables declared then are tracked. */
@@ -16,11 +19,13 @@ export type Probe = {
   catching(site: number, handler: unknown): unknown
   variable(name: string, read: () => unknown): void
   /** Precede a write to a variable, to a property, and through a method such as `push`. */
-  assigning(name: string): void
-  writing<T>(object: T): T
-  mutating<T>(collection: T): T
-  /** Precedes an effect that no variable shows, such as an `await` or a new timer. */
-  hiding(): void
+  assigning(site: number, name: string): void
+  writing<T>(site: number, object: T, write: number, property?: string): T
+  mutating<T>(site: number, collection: T, write?: number): T
+  /** Follows `writing` or `mutating` with the key that's written. `write` identifies the expression in both calls. */
+  keying<T>(site: number, key: T, write: number, isProperty: boolean): T
+  /** Precedes an effect that no variable shows, such as a new timer, or a write whose target is unknown. */
+  hiding(isWrite: boolean): void
   /** Tracks an instance that no variable holds, as in `new Server(node).start()`. */
   instance<T>(name: string, object: T): T
   privateField(name: string, has: (object: object) => boolean, read: (object: object) => unknown): void
@@ -31,8 +36,8 @@ export type ProbeHost = {
   isProxy(value: unknown): boolean
   onLine(site: number, count: number): void
   onCaught(site: number, error: string): void
-  /** `path` is a JSON array. `value` is undefined if the entry was removed. */
-  onChange(path: string, value: string | undefined): void
+  /** `path` is a JSON array. `value` is undefined if the entry was removed. `site` wrote it, or is -1. */
+  onChange(path: string, value: string | undefined, site: number): void
   onEnd(lastSite: number, accuracy: ChangeAccuracy): void
 }
 
@@ -60,7 +65,7 @@ export type ProbedStep = {
   eventId?: number
   lines: number[]
   sends: [eventId: number, site: number][]
-  changes: [path: string, value: string | null][]
+  changes: [path: string, value: string | null, site: number][]
   caught: [site: number, error: string][]
   end?: { site: number; accuracy: ChangeAccuracy }
 }

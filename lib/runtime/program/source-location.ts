@@ -29,6 +29,8 @@ export type BuildError = {
   location?: SourceLocation
   frame?: string
   unresolvedImport?: string
+  /** Set if the program imports something that the sandbox lacks, so that it may be correct. */
+  isUnsupported?: true
 }
 
 /** Every log has a frame to locate, and decoding a source map is slow. */

@@ -1,24 +1,28 @@
-import type { AnyNode, CallExpression, Identifier } from 'acorn'
+import type { AnyNode, CallExpression, Identifier, MemberExpression } from 'acorn'
 import { full } from 'acorn-walk'
 
 /** `kind` is the method of `Probe` that must be told, and `part` is the expression to wrap. */
 type Effect =
-  | { kind: 'writing' | 'mutating' | 'hiding'; part: AnyNode }
+  /** `key` is the property's name or the expression for the key. Without it, the write may affect any entry. */
+  | { kind: 'writing' | 'mutating'; part: AnyNode; key: AnyNode | string | undefined }
+  | { kind: 'hiding'; part: AnyNode; isWrite: boolean }
   | { kind: 'assigning'; part: AnyNode; variable: Identifier }
 
 /** The program's own functions are instrumented, so only built-ins and the node API need to be listed. */
 const mutators = /^(set|add|delete|clear|push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin)$/
+const keyedMutators = /^(set|add|delete)$/
+const hiddenWrites = /^(assign|defineProperty|deleteProperty)$/
 const hiddenEffects =
-  /^((set|clear)(Timeout|Interval|Immediate)|set[A-Z].*|write(U?Int|Float|Double|Big).*|after|rpc|then|cancel|abort|refresh|on|once|off|next|update|assign|defineProperty|deleteProperty)$/
+  /^((set|clear)(Timeout|Interval|Immediate)|set[A-Z].*|write(U?Int|Float|Double|Big).*|after|rpc|then|cancel|abort|refresh|on|once|off|next|update)$/
 
 /** How an expression may change a node's state. A sync function's own variables aren't state. */
 export function findEffect(node: AnyNode, ancestors: AnyNode[]): Effect | undefined {
-  const hidden: Effect = { kind: 'hiding', part: node }
   const findWrite = (target: AnyNode): Effect | undefined => {
     if (target.type === 'Identifier')
       return isLocal(target, ancestors) ? undefined : { kind: 'assigning', part: node, variable: target }
     const isPlain = target.type === 'MemberExpression' && canWrap(target.object)
-    return isPlain ? { kind: 'writing', part: target.object } : hidden
+    if (isPlain) return { kind: 'writing', part: target.object, key: getKey(target) }
+    return { kind: 'hiding', part: node, isWrite: true }
   }
   switch (node.type) {
     case 'AssignmentExpression':
@@ -29,7 +33,7 @@ export function findEffect(node: AnyNode, ancestors: AnyNode[]): Effect | undefi
       return node.operator === 'delete' ? findWrite(node.argument) : undefined
     case 'AwaitExpression':
     case 'YieldExpression':
-      return hidden
+      return { kind: 'hiding', part: node, isWrite: false }
     case 'CallExpression':
       return findCallEffect(node, ancestors)
     default:
@@ -42,12 +46,20 @@ function findCallEffect(call: CallExpression, ancestors: AnyNode[]): Effect | un
   const id = callee.type === 'MemberExpression' ? callee.property : callee
   const name = id.type === 'Identifier' ? id.name : ''
   const receiver = callee.type === 'MemberExpression' && mutators.test(name) ? callee.object : undefined
-  if (receiver && canWrap(receiver)) return { kind: 'mutating', part: receiver }
+  const [first] = call.arguments
+  const key = keyedMutators.test(name) && first?.type !== 'SpreadElement' ? first : undefined
+  if (receiver && canWrap(receiver)) return { kind: 'mutating', part: receiver, key }
+  const isWrite = receiver !== undefined || hiddenWrites.test(name)
   // Unlike an array's `every`, the node's takes two arguments.
-  if (!receiver && !hiddenEffects.test(name) && !(name === 'every' && call.arguments.length === 2))
+  if (!isWrite && !hiddenEffects.test(name) && !(name === 'every' && call.arguments.length === 2))
     return undefined
   const chain = canWrap(call) ? undefined : ancestors.findLast(({ type }) => type === 'ChainExpression')
-  return { kind: 'hiding', part: chain ?? call }
+  return { kind: 'hiding', part: chain ?? call, isWrite }
+}
+
+function getKey({ computed, property }: MemberExpression): AnyNode | string {
+  if (property.type === 'PrivateIdentifier') return `#${property.name}`
+  return !computed && property.type === 'Identifier' ? property.name : property
 }
 
 /** Parentheses around the start of an optional chain would stop it from short-circuiting. */

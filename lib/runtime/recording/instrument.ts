@@ -20,6 +20,7 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
   const insertions: { at: number; rank: number; text: string }[] = []
   const tree = parse(code, { ecmaVersion: 'latest', locations: true, allowAwaitOutsideFunction: true })
 
+  let writeCount = 0
   const countRun = (site: number) => `${probe}.ran(${sites.push(sites[site] as CodeLine) - 1})`
 
   fullAncestor(tree, (node, _state, ancestors) => {
@@ -47,11 +48,20 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
       }
     }
     const effect = auditsWrites ? findEffect(node, ancestors) : undefined
-    if (effect?.kind === 'writing' || effect?.kind === 'mutating')
-      wrap(effect.part, () => ` ${probe}.${effect.kind}((`, '))')
-    else if (effect !== undefined) {
-      const name = effect.kind === 'assigning' ? JSON.stringify(findName(effect.variable)) : ''
-      wrap(effect.part, () => `(${probe}.${effect.kind}(${name}),`, ')')
+    if (effect?.kind === 'hiding') wrap(effect.part, () => `(${probe}.hiding(${effect.isWrite}),`, ')')
+    else if (effect?.kind === 'assigning') {
+      const name = JSON.stringify(findName(effect.variable))
+      wrap(effect.part, (site) => `(${probe}.assigning(${site},${name}),`, ')')
+    } else if (effect !== undefined) {
+      const { kind, part, key } = effect
+      const site =
+        (node.type === 'CallExpression' ? describeCallee(node, findSite).site : undefined) ?? findSite(part)
+      const write = writeCount++
+      const rest =
+        key === undefined ? '' : typeof key === 'string' ? `,${write},${JSON.stringify(key)}` : `,${write}`
+      wrap(part, () => ` ${probe}.${kind}(${site},(`, `)${rest})`, site)
+      if (typeof key === 'object' && site !== undefined)
+        wrap(key, () => ` ${probe}.keying(${site},(`, `),${write},${kind === 'writing'})`, site)
     }
     switch (node.type) {
       case 'Program':

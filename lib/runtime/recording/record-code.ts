@@ -10,7 +10,7 @@ import { type InstrumentedProgram, instrument } from './instrument.ts'
 
 /**
  * Reruns a trace's plan with instrumentation, and returns what the program's code did in each step. A run that threw or
- * exceeded a cap is recorded up to that point. `auditsWrites` adds `end` to the steps.
+ * exceeded a cap is recorded up to that point. `auditsWrites` adds `end` to the steps, and `line` to their changes.
  */
 export async function recordCode(
   sandbox: ProgramRunner,
@@ -65,7 +65,7 @@ function resolveSteps(steps: ProbedStep[], sites: CodeLine[], auditsWrites: bool
     const values = valuesByNode.get(step.node) ?? new Map<string, string>()
     valuesByNode.set(step.node, values)
     const lost = step.activity === startupLabel ? [...values.keys()].reverse() : []
-    const changes = [...lost.map((path) => [path, null] as const), ...step.changes]
+    const changes = [...lost.map((path) => [path, null, -1] as const), ...step.changes]
     // The sites of one line share a `CodeLine` object.
     const counts = new Map<CodeLine, number>()
     for (let index = 0; index < step.lines.length; index += 2) {
@@ -80,7 +80,11 @@ function resolveSteps(steps: ProbedStep[], sites: CodeLine[], auditsWrites: bool
       sends: step.sends.map(([eventId, site]) =>
         sites[site] ? { eventId, line: sites[site] } : { eventId },
       ),
-      changes: changes.map(([path, value]) => applyChange(values, path, value)),
+      changes: changes.map(([path, value, site]) => {
+        const change = applyChange(values, path, value)
+        if (sites[site]) change.line = sites[site]
+        return change
+      }),
       caught: step.caught.flatMap(([site, error]) => (sites[site] ? [{ error, line: sites[site] }] : [])),
     }
   })

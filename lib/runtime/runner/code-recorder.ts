@@ -130,10 +130,10 @@ export class CodeRecorder implements Recorder {
       if (this.#step && typeof site === 'number' && typeof accuracy === 'string')
         this.#step.end = { site, accuracy }
     },
-    onChange: (path, value) => {
+    onChange: (path, value, site) => {
       const text = typeof value === 'string' ? value : null
       if (typeof path === 'string' && this.#reserve(path.length + (text?.length ?? 0)))
-        this.#step?.changes.push([path, text])
+        this.#step?.changes.push([path, text, typeof site === 'number' ? site : -1])
     },
   }
 }

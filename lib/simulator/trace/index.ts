@@ -14,7 +14,7 @@ export {
 } from '../protocol/message.ts'
 export { createClockReader, epochMs, getEpochMs, roundToMicrosecond } from './clock.ts'
 export type { EventOf, PartitionLinks, TraceEvent } from './event.ts'
-export { getContentKey } from './lazy-body.ts'
+export { getBodyBytes, getContentKey } from './lazy-body.ts'
 export { envelopeBytes } from './metrics.ts'
 export type { Fault, Latency, ObserverConfig, Plan, PlanDraft, PlannedOperation, Topology } from './plan.ts'
 export {

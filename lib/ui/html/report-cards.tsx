@@ -3,7 +3,6 @@ import type { DebriefFindings } from '../../grading/grader/lesson.ts'
 import { formatStep } from '../../grading/report/failure-details.ts'
 import type { CheckResult, Diagnosis, Report } from '../../grading/report/report.ts'
 import { paintPlain } from '../format/paint.ts'
-import { renderTable } from '../format/simple-table.ts'
 import { unicodeSymbols } from '../format/symbols.ts'
 import { describeRun, failedChecks, getCheckBadge } from '../models/report/check-wording.ts'
 import {
@@ -11,12 +10,15 @@ import {
   formatMistakeCommand,
   formatReplayCommand,
 } from '../models/report/commands.ts'
-import { formatDebriefTable, listMetrics } from '../models/report/metrics.ts'
+import { renderDebriefTable } from '../models/report/debrief-table.ts'
+import { listMetrics } from '../models/report/metrics.ts'
+import { describeSearch } from '../models/report/search-wording.ts'
 import { tabulateComparison } from '../models/report/state-comparison.ts'
 import { describeOutcome } from '../models/report/step-outcome.ts'
-import { describeVerdict, getVerdictBadge } from '../models/report/verdict-wording.ts'
+import { describeVerdict, getVerdictBadge, otherFailureLabel } from '../models/report/verdict-wording.ts'
 import { Comparison } from './player/lists.tsx'
 import { Panel, Prose } from './player/panel.tsx'
+import { VariableHistory } from './variable-history.tsx'
 
 type CardProps = { report: Report; fileArg?: string | undefined }
 
@@ -59,6 +61,9 @@ export function VerdictCard({ report, fileArg }: CardProps) {
                 label={`Differs from ${differences.challenge}`}
                 text={differences.rules.map(({ message }) => message).join(' ')}
               />
+              {differences.otherFailure && (
+                <Remark label={otherFailureLabel} text={differences.otherFailure} />
+              )}
               <Command
                 label="Test the original"
                 command={formatChallengeCommand(differences, fileArg ?? report.file)}
@@ -70,13 +75,15 @@ export function VerdictCard({ report, fileArg }: CardProps) {
         {mistakes.map((mistake) => (
           <LikelyCause key={mistake.slug} mistake={mistake} />
         ))}
+        {check?.history && <VariableHistory history={check.history} file={report.file} />}
       </div>
     </div>
   )
 }
 
-function Findings({ findings: { summary, table, limitation } }: { findings: DebriefFindings }) {
-  const lines = renderTable(formatDebriefTable(table), Number.POSITIVE_INFINITY, paintPlain)
+function Findings({ findings }: { findings: DebriefFindings }) {
+  const { summary, limitation } = findings
+  const lines = renderDebriefTable(findings, { width: Infinity, paint: paintPlain, symbols: unicodeSymbols })
   return (
     <>
       <p className="lead">
@@ -153,6 +160,11 @@ export function Checks({ report, fileArg }: CardProps) {
           )
         })}
       </ul>
+      {report.search && (
+        <p className="aside">
+          <Text>{describeSearch(report)}</Text>
+        </p>
+      )}
     </Panel>
   )
 }

@@ -7,6 +7,7 @@ import { useWindowSize } from './hooks/use-window-size.ts'
 import { getKeymap } from './keys/current-keymap.ts'
 import { listKeyHints } from './keys/keymap.ts'
 import { ActionListScreen } from './screens/actions.tsx'
+import { EndingScreen } from './screens/ending.tsx'
 import { FanoutScreen } from './screens/fanout.tsx'
 import { HelpScreen } from './screens/help.tsx'
 import { HintsScreen } from './screens/hints.tsx'
@@ -27,6 +28,7 @@ const screens = {
   fanout: FanoutScreen,
   lww: LwwScreen,
   study: StudyScreen,
+  ending: EndingScreen,
 } satisfies Record<AppState['screen'], unknown>
 
 const minSize = { columns: 40, rows: 12 }

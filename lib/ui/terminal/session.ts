@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { TrackEntry } from '../text/course/track-text.ts'
+import { createEndingLoader } from './effects/ending.ts'
 import { createGrading } from './effects/grading.ts'
 import { revealHint, showHint } from './effects/hints.ts'
 import { createRaceLoader } from './effects/lww.ts'
@@ -62,6 +63,7 @@ export function createSession(
     void loadRace()
     void loadCode(services, store)
     void comparisons.sync()
+    void ending.sync()
   }
   const notify = (text: string) => dispatch({ kind: 'notice', text })
   const store = { dispatch, notify, getState: () => state }
@@ -69,6 +71,7 @@ export function createSession(
   const grading = createGrading(services, store, refreshProgress)
   const loadRace = createRaceLoader(services, store)
   const comparisons = createComparisonLoader(services, store)
+  const ending = createEndingLoader(services, store)
   const playDriver = createPlayDriver(services, store, () => events.emit('input'))
   const unwatchRecord = services.watchRecord(() => {
     const knownAttempts = state.task?.progress.attempts
@@ -138,7 +141,11 @@ export function createSession(
 
   function back() {
     const wasProblem = isProblemRun(state.run)
-    if (state.screen === 'run' && grading.stop()) notify('Grading stopped.')
+    const isDebriefing = state.run?.stage === 'debriefing'
+    if (state.screen === 'run' && grading.stop()) {
+      notify(isDebriefing ? 'Passed. The debrief was skipped.' : 'Grading stopped.')
+      refreshProgress()
+    }
     if (state.screen === 'task' && unwatch) handleIntent({ kind: 'watch' })
     dispatch({ kind: 'back' })
     // A task may have been graded in another terminal.
@@ -277,6 +284,7 @@ export function createSession(
       unwatchRecord()
       setTicking(false)
       comparisons.close()
+      ending.close()
       playDriver.close()
       await grading.close()
     },

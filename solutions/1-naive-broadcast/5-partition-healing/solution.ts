@@ -2,72 +2,48 @@ import type { Node } from 'gossip-workbench'
 
 type Value = number | string
 
-/** Send state for one neighbor. `isThrottled` is true for `sendIntervalMs` after each batch. */
-type Link = { unacked: Set<Value>; isThrottled: boolean }
+/** A repair starts at most this long after a partition heals. */
+const syncIntervalMs = 1000
 
 /**
- * Each link sends at most one batch per interval. This caps the retry rate however large the backlog grows,
- * and still guarantees a retry within a second after a partition heals.
- */
-const sendIntervalMs = 1000
-
-/**
- * Flooding with at-least-once delivery. The node tracks each neighbor's unacked values and resends them in
- * one batch until they are acked. A partition needs no special handling: it's just a long run of lost
- * messages.
+ * Flooding backed by anti-entropy. The flood is fast, but it can lose values. So once a second, a node also compares
+ * its set with each neighbor's, and both add the values that they lack. No node tracks acks or detects a partition:
+ * if a message is lost, the next round finds the same difference.
  */
 export default function (node: Node<'1.5'>) {
   const seen = new Set<Value>()
-  const links = new Map<string, Link>()
+  let neighbors: string[] = []
 
-  function learn(value: Value, src: string) {
-    // Receiving a value is an implicit ack, since the sender must already have it.
-    links.get(src)?.unacked.delete(value)
-    if (seen.has(value)) return
-    seen.add(value)
-    for (const [neighbor, link] of links) {
-      if (neighbor === src) continue
-      link.unacked.add(value)
-      flush(neighbor, link)
-    }
+  /** Repaired values are flooded too, so that they don't wait for another round at every hop. */
+  function learn(values: Value[], src: string) {
+    const messages = values.filter((value) => !seen.has(value))
+    if (messages.length === 0) return
+    for (const value of messages) seen.add(value)
+    for (const neighbor of neighbors) if (neighbor !== src) node.send(neighbor, { type: 'values', messages })
   }
 
-  function flush(neighbor: string, link: Link) {
-    if (link.isThrottled || link.unacked.size === 0) return
-    link.isThrottled = true
-    node.after(sendIntervalMs, () => {
-      link.isThrottled = false
-      flush(neighbor, link)
-    })
-    const messages = [...link.unacked]
-    node.rpc(neighbor, { type: 'gossip', messages }).then(
-      () => {
-        for (const message of messages) link.unacked.delete(message)
-      },
-      // The request or its ack was lost. Resending is safe either way, because `learn` is idempotent.
-      () => {},
-    )
-  }
+  node.every(syncIntervalMs, () => {
+    for (const neighbor of neighbors) node.send(neighbor, { type: 'sync', messages: [...seen] })
+  })
+
+  node.on('sync', ({ messages }, { src }) => {
+    learn(messages, src)
+    const remoteValues = new Set<Value>(messages)
+    const missing = [...seen].filter((value) => !remoteValues.has(value))
+    if (missing.length > 0) node.send(src, { type: 'values', messages: missing })
+  })
+
+  node.on('values', ({ messages }, { src }) => learn(messages, src))
 
   node.on('topology', ({ topology }) => {
-    for (const neighbor of topology[node.id] ?? []) {
-      if (links.has(neighbor)) continue
-      const link = { unacked: new Set(seen), isThrottled: false }
-      links.set(neighbor, link)
-      flush(neighbor, link)
-    }
+    neighbors = topology[node.id] ?? []
     return { type: 'topology_ok' }
   })
 
   // Ack without waiting for neighbors, so that the node stays available during a partition.
   node.on('broadcast', ({ message }, { src }) => {
-    learn(message, src)
+    learn([message], src)
     return { type: 'broadcast_ok' }
-  })
-
-  node.on('gossip', ({ messages }, { src }) => {
-    for (const message of messages) learn(message, src)
-    return { type: 'gossip_ok' }
   })
 
   node.on('read', () => ({ type: 'read_ok', messages: [...seen] }))

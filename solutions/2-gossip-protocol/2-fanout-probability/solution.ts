@@ -3,7 +3,8 @@ import type { Node } from 'gossip-workbench'
 /**
  * Computes the minimum fanout under two models. In the independent model, a single node pushes, and the
  * probability that it misses a given peer has a closed form. In the epidemic model, every informed node
- * pushes, and the probability that any node is missed comes from a Markov chain.
+ * pushes, and the probability that any node is missed comes from a Markov chain. `find_fanout` estimates
+ * the same probability by simulation.
  */
 export default function (node: Node<'2.2'>) {
   node.on('calc_fanout', ({ nodes, target_prob, rounds, model = 'independent' }) => {
@@ -29,6 +30,22 @@ export default function (node: Node<'2.2'>) {
       avg_rounds_to_all: roundCounts.length === 0 ? null : sum / roundCounts.length,
     }
   })
+
+  node.on('find_fanout', ({ nodes, rounds }) => {
+    let fanout = 1
+    while (!reachesAllReliably(nodes, fanout, rounds)) fanout++
+    return { type: 'find_fanout_ok', min_fanout: fanout }
+  })
+
+  /** Whether at least 99% of 1,000 trials inform every node. */
+  function reachesAllReliably(nodes: number, fanout: number, rounds: number): boolean {
+    let failures = 0
+    for (let trial = 0; trial < 1000; trial++) {
+      if (runTrial(nodes, fanout, rounds) === undefined) failures++
+      if (failures > 10) return false
+    }
+    return true
+  }
 
   /** Returns the number of rounds it took to inform every node, or undefined if `rounds` wasn't enough. */
   function runTrial(nodes: number, fanout: number, rounds: number): number | undefined {

@@ -3,8 +3,8 @@ import type { Node } from 'gossip-workbench'
 /** A version vector: how many writes from each client are in a version's causal history (0 if absent). */
 type Vector = { [client: string]: number }
 
-/** One write. `vv` mode compares `vc`; `lww` mode compares `clock`, then `node`. */
-type Version = { value: unknown; vc: Vector; clock: number; node: string }
+/** One write. `vv` mode compares `vc`; `lww` mode compares `timestamp`, then `node`. */
+type Version = { value: unknown; vc: Vector; timestamp: number; node: string }
 
 /**
  * One store with two ways to handle conflicts. `vv` uses version vectors to detect concurrent writes, and
@@ -16,12 +16,13 @@ export default function (node: Node<'4.4'>) {
   const store = new Map<string, Version[]>()
   // Writes per client and key. A local count is enough, because each client always writes to the same node.
   const writeCounts = new Map<string, number>()
-  let lastTimestamp = 0
 
-  /** Strictly increasing, so that two writes in the same millisecond stay in order. */
-  function nextTimestamp(): number {
-    lastTimestamp = Math.max(node.now(), lastTimestamp + 1)
-    return lastTimestamp
+  /**
+   * A write must beat the version that it overwrites, even if that came from a faster clock or from the same
+   * millisecond. Otherwise, gossip would bring the old value back.
+   */
+  function nextTimestamp(key: string): number {
+    return Math.max(node.now(), ...(store.get(key) ?? []).map(({ timestamp }) => timestamp + 1))
   }
 
   node.on('set_mode', (body) => {
@@ -34,7 +35,7 @@ export default function (node: Node<'4.4'>) {
     const counter = (writeCounts.get(counterKey) ?? 0) + 1
     writeCounts.set(counterKey, counter)
     const vc = { ...context, [src]: counter }
-    const version = { value, vc, clock: nextTimestamp(), node: node.id }
+    const version = { value, vc, timestamp: nextTimestamp(key), node: node.id }
     const versions = mode === 'lww' ? [] : (store.get(key) ?? [])
     store.set(key, pruneDominated([...versions, version]))
     return { type: 'vv_write_ok', vc }
@@ -100,8 +101,8 @@ function elementwiseMax(vectors: Vector[]): Vector {
   return max
 }
 
-/** A node never reuses a timestamp, so the node ID breaks every tie. */
+/** A node never reuses a timestamp for a key, so the node ID breaks every tie. */
 function latest(a: Version, b: Version): Version {
-  if (a.clock !== b.clock) return a.clock > b.clock ? a : b
+  if (a.timestamp !== b.timestamp) return a.timestamp > b.timestamp ? a : b
   return a.node >= b.node ? a : b
 }

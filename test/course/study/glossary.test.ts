@@ -26,7 +26,7 @@ const requiredTerms =
   2P-Set, tombstone set, add-remove semantics, LWW register, conflict resolution, timestamp ordering,
   gossip replication, LWW limitation, data loss, version vectors, conflict detection, benchmarking,
   message overhead, consistency, happens-before, G-Counter, delta-state, CAP, hybrid logical clock, backoff,
-  state-based CRDT, operation-based CRDT`
+  state-based CRDT, operation-based CRDT, read repair`
     .split(',')
     .map((term) => term.trim())
 

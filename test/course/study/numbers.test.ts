@@ -101,6 +101,7 @@ const claims: Claims = {
     ['20 messages, 1 s and 2 s in challenge 3e', /challenge 3e/],
     ['gossips to 3 peers every 200 ms', /Consul: gossip parameters/],
     ['Since version 6.0, the sender may also contact a cluster metadata node as a fourth peer', /Gossiper/],
+    ['after 4·⌈log₁₀(n + 1)⌉ transmissions', /memberlist/],
     ['memberlist waits at least 4·log₁₀ n periods', /memberlist/],
     ['never more than 2n − 1 periods apart', /SWIM/],
     ['the default threshold of 8', /FailureDetector/],

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { JournalEntry } from '../../../lib/course/workspace/journal.ts'
-import { computeProgress, getTaskProgress } from '../../../lib/course/workspace/progress.ts'
+import { computeProgress, countEarnedStars, getTaskProgress } from '../../../lib/course/workspace/progress.ts'
+import { task as firstTask } from '../../support/first-task.ts'
 
 const task = { number: '1.1' }
 const hint = (level: number): JournalEntry => ({ kind: 'hint', task: '1.1', at: '1', level })
@@ -21,6 +22,10 @@ describe('task progress', () => {
     ['viewing the solution', { kind: 'solution', task: '1.1', at: '1' }],
   ])('is started after %s', (_, entry) => {
     expect(progressAfter(entry).status).toBe('started')
+  })
+
+  it('counts no more stars than the task has now', () => {
+    expect(countEarnedStars(computeProgress([attempt('1', 'passed', 2)]), firstTask)).toBe(1)
   })
 
   it('records the stars of a passing attempt', () => {

@@ -142,6 +142,7 @@ describe('the difference from the original challenge', () => {
   it.each([
     ['node-ids', '1.5', 'partitioned-line', "getTargets = () => ['n0']"],
     ['neighbors-only', '1.1', 'line-of-5', 'getTargets = () => ids'],
+    ['no-services', '1.1', 'line-of-5', "getTargets = () => ['lin-kv']"],
     ['periodic-gossip', '1.1', 'line-of-5', 'gossipEvery(500, () => neighbors)'],
     ['periodic-gossip', '1.1', 'mesh-25', `${onlyGossips} gossipEvery(200, () => neighbors)`],
     ['message-budget', '1.1', 'line-of-5', 'getTargets = () => [...neighbors, ...neighbors]'],
@@ -233,8 +234,29 @@ describe('the difference from the original challenge', () => {
     expect(describeVerdict(report).startsWith("Correct for Fly.io's challenge 3b")).toBe(isCorrect)
   })
 
-  it("doesn't call a node correct that crashes on a request that the task adds", async () => {
-    expect((await gradeOn('2.5', ['mesh-5'], '', true)).differences).toMatchObject({ isCorrect: false })
+  const sendsDirectly = `on.broadcast = ({ message }, reply) => {
+    store(message)
+    for (const peer of ids) send(peer, { type: 'state', values: [message] })
+    reply()
+  }`
+  const ignoresExtras = 'on.configure = on.gossip_stats = () => {}'
+
+  it.each([
+    ['crashes on', ''],
+    ['ignores', ignoresExtras],
+  ])("calls a node correct for 3d that %s the task's extra requests", async (_, extras) => {
+    const changes = `${sendsDirectly}; ${gossips}; ${extras}`
+    const report = await gradeOn('2.5', ['mesh-5', 'configured', 'partition'], changes, true)
+    expect(report.verdict).not.toBe('passed')
+    expect(describeVerdict(report)).toMatch(/^Correct for Fly.io's challenge 3d/)
+  })
+
+  it.each([
+    ['never repairs a partition', 'partition', sendsDirectly],
+    ['is too slow for 3d', 'load', ''],
+  ])('reports that a node without the extra requests also %s', async (_, scenario, changes) => {
+    const { differences } = await gradeOn('2.5', ['mesh-5', scenario], changes, true)
+    expect(differences).toMatchObject({ isCorrect: false, otherFailure: expect.any(String) })
   })
 
   it('is absent for a program that uses the node API', async () => {

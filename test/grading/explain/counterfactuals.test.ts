@@ -42,7 +42,9 @@ async function explain(bodies: object[], condition: string, overrides: Partial<P
   })
   return result.finding.steps.flatMap(({ passesIf, eventId = -1 }) => {
     const event = run.trace.events[eventId]
-    return passesIf ? [[passesIf, event?.kind === 'send' ? event.body.id : event?.kind]] : []
+    return passesIf
+      ? [[passesIf, event && 'message' in event ? run.index.sent[event.message]?.event.body.id : event?.kind]]
+      : []
   })
 }
 

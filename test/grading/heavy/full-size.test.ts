@@ -43,7 +43,7 @@ describe('full-state gossip on 2.5', () => {
   it('passes within the budget, after finishing every run', async () => {
     const { report, runs, noteIds } = await gradeFile('2.5-within-budget')
     expect([report.verdict, noteIds]).toEqual(['passed', undefined])
-    expect(runs.map(({ end }) => end)).toEqual(Array(8).fill('finished'))
+    expect(runs.map(({ end }) => end)).toEqual(Array(26).fill('finished'))
     expect(runs).toContainEqual({ scenario: 'load', nodes: 25, end: 'finished' })
     expect(report.checks.find(({ id }) => id === 'low-cost')).toMatchObject({ status: 'failed' })
   })
@@ -80,6 +80,15 @@ it('still finds an infinite loop among large messages', async () => {
 
 it.each(['5.5-ttl-flood', '4.1-log-every-element'])('%s is finite, so it passes', async (name) => {
   expect((await gradeFile(name)).report.verdict).toBe('passed')
+})
+
+it.each([
+  ['5.5-finite-cascade', []],
+  // Its padding breaks this task's limit on bytes.
+  ['5.5-stop-and-wait', ['bounded-state']],
+])("the size of its messages doesn't make %s a storm", async (name, failed) => {
+  const { report } = await gradeFile(name)
+  expect([report.fatalError, failedChecks(report).map(({ id }) => id)]).toEqual(['', failed])
 })
 
 it('gives no verdict for one oversized message among small ones', async () => {

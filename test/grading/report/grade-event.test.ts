@@ -1,11 +1,11 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import healingGrader from '../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
 import type { Finding } from '../../../lib/grading/checks/finding.ts'
 import { grade } from '../../../lib/grading/grade/grade.ts'
 import type { Check, Grader } from '../../../lib/grading/grader/grader.ts'
 import type { GradeEvent } from '../../../lib/grading/report/grade-event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
-import healingSolution from '../../../solutions/1-naive-broadcast/5-partition-healing/solution.ts'
+import healingSolution from '../../../solutions/1-naive-broadcast/5-partition-healing/variants/batched-acks.ts'
 import { createGradeOptions } from '../../support/first-task.ts'
 import {
   createTestGrader,
@@ -56,7 +56,7 @@ describe('the verdict event', () => {
     ])
   })
 
-  it('comes before the search and the debrief, and stands if the search fails', async () => {
+  it('comes after the search and before the debrief, and is a pass if the search crashes', async () => {
     const events: GradeEvent[] = []
     const options = createGradeOptions(healingSolution)
     const stagesAtSearch: string[][] = []
@@ -71,14 +71,27 @@ describe('the verdict event', () => {
       passed: new Map(),
       onEvent: (event) => events.push(event),
     })
-    expect(stagesAtSearch).toEqual([['planned', 'run', 'verdict', 'stage']])
+    expect(stagesAtSearch).toEqual([['planned', 'run', 'stage']])
     expect(events.slice(-4)).toMatchObject([
-      { kind: 'verdict', verdict: 'passed' },
       { kind: 'stage', stage: 'searching' },
+      { kind: 'verdict', verdict: 'passed' },
       { kind: 'stage', stage: 'debriefing' },
       { kind: 'done', report: { verdict: 'passed' } },
     ])
-    expect(report.checks).toContainEqual(expect.objectContaining({ reason: 'search-crashed' }))
+    expect(report.search).toEqual({ kind: 'crashed', detail: 'it ran out of memory' })
+  })
+
+  it("doesn't wait for the search if a scenario fails", async () => {
+    const options = createGradeOptions(storeOnlyProgram)
+    const search = vi.fn()
+    const { report } = await grade({
+      ...options,
+      grader: { ...healingGrader, scenarios: healingGrader.scenarios.slice(0, 1) },
+      sandbox: { run: options.sandbox.run, search },
+      shrinkSignal: AbortSignal.abort(),
+    })
+    expect(report.verdict).toBe('violated')
+    expect(search).not.toHaveBeenCalled()
   })
 
   it('reports a build error, although nothing runs', async () => {
@@ -158,7 +171,7 @@ describe('grading events', () => {
     expect(failedCheck).toMatchObject({ replay: '1.1-large-s1001', size: { nodes: 6 } })
   })
 
-  it('runs rerunPlan first, without affecting the report', async () => {
+  it('runs rerunPlan first, without affecting the report of a program that fails a scenario', async () => {
     const { plan } = markShrunkFrom(
       runLargeScenario(storeOnlyProgram),
       runSmallScenario(storeOnlyProgram, 77),
@@ -172,5 +185,33 @@ describe('grading events', () => {
     ])
     expect(events[1]).toMatchObject({ trace: { plan }, failed: [{ replay: '1.1-small-s77-min' }] })
     expect(failedCheck).toEqual(baseline.failedCheck)
+  })
+})
+
+describe('a last failing run that still fails, although every scenario passes', () => {
+  const { plan } = runSmallScenario(storeOnlyProgram, 77).trace
+  const shrunk = markShrunkFrom(runLargeScenario(storeOnlyProgram), runSmallScenario(storeOnlyProgram, 77))
+
+  it.each<[string, Plan, Check['modes'], string]>([
+    ['fails the task', plan, [], 'violated'],
+    ['fails the task if it was shrunk', shrunk.trace.plan, [], 'violated'],
+    [
+      "doesn't count if it was shrunk and the rule needs the full workload",
+      shrunk.trace.plan,
+      ['no-shrink'],
+      'passed',
+    ],
+  ])('%s', async (_, rerunPlan, modes, verdict) => {
+    const check: Check = {
+      ...lostValuesCheck,
+      modes,
+      evaluate: (run) => (run.plan.seed === 77 ? lostValuesCheck.evaluate(run) : { kind: 'holds' }),
+    }
+    const { events } = await gradeBuggyProgram(
+      { ...createTestGrader(), checks: [check] },
+      () => true,
+      rerunPlan,
+    )
+    expect(events.filter(({ kind }) => kind === 'verdict')).toEqual([{ kind: 'verdict', verdict }])
   })
 })

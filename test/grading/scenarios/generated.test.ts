@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { buildSeededPlan } from '../../../lib/grading/grader/planned-runs.ts'
 import type { FaultModel } from '../../../lib/grading/scenarios/fault-model.ts'
-import { drawRequestBursts, generatedScenario } from '../../../lib/grading/scenarios/generated.ts'
+import { generatedScenario } from '../../../lib/grading/scenarios/generated.ts'
 import type { Fault, Plan } from '../../../lib/simulator/trace/plan.ts'
 import { broadcast, createPlan } from '../../support/run.ts'
 
@@ -25,13 +25,11 @@ function drawPlans(faultModel: FaultModel, count = 200, firstSeed = 1): Plan[] {
   const scenario = generatedScenario({
     seeds: 1,
     faultModel,
-    workload: (rng, schedule) =>
+    workload: (_, schedule) =>
       createPlan({
         nodes: schedule.nodes,
         until: schedule.endsAt + 5000,
-        operations: drawRequestBursts(rng, schedule).flatMap(({ at, nodes }) =>
-          nodes.map((node) => broadcast(at, node, 1)),
-        ),
+        operations: schedule.slots.map(({ at, node, item }) => broadcast(at, node, item)),
       }),
   })
   return Array.from({ length: count }, (_, index) => buildSeededPlan(scenario, firstSeed + index))
@@ -53,14 +51,16 @@ it('draws only the faults in the model, within its bounds', () => {
 })
 
 it('draws durations on a log scale', () => {
-  const durations = drawPlans(baseModel).flatMap(getPartitionMs)
+  // Larger runs have shorter faults.
+  const tiny = drawPlans(baseModel, 600).filter((_, index) => ![0, 5, 8].includes((index + 1) % 10))
+  const durations = tiny.flatMap(getPartitionMs)
   const belowGeometricMean = durations.filter((ms) => ms < Math.sqrt(200 * 60_000))
   expect(belowGeometricMean.length / durations.length).toBeCloseTo(0.5, 1)
 })
 
-it('includes a long partition in every dozen consecutive seeds', () => {
+it('includes a long partition in every twenty consecutive seeds', () => {
   for (let seed = 1; seed <= 50; seed++)
-    expect(Math.max(...drawPlans(baseModel, 12, seed * 1000 + 1).flatMap(getPartitionMs))).toBeGreaterThan(
+    expect(Math.max(...drawPlans(baseModel, 20, seed * 1000 + 1).flatMap(getPartitionMs))).toBeGreaterThan(
       20_000,
     )
 })
@@ -77,6 +77,20 @@ it.each<[string, (plan: Plan) => boolean]>([
   [
     'three concurrent writers',
     ({ operations }) => operations.some(({ at }, index) => operations[index + 2]?.at === at),
+  ],
+  [
+    'a repeated value',
+    ({ operations }) => new Set(operations.map(({ body }) => body.message)).size < operations.length,
+  ],
+  ['a single request', ({ operations }) => operations.length === 1],
+  [
+    'a request after 10 s without requests or faults',
+    (plan) =>
+      getFaults(plan, 'partition').some(({ to }) => {
+        const next = plan.operations.find(({ at }) => at >= to)
+        const isQuiet = plan.faults.every((fault) => !('from' in fault) || fault.from < to)
+        return isQuiet && next !== undefined && next.at - to > 10_000
+      }),
   ],
   ['loss', (plan) => getFaults(plan, 'loss').length > 0],
   ['duplication', ({ duplicate }) => duplicate !== undefined],
@@ -97,5 +111,16 @@ it('sends no request to a node that is paused or down, and limits crashes', () =
       expect(
         plan.operations.filter((request) => request.node === node && from <= request.at && request.at < to),
       ).toEqual([])
+  }
+})
+
+it('has one run with many nodes and one with hundreds of requests in every ten, and keeps most tiny', () => {
+  for (let seed = 1; seed <= 20; seed++) {
+    const plans = drawPlans({ ...baseModel, nodes: { min: 2, max: 25 } }, 10, seed * 1000 + 1)
+    expect([
+      plans.filter(({ nodes }) => nodes.length >= 10).length,
+      plans.filter(({ operations }) => operations.length > 300).length,
+      plans.filter(({ nodes, operations }) => nodes.length <= 4 && operations.length <= 12).length >= 7,
+    ]).toEqual([1, 1, true])
   }
 })

@@ -50,6 +50,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"c43855f8a5e10b692248a172697495dc055a5e863fbb9dd822f2d8de0fa57ef2"`,
+    `"3915e3e27bdedaafc44ec746209ba38d627a8074b382e671998bf2f34d511db0"`,
   )
 })

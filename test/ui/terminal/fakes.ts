@@ -49,7 +49,7 @@ export function fakeServices(
     grade: gradeAs(passedReport),
     gradeExample: async (_mistake, onEvent) => gradeImmediately(violatedReport, onEvent),
     runComparison: async () => comparisonResult,
-    compare: async () => ({ entries: [], comparison: { seed: 1, rows: [] } }),
+    compare: async () => ({ entries: [], comparison: { seed: 1, broadcasts: [], crdts: [], escrow: [] } }),
     recordCode: async () => ({ kind: 'unavailable', reason: 'unsupported-language' }),
     revealSolution: () => ({ own: 'export const mine = 1', model: 'export const ours = 2' }),
     lastResult: () => undefined,

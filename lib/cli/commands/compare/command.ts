@@ -7,7 +7,7 @@ export const compareCommand = {
   summary: 'compare designs side by side',
   examples: {
     compare: 'list the comparisons',
-    'compare --mine': 'your own broadcast programs',
+    'compare --mine': 'which of your own designs to use',
     'compare push-pull': 'push, pull and push-pull',
     'compare spreading --seed 7': 'with a different seed',
     'compare --all': 'run every comparison',
@@ -15,7 +15,7 @@ export const compareCommand = {
   description:
     "Runs alternative designs through the same requests and faults, and prints their cost and fault tolerance. Each comparison runs on your machine. Choose from spreading, push-pull, anti-entropy, forwarding, registry, crdt-sets, lww-vv and seats, which take a few seconds each, or demers, which repeats a paper's experiment on 1,000 nodes and takes longer.",
   options: {
-    mine: { flags: '--mine', help: "compare your programs for the broadcast tasks that you've passed" },
+    mine: { flags: '--mine', help: "compare the broadcast programs and CRDTs that you've passed" },
     all,
     seed,
     json,

@@ -3,16 +3,16 @@ import { didYouMean, findClosestMatches } from '../../../course/track/closest-ma
 import { findPackageRoot } from '../../../course/track/root.ts'
 import { requireWorkspace } from '../../../course/workspace/learner.ts'
 import { runComparison } from '../../../demos/compare/compare.ts'
-import type { Comparison, ComparisonResult } from '../../../demos/compare/comparison.ts'
+import { type Comparison, type ComparisonResult, countRuns } from '../../../demos/compare/comparison.ts'
 import { loadComparisons } from '../../../demos/compare/load.ts'
-import { compareOwnPrograms } from '../../../demos/compare/own-programs.ts'
+import { compareOwnPrograms, listOwnRows } from '../../../demos/compare/own-programs.ts'
 import { listPassedPrograms } from '../../../grading/lesson/programs.ts'
 import {
   formatComparisonProgress,
   renderComparison,
   renderComparisonList,
 } from '../../../ui/text/comparison/comparison-text.ts'
-import { renderOwnComparison } from '../../../ui/text/comparison/own-comparison.ts'
+import { formatOwnProgress, renderOwnComparison } from '../../../ui/text/comparison/own-comparison.ts'
 import { openSandbox } from '../../programs/open-sandbox.ts'
 import type { CompareInvocation } from './command.ts'
 
@@ -57,12 +57,16 @@ async function compareMine({ args, options, context }: CompareInvocation): Promi
   if (options.all || args.length > 0)
     throw new UserError('names-and-mine', 'Specify comparisons or --mine, not both.')
   const passed = listPassedPrograms(requireWorkspace(context))
-  const comparison = await compareOwnPrograms(passed, openSandbox(context), options.seed)
+  const showStatus = (await import('../../printing/status-line.ts')).createStatusLine(context)
+  const comparison = await compareOwnPrograms(passed, openSandbox(context), {
+    seed: options.seed,
+    onProgress: (progress) => showStatus(formatOwnProgress(progress)),
+  }).finally(() => showStatus(''))
   context.signal.throwIfAborted()
-  if (comparison.rows.length === 0)
+  if (listOwnRows(comparison).length === 0)
     throw new UserError(
       'nothing-passed',
-      "You haven't passed a broadcast task yet. Start with `npx workbench show 1.1`.",
+      "You haven't passed a broadcast or CRDT task yet. Start with `npx workbench show 1.1`.",
     )
   if (options.json) context.printJson(comparison)
   else context.print(...renderOwnComparison(comparison, context.style))
@@ -87,14 +91,14 @@ function requireComparison(all: Comparison[], name: string): Comparison {
   throw new UserError('unknown-comparison', `Unknown comparison "${name}". ${advice}`)
 }
 
-/** A metric is null if it has no value, such as the convergence time of a run that never converged. */
+/** Results are means. One is null if any run has no value, such as the convergence time of a run that never converged. */
 function toJson({ slug, title, question, seed, contenders, trials, paper }: ComparisonResult) {
   return {
     slug,
     title,
     question,
     seed,
-    runs: paper?.runs,
+    runs: countRuns({ paper }),
     contenders,
     trials: trials.map(({ name, title, metrics, rows, estimates, chart }) => ({
       name,

@@ -29,7 +29,7 @@ export async function run({ args: [name = ''], options, context }: ExploreInvoca
     if (gradeResult)
       await printReport(gradeResult.report, gradeResult.featuredRun, { ...options, verbose: true }, context)
   }
-  if (exploration?.end.kind === 'inconclusive') return 3
+  if (exploration?.end.kind === 'inconclusive' || gradeResult?.report.isUnsupported) return 3
   return gradeResult !== undefined || exploration?.end.kind === 'error' ? 1 : 0
 }
 

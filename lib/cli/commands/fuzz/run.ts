@@ -25,7 +25,7 @@ export async function run({ args: [name = ''], options, context }: FuzzInvocatio
   const showStatus = createStatusLine(context)
   const { seed = defaultSeed } = options
   const nextCommand = `npx workbench fuzz ${task.number} --seed ${seed + 1}${formatFileOption(options.file)}`
-  const printJson = ({ durationMs, coverage, failure }: FuzzResult, interrupted: boolean) =>
+  const printJson = ({ durationMs, coverage, unfairRuns, failure }: FuzzResult, interrupted: boolean) =>
     context.printJson({
       version: 1,
       task: task.number,
@@ -33,6 +33,7 @@ export async function run({ args: [name = ''], options, context }: FuzzInvocatio
       seed,
       durationMs,
       coverage,
+      unfairRuns,
       report: failure?.report ?? null,
       interrupted,
     })

@@ -14,7 +14,7 @@ import {
   defaultSeed,
   gradeSubmission,
   isPassed,
-  recordGrading,
+  tryToRecord,
 } from '../../../grading/submission/grade-submission.ts'
 import { jitFlags } from '../../../runtime/sandbox/jit-flags.ts'
 import type { ProgramRunner } from '../../../runtime/sandbox/sandbox.ts'
@@ -53,6 +53,7 @@ export async function run(invocation: GradeInvocation): Promise<number> {
       seed,
       onEvent,
       skipDebrief: options.all === true || options.reporter !== undefined,
+      keepPass: createPassKeeper(submission, seed, context),
     })
     context.signal.throwIfAborted()
     return { submission, result }
@@ -104,13 +105,18 @@ async function printResult(
     await (await import('../../printing/print-ending.ts')).printEnding(workspace, context, sandbox)
 }
 
-/** Records the attempt, and returns any error instead of throwing it. */
-function tryToRecord(...args: Parameters<typeof recordGrading>): unknown {
-  try {
-    recordGrading(...args)
-    return undefined
-  } catch (recordError) {
-    return recordError
+function createPassKeeper(
+  submission: TaskSubmission,
+  seed: number,
+  context: CliContext,
+  signal = context.signal,
+) {
+  return {
+    signal,
+    save(result: GradeResult) {
+      const note = tryToRecord(submission, result, seed, context) ? ", and the pass couldn't be recorded" : ''
+      context.notify(`${submission.task.number} passed. The debrief was skipped${note}.`)
+    },
   }
 }
 
@@ -146,6 +152,7 @@ async function watchAndGrade(
     const result = await gradeSubmission(sandbox, submission, context, {
       seed,
       onEvent,
+      keepPass: createPassKeeper(submission, seed, context, AbortSignal.any([context.signal, quit])),
       ...(failingPlan && { rerunPlan: failingPlan }),
     })
     context.signal.throwIfAborted()

@@ -3,21 +3,24 @@ import { all, json, task } from '../shared-options.ts'
 
 export const interviewCommand = {
   name: 'interview',
+  arguments: '[number]',
   summary: 'practice interview questions',
   examples: {
-    interview: 'a random question and its answer',
-    'interview --practice': 'answer first, then compare',
+    interview: 'a random question, then its answer',
+    'interview --practice': 'every question, in random order',
     'interview --task 2.1': 'the questions for one task',
+    'interview 12 --answer': 'question 12 with its answer',
   },
   description:
-    'Shows an interview question with a model answer, common omissions, a follow-up question and sources.',
+    'Asks an interview question. Press Enter to see a model answer, common omissions, a follow-up question and sources. With --all, or without a terminal, it prints only the questions unless you add --answer. JSON always includes the answers.',
   options: {
     task,
     all: { ...all, conflicts: ['task'] },
+    answer: { flags: '--answer', help: 'print each answer without waiting' },
     practice: {
       flags: '--practice',
-      help: 'ask one question at a time, and reveal the answer on Enter',
-      conflicts: ['json', 'all'],
+      help: 'keep asking questions, in random order',
+      conflicts: ['json', 'all', 'answer'],
     },
     json,
   },

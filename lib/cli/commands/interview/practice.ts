@@ -15,12 +15,11 @@ export async function runPracticeSession(
   const shouldContinue = async () => (await readLine()) !== undefined
   let answered = 0
   for (const [index, question] of questions.entries()) {
-    context.print(
-      style.paint('quiet', `Question ${index + 1} of ${questions.length}`),
-      ...renderQuestion(question, style),
-    )
+    if (questions.length > 1)
+      context.print(style.paint('quiet', `Question ${index + 1} of ${questions.length}`))
+    context.print(...renderQuestion(question, style))
     context.notify(
-      `\n${index === 0 ? 'Answer aloud or type here. ' : ''}Press Enter for the answer, or q and Enter to quit.`,
+      `\n${index === 0 ? 'Answer aloud first. ' : ''}Press Enter for the answer, or q and Enter to quit.`,
     )
     if (!(await shouldContinue())) break
     context.print(...renderAnswer(question, style), '')
@@ -29,7 +28,8 @@ export async function runPracticeSession(
     context.notify('Press Enter for the next question, or q and Enter to quit.')
     if (!(await shouldContinue())) break
   }
-  context.notify(`Practiced ${answered} of ${pluralize(questions.length, 'question')}.`)
+  if (questions.length > 1)
+    context.notify(`Practiced ${answered} of ${pluralize(questions.length, 'question')}.`)
 }
 
 /** Returns a function that reads a trimmed, lowercase line from stdin, or undefined on "q" or end of input. */

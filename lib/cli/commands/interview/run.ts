@@ -1,30 +1,74 @@
 import { UserError } from '../../../common/user-error.ts'
-import { findFeaturedQuestion, loadInterviewQuestions } from '../../../course/study/interview.ts'
+import {
+  findFeaturedQuestion,
+  type InterviewQuestion,
+  loadInterviewQuestions,
+} from '../../../course/study/interview.ts'
 import { toShuffled } from '../../../grading/scenarios/sampling.ts'
 import { createRng } from '../../../simulator/random.ts'
-import { renderQuestionWithAnswer } from '../../../ui/text/course/study-entries.ts'
-import { filterByTask, printEntries, resolveStudyScope } from '../../printing/study.ts'
+import {
+  renderQuestion,
+  renderQuestionWithAnswer,
+  type StudyRenderOptions,
+} from '../../../ui/text/course/study-entries.ts'
+import { filterByTask, printEntries, resolveStudyScope, type StudyScope } from '../../printing/study.ts'
 import type { InterviewInvocation } from './command.ts'
 
 export async function run(invocation: InterviewInvocation): Promise<number> {
   const { options, context } = invocation
   const scope = resolveStudyScope(invocation)
-  const questions = filterByTask(loadInterviewQuestions(scope.root, scope.track), scope)
-  const rng = createRng(Date.parse(context.date()), 'interview')
-  if (options.practice) {
-    if (!context.interactive)
-      throw new UserError(
-        'no-terminal',
-        '--practice needs a terminal. Omit it to print a question and answer.',
-      )
+  const all = loadInterviewQuestions(scope.root, scope.track)
+  const selected = selectQuestions(all, scope, invocation)
+  if (options.practice && !context.interactive)
+    throw new UserError('no-terminal', '--practice needs a terminal. Omit it to print a question.')
+
+  if (options.json || options.answer) {
+    await printEntries(selected, renderQuestionWithAnswer, invocation)
+  } else if (context.interactive && !options.all) {
     const { runPracticeSession } = await import('./practice.ts')
-    await runPracticeSession(toShuffled(rng, questions), context)
-    return 0
+    await runPracticeSession(selected, context)
+  } else {
+    // There's no prompt, so the learner asks for an answer by the question's number.
+    const numberOf = (question: InterviewQuestion) => all.indexOf(question) + 1
+    const renderNumbered = (entry: InterviewQuestion, style: StudyRenderOptions) =>
+      renderQuestion({ ...entry, question: `${numberOf(entry)}. ${entry.question}` }, style)
+    await printEntries(selected, renderNumbered, invocation)
+    const [first] = selected
+    if (first)
+      context.notify(
+        `\nAnswer to question ${numberOf(first)}: npx workbench interview ${numberOf(first)} --answer`,
+      )
   }
-  // A debrief quotes the featured question and links here, so that question comes first.
-  const featured = scope.task && findFeaturedQuestion(questions, scope.task)
-  const ordered = featured ? [featured, ...questions.filter((other) => other !== featured)] : questions
-  const selected = scope.task || options.all ? ordered : toShuffled(rng, questions).slice(0, 1)
-  await printEntries(selected, renderQuestionWithAnswer, invocation)
   return 0
+}
+
+function selectQuestions(
+  all: InterviewQuestion[],
+  scope: StudyScope,
+  { args: [number], options, context }: InterviewInvocation,
+): InterviewQuestion[] {
+  if (number !== undefined) {
+    if (options.all || options.practice || scope.task)
+      throw new UserError(
+        'number-and-filter',
+        "A question number can't be combined with --task, --all or --practice.",
+      )
+    return [requireQuestion(all, number)]
+  }
+  const questions = filterByTask(all, scope)
+  const shuffled = toShuffled(createRng(Date.parse(context.date()), 'interview'), questions)
+  if (options.practice) return shuffled
+  if (!scope.task) return options.all ? questions : shuffled.slice(0, 1)
+  // A debrief quotes the featured question and links here, so that question comes first.
+  const featured = findFeaturedQuestion(questions, scope.task)
+  return featured ? [featured, ...questions.filter((other) => other !== featured)] : questions
+}
+
+function requireQuestion(all: InterviewQuestion[], number: string): InterviewQuestion {
+  const question = /^\d+$/.test(number) ? all[Number(number) - 1] : undefined
+  if (question) return question
+  throw new UserError(
+    'unknown-question',
+    `There is no question "${number}". Choose a number from 1 to ${all.length}, or use --task for a task's questions.`,
+  )
 }

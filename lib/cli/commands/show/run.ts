@@ -7,6 +7,7 @@ import { loadMarkdownRenderer } from '../../../ui/format/markdown.ts'
 import { renderSuggestedCommand } from '../../../ui/format/suggested-command.ts'
 import { wrap } from '../../../ui/format/text.ts'
 import {
+  markStarHeadings,
   renderCheckNames,
   renderProblemOutcome,
   renderTaskHeading,
@@ -40,7 +41,7 @@ export async function run({ args: [name = ''], options, context }: ShowInvocatio
     renderTaskHeading(`Checks${legend}`, style),
     ...renderCheckNames(sections.checks, style),
   )
-  if (options.all) print('', ...render(sections.details, style))
+  if (options.all) print('', ...render(markStarHeadings(sections.details, style.symbols), style))
   else notify(`\nDetails and background: npx workbench show ${task.number} --all`)
   const from = workspace && findStartingPoint(workspace, task, allTasks(track))
   if (from) notify(`Start from your own code: npx workbench reset ${task.number} --from ${from.number}`)

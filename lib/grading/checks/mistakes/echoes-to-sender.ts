@@ -21,6 +21,8 @@ export const echoesToSender: Mistake = {
     const echoes = findEchoes(run, broadcastWorkload, forwards).filter(
       ({ incoming, outgoing }) => incoming.body.type === outgoing.body.type,
     )
+    // A node that never skips the sender echoes about half of its forwards. Occasional echoes have another cause.
+    if (4 * echoes.length < forwards.length) return
     for (const { value, arrival, outgoing } of echoes)
       yield cite(
         [arrival, outgoing],

@@ -29,7 +29,9 @@ export const evictsPeers: Mistake = {
     const sameSide = gossip.filter(
       ({ event }) => event.at > healedAt + gracePeriodMs && !crossesPartition(event),
     )
-    if (sameSide.length === 0) return
+    // If the nodes that lost messages went silent altogether, they may have stalled, or may never retry.
+    const senders = new Set(lost.map(({ event }) => event.src))
+    if (!sameSide.some(({ event }) => senders.has(event.src))) return
     if (crossing.some(({ event }) => event.at >= healedAt)) return
     const last = lost.at(-1)
     if (last === undefined) return

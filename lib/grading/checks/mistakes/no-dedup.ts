@@ -8,7 +8,7 @@ export const noDedup: Mistake = {
   title: 'Missing deduplication',
   cause:
     'The node forwards a value that it already has, so each repeat spreads again, and can loop forever around a cycle.',
-  fix: "Track seen values in a set. Add each new value before you send it or wait for anything. Don't forward duplicates.",
+  fix: "Forward a value only the first time that the node sees it. Check that it's marked as seen before any send or wait.",
   exampleTask: '1.1',
   /**
    * Detects a node that forwards a value again each time a peer sends it. Repeated client requests don't count, because

@@ -15,7 +15,7 @@ export const noTimer: Mistake = {
   title: 'No periodic gossip',
   cause:
     "The node's timer is never started, is far too slow, or sends nothing. A peer that misses a message may never get the value.",
-  fix: 'When the node starts, start a repeating 200 ms timer, and send your state to some peers each time it fires.',
+  fix: 'Check that a repeating timer starts with the node, fires about every 200 ms, and really sends your state to some peers.',
   exampleTask: '2.3',
   /** Detects a cluster in which no timer sent a message. */
   *evidence(run) {

@@ -11,6 +11,9 @@ import type { Mistake } from './mistake.ts'
 /** A background loop that is still running sends its pending values within this time. */
 const maxIdleMs = 2500
 
+/** One or two values could each have been skipped for a reason of their own. */
+const minIgnoredValues = 3
+
 /** A node's last send of some kind, and a later value that should have caused another. */
 type Stall = { last: SentMessage; ignored: EventOf<'learn'>; text: string }
 
@@ -46,10 +49,12 @@ function findUnforwardedWrite(run: Run, node: string): Stall | undefined {
     (peer) =>
       ![...run.messages({ from: node, to: peer }), ...run.messages({ from: peer, to: node })].some(isLost),
   )
-  const later = findValuesAfter(run, node, last)
-  // Without a timer, the node could be waiting to fill a batch.
-  if (run.triggerOf(last).kind !== 'timer' && later.length < listValues(run, last).length) return undefined
-  const ignored = later.find((learn) => {
+  // A late ack could have cleared the values that were waiting to be sent.
+  const lastResponseId = findLastResponseId(run, node)
+  const later = findValuesAfter(run, node, last).filter(({ id }) => id > lastResponseId)
+  // The node could be waiting to fill a batch.
+  if (sends.every((sent) => later.length < listValues(run, sent).length)) return undefined
+  const unsent = later.filter((learn) => {
     const { kind, message } = run.triggerOf(learn)
     return (
       kind === 'client' &&
@@ -58,9 +63,18 @@ function findUnforwardedWrite(run: Run, node: string): Stall | undefined {
       peers.some((peer) => !run.replicas.learned(learn.value).has(peer))
     )
   })
-  if (!ignored) return undefined
-  const text = `${node} sent nothing on its own after ${formatTime(last.event.at)}, although it kept answering requests. It stored ${formatValue(ignored.value)} at ${formatTime(ignored.at)} and never forwarded it.`
+  const [ignored] = unsent
+  if (!ignored || new Set(unsent.map(({ at }) => at)).size < minIgnoredValues) return undefined
+  const text = `${node} sent nothing on its own after ${formatTime(last.event.at)}, although it kept answering requests. From ${formatTime(ignored.at)} on, it stored ${unsent.length} values from clients and forwarded none of them.`
   return { last, ignored, text }
+}
+
+/** The last delivery of a message that a peer sent in response to one of the node's messages, or -1. */
+function findLastResponseId(run: Run, node: string): number {
+  return run
+    .messages({ to: node })
+    .filter((sent) => sent.isReply || run.triggerOf(sent).from === node)
+    .reduce((last, { deliveries }) => Math.max(last, deliveries.at(-1)?.id ?? -1), -1)
 }
 
 function findUnretriedSend(run: Run, node: string): Stall | undefined {

@@ -2,13 +2,14 @@ import { sum } from '../../../common/collections.ts'
 import { getContentKey } from '../../../simulator/trace/lazy-body.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { memoizePerRun } from '../memoize-per-run.ts'
+import type { Run } from '../run.ts'
 
 /**
  * Whether the traffic feeds itself, however much of it there is: most messages repeat a response that their node gave
  * earlier in the same cascade, and that cascade is still going. A timer or a client starts a new cascade, so gossip rounds
  * and retries never count. Neither does the reply to a request, or a flood with a hop limit, whose body differs at each hop.
  */
-export const isStorm = memoizePerRun((run) => {
+export const isSelfFeeding = memoizePerRun((run) => {
   const positions = new Map<SentMessage, { cascade: number; hops: number }>()
   const firstHops = new Map<string, number>()
   const repeats = new Map<number, number>()
@@ -34,3 +35,10 @@ export const isStorm = memoizePerRun((run) => {
   }
   return sum([...ongoing].map((cascade) => repeats.get(cascade) ?? 0)) > counted / 2
 })
+
+/** A few large messages can reach a limit on size and then stop by themselves, so such a limit never proves a storm. */
+export function isStorm(run: Run): boolean {
+  const { end } = run.trace
+  const hasHitSizeLimit = end.kind === 'capped' && (end.cap === 'bytes' || end.cap === 'message-bytes')
+  return !hasHitSizeLimit && isSelfFeeding(run)
+}

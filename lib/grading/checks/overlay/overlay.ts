@@ -95,9 +95,9 @@ export function checkMaxDegree(run: Run, limit: number): Finding {
   return reported.size === 0 ? noReports : holds
 }
 
-/** The largest allowed diameter, in hops. */
+/** The largest allowed diameter, in hops. A balanced binary tree needs at most 2 · ⌊log₂ n⌋. */
 export function maxTreeDiameter(nodes: number): number {
-  return 4 * Math.ceil(Math.log2(nodes))
+  return 2 * Math.ceil(Math.log2(nodes))
 }
 
 export function checkDiameter(run: Run): Finding {
@@ -110,7 +110,7 @@ export function checkDiameter(run: Run): Finding {
     if (hops <= limit) continue
     return fail({
       reason: 'diameter-too-large',
-      message: `The path from ${from} to ${to} takes ${pluralize(hops, 'hop')}. The limit for ${nodes} nodes is 4 · ⌈log₂ ${nodes}⌉ = ${limit}, which a tree with a few children per node meets.`,
+      message: `The path from ${from} to ${to} takes ${pluralize(hops, 'hop')}. The limit for ${nodes} nodes is 2 · ⌈log₂ ${nodes}⌉ = ${limit}, which a balanced tree with two or more children per node meets.`,
       expected: limit,
       actual: hops,
       steps: [describeReport(run, from), describeReport(run, to)],

@@ -71,7 +71,8 @@ export function checkSetConvergence(run: Run, spec: SetSpec): Finding {
   const updateTimes = elements.flatMap(({ updates }) =>
     updates.map(({ ack, arrival }) => (ack ?? arrival).at),
   )
-  const deadline = Math.max(0, ...updateTimes, ...run.partitions.map(({ to }) => to)) + spec.convergeWithinMs
+  const faultEnds = [plan.faultFreeAt ?? 0, ...run.partitions.map(({ to }) => to)]
+  const deadline = Math.max(...updateTimes, ...faultEnds) + spec.convergeWithinMs
   if (plan.until < deadline)
     return { kind: 'skipped', skipReason: 'Not checked: the run ended before the deadline.' }
   const failures = elements.flatMap((element) => {

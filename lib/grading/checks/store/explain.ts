@@ -9,6 +9,7 @@ import { usesCustomEncoding } from '../values/encoded-values.ts'
 import { findStalledLink } from '../values/missing-values.ts'
 import { explainStalledLink } from '../values/stalled-link.ts'
 import { getEventEntry, getStoreHistory, type StoreEntry } from './history.ts'
+import { explainUntracedWrite } from './untraced-write.ts'
 
 /** `"x" = 3` */
 export function formatKeyValue(entry: Pick<StoreEntry, 'key' | 'value'> | undefined): string {
@@ -56,7 +57,12 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
 
   const notStored = step.missing(deadline, `${node} still hadn't stored ${label}.`, { node, value })
   const token = findSearchToken(write.value)
-  if (token === undefined || node === write.node) return [notStored]
+  if (node === write.node) return [notStored]
+  const holders = getStoreHistory(run)
+    .allSpans.filter((other) => other.entryId === value && other.startEvent.at <= deadline)
+    .filter(({ endEvent }) => endEvent === undefined || endEvent.at > deadline)
+    .map(({ startEvent }) => startEvent)
+  if (token === undefined) return [...explainUntracedWrite(run, holders, node, deadline), notStored]
 
   const messages = run.messages({ to: node, carrying: token }).filter(({ event }) => event.at <= deadline)
   const delivered = messages.find(({ deliveries }) => deliveries.some(({ at }) => at <= deadline))
@@ -64,10 +70,6 @@ export function explainMissingWrite(run: Run, write: StoreWrite, node: string, d
     const describe = delivered.drops.length > 0 ? step.sent : step.received
     return [{ ...describe(delivered, token), value }, notStored]
   }
-  const holders = getStoreHistory(run)
-    .allSpans.filter((other) => other.entryId === value && other.startEvent.at <= deadline)
-    .filter(({ endEvent }) => endEvent === undefined || endEvent.at > deadline)
-    .map(({ startEvent }) => startEvent)
   const link = findStalledLink(run, token, holders, [node])
   if (link === undefined)
     return [...messages.slice(-1).map((last) => ({ ...step.sent(last, token), value })), notStored]

@@ -17,10 +17,12 @@ type OverdueValue = { value: Value; write: Operation; nodes: string[]; deadline:
 export function checkConvergenceDeadline(run: Run, workload: SetWorkload, withinMs: number): Finding {
   const history = run.replicas
   const acknowledged = [...findWrites(run, workload)].flatMap(([value, operations]) => {
-    const write = operations.find(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
-    return write === undefined ? [] : [{ value, write }]
+    const writes = operations.filter(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
+    return writes[0] === undefined ? [] : [{ value, write: writes[0], writes }]
   })
-  const lastAckAt = Math.max(...acknowledged.map(({ write }) => write.reply?.at ?? 0))
+  const lastAckAt = Math.max(
+    ...acknowledged.flatMap(({ writes }) => writes.map(({ reply }) => reply?.at ?? 0)),
+  )
   const restartTimes = findLastRestartTimes(run)
   const getDeadline = (node: string) => Math.max(lastAckAt, restartTimes.get(node) ?? 0) + withinMs
   const isLate = (node: string, value: Value) => {

@@ -1,4 +1,4 @@
-import { formatFullList, pluralize } from '../../../common/format.ts'
+import { formatFullList, formatTime, pluralize } from '../../../common/format.ts'
 import type { StateChange, Step } from '../../../grading/checks/steps.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { truncate } from '../../format/text.ts'
@@ -19,13 +19,14 @@ export function describeOutcome(step: Step, symbols: Symbols): string {
 
 function describeEffect({ effect, source }: Step, symbols: Symbols): string {
   if (effect === undefined) return ''
+  const subject = effect.at === undefined ? effect.node : `At ${formatTime(effect.at)}, ${effect.node}`
   if (effect.kind === 'unchanged') {
     const { file, line } = effect.lastLine
     const place = file === source?.file ? `line ${line}` : `${file}:${line}`
-    return `${effect.node} handled it, changed no variable, and finished at ${place}.`
+    return `${subject} handled it, changed no variable, and finished at ${place}.`
   }
   const changes = formatFullList(effect.changes.map((change) => describeChange(change, symbols)))
-  return `${effect.node} ${changes}${effect.omitted > 0 ? ` (and ${pluralize(effect.omitted, 'more change')})` : ''}.`
+  return `${subject} ${changes}${effect.omitted > 0 ? ` (and ${pluralize(effect.omitted, 'more change')})` : ''}.`
 }
 
 function describeChange({ path, from, to, isMember }: StateChange, { arrows, ellipsis }: Symbols): string {

@@ -52,6 +52,8 @@ export function formatVerdictLabel(verdict: string): string {
   return Object.hasOwn(labels, verdict) ? labels[verdict as Verdict] : verdict
 }
 
+export const otherFailureLabel = 'Graded again without those requests'
+
 /** A report's headline. */
 export function describeVerdict({
   verdict,
@@ -66,8 +68,11 @@ export function describeVerdict({
   notes,
 }: Pick<Report, 'verdict' | 'checks' | 'durationMs'> & Partial<Report>): string {
   if (isStub) return 'Not started: the file is still the stub.'
+  if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
   const duration = durationMs === 0 ? '' : ` (${formatDuration(Math.round(durationMs))})`
   const required = checks.filter((check) => check.required && !check.notApplicable)
+  if (differences?.isCorrect)
+    return `Correct for ${differences.challenge}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`
   switch (verdict) {
     case 'passed': {
       const passedCount = required.filter(({ status }) => status === 'passed').length
@@ -86,13 +91,10 @@ export function describeVerdict({
       if (overBudget && notes?.some(({ id }) => id === 'stopped-run' || id === 'skipped-runs'))
         return `Over this task's budget, and too heavy to check in full.${duration}`
       if (overBudget) return `Correct as far as checked, but over this task's budget.${duration}`
-      if (differences?.isCorrect)
-        return `Correct for ${differences.challenge}, but breaks ${pluralize(differences.rules.length, 'rule')} that this task adds.${duration}`
       return `Not yet: ${formatFailureCount({ checks })}.${duration}`
     case 'build-error':
       return 'The program does not build.'
     case 'threw':
-      if (isUnsupported) return 'Not graded: the sandbox lacks a feature that the program needs.'
       // Also the verdict for a node that exited or broke the protocol, where nothing may have thrown.
       return 'The program failed with an error.'
     case 'stuck':

@@ -60,8 +60,8 @@ export type TuiServices = {
     signal: AbortSignal,
     onProgress: (progress: ComparisonProgress) => void,
   ): Promise<ComparisonResult>
-  /** Runs all of the learner's broadcast programs, and sums up their progress. Rejects soon after `signal` aborts. */
-  compare(signal: AbortSignal): Promise<Ending>
+  /** Runs all of the learner's broadcasts and CRDTs, and sums up their progress. Rejects soon after `signal` aborts. */
+  compare(signal: AbortSignal, onProgress: (progress: ComparisonProgress) => void): Promise<Ending>
   /** Repeats a run of the program in `file` with instrumentation, for the Code tab. */
   recordCode(file: string, trace: Trace): Promise<CodeRecording>
   /** Returns the learner's code and the model solution, and records that the solution was viewed. */

@@ -1,15 +1,9 @@
+import type { Comparison } from '../../../demos/compare/comparison.ts'
 import type { AppState } from '../state/app.ts'
 import { getDebrief, getReport } from '../state/run.ts'
 import type { Measurement } from '../state/study.ts'
-import {
-  type ComparisonItem,
-  isComparison,
-  ownPrograms,
-  type StudyItem,
-  type StudyTab,
-  type StudyTexts,
-} from '../state/study-items.ts'
-import { getOpenItem, showsEnding } from '../state/study-open.ts'
+import { isComparison, type StudyItem, type StudyTab, type StudyTexts } from '../state/study-items.ts'
+import { getOpenItem } from '../state/study-open.ts'
 import type { TuiServices } from './services.ts'
 import { type AppStore, formatError } from './store.ts'
 
@@ -39,17 +33,15 @@ function findRelatedItem(state: AppState, texts: StudyTexts, tab: StudyTab): Stu
   if (tab === 'mistakes') return texts.mistakes.find(({ slug }) => slug === getReport(run)?.mistakes[0]?.slug)
   if (tab === 'interview')
     return texts.interview.find(({ question }) => question === getDebrief(run)?.question)
-  const hasOwnResults = getDebrief(run)?.isComparable || showsEnding(state)
-  return tab === 'comparisons' && hasOwnResults ? ownPrograms : undefined
+  return undefined
 }
 
 /** Call `sync` after each state change. It runs a comparison when it's opened, and cancels it when it's closed. */
 export function createComparisonLoader(services: TuiServices, { dispatch, getState }: AppStore) {
-  let current: { item: ComparisonItem; controller: AbortController } | undefined
+  let current: { item: Comparison; controller: AbortController } | undefined
 
-  async function measure(item: ComparisonItem, signal: AbortSignal): Promise<Measurement> {
+  async function measure(item: Comparison, signal: AbortSignal): Promise<Measurement> {
     try {
-      if ('isOwn' in item) return { kind: 'own', ending: await services.compare(signal) }
       const result = await services.runComparison(item, signal, (progress) => {
         if (!signal.aborted) dispatch({ kind: 'study-measured', measurement: { kind: 'running', progress } })
       })

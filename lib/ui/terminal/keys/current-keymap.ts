@@ -1,5 +1,6 @@
 import type { AppState } from '../state/app.ts'
 import { getActionListKeymap, listActions } from './actions.ts'
+import { endingKeys } from './ending.ts'
 import { getFanoutKeymap } from './fanout.ts'
 import { hintKeys } from './hints.ts'
 import { bind, type Keymap } from './keymap.ts'
@@ -22,6 +23,7 @@ const screenKeymaps: Record<AppState['screen'], (state: AppState) => Keymap> = {
   fanout: getFanoutKeymap,
   lww: () => lwwKeys,
   study: getStudyKeymap,
+  ending: () => endingKeys,
 }
 
 export function getKeymap(state: AppState): Keymap {

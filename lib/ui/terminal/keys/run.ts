@@ -9,6 +9,7 @@ import {
   type RunTab,
 } from '../state/run.ts'
 import { listFindings } from '../state/run-failures.ts'
+import { showEnding } from './ending.ts'
 import { bind, bindAction, bindPair, type KeyBinding, type Keymap, withoutKey } from './keymap.ts'
 import { codeKeys, showMessageCode, showStepCode } from './run-code.ts'
 import {
@@ -19,7 +20,6 @@ import {
   scrollPages,
   scrollRows,
 } from './shared-bindings.ts'
-import { compare } from './study.ts'
 import { edit, grade, hint, playground, watch } from './task.ts'
 
 const nextTask = bind('nextTask', 'next-task', 'Open the next task', {
@@ -177,7 +177,7 @@ function listGradingKeys(state: AppState): KeyBinding[] {
   const showsResult = tab === 'Debrief' || tab === 'Why' || tab === 'Checks'
   const keyIf = (hasKey: boolean, binding: KeyBinding) => (hasKey ? binding : withoutKey(binding))
   const hasEnding = getDebrief(run)?.completesTrack === true
-  const comparison = keyIf(tab === 'Debrief', compare)
+  const comparison = keyIf(tab === 'Debrief', { ...showEnding, enabled: hasPassed })
   const failure = keyIf(showsResult || !isPassed, nextFailure)
   const primary = isPassed ? [nextTask, showSolution] : [edit, hint, keyIf(showsResult, explain)]
   // The other tabs need an 80-column footer for their own keys.

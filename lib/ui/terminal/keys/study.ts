@@ -1,17 +1,7 @@
 import type { AppState } from '../state/app.ts'
-import { getDebrief } from '../state/run.ts'
 import { getStudyList } from '../state/study.ts'
-import { showsEnding } from '../state/study-open.ts'
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from './keymap.ts'
 import { appKeys, back, bindSelection, scrolling } from './shared-bindings.ts'
-
-export const compare = bind('compare', 'compare', 'Compare designs, or your own programs', {
-  label: (state) => (showsEnding(state) ? 'what you built' : 'compare'),
-  enabled: ({ task, run }) => {
-    const debrief = getDebrief(run)
-    return !task || debrief?.isComparable || debrief?.completesTrack || 'Pass a broadcast task first.'
-  },
-})
 
 const openLabels: Record<string, string> = { interview: 'answer', comparisons: 'measure' }
 

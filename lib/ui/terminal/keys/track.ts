@@ -1,18 +1,24 @@
 import type { AppState } from '../state/app.ts'
 import { getSelectedEntry } from '../state/track.ts'
+import { showEnding } from './ending.ts'
 import { bind, type Keymap } from './keymap.ts'
 import { appKeys, bindSelection } from './shared-bindings.ts'
-import { compare } from './study.ts'
 import { edit, playground } from './task.ts'
 
 const hasSelection = ({ track }: AppState) => getSelectedEntry(track) !== undefined || 'No task is selected.'
 
 const open = bind('open', 'open', 'Open the task', { label: 'open', enabled: hasSelection })
 
+const hasPassedAny = ({ track }: AppState) => track.entries.some(({ status }) => status === 'passed')
+
 export const trackKeys: Keymap = {
   bindings: [
     open,
-    compare,
+    {
+      ...showEnding,
+      enabled: (state) => hasPassedAny(state) || 'Pass a task first. This compares your own programs.',
+    },
+    bind('compare', 'compare', 'Compare designs', { label: 'compare' }),
     bind('study', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
     { ...playground, enabled: hasSelection },
     bind('fanout', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),

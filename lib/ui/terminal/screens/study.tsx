@@ -1,5 +1,6 @@
 import { Box, Text } from 'ink'
 import { useCallback } from 'react'
+import type { Comparison } from '../../../demos/compare/comparison.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { hardWrap, sanitize, wrap } from '../../format/text.ts'
 import {
@@ -7,8 +8,6 @@ import {
   renderComparison,
   renderComparisonIntro,
 } from '../../text/comparison/comparison-text.ts'
-import { renderOwnComparison } from '../../text/comparison/own-comparison.ts'
-import { renderEnding } from '../../text/course/ending-text.ts'
 import { renderCauseAndFix, renderMistake } from '../../text/course/mistake-text.ts'
 import {
   renderConcept,
@@ -27,14 +26,7 @@ import { useMarkdown } from '../hooks/use-markdown.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import type { AppState } from '../state/app.ts'
 import { getStudyList, type Measurement, studyTabs } from '../state/study.ts'
-import {
-  type ComparisonItem,
-  getTitle,
-  isComparison,
-  isTopMistake,
-  type StudyItem,
-} from '../state/study-items.ts'
-import { showsEnding } from '../state/study-open.ts'
+import { getTitle, isComparison, isTopMistake, type StudyItem } from '../state/study-items.ts'
 
 const labels = {
   interview: { list: 'Interview', item: 'Question' },
@@ -87,7 +79,7 @@ export function StudyScreen({ state }: { state: AppState }) {
             {'fix' in item && isPreviewShort ? (
               <ScrollText render={(style) => renderCauseAndFix(item, style)} />
             ) : (
-              <Reader item={item} isOpen={isOpen} measurement={measurement} hasEnding={showsEnding(state)} />
+              <Reader item={item} isOpen={isOpen} measurement={measurement} />
             )}
           </Pane>
         )}
@@ -115,26 +107,25 @@ type ReaderProps = {
   item: StudyItem
   isOpen: boolean
   measurement: Measurement | undefined
-  hasEnding: boolean
 }
 
-function Reader({ item, isOpen, measurement, hasEnding }: ReaderProps) {
+function Reader({ item, isOpen, measurement }: ReaderProps) {
   const render = useMarkdown()
   const renderLines = useCallback(
     (options: RenderOptions) => {
       const style = { ...options, render, hideCommandHints: true }
       const lines = isComparison(item)
-        ? renderComparisonItem(item, { isOpen, measurement, hasEnding }, style)
+        ? renderComparisonItem(item, { isOpen, measurement }, style)
         : renderItem(item, isOpen, style)
       return lines.flatMap((line) => hardWrap(line, style.width))
     },
-    [item, isOpen, measurement, hasEnding, render],
+    [item, isOpen, measurement, render],
   )
   return <ScrollText render={renderLines} resetKey={`${getTitle(item)} ${isOpen}`} />
 }
 
 function renderItem(
-  item: Exclude<StudyItem, ComparisonItem>,
+  item: Exclude<StudyItem, Comparison>,
   isOpen: boolean,
   style: StudyRenderOptions,
 ): string[] {
@@ -147,22 +138,16 @@ function renderItem(
   return [...renderQuestion(item, style), '', 'Answer aloud, then press enter to see the model answer.']
 }
 
-type ComparisonView = { isOpen: boolean; measurement: Measurement | undefined; hasEnding: boolean }
-
-const ownIntro =
-  "Your program for each broadcast task that you've passed, on one workload, with and without faults."
+type ComparisonView = { isOpen: boolean; measurement: Measurement | undefined }
 
 /** Describes a comparison until it has run, and then shows its results. */
 function renderComparisonItem(
-  item: ComparisonItem,
-  { isOpen, measurement, hasEnding }: ComparisonView,
+  item: Comparison,
+  { isOpen, measurement }: ComparisonView,
   style: RenderOptions,
 ): string[] {
   const { width, paint, symbols } = style
-  const intro =
-    'isOwn' in item
-      ? [paint('title', item.title), ...wrap(ownIntro, width)]
-      : renderComparisonIntro(item, style)
+  const intro = renderComparisonIntro(item, style)
   const renderStatus = (text: string) => [...intro, '', ...wrap(text, width)]
   if (!isOpen) return intro
   switch (measurement?.kind) {
@@ -174,14 +159,5 @@ function renderComparisonItem(
       return renderStatus(paint('bad', sanitize(measurement.message)))
     case 'designs':
       return renderComparison(measurement.result, style)
-    case 'own': {
-      const { entries, comparison } = measurement.ending
-      if (comparison.rows.length === 0) return renderStatus("You haven't passed a broadcast task yet.")
-      // This pane starts at the top, so the ending goes first. On the command line, it comes last.
-      const ending = hasEnding
-        ? [...renderEnding({ entries, comparison: { ...comparison, rows: [] } }, style), '']
-        : []
-      return [...ending, ...renderOwnComparison(comparison, style)]
-    }
   }
 }

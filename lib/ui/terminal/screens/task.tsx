@@ -3,7 +3,7 @@ import type { Report } from '../../../grading/report/report.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { formatPath, pluralize, sanitize, truncateStart } from '../../format/text.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { renderProblemOutcome, renderTaskHeading } from '../../text/course/task-overview.ts'
+import { markStarHeadings, renderProblemOutcome, renderTaskHeading } from '../../text/course/task-overview.ts'
 import { renderSteps } from '../../text/report/check-text.ts'
 import { renderFinalState } from '../../text/report/final-state.ts'
 import { Markdown, ScrollMarkdown, useMarkdownLines } from '../components/markdown.tsx'
@@ -94,10 +94,15 @@ function GoalPage({ task, report, fileLabel, columns }: PageProps) {
   )
 }
 
-function DetailsPage({ task, fileLabel }: PageProps) {
+function DetailsPage({ task, report, fileLabel }: PageProps) {
+  const { symbols } = useTheme()
+  // Only a passing program earns stars.
+  const checks = report?.verdict === 'passed' ? report.checks : []
+  const earned = checks.filter(({ status }) => status === 'passed').map(({ name }) => name)
+  const details = markStarHeadings(task.text.details, symbols, earned)
   return (
     <Pane title="Details" isFocused>
-      <ScrollMarkdown text={task.text.details.replace(/^## Details\n/, '')} />
+      <ScrollMarkdown text={details.replace(/^## Details\n/, '')} />
       <BorderLabel text={fileLabel} />
     </Pane>
   )

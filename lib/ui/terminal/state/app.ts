@@ -1,6 +1,7 @@
 import type { Subtrack } from '../../../course/track/task.ts'
 import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
 import { excludeOptionalTasks, type TrackEntry } from '../../text/course/track-text.ts'
+import type { EndingState } from './ending.ts'
 import type { FanoutState } from './fanout.ts'
 import type { LwwState } from './lww.ts'
 import type { PlayState } from './play.ts'
@@ -11,7 +12,7 @@ import type { TrackState } from './track.ts'
 
 export type AppState = {
   size: TerminalSize
-  screen: 'track' | 'task' | 'run' | 'play' | 'fanout' | 'lww' | 'study'
+  screen: 'track' | 'task' | 'run' | 'play' | 'fanout' | 'lww' | 'study' | 'ending'
   isHelpOpen: boolean
   actionList?: ActionListState | undefined
   /** The hint that is open over the task or run screen. */
@@ -28,6 +29,7 @@ export type AppState = {
   fanout?: FanoutState | undefined
   lww?: LwwState | undefined
   study?: StudyState | undefined
+  ending?: EndingState | undefined
   /** Explains why no editor is available, if none is. */
   editorError: string | undefined
   /** Screen-reader mode disables animation. */

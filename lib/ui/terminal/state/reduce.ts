@@ -3,6 +3,7 @@ import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
 import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { TrackEntry } from '../../text/course/track-text.ts'
 import type { AppState, TerminalSize } from './app.ts'
+import { type EndingAction, reduceEnding } from './ending.ts'
 import { type FanoutAction, openFanout, reduceFanout } from './fanout.ts'
 import { listHints } from './hints.ts'
 import { type LwwAction, openLww, pauseLww, reduceLww } from './lww.ts'
@@ -27,7 +28,7 @@ export type AppAction =
   | { kind: 'cycle-page'; by: 1 | -1 }
   | { kind: 'problem-loaded'; problem: ProblemState }
   | { kind: 'show-problem' }
-  | { kind: 'back' | 'show-run' | 'fanout' | 'lww' }
+  | { kind: 'back' | 'show-run' | 'fanout' | 'lww' | 'ending' }
   | { kind: 'progress'; entries: TrackEntry[]; task: TaskProgressSummary | undefined }
   /** Shows a result that was graded earlier or in another terminal. */
   | { kind: 'result'; result: LastGradingResult; at: number }
@@ -36,6 +37,7 @@ export type AppAction =
   | { kind: 'grade'; at: number }
   | FanoutAction
   | LwwAction
+  | EndingAction
   | { kind: 'study'; start: StudyStart }
   | { kind: 'example-start'; mistake: KnownMistake; at: number }
   | StudyAction
@@ -44,11 +46,12 @@ export type AppAction =
   | PlayAction
 
 export function reduce(state: AppState, action: AppAction): AppState {
-  const { track, task, run, fanout, lww, study, play, example } = state
+  const { track, task, run, fanout, lww, study, play, example, ending } = state
   if (isFor('track', action)) return { ...state, track: reduceTrack(track, action) }
   if (isFor('fanout', action)) return { ...state, fanout: fanout && reduceFanout(fanout, action) }
   if (isFor('lww', action)) return { ...state, lww: lww && reduceLww(lww, action) }
   if (isFor('study', action)) return { ...state, study: study && reduceStudy(study, action) }
+  if (isFor('ending', action)) return { ...state, ending: ending && reduceEnding(ending, action) }
   if (isFor('play', action)) return { ...state, play: play && reducePlay(play, action) }
   switch (action.kind) {
     case 'resize':
@@ -93,8 +96,8 @@ export function reduce(state: AppState, action: AppAction): AppState {
     }
     case 'back':
       if (state.screen === 'play') return { ...state, screen: play?.from ?? 'track', play: undefined }
-      // If a task is open, the study screen was opened from its result.
-      if (state.screen === 'study' && task) return { ...state, screen: 'run' }
+      // If a task is open, these screens were opened from its result.
+      if ((state.screen === 'study' || state.screen === 'ending') && task) return { ...state, screen: 'run' }
       if (example)
         return { ...state, screen: 'study', task: example.task, run: example.run, example: undefined }
       return state.screen === 'run'
@@ -104,6 +107,8 @@ export function reduce(state: AppState, action: AppAction): AppState {
       return { ...state, screen: 'fanout', fanout: fanout ?? openFanout() }
     case 'lww':
       return { ...state, screen: 'lww', lww: openLww(lww) }
+    case 'ending':
+      return { ...state, screen: 'ending', ending: { tab: 'Guide', content: { kind: 'measuring' } } }
     case 'tick':
       return { ...state, run: run && reduceRun(run, action), lww: lww && reduceLww(lww, action) }
     case 'study':

@@ -150,7 +150,7 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
     case 'run':
       return showLiveRun(recordRun(run, event), event, autoplay)
     case 'verdict':
-      return { ...run, earlyVerdict: event }
+      return { ...run, earlyVerdict: event, stage: undefined }
     case 'stage':
       return { ...run, stage: event.stage }
     case 'shrinking':

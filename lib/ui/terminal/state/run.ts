@@ -25,7 +25,7 @@ export type RunState = {
   smallest?: { trace: Trace; check: CheckResult | undefined } | undefined
   /** Known while `outcome` is still `running`, along with the work that remains. */
   earlyVerdict?: EarlyVerdict
-  stage?: GradingStage
+  stage?: GradingStage | undefined
   outcome: RunScreenOutcome
   viewer?: RunViewerState | undefined
   /** A large featured run. It replaces `viewer` once the learner leaves the debrief, which doesn't show a run. */

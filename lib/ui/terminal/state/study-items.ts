@@ -10,24 +10,17 @@ export type StudyTexts = {
   interview: InterviewQuestion[]
   mistakes: KnownMistake[]
   concepts: Concept[]
-  comparisons: ComparisonItem[]
+  comparisons: Comparison[]
   reading: ReadingItem[]
   /** The entry with `order` is the task dependency graph. */
   prerequisites: (Prerequisite | { order: readonly Task[] })[]
 }
 
-/** Stands for the learner's own programs in the list of comparisons. */
-export const ownPrograms = {
-  title: 'Your broadcast programs',
-  isOwn: true,
-} as const
-
-export type ComparisonItem = Comparison | typeof ownPrograms
 export type StudyTab = keyof StudyTexts
 export type StudyItem = StudyTexts[StudyTab][number]
 
-export function isComparison(item: StudyItem): item is ComparisonItem {
-  return 'contenders' in item || 'isOwn' in item
+export function isComparison(item: StudyItem): item is Comparison {
+  return 'contenders' in item
 }
 
 export function isTopMistake(item: StudyItem): boolean {

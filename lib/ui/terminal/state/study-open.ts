@@ -1,6 +1,4 @@
-import { excludeOptionalTasks } from '../../text/course/track-text.ts'
 import type { AppState } from './app.ts'
-import { getDebrief } from './run.ts'
 import type { StudyState } from './study.ts'
 import type { StudyItem } from './study-items.ts'
 
@@ -22,10 +20,4 @@ export function openStudy({ task, study }: AppState, { texts, tab, item }: Study
 
 export function getOpenItem({ screen, study }: AppState): StudyItem | undefined {
   return screen === 'study' && study?.focus === 'reader' ? study.selected[study.tab] : undefined
-}
-
-/** The learner's own comparison comes with the ending: after the pass that completes the track, and on a complete track. */
-export function showsEnding({ task, run, track }: AppState): boolean {
-  if (task) return getDebrief(run)?.completesTrack === true
-  return excludeOptionalTasks(track.entries).every(({ status }) => status === 'passed')
 }

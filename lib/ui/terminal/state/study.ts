@@ -1,6 +1,5 @@
 import type { ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
 import { cycle } from '../../models/viewer/viewer-actions.ts'
-import type { Ending } from '../../text/course/ending-text.ts'
 import {
   isAboutTask,
   isTopMistake,
@@ -38,7 +37,6 @@ export type StudyState = {
 export type Measurement =
   | { kind: 'running'; progress: ComparisonProgress }
   | { kind: 'designs'; result: ComparisonResult }
-  | { kind: 'own'; ending: Ending }
   | { kind: 'error'; message: string }
 
 export type StudyAction =

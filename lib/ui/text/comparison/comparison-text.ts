@@ -5,12 +5,14 @@ import type {
   ComparisonResult,
   ComparisonTrialResult,
 } from '../../../demos/compare/comparison.ts'
+import { countRuns } from '../../../demos/compare/comparison.ts'
+import { averageSamples, findWinners, type Samples } from '../../../demos/compare/winners.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
-import { renderTable } from '../../format/simple-table.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { renderCountChart } from './count-chart.ts'
 import { renderPaperTables } from './paper-tables.ts'
+import { renderSplitTable } from './split-table.ts'
 
 type Metric = ComparisonTrialResult['metrics'][number]
 
@@ -43,84 +45,80 @@ export function formatComparisonProgress({ finished, total }: ComparisonProgress
   return `Finished ${finished} of ${total} runs.`
 }
 
-function renderTrials({ seed, contenders, trials }: ComparisonResult, style: RenderOptions): string[] {
+function renderTrials(result: ComparisonResult, style: RenderOptions): string[] {
+  const { seed, contenders, trials } = result
   const names = contenders.map(({ name }) => name)
+  const metrics = trials.flatMap((trial) => trial.metrics)
+  const method = [
+    `Each figure is the mean of ${countRuns(result)} runs, measured just now. Every design got the same requests and faults (seed ${seed}).`,
+    'A design is named best only if no other design beat it in any run, and its lead is too large to be chance.',
+    ...(metrics.some(({ unit }) => unit === 'bytes')
+      ? ['Bytes depend on the encoding, so a lead in bytes counts only if the others send 50% more.']
+      : []),
+  ]
+  const legends = [...new Set(metrics.flatMap(({ legend }) => legend ?? []))]
+  const renderNote = (sentences: string[]) =>
+    sentences.length === 0
+      ? []
+      : ['', ...wrapSimple(sentences.join(' '), style.width).map((line) => style.paint('quiet', line))]
   return [
     ...trials.flatMap((trial) => ['', ...renderTrial(trial, names, style)]),
-    '',
-    ...wrapSimple(
-      `${formatLegend(trials)}Measured just now, all on the same requests and faults (seed ${seed}).`,
-      style.width,
-    ).map((line) => style.paint('quiet', line)),
+    ...renderNote(legends),
+    ...renderNote(method),
   ]
 }
 
-/** Explains the column headings in use. */
-function formatLegend(trials: ComparisonTrialResult[]): string {
-  const ids = new Set(trials.flatMap(({ metrics }) => metrics.map(({ id }) => id)))
-  return legends.flatMap(([id, text]) => (ids.has(id) ? [`${text} `] : [])).join('')
-}
-
-function renderTrial(
-  { title, metrics, rows, chart }: ComparisonTrialResult,
-  names: string[],
-  style: RenderOptions,
-): string[] {
-  const { width, paint } = style
+function renderTrial(trial: ComparisonTrialResult, names: string[], style: RenderOptions): string[] {
+  const { title, metrics, samples, chart } = trial
   const head = ['', ...metrics.map(({ heading }) => heading)]
-  const cells = rows.map((row, index) => [
+  const rows = samples.map((row, index) => [
     names[index] ?? '',
-    ...row.map((value, column) => formatCell(value, metrics[column])),
+    ...row.map((cell, column) => formatCell(cell, metrics[column])),
   ])
+  const winners = describeWinners(trial, names)
   return [
-    ...wrapSimple(title, width),
-    ...renderTable({ head, rows: cells, align: ['left'] }, width, paint),
-    ...wrapIndentedSimple('  ', describeWinners(metrics, rows, names), width),
-    ...(chart === undefined ? [] : ['', ...renderCountChart(chart, names, style)]),
+    ...wrapSimple(title, style.width),
+    ...renderSplitTable({ head, rows }, style),
+    ...(winners === '' ? [] : wrapIndentedSimple('  ', winners, style.width)),
+    ...(chart === undefined
+      ? []
+      : [
+          '',
+          `  The first run, marked with each design's initial:`,
+          ...renderCountChart(chart, names, style),
+        ]),
   ]
 }
 
-function formatCell(value: number | null, metric: Metric | undefined): string {
-  if (value === null) return 'never'
-  return metric?.unit === 'ms' ? formatDuration(Math.round(value)) : formatMetric(value)
+function formatCell(samples: Samples, metric: Metric | undefined): string {
+  const mean = averageSamples(samples)
+  if (mean !== null) return metric?.unit === 'ms' ? formatDuration(Math.round(mean)) : formatMetric(mean)
+  const failures = samples.filter((sample) => sample === null).length
+  return failures === samples.length ? 'never' : `never in ${failures} of ${samples.length}`
 }
 
-/** Results within 5% count as a tie, because they vary that much between seeds. */
-const tieRatio = 1.05
-
-/** A contender that lost values is ranked only on these metrics. */
+/** A contender that left values incomplete is ranked only on these metrics. */
 const lossMetrics = ['valuesLost', 'copiesMissing']
 
-/** For example, "Fewest messages: tree." Skips metrics on which all contenders tie. */
-function describeWinners(metrics: Metric[], rows: (number | null)[][], names: string[]): string {
+/** For example, "Fewest messages: tree." Skips metrics that have no clear winner. */
+function describeWinners({ metrics, rows, samples }: ComparisonTrialResult, names: string[]): string {
   const lossColumn = metrics.findIndex(({ id }) => id === 'valuesLost')
-  const hasLostValues = (row: (number | null)[] = []) => (row[lossColumn] ?? 0) > 0
-  const disqualified = names.filter((_, index) => hasLostValues(rows[index]))
-  const sentences = metrics.flatMap(({ winnerLabel, id }, column) => {
-    const isLossMetric = lossMetrics.includes(id)
-    if (winnerLabel === undefined || (!isLossMetric && disqualified.length === names.length - 1)) return []
-    const values = rows.map((row) =>
-      !isLossMetric && hasLostValues(row) ? Infinity : (row[column] ?? Infinity),
-    )
-    const best = Math.min(...values)
-    const winners = names.filter((_, index) => (values[index] ?? Infinity) <= tieRatio * best)
-    if (winners.length === names.length || !Number.isFinite(best)) return []
-    return [`${capitalize(winnerLabel)}: ${formatFullList(winners)}.`]
+  const disqualified = names.filter((_, index) => (rows[index]?.[lossColumn] ?? 0) > 0)
+  const sentences = metrics.flatMap(({ winnerLabel, id, unit }, column) => {
+    if (winnerLabel === undefined) return []
+    const entries = names
+      .map((name, index) => ({ name, samples: samples[index]?.[column] ?? [] }))
+      .filter(({ name }) => lossMetrics.includes(id) || !disqualified.includes(name))
+    const winners = findWinners(entries, unit).map(({ name }) => name)
+    return winners.length === 0 ? [] : [`${capitalize(winnerLabel)}: ${formatFullList(winners)}.`]
   })
   const needsNote =
     disqualified.length > 0 && metrics.some(({ winnerLabel, id }) => winnerLabel && !lossMetrics.includes(id))
   return [...sentences, ...(needsNote ? [describeDisqualified(disqualified)] : [])].join(' ')
 }
 
-const legends = [
-  ['medianMs', 'Latency: the median time for a value to reach every node.'],
-  ['maxMs', 'Maximum: the time for the slowest value.'],
-  ['valuesLost', 'Values lost: missing from some node at the end.'],
-  ['copiesMissing', 'Copies missing: one for each node and value.'],
-  ['equalAgainMs', 'Convergence: measured from the last value or the end of the fault.'],
-] as const
 const describeDisqualified = (disqualified: string[]) =>
-  `${capitalize(formatFullList(disqualified))} lost values, and so ${disqualified.length === 1 ? 'is' : 'are'} excluded from the other rankings.`
+  `${capitalize(formatFullList(disqualified))} didn't deliver every value, and so ${disqualified.length === 1 ? 'is' : 'are'} excluded from the other rankings.`
 
 export function renderComparisonList(
   comparisons: readonly Comparison[],
@@ -130,11 +128,12 @@ export function renderComparisonList(
     ...(index === 0 ? [] : ['']),
     ...wrapSimple(`${slug}: ${title}`, width).map((line) => paint('title', line)),
     ...wrapIndentedSimple('  ', question, width),
-    ...wrapIndentedSimple('  ', formatSize(contenders.length, trials.length * (paper?.runs ?? 1)), width).map(
-      (line) => paint('quiet', line),
-    ),
+    ...wrapIndentedSimple(
+      '  ',
+      formatSize(contenders.length, trials.length * countRuns({ paper })),
+      width,
+    ).map((line) => paint('quiet', line)),
   ])
 }
 
-const formatSize = (programs: number, runs: number) =>
-  `${programs} programs, ${runs === 1 ? 'one run' : `${runs} runs`} each.`
+const formatSize = (programs: number, runs: number) => `${programs} programs, ${runs} runs each.`

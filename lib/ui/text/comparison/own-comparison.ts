@@ -1,65 +1,180 @@
 import { formatBytes, formatPercent } from '../../../common/format.ts'
-import { type OwnComparison, type OwnProgramRow, ownWorkload } from '../../../demos/compare/own-programs.ts'
+import type { ComparisonProgress } from '../../../demos/compare/comparison.ts'
+import { broadcastFaults, broadcastLoad } from '../../../demos/compare/own-broadcasts.ts'
+import { crdtLoad } from '../../../demos/compare/own-crdts.ts'
+import type { OwnComparison, OwnProgramRow } from '../../../demos/compare/own-programs.ts'
+import { ownSeedCount } from '../../../demos/compare/own-runs.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { renderTable } from '../../format/simple-table.ts'
 import { formatDuration, formatMetric, padEnd, padStart, wrap } from '../../format/text.ts'
+import { crdtDesigns } from './design-advice.ts'
+import { designQuestion, renderDesignGuide, renderProblems } from './design-guide.ts'
+import { renderSplitTable } from './split-table.ts'
 
 const plotRows = 13
 const axisWidth = 9
 /** The plot is omitted if it would be narrower than `min`. */
 const plotWidth = { min: 30, max: 66 }
 
+const nodeCount = broadcastLoad.side ** 2
+const unfinished = 'stopped'
+const unfinishedLegend = `"${unfinished}" means that the program crashed or hit a limit.`
+
+/** The guide comes last, so that it stays on the screen. */
+export function renderOwnComparison(comparison: OwnComparison, style: RenderOptions): string[] {
+  const { broadcasts, crdts, escrow } = comparison
+  const sections = [
+    ...(broadcasts.length > 0 ? [renderBroadcastCosts, renderBroadcastFaults] : []),
+    ...(crdts.length + escrow.length > 0 ? [renderCrdtFigures] : []),
+  ]
+  return [
+    ...sections.flatMap((render) => [...render(comparison, style), '']),
+    style.paint('strong', designQuestion),
+    '',
+    ...renderDesignGuide(comparison, style),
+  ]
+}
+
+export function formatOwnProgress(progress: ComparisonProgress | undefined): string {
+  return `Measuring your programs${progress ? `: ${progress.finished} of ${progress.total} done` : ''}.`
+}
+
 /** A table of the learner's broadcast programs, and a plot of their cost against their latency. */
-export function renderOwnComparison({ rows }: OwnComparison, style: RenderOptions): string[] {
-  const { width, paint, symbols } = style
-  const { side, values, latencyMs, costMs, loss, partitionMs, repairMs } = ownWorkload
-  const head = ['', 'program', 'msgs', 'bytes', 'latency', 'loss', 'crash', 'partition']
-  const workload = `${side * side} nodes in a grid, ${latencyMs} ms per hop, ${values} values. Messages and bytes are per value, over ${formatDuration(costMs)}. Latency is the median time to reach every node; without one, a program isn't plotted.`
-  const legend = `${symbols.passed} means that every live node got every value; a percentage is the share that arrived. Faults: ${formatPercent(loss)} of messages are lost, the program's busiest node is down, or the cluster is split for ${formatDuration(partitionMs)}. Programs have ${formatDuration(repairMs)} to repair.`
-  const points = rows.flatMap(({ result }, index) =>
+export function renderBroadcastCosts({ broadcasts }: OwnComparison, style: RenderOptions): string[] {
+  const { everyMs, latencyMs, costMs, idleMs } = broadcastLoad
+  const table = renderSection(
+    {
+      title: 'What your broadcasts cost without faults',
+      head: ['messages per value', 'bytes per value', 'median latency', 'idle messages per node'],
+      rows: broadcasts,
+      getName: ({ task, slug }, index) => `${getMarker(index)} ${task} ${slug}`,
+      getCells: ({ messagesPerValue, bytesPerValue, medianMs, idleMessages }) => [
+        formatMetric(messagesPerValue),
+        formatBytes(bytesPerValue),
+        formatTime(medianMs),
+        `${formatMetric(idleMessages)}/s`,
+      ],
+      notes: [
+        `Means of ${ownSeedCount} runs on ${nodeCount} nodes, with ${latencyMs} ms per hop. Programs that use a topology get a grid. Each node gets one value, ${everyMs} ms apart. Latency is the time until every node has a value.`,
+        `Costs per value cover ${formatDuration(costMs)}, and idle traffic the next ${formatDuration(idleMs)}. Values can share a round of gossip, so a debrief with fewer values or more nodes may show a much higher cost per value.`,
+      ],
+    },
+    style,
+  )
+  const points = broadcasts.flatMap(({ result }, index) =>
     result === null || result.medianMs === null
       ? []
       : [{ label: getMarker(index), cost: result.messagesPerValue, ms: result.medianMs }],
   )
-  const columns = Math.min(plotWidth.max, width - axisWidth - 1)
+  const columns = Math.min(plotWidth.max, style.width - axisWidth - 1)
+  if (points.length === 0 || columns < plotWidth.min) return table
+  const omitted =
+    points.length < broadcasts.length
+      ? wrap("Programs without a median time aren't plotted.", style.width)
+      : []
+  return [...table, '', ...renderPlot(points, columns, style), ...omitted]
+}
+
+export function renderBroadcastFaults({ broadcasts }: OwnComparison, style: RenderOptions): string[] {
+  const { loss, partitionMs, repairMs, crashes } = broadcastLoad
+  return renderSection(
+    {
+      title: 'The share of values that arrived at the live nodes',
+      head: [
+        'no faults',
+        `with ${formatPercent(loss)} loss`,
+        'worst crash',
+        'after restart',
+        'after partition',
+      ],
+      rows: broadcasts,
+      getName: ({ task, slug }) => `${task} ${slug}`,
+      getCells: ({ delivered }) =>
+        [delivered.faultFree, ...broadcastFaults.map((fault) => delivered[fault])].map((fraction) => {
+          if (fraction === null) return unfinished
+          return fraction === 1 ? `${style.symbols.passed} all` : formatPercent(fraction)
+        }),
+      notes: [
+        `Worst crash: one node is down throughout, and this is the worst of ${crashes} runs, one for each of the nodes that relayed the most deliveries. The other columns are means of ${ownSeedCount} runs.`,
+        'Restart: one node restarts empty after the last value, and only that node counts.',
+        `Partition: the cluster is split in half for ${formatDuration(partitionMs)}. Programs have ${formatDuration(repairMs)} to repair a fault.`,
+      ],
+    },
+    style,
+  )
+}
+
+export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: RenderOptions): string[] {
+  const { nodes, updates, everyMs, costMs, reAdds, seats } = crdtLoad
+  const getName = ({ task, slug }: OwnProgramRow<unknown>) => `${task} ${crdtDesigns[task]?.name ?? slug}`
+  const shared = renderSection(
+    {
+      title: 'What your CRDTs cost, and which updates they keep',
+      head: ['messages per update', 'bytes per update', 'concurrent kept', 'time to agree', 're-adds kept'],
+      rows: crdts,
+      getName,
+      getCells: ({ messagesPerUpdate, bytesPerUpdate, partition, reAdded }) => [
+        formatMetric(messagesPerUpdate),
+        formatBytes(bytesPerUpdate),
+        partition ? `${formatMetric(partition.kept)} of ${updates}` : unfinished,
+        partition ? formatTime(partition.agreeMs) : unfinished,
+        reAdded === undefined ? '-' : reAdded === null ? unfinished : `${reAdded} of ${reAdds}`,
+      ],
+      notes: [
+        `Means of ${ownSeedCount} runs on ${nodes} replicas. Each program gets ${updates} updates, ${everyMs} ms apart: new elements, writes or increments. Costs cover ${formatDuration(costMs)} without faults or removes.`,
+        'Concurrent updates are made on opposite sides of a partition, where a store gets two writes to each key. The time to agree starts at the heal. A re-add follows a remove of the same element, in one separate run.',
+      ],
+    },
+    style,
+  )
+  if (escrow.length === 0) return shared
+  const bounded = renderSection(
+    {
+      title: 'What a limit costs during a partition',
+      head: ['seats sold', 'buyers rejected'],
+      rows: escrow,
+      getName,
+      getCells: ({ sold, rejected }) => [sold, rejected].map((count) => `${count} of ${seats}`),
+      notes: [`One run on ${nodes} replicas. Every buyer arrives on the smaller side.`],
+    },
+    style,
+  )
+  return crdts.length === 0 ? bounded : [...shared, '', ...bounded]
+}
+
+type FigureSection<Figures> = {
+  title: string
+  head: string[]
+  rows: OwnProgramRow<Figures>[]
+  getName(row: OwnProgramRow<Figures>, index: number): string
+  getCells(figures: Figures): string[]
+  notes: string[]
+}
+
+function renderSection<Figures>(
+  { title, head, rows, getName, getCells, notes }: FigureSection<Figures>,
+  style: RenderOptions,
+): string[] {
+  const { width, paint } = style
+  const heading = wrap(paint('title', title), width)
+  if (rows.length === 0) return [...heading, ...wrap("You haven't passed one of these tasks yet.", width)]
+  const cells = rows.map((row, index) => [
+    getName(row, index),
+    ...(row.result === null ? head.map(() => '?') : getCells(row.result)),
+  ])
+  const legend = [...notes, ...(cells.flat().includes(unfinished) ? [unfinishedLegend] : [])].join(' ')
   return [
-    paint('title', 'Your broadcast programs'),
-    ...wrap(workload, width),
-    '',
-    ...renderTable(
-      {
-        head,
-        rows: rows.map((row, index) => [getMarker(index), ...formatRow(row, style)]),
-        align: ['left', 'left'],
-      },
-      width,
-      paint,
-    ),
+    ...heading,
+    ...renderSplitTable({ head: ['', ...head], rows: cells }, style),
+    ...renderProblems(rows, style),
     '',
     ...wrap(paint('quiet', legend), width),
-    ...(points.length === 0 || columns < plotWidth.min ? [] : ['', ...renderPlot(points, columns, style)]),
   ]
 }
+
+const formatTime = (ms: number | null) => (ms === null ? 'never' : formatDuration(Math.round(ms)))
 
 /** One character, so that close points stay where they belong in the plot. */
 const getMarker = (index: number) => String.fromCharCode('A'.charCodeAt(0) + index)
-
-function formatRow({ task, slug, result }: OwnProgramRow, { symbols }: RenderOptions): string[] {
-  const name = `${task} ${slug}`
-  if (result === null) return [name, 'error']
-  const { loss, crash, partition } = result.delivered
-  const formatDelivery = (fraction: number | null) => {
-    if (fraction === null) return 'error'
-    return fraction === 1 ? symbols.passed : formatPercent(fraction)
-  }
-  return [
-    name,
-    formatMetric(result.messagesPerValue),
-    formatBytes(result.bytesPerValue),
-    result.medianMs === null ? 'never' : formatDuration(result.medianMs),
-    ...[loss, crash, partition].map(formatDelivery),
-  ]
-}
 
 type Point = { label: string; cost: number; ms: number }
 

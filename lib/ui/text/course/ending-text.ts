@@ -1,10 +1,11 @@
 import { sum } from '../../../common/collections.ts'
 import { formatFullList } from '../../../common/format.ts'
-import { isOptional } from '../../../course/track/task.ts'
+import { isOptional, type Task } from '../../../course/track/task.ts'
 import type { OwnComparison } from '../../../demos/compare/own-programs.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
+import { renderSuggestedCommand } from '../../format/suggested-command.ts'
 import { formatInlineCommand, wrap, wrapIndented } from '../../format/text.ts'
-import { renderOwnComparison } from '../comparison/own-comparison.ts'
+import { designQuestion, renderDesignGuide } from '../comparison/design-guide.ts'
 import type { TrackEntry } from './track-text.ts'
 
 /** `entries` covers every task, and `maxStars` is how many stars a task offers. */
@@ -18,37 +19,67 @@ const achievements: Record<number, string> = {
   4: 'a G-Set, a 2P-Set, a last-writer-wins store, version vectors and a benchmark',
 }
 
-/** Shown once every required task is passed. The verdict comes last, so that it stays on the screen. */
+/** Printed once every required task is passed. The verdict comes last, so that it stays on the screen. */
 export function renderEnding({ entries, comparison }: Ending, style: RenderOptions): string[] {
-  const { width, paint, symbols } = style
+  return [
+    style.paint('strong', designQuestion),
+    '',
+    ...renderDesignGuide(comparison, style),
+    ...renderSuggestedCommand('All the measurements:', 'npx workbench compare --mine', style),
+    '',
+    ...renderTrackProgress(entries, style),
+  ]
+}
+
+/** The parts that the learner has finished, and what's left. */
+export function renderTrackProgress(entries: Ending['entries'], style: RenderOptions): string[] {
+  const { width, paint, symbols, hideCommandHints } = style
   const required = entries.filter(({ task }) => !isOptional(task))
-  const subtracks = new Map(required.map(({ task }) => [task.subtrack.number, task.subtrack.title]))
+  const open = required.filter(({ status }) => status !== 'passed').map(({ task }) => task)
+  const finishedParts = new Map(required.map(({ task }) => [task.subtrack.number, task.subtrack.title]))
+  for (const { subtrack } of open) finishedParts.delete(subtrack.number)
   const stars = `${sum(required.map(({ stars, maxStars }) => Math.min(stars, maxStars)))} of ${sum(required.map(({ maxStars }) => maxStars))} stars`
-  const missed = required.filter(({ stars, maxStars }) => stars < maxStars).map(({ task }) => task.number)
+  const missed = required
+    .filter(({ status, stars, maxStars }) => status === 'passed' && stars < maxStars)
+    .map(({ task }) => task.number)
   const extra = entries.find(
     ({ task, status }) => isOptional(task) && task.subtrack.number > 0 && status !== 'passed',
   )
-  const suggest = (text: string, command: string) =>
-    `${text}: ${formatInlineCommand(`npx workbench ${command}`)}`
+  const suggest = (text: string, command: string, keys: string) =>
+    `${text}: ${hideCommandHints ? keys : formatInlineCommand(`npx workbench ${command}`)}`
+  const suggestTask = (text: string, { number, title }: Task) =>
+    suggest(`${text}, with ${title}`, `show ${number}`, `open ${number} in the task list.`)
   const suggestions = [
     missed.length > 0 &&
-      suggest(`Earn the remaining stars, in ${formatFullList(missed)}`, `hint ${missed[0]}`),
-    extra && suggest(`Go beyond the track, with ${extra.task.title}`, `show ${extra.task.number}`),
-    suggest('Practice for an interview', 'interview --practice'),
-    suggest('Read the papers behind these designs', 'reading'),
+      suggest(
+        `Earn the remaining stars, in ${formatFullList(missed)}`,
+        `hint ${missed[0]}`,
+        'press h in a task for a hint.',
+      ),
+    open[0]
+      ? suggestTask('Continue the track', open[0])
+      : extra && suggestTask('Go beyond the track', extra.task),
+    suggest('Practice for an interview', 'interview --practice', 'press s in the task list.'),
+    suggest(
+      'Read the papers behind these designs',
+      'reading',
+      'press s in the task list, then tab to Reading.',
+    ),
   ]
   const listItem = (text: string) => wrapIndented(`  ${symbols.bullet} `, text, width)
+  const built = [...finishedParts].flatMap(([number, title]) =>
+    listItem(`${title}: ${achievements[number] ?? 'every task'}.`),
+  )
+  const verdict =
+    open.length === 0
+      ? `${paint('good', symbols.passed)} ${paint('strong', `You passed all ${required.length} tasks, with ${stars}.`)}`
+      : paint(
+          'strong',
+          `You've passed ${required.length - open.length} of ${required.length} tasks, with ${stars}.`,
+        )
   return [
-    ...(comparison.rows.length > 0 ? [...renderOwnComparison(comparison, style), ''] : []),
-    ...wrap(
-      `${paint('good', symbols.passed)} ${paint('strong', `You passed all ${required.length} tasks, with ${stars}.`)}`,
-      width,
-    ),
-    '',
-    paint('title', 'What you built'),
-    ...[...subtracks].flatMap(([number, title]) =>
-      listItem(`${title}: ${achievements[number] ?? 'every task'}.`),
-    ),
+    ...wrap(verdict, width),
+    ...(built.length === 0 ? [] : ['', paint('title', 'What you built'), ...built]),
     '',
     paint('title', 'Where to go next'),
     ...suggestions.flatMap((text) => (text ? listItem(text) : [])),

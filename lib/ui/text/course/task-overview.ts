@@ -18,6 +18,20 @@ export function renderCheckNames(
   )
 }
 
+/** task.md writes every star's heading with ★, which on screen means that the star has been earned. */
+export function markStarHeadings(
+  details: string,
+  { star, noStar }: RenderOptions['symbols'],
+  earned: readonly string[] = [],
+): string {
+  return details.replace(/^### ★ (.+)$/gm, (_, name: string) => {
+    const isEarned = earned.includes(name.trim())
+    // Screen-reader mode has no glyph for an unearned star.
+    if (noStar === '') return `### ${name}, ${isEarned ? 'star earned' : 'earns a star'}`
+    return `### ${isEarned ? star : noStar} ${name}`
+  })
+}
+
 export function formatProblemProgram(program: ProblemProgram): string {
   switch (program.kind) {
     case 'own':

@@ -89,7 +89,7 @@ const rules: { [mode in ConflictMode]: string } = {
 }
 
 const describeExperiment = (seeds: number, replicas: number, skewLabels: string[]) =>
-  `How often does it happen without a partition? ${pluralize(replicas, 'replica')} gossip every 200 ms; clients read and then write one key within two seconds; clocks are exact, or each is ahead by up to ${skewLabels.join(' or ')}; ${pluralize(seeds, 'run')} per cell. The share of acknowledged writes lost before any later writer read them:`
+  `How often does it happen without a partition? ${pluralize(replicas, 'replica')} gossip every 200 ms; clients read and then write one key within two seconds; clocks are exact, or each is ahead by up to ${skewLabels.join(' or ')}; a write always beats the value that it overwrites; ${pluralize(seeds, 'run')} per cell. The share of acknowledged writes lost before any later writer read them:`
 
 function formatPercent(part: number, whole: number): string {
   return whole === 0 ? '-' : `${((100 * part) / whole).toFixed(1)} %`

@@ -7,6 +7,7 @@ import { failedChecks, getCheckBadge } from '../../models/report/check-wording.t
 import { formatReplayCommand } from '../../models/report/commands.ts'
 import { type ReportRenderOptions, renderSteps } from './check-text.ts'
 import { renderDebrief, renderNotes } from './debrief-text.ts'
+import { renderHistory } from './history-text.ts'
 import {
   renderDifference,
   renderFatalError,
@@ -14,6 +15,11 @@ import {
   renderRealTimeNote,
   renderVerdict,
 } from './report-text.ts'
+
+const screenLines = 24
+/** A history may use this many lines even if the report then exceeds the screen, but never beyond `maxReportLines`. */
+const minHistoryLines = 5
+const maxReportLines = 28
 
 /** The default output of `grade`. It shows the debrief or only the first failure, so that it usually fits in 24 lines. */
 export function renderBriefReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
@@ -25,11 +31,14 @@ export function renderBriefReport(report: Report, style: ReportRenderOptions & {
       style,
     )
   if (report.isStub) return [...renderHeader(report, style), '', ...renderNextStep(report, style)]
-  const sections = report.verdict === 'passed' ? [renderTally(report, style)] : renderFailure(report, style)
-  return [
+  const join = (sections: string[][]) => [
     ...renderHeader(report, style),
     ...[...sections, renderNotes(report, style)].flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])),
   ]
+  if (report.verdict === 'passed') return join([renderTally(report, style)])
+  const { length } = join(renderFailure(report, style, 0))
+  const historyLines = Math.max(screenLines - length, Math.min(minHistoryLines, maxReportLines - length))
+  return join(renderFailure(report, style, historyLines))
 }
 
 export function renderNextStep({ task, verdict, isStub }: Report, style: RenderOptions): string[] {
@@ -39,12 +48,19 @@ export function renderNextStep({ task, verdict, isStub }: Report, style: RenderO
     : renderSuggestedCommand('Get a hint:', `npx workbench hint ${task}`, style)
 }
 
-function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
+/** `historyLines` is the room for the variables' history, including the blank line above it. */
+function renderFailure(report: Report, style: ReportRenderOptions, historyLines: number): string[][] {
   // A fatal error takes the place of the first failed check.
   const [first] = report.fatalError === '' ? failedChecks(report) : []
   const others = report.checks.filter((check) => check.status === 'failed' && check !== first)
   const renderOther = report.overBudget ? renderFinding : renderTitle
-  const summary = [...others.flatMap((check) => renderOther(check, style)), ...renderTally(report, style)]
+  const inner = { ...style, width: style.width - 2 }
+  const history = renderHistory(first?.history ?? [], report.file, { ...inner, maxLines: historyLines - 1 })
+  const more = first?.history && history.length === 0 ? 'to see what your variables did' : undefined
+  const summary = [
+    ...others.flatMap((check) => renderOther(check, style)),
+    ...renderTally(report, style, more),
+  ]
   const [mistake] = report.mistakes
   if (first === undefined)
     return [
@@ -52,7 +68,6 @@ function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
       [...renderCause(mistake, style), ...renderDifference(report, style), ...renderNextStep(report, style)],
       summary,
     ]
-  const inner = { ...style, width: style.width - 2 }
   const advice = [
     ...renderCause(mistake, inner),
     ...renderDifference(report, inner),
@@ -62,6 +77,7 @@ function renderFailure(report: Report, style: ReportRenderOptions): string[][] {
   return [
     renderFinding(first, style),
     renderSteps(first.steps ?? [], style.width, style.symbols, style.paint),
+    history.map((line) => `  ${line}`),
     advice.map((line) => `  ${line}`),
     summary,
   ]
@@ -105,7 +121,7 @@ function describeShrinking({ shrunkFrom, size }: CheckResult): string {
 }
 
 /** Counts stars separately, so that the numbers agree with the verdict line. */
-function renderTally({ checks }: Report, { paint, width }: RenderOptions): string[] {
+function renderTally({ checks }: Report, { paint, width }: RenderOptions, more = 'for details'): string[] {
   if (checks.every(({ status }) => status === 'skipped')) return []
   const describe = (status: CheckResult['status']) => {
     const matching = checks.filter((check) => check.status === status)
@@ -117,5 +133,5 @@ function renderTally({ checks }: Report, { paint, width }: RenderOptions): strin
     ].filter(Boolean)
     return counts.length === 0 ? '' : `${counts.join(' and ')} ${status}. `
   }
-  return wrap(paint('quiet', `${describe('passed')}${describe('skipped')}Add --verbose for details.`), width)
+  return wrap(paint('quiet', `${describe('passed')}${describe('skipped')}Add --verbose ${more}.`), width)
 }

@@ -3,9 +3,9 @@ import type { Debrief } from '../../../grading/grader/lesson.ts'
 import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import { paintCodeSpans } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { renderTable } from '../../format/simple-table.ts'
 import { padEnd, sanitize, wrap, wrapIndented } from '../../format/text.ts'
-import { formatDebriefTable } from '../../models/report/metrics.ts'
+import { renderDebriefTable } from '../../models/report/debrief-table.ts'
+import { describeSearch } from '../../models/report/search-wording.ts'
 
 /** Leaves one row of a 24-row terminal for the prompt. */
 export const maxDebriefLines = 23
@@ -26,8 +26,11 @@ export function renderDebrief(
   ])
 }
 
-export function renderNotes({ notes = [] }: Report, { width, paint }: RenderOptions): string[] {
-  return notes.flatMap(({ message }) => wrap(`${paint('warn', 'Note:')} ${sanitize(message)}`, width))
+export function renderNotes(report: Report, { width, paint }: RenderOptions): string[] {
+  const messages = (report.notes ?? []).map(({ message }) => message)
+  // A crash in the search is probably a bug, so the learner shouldn't need --verbose to hear of it.
+  if (report.search?.kind === 'crashed') messages.push(localizeCommands(describeSearch(report)))
+  return messages.flatMap((message) => wrap(`${paint('warn', 'Note:')} ${sanitize(message)}`, width))
 }
 
 /** The details of missed stars must leave room for this many blank lines. */
@@ -44,12 +47,13 @@ export function fitSections(height: number, listSections: (hasDetails: boolean) 
 }
 
 /** The summary, the table and the limitation, as separate paragraphs. */
-export function renderFindings({ findings }: Debrief, { width, paint }: RenderOptions): string[][] {
+export function renderFindings({ findings }: Debrief, style: RenderOptions): string[][] {
+  const { width, paint } = style
   const format = (text: string) => paintCodeSpans(localizeCommands(sanitize(text)), paint)
   if (findings.kind === 'unmeasured') return [wrap(format(findings.reason), width)]
   return [
     wrap(format(findings.summary), width),
-    renderTable(formatDebriefTable(findings.table), width, paint),
+    renderDebriefTable(findings, style),
     wrap(`${paint('warn', 'Still breaks:')} ${format(findings.limitation)}`, width),
   ]
 }

@@ -20,9 +20,12 @@ export function formatFuzzProgress({ coverage, durationMs }: FuzzResult): string
 }
 
 /** The line that precedes the report of a failing run. */
-export function renderFuzzFailure({ coverage, failure }: FuzzResult, { width }: RenderOptions): string[] {
+export function renderFuzzFailure(
+  { coverage, unfairRuns, failure }: FuzzResult,
+  { width }: RenderOptions,
+): string[] {
   const outcome = failure?.report.verdict === 'inconclusive' ? "didn't finish" : 'failed'
-  return wrap(`Generated run ${formatNumber(coverage.runs + 1)} ${outcome}.`, width)
+  return wrap(`Generated run ${formatNumber(coverage.runs + unfairRuns + 1)} ${outcome}.`, width)
 }
 
 /** What the search had found when it was interrupted. */
@@ -56,6 +59,9 @@ export function renderFuzzSummary(result: FuzzResult, nextCommand: string, style
     ['Simulated time', `${formatNumber(Math.round(simulatedMs / 1000))} s`],
     ['Traffic', `${pluralize(requests, 'client request')}, ${pluralize(messages, 'message')} between nodes`],
     ...faultRows,
+    ...(result.unfairRuns > 0
+      ? [['Ignored', `${pluralize(result.unfairRuns, 'run')} that our solution fails too`] as const]
+      : []),
   ] as const
   return [
     ...wrapIndented(

@@ -1,3 +1,4 @@
+import { localizeCommands } from '../../../course/launcher.ts'
 import type { CheckResult, Diagnosis, Report, UninjectedFaults } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
@@ -19,9 +20,11 @@ import {
   formatReplayCommand,
 } from '../../models/report/commands.ts'
 import { listMetrics } from '../../models/report/metrics.ts'
-import { describeVerdict, getVerdictBadge } from '../../models/report/verdict-wording.ts'
+import { describeSearch } from '../../models/report/search-wording.ts'
+import { describeVerdict, getVerdictBadge, otherFailureLabel } from '../../models/report/verdict-wording.ts'
 import { type ReportRenderOptions, renderCheck } from './check-text.ts'
 import { renderFindings, renderNotes } from './debrief-text.ts'
+import { renderHistory } from './history-text.ts'
 
 /** The full report, with every check and diagnosis. */
 export function renderReport(report: Report, style: ReportRenderOptions & { base: string }): string[] {
@@ -63,13 +66,17 @@ export function renderReportDetails(report: Report, style: ReportRenderOptions):
   const failed = failedChecks(report)
   const sections = [
     renderFatalError(report, style),
-    ...failed.map((check) => renderCheck(check, style)),
+    ...failed.flatMap((check) => [
+      renderCheck(check, style),
+      renderHistory(check.history ?? [], report.file, style),
+    ]),
     ...report.mistakes.map((mistake) => renderDiagnosis(mistake, style)),
     renderDifference(report, style),
     renderNotes(report, style),
     dedupeSkipMessages(report.checks.filter((check) => !failed.includes(check))).flatMap((check) =>
       renderCheck(check, style),
     ),
+    renderSearch(report, style),
     renderMetrics(report, style),
     ...(report.debrief ? renderFindings(report.debrief, style) : []),
   ]
@@ -132,6 +139,12 @@ function renderDiagnosis(mistake: Diagnosis, style: RenderOptions): string[] {
   ]
 }
 
+/** A search that crashed appears among the notes instead. */
+function renderSearch(report: Report, { width }: RenderOptions): string[] {
+  if (report.search === undefined || report.search.kind === 'crashed') return []
+  return wrap(localizeCommands(describeSearch(report)), width)
+}
+
 function renderMetrics(report: Report, { width, paint }: RenderOptions): string[] {
   const { measured } = report
   const entries = listMetrics(report)
@@ -158,6 +171,9 @@ export function renderDifference(
   return [
     ...wrap(style.paint('warn', `Differs from ${differences.challenge}:`), style.width),
     ...differences.rules.flatMap(({ message }) => wrapIndented('- ', sanitize(message), style.width)),
+    ...(differences.otherFailure
+      ? wrap(`${otherFailureLabel}: ${sanitize(differences.otherFailure)}`, style.width)
+      : []),
     ...renderSuggestedCommand('Test the original:', formatChallengeCommand(differences, program), style),
   ]
 }

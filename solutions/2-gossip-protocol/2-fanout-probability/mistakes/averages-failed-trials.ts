@@ -21,6 +21,15 @@ export default function (node: Node) {
     return { type: 'simulate_gossip_ok', delivery_rate: delivered / trials, avg_rounds_to_all: average }
   })
 
+  node.on('find_fanout', ({ nodes, rounds }) => {
+    for (let k = 1; ; k++) {
+      let failures = 0
+      for (let trial = 0; trial < 1000 && failures <= 10; trial++)
+        if (!gossip(nodes, k, rounds).done) failures++
+      if (failures <= 10) return { type: 'find_fanout_ok', min_fanout: k }
+    }
+  })
+
   function gossip(nodes: number, fanout: number, rounds: number) {
     const informed = new Set([0])
     let round = 0

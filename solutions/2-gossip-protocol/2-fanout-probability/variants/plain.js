@@ -18,6 +18,12 @@ export default function (node) {
     return { type: 'calc_fanout_ok', min_fanout: k, miss_prob: miss(nodes, k, rounds) }
   })
 
+  node.on('find_fanout', async ({ nodes, rounds }) => {
+    let k = 1
+    while (epidemic(nodes, k, rounds) > 0.01) k++
+    return { type: 'find_fanout_ok', min_fanout: k }
+  })
+
   node.on('simulate_gossip', async ({ nodes, fanout, rounds, trials }) => {
     /** @type {number[]} */
     const successes = []

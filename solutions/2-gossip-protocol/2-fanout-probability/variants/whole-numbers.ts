@@ -15,6 +15,13 @@ class FanoutCalculator {
     node.on('simulate_gossip', (body: { nodes: number; fanout: number; rounds: number; trials: number }) =>
       this.#simulate(body),
     )
+    node.on('find_fanout', (body: { nodes: number; rounds: number }) => this.#search(body))
+  }
+
+  #search({ nodes, rounds }: { nodes: number; rounds: number }) {
+    let fanout = 1
+    while (this.#simulate({ nodes, fanout, rounds, trials: 2000 }).delivery_rate < 0.99) fanout++
+    return { type: 'find_fanout_ok', min_fanout: fanout }
   }
 
   #calculate({ nodes, target_prob, rounds }: { nodes: number; target_prob: number; rounds: number }) {

@@ -10,8 +10,8 @@ export default function (node: Node) {
   const hub = node.nodeIds[0] ?? node.id
   let buffer: Value[] = []
   let digest = 0
-  const fanout = 1
-  node.every(1000, repair)
+  let fanout = 1
+  let timer = node.every(1000, repair)
   node.every(150, flush)
 
   function send(peer: string, type: string, messages: Value[]) {
@@ -43,7 +43,7 @@ export default function (node: Node) {
     }
     for (const peer of peers) {
       sent++
-      node.rpc(peer, { type: 'compare', hash: digest }).then(
+      node.rpc(peer, { type: 'gossip_sync', hash: digest }).then(
         ({ messages = [] }: { messages?: Value[] }) => {
           receive(messages)
           const remoteValues = new Set(messages)
@@ -55,8 +55,8 @@ export default function (node: Node) {
     }
   }
 
-  node.on('compare', (body) => {
-    return body.hash === digest ? { type: 'compare_ok' } : { type: 'compare_ok', messages: [...seen] }
+  node.on('gossip_sync', (body) => {
+    return body.hash === digest ? { type: 'gossip_sync_ok' } : { type: 'gossip_sync_ok', messages: [...seen] }
   })
 
   node.on('broadcast', ({ message }) => {
@@ -68,6 +68,13 @@ export default function (node: Node) {
 
   node.on('up', ({ messages }) => receive(messages))
   node.on('down', ({ messages }) => receive(messages))
+
+  node.on('configure', (body) => {
+    fanout = body.fanout
+    timer.cancel()
+    timer = node.every(body.gossip_interval_ms, repair)
+    return { type: 'configure_ok' }
+  })
 
   node.on('gossip_stats', () => ({
     type: 'gossip_stats_ok',

@@ -9,9 +9,9 @@ export default function (node: Node) {
   const unresponsive = new Set<string>()
   let received = 0
   let sent = 0
-  const fanout = 1
+  let fanout = 1
   let buffer: Value[] = []
-  node.every(500, repair)
+  let timer = node.every(500, repair)
 
   function send(peer: string, type: string, messages: Value[]) {
     sent++
@@ -42,14 +42,14 @@ export default function (node: Node) {
 
   async function compare(peer: string) {
     sent++
-    const { missing } = await node.rpc(peer, { type: 'compare', messages: [...seen] })
+    const { missing } = await node.rpc(peer, { type: 'gossip_sync', messages: [...seen] })
     receive(missing)
   }
 
-  node.on('compare', ({ messages }: { messages: Value[] }) => {
+  node.on('gossip_sync', ({ messages }: { messages: Value[] }) => {
     const remoteValues = new Set(messages)
     receive(messages)
-    return { type: 'compare_ok', missing: [...seen].filter((message) => !remoteValues.has(message)) }
+    return { type: 'gossip_sync_ok', missing: [...seen].filter((message) => !remoteValues.has(message)) }
   })
 
   node.on('broadcast', ({ message }) => {
@@ -61,6 +61,13 @@ export default function (node: Node) {
 
   node.on('up', ({ messages }) => receive(messages))
   node.on('down', ({ messages }) => receive(messages))
+
+  node.on('configure', (body) => {
+    fanout = body.fanout
+    timer.cancel()
+    timer = node.every(body.gossip_interval_ms, repair)
+    return { type: 'configure_ok' }
+  })
 
   node.on('gossip_stats', () => ({
     type: 'gossip_stats_ok',

@@ -7,19 +7,19 @@ export default function (node: Node) {
   const seen = new Set<Value>()
   let received = 0
   let sent = 0
-  const fanout = 2
-  node.every(300, runRound)
+  let fanout = 2
+  let timer = node.every(300, runRound)
 
   function runRound() {
     const pool = [...node.peers]
     for (let remaining = fanout; remaining > 0 && pool.length > 0; remaining--) {
       const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
       sent++
-      node.send(peer, { type: 'gossip', messages: [...seen] })
+      node.send(peer, { type: 'gossip_sync', messages: [...seen] })
     }
   }
 
-  node.on('gossip', ({ messages }: { messages: Value[] }) => {
+  node.on('gossip_sync', ({ messages }: { messages: Value[] }) => {
     for (const message of messages) seen.add(message)
   })
 
@@ -27,6 +27,13 @@ export default function (node: Node) {
     received++
     seen.add(message)
     return { type: 'broadcast_ok' }
+  })
+
+  node.on('configure', (body) => {
+    fanout = body.fanout
+    timer.cancel()
+    timer = node.every(body.gossip_interval_ms, runRound)
+    return { type: 'configure_ok' }
   })
 
   node.on('gossip_stats', () => ({

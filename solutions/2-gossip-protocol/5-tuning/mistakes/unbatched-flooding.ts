@@ -8,12 +8,12 @@ export default function (node: Node) {
   let received = 0
   let sent = 0
   let neighbors: string[] = []
-  const fanout = 1
-  node.every(1000, repair)
+  let fanout = 2
+  let timer = node.every(500, repair)
 
   function send(peer: string, messages: Value[]) {
     sent++
-    node.rpc(peer, { type: 'gossip', messages }).catch(() => {})
+    node.rpc(peer, { type: 'gossip_sync', messages }).catch(() => {})
   }
 
   function spread(message: Value, from: string) {
@@ -22,9 +22,9 @@ export default function (node: Node) {
     for (const neighbor of neighbors) if (neighbor !== from) send(neighbor, [message])
   }
 
-  /** Pushes the full set to random neighbors to repair message loss. */
+  /** Pushes the full set to random peers to repair message loss. */
   function repair() {
-    const pool = [...neighbors]
+    const pool = [...node.peers]
     for (let remaining = fanout; remaining > 0 && pool.length > 0; remaining--) {
       const [peer = ''] = pool.splice(Math.floor(node.random() * pool.length), 1)
       send(peer, [...seen])
@@ -37,9 +37,16 @@ export default function (node: Node) {
     return { type: 'broadcast_ok' }
   })
 
-  node.on('gossip', ({ messages }: { messages: Value[] }, { src }) => {
+  node.on('gossip_sync', ({ messages }: { messages: Value[] }, { src }) => {
     for (const message of messages) spread(message, src)
     return { type: 'gossip_ok' }
+  })
+
+  node.on('configure', (body) => {
+    fanout = body.fanout
+    timer.cancel()
+    timer = node.every(body.gossip_interval_ms, repair)
+    return { type: 'configure_ok' }
   })
 
   node.on('gossip_stats', () => ({

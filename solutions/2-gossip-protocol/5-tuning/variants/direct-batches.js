@@ -1,5 +1,5 @@
 /**
- * A full mesh in plain JavaScript. Every 350 ms, a node sends each peer the client values that the peer
+ * A full mesh in plain JavaScript. By default, every 350 ms, a node sends every peer the client values that the peer
  * hasn't acked, and piggybacks its own cumulative ack. Values take one hop, but every round costs O(n²)
  * messages, even when idle.
  */
@@ -17,14 +17,17 @@ export default function (node) {
   const receivedCounts = new Map()
   let sent = 0
   let received = 0
-  setInterval(send, 350)
+  let fanout = node.peers.length
+  let timer = setInterval(send, 350)
 
   function send() {
-    for (const peer of node.peers) {
+    const pool = [...node.peers]
+    for (let remaining = fanout; remaining > 0 && pool.length > 0; remaining--) {
+      const [peer = ''] = pool.splice(Math.floor(Math.random() * pool.length), 1)
       const from = ackedCounts.get(peer) ?? 0
       sent++
       node.send(peer, {
-        type: 'sync',
+        type: 'gossip_sync',
         from,
         values: clientValues.slice(from),
         have: receivedCounts.get(peer) ?? 0,
@@ -32,7 +35,7 @@ export default function (node) {
     }
   }
 
-  node.on('sync', ({ from, values, have }, { src }) => {
+  node.on('gossip_sync', ({ from, values, have }, { src }) => {
     const receivedCount = receivedCounts.get(src) ?? 0
     // Ignore a batch that would leave a gap. It stays unacked, so the peer resends it.
     if (from <= receivedCount) {
@@ -47,6 +50,13 @@ export default function (node) {
     seen.add(message)
     clientValues.push(message)
     return { type: 'broadcast_ok' }
+  })
+
+  node.on('configure', (body) => {
+    fanout = body.fanout
+    clearInterval(timer)
+    timer = setInterval(send, body.gossip_interval_ms)
+    return { type: 'configure_ok' }
   })
 
   node.on('gossip_stats', async () => ({

@@ -1,6 +1,5 @@
 /**
- * Sends each value directly to every peer, and repairs partitions with the full-state gossip of 2.3. It also
- * handles `configure`, which the task no longer requires.
+ * Sends each value directly to every peer, and repairs partitions with the full-state gossip of 2.3.
  */
 import type { Node } from 'gossip-workbench'
 

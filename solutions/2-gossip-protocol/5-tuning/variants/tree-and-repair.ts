@@ -3,7 +3,7 @@
  * compare digests to repair message loss.
  *
  * On 25 nodes, a value takes at most three hops and 24 messages. That's 12 messages per operation, too many
- * for the bonus star.
+ * for the star.
  */
 import type { Node } from 'gossip-workbench'
 
@@ -19,12 +19,13 @@ class Replica {
   sent = 0
   received = 0
   fanout = 1
+  timer: ReturnType<Node['every']>
 
   constructor(node: Node) {
     this.node = node
     this.hubs = node.nodeIds.slice(0, 5)
     this.hub = this.hubs[node.nodeIds.indexOf(node.id) % this.hubs.length] ?? node.id
-    node.every(700, this.repair)
+    this.timer = node.every(700, this.repair)
   }
 
   get treeNeighbors(): string[] {
@@ -63,7 +64,7 @@ class Replica {
       const [peer = ''] = pool.splice(Math.floor(this.node.random() * pool.length), 1)
       this.sent++
       this.node
-        .rpc(peer, { type: 'compare', hash: this.digest }, { timeoutMs: 600 })
+        .rpc(peer, { type: 'gossip_sync', hash: this.digest }, { timeoutMs: 600 })
         .then(({ values }) => {
           if (values === undefined) return
           // Forward repaired values too, since downstream nodes may also be missing them.
@@ -84,9 +85,15 @@ export default function (node: Node) {
     return { type: 'broadcast_ok' }
   })
   node.on('spread', ({ values }, { src }) => replica.spread(values, src))
-  node.on('compare', ({ hash: digest }) => {
+  node.on('gossip_sync', ({ hash: digest }) => {
     const differs = digest !== replica.digest
-    return { type: 'compare_ok', ...(differs ? { values: [...replica.values] } : {}) }
+    return { type: 'gossip_sync_ok', ...(differs ? { values: [...replica.values] } : {}) }
+  })
+  node.on('configure', (body) => {
+    replica.fanout = body.fanout
+    replica.timer.cancel()
+    replica.timer = node.every(body.gossip_interval_ms, replica.repair)
+    return { type: 'configure_ok' }
   })
   node.on('gossip_stats', () => {
     const { sent, received, values } = replica

@@ -1,4 +1,4 @@
-/** Bug: in LWW mode, a local write is merged like a remote one, so it's lost if the node's clock is behind. */
+/** Bug: in LWW mode, a local write is stamped with the clock alone, so it's lost if that clock is behind. */
 import type { Node } from 'gossip-workbench'
 
 type Vector = { [client: string]: number }

@@ -24,7 +24,8 @@ export default function (node: Node) {
   node.on('vv_write', ({ key, value, context }, { src }) => {
     const vc = { ...context, [src]: (observe(key, context)[src] ?? 0) + 1 }
     observe(key, vc)
-    const version = { value, vc, time: node.now(), by: node.id }
+    const time = Math.max(node.now(), ...(store.get(key) ?? []).map((stored) => stored.time + 1))
+    const version = { value, vc, time, by: node.id }
     store.set(key, [version])
     return { type: 'vv_write_ok', vc }
   })

@@ -27,7 +27,8 @@ export default function (node: Node) {
   node.on('vv_write', ({ key, value, context }) => {
     const vc = { ...context, [node.id]: (observe(key, context)[node.id] ?? 0) + 1 }
     observe(key, vc)
-    const version = { value, vc, time: node.now(), by: node.id }
+    const time = Math.max(node.now(), ...(store.get(key) ?? []).map((stored) => stored.time + 1))
+    const version = { value, vc, time, by: node.id }
     store.set(key, mode === 'lww' ? [version] : prune([...(store.get(key) ?? []), version]))
     return { type: 'vv_write_ok', vc }
   })

@@ -37,8 +37,8 @@ export default function (node: Node) {
     observe(key, contextEntries)
     const counter = (maxCounters.get(counterKey(key, src)) ?? 0) + 1
     const entries: Entry[] = [...contextEntries.filter(([client]) => client !== src), [src, counter]]
-    if (resolve === latest) states.delete(key)
-    put({ key, versions: [{ value, entries, stamp: [node.now(), node.id] }] })
+    const clock = Math.max(node.now(), ...(states.get(key) ?? []).map(({ stamp }) => stamp[0] + 1))
+    put({ key, versions: [{ value, entries, stamp: [clock, node.id] }] })
     return { type: 'vv_write_ok', vc: Object.fromEntries(entries) }
   })
 

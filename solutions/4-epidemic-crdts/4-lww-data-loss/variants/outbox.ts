@@ -15,6 +15,8 @@ class Replica {
   readonly #maxCounters = new Map<string, Vector>()
   readonly #outbox: Map<string, Version[]>
   #isLww = false
+  /** The highest timestamp seen for any key. Each write gets a higher one. */
+  #clock = 0
 
   constructor(node: Node) {
     this.#node = node
@@ -27,9 +29,8 @@ class Replica {
       const vector: Vector = new Map(Object.entries(context as { [client: string]: number }))
       this.#observe(key, vector)
       vector.set(src, (this.#maxCounters.get(key)?.get(src) ?? 0) + 1)
-      const version = { key, value, vector, clock: node.now(), node: node.id }
-      // In LWW mode, a local write replaces the stored version regardless of timestamps.
-      if (this.#isLww) this.#siblings.delete(key)
+      this.#clock = Math.max(node.now(), this.#clock + 1)
+      const version = { key, value, vector, clock: this.#clock, node: node.id }
       this.#merge(version)
       return { type: 'vv_write_ok', vc: Object.fromEntries(vector) }
     })
@@ -50,6 +51,7 @@ class Replica {
   }
 
   #merge(version: Version) {
+    this.#clock = Math.max(this.#clock, version.clock)
     this.#observe(version.key, version.vector)
     const versions = this.#siblings.get(version.key) ?? []
     const isSuperseded = (a: Version, b: Version) =>

@@ -1,17 +1,20 @@
 /** Bug: counts `entries` messages but not `summary` messages. */
 import type { Node } from 'gossip-workbench'
 
-type Entry = { value: unknown; version: number; writer: string }
+type Entry = { value: unknown; version: number; writer: string; at: number }
 
 export default function (node: Node) {
   const store = new Map<string, Entry>()
+  const lags: number[] = []
   let [writes, messages, version] = [0, 0, 0]
 
   function merge(entries: [string, Entry][]) {
     for (const [key, entry] of entries) {
       version = Math.max(version, entry.version)
       const current = store.get(key)
-      if (current === undefined || isLater(entry, current)) store.set(key, entry)
+      if (current !== undefined && !isLater(entry, current)) continue
+      store.set(key, entry)
+      if (entry.writer !== node.id) lags.push(node.now() - entry.at)
     }
   }
 
@@ -21,7 +24,7 @@ export default function (node: Node) {
   }
 
   node.on('bench_write', ({ key, value }) => {
-    const entry = { value, version: version + 1, writer: node.id }
+    const entry = { value, version: version + 1, writer: node.id, at: node.now() }
     merge([[key, entry]])
     for (const peer of node.peers) send(peer, [[key, entry]])
     writes++
@@ -34,7 +37,7 @@ export default function (node: Node) {
     const remoteVersions = new Map<string, [number, string]>(versions)
     const missing = [...store].filter(([key, entry]) => {
       const [known, writer] = remoteVersions.get(key) ?? [0, '']
-      return isLater(entry, { value: null, version: known, writer })
+      return isLater(entry, { value: null, version: known, writer, at: 0 })
     })
     if (missing.length > 0) send(src, missing)
   })
@@ -56,9 +59,16 @@ export default function (node: Node) {
     total_gossip_msgs: messages,
     msgs_per_write: writes === 0 ? 0 : messages / writes,
     keys_stored: store.size,
+    convergence_ms: summarize(lags),
   }))
 }
 
 function isLater(a: Entry, b: Entry): boolean {
   return a.version === b.version ? a.writer > b.writer : a.version > b.version
+}
+
+function summarize(lags: number[]) {
+  const sorted = lags.toSorted((a, b) => a - b)
+  const percentile = (fraction: number) => sorted[Math.ceil(fraction * sorted.length) - 1] ?? 0
+  return { p50: percentile(0.5), p95: percentile(0.95), max: percentile(1) }
 }

@@ -2,26 +2,27 @@ import type { Node } from 'gossip-workbench'
 
 /**
  * Log shipping instead of gossip: each node sends its own writes to every peer, one RPC at a time, and
- * retries until they're acked. Lamport timestamps order the writes. It doesn't report convergence times, so
- * it doesn't earn the star.
+ * retries until they're acked. Lamport timestamps order the writes. It records the lag of every entry that it
+ * stores, even one that the same batch overwrites.
  */
 
-type Entry = { key: string; value: unknown; time: number; node: string }
+type Entry = { key: string; value: unknown; time: number; node: string; writtenAt: number }
 
 const timeoutMs = 300
 
 export default function (node: Node) {
   const replica = new Replica(node.id)
+  const lags: number[] = []
   const links = node.peers.map((peer) => new Link(node, peer, replica.log))
 
   node.on('bench_write', async ({ key, value }) => {
-    replica.write(key, value)
+    replica.write(key, value, node.now())
     for (const link of links) link.wake()
     return { type: 'bench_write_ok' }
   })
 
   node.on('append', async ({ entries }: { entries: Entry[] }) => {
-    for (const entry of entries) replica.apply(entry)
+    for (const entry of entries) if (replica.apply(entry)) lags.push(node.now() - entry.writtenAt)
     return { type: 'append_ok' }
   })
 
@@ -40,6 +41,7 @@ export default function (node: Node) {
       total_gossip_msgs,
       msgs_per_write: Math.round((100 * total_gossip_msgs) / Math.max(1, total_writes)) / 100,
       keys_stored: replica.store.size,
+      convergence_ms: summarize(lags),
     }
   })
 }
@@ -54,13 +56,13 @@ class Replica {
     this.#id = id
   }
 
-  write(key: string, value: unknown): void {
-    const entry = { key, value, time: this.#time + 1, node: this.#id }
+  write(key: string, value: unknown, writtenAt: number): void {
+    const entry = { key, value, time: this.#time + 1, node: this.#id, writtenAt }
     this.apply(entry)
     this.log.push(entry)
   }
 
-  apply(entry: Entry): void {
+  apply(entry: Entry): boolean {
     this.#time = Math.max(this.#time, entry.time)
     const current = this.store.get(entry.key)
     const wins =
@@ -68,6 +70,7 @@ class Replica {
       entry.time > current.time ||
       (entry.time === current.time && entry.node > current.node)
     if (wins) this.store.set(entry.key, entry)
+    return wins
   }
 }
 
@@ -102,4 +105,10 @@ class Link {
     }
     this.#isBusy = false
   }
+}
+
+function summarize(lags: number[]) {
+  const sorted = lags.toSorted((a, b) => a - b)
+  const percentile = (fraction: number) => sorted[Math.ceil(fraction * sorted.length) - 1] ?? 0
+  return { p50: percentile(0.5), p95: percentile(0.95), max: percentile(1) }
 }

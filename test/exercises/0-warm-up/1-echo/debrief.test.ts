@@ -5,6 +5,6 @@ import { measureDebrief } from '../../../support/debrief.ts'
 import { repliesWithLatest } from './echoer.ts'
 
 it('times the replies of the program that was graded', async () => {
-  expect((await measureDebrief(grader, solution)).table.rows[1]).toEqual(['ten clients', 10, 30, 0])
-  expect((await measureDebrief(grader, repliesWithLatest)).table.rows[1]?.[3]).toBe(5)
+  expect((await measureDebrief(grader, solution)).table.rows).toEqual([[10, 30, 0]])
+  expect((await measureDebrief(grader, repliesWithLatest)).table.rows[0]?.[2]).toBe(5)
 })

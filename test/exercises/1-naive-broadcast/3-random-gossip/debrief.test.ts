@@ -5,10 +5,12 @@ import gossipsOnce from '../../../../solutions/1-naive-broadcast/3-random-gossip
 import pushForever from '../../../../solutions/1-naive-broadcast/3-random-gossip/variants/push-forever.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 
-it('measures the idle traffic of the program that was graded', async () => {
-  const [treeRow, quiet] = (await measureDebrief(grader, gossipsOnce, tree)).table.rows
-  const [, endless] = (await measureDebrief(grader, pushForever, tree)).table.rows
-  expect(treeRow?.[1]).toBeLessThan(1)
-  expect(quiet?.[3]).toBe(0)
-  expect([endless?.[1], endless?.[3]]).toEqual([1, 10])
+it('separates the messages that spread a value from the later ones', async () => {
+  const [tree0, endless, tree20, endless20] = (await measureDebrief(grader, pushForever, tree)).table.rows
+  const [, quiet] = (await measureDebrief(grader, gossipsOnce, tree)).table.rows
+  expect(tree0).toEqual(['our 1.2 tree', 0, 1, 80, 24, 0])
+  expect(tree20?.[2]).toBeLessThan(1)
+  expect(endless20?.[2]).toBe(1)
+  expect(endless?.[5]).toBeGreaterThan(Number(endless?.[4]))
+  expect(quiet?.[5]).toBeLessThan(25)
 })

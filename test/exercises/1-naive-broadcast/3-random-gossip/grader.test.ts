@@ -158,9 +158,9 @@ function roundRobin(node: Node) {
 }
 
 it.each([
-  ['a flood', flood, 'mesh-25', 'message-rate'],
-  ['a tree', tree, 'grid-5x5', 'convergence'],
-  ['gossip without randomness', roundRobin, 'mesh-100', 'convergence'],
-])('rejects %s', (_, main, scenario, check) => {
-  expect(findFailedChecks(grader, runPlan(main, buildScenarioPlan(grader, scenario)))).toEqual([check])
+  ['a flood', flood, 'mesh-25', ['message-rate']],
+  ['a tree', tree, 'grid-5x5', ['convergence']],
+  ['gossip without randomness', roundRobin, 'mesh-100', ['convergence', 'random-peers']],
+])('rejects %s', (_, main, scenario, checks) => {
+  expect(findFailedChecks(grader, runPlan(main, buildScenarioPlan(grader, scenario)))).toEqual(checks)
 })

@@ -5,9 +5,16 @@ import { measureDebrief } from '../../../support/debrief.ts'
 import { noBatching } from './unbatched.ts'
 
 it('measures the trade-off of the program that was graded', async () => {
-  const [small, , large] = (await measureDebrief(grader, ticker)).table.rows
-  expect(small?.[2]).toBe(4)
-  expect(large?.[2]).toBeLessThan(1)
-  expect(large?.[3]).toBeGreaterThan(Number(small?.[3]))
-  expect((await measureDebrief(grader, noBatching)).table.rows[2]?.[2]).toBe(4)
+  const { summary, table } = await measureDebrief(grader, ticker)
+  const [short, , long] = table.rows
+  expect(short?.[1]).toBeGreaterThan(2)
+  expect(long?.[1]).toBeLessThan(1)
+  expect(long?.[2]).toBeGreaterThan(Number(short?.[2]))
+  expect(summary).toContain('buys fewer messages')
+})
+
+it("claims no trade-off if the delay doesn't change the figures", async () => {
+  const { summary, table } = await measureDebrief(grader, noBatching)
+  expect(table.rows.map((row) => row[1])).toEqual([4, 4, 4])
+  expect(summary).not.toContain('buys fewer messages')
 })

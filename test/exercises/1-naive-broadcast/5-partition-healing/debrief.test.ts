@@ -1,13 +1,38 @@
+import path from 'node:path'
 import { expect, it } from 'vitest'
+import { debrief } from '../../../../exercises/1-naive-broadcast/5-partition-healing/debrief.ts'
 import grader from '../../../../exercises/1-naive-broadcast/5-partition-healing/grader.ts'
+import { resolveTask } from '../../../../lib/course/track/resolve-task.ts'
+import { solutionsFolder } from '../../../../lib/course/track/solutions.ts'
+import type { DebriefContext, PlanBuilder } from '../../../../lib/grading/grader/lesson.ts'
+import { buildSeededPlan } from '../../../../lib/grading/grader/planned-runs.ts'
+import { runOurProgram } from '../../../../lib/grading/lesson/programs.ts'
 import comparesLogs from '../../../../solutions/1-naive-broadcast/5-partition-healing/variants/numbered-logs.ts'
 import gossipsTwiceASecond from '../../../../solutions/1-naive-broadcast/5-partition-healing/variants/state-gossip.ts'
+import { setUpHarness } from '../../../runtime/sandbox/harness.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 
 it('counts the retries of the program that was graded', async () => {
-  const [, compared] = (await measureDebrief(grader, comparesLogs)).table.rows
-  const [, gossiped] = (await measureDebrief(grader, gossipsTwiceASecond)).table.rows
-  expect(compared?.[2]).toBeLessThan(5000)
-  expect(gossiped?.[3]).toBe(240)
-  expect(compared?.[3]).toBeLessThan(240)
+  const [compared, gossiped] = (await measureDebrief(grader, comparesLogs, gossipsTwiceASecond)).table.rows
+  expect(compared?.[1]).toBeLessThan(5000)
+  // 12 blocked links for 10 s, and 20 links when idle, each used twice a second.
+  expect([gossiped?.[2], gossiped?.[4]]).toEqual([240, 40])
+  expect(compared?.[2]).toBeLessThan(240)
+})
+
+const harness = await setUpHarness()
+
+it('shows what its summary says about our three designs', async () => {
+  const folder = path.join(solutionsFolder(resolveTask('1.5', { cwd: process.cwd() })), 'references')
+  const runReference = (name: string, plan: PlanBuilder) =>
+    runOurProgram(
+      path.join(folder, `${name}.ts`),
+      buildSeededPlan({ name: 'debrief', plan }, 1),
+      harness.sandbox,
+    )
+  const context = { runReference, run: (plan: PlanBuilder) => runReference('batched-acks', plan) }
+  const [, ...ours] = (await debrief.measure(context as DebriefContext)).table.rows
+  const [antiEntropy = 0, batched = 0, perValue = 0] = ours.map((row) => Number(row[2]))
+  expect(ours.map((row) => row[4])).toEqual([20, 0, 0])
+  expect(perValue).toBeGreaterThan(2 * Math.max(antiEntropy, batched))
 })

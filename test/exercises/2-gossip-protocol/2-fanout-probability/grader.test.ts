@@ -5,6 +5,12 @@ import {
   epidemicModel,
 } from '../../../../exercises/2-gossip-protocol/2-fanout-probability/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/2-fanout-probability/grader.ts'
+import {
+  fixedCases,
+  listClearCases,
+} from '../../../../exercises/2-gossip-protocol/2-fanout-probability/scenarios.ts'
+import { sum } from '../../../../lib/common/collections.ts'
+import { computeDelivery } from '../../../../lib/theory/delivery.ts'
 import { computeSingleSenderMiss } from '../../../../lib/theory/independent-fanout.ts'
 import averagesFailures from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/averages-failed-trials.ts'
 import forwardOnce from '../../../../solutions/2-gossip-protocol/2-fanout-probability/mistakes/simulates-forward-once.ts'
@@ -41,6 +47,41 @@ describe('the numbers in task.md and hints.md', () => {
     const formatSuccess = (rounds: number) =>
       (1 - epidemicModel.computeMiss({ ...example, rounds }, 3)).toFixed(4)
     expect(unwrap(hints)).toContain(`${formatSuccess(4)} after 4 rounds and ${formatSuccess(5)} after 5`)
+  })
+})
+
+describe('the find_fanout requests', () => {
+  const missAt = ({ nodes, rounds }: Calculation, fanout: number) =>
+    fanout === 0
+      ? 1
+      : (computeDelivery({ nodes, fanout, loss: 0, crashed: 0 }, 'forever', rounds, 'exact')?.reach.pMiss ??
+        Number.NaN)
+  const cases = [...fixedCases, ...listClearCases()].map((params) => {
+    const fanout = findMinFanout(params, (k) => missAt(params, k) <= 0.01)
+    return { ...params, missAtAnswer: missAt(params, fanout), missBelow: missAt(params, fanout - 1) }
+  })
+
+  /** The probability that at most `count` of 1,000 trials fail. */
+  function computeAtMost(count: number, miss: number): number {
+    if (miss > 0.5) return 0
+    const terms = [(1 - miss) ** 1000]
+    for (let k = 1; k <= count; k++) terms.push(((terms[k - 1] ?? 0) * (1001 - k) * miss) / (k * (1 - miss)))
+    return sum(terms)
+  }
+
+  it('have the size and the margins that task.md promises', () => {
+    for (const { nodes, missAtAnswer, missBelow } of cases) {
+      expect(nodes).toBeLessThanOrEqual(20)
+      expect(missAtAnswer).toBeLessThanOrEqual(0.001)
+      expect(missBelow).toBeGreaterThanOrEqual(0.04)
+    }
+  })
+
+  it('mislead 1,000 trials less than once in a million runs, however a program breaks a tie', () => {
+    const errors = cases.map(
+      ({ missAtAnswer, missBelow }) => 1 - computeAtMost(9, missAtAnswer) + computeAtMost(10, missBelow),
+    )
+    expect(sum(errors)).toBeLessThan(1e-6)
   })
 })
 

@@ -1,35 +1,32 @@
 import { expect, it } from 'vitest'
-import { measureCost } from '../../../../exercises/2-gossip-protocol/5-tuning/checks.ts'
 import grader from '../../../../exercises/2-gossip-protocol/5-tuning/grader.ts'
-import { formatMetric } from '../../../../lib/common/format.ts'
-import { planRuns } from '../../../../lib/grading/grader/planned-runs.ts'
-import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
-import hub from '../../../../solutions/2-gossip-protocol/5-tuning/solution.ts'
-import tunedGossip from '../../../../solutions/2-gossip-protocol/5-tuning/variants/tuned-gossip.ts'
+import solution from '../../../../solutions/2-gossip-protocol/5-tuning/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
-import { runPlan } from '../../../support/run.ts'
+import { setUpMutants } from '../../../support/mutants.ts'
 
-const load = planRuns(grader, 1).find(({ scenario }) => scenario.name === 'load')?.plan as Plan
+const loadTask = await setUpMutants()
 
-it.each([
-  ['a hub', hub],
-  // Its idle traffic would put it over the budget in a shorter run.
-  ['constant traffic', tunedGossip],
-])(
-  'reports only the graded cost of %s, next to tuned gossip',
-  async (_, main) => {
-    const { summary, table } = await measureDebrief(grader, main, tunedGossip)
-    const perOp = measureCost(runPlan(main, load)).perOp
-    expect(summary).toContain(`costs ${formatMetric(perOp)} messages`)
-    expect(table.rows[0]).toEqual(['this program', perOp, expect.any(Number), expect.any(Number), 'met'])
-    // 25 nodes send 6 messages every 60 ms for 22 s, during 2,000 requests.
-    expect(table.rows[3]).toEqual([
-      expect.any(String),
-      expect.closeTo(27.5),
-      expect.any(Number),
-      expect.any(Number),
-      'met',
-    ])
-  },
-  60_000,
-)
+it("sweeps the program's own settings", async () => {
+  const { table } = await measureDebrief(grader, solution)
+  // 25 nodes send K messages per interval, for 10% longer than a load of 100 requests/s.
+  const predict = (fanout: number, intervalMs: number) => (25 * fanout * 1.1 * 10) / intervalMs
+  const settings = [
+    [8, 110],
+    [2, 200],
+    [4, 200],
+    [8, 200],
+    [2, 50],
+    [4, 50],
+    [8, 50],
+  ] as const
+  expect(table.rows.map(([, , cost]) => cost)).toEqual(
+    settings.map(([fanout, intervalMs]) => expect.closeTo(predict(fanout, intervalMs), 0)),
+  )
+  const medians = table.rows.map(([, , , median]) => Number(median))
+  expect(medians.slice(1)).toEqual(medians.slice(1).sort((a, b) => b - a))
+})
+
+it('leaves the star within reach of a hub', async () => {
+  const [evaluation] = await (await loadTask('2.5')).gradeMutant('variants/hub.ts', '', '', 'load')
+  expect(evaluation?.findings.find(({ check }) => check.id === 'low-cost')?.finding.kind).toBe('holds')
+})

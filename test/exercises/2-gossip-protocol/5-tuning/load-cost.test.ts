@@ -49,7 +49,7 @@ const checkCost = (run: Run, limit: number) => applyRule(() => limitsCost(run, l
 describe('measureCost', () => {
   it('reports messages per operation and propagation latency', () => {
     const run = runSender(50)
-    expect(measureCost(run)).toEqual({ requests: 500, messages: 750, perOp: 1.5 })
+    expect(measureCost(run)).toMatchObject({ requests: 500, messages: 750, perOp: 1.5 })
     expect(measureLatency(run)).toMatchObject({ medianMs: 60, maxMs: 60 })
   })
 
@@ -58,10 +58,10 @@ describe('measureCost', () => {
     expect(checkCost(run, 1)).toEqual({ kind: 'holds' })
   })
 
-  it('excludes messages sent more than two seconds after the last operation', () => {
+  it('excludes messages sent more than a tenth of the load after the last operation', () => {
     const chatty: ProgramMain = (node) => {
       createSender(0)(node)
-      node.after(7000, () => node.send(node.peers[0] ?? '', { type: 'late' }))
+      node.after(5500, () => node.send(node.peers[0] ?? '', { type: 'late' }))
     }
     expect(measureCost(simulateProgram(chatty, load)).messages).toBe(750)
   })

@@ -140,6 +140,11 @@ describe('delivery checks', () => {
     const run = simulateTree(waitsForSubtree, values, [crash('n2', 1600, 2500)])
     expect(applyRule(catchesUp, run)).toMatchObject({ reason: 'no-catch-up', at: 4500 })
   })
+
+  it("don't require a node to catch up while another is paused", () => {
+    const run = simulateTree(waitsForSubtree, values, [crash('n2', 1600, 2500), pause('n1', 2520, 4000)])
+    expect(applyRule(catchesUp, run)).toEqual({ kind: 'holds' })
+  })
 })
 
 describe('cost checks', () => {
@@ -148,6 +153,11 @@ describe('cost checks', () => {
       applyRule(avoidsResends, simulateTree(main, values, [crash('n7', 1050)]))
     expect(check(waitsForSubtree)).toMatchObject({ reason: 'resent-known-value' })
     expect(check(solution)).toEqual({ kind: 'holds' })
+  })
+
+  it('allow resends unless the only failure is one permanent crash', () => {
+    for (const faults of [[pause('n7', 1050, 2850)], [crash('n7', 1050), crash('n6', 1050)]])
+      expect(applyRule(avoidsResends, simulateTree(waitsForSubtree, values, faults)).kind).toBe('skipped')
   })
 
   it('detect a value that is encoded in a string', () => {

@@ -3,6 +3,8 @@ import {
   limitsAllMessages,
   limitsPayload,
   limitsTreeMessages,
+  relaysValues,
+  repairsLosses,
   spreadsAtTreeSpeed,
   treeBeatsGossip,
 } from '../../../../exercises/3-topology-aware-gossip/3-hybrid-gossip/checks.ts'
@@ -13,10 +15,11 @@ import type { Node } from '../../../../lib/simulator/node/api.ts'
 import type { Value } from '../../../../lib/simulator/protocol/message.ts'
 import solution from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/solution.ts'
 import plumtree from '../../../../solutions/3-topology-aware-gossip/3-hybrid-gossip/variants/plumtree.ts'
+import { crash } from '../../../simulator/fixtures.ts'
 import { expectFailure } from '../../../support/finding.ts'
 import type { ProgramMain } from '../../../support/in-process-program.ts'
 import { installBroadcastHandlers } from '../../../support/programs.ts'
-import { broadcast } from '../../../support/run.ts'
+import { broadcast, simulateProgram } from '../../../support/run.ts'
 import { diagnoseProgram } from '../../../support/task-grading.ts'
 import { createChainProgram, simulateHybrid } from './fixtures.ts'
 
@@ -101,6 +104,7 @@ it('accepts a tree that is grown by flooding the whole cluster with the first va
     simulateHybrid(prunesFlood, 10, [broadcast(at, 'n1', 4242), broadcast(at + 1000, 'n5', 4343, 'c2')])
   expect(applyRule(limitsTreeMessages, floodAt(1000))).toEqual({ kind: 'holds' })
   expect(applyRule(limitsPayload, floodAt(1000))).toEqual({ kind: 'holds' })
+  expect(applyRule(relaysValues, floodAt(1000))).toEqual({ kind: 'holds' })
   // After the warm-up, the flood counts.
   expect(applyRule(limitsTreeMessages, floodAt(2000)).kind).toBe('fails')
 })
@@ -189,4 +193,35 @@ describe('latency and cost checks', () => {
       steps: [{ at: 3000, link: { from: 'n1', to: 'n2' } }],
     })
   })
+})
+
+it("counts an origin's direct sends even if they encode the value", () => {
+  const sendsJson = (node: Node) => {
+    const seen = installBroadcastHandlers(node, (message) => {
+      for (const peer of node.peers)
+        node.send(peer, { type: 'tree_broadcast', json: JSON.stringify([message]) })
+    })
+    node.on('tree_broadcast', ({ json }) => void seen.add(JSON.parse(json)[0]))
+  }
+  expect(applyRule(relaysValues, simulateHybrid(sendsJson, 5))).toMatchObject({ expected: 2, actual: 4 })
+})
+
+it("requires a crashed origin's value only if it reached a surviving node", () => {
+  const checkRepair = (reached: string[]) => {
+    const program = (node: Node) => {
+      const seen = installBroadcastHandlers(node, (message) => {
+        for (const peer of reached) node.send(peer, { type: 'tree_broadcast', message })
+      })
+      node.on('tree_broadcast', ({ message }) => void seen.add(message))
+    }
+    const plan = {
+      nodes: ['n1', 'n2', 'n3'],
+      operations: [broadcast(100, 'n1', 4242)],
+      faults: [crash('n1', 500)],
+      until: 16_000,
+    }
+    return applyRule(repairsLosses, simulateProgram(program, plan))
+  }
+  expect(checkRepair([])).toEqual({ kind: 'holds' })
+  expect(checkRepair(['n2'])).toMatchObject({ kind: 'fails', actual: { nodes: ['n3'] } })
 })

@@ -12,5 +12,5 @@ it("shows the program's two sides diverging, and whether they merge", async () =
   ])
   const { summary, table } = await measureDebrief(grader, noMerge)
   expect(table.rows[2]).toEqual(['after healing', '[11, 22]', '[11, 33]'])
-  expect(summary).toContain("hadn't merged")
+  expect(summary).toContain("hadn't always merged")
 })

@@ -244,3 +244,17 @@ describe('replies', () => {
     expect(applyRule(readsMatchStore, run).kind).toBe('fails')
   })
 })
+
+describe('a value that is written twice', () => {
+  const requests = [write(20, 'n1', 'a'), write(30, 'n2', 'b'), write(1000, 'n1', 'a')]
+
+  it('is visible and converges in a correct store', () => {
+    const run = runLwwStore({}, requests)
+    expect([writesWin, converges].map((rule) => applyRule(rule, run).kind)).toEqual(['holds', 'holds'])
+  })
+
+  it('is reported without a timestamp on a node that should have replaced it', () => {
+    const run = runLwwStore({ everyMs: 60_000 }, [...requests, write(1500, 'n2', 'c')])
+    expect(expectFailure(applyRule(converges, run)).actual).toEqual({ value: 'a' })
+  })
+})

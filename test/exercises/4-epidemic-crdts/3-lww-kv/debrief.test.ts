@@ -5,7 +5,7 @@ import { createLwwStore } from '../../../support/lww-store.ts'
 
 it('shows a slow clock losing to an older write that its node has not seen', async () => {
   const { summary, table } = await measureDebrief(grader, createLwwStore())
-  expect(summary).toContain('in 2 of 3 runs')
+  expect(summary).toContain('under 2 of 3 faults')
   expect(table.rows).toEqual([
     ['partition', '1', '7', 'new'],
     ['clock skew', '11', '11.000001', 'new'],
@@ -15,6 +15,6 @@ it('shows a slow clock losing to an older write that its node has not seen', asy
 
 it("reports the program's own timestamps", async () => {
   const { summary, table } = await measureDebrief(grader, createLwwStore({ nextTimestamp: (now) => now }))
-  expect(summary).toContain('in 1 of 3 runs')
+  expect(summary).toContain('under 1 of 3 faults')
   expect(table.rows[1]).toEqual(['clock skew', '11', '7', 'old'])
 })

@@ -8,10 +8,13 @@ import { createLwwStore, type LwwStoreOverrides } from '../../../support/lww-sto
 import { simulateProgram } from '../../../support/run.ts'
 import { buildScenarioPlan, findFailedChecks, testScenarios } from '../../../support/task-grading.ts'
 
-/** Runs each scenario once and returns the IDs of the failed checks. */
-function gradeStore(overrides: LwwStoreOverrides, scenarios: string[]): string[] {
+/** Runs each scenario with the seed, and returns the IDs of the failed checks. */
+function gradeStore(overrides: LwwStoreOverrides, scenarios: string[], seed = 1): string[] {
   const failed = scenarios.flatMap((name) =>
-    findFailedChecks(grader, simulateProgram(createLwwStore(overrides), buildScenarioPlan(grader, name))),
+    findFailedChecks(
+      grader,
+      simulateProgram(createLwwStore(overrides), buildScenarioPlan(grader, name, seed)),
+    ),
   )
   return [...new Set(failed)]
 }
@@ -50,8 +53,10 @@ function groupValuesByKey({ operations }: Plan): Map<string, string[]> {
 }
 
 describe('scenarios', () => {
-  it('never reuse a value for a key when replicas can communicate', () => {
-    const clusters = grader.scenarios.filter(({ name }) => !isolatedScenarios.includes(name))
+  it('never reuse a value for a key when replicas can communicate, except in generated runs', () => {
+    const clusters = grader.scenarios.filter(
+      ({ name }) => ![...isolatedScenarios, 'generated'].includes(name),
+    )
     for (const { name } of clusters) {
       for (let seed = 1; seed <= 40; seed++) {
         for (const values of groupValuesByKey(buildScenarioPlan(grader, name, seed)).values())
@@ -95,6 +100,8 @@ describe('scenarios', () => {
       'generated',
     ],
   ])('catch a replicated store that %s', (_, overrides, scenario) => {
-    expect(gradeStore(overrides, [scenario])).not.toEqual([])
+    // A single generated run is usually too small to expose a given bug.
+    const seeds = scenario === 'generated' ? [1, 2, 3, 4, 6, 7, 8, 9] : [1]
+    expect(seeds.some((seed) => gradeStore(overrides, [scenario], seed).length > 0)).toBe(true)
   })
 })

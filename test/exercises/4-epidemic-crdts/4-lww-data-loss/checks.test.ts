@@ -3,23 +3,23 @@ import {
   assignsVectors,
   converges,
   dropsOnlyDominatedVersions,
+  neverUndoesOverwrites,
   readsConsistently,
   readsLastWrite,
   readsSiblings,
   readsWrittenVersions,
   returnsContext,
 } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/checks.ts'
-import {
-  findTransitions,
-  getWrites,
-  isLwwMode,
-} from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/model.ts'
+import { findTransitions } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/model.ts'
+import { getWrites, isLwwMode } from '../../../../exercises/4-epidemic-crdts/4-lww-data-loss/writes.ts'
 import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { definePlans } from '../../../../lib/grading/scenarios/define-plans.ts'
 import { VersionedWorkload, versionsContract } from '../../../../lib/grading/scenarios/versions.ts'
 import type { Body } from '../../../../lib/simulator/protocol/message.ts'
+import { createRng } from '../../../../lib/simulator/random.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import { formatStoreEntry } from '../../../../lib/simulator/trace/writes.ts'
+import losesToSkew from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/local-write-loses-to-skew.ts'
 import overwrites from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/overwrites-siblings.ts'
 import reusesCounters from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/mistakes/reused-vector-counter.ts'
 import correctStore from '../../../../solutions/4-epidemic-crdts/4-lww-data-loss/variants/push-to-all.ts'
@@ -195,6 +195,50 @@ describe('converges', () => {
     expect(applyRule(converges, runRace(correctStore, { faults: [{ ...loss, to: 600 }] })).kind).toBe(
       'skipped',
     )
+  })
+})
+
+describe('lww mode with skewed clocks', () => {
+  /** n1's clock is 900 ms ahead. Every write is to the same key. */
+  function runWrites(main: ProgramMain, writes: [at: number, node: string][], overrides: Partial<Plan> = {}) {
+    const workload = new VersionedWorkload(['n1', 'n2', 'n3'])
+    workload.setMode('lww')
+    for (const [index, [at, node]] of writes.entries())
+      workload.write({ at, client: `c${index + 1}`, node, key: 'x', value: `item ${index + 1}` })
+    workload.readAll(7000)
+    return simulateProgram(main, plan({ ...workload.setup, skew: { n1: 900 }, until: 7100, ...overrides }))
+  }
+
+  const overwrite: [number, string][] = [
+    [100, 'n1'],
+    [500, 'n2'],
+  ]
+
+  it('accepts an overwrite that wins although its clock is behind', () => {
+    const run = runWrites(correctStore, overwrite)
+    expect([applyRule(converges, run), applyRule(neverUndoesOverwrites, run)]).toEqual([holds, holds])
+  })
+
+  it('rejects an overwritten value that wins by its clock', () => {
+    const finding = expectFailure(applyRule(converges, runWrites(losesToSkew, overwrite)))
+    expect(finding.message).toContain('"item 2" overwrote "item 1" on n2')
+  })
+
+  it('rejects replicas that pick different winners, although either could win', () => {
+    const ignoresLateGossip: ProgramMain = (node) => {
+      correctStore(node)
+      if (node.id !== 'n1') node.after(490, () => node.on('state', () => {}))
+    }
+    const run = runWrites(ignoresLateGossip, [...overwrite, [500, 'n3']], { skew: { n1: 900, n3: 1 } })
+    expect(expectFailure(applyRule(converges, run)).message).toContain('every node must pick the same one')
+  })
+
+  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])('accepts a correct store on random writes (seed %i)', (seed) => {
+    const rng = createRng(seed, 'writes')
+    const times = Array.from({ length: 8 }, () => 100 + Math.floor(rng() * 12) * 100).sort((a, b) => a - b)
+    const writes = times.map((at): [number, string] => [at, `n${1 + Math.floor(rng() * 3)}`])
+    const run = runWrites(correctStore, writes, { seed })
+    expect([applyRule(converges, run), applyRule(neverUndoesOverwrites, run)]).toEqual([holds, holds])
   })
 })
 

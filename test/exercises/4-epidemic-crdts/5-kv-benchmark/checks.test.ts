@@ -6,6 +6,7 @@ import {
   readsMatchStore,
   reportsExactCounts,
   reportsLag,
+  reportsLagSummary,
   storesOnlyWrittenValues,
   writesAreVisible,
 } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/checks.ts'
@@ -14,6 +15,7 @@ import { applyRule } from '../../../../lib/grading/checks/finding.ts'
 import { findCauseStep } from '../../../../lib/grading/checks/steps.ts'
 import omitsSummaries from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/mistakes/uncounted-message-type.ts'
 import { expectFailure } from '../../../support/finding.ts'
+import type { ProgramMain } from '../../../support/in-process-program.ts'
 import {
   isolateN3,
   type KvStoreOverrides,
@@ -310,10 +312,46 @@ describe('reportsLag', () => {
     expect(failure.expected).toBeGreaterThan(5)
   })
 
-  it.each([{}, { convergence_ms: 3 }, { convergence_ms: [1, 2, 3] }, { convergence_ms: { p50: 0, p95: 0 } }])(
-    'rejects the malformed report %j',
-    (fields) => {
-      expect(checkLag(() => fields).kind).toBe('fails')
+  it.each([[undefined], [3], [[1, 2, 3]], [{ p50: 0, p95: 0 }]])(
+    'rejects the malformed summary %j',
+    (summary) => {
+      const run = runKvStore({ overrideReport: () => ({ convergence_ms: summary }) }, lagRequests)
+      expect(applyRule(reportsLagSummary, run)).toMatchObject({ reason: 'missing-lag-summary' })
     },
   )
+
+  describe('when one batch stores a write and then replaces it', () => {
+    const checkMax = (max: number) => {
+      const sendsOneBatch: ProgramMain = (node) => {
+        const values: number[] = []
+        node.on('bench_write', ({ value }) => {
+          if (values.push(value) === 2) node.send('n2', { type: 'batch', values })
+          return { type: 'bench_write_ok' }
+        })
+        node.on('batch', (body) => void values.push(...body.values))
+        node.on('bench_read', () => {
+          if (values.length === 0) throw node.error(20)
+          return { type: 'bench_read_ok', value: values.at(-1) }
+        })
+        node.on('bench_report', () => ({
+          type: 'bench_report_ok',
+          convergence_ms: { p50: 10, p95: 10, max },
+        }))
+      }
+      const { plan } = runKvStore({}, [
+        write(100, 'n1', 'x', 1001),
+        write(400, 'n1', 'x', 1002),
+        reportRequest(500, 'n2'),
+      ])
+      return applyRule(reportsLag, simulateProgram(sendsOneBatch, plan)).kind
+    }
+
+    it('accepts a report with or without that write', () => {
+      expect([checkMax(10), checkMax(310)]).toEqual(['holds', 'holds'])
+    })
+
+    it('rejects a longer lag than either write had', () => {
+      expect(checkMax(400)).toBe('fails')
+    })
+  })
 })

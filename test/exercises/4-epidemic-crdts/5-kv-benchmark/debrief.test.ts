@@ -6,6 +6,7 @@ import {
   measureStore,
 } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/debrief.ts'
 import grader from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/grader.ts'
+import { planFixedLoad } from '../../../../exercises/4-epidemic-crdts/5-kv-benchmark/scenarios.ts'
 import type { Plan } from '../../../../lib/simulator/trace/plan.ts'
 import solution from '../../../../solutions/4-epidemic-crdts/5-kv-benchmark/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
@@ -19,17 +20,30 @@ import {
 } from '../../../support/kv-store.ts'
 
 it('measures one message per peer and one hop for a store that sends each write once', async () => {
-  const { summary, table } = await measureDebrief(grader, createKvStore())
-  expect(summary).toContain('4 messages on 5 nodes and 24 on 25')
-  for (const [, , convergenceMs] of table.rows.slice(0, 3)) expect(convergenceMs).toBeLessThanOrEqual(20)
+  const { table } = await measureDebrief(grader, createKvStore())
+  for (const [nodes, , , , maxMs, messages, , stale] of table.rows.slice(0, 3)) {
+    expect(maxMs).toBeLessThanOrEqual(20)
+    expect([messages, stale]).toEqual([Number(nodes) - 1, 0])
+  }
 })
 
 it('shows that gossip converges more slowly under faults, with more stale reads', async () => {
   const { table } = await measureDebrief(grader, solution)
-  const [normal = [], loss = [], partition = []] = table.rows.slice(2) as number[][]
+  const [normal = [], , , loss = [], partition = []] = table.rows as number[][]
+  expect(table.columns.slice(2, 5).map(({ heading }) => heading)).toEqual(['median', 'p95', 'max'])
   expect(loss[2]).toBeGreaterThan(Number(normal[2]))
   expect(partition[2]).toBeGreaterThan(Number(loss[2]))
-  expect(partition[5]).toBeGreaterThan(Number(normal[5]))
+  expect(partition[7]).toBeGreaterThan(Number(normal[7]))
+})
+
+it('gives every row the same requests at the same times, and the same duration', () => {
+  const describeLoad = (...row: Parameters<typeof planFixedLoad>) => {
+    const { operations, until } = planFixedLoad(...row)
+    return { until, requests: operations.map(({ at, body }) => ({ at, body })) }
+  }
+  expect(describeLoad(25, 'none', 7)).toEqual(describeLoad(5, 'none', 7))
+  expect(describeLoad(10, 'partition', 7)).toEqual(describeLoad(5, 'none', 7))
+  expect(describeLoad(5, 'none', 8)).not.toEqual(describeLoad(5, 'none', 7))
 })
 
 const measure = (overrides: KvStoreOverrides, operations: Plan['operations'], plan: Partial<Plan> = {}) => {
@@ -108,9 +122,10 @@ describe('measureStore', () => {
     const bytes = run.messages().reduce((sum, { event: { src, dest, body } }) => {
       return sum + JSON.stringify({ src, dest, body }).length
     }, 0)
-    expect(measureStore(run)).toEqual({
-      nodes: 3,
+    expect(measureStore([run])).toEqual({
       medianMs: 10,
+      p95Ms: 10,
+      maxMs: 10,
       // One message and one ack for each of two peers.
       msgsPerWrite: 4,
       bytesPerWrite: bytes / 2,
@@ -118,9 +133,15 @@ describe('measureStore', () => {
     })
   })
 
+  it('counts a write that never converged in the tail', () => {
+    const operations = [write(100, 'n1', 'x', 1), write(1000, 'n1', 'y', 2)]
+    const run = runKvStore({}, operations, { faults: isolateN3(500, 2000) })
+    expect(measureStore([run])).toMatchObject({ medianMs: 10, maxMs: null })
+  })
+
   it('reports no convergence times if no write converged', () => {
     const run = runKvStore({}, [write(1000, 'n1', 'x', 1)], { faults: isolateN3(500, 2000) })
-    expect(measureStore(run)).toMatchObject({ medianMs: null })
+    expect(measureStore([run])).toMatchObject({ medianMs: null })
   })
 })
 

@@ -27,6 +27,16 @@ const createProgram = (listMembers: (members: Entry[], at: number) => Entry[]) =
   }))
 }
 
+/** Pings n1 at 3 s, and suspects it from 4 s to 25 s, except while `isDropped`. */
+const createDetector = (isDropped: (at: number) => boolean) => (node: Node) => {
+  node.on('ping', () => {})
+  node.after(3000, () => node.send('n1', { type: 'ping' }))
+  createProgram(([, ...others], at) => {
+    const state = at >= 4000 && at < 25_000 && node.id !== 'n1' ? 'suspect' : 'alive'
+    return isDropped(at) ? others : [{ ...alive('n1'), state }, ...others]
+  })(node)
+}
+
 it.each<[string, string | undefined, (members: Entry[]) => Entry[]]>([
   ['initial-member-missing', 'n1', (members) => members.slice(1)],
   ['duplicate-member', 'n1', (members) => [...members, alive('n1')]],
@@ -45,14 +55,11 @@ it.each<[string, (at: number) => boolean, string[]]>([
   ['before it crashed', (at) => at >= 1000, ['no-false-drops']],
   ['and listed again', (at) => at >= 14_000 && at < 36_000, ['crash-detection']],
 ])('grades a crashed node that is dropped %s, without a diagnosis', (_, isDropped, failed) => {
-  const run = runPlan(
-    createProgram((members, at) => members.slice(isDropped(at) ? 1 : 0)),
-    {
-      ...buildScenarioPlan(grader, 'crash'),
-      faults: [{ kind: 'crash', node: 'n1', at: 2000 }],
-      until: 40_000,
-    },
-  )
+  const run = runPlan(createDetector(isDropped), {
+    ...buildScenarioPlan(grader, 'crash'),
+    faults: [{ kind: 'crash', node: 'n1', at: 2000 }],
+    until: 40_000,
+  })
   expect(findFailedChecks(grader, run)).toEqual(failed)
   const failures = evaluateRun(grader, run).findings.flatMap(({ finding }) =>
     finding.kind === 'fails' ? { run, finding } : [],
@@ -71,13 +78,20 @@ it.each([
   )
 })
 
+it('limits message size in a run where more than 8 entries change', () => {
+  const { faults, scenario } = buildScenarioPlan(grader, 'generated-rolling')
+  const victims = new Set(faults.flatMap((fault) => (fault.kind === 'crash' ? fault.node : [])))
+  expect(victims.size).toBeGreaterThan(8)
+  expect(grader.checks.find(({ id }) => id === 'message-size')?.scenarios).toContain(scenario)
+})
+
 it('fails all-to-all heartbeats for their load', () => {
   const run = runPlan(heartbeats, { ...buildScenarioPlan(grader, 'fault-free'), until: 3000 })
   expect(findFailedChecks(grader, run)).toEqual(['load'])
 })
 
 it('applies the deadline again when a node crashes a second time', () => {
-  const program = createProgram((members, at) => members.slice(at >= 14_000 && at < 25_000 ? 1 : 0))
+  const program = createDetector((at) => at >= 14_000 && at < 25_000)
   const findFailures = (until: number) =>
     findFailedChecks(
       grader,
@@ -98,6 +112,18 @@ function explainCrashOfN1(program: (node: Node) => void) {
   const run = runPlan(program, { ...buildScenarioPlan(grader, 'crash'), faults, until: 40_000 })
   return expectFailure(applyRule(dropsCrashedNodes, run)).steps
 }
+
+it.each([
+  ['dropped-without-suspicion', 'alive'],
+  ['suspected-without-ping', 'suspect'],
+])('rejects a silent detector with %s', (reason, state) => {
+  const program = createProgram(([, ...others], at) =>
+    at >= 14_000 ? others : [{ ...alive('n1'), state: at >= 4000 ? state : 'alive' }, ...others],
+  )
+  const faults = [{ kind: 'crash' as const, node: 'n1', at: 2000 }]
+  const run = runPlan(program, { ...buildScenarioPlan(grader, 'crash'), faults, until: 40_000 })
+  expect(applyRule(dropsCrashedNodes, run)).toMatchObject({ reason })
+})
 
 it('shows the probe of a crashed node that no node suspected', () => {
   const steps = explainCrashOfN1((node) => {

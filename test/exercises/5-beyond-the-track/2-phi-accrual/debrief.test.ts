@@ -4,7 +4,7 @@ import type { Node } from '../../../../lib/simulator/node/api.ts'
 import solution from '../../../../solutions/5-beyond-the-track/2-phi-accrual/solution.ts'
 import { measureDebrief } from '../../../support/debrief.ts'
 
-it('shows that loss makes a timeout wrong, and φ slow', async () => {
+it('shows that an equally fast timeout is about as accurate as φ, but has to change with the loss rate', async () => {
   // Only the sandbox gives programs a virtual `performance.now()`.
   const clock = vi.spyOn(performance, 'now')
   onTestFinished(() => clock.mockRestore())
@@ -12,10 +12,10 @@ it('shows that loss makes a timeout wrong, and φ slow', async () => {
     if (node.id === 'n1') clock.mockImplementation(() => node.now())
     solution(node)
   })
-  const [timeout = [], , phi3 = []] = table.rows
-  expect(timeout[2]).toBeGreaterThan(0.1)
-  expect(phi3[2]).toBeLessThan(0.02)
-  expect(phi3[4]).toBeGreaterThan(Number(phi3[3]))
+  const [reliable = [], lossy = []] = table.rows.filter(([, rule]) => rule === 'φ > 1')
+  expect(lossy[4]).toBeGreaterThan(1.5 * Number(reliable[4]))
+  for (const [, , , phiFalseAlarms, , timeoutFalseAlarms] of table.rows)
+    expect(Math.abs(Number(phiFalseAlarms) - Number(timeoutFalseAlarms))).toBeLessThan(0.03)
 })
 
 it('uses the φ that the program reported', async () => {
@@ -23,6 +23,6 @@ it('uses the φ that the program reported', async () => {
     const phi = Object.fromEntries(node.peers.map((peer) => [peer, 2]))
     node.on('suspicion', () => ({ type: 'suspicion_ok', phi, suspects: [] }))
   })
-  expect(table.rows[1]?.slice(0, 3)).toEqual(['your φ > 1', 1, 1])
-  expect(table.rows[2]).toEqual(['your φ > 3', 0, 0, null, null])
+  expect(table.rows[0]?.slice(1, 4)).toEqual(['φ > 1', null, 1])
+  expect(table.rows[1]).toEqual([0, 'φ > 3', null, 0, 'none', 'none'])
 })

@@ -12,6 +12,6 @@ it('compares the program with a 2P-Set, and agrees with the star', async () => {
     ['gone', 'present'],
     ['gone', 'gone'],
   ])
-  expect(summary).toContain("don't pile up")
+  expect(summary).toContain('little or nothing')
   expect((await measureDebrief(grader, tags, twoPhaseSet)).summary).toContain('grows')
 })

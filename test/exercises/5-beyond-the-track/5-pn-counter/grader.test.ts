@@ -15,8 +15,8 @@ const bugs: [bug: string, check: string, scenario: string, file: string, from: s
   ['adds a field that Maelstrom rejects', 'protocol', 'increments', 'solution.ts', "'add_ok'", "'add_ok', delta"],
   ['waits for its peers', 'available', 'partition', 'solution.ts', '({ delta }) => {', "async ({ delta }) => { for (const peer of node.peers) await node.rpc(peer, { type: 'read' })"],
   ['never resends', 'convergence', 'partition', 'variants/versioned-totals.js', 'node.every(2000, publish)', ''],
-  ['reuses operation IDs across nodes', 'convergence', 'increments', 'variants/operation-log.ts', '{node.id}-', "{''}"],
-  ['deduplicates adds by their delta', 'convergence', 'up-and-down', 'variants/operation-log.ts', 'sequence++', 'delta'],
+  ['reuses operation IDs across nodes', 'convergence', 'increments', 'shortcuts/operation-log.ts', '{node.id}-', "{''}"],
+  ['deduplicates adds by their delta', 'convergence', 'up-and-down', 'shortcuts/operation-log.ts', 'sequence++', 'delta'],
 ]
 
 it.each(bugs)('a program that %s fails %s', async (_, check, scenario, file, from, to) => {

@@ -51,8 +51,8 @@ describe.each([1, 2, 3, 9, 25, 100])('with %i nodes', (size) => {
   })
 })
 
-it('maxTreeDiameter is 4 · ⌈log₂ n⌉', () => {
-  expect([1, 2, 3, 4, 5, 25, 64, 65, 100].map(maxTreeDiameter)).toEqual([0, 4, 8, 8, 12, 20, 24, 28, 28])
+it('maxTreeDiameter is 2 · ⌈log₂ n⌉', () => {
+  expect([1, 2, 3, 4, 5, 25, 64, 65, 100].map(maxTreeDiameter)).toEqual([0, 2, 4, 4, 6, 10, 12, 14, 14])
 })
 
 describe('the overlay checks', () => {
@@ -84,7 +84,7 @@ describe('the overlay checks', () => {
     expect(checkMaxDegree(queryTree(star, 10), 8)).toMatchObject({ actual: 9, steps: [{ node: 'n1' }] })
   })
 
-  it('allow a diameter of 20 but not 21 with 25 nodes', () => {
+  it('allow a diameter of 10 but not 11 with 25 nodes', () => {
     const createLine = (length: number): ProgramMain => {
       const line = nodeIds(length)
       return reportNeighbors(
@@ -97,9 +97,9 @@ describe('the overlay checks', () => {
         ),
       )
     }
-    expect(checkDiameter(queryTree(createLine(21), 25))).toEqual({ kind: 'holds' })
-    expect(checkDiameter(queryTree(createLine(22), 25))).toMatchObject({ expected: 20, actual: 21 })
-    expect(checkDiameter(queryTree(chain, 25))).toMatchObject({ expected: 20, actual: 24 })
+    expect(checkDiameter(queryTree(createLine(11), 25))).toEqual({ kind: 'holds' })
+    expect(checkDiameter(queryTree(createLine(12), 25))).toMatchObject({ expected: 10, actual: 11 })
+    expect(checkDiameter(queryTree(chain, 25))).toMatchObject({ expected: 10, actual: 24 })
   })
 
   it.each([

@@ -95,7 +95,7 @@ const listKeys = (state: AppState) => getKeymap(state).bindings.flatMap(getKeys)
 const findRepeated = (keys: string[]) => keys.filter((key, index) => keys.indexOf(key) !== index)
 
 it('reaches every screen, and the tabs of a run', () => {
-  const screens = ['track', 'task', 'run', 'play', 'fanout', 'lww', 'study']
+  const screens = ['track', 'task', 'run', 'play', 'fanout', 'lww', 'study', 'ending']
   expect(new Set(states.map(({ screen }) => screen))).toEqual(new Set(screens))
   const tabs = states.map(({ run }) => run && getActiveTab(run))
   expect(tabs).toEqual(expect.arrayContaining(['Debrief', 'Why', 'Table', 'Messages', 'Code', 'Checks']))

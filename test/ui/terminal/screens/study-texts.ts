@@ -1,5 +1,5 @@
 import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
-import { ownPrograms, type StudyTexts } from '../../../../lib/ui/terminal/state/study-items.ts'
+import type { StudyTexts } from '../../../../lib/ui/terminal/state/study-items.ts'
 import { track } from '../track.ts'
 
 const [task] = track.tasks
@@ -22,6 +22,7 @@ export const comparisonResult: ComparisonResult = {
       title: 'No faults.',
       metrics: [{ id: 'messages', heading: 'messages', unit: 'count' }],
       rows: [[56], [24]],
+      samples: [[Array(5).fill(56)], [Array(5).fill(24)]],
     },
   ],
 }
@@ -61,7 +62,10 @@ export const studyTexts: StudyTexts = {
   concepts: [
     { term: 'Flooding', also: [], tasks: ['1.1'], text: 'Forward to every neighbor.', sources: [source] },
   ],
-  comparisons: [{ ...comparisonResult, trials: [] }, ownPrograms],
+  comparisons: [
+    { ...comparisonResult, trials: [] },
+    { ...comparisonResult, title: 'Push or pull', trials: [] },
+  ],
   reading: [
     {
       title: 'Epidemics',

@@ -101,24 +101,24 @@ describe('a comparison', () => {
     const { press } = await renderApp()
     expect(await press('c')).not.toContain('No faults.')
     expect(await press('enter')).toMatch(/No faults.*flood +56.*tree +24/s)
-    expect(await press('right')).toContain("You haven't passed a broadcast task yet.")
+    expect(await press('right')).toContain('Comparison 2 of 2')
   })
 
   it('is canceled when another opens, and never shows its results there', async () => {
-    let finish = (_result: ComparisonResult) => {}
+    const finishers: ((result: ComparisonResult) => void)[] = []
     const signals: AbortSignal[] = []
     const runComparison: TuiServices['runComparison'] = (_comparison, signal) => {
       signals.push(signal)
       return new Promise((resolve) => {
-        finish = resolve
+        finishers.push(resolve)
       })
     }
     const { press, session } = await renderApp({ runComparison })
     await press('c', 'enter', 'right')
-    finish(comparisonResult)
+    finishers[0]?.(comparisonResult)
     await flushPromises()
-    expect(signals.map(({ aborted }) => aborted)).toEqual([true])
-    expect(session.state.study?.measurement?.kind).toBe('own')
+    expect(signals.map(({ aborted }) => aborted)).toEqual([true, false])
+    expect(session.state.study?.measurement).toBeUndefined()
   })
 
   it('shows its progress', async () => {

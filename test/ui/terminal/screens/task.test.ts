@@ -3,7 +3,9 @@ import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../../../lib/course/track/root.ts'
 import { readTaskSections } from '../../../../lib/course/track/task-sections.ts'
 import type { ProblemRun } from '../../../../lib/grading/lesson/run-problem.ts'
+import { screenReaderSymbols } from '../../../../lib/ui/format/symbols.ts'
 import type { TuiServices } from '../../../../lib/ui/terminal/effects/services.ts'
+import { markStarHeadings } from '../../../../lib/ui/text/course/task-overview.ts'
 import { passedReport, violatedReport } from '../../reports.ts'
 import { problemRun } from '../fakes.ts'
 import { renderApp } from '../render.tsx'
@@ -44,6 +46,32 @@ describe('the Goal page', () => {
     const glyphs = { passed: '✓', failed: '✗', skipped: '–' }
     for (const { name, status } of violatedReport.checks.filter(({ required }) => required))
       expect(frame).toContain(`${glyphs[status]} ${name}`)
+  })
+})
+
+describe('the Details page', () => {
+  const star = passedReport.checks.find(({ required }) => !required)?.name
+  const details = `### ★ ${star}\n\nOne rule.\n\n### ★ Another star\n\nAnother rule.`
+  const readTask = () => ({ ...text, details })
+
+  it('marks no star as earned before a pass', async () => {
+    const { press } = await renderApp({ readTask })
+    const frame = await press('enter', 'tab')
+    expect(frame).toContain(`☆ ${star}`)
+    expect(frame).not.toContain('★')
+  })
+
+  it('marks only the stars that the last result earned', async () => {
+    const { press } = await renderApp({ readTask, lastResult: () => ({ report: passedReport }) })
+    const frame = await press('enter', 'tab')
+    expect(frame).toContain(`★ ${star}`)
+    expect(frame).toContain('☆ Another star')
+  })
+
+  it('describes stars in words for a screen reader', () => {
+    expect(markStarHeadings(details, screenReaderSymbols, ['Another star'])).toMatch(
+      /, earns a star\n.*Another star, star earned\n/s,
+    )
   })
 })
 

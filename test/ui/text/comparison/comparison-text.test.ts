@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { ComparisonResult } from '../../../../lib/demos/compare/comparison.ts'
+import type { ComparisonResult, ComparisonTrialResult } from '../../../../lib/demos/compare/comparison.ts'
 import { renderComparison } from '../../../../lib/ui/text/comparison/comparison-text.ts'
 import { plainStyle } from '../../style.ts'
 
@@ -15,6 +15,12 @@ const convergence = {
   unit: 'ms',
   winnerLabel: 'fastest convergence',
 } as const
+
+/** Gives every seed the same result. */
+const withSamples = (trial: Omit<ComparisonTrialResult, 'samples'>): ComparisonTrialResult => ({
+  ...trial,
+  samples: trial.rows.map((row) => row.map((value) => Array(5).fill(value))),
+})
 
 const result: ComparisonResult = {
   slug: 'broadcast',
@@ -43,7 +49,7 @@ const result: ComparisonResult = {
     },
     { name: 'loss', title: 'Total loss.', metrics: [convergence], rows: [[null], [null], [null]] },
     { name: 'idle', title: 'No writes.', metrics: [convergence], rows: [[0], [0], [0]] },
-  ],
+  ].map(withSamples),
 }
 
 const render = (width: number) => renderComparison(result, plainStyle(width))
@@ -81,10 +87,20 @@ describe('renderComparison', () => {
   })
 
   it('shows the seed and how to change it', () => {
-    expect(render(120).slice(-2)).toEqual([
-      'Measured just now, all on the same requests and faults (seed 4).',
-      'Another seed: npx workbench compare broadcast --seed 5',
-    ])
+    expect(render(120).join(' ')).toMatch(/mean of 5 runs.*\(seed 4\)/)
+    expect(render(120).at(-1)).toBe('Another seed: npx workbench compare broadcast --seed 5')
+  })
+
+  it('says how many runs never converged', () => {
+    const trial = {
+      name: 'loss',
+      title: 'Loss.',
+      metrics: [convergence],
+      rows: [[null]],
+      samples: [[[1, null, 1, null, 1]]],
+    }
+    const lines = renderComparison({ ...result, trials: [trial] }, plainStyle(80))
+    expect(lines).toContain('  tree  never in 2 of 5')
   })
 
   it.each([60, 80, 120])('fits %i columns', (width) => {

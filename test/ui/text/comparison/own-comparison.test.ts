@@ -1,30 +1,17 @@
 import { expect, it } from 'vitest'
-import type { OwnProgramRow } from '../../../../lib/demos/compare/own-programs.ts'
 import { renderOwnComparison } from '../../../../lib/ui/text/comparison/own-comparison.ts'
+import { ownComparison } from '../../own-comparison.ts'
 import { plainStyle } from '../../style.ts'
 
-const createRow = (task: string, messagesPerValue: number, medianMs: number | null): OwnProgramRow => ({
-  task,
-  slug: 'partition-simulation',
-  result: {
-    messagesPerValue,
-    bytesPerValue: 32_200,
-    medianMs,
-    delivered: { loss: 1, crash: 0.999, partition: null },
-  },
-})
-const rows = [createRow('1.1', 10, 1000), createRow('1.2', 100, 10), createRow('2.1', 30, null)]
-const render = (width: number) =>
-  renderOwnComparison(
-    { seed: 1, rows: [...rows, { task: '2.3', slug: 'timer', result: null }] },
-    plainStyle(width),
-  )
+const render = (width: number) => renderOwnComparison(ownComparison, plainStyle(width))
 
 it('lists every program, and never rounds a loss up to a pass', () => {
   const text = render(80).join('\n')
-  expect(text).toMatch(/A +1\.1 partition-simulation +10 +32\.2 kB +1 s +✓ +>99% +error/)
-  expect(text).toMatch(/C +2\.1 .* never/)
-  expect(text).toMatch(/D +2\.3 timer +error/)
+  expect(text).toMatch(/A 1\.1 gossip +10 +32\.2 kB +1 s/)
+  expect(text).toMatch(/1\.2 tree +✓ all +✓ all +>99% +✓ all +stopped/)
+  expect(text).toMatch(/C 2\.1 .* never/)
+  expect(text).toMatch(/D 2\.3 timer +\?/)
+  expect(text).toContain('Not measured: 2.3, because the program no longer builds.')
 })
 
 it('plots latency upward and cost to the right, for the programs that delivered', () => {
@@ -32,6 +19,12 @@ it('plots latency upward and cost to the right, for the programs that delivered'
   expect(plot[0]).toMatch(/^ +1 s │A$/)
   expect(plot.at(-1)).toMatch(/^ +10 ms │ {61}B$/)
   expect(plot.join()).not.toMatch(/[CD]/)
+})
+
+it('splits a table that is too wide, and repeats the row names', () => {
+  const rows = render(50).filter((line) => line.startsWith('  A 1.1 gossip'))
+  expect(rows.length).toBeGreaterThan(1)
+  expect(rows.join(' ')).toMatch(/ 10 .* 32\.2 kB .* 1 s .* 0\/s/)
 })
 
 it.each([30, 40, 60, 80])('fits in %i columns', (width) => {

@@ -20,6 +20,7 @@ function render(residue: MetricEstimate, traffic: MetricEstimate): string {
           { id: 'traffic', heading: 'traffic', unit: 'count' },
         ],
         rows: [[residue.mean, traffic.mean]],
+        samples: [],
         estimates: [[residue, traffic]],
       },
     ],

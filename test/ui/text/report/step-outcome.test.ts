@@ -32,6 +32,7 @@ it.each([
     'n3 added 7 to seen and deleted pending.7 (and 2 more changes).',
   ],
   [unchanged('main.ts'), 'n3 handled it, changed no variable, and finished at line 9.'],
+  [{ ...changed([{ path: ['pending'], from: '1' }]), at: 1250 }, 'At 1.25 s, n3 deleted pending.'],
   [unchanged('store.ts'), 'n3 handled it, changed no variable, and finished at store.ts:9.'],
 ])('describes an effect below its step (%#)', (effect, text) => {
   expect(renderOutcome({ effect })).toBe(text)

@@ -4,6 +4,7 @@ import type { CheckResult } from '../../../../grading/report/report.ts'
 import { paintCodeSpans } from '../../../format/paint.ts'
 import { sanitize } from '../../../format/text.ts'
 import { getCheckBadge } from '../../../models/report/check-wording.ts'
+import { describeSearch } from '../../../models/report/search-wording.ts'
 import { Pane } from '../../components/pane.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
 import { Field } from '../../components/text.tsx'
@@ -16,6 +17,7 @@ const maxNoteLength = 24
 export function ChecksPane({ run }: { run: RunState }) {
   const { paint, symbols } = useTheme()
   const results = listChecks(run).flatMap(({ result }) => (result && !getNote(result) ? result : []))
+  const report = getReport(run)
   return (
     <Pane title="Checks" isFocused>
       <ScrollView>
@@ -33,6 +35,11 @@ export function ChecksPane({ run }: { run: RunState }) {
             </Box>
           )
         })}
+        {report?.search && (
+          <Box marginTop={1} flexShrink={0}>
+            <Text>{paintCodeSpans(sanitize(localizeCommands(describeSearch(report))), paint)}</Text>
+          </Box>
+        )}
       </ScrollView>
     </Pane>
   )

@@ -69,9 +69,9 @@ function renderNextSteps(
 ) {
   const renderStep = (key: string, label: string, text: string) =>
     wrapIndented(`${paint('title', key)}  ${paint('strong', padEnd(label, 11))}`, sanitize(text), width)
-  const ending = renderStep('c', 'Finish', 'That completes the track. See what you built.')
+  const ending = renderStep('d', 'Finish', 'That completes the track. Which design should you use?')
   const comparison = isComparable
-    ? renderStep('c', 'Compare', 'All your broadcast programs on the same workload')
+    ? renderStep('d', 'Compare', 'All your broadcast programs on the same workload')
     : []
   return [
     ...(question === '' ? [] : renderStep('s', 'Interview', question)),

@@ -27,7 +27,7 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
   if (outcome.kind === 'running') {
     const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]
     const work = run.stage
-      ? stageLabels[run.stage]
+      ? `${stageLabels[run.stage]}${run.stage === 'debriefing' && columns >= minLongStatusColumns ? ' (esc skips)' : ''}`
       : isShrinking(run)
         ? 'shrinking (any key skips)'
         : 'grading'

@@ -10,7 +10,7 @@ import { failedChecks, formatShrinkage } from '../../../models/report/check-word
 import { formatChallengeCommand } from '../../../models/report/commands.ts'
 import { crashCheckId } from '../../../models/report/crash-check.ts'
 import { describeOutcome } from '../../../models/report/step-outcome.ts'
-import { describeVerdict, noVerdictGlyph } from '../../../models/report/verdict-wording.ts'
+import { describeVerdict, noVerdictGlyph, otherFailureLabel } from '../../../models/report/verdict-wording.ts'
 import { getStepIndex, type RunViewerState } from '../../../models/viewer/viewer-state.ts'
 import { formatStepTimes, renderComparison } from '../../../text/report/check-text.ts'
 import { renderNotes } from '../../../text/report/debrief-text.ts'
@@ -24,6 +24,7 @@ import { hasPlot, RunPlot } from '../../panes/network.tsx'
 import { getActiveTab, getReport, isProblemRun, type RunState } from '../../state/run.ts'
 import { getDiagnosis } from '../../state/run-failures.ts'
 import { CheckResults } from './checks.tsx'
+import { VariableHistory } from './variable-history.tsx'
 
 /** In a window this short, a blank line can push the end of a comparison out of view. */
 const crampedRows = 24
@@ -65,6 +66,7 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
             {isStateFirst ? <CauseTitle mistake={diagnosis} /> : <LikelyCause run={run} check={check} />}
             <Difference run={run} check={check} baseFolder={baseFolder} />
             <Steps viewer={viewer} selectedRef={stepRef} />
+            {report && check.history && <VariableHistory history={check.history} file={report.file} />}
             {isStateFirst && <LikelyCause run={run} check={check} hasTitle={false} />}
             {report && <Notes report={report} />}
             {diagnosis && (
@@ -160,6 +162,9 @@ function Difference({ run, check, baseFolder }: DifferenceProps) {
           {sanitize(message)}
         </Field>
       ))}
+      {differences.otherFailure && (
+        <Paragraph>{`${otherFailureLabel}: ${sanitize(differences.otherFailure)}`}</Paragraph>
+      )}
       <Paragraph>{`Test the original: ${paint('accent', command)}`}</Paragraph>
     </Box>
   )

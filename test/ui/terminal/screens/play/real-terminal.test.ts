@@ -47,7 +47,7 @@ describe('the playground in a real terminal', { timeout: 120_000 }, () => {
       "export default (node) => {\n  node.on('topology', () => { throw new Error('oops') })\n}",
     )
     await terminal.waitForText(/a\.ts:2.*oops/)
-    copyFileSync(programPath('1.5', 'solution.ts'), file)
+    copyFileSync(programPath('1.5', 'variants/batched-acks.ts'), file)
     await terminal.waitForText(/paused at 7\.00.*No faults .*replicas agree/s)
 
     await press(':save\r', 'Wrote play-1.1-2.plan.json')

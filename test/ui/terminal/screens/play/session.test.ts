@@ -15,7 +15,7 @@ import {
 } from '../../../../../lib/ui/terminal/state/play.ts'
 import { getFaults } from '../../../../../lib/ui/terminal/state/play-reduce.ts'
 import flood from '../../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
-import retry from '../../../../../solutions/1-naive-broadcast/5-partition-healing/solution.ts'
+import retry from '../../../../../solutions/1-naive-broadcast/5-partition-healing/variants/batched-acks.ts'
 import type { ProgramMain } from '../../../../support/in-process-program.ts'
 import { runPlan } from '../../../../support/run.ts'
 import { manualClock } from '../../fakes.ts'

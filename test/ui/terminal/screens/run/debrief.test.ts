@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Debrief } from '../../../../../lib/grading/grader/lesson.ts'
 import type { CheckResult, Report } from '../../../../../lib/grading/report/report.ts'
 import type { TuiServices } from '../../../../../lib/ui/terminal/effects/services.ts'
+import { ownComparison } from '../../../own-comparison.ts'
 import { debrief, debriefedReport, gradeEvents } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
 import { track } from '../../track.ts'
@@ -62,18 +63,18 @@ it('opens the question that it asks', async () => {
   expect(await press('esc')).toContain('[Debrief]')
 })
 
-describe('the comparison', () => {
+describe('the ending', () => {
   const compare: TuiServices['compare'] = async () => ({
     entries: track.tasks.map((task) => ({ task, status: 'passed', stars: 0, maxStars: 1 })),
-    comparison: { seed: 1, rows: [{ task: '1.1', slug: 'basic-broadcast', result: null }] },
+    comparison: ownComparison,
   })
 
   it('is one key from the debrief of a broadcast task', async () => {
-    const frame = await (await renderPass({}, { compare })).press('c')
-    expect(frame).toContain('1.1 basic-broadcast')
+    const frame = await (await renderPass({}, { compare })).press('d')
+    expect(frame).toMatch(/Which design should I use\?.*1\.2 tree/s)
     expect(frame).not.toContain('You passed')
     const other = await renderPass({ isComparable: false })
-    expect(await other.press('c')).not.toContain('Compare')
+    expect(await other.press()).not.toContain('Compare')
   })
 
   it('is canceled by esc', async () => {
@@ -87,7 +88,7 @@ describe('the comparison', () => {
         },
       },
     )
-    expect(await press('c')).toContain('Running the programs')
+    expect(await press('d')).toContain('Measuring your programs')
     expect(await press('esc')).toContain('[Debrief]')
     expect(signal?.aborted).toBe(true)
   })
@@ -95,18 +96,48 @@ describe('the comparison', () => {
   it('follows the ending after the last pass', async () => {
     const { press } = await renderPass({ isComparable: false, completesTrack: true }, { compare })
     expect(await press()).toContain('completes the track')
-    expect(await press('c')).toContain('You passed all 19 tasks, with 0 of 19 stars.')
-    expect(await press('end')).toContain('1.1 basic-broadcast')
+    expect(await press('d')).toContain('[Guide]')
+    const progress = await press('shift-tab')
+    expect(progress).toContain('You passed all 19 tasks, with 0 of 19 stars.')
+    expect(progress).not.toContain('npx')
   })
 
-  it('opens with the ending from the track, once every task is passed', async () => {
-    const unfinished = await renderApp({ compare })
-    expect(await unfinished.press('c', 'end', 'enter')).not.toContain('You passed')
+  it('opens from the track, and has a tab for each table', async () => {
     const { press } = await renderApp({
       compare,
       getProgress: () => ({ status: 'passed', stars: 0, attempts: 1, hints: [] }),
     })
-    expect(await press('c')).toContain('You passed all 19 tasks')
-    expect(await press('esc', 'esc')).toContain('19 of 19 passed')
+    expect(await press('d')).toContain('all 19 tasks passed')
+    for (const heading of ['idle messages', 'worst', 're-adds']) expect(await press('tab')).toContain(heading)
+    expect(await press('esc')).toContain('19 of 19 passed')
   })
+
+  it('opens from the track after the first pass, and not before', async () => {
+    const getProgress: TuiServices['getProgress'] = ({ number }) => ({
+      status: number === '1.1' ? 'passed' : 'new',
+      stars: 0,
+      attempts: 0,
+      hints: [],
+    })
+    expect(await (await renderApp({ compare, getProgress })).press('d')).toMatch(
+      /should I use\? +1 of 19 passed/,
+    )
+    const { press } = await renderApp({
+      compare,
+      getProgress: () => ({ status: 'new', stars: 0, attempts: 0, hints: [] }),
+    })
+    expect(await press('d')).toContain('Pass a task first.')
+  })
+
+  it('reports an error', async () => {
+    const { press } = await renderPass({}, { compare: () => Promise.reject(new Error('no sandbox')) })
+    expect(await press('d')).toContain('no sandbox')
+  })
+})
+
+it('says in Checks what the schedule search covered', async () => {
+  const report: Report = { ...debriefedReport, search: { kind: 'too-many-schedules' } }
+  const { press, text } = await renderGraded([gradeEvents(report)])
+  await press('shift-tab')
+  expect(text()).toContain("The schedule search didn't finish")
 })

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { CheckResult } from '../../../../../lib/grading/report/report.ts'
 import { failedChecks } from '../../../../../lib/ui/models/report/check-wording.ts'
 import { broadcast, floodTrace, ring } from '../../../flood.ts'
-import { brokenReport, passedReport, violatedReport } from '../../../reports.ts'
+import { brokenReport, passedReport, undiagnosedReport, violatedReport } from '../../../reports.ts'
 import { gradeEvents } from '../../fakes.ts'
 import { renderGraded } from './render-graded.ts'
 
@@ -17,6 +17,11 @@ describe('a failure', () => {
     expect(text()).toMatch(
       /\[Why].*✓{8}✗✓{3} run 3\/12.*✗ Traffic stops.*Missing deduplication.*Keep a Set.*e edit/s,
     )
+  })
+
+  it('shows what the variables did, below the steps', async () => {
+    const { text } = await renderGraded([gradeEvents(undiagnosedReport)], wide)
+    expect(text()).toMatch(/What your variables did.*cursor: 0 → 1 \(line 20\)/s)
   })
 
   it.each([violatedReport, brokenReport])(

@@ -1,0 +1,67 @@
+// Replies don't reveal timestamps, so the order of two writes in lww mode is inferred from what their nodes had seen.
+import { maxBy, memoizePerRun, type Run } from '#checks'
+import { getStoreHistory } from '#stores'
+import { createClockReader, getEpochMs, type TracePoint } from '#trace'
+import { findOnlyWrite, getWrites, type Write } from './writes.ts'
+
+/** A program may step this far past any timestamp that it has seen. 4.3 has the same tolerance. */
+const maxStepMs = 10
+
+/** Less than one tick of a clock, like the counter of a hybrid logical clock. */
+const logicalStepMs = 0.5
+
+/** Whether the node that accepted `write` had already stored or acknowledged `earlier`. */
+export function overwrites(run: Run, write: Write, earlier: Write): boolean {
+  const { node, key, received } = write
+  if (earlier.key !== key || earlier.received.id >= received.id) return false
+  if (earlier.node === node && earlier.acknowledged && earlier.acknowledged.id < received.id) return true
+  const [span] = getStoreHistory(run).spansOfEntry(node, earlier)
+  return (
+    span !== undefined && span.startEvent.id < received.id && findOnlyWrite(run, earlier.entryId) === earlier
+  )
+}
+
+/**
+ * The highest timestamp that a correct program could give each write. To beat a version of the same key, a node may
+ * choose any higher timestamp. A hybrid logical clock also stays ahead of other keys, of its peers' clocks, and of the
+ * time that a clock showed before it jumped back.
+ */
+const getMaxTimestamps = memoizePerRun((run) => {
+  const readClock = createClockReader(run.trace)
+  const readMaxClock = (node: string, point: TracePoint) =>
+    Math.floor(readClock(node, point)) - getEpochMs(run.plan) + logicalStepMs
+  const maxTimestamps = new Map<Write, number>()
+  for (const write of getWrites(run)) {
+    const { node, key, received, clock } = write
+    const delivered = run
+      .messages({ to: node })
+      .filter(({ deliveries }) => deliveries.some(({ id }) => id < received.id))
+    // The node can't know about anything that happened on a peer after this message was sent.
+    const lastSend = maxBy(delivered, ({ event }) => event.id)?.event
+    const raised = [...maxTimestamps]
+      .filter(([earlier]) => earlier.node === node || earlier.received.id < (lastSend?.id ?? -1))
+      .map(([earlier, timestamp]) =>
+        earlier.key === key && timestamp + maxStepMs > clock ? Infinity : timestamp + maxStepMs,
+      )
+    const peerClocks = lastSend ? run.nodes.map((peer) => readMaxClock(peer, lastSend)) : []
+    const clocksBeforeJumps = run
+      .events('clock')
+      .filter(({ id }) => id < received.id)
+      .map((jump) => readMaxClock(jump.node, { at: jump.at, id: jump.id - 1 }))
+    maxTimestamps.set(write, Math.max(clock, ...raised, ...peerClocks, ...clocksBeforeJumps))
+  }
+  return maxTimestamps
+})
+
+/** Whether `a` has the higher timestamp and node ID in every correct program, judging by the clocks alone. */
+export function winsByClock(run: Run, a: Write, b: Write): boolean {
+  const maxTimestamp = getMaxTimestamps(run).get(b) ?? Infinity
+  return a.clock === maxTimestamp ? a.node > b.node : a.clock > maxTimestamp
+}
+
+/** The writes to one key that could win in a correct program. */
+export function findPossibleWinners(run: Run, writes: Write[]): Write[] {
+  return writes.filter(
+    (write) => !writes.some((other) => overwrites(run, other, write) || winsByClock(run, other, write)),
+  )
+}

@@ -1,0 +1,69 @@
+import type { Body, Json } from '../../simulator/protocol/message.ts'
+import type { ObserverConfig } from '../../simulator/trace/plan.ts'
+
+/** Translates one workload into a task's requests. Sets and counters have no keys, and a counter adds 1 per update. */
+export type CrdtClient = {
+  /** Sent to every node first. */
+  setup?: Body
+  update(key: string, value: number): Body
+  observe(keys: string[]): ObserverConfig
+  /** How many of the updates, identified by their values, are visible in the observed fields of one node's reads. */
+  countVisible(fields: Json[], values: number[]): number
+  canRemove?: boolean
+}
+
+const countPresent = (found: unknown[], values: number[]) =>
+  values.filter((value) => found.includes(value)).length
+
+const setClient: CrdtClient = {
+  update: (_, element) => ({ type: 'add', element }),
+  observe: () => ({ request: { type: 'read' }, reply: 'read_ok', field: 'elements' }),
+  countVisible: (fields, values) => countPresent(fields.flat(), values),
+}
+
+const createStoreClient = (write: string, read: string): CrdtClient => ({
+  update: (key, value) => ({ type: write, key, value }),
+  observe: (keys) => ({ request: { type: read }, reply: `${read}_ok`, field: 'value', keys }),
+  countVisible: countPresent,
+})
+
+const siblingClient: CrdtClient = {
+  setup: { type: 'set_mode', mode: 'vv' },
+  update: (key, value) => ({ type: 'vv_write', key, value, context: {} }),
+  observe: (keys) => ({
+    request: { type: 'vv_read' },
+    reply: 'vv_read_ok',
+    field: 'values',
+    keys,
+    each: true,
+    part: 'value',
+  }),
+  countVisible: (fields, values) =>
+    countPresent(
+      fields.flat().map((sibling) => (sibling as { value?: Json } | null)?.value),
+      values,
+    ),
+}
+
+const counterClient: CrdtClient = {
+  update: () => ({ type: 'add', delta: 1 }),
+  observe: () => ({
+    request: { type: 'read' },
+    reply: 'read_ok',
+    field: 'value',
+    keys: ['counter'],
+    isSingle: true,
+  }),
+  countVisible: ([total]) => (typeof total === 'number' ? total : 0),
+}
+
+/** By task number. */
+export const crdtClients: Record<string, CrdtClient> = {
+  '4.1': setClient,
+  '4.2': { ...setClient, canRemove: true },
+  '4.3': createStoreClient('write', 'kv_read'),
+  '4.4': siblingClient,
+  '4.5': createStoreClient('bench_write', 'bench_read'),
+  '5.3': { ...setClient, canRemove: true },
+  '5.5': counterClient,
+}

@@ -1,0 +1,160 @@
+import type { Run } from '../../grading/checks/run.ts'
+import { broadcastObserver } from '../../grading/scenarios/broadcast.ts'
+import { definePlans } from '../../grading/scenarios/define-plans.ts'
+import { broadcastRequest } from '../../grading/scenarios/periodic.ts'
+import { pickRandom, randomDistinctValues, toShuffled } from '../../grading/scenarios/sampling.ts'
+import { gridTopology } from '../../grading/scenarios/topologies.ts'
+import type { Contract } from '../../simulator/protocol/contract.ts'
+import { createRng } from '../../simulator/random.ts'
+import type { Fault, PlanDraft } from '../../simulator/trace/plan.ts'
+import { measureDelivery, measureTimeToCoverage, sumBytesBetween } from './broadcast-metrics.ts'
+import { createHalvesFault } from './halves.ts'
+import { averageBy, listOwnSeeds, measureEach, type OwnProgramProblem, type OwnRunner } from './own-runs.ts'
+import { averageSamples } from './winners.ts'
+
+/** Each node gets one value. Costs cover `costMs` from the first value, and idle traffic the `idleMs` after that. */
+export const broadcastLoad = {
+  side: 4,
+  everyMs: 100,
+  latencyMs: 10,
+  costMs: 5000,
+  idleMs: 3000,
+  loss: 0.2,
+  partitionMs: 3000,
+  repairMs: 15_000,
+  crashes: 3,
+}
+
+export const broadcastFaults = ['loss', 'crash', 'restart', 'partition'] as const
+export type BroadcastFault = (typeof broadcastFaults)[number]
+
+/** Means over several seeds. */
+export type BroadcastFigures = {
+  messagesPerValue: number
+  bytesPerValue: number
+  /** Per node and second. */
+  idleMessages: number
+  /** The median time for a value to reach every node. Null if most values never did. */
+  medianMs: number | null
+  /**
+   * The fraction of (value, live node) pairs that were delivered. `crash` is the minimum over crashes of the
+   * main relays, and `restart` covers only the restarted node. Null if a run didn't finish.
+   */
+  delivered: { faultFree: number } & Record<BroadcastFault, number | null>
+}
+
+const topology = gridTopology(broadcastLoad.side)
+const nodes = Object.keys(topology)
+/** Part 3 gives a program this long to build its overlay. */
+const writesFrom = 1000
+const faultsFrom = writesFrom - 50
+const faultsTo = faultsFrom + broadcastLoad.partitionMs
+
+export async function measureBroadcastProgram(
+  run: OwnRunner,
+  contract: Contract,
+  baseSeed: number,
+): Promise<BroadcastFigures | OwnProgramProblem> {
+  const { costMs, idleMs, loss, repairMs } = broadcastLoad
+  const seeds = listOwnSeeds(baseSeed)
+  const costs = await measureEach(seeds, async (seed) => {
+    const result = await run(seed, buildPlan(contract, seed, [], writesFrom + costMs + idleMs))
+    return result && measureCosts(result)
+  })
+  if (costs === undefined) return 'unfinished'
+  if (costs.some(({ delivered }) => delivered === 0)) return 'wrong-reads'
+
+  const deadline = faultsTo + repairMs
+  const goesQuiet = costs.every(({ idleMessages }) => idleMessages === 0)
+  /** Most programs that repair a fault do it quickly, so a short run usually saves the long one. */
+  async function deliver(seed: number, fault: Fault, quickUntil: number, measure = measureDelivery) {
+    const runUntil = async (until: number) => {
+      const result = await run(seed, buildPlan(contract, seed, [fault], until))
+      return result && measure(result)
+    }
+    if (goesQuiet) return runUntil(deadline)
+    const early = await runUntil(quickUntil)
+    return early === undefined || early === 1 ? early : runUntil(deadline)
+  }
+  const average = async (measure: (seed: number) => Promise<number | undefined>) => {
+    const fractions = await measureEach(seeds, measure)
+    return fractions === undefined ? null : averageSamples(fractions)
+  }
+  // A random node could be a leaf of the learner's tree, and the busiest node needn't be its center.
+  const relays = costs.flatMap((cost) => cost.relays)
+  const countRelayed = (node: string) => relays.filter((relay) => relay === node).length
+  const mainRelays = nodes
+    .toSorted((a, b) => countRelayed(b) - countRelayed(a))
+    .slice(0, broadcastLoad.crashes)
+  const crashes = await measureEach(mainRelays, (node) =>
+    deliver(baseSeed, { kind: 'crash', node, at: faultsFrom }, faultsTo),
+  )
+  return {
+    messagesPerValue: averageBy(costs, ({ messages }) => messages) / nodes.length,
+    bytesPerValue: averageBy(costs, ({ bytes }) => bytes) / nodes.length,
+    idleMessages: averageBy(costs, ({ idleMessages }) => idleMessages) / nodes.length / (idleMs / 1000),
+    medianMs: averageSamples(costs.map(({ medianMs }) => medianMs)),
+    delivered: {
+      faultFree: averageBy(costs, ({ delivered }) => delivered),
+      loss: await average((seed) =>
+        deliver(seed, { kind: 'loss', from: faultsFrom, to: deadline, probability: loss }, faultsTo + 2000),
+      ),
+      crash: crashes === undefined ? null : Math.min(...crashes),
+      restart: await average((seed) => {
+        const node = pickRandom(createRng(seed, 'restart'), nodes)
+        const fault = { kind: 'crash', node, at: faultsTo - 100, restartAt: faultsTo } as const
+        return deliver(seed, fault, faultsTo + 2000, (result) => measureShareAt(result, node))
+      }),
+      partition: await average((seed) =>
+        deliver(seed, createHalvesFault(nodes, { from: faultsFrom, to: faultsTo }), faultsTo + 2000),
+      ),
+    },
+  }
+}
+
+function buildPlan(contract: Contract, seed: number, faults: Fault[], until: number): PlanDraft {
+  const plan = definePlans({
+    contract,
+    observe: broadcastObserver,
+    ...('topology' in contract && { topology }),
+  })
+  const rng = createRng(seed, 'mine')
+  const values = randomDistinctValues(rng, nodes.length)
+  const requests = toShuffled(rng, nodes).map((node, index) =>
+    broadcastRequest(writesFrom + index * broadcastLoad.everyMs, node, values[index] as number),
+  )
+  return plan({ nodes, requests, faults, until, latency: { kind: 'constant', ms: broadcastLoad.latencyMs } })
+}
+
+function measureCosts(run: Run) {
+  const idleFrom = faultsFrom + broadcastLoad.costMs
+  const countSent = (from: number, to: number) =>
+    run.messages().filter(({ event }) => from < event.at && event.at <= to).length
+  return {
+    messages: countSent(faultsFrom, idleFrom),
+    bytes: sumBytesBetween(run, faultsFrom, idleFrom),
+    idleMessages: countSent(idleFrom, idleFrom + broadcastLoad.idleMs),
+    medianMs: measureTimeToCoverage(run, 1, 'median') ?? null,
+    delivered: measureDelivery(run),
+    relays: listRelays(run),
+  }
+}
+
+/** Lists a node once for each first delivery whose path went through it. */
+function listRelays(run: Run): string[] {
+  return run.requests('broadcast').flatMap(({ request }) => {
+    const paths = new Map<string, string[]>()
+    for (const [node, event] of run.replicas.learned(request.message as number)) {
+      const { kind, from } = run.triggerOf(event)
+      paths.set(node, kind === 'node' ? [...(paths.get(from) ?? []), from] : [])
+    }
+    return [...paths.values()].flat()
+  })
+}
+
+function measureShareAt(run: Run, node: string): number {
+  const held = run
+    .requests('broadcast')
+    .filter(({ request }) => !run.replicas.nodesMissing(request.message as number).includes(node))
+  return held.length / nodes.length
+}

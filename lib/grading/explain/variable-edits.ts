@@ -1,0 +1,111 @@
+import type { CodeLine, CodeStep } from '../../runtime/program/code-recording.ts'
+import { maxVariableDepth } from '../../runtime/program/probe-api.ts'
+import type { VariableEdit } from '../report/variable-history.ts'
+
+export type RecordedEdit = { step: CodeStep; edit: VariableEdit; line: CodeLine | undefined }
+
+/** A value after some step. Steps share the parts that they didn't change. */
+type Snapshot = { text: string; depth: number; parts: Map<string, Snapshot> }
+
+/** An array this short is easier to read whole than by index. */
+const maxWholeLength = 24
+
+/** Turns the recorder's changes, one per primitive, into edits as a programmer would describe them. */
+export function listVariableEdits(steps: CodeStep[]): RecordedEdit[] {
+  const snapshots = new Map<string, Snapshot>()
+  return steps.flatMap((step) => {
+    const before = snapshots.get(step.node)
+    const after = applyChanges(before ?? { text: 'Object', depth: 0, parts: new Map() }, step)
+    snapshots.set(step.node, after)
+    // A node's first step only declares its variables.
+    if (before === undefined) return []
+    return compare([], before, after).map((edit) => ({ step, edit, line: findLine(edit, step) }))
+  })
+}
+
+function applyChanges(before: Snapshot, { changes }: CodeStep): Snapshot {
+  const copies = new Set<Snapshot>()
+  const apply = (value: Snapshot, [key, ...rest]: string[], to: string | undefined): Snapshot => {
+    const copy = copies.has(value) ? value : { ...value, parts: new Map(value.parts) }
+    copies.add(copy)
+    if (key === undefined) copy.text = to ?? ''
+    else if (rest.length === 0 && to === undefined) copy.parts.delete(key)
+    else {
+      const part = copy.parts.get(key) ?? { text: '', depth: copy.depth + 1, parts: new Map() }
+      copy.parts.set(key, apply(part, rest, to))
+    }
+    return copy
+  }
+  return changes.reduce((value, { path, to }) => apply(value, path, to), before)
+}
+
+/** `opaque` is a primitive, or a value that the recorder didn't read completely. */
+function classify({ text, depth, parts }: Snapshot): 'Set' | 'Array' | 'record' | 'opaque' {
+  const [, type, size] = /^(Set|Array|Map)\((\d+)\)$/.exec(text) ?? []
+  if (type === undefined)
+    return parts.size > 0 || (text === 'Object' && depth < maxVariableDepth) ? 'record' : 'opaque'
+  if (Number(size) !== parts.size) return 'opaque'
+  return type === 'Set' || type === 'Array' ? type : 'record'
+}
+
+function compare(path: string[], before: Snapshot | undefined, after: Snapshot | undefined): VariableEdit[] {
+  if (before === after) return []
+  const kind = before && after && classify(before) === classify(after) ? classify(after) : 'opaque'
+  if (before === undefined || after === undefined || kind === 'opaque') return replace(path, before, after)
+  const keys = [...new Set([...before.parts.keys(), ...after.parts.keys()])]
+  const changed = keys.filter((key) => before.parts.get(key) !== after.parts.get(key))
+  // If many indexes changed, the elements probably moved.
+  const isInPlace =
+    keys.length === before.parts.size &&
+    keys.length === after.parts.size &&
+    (kind === 'Set' || changed.length === 1)
+  if (kind === 'Array' && isInPlace && formatSnapshot(after).length <= maxWholeLength)
+    return replace(path, before, after)
+  if (kind === 'record' || isInPlace)
+    return changed.flatMap((key) => compare([...path, key], before.parts.get(key), after.parts.get(key)))
+  const [old, current] = [before, after].map(({ parts }) =>
+    changed.flatMap((key) => parts.get(key) ?? []).map(formatSnapshot),
+  ) as [string[], string[]]
+  const [removed, added] = [subtract(old, current), subtract(current, old)]
+  const edits: VariableEdit[] = [
+    { kind: 'removed', path, members: removed, count: removed.length },
+    { kind: 'added', path, members: added, count: added.length },
+  ]
+  return edits.filter((edit) => 'count' in edit && edit.count > 0)
+}
+
+function replace(path: string[], before: Snapshot | undefined, after: Snapshot | undefined): VariableEdit[] {
+  const [from, to] = [before && formatSnapshot(before), after && formatSnapshot(after)]
+  return from === to ? [] : [{ kind: 'value', path, ...(from && { from }), ...(to && { to }) }]
+}
+
+/** An array may hold a value several times, so each of `others` cancels only one. */
+function subtract(members: string[], others: string[]): string[] {
+  const counts = new Map<string, number>()
+  for (const other of others) counts.set(other, (counts.get(other) ?? 0) + 1)
+  return members.filter((member) => {
+    const count = counts.get(member) ?? 0
+    counts.set(member, count - 1)
+    return count <= 0
+  })
+}
+
+function formatSnapshot(value: Snapshot): string {
+  const kind = classify(value)
+  if (kind === 'opaque') return value.text
+  const parts = [...value.parts].map(
+    ([key, part]) => (kind === 'record' ? `${key}: ` : '') + formatSnapshot(part),
+  )
+  return kind === 'record' ? `{${parts.join(', ')}}` : `[${parts.join(', ')}]`
+}
+
+/** An edit has a line only if that line made every change that the edit stands for. */
+function findLine({ kind, path }: VariableEdit, { changes }: CodeStep): CodeLine | undefined {
+  // A collection's own change is only its size.
+  const minDepth = kind === 'value' ? path.length : path.length + 1
+  const parts = changes.filter(
+    (change) => change.path.length >= minDepth && path.every((key, depth) => change.path[depth] === key),
+  )
+  const line = parts[0]?.line
+  return parts.every((part) => part.line === line) ? line : undefined
+}

@@ -1,0 +1,35 @@
+import { HarnessFailure } from '../../common/harness-failure.ts'
+import { solutionFile } from '../../course/track/solutions.ts'
+import { bundleProgram } from '../../runtime/build/bundle.ts'
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { Run } from '../checks/run.ts'
+import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
+import { runBundle } from '../grader/run-plans.ts'
+import type { GradingJob } from './job.ts'
+
+/**
+ * Runs our solution on the plan of a generated run that failed. Returns undefined if it fails too, because the plan may
+ * then ask for the impossible. Otherwise, returns the evaluation without any star that our solution also misses.
+ */
+export async function keepIfFair(
+  { task, grader, sandbox }: Pick<GradingJob, 'task' | 'grader' | 'sandbox'>,
+  evaluation: RunEvaluation,
+): Promise<RunEvaluation | undefined> {
+  const reference = await bundleProgram(solutionFile(task))
+  if (reference.kind === 'build-error') throw new HarnessFailure(reference.error.message)
+  const [trace] = await runBundle(
+    sandbox,
+    reference.bundle,
+    [evaluation.run.plan],
+    superviseHeavyRuns(grader),
+  )
+  const ours = evaluateRun(grader, new Run(trace as Trace))
+  if (hasFailed(ours)) return undefined
+  const missed = ours.findings.filter(({ finding }) => finding.kind === 'fails').map(({ check }) => check)
+  const findings = evaluation.findings.map(({ check, finding }) => ({
+    check,
+    finding: missed.includes(check) ? ({ kind: 'holds' } as const) : finding,
+  }))
+  return { ...evaluation, findings }
+}

@@ -1,0 +1,64 @@
+import type { Rng } from '../../simulator/random.ts'
+import type { FaultPhase, FaultSchedule } from './fault-schedule.ts'
+import { drawLogUniform, pickRandom, randInt, randomDistinctValues, times, toShuffled } from './sampling.ts'
+import type { SwarmSize } from './swarm-size.ts'
+
+/** A client request before a task gives it a body. Its node is neither paused nor down at that time. */
+export type RequestSlot = {
+  at: number
+  node: string
+  /** The element or key that the request is about. Some runs give many slots the same item. */
+  item: number
+  /** Unique in the run. */
+  value: number
+}
+
+type Instant = { at: number; nodes: string[] }
+
+/** Draws how requests are timed, where they go and how often they collide, and then the slots, in time order. */
+export function drawRequestSlots(rng: Rng, schedule: FaultSchedule, size: SwarmSize): RequestSlot[] {
+  const { requests } = size
+  const isDeep = size.kind === 'deep'
+  // Fewer instants than requests make bursts within one millisecond.
+  const instantCount = pickRandom(rng, [1, 2, 3, Math.ceil(requests / 3), requests, requests])
+  // A deep run builds a backlog during its fault.
+  const instants = times(instantCount, () => drawInstant(rng, schedule, isDeep ? 0 : 0.2))
+  const writerCount =
+    size.kind === 'wide' ? Infinity : pickRandom(rng, isDeep ? [1, 1, 1, 2] : [1, 2, Infinity, Infinity])
+  const preference = toShuffled(rng, schedule.nodes)
+  const itemCount = isDeep
+    ? size.isHot
+      ? 2
+      : requests
+    : pickRandom(rng, [1, 2, 3, requests, requests, requests])
+  const items = randomDistinctValues(rng, Math.min(itemCount, requests) + requests)
+  const values = items.splice(-requests)
+  return values
+    .map((value, index) => {
+      const { at, nodes } = instants[index % instants.length] as Instant
+      const writers = preference.filter((node) => nodes.includes(node)).slice(0, writerCount)
+      const item = items.length === requests ? (items[index] as number) : pickRandom(rng, items)
+      return { at, node: pickRandom(rng, writers), item, value }
+    })
+    .sort((a, b) => a.at - b.at)
+}
+
+/** Before the first phase, or in a phase. Races are likeliest just after a fault starts, and just before it ends. */
+function drawInstant(rng: Rng, { nodes, phases, requestsFrom }: FaultSchedule, earlyShare: number): Instant {
+  const firstAt = phases[0]?.from ?? 0
+  if (rng() < earlyShare && firstAt > requestsFrom)
+    return { at: randInt(rng, requestsFrom, firstAt - 1), nodes }
+  const { from, to, liveNodes }: FaultPhase = pickRandom(rng, phases)
+  const margin = drawLogUniform(rng, { min: 1, max: Math.max(1, Math.min(300, (to - from) / 3)) })
+  return {
+    at: pickRandom(rng, [from + margin, randInt(rng, from + 1, to - 1), to - margin]),
+    nodes: liveNodes,
+  }
+}
+
+/** Returns a sampler of these operations. Each run omits some of them, and weights the others differently. */
+export function drawOperationMix<Operation>(rng: Rng, operations: readonly Operation[]): () => Operation {
+  const enabled = toShuffled(rng, operations).slice(0, randInt(rng, 1, operations.length))
+  const weighted = enabled.flatMap((operation) => times(pickRandom(rng, [1, 1, 4]), () => operation))
+  return () => pickRandom(rng, weighted)
+}

@@ -1,0 +1,48 @@
+import type { Rng } from '../../simulator/random.ts'
+import type { FaultModel, Range } from './fault-model.ts'
+import { drawLogUniform, randInt } from './sampling.ts'
+
+/**
+ * A run is large in one dimension at most, because its cost is the product of all of them. `wide` has many nodes, and
+ * `deep` has many requests. Only the others last long.
+ */
+export type SwarmSize = {
+  kind: 'tiny' | 'medium' | 'wide' | 'deep'
+  nodes: number
+  requests: number
+  /** Whether a deep run's requests all go to a few items. The other deep runs build a backlog of distinct ones. */
+  isHot: boolean
+  maxPhases: number
+  /** Limits each fault and each quiet period, unless the model's minimum is longer. */
+  maxIntervalMs: number
+}
+
+/** Consecutive seeds take turns, so that no grading misses a kind. A failing program usually fails before the first large run. */
+const kinds = ['deep', 'tiny', 'tiny', 'tiny', 'tiny', 'wide', 'tiny', 'tiny', 'medium', 'tiny'] as const
+
+const defaultMaxRequests = 600
+
+export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmSize {
+  const { min, max } = model.nodes
+  const { maxRequests = defaultMaxRequests, maxPhases = 4 } = model
+  const kind = kinds[seed % kinds.length] ?? 'tiny'
+  const create = (nodes: Range, requests: Range, phases: number, maxIntervalMs: number): SwarmSize => ({
+    kind,
+    nodes: randInt(rng, Math.max(min, nodes.min), Math.max(min, Math.min(max, nodes.max))),
+    requests: Math.min(maxRequests, drawLogUniform(rng, requests)),
+    isHot: kind === 'deep' && Math.floor(seed / kinds.length) % 4 === 0,
+    maxPhases: Math.min(maxPhases, phases),
+    maxIntervalMs,
+  })
+  switch (kind) {
+    case 'tiny':
+      return create({ min, max: min + 2 }, { min: 1, max: 12 }, maxPhases, Infinity)
+    case 'medium':
+      return create({ min: Math.min(max, 4), max: 9 }, { min: 12, max: 120 }, maxPhases, 20_000)
+    case 'wide':
+      // From 10 nodes, IDs sort differently as strings and as numbers.
+      return create({ min: Math.min(max, 10), max }, { min: 8, max: 40 }, 2, 2000)
+    case 'deep':
+      return create({ min, max: min + 1 }, { min: Math.ceil(0.55 * maxRequests), max: maxRequests }, 1, 8000)
+  }
+}

@@ -1,0 +1,60 @@
+import { useCallback } from 'react'
+import type { RenderOptions } from '../../format/render-options.ts'
+import { sanitize, wrap } from '../../format/text.ts'
+import { designQuestion, renderDesignGuide } from '../../text/comparison/design-guide.ts'
+import {
+  formatOwnProgress,
+  renderBroadcastCosts,
+  renderBroadcastFaults,
+  renderCrdtFigures,
+} from '../../text/comparison/own-comparison.ts'
+import { type Ending, renderTrackProgress } from '../../text/course/ending-text.ts'
+import { excludeOptionalTasks } from '../../text/course/track-text.ts'
+import { Pane } from '../components/pane.tsx'
+import { Screen, Tabs } from '../components/screen.tsx'
+import { ScrollText } from '../components/scroll-view.tsx'
+import { useTheme } from '../hooks/use-theme.ts'
+import type { AppState } from '../state/app.ts'
+import { type EndingState, type EndingTab, endingTabs } from '../state/ending.ts'
+
+const renderers: Record<EndingTab, (ending: Ending, style: RenderOptions) => string[]> = {
+  Guide: ({ comparison }, style) => renderDesignGuide(comparison, style),
+  'Broadcast cost': ({ comparison }, style) => renderBroadcastCosts(comparison, style),
+  'Broadcast faults': ({ comparison }, style) => renderBroadcastFaults(comparison, style),
+  CRDTs: ({ comparison }, style) => renderCrdtFigures(comparison, style),
+  Progress: ({ entries }, style) => renderTrackProgress(entries, style),
+}
+
+export function EndingScreen({ state: { ending, track } }: { state: AppState }) {
+  const { paint, symbols } = useTheme()
+  const render = useCallback(
+    (style: RenderOptions) => (ending ? renderContent(ending, { ...style, hideCommandHints: true }) : []),
+    [ending],
+  )
+  if (!ending) return null
+  const required = excludeOptionalTasks(track.entries)
+  const passed = required.filter(({ status }) => status === 'passed').length
+  const status =
+    passed === required.length
+      ? paint('good', `${symbols.passed} all ${passed} tasks passed`)
+      : `${passed} of ${required.length} passed`
+  return (
+    <Screen title={designQuestion} status={status}>
+      <Tabs names={endingTabs} selected={ending.tab} />
+      <Pane isFocused>
+        <ScrollText render={render} resetKey={ending.tab} />
+      </Pane>
+    </Screen>
+  )
+}
+
+function renderContent({ tab, content }: EndingState, style: RenderOptions): string[] {
+  switch (content.kind) {
+    case 'measuring':
+      return wrap(`${formatOwnProgress(content.progress)} Press esc to cancel.`, style.width)
+    case 'error':
+      return wrap(style.paint('bad', sanitize(content.message)), style.width)
+    case 'measured':
+      return renderers[tab](content.ending, style)
+  }
+}

@@ -1,0 +1,28 @@
+import type { ComparisonProgress } from '../../../demos/compare/comparison.ts'
+import { cycle } from '../../models/viewer/viewer-actions.ts'
+import type { Ending } from '../../text/course/ending-text.ts'
+
+export const endingTabs = ['Guide', 'Broadcast cost', 'Broadcast faults', 'CRDTs', 'Progress'] as const
+
+export type EndingTab = (typeof endingTabs)[number]
+
+export type EndingState = {
+  tab: EndingTab
+  content:
+    | { kind: 'measuring'; progress?: ComparisonProgress }
+    | { kind: 'measured'; ending: Ending }
+    | { kind: 'error'; message: string }
+}
+
+export type EndingAction =
+  | { kind: 'ending-tab'; by: 1 | -1 }
+  | { kind: 'ending-content'; content: EndingState['content'] }
+
+export function reduceEnding(state: EndingState, action: EndingAction): EndingState {
+  switch (action.kind) {
+    case 'ending-tab':
+      return { ...state, tab: cycle(endingTabs, state.tab, action.by) ?? state.tab }
+    case 'ending-content':
+      return { ...state, content: action.content }
+  }
+}

@@ -1,0 +1,1 @@
+export { default } from '../../2-tree-topology/solution.ts'

@@ -1,1 +1,0 @@
-export { default } from '../variants/tuned-gossip.ts'

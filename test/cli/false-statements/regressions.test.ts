@@ -1,0 +1,101 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { gradeRuns } from '../../../lib/grading/grade/grade.ts'
+import { replay } from '../../../lib/grading/grade/replay.ts'
+import { planRuns } from '../../../lib/grading/grader/planned-runs.ts'
+import type { Report } from '../../../lib/grading/report/report.ts'
+import { parseRunId, type RunId } from '../../../lib/grading/report/run-id.ts'
+import { setUpHarness } from '../../runtime/sandbox/harness.ts'
+import { gradeAsJson } from '../in-process.ts'
+import { createTempDir } from '../workbench.ts'
+
+// Buggy programs about which an earlier report said something false. They're stored as text, because learners' code
+// doesn't have to pass our type checks. A name starts with the task number.
+
+const harness = await setUpHarness()
+
+const readProgram = (name: string) => readFileSync(new URL(`${name}.txt`, import.meta.url), 'utf8')
+
+const createOptions = (name: string) => harness.createGradeOptions(name.slice(0, 3), readProgram(name))
+
+/** Grades without shrinking, on all scenarios or only on one. */
+async function diagnose(name: string, only?: string) {
+  const options = await createOptions(name)
+  const runs = planRuns(options.grader, 1).filter(({ scenario }) => (only ?? scenario.name) === scenario.name)
+  return (await gradeRuns(options, runs)).report
+}
+
+const listFailures = ({ checks }: Report) => checks.filter(({ status }) => status === 'failed')
+
+const listSlugs = ({ mistakes }: Report) => mistakes.map(({ slug }) => slug)
+
+it.each([
+  ['1.5-ack-clears-outbox', 'convergence', 'partitioned-mesh'],
+  ['2.4-acked-deltas', 'idle-traffic', 'large-set'],
+  ['4.3-clock-ignores-counter', 'writes-win', undefined],
+])('%s fails %s without being mistaken for a similar bug', async (name, id, scenario) => {
+  const report = await diagnose(name, scenario)
+  expect(listFailures(report).map(({ id }) => id)).toContain(id)
+  expect(listSlugs(report)).toEqual([])
+})
+
+it("cites the same node's choices in a biased selection and in its diagnosis", async () => {
+  const options = await createOptions('2.1-first-k-peers')
+  const runs = planRuns(options.grader, 1).filter(({ scenario }) => scenario.name === 'mesh-5')
+  const { report, featuredRun } = await gradeRuns(options, runs)
+  expect(listSlugs(report)).toEqual(['fixed-peers'])
+  const cited = featuredRun?.events[report.mistakes[0]?.eventIds?.[0] ?? -1]
+  expect(cited).toMatchObject({ src: listFailures(report)[0]?.steps?.[0]?.node })
+})
+
+it("blames a write's timestamp, and not the node for storing that write", async () => {
+  const report = await diagnose('4.3-overwrite-ties')
+  expect(listFailures(report).map(({ id }) => id)).toEqual(['writes-win'])
+  expect(listSlugs(report)).toEqual(['lost-epsilon'])
+})
+
+describe('a digest that omits values', () => {
+  it("fails to converge, but doesn't bring a value back", async () => {
+    const report = await diagnose('4.5-digest-of-keys', 'replicas-5')
+    expect(listFailures(report).map(({ id }) => id)).toEqual(['convergence'])
+  })
+
+  it("is shown even if the values can't be found in messages", async () => {
+    const [failure] = listFailures(await diagnose('4.5-digest-of-keys', 'lookalikes'))
+    expect(failure?.steps?.filter(({ kind, link }) => kind === 'deliver' && link)).toHaveLength(2)
+  })
+})
+
+describe('an ack that deletes a newer entry', () => {
+  const name = '4.2-ack-deletes-newer-entry'
+
+  it('takes effect after the remove, in the report and in both kinds of replay', async () => {
+    const cwd = createTempDir()
+    writeFileSync(join(cwd, 'program.ts'), readProgram(name))
+    const { report } = await gradeAsJson(['4.2', '--file', 'program.ts', '--seed', '1'], { cwd })
+    const [{ steps = [], replay: id = '' } = {}] = listFailures(report)
+    expect(steps.map(({ kind, effect }) => [kind, effect?.kind])).toEqual([
+      ['send', undefined],
+      ['send', undefined],
+      ['deliver', 'changed'],
+      ['missing', undefined],
+    ])
+    const options = await createOptions(name)
+    const rebuilt = await replay(options, parseRunId(id) as RunId)
+    const saved = await replay(options, parseRunId(id) as RunId, rebuilt.featuredRun?.plan)
+    for (const replayed of [rebuilt.report, saved.report]) {
+      expect(replayed.mistakes).toEqual(report.mistakes)
+      expect(listFailures(replayed)[0]?.steps?.map(({ at }) => at)).toEqual(steps.map(({ at }) => at))
+    }
+  })
+})
+
+it('replays a diagnosis that the other runs support', async () => {
+  const options = await createOptions('4.3-overwrite-ties')
+  const run = { task: '4.3', scenario: 'clock-jump', seed: 1001, shrunk: true }
+  const rebuilt = await replay(options, run)
+  const saved = await replay(options, run, rebuilt.featuredRun?.plan)
+  expect(listSlugs(saved.report)).toEqual(['lost-epsilon'])
+  expect(saved.report.mistakes).toEqual(rebuilt.report.mistakes)
+})

@@ -1,0 +1,113 @@
+import { describe, expect, it } from 'vitest'
+import { Run } from '../../../lib/grading/checks/run.ts'
+import { step } from '../../../lib/grading/checks/steps.ts'
+import { selectVariableHistory } from '../../../lib/grading/explain/select-history.ts'
+import { listVariableEdits } from '../../../lib/grading/explain/variable-edits.ts'
+import { runBundle } from '../../../lib/grading/grader/run-plans.ts'
+import type { CheckResult } from '../../../lib/grading/report/report.ts'
+import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
+import type { Trace } from '../../../lib/simulator/trace/trace.ts'
+import { broadcast, createPlan } from '../../support/run.ts'
+import { setUpHarness } from './harness.ts'
+
+const harness = await setUpHarness()
+
+/** A client broadcasts 7 to n1 at 100 ms. The handler's statements are on lines 3, 4 and so on. */
+async function record(declarations: string, statements: string[]) {
+  const bundle = await harness.bundle(`export default function (node: any) { ${declarations}
+  node.on('broadcast', ({ message }: any) => {
+    ${statements.join(';\n')}
+    return { type: 'broadcast_ok' }
+  })
+}`)
+  const plan = createPlan({ operations: [broadcast(100, 'n1', 7)], until: 1000 })
+  const [trace] = (await runBundle(harness.sandbox, bundle, [plan])) as [Trace]
+  const recording = await recordCode(harness.sandbox, bundle, trace, { auditsWrites: true })
+  if (recording.kind !== 'recorded') throw new Error(recording.reason)
+  return { trace, steps: recording.steps }
+}
+
+describe('an edit', () => {
+  const unknown = undefined
+
+  it.each([
+    ['let a = 0, b = 0', ['a++', 'b = 2'], [3, 4]],
+    ['const s = { a: 0, b: 0 }', ['const alias = s', 'alias.b = 1', "alias['a']++"], [5, 4]],
+    ['const s = new Map([[1, 0]])', ['s.delete(1)', 's.set(message, 1)', 's.delete(9)'], [3, 4]],
+    ['const s = new Map([[1, new Set()]])', ['s.get(2)?.add(1)', 's.get(1)?.add(message)'], [4]],
+    ['let s = new Set([1])', ['node.now()', 's = new Set([2])'], [4, 4]],
+    ['const s = [1, 2]', ['node.now()', 's.length = 0'], [4]],
+    ['class C { #n = 0; add() { this.#n++ } }; const c = new C()', ['c.add(1)'], [1]],
+    ['let a = 0', ['a = 1', 'a = Math.max(a, 0)'], [unknown]],
+    ['const s = [1]', ['s.push(2)', 's.sort()'], [unknown]],
+    ['let s = [1, 2]', ['s = []', 's.push(3)'], [unknown, unknown]],
+    ['const s = { a: 0 }', ['s.a = 0', 'Object.assign(s, { a: 1 })'], [unknown]],
+    ['let a = 0', ['a = 0', '[a] = [1]'], [unknown]],
+  ])('has a line only if one line wrote there: `%s; %s`', async (declarations, statements, lines) => {
+    const { steps } = await record(declarations, statements)
+    expect(listVariableEdits(steps).map(({ line }) => line?.line)).toEqual(lines)
+  })
+
+  it.each([
+    ['const s = [1, 2, 1]', 's.shift()', { kind: 'removed', path: ['s'], members: ['1'], count: 1 }],
+    ['const s = [0, 0]', 's[1] = 4', { kind: 'value', path: ['s'], from: '[0, 0]', to: '[0, 4]' }],
+    [
+      'const s = new Map()',
+      "s.set('a', { log: [7] })",
+      { kind: 'value', path: ['s', 'a'], to: '{log: [7]}' },
+    ],
+    ['let s: any = { a: 1 }', 's = null', { kind: 'value', path: ['s'], from: '{a: 1}', to: 'null' }],
+    [
+      'const s = Array(2500).fill(0)',
+      's.push(1)',
+      { kind: 'value', path: ['s'], from: 'Array(2500)', to: 'Array(2501)' },
+    ],
+  ])('describes `%s; %s`', async (declarations, statement, edit) => {
+    const { steps } = await record(declarations, [statement])
+    expect(listVariableEdits(steps).map((recorded) => recorded.edit)).toEqual([edit])
+  })
+})
+
+describe('a history', () => {
+  /** For a failure in which n1 should have sent 7 to n2 by 500 ms. */
+  async function select(declarations: string, statements: string[]) {
+    const { trace, steps } = await record(declarations, statements)
+    const check: CheckResult = {
+      id: '',
+      name: '',
+      status: 'failed',
+      required: true,
+      message: '',
+      at: 500,
+      value: 7,
+      steps: [step.neverSent(100, 'n1', 'n2', 7)],
+    }
+    return selectVariableHistory(check, new Run(trace), steps, (line) => line)
+  }
+
+  it('has what a node believes about its peer, and not its counters or the stored value', async () => {
+    const history = await select('let count = 0; const seen = new Set(), has = { n2: new Set() }', [
+      'count++',
+      'seen.add(message)',
+      'has.n2.add(message)',
+    ])
+    expect(history).toMatchObject([
+      { node: 'n1', trigger: { kind: 'message', type: 'broadcast' }, changes: [{ path: ['has', 'n2'] }] },
+    ])
+  })
+
+  it('never shows a change without the changes that undid it', async () => {
+    const history = await select('const busy = new Set()', [
+      "busy.add('n2'); busy.add(message)",
+      'setTimeout(() => busy.delete(message), 50)',
+      "setTimeout(() => busy.delete('n2'), 100)",
+    ])
+    const changes = history.flatMap((entry) => entry.changes)
+    expect(changes.map(({ kind }) => kind)).toEqual(['added', 'removed', 'removed'])
+    expect(Math.max(...changes.map(({ rank }) => rank))).toBe(changes[0]?.rank)
+  })
+
+  it('ends at the failure', async () => {
+    expect(await select('const acked = { n2: 0 }', ['setTimeout(() => acked.n2++, 600)'])).toEqual([])
+  })
+})
