@@ -4,7 +4,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import Papa from 'papaparse'
-import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { solutionFile } from '../../lib/course/track/solutions.ts'
 import type { Task } from '../../lib/course/track/task.ts'
@@ -16,6 +15,7 @@ import { planRuns } from '../../lib/grading/grader/planned-runs.ts'
 import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
 import { Sandbox } from '../../lib/runtime/sandbox/sandbox.ts'
 import type { Trace } from '../../lib/simulator/trace/trace.ts'
+import { selectTasks } from '../support/select-tasks.ts'
 import { listMutants } from './mutate.ts'
 
 /** `why` is a reviewer's reason that the mutant may pass. */
@@ -30,13 +30,6 @@ try {
 } finally {
   sandbox.close()
   rmSync(folder, { recursive: true })
-}
-
-function selectTasks(numbers: string[]): Task[] {
-  const tasks = allTasks(loadTrack(root))
-  const unknown = numbers.find((number) => !tasks.some((task) => task.number === number))
-  if (unknown !== undefined) throw new Error(`There is no task ${unknown}.`)
-  return tasks.filter(({ number }) => numbers.length === 0 || numbers.includes(number))
 }
 
 async function audit(task: Task) {

@@ -3,14 +3,15 @@ import { solutionFile } from '../../course/track/solutions.ts'
 import { bundleProgram } from '../../runtime/build/bundle.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { Run } from '../checks/run.ts'
-import { evaluateRun, hasFailed, type RunEvaluation } from '../evaluate/evaluate.ts'
+import { evaluateRun, isRequiredFailure, type RunEvaluation } from '../evaluate/evaluate.ts'
 import { superviseHeavyRuns } from '../evaluate/heavy-runs.ts'
 import { runBundle } from '../grader/run-plans.ts'
 import type { GradingJob } from './job.ts'
 
 /**
- * Runs our solution on the plan of a generated run that failed. Returns undefined if it fails too, because the plan may
- * then ask for the impossible. Otherwise, returns the evaluation without any star that our solution also misses.
+ * Runs our solution on the plan of a generated run that failed. Returns undefined if it breaks a required check too,
+ * because the plan may then ask for the impossible. Otherwise, returns the evaluation without any star that our
+ * solution also misses.
  */
 export async function keepIfFair(
   { task, grader, sandbox }: Pick<GradingJob, 'task' | 'grader' | 'sandbox'>,
@@ -25,7 +26,8 @@ export async function keepIfFair(
     superviseHeavyRuns(grader),
   )
   const ours = evaluateRun(grader, new Run(trace as Trace))
-  if (hasFailed(ours)) return undefined
+  // If our solution only hit a limit, as it may on a busy machine, that must not turn a failure into a pass.
+  if (ours.findings.some(isRequiredFailure)) return undefined
   const missed = ours.findings.filter(({ finding }) => finding.kind === 'fails').map(({ check }) => check)
   const findings = evaluation.findings.map(({ check, finding }) => ({
     check,

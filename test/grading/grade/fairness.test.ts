@@ -44,6 +44,18 @@ it('counts a generated run that only the learner fails', async () => {
   expect([report.verdict, report.notes]).toEqual(['violated', undefined])
 })
 
+it('counts a failure if our solution only hits a limit on that plan', async () => {
+  const source = readFileSync(options.file, 'utf8').replace('node.every(', 'void (')
+  const { file } = await harness.createGradeOptions('5.5', source)
+  // Replies to clients fit, but gossip doesn't.
+  const runs = planRuns(grader, 1).map((run) => ({
+    ...run,
+    plan: { ...run.plan, caps: { messageBytes: 50 } },
+  }))
+  const { report } = await gradeRuns({ ...options, grader, file }, runs)
+  expect([report.verdict, report.notes]).toEqual(['violated', undefined])
+})
+
 it('keeps fuzzing after an unfair run', async () => {
   const { coverage, unfairRuns, failure } = await fuzz({ ...options, grader }, { runs: 4 })
   expect([coverage.runs, unfairRuns, failure]).toEqual([3, 1, undefined])
