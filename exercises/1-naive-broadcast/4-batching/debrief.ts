@@ -43,13 +43,13 @@ export const debrief: DebriefSpec = {
   },
 }
 
-type Row = { forwards: number; latencyMs: number | null }
+type Row = { maxDelayMs: number; forwards: number; latencyMs: number | null }
 
 /** A program may flush early, so the longer delay doesn't have to change anything. */
 function describeChange(short: Row, long: Row): string {
-  const forwards = `Raising max_delay_ms took your forwards per value from ${format.metric(short.forwards)} to ${format.metric(long.forwards)}`
+  const forwards = `Raising max_delay_ms from ${short.maxDelayMs} to ${long.maxDelayMs} took your forwards per value from ${format.metric(short.forwards)} to ${format.metric(long.forwards)}`
   if (short.latencyMs === null || long.latencyMs === null) return `${forwards}.`
   const change = `${forwards}, and the median latency from ${format.duration(short.latencyMs)} to ${format.duration(long.latencyMs)}.`
   const isTradeOff = short.forwards > minRatio * long.forwards && long.latencyMs > minRatio * short.latencyMs
-  return isTradeOff ? `${change} Waiting longer buys fewer messages with latency.` : change
+  return isTradeOff ? `${change} That change buys fewer messages with latency.` : change
 }

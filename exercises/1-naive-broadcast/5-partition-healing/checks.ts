@@ -52,7 +52,7 @@ export function* limitsPartitionTraffic(run: Run) {
         const valueCount = writes.filter(([first]) => first && first.invokedAt < at).length
         yield fail({
           reason: 'traffic-during-partition',
-          message: `${node} sent ${format.count(busiest.length, 'message')} in one second during the partition "${partition.name}". Once writes stop, the limit is ${limit}, however many values are pending.`,
+          message: `${node} sent ${format.count(busiest.length, 'message')} in one second during the partition "${partition.name}", counting replies. Once writes stop, the limit is ${limit}, however many values are pending.`,
           at,
           expected: limit,
           actual: busiest.length,

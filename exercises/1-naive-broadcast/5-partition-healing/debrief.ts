@@ -39,7 +39,7 @@ export const debrief: DebriefSpec = {
     ])
     const [own] = rows
     return {
-      summary: `A full mesh of 5 takes ${writes} writes during a 10 s partition (mean of ${seeds} seeds). The partition dropped ${format.number(own.messages)} of your messages. Our designs all retry once a second. Our anti-entropy also floods each new value, and keeps sending when idle. Acks per value drop the most, because each value has its own retries.`,
+      summary: `A full mesh of 5 takes ${writes} writes during a 10 s partition (mean of ${seeds} seeds). The partition dropped ${format.number(own.messages)} of your messages. Our designs all retry once a second. Our anti-entropy also floods each new value, and keeps sending when idle. With acks per value, each value has its own retries.`,
       table: {
         columns: [
           { heading: 'design' },

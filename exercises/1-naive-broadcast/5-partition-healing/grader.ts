@@ -44,7 +44,7 @@ export default defineGrader({
     ),
     star(
       'partition-traffic',
-      'Once writes stop, a partitioned node sends at most 10 messages/s',
+      'Once writes stop, a partitioned node sends ≤ 10 messages/s, replies too',
       limitsPartitionTraffic,
       {
         // Between back-to-back partitions, a node may send a burst to catch up.

@@ -51,5 +51,5 @@ function describeSimulatedFanout(fanout: number): string {
   const senders = solveGossip({ nodes, fanout, rounds: rounds - 1 }).map(({ missed }) =>
     Math.round(nodes - missed),
   )
-  return `Your simulation says that K = ${fanout} is enough. The bound answers a different question: reaching one given peer, not all ${nodes} nodes. It also ignores forwarding, which adds senders each round (with that K, in theory about ${senders.join(', ')}).`
+  return `Your simulation says that K = ${fanout} is enough. The bound answers a different question: reaching one given peer, not all ${nodes} nodes. It also ignores forwarding, which adds senders each round (with K = ${fanout}, in theory about ${senders.join(', ')}).`
 }

@@ -51,7 +51,7 @@ export default defineGrader({
     ),
     star(
       'epidemic',
-      'Given model: "epidemic", calc_fanout solves gossip exactly instead',
+      'Given model: "epidemic", miss_prob is exact, for gossip missing any node',
       function* (run) {
         yield checkReplies(run, replySchemas)
         yield* findsMinFanout(run, epidemicModel)

@@ -7,7 +7,7 @@ const intervalMs = 500
 
 /**
  * The convergence deadline after the last write or heal. It allows eight rounds of push-pull exchanges (500 ms plus up
- * to six 20 ms messages each), after which even 25 nodes differ with probability below 10⁻⁷. grader.test.ts checks ten.
+ * to six 20 ms messages each), after which ten nodes still differ with probability below 10⁻⁷. See grader.test.ts.
  */
 export const deadlineMs = 5000
 

@@ -20,7 +20,7 @@ export const debrief: DebriefSpec = {
     )
     const { size, label, before, after } = rows.at(-1) as (typeof rows)[number]
     return {
-      summary: `Three nodes are in sync. Each of yours starts ${formatRate(after.perSecond)}, and ${label} starts ${formatRate(before.perSecond)}, so the table compares one exchange, including replies. With ${format.number(size)} values and equal rates, ${describeSaving(label, before.bytes / after.bytes)}.`,
+      summary: `Three nodes are in sync. Each of yours starts ${formatRate(after.perSecond)}, and ${label} starts ${formatRate(before.perSecond)}, so the table compares one exchange, including replies. With ${format.number(size)} values, ${describeSaving(label, before.bytes / after.bytes)}.`,
       table: {
         columns: [
           { heading: 'values stored' },
@@ -39,7 +39,8 @@ const formatRate = (perSecond: number) =>
 
 /** The learner's 2.3 may already avoid sending its set. */
 function describeSaving(label: string, ratio: number): string {
-  if (ratio >= 1.5) return `${label} sends ${format.number(Number(ratio.toPrecision(2)))} times as many bytes`
+  if (ratio >= 1.5)
+    return `${label} sends ${format.number(Number(ratio.toPrecision(2)))} times as many bytes per exchange`
   return ratio > 1 ? 'your digests save little' : 'your digests save nothing'
 }
 

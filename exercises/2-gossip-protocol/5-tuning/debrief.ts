@@ -33,7 +33,7 @@ export const debrief: DebriefSpec = {
       ({ perOp }) => -perOp,
     )
     const best = cheapest
-      ? ` With a median under ${limits.medianMs} ms and a max under ${limits.maxMs} ms, none is cheaper than ${cheapest.label}.`
+      ? ` Of the rows that met both latency limits, none cost less than ${cheapest.label}.`
       : ''
     return {
       summary: `In grading, your defaults cost ${cost} messages per request, or ${partitionedCost} with a partition. Below, each setting ran the same ${format.duration(sweepLoadMs)} load once, without faults.${best}`,

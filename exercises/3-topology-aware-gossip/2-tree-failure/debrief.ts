@@ -16,7 +16,7 @@ export const debrief: DebriefSpec = {
         ? 'Your fallback sent a value only to nodes that lacked it.'
         : `Your fallback also resent a value to up to ${format.count(needless, 'node')} that already had it.`
     return {
-      summary: `In 10 runs, a different one of 10 nodes crashed. Later values reached the other 9 within ${format.duration(ms)}. ${waste} The first row is from before the crashes.`,
+      summary: `In each of 10 runs, a different one of 10 nodes crashed. Later values reached the other 9 within ${format.duration(ms)}. ${waste} The first row is from before the crashes.`,
       table: {
         columns: [
           { heading: 'crashed node' },

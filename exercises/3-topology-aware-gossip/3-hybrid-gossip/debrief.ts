@@ -57,7 +57,7 @@ export const debrief: DebriefSpec = {
           slowestMs,
         ]),
       },
-      limitation: `gossip can't cross a partition. With a 2 s partition, ${wait}.`,
+      limitation: `gossip can't cross a partition. Counting a 2 s partition and the repair after it, ${wait}.`,
     }
   },
 }

@@ -65,7 +65,7 @@ export const mistakes: Mistake[] = [
     title: 'Gossip races the tree',
     cause:
       'The node gossips new values too soon, so some peers get them by gossip before the tree delivers them.',
-    fix: 'Leave a value out of gossip until the node has had it for about 500 ms, so that the tree delivers it first. Check that a tree message is forwarded even if gossip brought its value.',
+    fix: 'Check that a tree message is forwarded even if gossip brought its value. If gossip still gets ahead, leave a value out of it until the node has had that value for about 500 ms.',
     reasons: ['low-tree-share', 'slower-than-tree'],
     *evidence(run, finding) {
       const arrivals = findPeerArrivals(run)

@@ -10,15 +10,19 @@ export const debrief: DebriefSpec = {
     const readBefore = (id: string, time: number) =>
       getChanges(run).findLast(({ node, at }) => node === id && at < time)?.after ?? 0
     const [left, right] = [readBefore('n1', healedAt), readBefore('n5', healedAt)]
+    const earlier = findAddsUntil(run, run.partitions[0]?.from ?? 0)
+    const during = adds.filter((add) => !earlier.includes(add))
     return {
-      summary: `In one run, a partition separated n1 from n5 for 10 s. When it healed, n1 read ${left} and n5 read ${right}. Merging those totals gives ${left + right} by sum, or ${Math.max(left, right)} by maximum. Your nodes converged on ${sumDeltas(adds)}. A total alone doesn't say which adds it includes.`,
+      summary: `In one run, the total was ${sumDeltas(earlier)} when a partition separated n1 and n2 from the rest for 10 s. When it healed, n1 read ${left} and n5 read ${right}. Merging those totals gives ${left + right} by sum, or ${Math.max(left, right)} by maximum. Your nodes converged on ${sumDeltas(adds)}. A total alone doesn't say which adds it includes.`,
       table: {
-        columns: ['node', 'all of its own adds', 'value at the heal', 'final value'].map((heading) => ({
-          heading,
-        })),
+        columns: ['node', 'added before', 'added during', 'value at the heal', 'final value'].map(
+          (heading) => ({
+            heading,
+          }),
+        ),
         rows: nodes.map((id) => [
           id,
-          sumDeltas(adds.filter(({ node }) => node === id)),
+          ...[earlier, during].map((phase) => sumDeltas(phase.filter(({ node }) => node === id))),
           readBefore(id, healedAt),
           readBefore(id, endsAt),
         ]),

@@ -12,7 +12,8 @@ import {
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
 const nodes = nodeIds(25)
 const valueCount = 20
-const everyMs = 150
+/** Not a multiple of half a round, so that writes fall at every point of a round. */
+const everyMs = 147
 const latencyMs = 10
 const settleMs = 2000
 const downtimeMs = 200
@@ -59,7 +60,7 @@ const comparison: Comparison = {
     },
     {
       name: 'restart',
-      title: `After the last value, ${restartCount} nodes restart in turn with empty state, each at a different point in a round.`,
+      title: `After the last value, ${restartCount} nodes restart in turn with empty state, at different points in their peers' rounds. A restarted node's own first round comes a full interval later.`,
       plan(seed) {
         const victims = toShuffled(createRng(seed, 'crash'), nodes).slice(0, restartCount)
         const faults = victims.map((node, index) => {

@@ -11,7 +11,8 @@ import {
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
 const nodes = nodeIds(25)
 const valueCount = 30
-const everyMs = 100
+/** Not a multiple of the sync interval, so that writes fall at every point of a round. */
+const everyMs = 103
 const lastWriteAt = 50 + (valueCount - 1) * everyMs
 const lingerMs = 2000
 const repairMs = 3000

@@ -71,7 +71,7 @@ const comparison: Comparison = {
     ],
     notes: [
       'Residue: the fraction of nodes that never got the rumor. Traffic: rumors sent per node, without polls and feedback. t_ave and t_last: the mean and the last cycle in which a node first got the rumor.',
-      "Over many runs, our t_ave for push is lower than the paper's, except with a coin and k = 1. We don't know why. We couldn't verify the paper's t_ave for pull, so it's omitted.",
+      "Where our t_ave for push differs from the paper's, we don't know why. We couldn't verify the paper's t_ave for pull, so it's omitted.",
       'With a coin and k = 1, the rumor follows a single chain of nodes. Its length varies widely and is skewed toward long chains, so those intervals are rough.',
       `The network has no faults. To save time, runs with pull stop after ${maxPullCycles} cycles, and we skip the paper's rows for larger k.`,
     ],

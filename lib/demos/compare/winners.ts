@@ -5,8 +5,11 @@ import type { ComparisonMetric } from './comparison.ts'
 /** One contender's result on each seed. Null if the measured event never happened. */
 export type Samples = readonly (number | null)[]
 
+/** Results this close count as a tie. */
+const tieRatio = 1.05
+
 /** How many times the winner's result a loser's must be. Shorter field names alone could save a third of the bytes. */
-const minRatios: Record<ComparisonMetric['unit'], number> = { count: 1.05, ms: 1.05, bytes: 1.5 }
+const minRatios: Record<ComparisonMetric['unit'], number> = { count: tieRatio, ms: tieRatio, bytes: 1.5 }
 
 /** Null if any sample is, because a mean of the others would hide the worst runs. */
 export function averageSamples(samples: Samples): number | null {
@@ -27,7 +30,7 @@ export function findWinners<Entry extends { samples: Samples }>(
     const [leaders, others] = [ranked.slice(0, count), ranked.slice(count)]
     // Naming a leader that is far behind another one would suggest a tie.
     const means = leaders.map(getMean)
-    if (Math.max(...means) > minRatios[unit] * Math.min(...means)) break
+    if (Math.max(...means) > tieRatio * Math.min(...means)) break
     if (leaders.every((a) => others.every((b) => clearlyBeats(a.samples, b.samples, minRatios[unit]))))
       return entries.filter((entry) => leaders.includes(entry))
   }

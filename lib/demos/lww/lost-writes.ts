@@ -44,7 +44,8 @@ export function buildLostWritePlan(
   seed: number,
   mode: ConflictMode,
 ): Plan {
-  const rng = createRng(seed, `losses ${clients} ${skewMs}`)
+  // Every skew gets the same writes, so that results differ only because of the clocks.
+  const rng = createRng(seed, `losses ${clients}`)
   const nodes = nodeIds(replicas)
   const workload = new VersionedWorkload(nodes)
   workload.setMode(mode)

@@ -31,7 +31,7 @@ export interface Node<
   /** This node's ID, such as `"n1"`. */
   readonly id: string
 
-  /** The IDs of all nodes, including this one. The order is the same on every node. */
+  /** The IDs of all nodes, including this one. The order is the same on every node, but may not be sorted. */
   readonly nodeIds: readonly string[]
 
   /** The IDs of all other nodes, whether or not they are neighbors in the topology. */

@@ -27,5 +27,6 @@ it('ignores a lead in bytes that another encoding could reverse', () => {
 
 it('names several winners only if they are nearly tied', () => {
   expect(listWinners('ms', repeat(10), repeat(10), repeat(90))).toEqual([0, 1])
+  expect(listWinners('bytes', repeat(161), repeat(225), repeat(900))).toEqual([])
   expect(listWinners('ms', repeat(0), [0, 0, 0, 0, 50], repeat(90))).toEqual([])
 })

@@ -44,7 +44,7 @@ function renderPlot(table: DebriefTable, plot: DebriefPlot, { symbols }: RenderO
     }
     const isTaken = line[column] !== shade && line[column] !== ' '
     line[column] = isTaken ? '+' : sanitize(String(row[0])).charAt(0)
-    if (isTaken) notes.add('+ several')
+    if (isTaken) notes.add('+ overlap')
   }
   // A row is labeled with its upper edge.
   const labels = new Map([

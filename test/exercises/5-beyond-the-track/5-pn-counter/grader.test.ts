@@ -26,6 +26,6 @@ it.each(bugs)('a program that %s fails %s', async (_, check, scenario, file, fro
 
 it("shows in the debrief that every node ends with the sum of all nodes' adds", async () => {
   const { rows } = (await measureDebrief(grader, solution)).table
-  const total = rows.reduce((sum, [, ownAdds]) => sum + Number(ownAdds), 0)
+  const total = rows.reduce((sum, [, before, during]) => sum + Number(before) + Number(during), 0)
   expect(rows.map((row) => row.at(-1))).toEqual(Array(5).fill(total))
 })

@@ -29,7 +29,7 @@ it('says when points share a cell or are missing', () => {
     ['B', 1, 101],
     ['C', 1, '> 2 s'],
   ])
-  expect(text).toContain('+ several, some off scale')
+  expect(text).toContain('+ overlap, some off scale')
   expect(text).toMatch(/│░+\+░/)
 })
 
