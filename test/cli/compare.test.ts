@@ -87,6 +87,12 @@ describe('workbench compare', () => {
     expect(idleBytes('buckets')).toBe(idleBytes('digest'))
   })
 
+  it('changes only the clocks when it adds skew, so version vectors keep the same siblings', () => {
+    const countSiblings = (trial: string) => findResult('lww-vv', trial, 'version vectors')?.valuesToSettle
+    expect(countSiblings('eight')).toBeGreaterThan(1)
+    expect(countSiblings('skewed')).toBe(countSiblings('eight'))
+  })
+
   it('shows that push-pull refills a restarted node fastest, wherever in a round it restarts', () => {
     const catchUpMs = (name: string) => Number(findResult('push-pull', 'restart', name)?.catchUpMs)
     expect(catchUpMs('push-pull')).toBeLessThan(Math.min(catchUpMs('push'), catchUpMs('pull')))

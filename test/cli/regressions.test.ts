@@ -11,7 +11,7 @@ import { setUpHarness } from '../runtime/sandbox/harness.ts'
 import { gradeAsJson } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir } from './workbench.ts'
 
-// Programs that were written from public bug reports, and that an earlier grader judged or explained wrongly.
+// Programs that were written from public bug reports or in blind trials, and that an earlier grader judged or explained wrongly.
 // They're stored as text, because learners' code doesn't have to pass our type checks.
 
 /** `name` starts with the task number. */
@@ -38,13 +38,19 @@ async function gradeUntilFailure(name: string) {
 }
 
 it.each([
+  '1.1-ambiguous-message-ids',
   '1.3-gossips-on-every-write',
   '1.4-tick-outlives-configure',
+  '1.5-drains-backlog-slowly',
   '1.5-resends-backlog-on-every-write',
   '1.5-unreachable-never-tried-again',
   '2.4-pushes-back-only-if-larger',
+  '2.4-repair-keeps-cached-digest',
+  '2.5-counts-fanout-as-sent',
   '3.2-acks-after-first-copy',
+  '3.2-each-write-resets-fallback',
   '3.3-repaired-values-not-passed-on',
+  '4.2-omits-early-tombstones',
   '4.2-silent-while-set-is-empty',
   '4.2-tombstones-expire',
   '4.3-node-ids-as-numbers',
@@ -56,6 +62,7 @@ it.each([
   '5.2-ring-slot-survives-restart',
   '5.3-keeps-only-greatest-dot',
   '5.3-keeps-what-both-sides-show',
+  '5.5-overflows-32-bits',
   '5.5-stops-gossiping-when-idle',
 ])('%s fails', async (name) => {
   expect(await gradeUntilFailure(name)).toBe('violated')

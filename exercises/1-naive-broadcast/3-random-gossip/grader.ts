@@ -20,9 +20,12 @@ import { idleScenarios, problem, scenarios } from './scenarios.ts'
 const restartScenarios = ['restart', 'generated-restarts']
 
 /** The deadline starts with the last write, or with a node's restart if that's later. */
+const catchesUp = (run: Run) => checkConvergenceDeadline(run, workload, convergenceMs, 'restarted')
+
 function* converges(run: Run) {
-  yield checkConvergenceDeadline(run, workload, convergenceMs)
-  yield checkNoLostValues(run, workload)
+  yield checkConvergenceDeadline(run, workload, convergenceMs, 'never-restarted')
+  // A restarted node that lacks a value is reported once, by its own check.
+  if (catchesUp(run).kind !== 'fails') yield checkNoLostValues(run, workload)
 }
 
 /** Periodic gossip to random neighbors, with 20% message loss. Nodes crash for good, or restart with no state. */
@@ -38,10 +41,9 @@ export default defineGrader({
     readsOnlyWrittenValues(workload),
     sendsOnlyToNeighbors(),
     check('convergence', 'Converges within 5 s of the last write, despite loss and crashes', converges, {
-      except: restartScenarios,
       deadlineMs: 5000,
     }),
-    check('restart-recovery', 'Restarted nodes catch up within 5 s', converges, {
+    check('restart-recovery', 'Restarted nodes catch up within 5 s', catchesUp, {
       only: restartScenarios,
       deadlineMs: 5000,
     }),

@@ -174,7 +174,7 @@ export const scenarios: Scenario[] = [
     // A node can't know what it sent before it crashed, so it stays down for a whole window of the rate limit.
     faultModel: {
       ...restartingCluster,
-      maxRequests: 300,
+      maxRequests: 500,
       loss,
       crashes: { maxCount: 3, downMs: { min: 1000, max: 20_000 } },
     },

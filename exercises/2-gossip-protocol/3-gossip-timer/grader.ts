@@ -17,8 +17,12 @@ import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
 import { problem, scenarios } from './scenarios.ts'
 
+const restarts = ['late-join', 'restart', 'generated-restarts']
+const convergence = 'Converges within 5 s despite 30% message loss, and after partitions'
+
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, deadlineMs)
-const catchesUp = (run: Run) => checkConvergenceDeadline(run, workload, deadlineMs)
+const catchesUp = (run: Run) => checkConvergenceDeadline(run, workload, deadlineMs, 'restarted')
+const othersConverge = (run: Run) => checkConvergenceDeadline(run, workload, deadlineMs, 'never-restarted')
 const convergesByPull = (run: Run) => checkAckedValuesAfterHeal(run, workload, pullDeadlineMs)
 
 /** Gossip on a timer. A round sends `gossip_sync` to K random peers. `configure` changes K and the interval. */
@@ -41,12 +45,13 @@ export default defineGrader({
       except: ['one-active'],
       modes: ['exact-timing', 'partial-runs'],
     }),
-    check('convergence', 'Converges within 5 s despite 30% message loss, and after partitions', converges, {
+    check('convergence', convergence, converges, {
       only: ['lossy-2', 'lossy-25', 'isolated', 'generated'],
       deadlineMs: 5000,
     }),
+    check('convergence', convergence, othersConverge, { only: restarts, deadlineMs: 5000 }),
     check('late-join', 'A node that starts late, or restarts empty, catches up within 5 s', catchesUp, {
-      only: ['late-join', 'restart', 'generated-restarts'],
+      only: restarts,
       deadlineMs: 5000,
     }),
     check('random-peers', 'Picks new random peers for each round', checkRandomPeers, {

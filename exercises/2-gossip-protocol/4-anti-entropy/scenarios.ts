@@ -236,10 +236,15 @@ export const scenarios: Scenario[] = [
       maxPhases: 3,
       partitions: { durationMs: { min: 200, max: 60_000 } },
     },
-    workload(rng, { nodes, slots, endsAt }) {
+    workload(rng, { nodes, phases, slots, endsAt }) {
+      // These arrive while nodes are repairing each other.
+      const digests = phases.flatMap(({ to }) =>
+        sendToAll(to + randInt(rng, 1, 600), nodes, { type: 'digest' }),
+      )
       const requests = sortByTime([
         ...drawEdgeCaseBroadcasts(rng, slots),
         ...drawQueries(rng, slots, ['digest', 'read']),
+        ...digests,
         ...readDigestsAndValues(afterDeadline(endsAt), nodes),
       ])
       return plan({ nodes, requests, lingerMs: 500 })

@@ -129,7 +129,7 @@ export const scenarios: Scenario[] = [
       const writes = randomDistinctValues(rng, 63 * nodes.length).map((value, index) =>
         broadcastRequest(100 + (100 * index) / nodes.length, nodes[index % nodes.length] as string, value),
       )
-      const requests = [...changes, ...writes].sort((a, b) => a.at - b.at)
+      const requests = [...changes, ...writes, ...requestStats(6300, nodes)].sort((a, b) => a.at - b.at)
       return plan({ topology: gridTopology(3), requests, lingerMs: 100 })
     },
   },

@@ -68,7 +68,8 @@ export function* sendsOneCopyPerNode(run: Run) {
       value,
       steps: learn
         ? [describeTrigger(learn), step.stateChanged(learn)]
-        : explainMissingValue(run, value, missing, write),
+        : // The value may have stopped earlier, at a node that received its copy and discarded it.
+          explainMissingValue(run, value, run.replicas.nodesMissing(value), write),
     })
   }
 }

@@ -40,7 +40,7 @@ export default defineGrader({
     repliesAsDocumented(replySchemas),
     check(
       'vectors',
-      "A client's nth write to a key has count n; other counts come from context",
+      "vv mode: a client's nth write to a key has count n; context sets the rest",
       prerequisite(assignsVectors),
       { ...inVvMode, modes: ['partial-runs'] },
     ),

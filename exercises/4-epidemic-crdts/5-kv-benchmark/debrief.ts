@@ -85,11 +85,17 @@ export function measureStore(runs: Run[]) {
  * The time from a write's arrival until every node had that value, a later write to the same key, or the key's final
  * value. A write that is overwritten in flight therefore still converges. Infinity if it never did.
  */
-export function measureConvergence(run: Run, { key, received }: StoreWrite): number {
+export function measureConvergence(run: Run, { key, node: writer, received }: StoreWrite): number {
+  // With logical clocks, an earlier concurrent write may be the one that wins.
+  const replacesIt = ({ entryId }: StoreWrite) =>
+    (run.replicas.learned(entryId).get(writer)?.id ?? -1) > received.id
   const sufficient = getWrites(run)
     .filter((write) => write.key === key)
     .filter(
-      (write) => write.received.id >= received.id || run.replicas.nodesMissing(write.entryId).length === 0,
+      (write) =>
+        write.received.id >= received.id ||
+        replacesIt(write) ||
+        run.replicas.nodesMissing(write.entryId).length === 0,
     )
   const reachedAt = run.nodes.map((node) =>
     Math.min(...sufficient.flatMap(({ entryId }) => run.replicas.learned(entryId).get(node)?.at ?? [])),

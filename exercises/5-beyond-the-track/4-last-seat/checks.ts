@@ -221,8 +221,9 @@ function describePartitionAt(run: Run, at: number): Step | undefined {
 function describeChange({ node, cause, trigger: { message }, before, balance, sold }: BalanceChange): Step {
   const action = message ? step.received(message).text : `A timer fired on ${node}.`
   const copy = message && message.deliveries[0] !== cause ? ' It was a duplicate.' : ''
+  const change = before === balance ? `stayed at ${balance}` : `went from ${before} to ${balance}`
   const sales = sold === 0 ? '' : `, and it sold ${format.count(sold, 'seat')}`
-  return step.event(cause, `${action}${copy} ${node}'s balance went from ${before} to ${balance}${sales}.`)
+  return step.event(cause, `${action}${copy} ${node}'s balance ${change}${sales}.`)
 }
 
 /** Lists the initial shares, if they don't add up to the number of seats. */

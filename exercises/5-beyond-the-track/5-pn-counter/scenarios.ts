@@ -85,7 +85,7 @@ export const scenarios: Scenario[] = [
       nodes: { min: 2, max: 5 },
       latency: { kind: 'uniform', min: 5, max: 20 },
       startMs: { min: 100, max: 3000 },
-      partitions: { durationMs: { min: 500, max: 20_000 }, oneWay: true },
+      partitions: { durationMs: { min: 500, max: 60_000 }, oneWay: true },
       loss: 0.2,
       duplicate: 0.2,
       reorder: { probability: 0.3, maxDelayMs: 400 },
@@ -94,7 +94,11 @@ export const scenarios: Scenario[] = [
       const drawSign = drawOperationMix(rng, [1, 1, -1, 0])
       // Equal deltas expose deduplication by value. Many large ones would have too many possible sums to check.
       const maxDelta = slots.length > 50 ? 3 : pickRandom(rng, [1, 50, 50])
-      const requests = slots.map(({ at, node }) => add(at, node, drawSign() * randInt(rng, 1, maxDelta)))
+      // Some totals overflow 32 bits.
+      const unit = pickRandom(rng, [1, 1, 1, 1, 1e9])
+      const requests = slots.map(({ at, node }) =>
+        add(at, node, drawSign() * unit * randInt(rng, 1, maxDelta)),
+      )
       return plan({ nodes, requests, faultFreeAt: endsAt, readAt: endsAt + settleMs })
     },
   }),

@@ -7,6 +7,7 @@ import { isClient, type Value, valueKey } from '../../simulator/protocol/message
 import { containsValue, type SentMessage } from '../../simulator/trace/trace-index.ts'
 import type { Run } from '../checks/run.ts'
 import { findCauseStep, type HandlerEffect, type StateChange, type Step } from '../checks/steps.ts'
+import { hasArrived } from '../checks/values/link-traffic.ts'
 import type { CheckResult } from '../report/report.ts'
 
 /** These keep a report short enough for one screen. */
@@ -24,13 +25,15 @@ export function findHandlerEffects(
   const handlers = new Map(codeSteps.map((codeStep) => [codeStep.eventId, codeStep]))
   const cause = findCauseStep(steps)
   const rank = (step: Step) => (step === cause || step.passesIf ? 0 : step.link ? 1 : 2)
-  const isRelevant = ({ kind }: HandlerEffect, step: Step, { event }: SentMessage) => {
+  const isRelevant = ({ kind }: HandlerEffect, step: Step, message: SentMessage) => {
+    // Only a filter ran, and the step already says that it rejected the message.
+    if (kind === 'unchanged' && !hasArrived(message)) return false
     // A store's comparison already shows what changed, in the task's terms.
     if (kind === 'changed' && step.comparison?.rows.every(({ element }) => !element)) return false
     // If the failure is about what a node sent, such as its timing, the receiver is beside the point.
     if (step.link && step.kind === 'send' && !steps.some((other) => other.kind === 'missing')) return false
     if (step === cause || step.passesIf) return true
-    if (isClient(event.src)) return step.kind === 'deliver'
+    if (isClient(message.event.src)) return step.kind === 'deliver'
     // It's no news that a message about something else changed nothing.
     return kind === 'changed' || step.value !== undefined
   }

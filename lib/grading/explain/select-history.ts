@@ -135,6 +135,8 @@ function abbreviate(edit: VariableEdit, isAboutFailure: (text: string) => boolea
       ...(edit.from && { from: shorten(edit.from) }),
       ...(edit.to && { to: shorten(edit.to) }),
     }
+  // A complete list keeps its order, which may be what explains the failure.
+  if (edit.members.length <= maxMembers) return { ...edit, members: edit.members.map(shorten) }
   const members = edit.members.toSorted((a, b) => Number(isAboutFailure(b)) - Number(isAboutFailure(a)))
   return { ...edit, members: members.slice(0, maxMembers).map(shorten) }
 }

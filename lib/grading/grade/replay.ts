@@ -18,21 +18,23 @@ import { amendReport, finishGrading, type GradeResult } from './result.ts'
  * Grades the program on a single run, using the saved plan or else rebuilding it from the run ID. Shrinking depends on
  * the program, so a rebuilt shrunk run may differ from the original.
  */
-export async function replay(
-  options: GradeOptions,
-  { scenario: name, seed, shrunk }: RunId,
-  savedPlan?: Plan,
-): Promise<GradeResult> {
+export async function replay(options: GradeOptions, id: RunId, savedPlan?: Plan): Promise<GradeResult> {
+  const { scenario: name, seed, shrunk } = id
   const scenario = options.grader.scenarios.find((candidate) => candidate.name === name)
   if (scenario === undefined) throw new UserError('unknown-scenario', formatUnknownScenario(options, name))
   const plan = savedPlan ?? (await searchAgain(options, name, seed)) ?? buildSeededPlan(scenario, seed)
   const job = await buildJob({ ...options, grader: await restrictGraderToPlan(options, plan) }, [
     { scenario, plan },
   ])
+  const judged = await judgeRuns(job)
+  if (shrunk && savedPlan === undefined) {
+    const smaller = (await shrinkCounterexample(job, judged)).failure?.failingRun.run.plan
+    // Every check's result must describe the run that is shown, and not the one that it was shrunk from.
+    if (smaller?.shrunkFrom) return replay({ ...options, bundled: job.bundled }, id, smaller)
+  }
   const canRebuild = plan.shrunkFrom !== undefined && name !== options.grader.schedules?.scenario
   const original = canRebuild ? { scenario, plan: buildSeededPlan(scenario, seed) } : undefined
-  let judgment = await confirmDiagnosis({ ...options, bundled: job.bundled }, await judgeRuns(job), original)
-  if (shrunk && savedPlan === undefined) judgment = await shrinkCounterexample(job, judgment)
+  const judgment = await confirmDiagnosis({ ...options, bundled: job.bundled }, judged, original)
   // A replay must show the same steps as the report that suggested it.
   const result = await reportJudgment(job, await explainCounterexample(job, judgment))
   return finishGrading(job, amendReport(result, { isReplay: true }))

@@ -25,6 +25,8 @@ const quietPhaseMs: Range = { min: 200, max: 3000 }
 const defaultGapMs: Range = { min: 20, max: 6000 }
 /** Long enough for a program to back off, expire its state or stop its timers. */
 const longGapMs: Range = { min: 10_000, max: 60_000 }
+/** How long a steady run's load continues after its fault. */
+const steadyRecoveryMs = 2500
 
 /**
  * Draws a schedule from a fault model. Each run enables a random subset of the fault types, because one fault can mask
@@ -46,8 +48,10 @@ export function drawFaultSchedule(model: FaultModel, rng: Rng, seed: number, siz
     network.reorder = reorder.probability
     network.reorderMs = reorder.maxDelayMs
   }
-  if (clockSkewMs !== undefined && rng() < 0.5) network.skew = drawSkew(rng, nodes, clockSkewMs)
-  if (model.clockStepMs !== undefined && rng() < 0.5) {
+  // A grading has few wide runs, and ties among many nodes need equal clocks, so every other one has those.
+  const drawHasClockFault = () => !size.hasBusyNode && rng() < 0.5
+  if (clockSkewMs !== undefined && drawHasClockFault()) network.skew = drawSkew(rng, nodes, clockSkewMs)
+  if (model.clockStepMs !== undefined && drawHasClockFault()) {
     const stepMs = randInt(rng, model.clockStepMs.min, model.clockStepMs.max)
     const at = randInt(rng, model.startMs.min, endsAt)
     network.faults.push({ kind: 'clock-step', node: pickRandom(rng, nodes), at, stepMs })
@@ -72,7 +76,8 @@ function drawPhases(model: FaultModel, rng: Rng, seed: number, size: SwarmSize):
   const count = randInt(rng, 1, size.maxPhases)
   const limit = ({ min, max }: Range) => ({ min, max: Math.max(min, Math.min(max, size.maxIntervalMs)) })
   // Most faults hit the same node, because many bugs appear only when a node fails a second time.
-  const preferredNode = pickRandom(rng, nodes)
+  // A steady run picks one of the first nodes, which programs tend to make a root or a hub.
+  const preferredNode = pickRandom(rng, size.kind === 'steady' ? nodes.slice(0, 2) : nodes)
   const evenlySpreadPhase = randInt(rng, 0, count - 1)
   const phases: FaultPhase[] = []
   let upNodes = nodes
@@ -115,13 +120,17 @@ function drawPhases(model: FaultModel, rng: Rng, seed: number, size: SwarmSize):
     const gapMs = model.gapMs ?? (isAfterLongGap ? longGapMs : defaultGapMs)
     from = isBackToBack ? to : to + drawLogUniform(rng, limit(gapMs))
   }
+  if (size.kind === 'steady') {
+    const { to } = phases.at(-1) as FaultPhase
+    phases.push({ from: to, to: to + steadyRecoveryMs, fault: undefined, liveNodes: upNodes })
+  }
   return phases
 }
 
 /** One run in eight has no phase faults, so that loss, duplication and skew are also tested on their own. */
 function drawPhaseKinds(model: FaultModel, rng: Rng, size: SwarmSize): PhaseKind[] {
   const allowed = (['partitions', 'pauses', 'crashes'] as const).filter((kind) => model[kind] !== undefined)
-  return size.kind !== 'deep' && rng() < 1 / 8
+  return size.kind !== 'deep' && size.kind !== 'steady' && rng() < 1 / 8
     ? []
     : toShuffled(rng, allowed).slice(0, randInt(rng, 1, allowed.length))
 }

@@ -13,6 +13,9 @@ type KeySlotSpec = {
   maxPerKey?: number
 }
 
+/** A wide run tests ties. Just after another write, a hybrid clock may run ahead, and a check can't tell which write should win. */
+const minTieGapMs = 30
+
 /**
  * Turns a run's slots into requests for keys, in time order. Several nodes may contend for a slot's key in the same
  * millisecond. `observedKeys` has every key unless there are hundreds, and then the oldest, the newest and one other.
@@ -29,10 +32,14 @@ export function drawKeySlots(rng: Rng, swarm: Swarm, { keys, maxPerKey = Infinit
     const index = items.indexOf(item)
     return names[hasManyKeys ? index : index % names.length] ?? `key ${index + 1}`
   }
-  const rivalCounts = { tiny: [0, 0, 1, 2], medium: [0, 0, 1, 2], wide: [1, 2, 5], deep: [0] }[size.kind]
+  const rivalCounts = { tiny: [0, 0, 1, 2], medium: [0, 0, 1, 2], steady: [0], wide: [1, 2, 5], deep: [0] }[
+    size.kind
+  ]
   const drawRivalCount = drawOperationMix(rng, rivalCounts)
   const requests: Omit<KeySlot, 'value'>[] = []
   for (const { at, node, item } of swarm.slots) {
+    const sinceLastMs = at - (requests.at(-1)?.at ?? -Infinity)
+    if (size.kind === 'wide' && sinceLastMs > 0 && sinceLastMs < minTieGapMs) continue
     const key = getKey(item)
     // The other sizes test bursts on one node, so a wide run spreads a burst over as many nodes as it can.
     const busy = size.kind === 'wide' ? requests.filter((request) => request.at === at) : []

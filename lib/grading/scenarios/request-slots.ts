@@ -18,6 +18,8 @@ type Instant = { at: number; nodes: string[] }
 /** Draws how requests are timed, where they go and how often they collide, and then the slots, in time order. */
 export function drawRequestSlots(rng: Rng, schedule: FaultSchedule, size: SwarmSize): RequestSlot[] {
   const { requests } = size
+  if (size.kind === 'steady') return drawSteadySlots(rng, schedule, requests)
+  if (size.hasBusyNode) return drawBusyNodeSlots(rng, schedule, requests)
   const isDeep = size.kind === 'deep'
   // Fewer instants than requests make bursts within one millisecond.
   const instantCount = pickRandom(rng, [1, 2, 3, Math.ceil(requests / 3), requests, requests])
@@ -39,6 +41,25 @@ export function drawRequestSlots(rng: Rng, schedule: FaultSchedule, size: SwarmS
       const writers = preference.filter((node) => nodes.includes(node)).slice(0, writerCount)
       const item = items.length === requests ? (items[index] as number) : pickRandom(rng, items)
       return { at, node: pickRandom(rng, writers), item, value }
+    })
+    .sort((a, b) => a.at - b.at)
+}
+
+/** The node is never idle for long, so a timer that each request resets never fires. */
+function drawSteadySlots(rng: Rng, { phases, endsAt }: FaultSchedule, count: number): RequestSlot[] {
+  const { from, liveNodes } = phases[0] as FaultPhase
+  const node = pickRandom(rng, liveNodes)
+  return randomDistinctValues(rng, count).map((value, index) => {
+    const at = from + Math.floor(((index + 0.5) * (endsAt - from)) / count)
+    return { at, node, item: value, value }
+  })
+}
+
+function drawBusyNodeSlots(rng: Rng, schedule: FaultSchedule, count: number): RequestSlot[] {
+  return randomDistinctValues(rng, count)
+    .map((value, index) => {
+      const { at, nodes } = drawInstant(rng, schedule, 0.2)
+      return { at, node: (nodes[index] ?? nodes[0]) as string, item: value, value }
     })
     .sort((a, b) => a.at - b.at)
 }

@@ -81,6 +81,7 @@ function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdat
   const isDeep = size.kind === 'deep'
   const elements = drawElements(rng, slots)
   const drawFollowUpCount = drawOperationMix(rng, isDeep || !canRemove ? [0, 0, 1] : [0, 1, 1, 1, 2, 3])
+  const earlyRemoveShare = pickRandom(rng, [0.05, 0.05, 0.5])
   const drawWriters = (first: string) => {
     const others = toShuffled(rng, nodes).filter((node) => node !== first)
     return [first, ...others.slice(0, isDeep ? 0 : pickRandom(rng, [0, 1, 1, 2]))]
@@ -88,8 +89,8 @@ function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdat
   return slots.flatMap((slot) => {
     const element = elements.get(slot.item) as Value
     let writers = drawWriters(slot.node)
-    // A few histories start with a remove, which is rejected or leaves an early tombstone.
-    let type: ElementUpdate['type'] = canRemove && rng() < 0.05 ? 'remove' : 'add'
+    // Some histories start with a remove, which is rejected or leaves an early tombstone.
+    let type: ElementUpdate['type'] = canRemove && rng() < earlyRemoveShare ? 'remove' : 'add'
     return drawRoundTimes(rng, slot.at, drawFollowUpCount(), swarm).flatMap((at) => {
       const round = writers.map((node) => ({ at, node, type, element }))
       // A node has certainly observed its own updates, so reusing writers keeps the outcome decidable.
@@ -142,9 +143,11 @@ function drawRoundTimes(
 
 /** After the other updates, some runs remove every element, and some add removed elements again on any node. */
 function drawEnding(rng: Rng, updates: ElementUpdate[], { nodes, endsAt }: Swarm): ElementUpdate[] {
-  const at = Math.max(endsAt, ...updates.map(({ at }) => at)) + randInt(rng, 100, 1500)
   // An ending hides the outcome of the histories that it touches, so many are left alone.
   const undone = pickRandom(rng, ['add', 'remove', 'nothing'])
+  // Only an add after the deadline shows whether a tombstone has reached a node that never had the element.
+  const quietMs = undone === 'remove' && rng() < 0.75 ? replicaDefaults.settleMs : randInt(rng, 100, 1500)
+  const at = Math.max(endsAt, ...updates.map(({ at }) => at)) + quietMs
   const selected = updates.filter(({ type }) => type === undone && (type === 'add' || rng() < 0.5))
   const distinct = new Map(selected.map((update) => [JSON.stringify([update.node, update.element]), update]))
   return [...distinct.values()].map(({ node, element }) =>

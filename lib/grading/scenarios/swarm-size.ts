@@ -4,21 +4,24 @@ import { drawLogUniform, randInt } from './sampling.ts'
 
 /**
  * A run is large in one dimension at most, because its cost is the product of all of them. `wide` has many nodes, and
- * `deep` has many requests. Only the others last long.
+ * `deep` has many requests. Only `tiny` and `medium` last long. In `steady`, one node gets requests at a constant rate,
+ * through a fault and its recovery.
  */
 export type SwarmSize = {
-  kind: 'tiny' | 'medium' | 'wide' | 'deep'
+  kind: 'tiny' | 'medium' | 'steady' | 'wide' | 'deep'
   nodes: number
   requests: number
   /** Whether a deep run's requests all go to a few items. The other deep runs build a backlog of distinct ones. */
   isHot: boolean
+  /** Whether every node of a wide run gets one request, and the first node gets the rest. */
+  hasBusyNode: boolean
   maxPhases: number
   /** Limits each fault and each quiet period, unless the model's minimum is longer. */
   maxIntervalMs: number
 }
 
 /** Consecutive seeds take turns, so that no grading misses a kind. A failing program usually fails before the first large run. */
-const kinds = ['deep', 'tiny', 'tiny', 'tiny', 'tiny', 'wide', 'tiny', 'tiny', 'medium', 'tiny'] as const
+const kinds = ['deep', 'tiny', 'tiny', 'tiny', 'tiny', 'wide', 'tiny', 'steady', 'medium', 'tiny'] as const
 
 const defaultMaxRequests = 600
 
@@ -31,6 +34,7 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
     nodes: randInt(rng, Math.max(min, nodes.min), Math.max(min, Math.min(max, nodes.max))),
     requests: Math.min(maxRequests, drawLogUniform(rng, requests)),
     isHot: kind === 'deep' && Math.floor(seed / kinds.length) % 4 === 0,
+    hasBusyNode: false,
     maxPhases: Math.min(maxPhases, phases),
     maxIntervalMs,
   })
@@ -39,10 +43,18 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
       return create({ min, max: min + 2 }, { min: 1, max: 12 }, maxPhases, Infinity)
     case 'medium':
       return create({ min: Math.min(max, 4), max: 9 }, { min: 12, max: 120 }, maxPhases, 20_000)
-    case 'wide':
-      // From 10 nodes, IDs sort differently as strings and as numbers.
-      return create({ min: Math.min(max, 10), max }, { min: 8, max: 40 }, 2, 2000)
-    case 'deep':
-      return create({ min, max: min + 1 }, { min: Math.ceil(0.55 * maxRequests), max: maxRequests }, 1, 8000)
+    case 'steady':
+      return create({ min: Math.min(max, 6), max: 8 }, { min: 35, max: 50 }, 1, 4000)
+    case 'wide': {
+      // From 10 nodes, IDs sort differently as strings and as numbers. From 11, "n1" + "11" equals "n11" + "1".
+      const size = create({ min: Math.min(max, 11), max }, { min: 8, max: 40 }, 2, 2000)
+      const hasBusyNode = Math.floor(seed / kinds.length) % 2 === 0
+      return hasBusyNode ? { ...size, hasBusyNode, requests: Math.min(maxRequests, size.nodes + 12) } : size
+    }
+    case 'deep': {
+      // Bounded buffers and slow drains fail first at the limit itself.
+      const fewest = rng() < 0.5 ? maxRequests : Math.ceil(0.55 * maxRequests)
+      return create({ min, max: min + 1 }, { min: fewest, max: maxRequests }, 1, 8000)
+    }
   }
 }

@@ -99,3 +99,21 @@ it('replays a diagnosis that the other runs support', async () => {
   expect(listSlugs(saved.report)).toEqual(['lost-epsilon'])
   expect(saved.report.mistakes).toEqual(rebuilt.report.mistakes)
 })
+
+it("doesn't blame a restarted node's recovery for a value that only its peers lack", async () => {
+  const report = await diagnose('1.3-cursor-survives-restart', 'generated-restarts')
+  expect(listFailures(report)[0]?.id).toBe('convergence')
+})
+
+it('traces a missing copy to the node that received the value and discarded it', async () => {
+  const [failure] = listFailures(await diagnose('3.1-discards-by-watermark', 'disconnected'))
+  expect(failure?.reason).toBe('missing-copy')
+  const { link } = failure?.steps?.findLast(({ kind }) => kind === 'deliver') ?? {}
+  expect(failure?.steps?.at(-1)).toMatchObject({ kind: 'missing', node: link?.to })
+})
+
+it('judges every check of a replay on the shrunk run that it shows', async () => {
+  const options = await createOptions('1.4-batch-of-one-waits')
+  const { report } = await replay(options, { task: '1.4', scenario: 'configured', seed: 1001, shrunk: true })
+  expect(listFailures(report).map(({ id }) => id)).toEqual(['no-lost-values', 'flush-delay'])
+})

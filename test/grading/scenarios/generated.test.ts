@@ -52,7 +52,7 @@ it('draws only the faults in the model, within its bounds', () => {
 
 it('draws durations on a log scale', () => {
   // Larger runs have shorter faults.
-  const tiny = drawPlans(baseModel, 600).filter((_, index) => ![0, 5, 8].includes((index + 1) % 10))
+  const tiny = drawPlans(baseModel, 600).filter((_, index) => ![0, 5, 7, 8].includes((index + 1) % 10))
   const durations = tiny.flatMap(getPartitionMs)
   const belowGeometricMean = durations.filter((ms) => ms < Math.sqrt(200 * 60_000))
   expect(belowGeometricMean.length / durations.length).toBeCloseTo(0.5, 1)
@@ -120,7 +120,16 @@ it('has one run with many nodes and one with hundreds of requests in every ten, 
     expect([
       plans.filter(({ nodes }) => nodes.length >= 10).length,
       plans.filter(({ operations }) => operations.length > 300).length,
-      plans.filter(({ nodes, operations }) => nodes.length <= 4 && operations.length <= 12).length >= 7,
+      plans.filter(({ nodes, operations }) => nodes.length <= 4 && operations.length <= 12).length >= 6,
     ]).toEqual([1, 1, true])
   }
+})
+
+it('keeps one node busy through a fault and its recovery in a steady run', () => {
+  const [plan] = drawPlans(baseModel, 1, 1007) as [Plan]
+  const times = plan.operations.map(({ at }) => at)
+  const [{ from, to } = { from: 0, to: Infinity }] = getFaults(plan, 'partition')
+  expect(new Set(plan.operations.map(({ node }) => node)).size).toBe(1)
+  expect(Math.max(...times.map((at, index) => at - (times[index - 1] ?? from)))).toBeLessThan(200)
+  expect(times.at(-1)).toBeGreaterThan(to + 2000)
 })

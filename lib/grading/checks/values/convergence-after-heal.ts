@@ -35,12 +35,14 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
   if (first === undefined) return holds
   const { value, write, deadline, missing, late } = first
   const isMissing = missing.length > 0
+  const alike = overdue.filter((other) => other.missing.length > 0 === isMissing)
   const detail = isMissing
     ? `${formatList(missing)} never got value ${formatValue(value)}.`
     : `${formatList(late.map(({ node }) => node))} got value ${formatValue(value)} too late.`
+  const basis = describeDeadline(deadline, withinMs, write.reply?.at ?? 0, healedAt)
   return fail({
     reason: isMissing ? 'value-missing' : 'value-late',
-    message: `${detail} Every node should have it by ${formatTime(deadline)}.${describeOtherValues(overdue.length)}`,
+    message: `${detail} Every node should have it by ${formatTime(deadline)}, ${basis}.${describeOtherValues(alike.length)}`,
     at: deadline,
     value,
     actual: { nodes: isMissing ? missing : late.map(({ node }) => node), affectedValues: overdue.length },
@@ -48,6 +50,12 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
       ? explainMissingValue(run, value, missing, write)
       : explainLateValue(run, write, late, deadline),
   })
+}
+
+/** A generated plan may start the deadline later than both. */
+function describeDeadline(deadline: number, withinMs: number, ackedAt: number, healedAt: number): string {
+  const start = healedAt > ackedAt ? 'the last heal' : 'its ack'
+  return `${deadline > Math.max(ackedAt, healedAt) + withinMs ? 'over ' : ''}${formatTime(withinMs)} after ${start}`
 }
 
 /** Also covers values that were stored but never acknowledged. They have no deadline, but must not be lost. */

@@ -12,9 +12,14 @@ type OverdueValue = { value: Value; write: Operation; nodes: string[]; deadline:
 
 /**
  * Requires every live node to have every acknowledged value at its deadline, which is `withinMs` after the run's last
- * ack or the node's last restart, whichever is later.
+ * ack or the node's last restart, whichever is later. `scope` limits it to the nodes that restarted, or to the others.
  */
-export function checkConvergenceDeadline(run: Run, workload: SetWorkload, withinMs: number): Finding {
+export function checkConvergenceDeadline(
+  run: Run,
+  workload: SetWorkload,
+  withinMs: number,
+  scope?: 'restarted' | 'never-restarted',
+): Finding {
   const history = run.replicas
   const acknowledged = [...findWrites(run, workload)].flatMap(([value, operations]) => {
     const writes = operations.filter(({ reply }) => reply?.body.type === `${workload.writeType}_ok`)
@@ -34,9 +39,10 @@ export function checkConvergenceDeadline(run: Run, workload: SetWorkload, within
           startEvent.at <= deadline && (endEvent === undefined || endEvent.at > deadline),
       )
   }
+  const judged = run.liveNodes.filter((node) => !scope || restartTimes.has(node) === (scope === 'restarted'))
   const overdue: OverdueValue[] = []
   for (const { value, write } of acknowledged) {
-    const nodes = run.liveNodes.filter((node) => isLate(node, value))
+    const nodes = judged.filter((node) => isLate(node, value))
     const [first] = nodes
     if (first === undefined) continue
     const deadline = getDeadline(first)
