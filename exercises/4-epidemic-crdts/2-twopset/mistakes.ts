@@ -4,6 +4,12 @@ import { findAckedWrites } from '#sets'
 import { findRemoves } from '../../shared/sets.ts'
 import { findMergedTombstones, findResurrections, workload } from './checks.ts'
 
+/** After longer than this, the node may have kept the tombstone at first, and then expired it. */
+const promptMs = 3000
+
+const findPromptResurrections = (run: Run) =>
+  findResurrections(run).filter(({ removal, reappearance }) => reappearance.at - removal.at < promptMs)
+
 export const mistakes: Mistake[] = [
   {
     slug: 'no-tombstones',
@@ -48,7 +54,7 @@ export const mistakes: Mistake[] = [
       'The "add" handler deletes the local tombstone. Other replicas keep theirs, so their gossip removes the element again.',
     fix: 'In the "add" handler, change only the add set. Tombstones are permanent; re-adding needs a different CRDT.',
     *evidence(run) {
-      for (const { node, value, removal, reappearance } of findResurrections(run)) {
+      for (const { node, value, removal, reappearance } of findPromptResurrections(run)) {
         if (removal.kind !== 'forget' || run.triggerOf(reappearance).body?.type !== 'add') continue
         const text = `${node} removed ${format.value(value)} at ${format.time(removal.at)}, and an "add" restored it at ${format.time(reappearance.at)}. A "merge" never restored an element.`
         yield cite([removal, reappearance], text)
@@ -66,7 +72,7 @@ export const mistakes: Mistake[] = [
     *evidence(run) {
       // Ignoring all merged tombstones is a different mistake.
       if (!run.events('forget').some((event) => run.triggerOf(event).body?.type === 'merge')) return
-      for (const { node, value, removal, reappearance } of findResurrections(run)) {
+      for (const { node, value, removal, reappearance } of findPromptResurrections(run)) {
         const text = `${node} acknowledged a tombstone for ${format.value(value)} at ${format.time(removal.at)}, before it had the element. The element still appeared at ${format.time(reappearance.at)}. Tombstones for known elements worked.`
         yield cite([removal, reappearance], text)
       }

@@ -32,9 +32,9 @@ const steadyRecoveryMs = 2500
  * Draws a schedule from a fault model. Each run enables a random subset of the fault types, because one fault can mask
  * the bug that another exposes (Groce et al., "Swarm Testing", 2012).
  */
-export function drawFaultSchedule(model: FaultModel, rng: Rng, seed: number, size: SwarmSize): FaultSchedule {
+export function drawFaultSchedule(model: FaultModel, rng: Rng, size: SwarmSize): FaultSchedule {
   const nodes = nodeIds(size.nodes)
-  const phases = drawPhases(model, rng, seed, size)
+  const phases = drawPhases(model, rng, size)
   const endsAt = Math.max(...phases.map(({ to }) => to))
   const network: FaultSchedule['network'] = {
     latency: drawLatency(rng, model.latency),
@@ -70,7 +70,7 @@ function drawLatency(rng: Rng, latency: Latency): Latency {
   return { kind: 'constant', ms: randInt(rng, latency.min, latency.max) }
 }
 
-function drawPhases(model: FaultModel, rng: Rng, seed: number, size: SwarmSize): FaultPhase[] {
+function drawPhases(model: FaultModel, rng: Rng, size: SwarmSize): FaultPhase[] {
   const nodes = nodeIds(size.nodes)
   const kinds = drawPhaseKinds(model, rng, size)
   const count = randInt(rng, 1, size.maxPhases)
@@ -78,7 +78,6 @@ function drawPhases(model: FaultModel, rng: Rng, seed: number, size: SwarmSize):
   // Most faults hit the same node, because many bugs appear only when a node fails a second time.
   // A steady run picks one of the first nodes, which programs tend to make a root or a hub.
   const preferredNode = pickRandom(rng, size.kind === 'steady' ? nodes.slice(0, 2) : nodes)
-  const evenlySpreadPhase = randInt(rng, 0, count - 1)
   const phases: FaultPhase[] = []
   let upNodes = nodes
   let isAfterLongGap = false
@@ -90,7 +89,7 @@ function drawPhases(model: FaultModel, rng: Rng, seed: number, size: SwarmSize):
     // A fault-free phase after a fault tests what the program does once it has recovered.
     const isFaultFree = available.length === 0 || (index > 0 && rng() < (isAfterLongGap ? 0.7 : 0.15))
     const kind = isFaultFree ? undefined : pickRandom(rng, available)
-    const quantile = index === evenlySpreadPhase ? spreadEvenly(seed, goldenRatio) : rng()
+    const quantile = index === 0 && size.hasLongFault ? 1 - rng() / 10 : rng()
     const to = from + scaleLogarithmically(limit(getDurationRange(model, kind)), quantile)
     const node = upNodes.includes(preferredNode) && rng() < 0.75 ? preferredNode : pickRandom(rng, upNodes)
     const others = upNodes.filter((other) => other !== node)
@@ -127,10 +126,11 @@ function drawPhases(model: FaultModel, rng: Rng, seed: number, size: SwarmSize):
   return phases
 }
 
-/** One run in eight has no phase faults, so that loss, duplication and skew are also tested on their own. */
+/** Some runs have no phase faults, so that loss, duplication and skew are also tested on their own. */
 function drawPhaseKinds(model: FaultModel, rng: Rng, size: SwarmSize): PhaseKind[] {
   const allowed = (['partitions', 'pauses', 'crashes'] as const).filter((kind) => model[kind] !== undefined)
-  return size.kind !== 'deep' && size.kind !== 'steady' && rng() < 1 / 8
+  const needsFault = size.kind === 'deep' || size.kind === 'steady' || size.hasLongFault
+  return !needsFault && rng() < 1 / 8
     ? []
     : toShuffled(rng, allowed).slice(0, randInt(rng, 1, allowed.length))
 }
@@ -150,14 +150,4 @@ function drawPartitionLinks(rng: Rng, nodes: string[], allowOneWay: boolean) {
   if (nodes.length > 3) shapes.push(majoritiesRing(order))
   if (allowOneWay) shapes.push(partitionOneWay(left, right))
   return pickRandom(rng, shapes)
-}
-
-const goldenRatio = (1 + Math.sqrt(5)) / 2
-
-/**
- * Maps consecutive seeds to fractions that cover [0, 1) evenly (a Weyl sequence). Independent draws would let a grading
- * with a dozen runs miss the longest faults.
- */
-function spreadEvenly(seed: number, irrational: number): number {
-  return ((seed % 1_000_003) * irrational) % 1
 }

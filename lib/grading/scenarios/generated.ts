@@ -35,7 +35,7 @@ export function generatedScenario(spec: GeneratedScenarioSpec) {
     faultModel,
     plan(rng: Rng, seed: number): PlanDraft {
       const size = drawSwarmSize(faultModel, rng, seed)
-      const schedule = drawFaultSchedule(faultModel, rng, seed, size)
+      const schedule = drawFaultSchedule(faultModel, rng, size)
       const swarm = { ...schedule, size, slots: drawRequestSlots(rng, schedule, size) }
       schedule.network.faults.push(...(spec.extraFaults?.(rng, swarm) ?? []))
       const draft = workload(rng, swarm)

@@ -15,6 +15,8 @@ export type SwarmSize = {
   isHot: boolean
   /** Whether every node of a wide run gets one request, and the first node gets the rest. */
   hasBusyNode: boolean
+  /** Whether the first fault lasts nearly as long as the model allows. That's true of one tiny run in every ten runs. */
+  hasLongFault: boolean
   maxPhases: number
   /** Limits each fault and each quiet period, unless the model's minimum is longer. */
   maxIntervalMs: number
@@ -35,6 +37,7 @@ export function drawSwarmSize(model: FaultModel, rng: Rng, seed: number): SwarmS
     requests: Math.min(maxRequests, drawLogUniform(rng, requests)),
     isHot: kind === 'deep' && Math.floor(seed / kinds.length) % 4 === 0,
     hasBusyNode: false,
+    hasLongFault: seed % kinds.length === 4,
     maxPhases: Math.min(maxPhases, phases),
     maxIntervalMs,
   })

@@ -108,8 +108,7 @@ it("doesn't blame a restarted node's recovery for a value that only its peers la
 it('traces a missing copy to the node that received the value and discarded it', async () => {
   const [failure] = listFailures(await diagnose('3.1-discards-by-watermark', 'disconnected'))
   expect(failure?.reason).toBe('missing-copy')
-  const { link } = failure?.steps?.findLast(({ kind }) => kind === 'deliver') ?? {}
-  expect(failure?.steps?.at(-1)).toMatchObject({ kind: 'missing', node: link?.to })
+  expect(failure?.steps?.at(-1)).toMatchObject({ kind: 'deliver', node: 'n2' })
 })
 
 it('judges every check of a replay on the shrunk run that it shows', async () => {

@@ -51,16 +51,16 @@ it('draws only the faults in the model, within its bounds', () => {
 })
 
 it('draws durations on a log scale', () => {
-  // Larger runs have shorter faults.
-  const tiny = drawPlans(baseModel, 600).filter((_, index) => ![0, 5, 7, 8].includes((index + 1) % 10))
+  // Larger runs have shorter faults, and one tiny run always has a long one.
+  const tiny = drawPlans(baseModel, 600).filter((_, index) => ![0, 4, 5, 7, 8].includes((index + 1) % 10))
   const durations = tiny.flatMap(getPartitionMs)
   const belowGeometricMean = durations.filter((ms) => ms < Math.sqrt(200 * 60_000))
   expect(belowGeometricMean.length / durations.length).toBeCloseTo(0.5, 1)
 })
 
-it('includes a long partition in every twenty consecutive seeds', () => {
+it('includes a long partition in every ten consecutive seeds', () => {
   for (let seed = 1; seed <= 50; seed++)
-    expect(Math.max(...drawPlans(baseModel, 20, seed * 1000 + 1).flatMap(getPartitionMs))).toBeGreaterThan(
+    expect(Math.max(...drawPlans(baseModel, 10, seed * 1000 + 1).flatMap(getPartitionMs))).toBeGreaterThan(
       20_000,
     )
 })

@@ -50,6 +50,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"3915e3e27bdedaafc44ec746209ba38d627a8074b382e671998bf2f34d511db0"`,
+    `"8cf2bdd36829a9ddf7ff032fd084543415e649c7012339fea83ac33e14eabdbb"`,
   )
 })
