@@ -27,10 +27,13 @@ import type { Topology, Value } from '#trace'
 export const toBroadcasts = (slots: RequestSlot[]): ClientRequest[] =>
   slots.map(({ at, node, item }) => broadcastRequest(at, node, item))
 
-/** In half of the runs, replaces the last distinct items with values such as 0, "" and "1". */
+/** Long strings that differ only in the middle, as URLs and paths do. */
+const longValues = [...'abcdefghijkl'].map((letter) => `${'folder/'.repeat(20)}${letter}${'/file'.repeat(20)}`)
+
+/** In most runs, replaces the last distinct items with values such as 0, "" and "1", or with long strings. */
 export function drawEdgeCaseBroadcasts(rng: Rng, slots: RequestSlot[]): ClientRequest[] {
   const items = [...new Set(slots.map(({ item }) => item))].reverse()
-  const edgeCases: Value[] = rng() < 0.5 ? toShuffled(rng, edgeCaseValues) : []
+  const edgeCases: Value[] = toShuffled(rng, pickRandom(rng, [[], [], edgeCaseValues, edgeCaseValues, longValues]))
   return slots.map(({ at, node, item }) => broadcastRequest(at, node, edgeCases[items.indexOf(item)] ?? item))
 }
 

@@ -91,7 +91,7 @@ export function* removalsConverge(run: Run) {
     const { value, removal, ackAt, deadline, holders } = element
     yield fail({
       reason: 'removal-not-propagated',
-      message: `${format.value(value)} should be gone from every node by ${format.time(deadline)}, but ${format.list(holders)} still had it.${others}`,
+      message: `${format.value(value)} should be gone from every node by ${format.time(deadline)}, but ${format.list(holders)} had it after that.${others}`,
       at: deadline,
       value,
       actual: { nodes: holders, affectedValues: stale.length },
@@ -133,6 +133,12 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   const label = format.value(value)
   const latest = findResurrections(run).findLast((found) => found.node === node && found.value === value)
   if (latest) return explainReappearance(run, twoPhaseSet, latest.reappearance)
+  const appearance = run.replicas.learned(value).get(node)
+  if (appearance && appearance.at > deadline) {
+    const text = `${label} appeared on ${node}, although its tombstone should have been there by ${format.time(deadline)}.`
+    const { message } = run.triggerOf(appearance)
+    return [...(message ? [step.received(message, value)] : []), step.event(appearance, text, value)]
+  }
   const notRemoved = step.missing(deadline, `${node} still hadn't removed ${label}.`, { node, value })
   if (node === removal.node) return [step.replied(removal, value), notRemoved]
   const received = run

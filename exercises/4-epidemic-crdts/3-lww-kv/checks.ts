@@ -339,6 +339,24 @@ export function* converges(run: Run) {
         ],
       })
     }
+    yield* findOutdatedTimestamps(run, winner, keyUpdates, deadline)
+  }
+}
+
+/** The observer sees only values, so it takes a read to tell the winner from an older entry with the same value. */
+function* findOutdatedTimestamps(run: Run, winner: Update, updates: Update[], deadline: number) {
+  for (const { operation, node, request, reply, arrival } of run.exchanges('kv_read')) {
+    if (request.key !== winner.key || arrival.at <= deadline || reply.ts === winner.entry.ts) continue
+    const older = updates.find(({ entryId, entry }) => entryId === winner.entryId && entry.ts === reply.ts)
+    if (older === undefined) continue
+    yield fail({
+      reason: 'outdated-timestamp',
+      message: `By ${format.time(deadline)}, every node should have the winning entry for ${format.value(winner.key)}, ${formatEntry(winner.entry)}. ${node} had the same value, but with the older ts ${older.entry.ts}.`,
+      value: winner.entryId,
+      expected: winner.entry,
+      actual: older.entry,
+      steps: [describeUpdate(older), describeUpdate(winner), step.replied(operation)],
+    })
   }
 }
 

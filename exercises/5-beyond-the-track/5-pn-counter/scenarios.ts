@@ -99,6 +99,10 @@ export const scenarios: Scenario[] = [
       const requests = slots.map(({ at, node }) =>
         add(at, node, drawSign() * unit * randInt(rng, 1, maxDelta)),
       )
+      // Undoing an add returns a node to an earlier total, which its peers may or may not have seen.
+      for (const { at, node, body } of slots.length <= 12 && rng() < 0.5 ? [...requests] : [])
+        requests.push(add(randInt(rng, at, endsAt), node, 0 - body.delta))
+      requests.sort((a, b) => a.at - b.at)
       return plan({ nodes, requests, faultFreeAt: endsAt, readAt: endsAt + settleMs })
     },
   }),

@@ -18,7 +18,7 @@ type SetScenarioSpec = {
   buildMerge?(added: Value[], removed: Value[]): Body
 }
 
-type ElementUpdate = { at: number; node: string; type: 'add' | 'remove'; element: Value }
+type ElementUpdate = { at: number; node: string; type: 'add' | 'remove'; element: Value; client?: string }
 
 /** A correct set may gossip its whole history, with a long unique tag for each add. */
 const caps = { ...replicaCaps, bytes: 64_000_000 }
@@ -69,6 +69,9 @@ function drawElements(rng: Rng, slots: RequestSlot[]): Map<number, Value> {
   )
 }
 
+/** Above the IDs of the clients that send one request each. */
+const firstNamedClient = 9001
+
 /** A history has rounds of concurrent updates. A deep run already has many slots, so its histories are short. */
 function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdate[] {
   const { nodes, size } = swarm
@@ -86,13 +89,16 @@ function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdat
     const others = toShuffled(rng, nodes).filter((node) => node !== first)
     return [first, ...others.slice(0, isDeep ? 0 : pickRandom(rng, [0, 1, 1, 2]))]
   }
-  return slots.flatMap((slot) => {
+  return slots.flatMap((slot, index) => {
     const element = elements.get(slot.item) as Value
     let writers = drawWriters(slot.node)
     // Some histories start with a remove, which is rejected or leaves an early tombstone.
     let type: ElementUpdate['type'] = canRemove && rng() < earlyRemoveShare ? 'remove' : 'add'
-    return drawRoundTimes(rng, slot.at, drawFollowUpCount(), swarm).flatMap((at) => {
-      const round = writers.map((node) => ({ at, node, type, element }))
+    const roundTimes = drawRoundTimes(rng, slot.at, drawFollowUpCount(), swarm)
+    // Within one millisecond, requests have a definite order only if one client sends them.
+    const isSequential = roundTimes[0] === roundTimes[1]
+    return roundTimes.flatMap((at) => {
+      const round = isSequential ? [{ at, node: slot.node, type, element, client: `c${firstNamedClient + index}` }] : writers.map((node) => ({ at, node, type, element }))
       // A node has certainly observed its own updates, so reusing writers keeps the outcome decidable.
       writers =
         rng() < 0.2
@@ -122,7 +128,9 @@ function drawRoundTimes(
     'races gossip',
     'races gossip',
     'starts at slot',
+    'one millisecond',
   ])
+  if (timing === 'one millisecond') return times(followUpCount + 1, () => slotAt)
   if (timing === 'races gossip') {
     // Most programs gossip on each whole second, so updates on both sides of one race with messages in flight.
     // A partition would drop those messages, so most races follow the last fault.
@@ -167,8 +175,8 @@ function toRequests(
   const batches = new Map<string, ElementUpdate[]>()
   const requests: ClientRequest[] = []
   for (const update of updates) {
-    const { at, node, type, element } = update
-    if (!buildMerge || !drawIsMerged()) requests.push({ at, node, body: { type, element } })
+    const { at, node, type, element, client } = update
+    if (!buildMerge || !drawIsMerged()) requests.push({ at, node, ...(client && { client }), body: { type, element } })
     else batches.set(`${at} ${node}`, [...(batches.get(`${at} ${node}`) ?? []), update])
   }
   for (const batch of batches.values()) {

@@ -9,7 +9,7 @@ import { usesCustomEncoding } from '../values/encoded-values.ts'
 import { findStalledLink } from '../values/missing-values.ts'
 import { explainStalledLink } from '../values/stalled-link.ts'
 import { getEventEntry, getStoreHistory, type StoreEntry } from './history.ts'
-import { explainUntracedWrite } from './untraced-write.ts'
+import { explainUntracedWrite } from '../values/untraced-write.ts'
 
 /** `"x" = 3` */
 export function formatKeyValue(entry: Pick<StoreEntry, 'key' | 'value'> | undefined): string {

@@ -7,6 +7,7 @@ import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
 import { usesCustomEncoding } from './encoded-values.ts'
 import { explainStalledLink, summarizeSends } from './stalled-link.ts'
+import { explainUntracedWrite } from './untraced-write.ts'
 
 /** Traces a value from the client's write to the point where it stopped spreading toward the `missing` nodes. */
 export function explainMissingValue(run: Run, value: Value, missing: string[], write: Operation): Step[] {
@@ -29,6 +30,14 @@ export function explainMissingValue(run: Run, value: Value, missing: string[], w
     [...learned.values()],
     missing.filter((node) => !learned.has(node)),
   )
+  if (link && isAmbiguous(run, value)) {
+    const label = formatValue(value)
+    return [
+      ...steps,
+      ...explainUntracedWrite(run, [link.since], link.to, run.endsAt, label),
+      step.missing(run.endsAt, `${link.to} still hadn't stored ${label}.`, { node: link.to, value }),
+    ]
+  }
   if (link) {
     if (link.from !== origin) steps.push(describeRelay(run, link.since))
     return [...steps, ...explainStalledLink(run, { ...link, ...stall })]
@@ -51,6 +60,18 @@ export function explainMissingValue(run: Run, value: Value, missing: string[], w
     ? explainStalledLink(run, { ...source, ...stall, since: loss })
     : [step.missing(loss.at, text, { node, value })]
   return [...steps, step.fault(loss), ...rest]
+}
+
+/** A value such as 0 may also be a cursor or a count. That shows when a node sends it before receiving it. */
+function isAmbiguous(run: Run, value: Value): boolean {
+  if (String(value).length > 2) return false
+  const carriers = run.messages({ carrying: value })
+  const learned = run.replicas.learned(value)
+  return run.nodes.some((node) => {
+    const sentAt = carriers.find(({ event }) => event.src === node)?.event.at
+    if (sentAt === undefined || (learned.get(node)?.at ?? Infinity) <= sentAt) return false
+    return !carriers.some(({ deliveries: [first] }) => first?.dest === node && first.at <= sentAt)
+  })
 }
 
 /** The delivery from a peer that gave a node a value, or else the state change itself. */

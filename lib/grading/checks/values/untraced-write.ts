@@ -3,7 +3,7 @@ import { formatList, formatTime, pluralize } from '../../../common/format.ts'
 import type { EventOf } from '../../../simulator/trace/event.ts'
 import type { Run } from '../run.ts'
 import { type Step, step } from '../steps.ts'
-import { findMessages, hasArrived, isAfter } from '../values/link-traffic.ts'
+import { findMessages, hasArrived, isAfter } from './link-traffic.ts'
 
 const maxTypesShown = 2
 
@@ -16,6 +16,7 @@ export function explainUntracedWrite(
   holders: EventOf<'learn'>[],
   node: string,
   deadline: number,
+  label = 'its entry',
 ): Step[] {
   const findSince = (since: EventOf<'learn'>, from: string, to: string) =>
     findMessages(run, from, to, deadline).filter(({ event }) => isAfter(event, since))
@@ -32,6 +33,6 @@ export function explainUntracedWrite(
     (message) => hasArrived(message) && (message.deliveries[0]?.at ?? 0) <= deadline,
   )
   const summary = outgoing.length === 0 ? 'nothing' : `${formatList(counts)}, and ${arrived.length} arrived`
-  const text = `Since storing its entry at ${formatTime(since.at)}, ${from} had sent ${node} ${summary}.`
+  const text = `Since storing ${label} at ${formatTime(since.at)}, ${from} had sent ${node} ${summary}.`
   return [...examples, step.note(deadline, text, { node: from, link: { from, to: node } })]
 }
