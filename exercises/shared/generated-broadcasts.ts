@@ -28,12 +28,17 @@ export const toBroadcasts = (slots: RequestSlot[]): ClientRequest[] =>
   slots.map(({ at, node, item }) => broadcastRequest(at, node, item))
 
 /** Long strings that differ only in the middle, as URLs and paths do. */
-const longValues = [...'abcdefghijkl'].map((letter) => `${'folder/'.repeat(20)}${letter}${'/file'.repeat(20)}`)
+const longValues = [...'abcdefghijkl'].map(
+  (letter) => `${'folder/'.repeat(20)}${letter}${'/file'.repeat(20)}`,
+)
 
 /** In most runs, replaces the last distinct items with values such as 0, "" and "1", or with long strings. */
 export function drawEdgeCaseBroadcasts(rng: Rng, slots: RequestSlot[]): ClientRequest[] {
   const items = [...new Set(slots.map(({ item }) => item))].reverse()
-  const edgeCases: Value[] = toShuffled(rng, pickRandom(rng, [[], [], edgeCaseValues, edgeCaseValues, longValues]))
+  const edgeCases: Value[] = toShuffled(
+    rng,
+    pickRandom(rng, [[], [], edgeCaseValues, edgeCaseValues, longValues]),
+  )
   return slots.map(({ at, node, item }) => broadcastRequest(at, node, edgeCases[items.indexOf(item)] ?? item))
 }
 

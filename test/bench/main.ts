@@ -9,7 +9,7 @@ import { benchVerdict } from './verdict.ts'
 const root = findPackageRoot()
 const [name, baseline] = process.argv.slice(2)
 if (name === 'verdict') await benchVerdict(root)
-else if (name === 'grade' && baseline !== undefined) benchGrade(root, path.resolve(baseline))
+else if (name === 'grade' && baseline !== undefined) await benchGrade(root, path.resolve(baseline))
 else if (name === 'nodes') await benchNodes(root)
 else if (name === 'messages') await benchMessages(root)
 else if (name === 'heavy') await benchHeavy(root)

@@ -202,7 +202,14 @@ function explainTreePath(run: Run, value: Value, missing: string[], write: Opera
   const sender = upstream.findLast((node) => fallbacks.has(node)) ?? upstream.findLast(isLive) ?? write.node
   const first = fallbacks.get(sender)?.[0].event
   const targets = listReceivers(fallbacks.get(sender) ?? [])
-  if (first) steps.push(step.event(first, `${sender} sent ${format.value(value)} directly to ${format.list(targets, 8)}.`, value))
+  if (first)
+    steps.push(
+      step.event(
+        first,
+        `${sender} sent ${format.value(value)} directly to ${format.list(targets, 8)}.`,
+        value,
+      ),
+    )
   const text = `${sender} never sent ${format.value(value)} directly to ${target}.`
   const subject = { node: sender, link: { from: sender, to: target }, value }
   return targets.includes(target) ? steps : [...steps, step.missing(first?.at ?? at, text, subject)]

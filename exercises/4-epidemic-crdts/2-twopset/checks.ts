@@ -137,7 +137,14 @@ function explainStaleElement(run: Run, { value, removal, ackAt, deadline, holder
   if (appearance && appearance.at > deadline) {
     const text = `${label} appeared on ${node}, although its tombstone should have been there by ${format.time(deadline)}.`
     const { message } = run.triggerOf(appearance)
-    return [...(message ? [step.received(message, value)] : []), step.event(appearance, text, value)]
+    const mention = run
+      .messages({ to: node, carrying: value })
+      .find(({ event, deliveries: [first] }) => event.at >= ackAt && first && first.at <= deadline)
+    return [
+      ...(mention ? [{ ...step.received(mention), value }] : []),
+      ...(message ? [step.received(message)] : []),
+      step.event(appearance, text, value),
+    ]
   }
   const notRemoved = step.missing(deadline, `${node} still hadn't removed ${label}.`, { node, value })
   if (node === removal.node) return [step.replied(removal, value), notRemoved]

@@ -90,7 +90,7 @@ export const scenarios: Scenario[] = [
       duplicate: 0.2,
       reorder: { probability: 0.3, maxDelayMs: 400 },
     },
-    workload(rng, { nodes, slots, endsAt }) {
+    workload(rng, { nodes, phases, slots, endsAt }) {
       const drawSign = drawOperationMix(rng, [1, 1, -1, 0])
       // Equal deltas expose deduplication by value. Many large ones would have too many possible sums to check.
       const maxDelta = slots.length > 50 ? 3 : pickRandom(rng, [1, 50, 50])
@@ -101,7 +101,7 @@ export const scenarios: Scenario[] = [
       )
       // Undoing an add returns a node to an earlier total, which its peers may or may not have seen.
       for (const { at, node, body } of slots.length <= 12 && rng() < 0.5 ? [...requests] : [])
-        requests.push(add(randInt(rng, at, endsAt), node, 0 - body.delta))
+        requests.push(add(randInt(rng, at, phases.find(({ to }) => to > at)?.to ?? at), node, 0 - body.delta))
       requests.sort((a, b) => a.at - b.at)
       return plan({ nodes, requests, faultFreeAt: endsAt, readAt: endsAt + settleMs })
     },

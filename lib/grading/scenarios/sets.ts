@@ -98,7 +98,9 @@ function drawHistories(rng: Rng, swarm: Swarm, canRemove: boolean): ElementUpdat
     // Within one millisecond, requests have a definite order only if one client sends them.
     const isSequential = roundTimes[0] === roundTimes[1]
     return roundTimes.flatMap((at) => {
-      const round = isSequential ? [{ at, node: slot.node, type, element, client: `c${firstNamedClient + index}` }] : writers.map((node) => ({ at, node, type, element }))
+      const round = isSequential
+        ? [{ at, node: slot.node, type, element, client: `c${firstNamedClient + index}` }]
+        : writers.map((node) => ({ at, node, type, element }))
       // A node has certainly observed its own updates, so reusing writers keeps the outcome decidable.
       writers =
         rng() < 0.2
@@ -176,7 +178,8 @@ function toRequests(
   const requests: ClientRequest[] = []
   for (const update of updates) {
     const { at, node, type, element, client } = update
-    if (!buildMerge || !drawIsMerged()) requests.push({ at, node, ...(client && { client }), body: { type, element } })
+    if (!buildMerge || !drawIsMerged())
+      requests.push({ at, node, ...(client && { client }), body: { type, element } })
     else batches.set(`${at} ${node}`, [...(batches.get(`${at} ${node}`) ?? []), update])
   }
   for (const batch of batches.values()) {

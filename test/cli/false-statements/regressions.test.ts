@@ -116,3 +116,10 @@ it('judges every check of a replay on the shrunk run that it shows', async () =>
   const { report } = await replay(options, { task: '1.4', scenario: 'configured', seed: 1001, shrunk: true })
   expect(listFailures(report).map(({ id }) => id)).toEqual(['no-lost-values', 'flush-delay'])
 })
+
+it("doesn't say that a message carried the element 0 if its 0 may be a cursor", async () => {
+  const [failure] = listFailures(await diagnose('4.1-drops-zero', 'lookalikes'))
+  const messages = failure?.steps?.filter(({ kind, link }) => kind === 'deliver' && link)
+  expect(failure?.value).toBe(0)
+  expect(messages?.map(({ value }) => value)).toEqual([undefined, undefined, undefined])
+})

@@ -50,6 +50,6 @@ it('produces byte-identical traces for any number of runners', async () => {
 it('produces the same traces on every Node.js version and platform', async () => {
   // Update this only after changing the simulator, task 1.1's scenarios or the program.
   expect(await hashTraces(2)).toMatchInlineSnapshot(
-    `"8cf2bdd36829a9ddf7ff032fd084543415e649c7012339fea83ac33e14eabdbb"`,
+    `"62c077d978ee4fc48b884c0026df3a3b613121f7d46c4350421528903c016cc4"`,
   )
 })

@@ -8,8 +8,8 @@ import { type Step, step } from '../steps.ts'
 import { usesCustomEncoding } from '../values/encoded-values.ts'
 import { findStalledLink } from '../values/missing-values.ts'
 import { explainStalledLink } from '../values/stalled-link.ts'
-import { getEventEntry, getStoreHistory, type StoreEntry } from './history.ts'
 import { explainUntracedWrite } from '../values/untraced-write.ts'
+import { getEventEntry, getStoreHistory, type StoreEntry } from './history.ts'
 
 /** `"x" = 3` */
 export function formatKeyValue(entry: Pick<StoreEntry, 'key' | 'value'> | undefined): string {
