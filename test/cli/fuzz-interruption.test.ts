@@ -12,8 +12,8 @@ async function interruptFuzz(program: string, json = false): Promise<string> {
   const controller = new AbortController()
   const writeStderr = () => controller.abort(new InterruptedError('SIGINT'))
   const invocation: FuzzInvocation = {
-    args: ['1.5'],
-    options: { file: programPath('1.5', program), runs: 2, ...(json && { json }) },
+    args: ['1.1'],
+    options: { file: programPath('1.1', program), runs: 2, ...(json && { json }) },
     context: { ...context, signal: controller.signal, stderrIsTty: true, writeStderr },
   }
   await expect(run(invocation)).rejects.toMatchObject({ exitCode: 130 })
@@ -30,5 +30,5 @@ it('marks the JSON summary as interrupted', async () => {
 })
 
 it('reports a failure that was not yet shrunk', async () => {
-  expect(await interruptFuzz('mistakes/fire-and-forget.ts')).toMatch(/^Generated run 1 failed/)
+  expect(await interruptFuzz('mistakes/never-forwards.ts')).toMatch(/^Generated run 1 failed/)
 })

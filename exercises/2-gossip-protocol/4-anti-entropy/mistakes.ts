@@ -72,6 +72,11 @@ export const mistakes: Mistake[] = [
       for (const { text, events } of findConflicts(samples).map(citeConflict))
         yield cite(events, `${text} Values from peers didn't change ${stale.later.node}'s digest.`)
     },
+    /** If nodes without any broadcast have different digests, then values from peers do change a digest. */
+    isRefutedBy(run) {
+      const fromPeersOnly = getDigestSamples(run).filter((sample) => findBroadcasts(run, sample).length === 0)
+      return groupBy(fromPeersOnly, ({ digest }) => digest).size > 1
+    },
   },
   {
     slug: 'duplicates-change-digest',

@@ -12,7 +12,7 @@ import {
 const programDir = 'solutions/2-gossip-protocol/3-gossip-timer/references'
 const nodes = nodeIds(25)
 const valueCount = 20
-/** Not a multiple of half a round, so that writes fall at every point of a round. */
+/** Out of step with the rounds, so that writes fall at many points of a round. */
 const everyMs = 147
 const latencyMs = 10
 const settleMs = 2000

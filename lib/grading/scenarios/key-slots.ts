@@ -13,6 +13,9 @@ type KeySlotSpec = {
   maxPerKey?: number
 }
 
+/** How many other nodes may write a slot's key in the same millisecond. */
+const rivalCounts = { tiny: [0, 0, 1, 2], medium: [0, 0, 1, 2], steady: [0], wide: [1, 2, 5], deep: [0] }
+
 /** A wide run tests ties. Just after another write, a hybrid clock may run ahead, and a check can't tell which write should win. */
 const minTieGapMs = 30
 
@@ -32,10 +35,7 @@ export function drawKeySlots(rng: Rng, swarm: Swarm, { keys, maxPerKey = Infinit
     const index = items.indexOf(item)
     return names[hasManyKeys ? index : index % names.length] ?? `key ${index + 1}`
   }
-  const rivalCounts = { tiny: [0, 0, 1, 2], medium: [0, 0, 1, 2], steady: [0], wide: [1, 2, 5], deep: [0] }[
-    size.kind
-  ]
-  const drawRivalCount = drawOperationMix(rng, rivalCounts)
+  const drawRivalCount = drawOperationMix(rng, rivalCounts[size.kind])
   const requests: Omit<KeySlot, 'value'>[] = []
   for (const { at, node, item } of swarm.slots) {
     const sinceLastMs = at - (requests.at(-1)?.at ?? -Infinity)

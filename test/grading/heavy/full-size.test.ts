@@ -83,12 +83,13 @@ it.each(['5.5-ttl-flood', '4.1-log-every-element'])('%s is finite, so it passes'
 })
 
 it.each([
-  ['5.5-finite-cascade', []],
+  // Under a steady load, it reaches the simulator's limit on bytes.
+  ['5.5-finite-cascade', 'inconclusive', []],
   // Its padding breaks this task's limit on bytes.
-  ['5.5-stop-and-wait', ['bounded-state']],
-])("the size of its messages doesn't make %s a storm", async (name, failed) => {
+  ['5.5-stop-and-wait', 'violated', ['bounded-state']],
+])("the size of its messages doesn't make %s a storm", async (name, verdict, failed) => {
   const { report } = await gradeFile(name)
-  expect([report.fatalError, failedChecks(report).map(({ id }) => id)]).toEqual(['', failed])
+  expect([report.verdict, failedChecks(report).map(({ id }) => id)]).toEqual([verdict, failed])
 })
 
 it('gives no verdict for one oversized message among small ones', async () => {

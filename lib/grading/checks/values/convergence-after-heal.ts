@@ -35,7 +35,7 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
   if (first === undefined) return holds
   const { value, write, deadline, missing, late } = first
   const isMissing = missing.length > 0
-  const alike = overdue.filter((other) => other.missing.length > 0 === isMissing)
+  const alike = isMissing ? overdue.filter((other) => other.missing.length > 0) : overdue
   const detail = isMissing
     ? `${formatList(missing)} never got value ${formatValue(value)}.`
     : `${formatList(late.map(({ node }) => node))} got value ${formatValue(value)} too late.`
