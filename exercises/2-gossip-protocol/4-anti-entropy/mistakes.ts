@@ -66,7 +66,10 @@ export const mistakes: Mistake[] = [
     *evidence(run) {
       const samples = getDigestSamples(run)
       const stale = findCollisions(run).find(
-        ({ earlier, later }) => earlier.values.length === 0 && findBroadcasts(run, later).length === 0,
+        ({ earlier, later }) =>
+          earlier.values.length === 0 &&
+          findBroadcasts(run, later).length === 0 &&
+          hasOddReceipts(run, later),
       )
       if (stale === undefined || groupBy(samples, ({ digest }) => digest).size < 2) return
       for (const { text, events } of findConflicts(samples).map(citeConflict))
@@ -152,6 +155,14 @@ function findBroadcasts(run: Run, { node, arrival }: DigestSample) {
     .exchanges('broadcast')
     .filter((write) => write.node === node && write.arrival.id < arrival.id)
   return earlier.map(({ request }) => request.message)
+}
+
+/** In an XOR digest that counts duplicates, a value that arrived an even number of times cancels out. */
+function hasOddReceipts(run: Run, { node, values, arrival }: DigestSample): boolean {
+  return values.some((value) => {
+    const deliveries = run.messages({ to: node, carrying: value }).flatMap((sent) => sent.deliveries)
+    return deliveries.filter(({ id }) => id < arrival.id).length % 2 === 1
+  })
 }
 
 function citeConflict({ earlier, later }: { earlier: DigestSample; later: DigestSample }) {
