@@ -86,12 +86,10 @@ export const readsOnlyWrittenValues = (workload: SetWorkload, options?: CheckOpt
   )
 
 export const everyValueReachesEveryNode = (workload: SetWorkload, options?: CheckOptions) =>
-  check(
-    'no-lost-values',
-    'Every value reaches every node',
-    (run) => checkNoLostValues(run, workload),
-    options,
-  )
+  check('no-lost-values', 'Every value reaches every node', (run) => checkNoLostValues(run, workload), {
+    ...options,
+    expects: { convergesByEnd: true },
+  })
 
 export const trafficStopsAfterLastRequest = ({ withinMs }: { withinMs: number }) =>
   check(
@@ -105,4 +103,5 @@ export const sendsOnlyToNeighbors = (options?: CheckOptions) =>
   check('neighbors-only', 'Sends only to neighbors', checkNeighborsOnly, {
     ...options,
     modes: ['traffic', 'partial-runs'],
+    shows: 'messages',
   })

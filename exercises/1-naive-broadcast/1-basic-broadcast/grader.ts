@@ -41,7 +41,10 @@ export default defineGrader({
       except: ['one-node'],
       modes: ['traffic', 'partial-runs'],
     }),
-    star('no-echo', 'Never echoes a value to its sender', skipsSender, { except: ['one-node'] }),
+    star('no-echo', 'Never echoes a value to its sender', skipsSender, {
+      except: ['one-node'],
+      shows: 'messages',
+    }),
   ],
   mistakes,
   challenge,

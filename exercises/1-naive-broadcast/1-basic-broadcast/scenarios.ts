@@ -145,6 +145,7 @@ export const scenarios: Scenario[] = [
 
 export const problem: Problem = {
   name: 'Every value reaches every node',
+  expects: { convergesByEnd: true },
   plan: () => plan({ topology: lineTopology(3), requests: [broadcastRequest(100, 'n1', 42)] }),
   evaluate: (run) => checkNoLostValues(run, workload),
 }

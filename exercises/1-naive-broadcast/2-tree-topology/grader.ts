@@ -38,7 +38,7 @@ export default defineGrader({
     check('forwards', 'A value costs at most n − 1 forwards, for n nodes', usesTree, {
       modes: ['traffic', 'partial-runs'],
     }),
-    star('hops', 'Every value arrives within 2 × radius hops', limitsHops),
+    star('hops', 'Every value arrives within 2 × radius hops', limitsHops, { shows: 'tree' }),
   ],
   mistakes,
   challenge,

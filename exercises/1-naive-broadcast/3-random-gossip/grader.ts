@@ -50,6 +50,7 @@ export default defineGrader({
     check('random-peers', 'Picks new random neighbors for each round', checkRandomPeers, {
       only: ['mesh-100'],
       modes: ['no-shrink', 'exact-timing'],
+      shows: 'messages',
     }),
     check(
       'message-rate',
@@ -61,7 +62,7 @@ export default defineGrader({
       'idle-traffic',
       'With all nodes up, sends under 1 message/s per node after 10 s idle',
       limitsIdleTraffic,
-      { only: idleScenarios },
+      { only: idleScenarios, shows: 'traffic' },
     ),
   ],
   mistakes,

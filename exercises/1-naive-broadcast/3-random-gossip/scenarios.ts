@@ -199,6 +199,7 @@ function planUntilIdle({ endsAt }: Swarm, topology: Topology, requests: ClientRe
 export const problem: Problem = {
   task: '1.2',
   name: 'Every value reaches every node, even if a message is lost',
+  expects: { convergesByEnd: true },
   plan() {
     const topology = gridTopology(3)
     // Any tree has to reach the center through one of its neighbors.

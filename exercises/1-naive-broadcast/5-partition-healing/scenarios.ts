@@ -217,6 +217,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '1.1',
   name: 'Converges after a partition heals',
+  expects: { convergesByEnd: true },
   plan: () =>
     plan({
       topology: lineTopology(4),

@@ -169,6 +169,7 @@ const problemValues = [1, 2, 3, 4, 5]
 export const problem: Problem = {
   task: '2.1',
   name: 'Every value reaches every node',
+  expects: { convergesByEnd: true },
   plan() {
     const requests = problemValues.map((value) => broadcastRequest(200 * value, 'n1', value))
     return definePlans(periodicDefaults)({ nodes: nodeIds(9), requests, until: 2000 })
@@ -183,6 +184,7 @@ export const problem: Problem = {
       const text = `No node picked ${format.list(missed)} when it forwarded ${value}.`
       yield fail({
         reason: 'value-missing',
+        nodes: missed,
         message: `With K = 2, ${incomplete.length} of ${problemValues.length} values failed to reach all ${run.nodes.length} nodes.`,
         value,
         steps: [step.requested(operation, value), step.missing(run.trace.end.at, text, { node, value })],

@@ -174,6 +174,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '2.1',
   name: 'A node that starts late catches up',
+  expects: { convergesByEnd: true },
   plan: () =>
     plan({
       nodes: nodeIds(4),

@@ -187,6 +187,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '2.3',
   name: `Reaches every node in under ${limits.medianMs} ms`,
+  expects: { latency: { maxMs: limits.medianMs } },
   plan: () => plan({ nodes: nodeIds(9), requests: [broadcastRequest(10, 'n1', 42)], until: 2000 }),
   *evaluate(run) {
     const learns = run.events('learn')

@@ -28,14 +28,18 @@ export default defineGrader({
   checks: [
     repliesAsDocumented(replySchemas),
     readsOwnWritesAtOnce(workload),
-    check(
-      'spanning-tree',
-      'The neighbors in tree_info form one fixed spanning tree',
-      checkSpanningTree,
-      inClusters,
-    ),
-    check('degree', 'A node has at most 8 neighbors', (run) => checkMaxDegree(run, 8), inClusters),
-    check('diameter', 'The diameter is at most 2 · ⌈log₂ n⌉ hops, for n nodes', checkDiameter, inClusters),
+    check('spanning-tree', 'The neighbors in tree_info form one fixed spanning tree', checkSpanningTree, {
+      ...inClusters,
+      shows: 'tree',
+    }),
+    check('degree', 'A node has at most 8 neighbors', (run) => checkMaxDegree(run, 8), {
+      ...inClusters,
+      shows: 'tree',
+    }),
+    check('diameter', 'The diameter is at most 2 · ⌈log₂ n⌉ hops, for n nodes', checkDiameter, {
+      ...inClusters,
+      shows: 'tree',
+    }),
     // Three rules, reported as one check. A copy is a value in a message to a peer, except for a reply or a retry.
     check('copies', oneCopy, findCopyFailures('missing-copy'), inClusters),
     check('copies', oneCopy, findCopyFailures('duplicate-copy'), asTraffic),

@@ -170,6 +170,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '1.2',
   name: 'Reaches every node in a few hops',
+  shows: 'tree',
   plan: () =>
     definePlans(broadcastDefaults)({
       topology: lineTopology(12),
@@ -181,6 +182,7 @@ export const problem: Problem = {
     if (last === undefined || last.hops < 11) return
     yield fail({
       reason: 'deep-tree',
+      nodes: [last.node],
       message: `On a line of 12 nodes, 42 took ${last.hops} hops and ${format.time(last.delivery.at - 100)} to get from n1 to n12. A direct message takes 10 ms.`,
       value: 42,
       steps: getPropagationPath(arrivals, last).map(({ node, from, hops, delivery }) => {

@@ -97,6 +97,7 @@ export function* reachesLiveNodes(run: Run) {
       message: `${format.list(missing)} didn't have ${format.value(value)} at ${format.time(deadline)}. It should reach every live node within ${format.time(deliveryDeadlineMs)} of the broadcast or of a later failure.`,
       at: deadline,
       value,
+      nodes: missing,
       actual: { missing },
       steps: [...path, ...describeOutages(run, deadline).filter(isNew)],
     })
@@ -148,6 +149,7 @@ export function* catchesUp(run: Run) {
       message: `${format.list(missing)} restarted at ${format.time(deadline - deliveryDeadlineMs)} and should have caught up within ${format.time(deliveryDeadlineMs)}, but still didn't have ${format.value(value)}.`,
       at: deadline,
       value,
+      nodes: missing,
       actual: { missing },
       steps: explainMissingValue(run, value, missing, write),
     })

@@ -235,6 +235,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '3.1',
   name: 'Every live node gets the value',
+  expects: { convergesByEnd: true },
   plan: () =>
     plan({
       topology: fullMeshTopology(9),
@@ -248,6 +249,7 @@ export const problem: Problem = {
     if (missing.length === 0 || write === undefined || lost === undefined) return
     yield fail({
       reason: 'subtree-cut-off',
+      nodes: missing,
       message: `n1 crashed, and ${missing.length} of the 8 live nodes never got 42: ${format.list(missing, 6)}.`,
       value: 42,
       steps: [

@@ -31,9 +31,13 @@ const payloadFactor = 1.2
 /** Per node, excluding replies. */
 const gossipPerSecond = 10
 
+const getMaxHops = (nodes: number) => 4 * Math.ceil(Math.log2(nodes))
+
+export const getLatencyLimit = (nodes: number) => ({ maxMs: getMaxHops(nodes) * hopMs, from: warmUpEndsAt })
+
 /** Allows twice 3.1's diameter, because a tree that grows by pruning, or batches its values, is slower than a balanced one. */
 export function* spreadsAtTreeSpeed(run: Run) {
-  const hops = 4 * Math.ceil(Math.log2(run.nodes.length))
+  const hops = getMaxHops(run.nodes.length)
   for (const [value, [write]] of findWrites(run, workload)) {
     const broadcastAt = write?.sent.deliveries[0]?.at ?? 0
     const learned = run.replicas.learned(value)

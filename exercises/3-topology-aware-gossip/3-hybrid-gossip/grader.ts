@@ -3,6 +3,7 @@ import { broadcastContract as contract, broadcastReplySchemas as replySchemas } 
 import { broadcastWorkload as workload } from '#sets'
 import { readsOnlyWrittenValues, readsOwnWritesAtOnce, repliesAsDocumented } from '../../shared/checks.ts'
 import {
+  getLatencyLimit,
   limitsAllMessages,
   limitsPayload,
   limitsTreeMessages,
@@ -38,15 +39,17 @@ export default defineGrader({
       'latency',
       'Without faults, a value reaches every node in 4 · ⌈log₂ n⌉ × 25 ms',
       spreadsAtTreeSpeed,
-      { only: allFaultFree },
+      { only: allFaultFree, expects: ({ nodes }) => ({ latency: getLatencyLimit(nodes.length) }) },
     ),
     check('relays', 'The tree relays values: origins make at most half of the deliveries', relaysValues, {
       // In a small cluster, an origin's tree neighbors can be most of the nodes.
       only: ['fault-free-25'],
       modes: ['no-shrink'],
+      shows: 'traffic',
     }),
     check('tree-share', 'Without faults, the tree beats gossip to a node 95% of the time', treeBeatsGossip, {
       only: ['fault-free-25', 'long-values'],
+      shows: 'traffic',
     }),
     check('cost', budget, limitsTreeMessages, budgetOptions),
     check('cost', budget, limitsAllMessages, budgetOptions),
@@ -59,6 +62,7 @@ export default defineGrader({
     star('payload', 'Long values take at most 1.2 times the bytes that the tree alone needs', limitsPayload, {
       only: ['long-values'],
       modes: ['long-strings'],
+      shows: 'traffic',
     }),
   ],
   mistakes,

@@ -244,6 +244,7 @@ export const scenarios: Scenario[] = [
 export const problem: Problem = {
   task: '3.2',
   name: 'Every node gets the value once the network heals',
+  expects: { convergesByEnd: true },
   plan: () =>
     plan({
       topology: fullMeshTopology(6),
@@ -261,6 +262,7 @@ export const problem: Problem = {
     const text = `No node sent 42 to ${target} again.`
     yield fail({
       reason: 'fallback-lost',
+      nodes: missing,
       message: `A 2 s partition dropped every copy of 42 for ${format.list(missing)}. Five seconds after it healed, 42 was still missing there.`,
       value: 42,
       steps: [

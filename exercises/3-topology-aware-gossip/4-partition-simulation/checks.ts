@@ -153,6 +153,7 @@ export function* converges(run: Run, scope: 'group' | 'cluster') {
       message: `${format.list(missing)} didn't receive ${format.value(value)} by ${format.time(deadline)}, although a reachable node had it from ${format.time(since)}. ${format.count(late.length, 'value')} missed the ${format.time(convergeWithinMs)} deadline.`,
       at: deadline,
       value,
+      nodes: missing,
       actual: { missing },
       steps: [formed, ...explainLateValue(run, lateValue)],
     })

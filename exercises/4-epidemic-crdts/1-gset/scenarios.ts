@@ -153,6 +153,7 @@ export const scenarios: Scenario[] = [
 
 export const problem: Problem = {
   name: 'Every node ends up with every element',
+  expects: { convergesByEnd: true },
   plan: () =>
     plan({
       nodes: ['n1', 'n2', 'n3'],

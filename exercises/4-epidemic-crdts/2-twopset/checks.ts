@@ -94,6 +94,7 @@ export function* removalsConverge(run: Run) {
       message: `${format.value(value)} should be gone from every node by ${format.time(deadline)}, but ${format.list(holders)} had it after that.${others}`,
       at: deadline,
       value,
+      nodes: holders,
       actual: { nodes: holders, affectedValues: stale.length },
       steps: [
         step.requested(removal, value),

@@ -51,7 +51,7 @@ export default defineGrader({
     ),
     readsOwnAckedWrites(workload),
     check('stays-removed', permanence, staysRemoved, { modes: ['partial-runs'] }),
-    check('stays-removed', permanence, matchesModel),
+    check('stays-removed', permanence, matchesModel, { expects: { removeCancels: 'all' } }),
     check('merge-laws', 'Merging is commutative, associative and idempotent', obeysLaws, {
       only: ['permutations'],
     }),

@@ -320,6 +320,7 @@ export function shiftTimestamps(request: Body, dateMs: number): Body {
 export const problem: Problem = {
   task: '4.1',
   name: 'A read returns only the latest value',
+  shows: 'requests',
   plan: () =>
     plan({
       ...replicaDefaults,

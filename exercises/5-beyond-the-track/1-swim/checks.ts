@@ -98,6 +98,7 @@ export function* keepsLiveNodes(run: Run) {
     const refutation = suspicion && findRefutation(run, suspicion)
     yield fail({
       reason: 'live-member-dropped',
+      nodes: [observer],
       message: `${observer} dropped ${member}, which hadn't crashed. ${describeStateBefore(drop, suspicion)}`,
       value: member,
       steps: [
@@ -128,6 +129,7 @@ export function trustsReachableNodes(run: Run) {
   const ping = findBlockedPing(run, suspicion)
   return fail({
     reason: 'reachable-member-suspected',
+    nodes: [observer],
     message: `${observer} ${state === 'suspect' ? 'suspected' : state} ${member}, although ${member} was running and other nodes could reach it.`,
     value: member,
     steps: [ping && step.sent(ping), describeChange(run, suspicion)],
@@ -151,6 +153,7 @@ export function* dropsCrashedNodes(run: Run) {
         continue
       yield fail({
         reason: 'crashed-member-reappeared',
+        nodes: [observer],
         message: `${observer} dropped the crashed ${member}, and then listed it again without a higher incarnation. ${member} hadn't restarted.`,
         value: member,
         steps: [step.fault(crash), describeChange(run, drop), step.cause(describeChange(run, entry))],
@@ -184,6 +187,7 @@ function* detectsByPinging(run: Run) {
       fail({
         reason,
         message,
+        nodes: [observer],
         value: member,
         steps: [step.fault(crash), step.cause(describeChange(run, first))],
       })

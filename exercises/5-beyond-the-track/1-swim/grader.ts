@@ -2,10 +2,12 @@ import { type CheckOptions, check, defineGrader, star } from '#checks'
 import { prerequisite, protocolCheck, repliesAsDocumented } from '../../shared/checks.ts'
 import {
   dropsCrashedNodes,
+  dropWithinMs,
   hasValidLists,
   keepsLiveNodes,
   limitsLoad,
   limitsMessageSize,
+  rejoinWithinMs,
   relistsRestartedNodes,
   trustsReachableNodes,
 } from './checks.ts'
@@ -46,13 +48,13 @@ export default defineGrader({
       'crash-detection',
       'A crashed node is pinged, suspected, and dropped by all within 32 s',
       dropsCrashedNodes,
-      { only: withCrashes, modes },
+      { only: withCrashes, modes, expects: { dropWithinMs } },
     ),
     check(
       'rejoin',
       'A node that restarts with no state is back on every list within 15 s',
       relistsRestartedNodes,
-      { only: withCrashes, modes },
+      { only: withCrashes, modes, expects: { rejoinWithinMs } },
     ),
     check('load', 'Sends at most 5 messages/s per node when there are no faults', limitsLoad, {
       only: ['fault-free'],

@@ -42,7 +42,7 @@ export default defineGrader({
       'convergence',
       'Converges within 5 s of a write or of healing, and adds win',
       (run) => checkSetConvergence(run, orSet),
-      { deadlineMs: 5000 },
+      { deadlineMs: 5000, expects: { removeCancels: 'observed' } },
     ),
     star(
       'message-growth',
@@ -51,6 +51,7 @@ export default defineGrader({
       {
         only: ['churn'],
         modes: ['no-shrink'],
+        shows: 'traffic',
       },
     ),
   ],

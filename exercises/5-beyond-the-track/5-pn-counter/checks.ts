@@ -45,6 +45,7 @@ export function* readsSumOfAdds(run: Run) {
     if (possibleSums.has(change.after)) continue
     yield fail({
       reason: 'impossible-value',
+      nodes: [change.node],
       message: `${change.node}'s value was ${change.after}, which isn't the sum of any of the adds so far (${listDeltas(adds)}).`,
       steps: explainChange(adds, change),
     })
@@ -64,6 +65,7 @@ export function* convergesToTotal(run: Run) {
     const lastMessage = sent.findLast(hasPayload)
     yield fail({
       reason: 'wrong-total',
+      nodes: [node],
       message: `${node}'s value was ${after} at ${format.time(at)}, but the adds (${listDeltas(adds)}) sum to ${total}.`,
       expected: total,
       actual: after,

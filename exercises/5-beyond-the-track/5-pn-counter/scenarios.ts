@@ -110,6 +110,7 @@ export const scenarios: Scenario[] = [
 
 export const problem: Problem = {
   name: 'Counts every add',
+  expects: { convergesByEnd: true },
   plan: () => plan({ nodes: nodeIds(2), requests: [add(100, 'n1', 3), add(100, 'n2', 5)] }),
   evaluate: convergesToTotal,
 }

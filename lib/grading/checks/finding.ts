@@ -21,6 +21,8 @@ export type Violation = {
   at: number
   /** The value that the failure is about. For a store, the ID of the entry (see `ReplicaRecord`). */
   value?: Value | undefined
+  /** The nodes that are wrong about `value` or, without one, at fault. The table marks them. */
+  nodes?: string[] | undefined
   /** The required result or limit, and the observed one, for checks that compare the two. */
   expected?: Json | Body | undefined
   actual?: Json | Body | undefined
@@ -29,6 +31,14 @@ export type Violation = {
   /** Set if the run's later checks would mislead, as after a malformed reply. It says why, as for `skip`. */
   skipsLaterChecks?: string | undefined
 }
+
+/**
+ * What the table shows for a failure: the replicas' state, the cost of all traffic, one node's messages, the clients'
+ * requests, or the overlay tree.
+ */
+export const evidenceKinds = ['replicas', 'traffic', 'messages', 'requests', 'tree'] as const
+
+export type EvidenceKind = (typeof evidenceKinds)[number]
 
 export const holds: Finding = { kind: 'holds' }
 

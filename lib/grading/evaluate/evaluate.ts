@@ -136,6 +136,7 @@ export function buildFailedResult(check: Check, task: string, { run, finding }: 
     ...buildResult(check, 'failed', finding.message),
     ...(check.rule !== undefined && { rule: check.rule }),
     ...toFailureDetails(finding),
+    ...(check.shows && { shows: check.shows }),
     ...(isTrafficRule(check) && { traffic: hasNumbers ? { measured, limit } : {} }),
     scenario,
     seed,

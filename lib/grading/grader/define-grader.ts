@@ -1,8 +1,12 @@
 import { applyRule, type Rule } from '../checks/finding.ts'
 import type { Check, CheckMode, Grader } from './grader.ts'
+import { addReplicaRules } from './replica-rules.ts'
 
 /** A check applies to every scenario, unless `only` or `except` names some. */
-export type CheckOptions = { only?: string[]; except?: string[]; modes?: CheckMode[]; deadlineMs?: number }
+export type CheckOptions = { only?: string[]; except?: string[]; modes?: CheckMode[] } & Pick<
+  Check,
+  'deadlineMs' | 'expects' | 'shows'
+>
 
 /** A check as its author writes it. `defineGrader` resolves its scenarios. */
 export type CheckSpec = Omit<Check, 'scenarios' | 'modes'> & CheckOptions
@@ -35,5 +39,5 @@ export function defineGrader(spec: Omit<Grader, 'checks'> & { checks: CheckSpec[
     scenarios: only.filter((name) => !except.includes(name)),
     modes,
   }))
-  return { ...spec, checks }
+  return addReplicaRules({ ...spec, checks })
 }

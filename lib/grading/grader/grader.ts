@@ -2,9 +2,9 @@ import type { NetworkModel } from '../../simulator/model-checker/schedule.ts'
 import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
-import type { Latency, Plan, PlanDraft, Topology } from '../../simulator/trace/plan.ts'
+import type { Latency, Plan, PlanDraft, ReplicaRules, Topology } from '../../simulator/trace/plan.ts'
 import type { Challenge } from '../challenges/challenge.ts'
-import type { Finding } from '../checks/finding.ts'
+import type { EvidenceKind, Finding } from '../checks/finding.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
@@ -140,5 +140,12 @@ export type Check = {
   modes: CheckMode[]
   /** Set if the rule is to converge this soon after the last write or fault. It then also judges a run that was stopped later. */
   deadlineMs?: number
+  /** What the rule requires of replicas, besides `deadlineMs`. `defineGrader` adds both to the plans that the check judges. */
+  expects?: ReplicaRules | ((plan: PlanDraft) => ReplicaRules)
+  /**
+   * What the table shows if the check fails. By default, a traffic rule shows the traffic. Any other shows the replicas
+   * if one is wrong, and otherwise the requests or messages that its steps cite.
+   */
+  shows?: EvidenceKind
   evaluate(run: Run): Finding
 }

@@ -1,6 +1,6 @@
 import type { Rng } from '../../simulator/random.ts'
-import type { PlanDraft } from '../../simulator/trace/plan.ts'
-import type { Rule } from '../checks/finding.ts'
+import type { PlanDraft, ReplicaRules } from '../../simulator/trace/plan.ts'
+import type { EvidenceKind, Rule } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
 
 /** The run that a task opens with, in which an earlier design falls short. */
@@ -15,6 +15,9 @@ export type Problem = {
   plan(rng: Rng): PlanDraft
   /** Must fail for our program. */
   evaluate: Rule
+  /** As for a check. */
+  expects?: ReplicaRules
+  shows?: EvidenceKind
 }
 
 /** Measures a passing program, to show what the task was about. */

@@ -102,6 +102,16 @@ function createFaultSchema(node: z.ZodType<string>) {
     })
 }
 
+const replicaRules = z.strictObject({
+  convergeWithinMs: time,
+  convergesByEnd: z.boolean(),
+  latency: z.strictObject({ maxMs: time, medianMs: time.optional(), from: time.optional() }),
+  removeCancels: z.enum(['all', 'observed']),
+  keepsConcurrentWrites: z.boolean(),
+  dropWithinMs: time,
+  rejoinWithinMs: time,
+} satisfies Record<keyof NonNullable<Plan['expects']>, z.ZodType>)
+
 function createPlanSchema(nodes: string[]) {
   const known = new Set(nodes)
   const node = z.string().refine((id) => known.has(id), "expected one of the plan's nodes")
@@ -146,6 +156,7 @@ function createPlanSchema(nodes: string[]) {
     until: z.number().min(0).max(maxDurationMs),
     observe: observer.optional(),
     chart: chart.optional(),
+    expects: replicaRules.partial().optional(),
     contract: z.record(label, z.record(label, z.enum(fieldKindNames))),
     caps: caps.partial().optional(),
   } satisfies Record<keyof Plan, z.ZodType>)

@@ -10,6 +10,7 @@ import { Run } from '../checks/run.ts'
 import { selectExecution } from '../grader/execution.ts'
 import { runBundle } from '../grader/run-plans.ts'
 import { explainBuildError, explainExit, type FatalError } from '../report/fatal-error.ts'
+import { rejectsEveryWrite } from './rejected-writes.ts'
 
 /** How long replicas have to converge after the last request or fault. */
 export const settleMs = 5000
@@ -18,6 +19,8 @@ export const settleMs = 5000
 export type PlanOutcome =
   | { kind: 'error'; error: FatalError }
   | { kind: 'agree' }
+  /** The replicas are equal only because they accepted no write. */
+  | { kind: 'rejected' }
   | { kind: 'unobserved' }
   | { kind: 'unreadable'; node: string; detail: string }
   /** `unsettled` means that the plan ends too soon to expect agreement. */
@@ -42,7 +45,7 @@ export async function replayPlan(
 }
 
 export function isFailedOutcome({ kind }: PlanOutcome): boolean {
-  return kind === 'error' || kind === 'unreadable' || kind === 'diverged'
+  return kind === 'error' || kind === 'unreadable' || kind === 'diverged' || kind === 'rejected'
 }
 
 /** Each live node's observed state at the end of the run. Equal states list their values in the same order. */
@@ -71,7 +74,7 @@ function compareReplicas(trace: Trace): PlanOutcome {
   const states = getReplicaStates(trace)
   const { size } = new Set(Object.values(states).flat())
   const nodes = Object.keys(states).filter((node) => states[node]?.length !== size)
-  if (nodes.length === 0) return { kind: 'agree' }
+  if (nodes.length === 0) return { kind: rejectsEveryWrite(new Run(trace), Infinity) ? 'rejected' : 'agree' }
   return { kind: plan.until - getLastDisturbance(plan) < settleMs ? 'unsettled' : 'diverged', nodes }
 }
 

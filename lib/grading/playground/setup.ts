@@ -3,6 +3,7 @@ import type { Plan, PlannedOperation, ResourceCaps, Topology } from '../../simul
 import { listDocumentedPolls } from '../../simulator/trace/plan.ts'
 import type { Grader, Scenario } from '../grader/grader.ts'
 import { buildSeededPlan } from '../grader/planned-runs.ts'
+import { getPlaygroundRules } from '../grader/replica-rules.ts'
 import { startLivePlan, truncatePlan } from '../scenarios/live-plan.ts'
 import { nodeIds, rectangularGridTopology } from '../scenarios/topologies.ts'
 import { maxPlaygroundNodes } from './limits.ts'
@@ -64,6 +65,7 @@ export function createTaskPlan(
     latency,
     ...(observe && { observe: hasKeys ? { ...observe, keys: storeKeys } : observe }),
     ...(chart && { chart }),
+    expects: getPlaygroundRules(grader, featured),
     ...(allowsAnyLink && { allowsAnyLink }),
     ...(polls && { polls }),
     ...(services && { services }),

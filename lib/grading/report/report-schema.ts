@@ -1,5 +1,6 @@
 import { z } from 'zod'
 import { maxStars } from '../../course/workspace/journal.ts'
+import { evidenceKinds } from '../checks/finding.ts'
 import { type StateRow, stateReasons } from '../checks/state-comparison.ts'
 import type { StateChange, Step } from '../checks/steps.ts'
 import type { Debrief } from '../grader/lesson.ts'
@@ -102,7 +103,9 @@ const check = z.object({
   message: string,
   reason: string.optional(),
   value: value.optional(),
+  nodes: z.array(string).optional(),
   steps: z.array(step).optional(),
+  shows: z.enum(evidenceKinds).optional(),
   history: z.array(historyEntry).optional(),
   traffic: z.object({ measured: z.number().optional(), limit: z.number().optional() }).optional(),
   scenario: string.optional(),

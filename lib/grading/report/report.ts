@@ -2,6 +2,7 @@ import type { UnsupportedFault } from '../../runtime/process/unsupported-faults.
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
 import type { ChallengeDifferences } from '../challenges/challenge.ts'
+import type { EvidenceKind } from '../checks/finding.ts'
 import type { Step } from '../checks/steps.ts'
 import type { Debrief } from '../grader/lesson.ts'
 import type { VariableHistoryEntry } from './variable-history.ts'
@@ -112,7 +113,10 @@ export type CheckResult = {
   /** From a failed check's `Violation`. */
   reason?: string | undefined
   value?: Value | undefined
+  nodes?: string[] | undefined
   steps?: Step[]
+  /** From a failed check's definition. */
+  shows?: EvidenceKind
   /** What the program's variables did before the failure. Set on the displayed failure, if it has no diagnosis. */
   history?: VariableHistoryEntry[]
   /** Set if the failed check is a traffic rule. A rule that counts something has both numbers. */

@@ -52,6 +52,7 @@ export type Plan = {
   awaitsReplies?: boolean
   observe?: ObserverConfig
   chart?: ChartConfig
+  expects?: ReplicaRules
   contract: Contract
   caps?: Partial<ResourceCaps>
 }
@@ -153,6 +154,26 @@ export type ChartConfig =
   | { kind: 'levels'; field: string; lines: number[] }
   /** The number of replies of type `reply` that clients received, plotted against a limit. */
   | { kind: 'count'; reply: string; limit: number; caption: string }
+
+/**
+ * What the task's checks require of the observed state, so that a view can tell a correct replica from a wrong one. It
+ * affects neither the run nor the verdict. A rule that is absent doesn't apply to this run.
+ */
+export type ReplicaRules = {
+  /** Replicas must converge this soon after the last write or fault. */
+  convergeWithinMs?: number
+  /** Replicas must have converged when the run ends. */
+  convergesByEnd?: boolean
+  /** Limits the time from a write until a node has its value. Writes before `from` are exempt. */
+  latency?: { maxMs: number; medianMs?: number; from?: number }
+  /** In a 2P-Set, a remove cancels every add of its element. In an OR-Set, it cancels the adds that it observed. */
+  removeCancels?: 'all' | 'observed'
+  /** A write must survive until a node that has seen it overwrites it, whatever the timestamps say. */
+  keepsConcurrentWrites?: boolean
+  /** How soon every membership list must reflect a crash, and a restart. */
+  dropWithinMs?: number
+  rejoinWithinMs?: number
+}
 
 /** Whether the nodes should converge on the observed state. Tasks that plot a number, such as phi or seats sold, don't. */
 export function observesReplicas({ observe, chart }: Plan): boolean {

@@ -1,10 +1,17 @@
 import { Box, type Instance, render, Text } from 'ink'
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { CheckResult } from '../../grading/report/report.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
 import { sanitize } from '../format/text.ts'
 import { formatShortTime } from '../models/cluster/delivery.ts'
-import { buildNetworkView, hasPropagation } from '../models/cluster/network-view.ts'
+import {
+  advancePreview,
+  createPreview,
+  hasPreviewEnded,
+  isWorthPlaying,
+  maxLiveEvents,
+  type RunPreview,
+} from '../models/viewer/preview.ts'
 import { Pane } from './components/pane.tsx'
 import { Field } from './components/text.tsx'
 import { type Theme, ThemeContext, useTheme } from './hooks/use-theme.ts'
@@ -15,7 +22,6 @@ import { preserveScrollback } from './terminal.ts'
 export type GradingSnapshot = { status: string; failure?: CheckResult | undefined; trace?: Trace | undefined }
 
 const frameMs = 100
-const framesPerRun = 8
 const maxHeight = 20
 
 /** Draws the progress of `workbench grade` below the prompt. `clear` erases it, and `show` can be called again. */
@@ -56,30 +62,27 @@ function LiveGrading({ status, failure, trace }: GradingSnapshot) {
           </Field>
         )}
       </Box>
-      {trace && <RunPlayback key={failure?.id} latest={trace} />}
+      {trace && <RunPlayback key={failure?.id} latest={trace} failure={failure} />}
     </Box>
   )
 }
 
 /** Runs finish faster than anyone can watch, so this plays one to its end and then skips to the latest. */
-function RunPlayback({ latest }: { latest: Trace }) {
-  const [{ trace, frame }, setPlayback] = useState({ trace: latest, frame: 1 })
-  const network = useMemo(() => buildNetworkView(trace), [trace])
-  const isPlaying = hasPropagation(network) && frame <= framesPerRun
-  if (!isPlaying && latest !== trace) setPlayback({ trace: latest, frame: 1 })
+function RunPlayback({ latest, failure }: { latest: Trace; failure: CheckResult | undefined }) {
+  const [preview, setPreview] = useState<RunPreview>()
+  const isPlaying = preview !== undefined && !hasPreviewEnded(preview)
+  if (latest !== preview?.source && isWorthPlaying(latest, isPlaying ? preview : undefined))
+    // The failure's message is above the table, so a long run can do without its marks.
+    setPreview(createPreview(latest, latest.events.length <= maxLiveEvents ? failure : undefined))
   useEffect(() => {
     if (!isPlaying) return
-    const timer = setTimeout(setPlayback, frameMs, { trace, frame: frame + 1 })
+    const timer = setTimeout(() => setPreview(advancePreview(preview, frameMs)), frameMs)
     return () => clearTimeout(timer)
-  }, [isPlaying, trace, frame])
-  if (!hasPropagation(network)) return null
-
-  const { changeTimes, end } = network.propagation
-  const getTime = (index: number) =>
-    index === 0 ? 0 : (changeTimes[Math.ceil((changeTimes.length * index) / framesPerRun) - 1] ?? end)
+  }, [isPlaying, preview])
+  if (preview === undefined) return null
   return (
-    <Pane title={`${trace.plan.scenario} at ${formatShortTime(getTime(frame))}`}>
-      <PropagationTable network={network} at={getTime(frame)} since={getTime(frame - 1)} />
+    <Pane title={`${preview.source.plan.scenario} at ${formatShortTime(preview.viewer.at)}`}>
+      <PropagationTable viewer={preview.viewer} hasBanner={false} />
     </Pane>
   )
 }

@@ -248,6 +248,8 @@ export function createSession(
     if (isShrinking(state.run)) grading.stopShrinking()
     const keymap = getKeymap(state)
     const binding = findBinding(keymap, key)
+    // Keys act on the result, so the preview has to uncover it.
+    if (state.run?.preview) dispatch({ kind: 'skip-preview' })
     if (state.notice !== '') notify('')
     if (binding !== undefined) return trigger(binding, key)
     const character = key === 'space' ? ' ' : key

@@ -3,11 +3,16 @@ import { resolveTask } from '../../../course/track/resolve-task.ts'
 import { locateWorkspace } from '../../../course/workspace/learner.ts'
 import { isPlanFilePath } from '../../../grading/playground/plan-file.ts'
 import { isFailedOutcome } from '../../../grading/playground/replay-plan.ts'
+import type { Report } from '../../../grading/report/report.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import type { RenderOptions } from '../../../ui/format/render-options.ts'
 import { buildNetworkView } from '../../../ui/models/cluster/network-view.ts'
+import { failedChecks } from '../../../ui/models/report/check-wording.ts'
+import { createCrashCheck } from '../../../ui/models/report/crash-check.ts'
+import { createViewer } from '../../../ui/models/viewer/viewer-state.ts'
 import { renderProblemOutcome } from '../../../ui/text/course/task-overview.ts'
 import { renderSteps } from '../../../ui/text/report/check-text.ts'
-import { renderFinalState } from '../../../ui/text/report/final-state.ts'
+import { renderFailureTable, renderFinalState } from '../../../ui/text/report/final-state.ts'
 import { renderLogs } from '../../../ui/text/report/logs-text.ts'
 import { renderPlanReplay } from '../../../ui/text/report/plan-replay.ts'
 import { renderReport } from '../../../ui/text/report/report-text.ts'
@@ -33,10 +38,17 @@ export async function run(invocation: ReplayInvocation): Promise<number> {
     ? inspectReplay(resolved, invocation)
     : resolved.rerun())
   if (featuredRun) printDetails(report.task, featuredRun, invocation)
-  const finalState = featuredRun ? renderFinalState(buildNetworkView(featuredRun), context.style) : []
+  const finalState = featuredRun ? renderTable(report, featuredRun, context.style) : []
   if (finalState.length > 0) context.print(...finalState, '')
   context.print(...renderReport(report, { ...context.style, base: context.cwd, fileArg: options.file }))
   return getExitCode([report])
+}
+
+function renderTable(report: Report, trace: Trace, style: RenderOptions): string[] {
+  const check = createCrashCheck(report, trace) ?? failedChecks(report)[0]
+  return check
+    ? renderFailureTable(createViewer(trace, check), style)
+    : renderFinalState(buildNetworkView(trace), style)
 }
 
 /** The run is expected to fall short, so this succeeds. */
@@ -52,7 +64,7 @@ async function replayProblem(name: string, invocation: ReplayInvocation): Promis
   const problem = await loadProblem(task, locateWorkspace(context.cwd), openSandbox(context))
   const { trace, failure } = problem
   printDetails(task.number, trace, invocation)
-  const finalState = renderFinalState(buildNetworkView(trace), style)
+  const finalState = renderFailureTable(createViewer(trace, failure), style)
   if (finalState.length > 0) print(...finalState, '')
   print(...renderProblemOutcome(problem, style), '', ...renderSteps(failure.steps ?? [], style.width))
   return 0

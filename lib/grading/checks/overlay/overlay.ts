@@ -36,6 +36,7 @@ export function checkSymmetric(run: Run): Finding {
       if (otherNeighbors === undefined || otherNeighbors.includes(node)) continue
       return fail({
         reason: 'asymmetric-edge',
+        nodes: [node, other],
         message: `${node} lists ${other} as a tree neighbor, but ${other} doesn't list ${node}. Both ends of an edge must list each other.`,
         steps: [describeReport(run, node), describeReport(run, other, node)],
       })
@@ -54,6 +55,7 @@ export function checkAcyclic(run: Run): Finding {
       if (path === undefined) continue
       return fail({
         reason: 'cycle',
+        nodes: path,
         message: `The edge ${node}–${other} closes a cycle with ${path.join('–')}. A tree has only one path between any two nodes, so no value arrives twice.`,
         actual: path,
         steps: [describeReport(run, node, other), ...path.slice(1, 5).map((id) => describeReport(run, id))],
@@ -74,6 +76,7 @@ export function checkConnected(run: Run): Finding {
   if (unreachable.length === 0) return holds
   return fail({
     reason: 'disconnected',
+    nodes: unreachable,
     message: `The tree should connect all ${nodes.length} nodes, but it has no path from ${first} to ${formatList(unreachable)}.`,
     actual: unreachable,
     steps: [first, unreachable[0] as string].map((id) => describeReport(run, id)),
@@ -86,6 +89,7 @@ export function checkMaxDegree(run: Run, limit: number): Finding {
     if (neighbors.length <= limit) continue
     return fail({
       reason: 'degree-too-high',
+      nodes: [node],
       message: `${node} has ${pluralize(neighbors.length, 'tree neighbor')}. The limit is ${limit}, because a node must send every value to all of them.`,
       expected: limit,
       actual: neighbors.length,
@@ -110,6 +114,7 @@ export function checkDiameter(run: Run): Finding {
     if (hops <= limit) continue
     return fail({
       reason: 'diameter-too-large',
+      nodes: [from, to],
       message: `The path from ${from} to ${to} takes ${pluralize(hops, 'hop')}. The limit for ${nodes} nodes is 2 · ⌈log₂ ${nodes}⌉ = ${limit}, which a balanced tree with two or more children per node meets.`,
       expected: limit,
       actual: hops,

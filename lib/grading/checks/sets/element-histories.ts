@@ -21,27 +21,35 @@ export type ElementHistory = { value: Value; updates: SetUpdate[]; changes: Even
 /** Splits a run by element, because updates to different elements never conflict. */
 export function findElementHistories(run: Run, workload: SetWorkload): ElementHistory[] {
   const histories = new Map<Value, ElementHistory>()
-  const getHistory = (value: Value) => {
-    const history = histories.get(value) ?? { value, updates: [], changes: [] }
-    histories.set(value, history)
-    return history
+  for (const [value, updates] of findSetUpdates(run, workload))
+    histories.set(value, { value, updates, changes: [] })
+  for (const event of run.events('learn', 'forget')) {
+    const { value } = event
+    if (!histories.has(value)) histories.set(value, { value, updates: [], changes: [] })
+    histories.get(value)?.changes.push(event)
   }
+  return [...histories.values()]
+}
+
+/** Each element's updates, in order of arrival. */
+export function findSetUpdates(run: Run, workload: SetWorkload): Map<Value, SetUpdate[]> {
+  const byElement = new Map<Value, SetUpdate[]>()
   const addUpdates = (kind: SetUpdate['kind'], operationsByValue: Map<Value, Operation[]>) => {
     for (const [value, operations] of operationsByValue) {
       for (const operation of new Set(operations)) {
         const { node, sent } = operation
         const [arrival] = sent.deliveries
+        if (arrival === undefined) continue
         const ack = isAcknowledged(operation) ? sent.reply?.deliveries[0] : undefined
-        if (arrival !== undefined) getHistory(value).updates.push({ kind, node, operation, arrival, ack })
+        if (!byElement.has(value)) byElement.set(value, [])
+        byElement.get(value)?.push({ kind, node, operation, arrival, ack })
       }
     }
   }
   addUpdates('add', findWrites(run, workload))
   addUpdates('remove', findRemovals(run, workload))
-  for (const event of run.trace.events)
-    if (event.kind === 'learn' || event.kind === 'forget') getHistory(event.value).changes.push(event)
-  for (const { updates } of histories.values()) updates.sort((a, b) => a.arrival.id - b.arrival.id)
-  return [...histories.values()]
+  for (const updates of byElement.values()) updates.sort((a, b) => a.arrival.id - b.arrival.id)
+  return byElement
 }
 
 /** Whether the node's reads included the element at the given event. */

@@ -40,9 +40,12 @@ export type ElementVerdict = ElementHistory & {
 }
 
 export function judgeElements(run: Run, spec: SetSpec): ElementVerdict[] {
-  return findElementHistories(run, spec.workload).map((history) =>
-    new ElementModel(run, spec, history).judge(),
-  )
+  return findElementHistories(run, spec.workload).map((history) => judgeElement(run, spec, history))
+}
+
+/** `history` may be a prefix of the element's history in `run`. */
+export function judgeElement(run: Run, spec: SetSpec, history: ElementHistory): ElementVerdict {
+  return new ElementModel(run, spec, history).judge()
 }
 
 /** Why an element stays when no remove is involved. */

@@ -35,6 +35,7 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
   if (first === undefined) return holds
   const { value, write, deadline, missing, late } = first
   const isMissing = missing.length > 0
+  const nodes = isMissing ? missing : late.map(({ node }) => node)
   const alike = isMissing ? overdue.filter((other) => other.missing.length > 0) : overdue
   const detail = isMissing
     ? `${formatList(missing)} never got value ${formatValue(value)}.`
@@ -45,7 +46,8 @@ export function checkAckedValuesAfterHeal(run: Run, workload: SetWorkload, withi
     message: `${detail} Every node should have it by ${formatTime(deadline)}, ${basis}.${describeOtherValues(alike.length)}`,
     at: deadline,
     value,
-    actual: { nodes: isMissing ? missing : late.map(({ node }) => node), affectedValues: overdue.length },
+    nodes,
+    actual: { nodes, affectedValues: overdue.length },
     steps: isMissing
       ? explainMissingValue(run, value, missing, write)
       : explainLateValue(run, write, late, deadline),

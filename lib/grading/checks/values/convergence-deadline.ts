@@ -64,6 +64,7 @@ export function checkConvergenceDeadline(
     message: `${formatList(nodes)} didn't have value ${formatValue(value)} at the deadline of ${formatTime(deadline)}, which is ${formatTime(withinMs)} after ${since}.${describeOtherValues(overdue.length)}`,
     at: deadline,
     value,
+    nodes,
     actual: { nodes, affectedValues: overdue.length },
     steps: explainOverdueValue(run, first),
   })

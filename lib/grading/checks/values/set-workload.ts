@@ -93,6 +93,7 @@ export function checkNoLostValues(run: Run, workload: SetWorkload): Finding {
     message: `${formatList(missing)} ended the run without value ${formatValue(value)}. Once a value is ${isAcked ? 'acknowledged' : 'stored'}, every node's "${workload.readType}" should eventually include it.${describeOtherValues(lost.length)}`,
     at: write.reply?.at ?? write.invokedAt,
     value,
+    nodes: missing,
     actual: { nodes: missing, affectedValues: lost.length },
     steps: explainMissingValue(run, value, missing, write),
   })

@@ -1,6 +1,8 @@
 import { hasPropagation } from '../../models/cluster/network-view.ts'
+import type { EvidenceTable } from '../../models/evidence/evidence-table.ts'
 import { buildPropagationModel } from '../../models/table/build-table.ts'
 import type { PropagationModel } from '../../models/table/table-model.ts'
+import { getEvidence, getEvidenceKind } from '../../models/viewer/table-subject.ts'
 import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { PageCell, PageTable, TimeSeries } from '../player/run-data.ts'
 import { appendChange, clip, downsample, sortTimes } from './sampling.ts'
@@ -19,7 +21,8 @@ export function buildPageTable(
   omit: (note: string) => void,
 ): PageTable | undefined {
   const { network, flow, chart } = viewer
-  if (!hasPropagation(network)) return undefined
+  const showsFailure = viewer.explanation !== undefined && getEvidenceKind(viewer) === 'replicas'
+  if (!hasPropagation(network) && !showsFailure) return undefined
   const buildModel = (at: number) =>
     buildPropagationModel(network, {
       at,
@@ -54,16 +57,19 @@ export function buildPageTable(
     omit(`The table was sampled at ${times.length} times, and can lag between them.`)
 
   const summary: TimeSeries<string> = []
+  const expected = columns.map((): TimeSeries<string> => [])
   const rows = nodes.map((node) => ({ node, cells: columns.map((): TimeSeries<PageCell> => []) }))
   for (const [sample, at] of times.entries()) {
     const model = buildModel(at)
-    appendChange(summary, at, clip(model.summary, 120))
+    appendChange(summary, at, clip(`${model.marked.length > 0 ? '✗ ' : ''}${model.summary}`, 120))
+    for (const [index, column] of columns.entries())
+      appendChange(expected[index] ?? [], at, clip(model.describeExpected(column), 48))
     for (const { node, cells } of rows)
       for (const [index, column] of columns.entries()) {
         const { state, text = state === 'absent' ? '' : state, changedAt = at } = model.getCell(node, column)
         // Each cell records when it changed, so arrivals are exact even between samples.
         const from = changedAt > (times[sample - 1] ?? at) ? changedAt : at
-        appendChange(cells[index] ?? [], from, [state, clip(text.trim(), 32), model.isUpToDate(node, column)])
+        appendChange(cells[index] ?? [], from, [state, clip(text.trim(), 48), model.isUpToDate(node, column)])
       }
   }
   return {
@@ -72,6 +78,7 @@ export function buildPageTable(
     focusColumn: flow.value || chart ? columns.indexOf(initial.focusColumn) : -1,
     totalHeading: initial.totals.column,
     summary,
+    expected,
     rows,
   }
 }
@@ -85,14 +92,38 @@ function getColumnBudget(
   return Math.max(1, Math.floor((maxCellChanges * columns.length) / Math.max(1, changes)))
 }
 
-/** Picks the followed column, then columns that the nodes disagree on, then the columns nearest the followed one. */
+/** Picks the followed column, then those that are marked or that the nodes disagree on, then the columns nearest the followed one. */
 function pickColumns(
-  { columns, focusColumn, isUpToDate }: PropagationModel,
+  { columns, focusColumn, isUpToDate, marked }: PropagationModel,
   nodes: string[],
   limit: number,
 ): number[] {
   const nearest = [...columns.keys()].sort((a, b) => Math.abs(a - focusColumn) - Math.abs(b - focusColumn))
   const disputed = nearest.filter((column) => new Set(nodes.map((node) => isUpToDate(node, column))).size > 1)
-  const ranked = new Set([...nearest.slice(0, 1), ...disputed.slice(0, limit / 2), ...nearest])
+  const ranked = new Set([
+    ...nearest.slice(0, 1),
+    ...[...marked.map(({ column }) => column), ...disputed].slice(0, limit / 2),
+    ...nearest,
+  ])
   return [...ranked].slice(0, limit).sort((a, b) => a - b)
+}
+
+const maxEvidenceRows = { traffic: maxRows, tree: maxRows, messages: 12, requests: 12 }
+
+/** The table that shows a failure that isn't about the replicas' state, around its marked row. */
+export function buildPageEvidence(
+  viewer: RunViewerState,
+  omit: (note: string) => void,
+): EvidenceTable | undefined {
+  const evidence = getEvidence(viewer)
+  if (evidence === undefined) return undefined
+  const { kind, rows, focusRow, note } = evidence
+  const limit = maxEvidenceRows[kind]
+  const first = Math.max(0, focusRow + 1 - limit)
+  if (rows.length > maxRows && limit === maxRows)
+    omit(`The ${kind} shows ${maxRows} of ${rows.length} nodes.`)
+  const shown = rows
+    .slice(first, first + limit)
+    .map((row) => ({ ...row, cells: row.cells.map((cell) => clip(cell, 100)) }))
+  return { ...evidence, rows: shown, focusRow: focusRow - first, ...(note && { note: clip(note, 200) }) }
 }

@@ -1,5 +1,6 @@
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
 import type { FocusedLink, NodeMarker } from '../../models/cluster/node-marker.ts'
+import type { EvidenceTable } from '../../models/evidence/evidence-table.ts'
 import type { DiagramEvent } from '../../models/playback/message-events.ts'
 import type { Timeline } from '../../models/playback/timeline.ts'
 import type { ComparisonTable } from '../../models/report/state-comparison.ts'
@@ -33,6 +34,7 @@ export type RunData = {
   rows: TimeSeries<NodeRow[]>
   network: PageNetwork | undefined
   table: PageTable | undefined
+  evidence: EvidenceTable | undefined
   chart: ChartPlot | undefined
   sources: PageSource[]
   /** Sentences that say what was left out to keep the page small. */
@@ -80,6 +82,8 @@ export type PageTable = {
   focusColumn: number
   totalHeading: string
   summary: TimeSeries<string>
+  /** What each column's replicas must converge to. */
+  expected: TimeSeries<string>[]
   rows: { node: string; cells: TimeSeries<PageCell>[] }[]
 }
 

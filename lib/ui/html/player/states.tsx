@@ -3,6 +3,8 @@ import type { PageNodeState } from './run-data.ts'
 
 type State = CellState | PageNodeState
 
+const wrong = { glyph: '✗', tone: 'bad' }
+
 /** Every state has a glyph, so that color is never the only signal. */
 export const appearances: Record<State, { glyph: string; tone: string; label?: string }> = {
   origin: { glyph: '◆', tone: 'accent' },
@@ -11,10 +13,19 @@ export const appearances: Record<State, { glyph: string; tone: string; label?: s
   siblings: { glyph: '&', tone: 'accent' },
   'in flight': { glyph: '→', tone: 'warn' },
   concurrent: { glyph: '≈', tone: 'accent' },
-  differs: { glyph: '◇', tone: 'warn' },
+  overwritten: { glyph: '∅', tone: 'warn' },
+  stale: { glyph: '◇', tone: 'warn' },
   suspect: { glyph: '?', tone: 'warn' },
   paused: { glyph: '‖', tone: 'warn' },
   dropped: { glyph: '✗', tone: 'bad' },
+  lost: wrong,
+  resurrected: wrong,
+  'wrongly alive': wrong,
+  'wrongly removed': wrong,
+  'wrongly suspected': wrong,
+  wrong,
+  duplicated: wrong,
+  late: { glyph: 'L', tone: 'bad' },
   missing: { glyph: '!', tone: 'bad' },
   unexpected: { glyph: '⊗', tone: 'bad' },
   never: { glyph: '!', tone: 'bad', label: 'never gets it' },

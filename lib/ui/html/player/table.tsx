@@ -1,3 +1,4 @@
+import { isMark } from '../../models/table/table-model.ts'
 import { Panel, Scroller } from './panel.tsx'
 import { type PageCell, type PageTable, type RunData, sampleAt } from './run-data.ts'
 import { appearances, Legend } from './states.tsx'
@@ -32,14 +33,24 @@ export function PropagationTable({ run, table, at, node: selected }: TableProps)
             </tr>
           </thead>
           <tbody>
+            <tr>
+              <th scope="row">expected</th>
+              {table.expected.map((series, column) => (
+                <td key={column}>{sampleAt(series, at)}</td>
+              ))}
+            </tr>
             {rows.map((row, index) =>
               typeof row === 'string' ? (
                 <tr key={row}>
                   <th scope="row" className={row === selected ? 'followed' : undefined}>
                     {row}
                   </th>
-                  {cellsByNode.get(row)?.map(([state, text], column) => (
-                    <td key={column} className={appearances[state].tone} title={isCompact ? text : undefined}>
+                  {cellsByNode.get(row)?.map(([state, text, isUpToDate], column) => (
+                    <td
+                      key={column}
+                      className={isUpToDate && !isMark(state) ? 'good' : appearances[state].tone}
+                      title={isCompact ? text : undefined}
+                    >
                       <span role="img" aria-label={state}>
                         {appearances[state].glyph}
                       </span>

@@ -21,9 +21,10 @@ export function getOriginTime({ presence, written }: PropagatedValue): number {
 export function findRemoval(network: NetworkView, value: PropagatedValue, node: string, at: number) {
   const interval = value.presence.get(node)?.findLast(({ to }) => to <= at)
   if (interval === undefined) return undefined
-  const isCrash = network.propagation.health
-    .get(node)
-    ?.some((change) => change.state === 'down' && change.at === interval.to)
+  const isCrash =
+    network.propagation.health
+      .get(node)
+      ?.some((change) => change.state === 'down' && change.at === interval.to) ?? false
   const isIntended = !isCrash && (supportsRemoval(network) || value.record !== undefined)
   return {
     state: isIntended ? 'removed' : 'forgotten',

@@ -19,6 +19,12 @@ export type NetworkView = {
   partitions: PartitionInterval[]
   /** The run is still in progress, so anything that hasn't happened yet may still happen. */
   isLive: boolean
+  /** Set if `propagation` was rewound to an event. The later events of that instant haven't happened yet. */
+  rewoundTo?: Pick<TraceEvent, 'id' | 'at'>
+}
+
+export function hasHappened({ rewoundTo }: NetworkView, event: TraceEvent, at: number): boolean {
+  return event.at === at && at === rewoundTo?.at ? event.id <= rewoundTo.id : event.at <= at
 }
 
 export function buildNetworkView(trace: Trace): NetworkView {
@@ -28,7 +34,7 @@ export function buildNetworkView(trace: Trace): NetworkView {
 /** Labels a finished playground run as it was labeled live, with clock skew, cut links and lost writes. */
 export function toPlaygroundView(network: NetworkView): NetworkView {
   // A live view has a propagation table even if it's empty.
-  return { ...network, isLive: network.propagation.values.length > 0 }
+  return createView(network.trace, network.index, network.propagation.values.length > 0)
 }
 
 const liveRuns = new WeakMap<TraceIndex, { readIndex(trace: Trace): TraceIndex; lastEvent: TraceEvent }>()

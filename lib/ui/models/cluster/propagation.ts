@@ -98,6 +98,14 @@ function firstSeen(presence: Map<string, PresenceInterval[]>): number {
   return Math.min(...[...presence.values()].map(([first]) => first?.from ?? Number.POSITIVE_INFINITY))
 }
 
+/** The last time, up to `at`, that a client wrote the value or a node stored or dropped it. */
+export function getLastChange({ written, presence }: PropagatedValue, at: number): number {
+  let last = written && written.at <= at ? written.at : 0
+  for (const intervals of presence.values())
+    for (const { from, to } of intervals) if (from <= at) last = Math.max(last, to <= at ? to : from)
+  return last
+}
+
 /** The nodes that have the value at time `at`. */
 export function listHolders(value: PropagatedValue, at: number): string[] {
   return [...value.presence.keys()].filter((node) => presenceAt(value, node, at))

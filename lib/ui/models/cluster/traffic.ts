@@ -9,9 +9,16 @@ import { toPayloadValue } from './value-flow.ts'
 
 /** Counts the messages that a node sent to peers, and the forwards it received that held only known values. */
 export function countTraffic(network: NetworkView, node: string, at: number) {
-  const { sent = [], duplicates = [] } = indexTraffic(network).get(node) ?? {}
-  const count = (events: TraceEvent[]) => countPrefix(events, (event) => event.at <= at)
-  return { sent: count(sent), duplicates: count(duplicates) }
+  const duplicates = indexDuplicates(network).get(node) ?? []
+  return {
+    sent: countSent(network, node, at),
+    duplicates: countPrefix(duplicates, (event) => event.at <= at),
+  }
+}
+
+/** Much cheaper than `countTraffic` on a large run, because it doesn't read the bodies. */
+export function countSent(network: NetworkView, node: string, at: number): number {
+  return countPrefix(indexTraffic(network).get(node)?.sent ?? [], (event) => event.at <= at)
 }
 
 /** The messages that peers sent to `node` from time `from` through `at`, in send order. */
@@ -42,12 +49,24 @@ export function carriesValue(
 
 export const supportsRemoval = ({ trace }: NetworkView) => 'remove' in trace.plan.contract
 
-type NodeTraffic = { sent: EventOf<'send'>[]; inbound: SentMessage[]; duplicates: EventOf<'deliver'>[] }
+type NodeTraffic = { sent: EventOf<'send'>[]; inbound: SentMessage[] }
 
 const indexTraffic = memoizeFold(({ trace, index }) => {
   const byNode = new Map<string, NodeTraffic>(
-    trace.plan.nodes.map((node) => [node, { sent: [], inbound: [], duplicates: [] }]),
+    trace.plan.nodes.map((node) => [node, { sent: [], inbound: [] }]),
   )
+  function append(event: TraceEvent): void {
+    if (event.kind !== 'send' || isClient(event.src) || isClient(event.dest)) return
+    const message = index.sent[event.message]
+    if (message === undefined) return
+    byNode.get(event.src)?.sent.push(event)
+    byNode.get(event.dest)?.inbound.push(message)
+  }
+  return { append, read: () => byNode }
+})
+
+const indexDuplicates = memoizeFold(({ trace, index }) => {
+  const byNode = new Map<string, EventOf<'deliver'>[]>(trace.plan.nodes.map((node) => [node, []]))
   /** The nodes that have stored each value. */
   const payloads = new Map<Value, Set<string>>()
   const isDuplicate = (body: Json, node: string) =>
@@ -58,19 +77,14 @@ const indexTraffic = memoizeFold(({ trace, index }) => {
       const payload = toPayloadValue(event)
       payloads.set(payload, (payloads.get(payload) ?? new Set<string>()).add(event.node))
       // A delivery counts as a duplicate until it turns out to have changed the node's state.
-      const { duplicates = [] } = byNode.get(event.node) ?? {}
+      const duplicates = byNode.get(event.node) ?? []
       const position = countPrefix(duplicates, ({ id }) => id < (event.cause ?? Infinity))
       if (duplicates[position]?.id === event.cause) duplicates.splice(position, 1)
     }
-    if ((event.kind !== 'send' && event.kind !== 'deliver') || isClient(event.src) || isClient(event.dest))
-      return
+    if (event.kind !== 'deliver' || isClient(event.src) || isClient(event.dest)) return
     const message = index.sent[event.message]
-    if (message === undefined) return
-    if (event.kind === 'send') {
-      byNode.get(event.src)?.sent.push(event)
-      byNode.get(event.dest)?.inbound.push(message)
-    } else if (!message.isReply && isDuplicate(message.event.body as Json, event.dest))
-      byNode.get(event.dest)?.duplicates.push(event)
+    if (message && !message.isReply && isDuplicate(message.event.body as Json, event.dest))
+      byNode.get(event.dest)?.push(event)
   }
   return { append, read: () => byNode }
 })

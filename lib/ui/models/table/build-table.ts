@@ -1,14 +1,56 @@
+import { formatList, pluralize } from '../../../common/format.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
+import { listRunningNodes } from '../cluster/propagation.ts'
 import { buildCounterModel } from './counter-table.ts'
 import { buildMemberModel } from './member-table.ts'
 import { buildStoreModel } from './store-table.ts'
-import type { PropagationModel, TableCursor } from './table-model.ts'
+import {
+  cellMarks,
+  type MarkedColumn,
+  type PropagationModel,
+  type ReplicaTable,
+  type TableCursor,
+} from './table-model.ts'
 import { buildValueModel } from './value-table.ts'
 
-/** Each kind of table computes its own cells, headline (`summary`) and history. */
+/** Compares every running replica with what the task expects. If any is wrong, the headline says where. */
 export function buildPropagationModel(network: NetworkView, cursor: TableCursor): PropagationModel {
+  const table = buildReplicaTable(network, cursor)
+  const running = listRunningNodes(network.propagation, cursor.at)
+  const rank = ({ column, mark }: MarkedColumn) =>
+    column === table.focusColumn ? -1 : cellMarks.indexOf(mark)
+  const marked = table.writtenColumns
+    .flatMap((column) => findMarks(table, column, running) ?? [])
+    .sort((a, b) => rank(a) - rank(b))
+  const [worst] = marked
+  if (worst === undefined) return { ...table, marked }
+  const where = describeNodes(worst.nodes, network.propagation.nodes.length)
+  const others = marked.length > 1 ? ` (${pluralize(marked.length, table.noun)} affected)` : ''
+  return { ...table, marked, summary: table.describeMark(worst, where) + others }
+}
+
+function buildReplicaTable(network: NetworkView, cursor: TableCursor): ReplicaTable {
   const { chart, observe } = network.trace.plan
   if (chart?.kind === 'members') return buildMemberModel(network, cursor)
   if (!observe || !('keys' in observe)) return buildValueModel(network, cursor)
   return observe.isSingle ? buildCounterModel(network, cursor) : buildStoreModel(network, cursor)
+}
+
+function findMarks(table: ReplicaTable, column: number, running: string[]): MarkedColumn | undefined {
+  let worst: MarkedColumn | undefined
+  for (const node of running) {
+    const mark = table.findMark(node, column)
+    if (mark === undefined) continue
+    if (mark === worst?.mark) worst.nodes.push(node)
+    else if (!worst || cellMarks.indexOf(mark) < cellMarks.indexOf(worst.mark))
+      worst = { column, mark, nodes: [node] }
+  }
+  return worst
+}
+
+const maxNamedNodes = 4
+
+function describeNodes(nodes: string[], clusterSize: number): string {
+  if (nodes.length === clusterSize && clusterSize > 2) return 'every node'
+  return nodes.length > maxNamedNodes ? pluralize(nodes.length, 'node') : formatList(nodes)
 }

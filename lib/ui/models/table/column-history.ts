@@ -44,7 +44,7 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
       const arrival =
         hops === 0
           ? createEvent(start, 'accent', 'written', `to ${node} by ${source ?? node}`)
-          : createEvent(start, 'good', 'delivered', `from ${source} to ${node}`)
+          : createEvent(start, 'accent', 'delivered', `from ${source} to ${node}`)
       const removal = to <= at && findRemoval(network, value, node, to)
       if (!removal) return arrival
       return [arrival, createEvent({ at: to, eventId: endId }, 'warn', removal.state, `by ${node}`)]

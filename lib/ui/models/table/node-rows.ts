@@ -5,6 +5,11 @@ import type { NetworkView } from '../cluster/network-view.ts'
 /** A node ID, or the line between two sides of a partition. */
 export type NodeRow = string | { divider: string }
 
+/** Above this many nodes, the table has a row per value and a character per node, so that every node is visible. */
+const maxNodeRows = 9
+
+export const hasValueRows = ({ propagation }: NetworkView) => propagation.nodes.length > maxNodeRows
+
 const maxSides = 3
 
 /** Groups the nodes by side during a partition. If it has no clear sides, one divider goes above all the nodes. */

@@ -1,3 +1,4 @@
+import type { CheckResult } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { PropagatedValue, ValueFailure } from '../cluster/propagation.ts'
 
@@ -9,59 +10,100 @@ export type TableCursor = {
   value?: PropagatedValue | undefined
   /** Replaces `value` in a membership table. */
   member?: string | undefined
+  /** Keeps the newest values in view, instead of the selected one. */
+  isFollowing?: boolean | undefined
   /** Set once the clock reaches a failure or its cause. */
-  failure?: ValueFailure | undefined
+  failure?: TableFailure | undefined
 }
 
+export type TableFailure = ValueFailure & { result: CheckResult }
+
+/** The ways in which a replica can break the task's rules, from the most to the least telling. */
+export const cellMarks = [
+  'lost',
+  'resurrected',
+  'wrongly alive',
+  'wrongly removed',
+  'wrongly suspected',
+  'wrong',
+  'duplicated',
+  'missing',
+  'late',
+] as const
+
+export type CellMark = (typeof cellMarks)[number]
+
+export const isMark = (state: string): state is CellMark => cellMarks.includes(state as CellMark)
+
 export type CellState =
+  | CellMark
   | 'origin'
   | 'present'
   | 'absent'
   | 'in flight'
   | 'dropped'
-  | 'missing'
-  | 'unexpected'
   | 'removed'
   | 'forgotten'
   | 'siblings'
   | 'concurrent'
-  | 'differs'
+  /** The replica isn't as expected yet, but still has time. */
+  | 'stale'
+  /** Last-writer-wins discarded the node's newest write, as its rules allow. */
+  | 'overwritten'
   | 'alive'
   | 'suspect'
   | 'down'
 
 export type PropagationCell = {
   state: CellState
+  /** Whether the replica holds what the task expects, and got it in time. Only such a cell may be green. */
+  isCorrect?: boolean
   /** Shown after the glyph. Defaults to the name of the state. */
   text?: string
   /** Shown after the glyph in a narrow column. */
   shortText?: string
   changedAt?: number
+  /** The time from the write until this node had the value. */
+  latencyMs?: number
 }
 
-/** The propagation table at one instant. Cells are computed on demand, because a large run shows few of them. */
-export type PropagationModel = {
+/** A value, key or member. The widths fit every `text` and `shortText` of the run, except those of marked cells. */
+export type PropagationColumn = { label: string; textWidth: number; shortTextWidth: number }
+
+/** The part of the model that each kind of state defines. Cells are computed on demand, because a large run shows few. */
+export type ReplicaTable = {
   /** What each column stands for. */
   noun: 'value' | 'key' | 'counter' | 'member'
-  /** The widths fit every `text` and `shortText` of the run, so only a failure can shift the table. */
-  columns: { label: string; textWidth: number; shortTextWidth: number }[]
+  columns: PropagationColumn[]
+  /** The columns that exist at this instant, in order. */
+  writtenColumns: number[]
   /** The selected column, or else the one to keep in view. */
   focusColumn: number
   /** The headline above the table. */
   summary: string
   /** Says what the columns and the text in the cells stand for. */
   caption: string
-  /**
-   * Headings for the number of up-to-date cells in each row and in each column. `outOf` is the summary's denominator,
-   * if it leaves out the columns that aren't written yet.
-   */
-  totals: { row: string; column: string; outOf?: number }
+  /** Headings for the number of up-to-date cells in each row and in each column. */
+  totals: { row: string; column: string }
+  /** The state that replicas must converge to. Empty before the first write. */
+  describeExpected(column: number): string
+  /** Like `getCell`, but fast enough to call for every cell. */
+  findMark(node: string, column: number): CellMark | undefined
+  /** A clause about the marked cells of a column, such as `7 is missing on n2`. `where` lists the nodes. */
+  describeMark(marked: MarkedColumn, where: string): string
+  /** Whether the node holds the expected state, even if it was late. */
   isUpToDate(node: string, column: number): boolean
   getCell(node: string, column: number): PropagationCell
   /** In any order. May include events after the clock. */
   listEvents(column: number): ColumnEvent[]
   describeCell(node: string, column: number, arrow: string): string
 }
+
+/** `mark` is the column's most telling one, and `nodes` are those that have it. */
+export type MarkedColumn = { column: number; mark: CellMark; nodes: [string, ...string[]] }
+
+/** The propagation table at one instant. The worst marked column comes first, and `summary` then describes it. */
+export type PropagationModel = ReplicaTable & { marked: MarkedColumn[] }
 
 /** An event in the history of the selected column. The tone applies to its label. */
 export type ColumnEvent = {

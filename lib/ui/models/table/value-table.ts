@@ -1,27 +1,34 @@
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
-import { pluralize } from '../../format/text.ts'
+import { pluralize, truncateStart } from '../../format/text.ts'
 import { describeDelivery, findRemoval, formatShortTime, getOriginTime } from '../cluster/delivery.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import {
   formatValueLabel,
+  listHolders,
   listRunningNodes,
+  type PresenceInterval,
   type PropagatedValue,
   presenceAt,
   valuesAt,
 } from '../cluster/propagation.ts'
 import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from '../cluster/traffic.ts'
 import { listValueEvents } from './column-history.ts'
-import type { PropagationCell, PropagationModel, TableCursor } from './table-model.ts'
+import type { MarkedColumn, PropagationCell, ReplicaTable, TableCursor } from './table-model.ts'
+import { createValueJudge, type ValueJudgment } from './value-marks.ts'
 
 const latencyWidth = '999 ms'.length
+const maxLabelWidth = 20
 
 /** For broadcasts and sets: one column per value. */
-export function buildValueModel(
-  network: NetworkView,
-  { at, value: selected, failure }: TableCursor,
-): PropagationModel {
+export function buildValueModel(network: NetworkView, cursor: TableCursor): ReplicaTable {
+  const { at, value: selected } = cursor
   const { nodes, values } = network.propagation
-  const written = valuesAt(network.propagation, at)
+  const judgments = values.map(createValueJudge(network, cursor))
+  const getJudgment = (column: number) => judgments[column] as ValueJudgment
+  const visible = new Set(valuesAt(network.propagation, at))
+  const written = values.flatMap((value, column) =>
+    visible.has(value) || getJudgment(column).updates.length > 0 ? column : [],
+  )
   const running = listRunningNodes(network.propagation, at)
   const hasRemoves = supportsRemoval(network)
   const undeliveredByNode = new Map<string, { from: number; messages: SentMessage[] }>()
@@ -38,44 +45,80 @@ export function buildValueModel(
     return messages
   }
 
+  function isUpToDate(node: string, column: number): boolean {
+    const isPresent = presenceAt(getValue(column), node, at) !== undefined
+    const { outcome } = getJudgment(column)
+    if (outcome !== 'either') return outcome === (isPresent ? 'present' : 'absent')
+    // Either state is correct, provided that the nodes agree on it.
+    return hasRemoves
+      ? running.every((other) => !presenceAt(getValue(column), other, at) !== isPresent)
+      : isPresent
+  }
+
   function getCell(node: string, column: number): PropagationCell {
+    if (!running.includes(node)) return { state: 'down', shortText: 'down' }
     const value = getValue(column)
     const interval = presenceAt(value, node, at)
-    const isFailing = node === failure?.node
-    if (interval && isFailing && value === failure.unexpected) return { state: 'unexpected', text: 'present' }
-    if (interval?.hops === 0) return { state: 'origin', shortText: 'origin', changedAt: interval.from }
-    if (interval) {
-      // An element can be added again and again, so it has no single latency.
-      const text = formatShortTime(interval.from - (hasRemoves ? 0 : getOriginTime(value))).padStart(
-        latencyWidth,
-      )
-      return { state: 'present', text, shortText: text, changedAt: interval.from }
+    const mark = getJudgment(column).findMark(node)
+    if (interval && (mark === undefined || mark === 'late'))
+      return getPresentCell(value, interval, mark, isUpToDate(node, column))
+    if (mark) {
+      const text = mark === 'wrong' ? 'present' : mark
+      return { state: mark, text, shortText: text }
     }
     const removal = findRemoval(network, value, node, at)
-    if (removal) return { state: removal.state, changedAt: removal.at }
+    if (removal) return { state: removal.state, isCorrect: isUpToDate(node, column), changedAt: removal.at }
+    if (getJudgment(column).outcome === 'absent') return { state: 'removed', text: 'absent', isCorrect: true }
     const attempt = listUndelivered(node, value.written?.at).findLast((message) =>
       carriesValue(network, message, value),
     )
-    if (attempt === undefined) return { state: isFailing && value === failure.missing ? 'missing' : 'absent' }
+    if (attempt === undefined) return { state: 'absent' }
     return { state: deliveryStatusAt(attempt, at) === 'dropped' ? 'dropped' : 'in flight' }
+  }
+
+  function getPresentCell(
+    value: PropagatedValue,
+    { from, hops }: PresenceInterval,
+    mark: 'late' | undefined,
+    isExpected: boolean,
+  ): PropagationCell {
+    if (!isExpected) return { state: 'stale', text: 'present', shortText: 'has it', changedAt: from }
+    if (hops === 0 && !mark) return { state: 'origin', isCorrect: true, shortText: 'origin', changedAt: from }
+    // An element can be added again and again, so it has no single latency.
+    const latencyMs = hasRemoves ? undefined : from - (value.written?.at ?? getOriginTime(value))
+    const time = formatShortTime(latencyMs ?? from).padStart(latencyWidth)
+    const cell = { shortText: time, changedAt: from, ...(latencyMs !== undefined && { latencyMs }) }
+    return mark
+      ? { ...cell, state: mark, text: `${time} (late)` }
+      : { ...cell, state: 'present', isCorrect: true, text: time }
+  }
+
+  function describeExpected(column: number): string {
+    const { outcome, updates } = getJudgment(column)
+    const { maxMs, from = 0 } = network.trace.plan.expects?.latency ?? {}
+    const isTimed = maxMs !== undefined && (updates[0]?.arrival.at ?? 0) >= from
+    if (outcome === 'present' && isTimed) return `in ${formatShortTime(maxMs)}`
+    if (outcome === 'unwritten') return listHolders(getValue(column), at).length > 0 ? 'absent' : ''
+    return outcome
+  }
+
+  function describeMark({ column, mark }: MarkedColumn, where: string): string {
+    const label = truncateStart(formatValueLabel(getValue(column)), maxLabelWidth, '...')
+    if (mark !== 'wrong')
+      return `${label} ${mark === 'lost' || mark === 'resurrected' ? 'was' : 'is'} ${mark} on ${where}`
+    return getJudgment(column).outcome === 'unwritten'
+      ? `${label} is on ${where}, but no client wrote it`
+      : `${label} was removed, but is on ${where}`
   }
 
   function summarize(): string {
     if (written.length === 0) return 'No values written yet'
-    if (failure?.unexpected && presenceAt(failure.unexpected, failure.node, at))
-      return `${failure.node} shouldn't have ${formatValueLabel(failure.unexpected)}`
-    if (hasRemoves && failure?.missing && !presenceAt(failure.missing, failure.node, at))
-      return `${failure.node} should have ${formatValueLabel(failure.missing)}`
-    const total = `${pluralize(written.length, 'value')}${written.length < values.length ? ' so far' : ''}`
-    if (hasRemoves) {
-      const agreed = written.filter(
-        (value) => new Set(running.map((node) => !presenceAt(value, node, at))).size === 1,
-      )
-      return `All nodes agree on ${agreed.length} of ${total}`
-    }
+    if (written.every((column) => getJudgment(column).outcome === 'rejected'))
+      return 'Every write was rejected'
     // This counts values, because in steady traffic every node lacks the newest one.
-    const spread = written.filter((value) => running.every((node) => presenceAt(value, node, at)))
-    const count = `${running.length === 0 ? 0 : spread.length} of ${total}`
+    const complete = written.filter((column) => running.every((node) => isUpToDate(node, column)))
+    const total = `${pluralize(written.length, 'value')}${written.length < values.length ? ' so far' : ''}`
+    const count = `${running.length === 0 ? 0 : complete.length} of ${total}${hasRemoves ? ' as expected' : ''}`
     return `${count} on ${running.length < nodes.length ? 'all running' : 'all'} nodes`
   }
 
@@ -86,14 +129,18 @@ export function buildValueModel(
       textWidth: 'in flight'.length,
       shortTextWidth: latencyWidth,
     })),
-    focusColumn: Math.max(0, selected ? values.indexOf(selected) : written.length - 1),
+    writtenColumns: written,
+    focusColumn: Math.max(0, selected ? values.indexOf(selected) : (written.at(-1) ?? 0)),
     summary: summarize(),
     caption: hasRemoves
       ? 'values, and when each node stored them'
       : 'values, and their time to reach each node',
     listEvents: (column) => listValueEvents(network, getValue(column), at),
-    totals: { row: 'has', column: 'reach', outOf: written.length },
-    isUpToDate: (node, column) => presenceAt(getValue(column), node, at) !== undefined,
+    totals: hasRemoves ? { row: 'correct', column: 'correct' } : { row: 'has', column: 'reach' },
+    describeExpected,
+    findMark: (node, column) => getJudgment(column).findMark(node),
+    describeMark,
+    isUpToDate,
     getCell,
     describeCell: (node, column, arrow) => describeDelivery(network, getValue(column), { node, at, arrow }),
   }

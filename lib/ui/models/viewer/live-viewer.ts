@@ -1,5 +1,6 @@
 import { countPrefix } from '../../../common/collections.ts'
 import { memoizeFold } from '../../../grading/checks/memoize-per-run.ts'
+import { rejectsEveryWrite } from '../../../grading/playground/rejected-writes.ts'
 import { harnessClientId } from '../../../simulator/protocol/message.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { createRunChart } from '../chart/create-chart.ts'
@@ -7,11 +8,18 @@ import { hasLaggedFor, listLaggingNodes } from '../cluster/agreement.ts'
 import { buildLiveNetworkView, hasReplicaState, type NetworkView } from '../cluster/network-view.ts'
 import { listHolders, listRunningNodes, type PropagatedValue, valuesAt } from '../cluster/propagation.ts'
 import { foldDiagramEvents } from '../playback/message-events.ts'
+import { buildPropagationModel } from '../table/build-table.ts'
 import { findSameValue, type RunViewerState, selectValue } from './viewer-state.ts'
 
 export type ClusterStatus = {
-  /** `nodes` are the nodes that are behind. Crashed nodes don't count. */
-  agreement: { kind: 'agree' } | { kind: 'differ'; nodes: string[] } | { kind: 'unobserved' }
+  /**
+   * `nodes` are the nodes that are behind. Crashed nodes don't count. Replicas can also be equal for a bad reason: they
+   * rejected every write, or they share a state that isn't the expected one, which is `wrong` once it's overdue.
+   */
+  agreement:
+    | { kind: 'agree' | 'rejected' | 'incomplete' | 'wrong' }
+    | { kind: 'differ'; nodes: string[] }
+    | { kind: 'unobserved' }
   messagesPerOperation: number | undefined
 }
 
@@ -111,9 +119,10 @@ const getMaxPropagationMs = ({ propagation }: NetworkView) =>
 export function getConvergence({
   network,
   at,
-}: RunViewerState): 'agree' | 'propagating' | 'differ' | undefined {
+}: RunViewerState): 'agree' | 'propagating' | 'differ' | 'rejected' | 'wrong' | undefined {
   const { kind } = getAgreement(network, at)
-  if (kind === 'unobserved') return undefined
+  if (kind === 'unobserved' || kind === 'incomplete') return undefined
+  if (kind === 'rejected' || kind === 'wrong') return kind
   if (kind === 'differ')
     return hasLaggedFor(network, at, getMaxPropagationMs(network)) ? 'differ' : 'propagating'
   const { propagation } = network
@@ -127,5 +136,15 @@ function getAgreement(network: NetworkView, at: number): ClusterStatus['agreemen
   const isUnreadable = index.replicaState.size === 0 && trace.events.some(({ kind }) => kind === 'unreadable')
   if (!hasReplicaState(network) || isUnreadable) return { kind: 'unobserved' }
   const nodes = listLaggingNodes(network, at)
-  return nodes.length === 0 ? { kind: 'agree' } : { kind: 'differ', nodes }
+  if (nodes.length > 0) return { kind: 'differ', nodes }
+  if (rejectsEveryWrite(network, at)) return { kind: 'rejected' }
+  const { marked, writtenColumns, describeExpected, isUpToDate } = buildPropagationModel(network, {
+    at,
+    since: at,
+  })
+  if (marked.length > 0) return { kind: 'wrong' }
+  const running = listRunningNodes(network.propagation, at)
+  const isComplete = (column: number) =>
+    !describeExpected(column) || running.some((node) => isUpToDate(node, column))
+  return { kind: writtenColumns.every(isComplete) ? 'agree' : 'incomplete' }
 }

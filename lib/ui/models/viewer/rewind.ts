@@ -27,7 +27,11 @@ export function rewindToStep(viewer: RunViewerState): RunViewerState {
   if (!trace.events.some((event) => isLater(event) && isVisible(event))) return viewer
   const events = trace.events.map((event) => (isLater(event) ? { ...event, at: at + instantMs } : event))
   const { violation } = explanation
-  const rewound = { ...network, propagation: buildPropagation({ ...trace, events }) }
+  const rewound = {
+    ...network,
+    propagation: buildPropagation({ ...trace, events }),
+    rewoundTo: { id: lastId, at },
+  }
   return {
     ...viewer,
     network: rewound,

@@ -142,7 +142,16 @@ export function getTableCursor(viewer: RunViewerState): TableCursor {
   const { at, node, flow, chart, isPlaying } = viewer
   // A chart's keyframes can be many seconds apart, which would mark half of a paused table as new.
   const since = Math.max(getHighlightStart(viewer), chart && !isPlaying ? at - 1000 : -1)
-  return { at, since, node, value: flow.value, member: chart?.subject, failure: getTableFailure(viewer) }
+  const isFollowing = viewer.isFollowing ?? isPlaying
+  return {
+    at,
+    since,
+    node,
+    value: flow.value,
+    member: chart?.subject,
+    isFollowing,
+    failure: getTableFailure(viewer),
+  }
 }
 
 /** The failure as the propagation table shows it, or undefined until the clock reaches it or its cause. */
@@ -154,7 +163,7 @@ export function getTableFailure({ explanation, network, at }: RunViewerState): T
     ({ role }) => role === 'expected',
   )
   const node = findUnreachedNode(explanation) ?? violation.node ?? ''
-  const failure = { at: violation.at, check: check.name, node, missing: undefined }
+  const failure = { at: violation.at, check: check.name, result: check, node, missing: undefined }
   if (expected?.element === 'absent') return { ...failure, unexpected: value }
   if (supportsRemoval(network) && expected === undefined) {
     const overdue = check.steps?.findLast(({ kind }) => kind === 'missing')

@@ -19,7 +19,7 @@ export const keyTable = {
   grade: { keys: ['g'], help: 'Grade your program' },
   hint: { keys: ['h'], help: 'Show a hint' },
   nextTask: { keys: ['n'], help: 'Open the next task' },
-  nextValue: { keys: ['v'], help: 'Select the next value' },
+  nextValue: { keys: ['v'], help: 'Next value or column' },
   nextFailure: { keys: [']'], help: 'Show the next failure' },
   study: { keys: ['s'], help: 'Open the study material' },
   playground: { keys: ['p'], help: 'Open the playground' },

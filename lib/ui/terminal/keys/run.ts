@@ -1,4 +1,8 @@
 import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
+import { hasReplicaState } from '../../models/cluster/network-view.ts'
+import { hasValueRows } from '../../models/table/node-rows.ts'
+import { getEvidenceKind } from '../../models/viewer/table-subject.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { AppState } from '../state/app.ts'
 import {
   getActiveTab,
@@ -67,7 +71,7 @@ const selectNode = bindPair('move', 'node', {
     const network = run?.viewer?.network
     if (!network || network.propagation.nodes.length === 1) return 'This run has only one node.'
     const showsRounds = getActiveTab(run) === 'Table' && run.tableMode === 'rounds' && hasRounds(network)
-    return !showsRounds || 'Type :nodes to show the nodes.'
+    return !showsRounds || 'Type :overview to show the nodes.'
   },
 })
 const nextValue = bind('nextValue', { kind: 'value', by: 1 }, 'Select the next value, or member in a chart', {
@@ -102,10 +106,42 @@ const toggleFilter = bindAction('all-messages', 'Show all messages, or filter th
   enabled: ({ run }) => run?.viewer?.flow.value !== undefined || 'This run has no value to filter by.',
 })
 
-const toggleRounds = bindAction('table-mode', 'Switch the table between nodes and gossip rounds', {
-  label: ({ run }) => (run?.tableMode === 'rounds' ? 'nodes' : 'rounds'),
-  enabled: ({ run }) => (run?.viewer && hasRounds(run.viewer.network)) || 'This run has no gossip rounds.',
+function bindTableMode(
+  mode: RunState['tableMode'],
+  description: string,
+  isAvailable: (viewer: RunViewerState) => true | string,
+) {
+  return bindAction({ kind: 'table-mode', mode }, description, {
+    label: mode,
+    enabled: (state) => {
+      if (state.run?.tableMode === mode) return 'The table already shows this.'
+      return state.run?.viewer ? isAvailable(state.run.viewer) : hasViewer(state)
+    },
+  })
+}
+
+const showRounds = bindTableMode(
+  'rounds',
+  'Show the gossip rounds in the table',
+  ({ network }) => hasRounds(network) || 'This run has no gossip rounds.',
+)
+const showOverview = bindTableMode('overview', "Return to the table's overview", () => true)
+const showNodes = bindTableMode('nodes', 'Show the state of the nodes, with a row for each', (viewer) => {
+  if (!hasReplicaState(viewer.network)) return 'This run has no replica state.'
+  return (
+    hasValueRows(viewer.network) ||
+    getEvidenceKind(viewer) !== 'replicas' ||
+    'The overview already shows this.'
+  )
 })
+
+/** The arrow keys always move between rows, and `v` between columns. */
+const valueRowKeys = new Map<KeyBinding, KeyBinding>([
+  [selectNode, bindPair('move', 'value', { label: 'row' })],
+  [nextValue, bind('nextValue', { kind: 'node', by: 1 }, 'Select the next node', { label: 'node' })],
+])
+
+const skipPreview = bind('open', 'skip-preview', 'Skip the playback', { label: 'skip playback' })
 
 const showRerun = bindAction('show-rerun', 'Show the rerun: how your edit changed the failing run', {
   label: 'rerun',
@@ -130,7 +166,17 @@ const runActions = [
 const tabKeys: Record<RunTab, KeyBinding[]> = {
   Debrief: scrolling,
   Why: [stepClock, play, openDetails, showStepCode, scrollRows, scrollPages],
-  Table: [play, toggleRounds, selectNode, nextValue, stepClock, openDetails, scrollPages],
+  Table: [
+    play,
+    showOverview,
+    showRounds,
+    selectNode,
+    nextValue,
+    stepClock,
+    openDetails,
+    showNodes,
+    scrollPages,
+  ],
   Network: [stepClock, play, selectNode, nextValue, openDetails, scrollPages],
   Messages: [
     selectMessage,
@@ -149,8 +195,26 @@ const tabKeys: Record<RunTab, KeyBinding[]> = {
 
 /** Bindings are in footer order. */
 export function getRunKeymap(state: AppState): Keymap {
-  const bindings = state.run && isProblemRun(state.run) ? listProblemKeys(state.run) : listGradingKeys(state)
-  return { bindings: [...bindings, ...appKeys] }
+  const { run } = state
+  const bindings = run && isProblemRun(run) ? listProblemKeys(run) : listGradingKeys(state)
+  if (run?.preview) {
+    // The other keys still work, but they act on a screen that isn't visible yet.
+    const hidden = bindings
+      .filter(({ meaning }) => meaning !== 'open')
+      .map((binding) => ({ ...binding, label: '' }))
+    return { bindings: [skipPreview, ...hidden, ...appKeys] }
+  }
+  const shown =
+    run && showsValueRows(run) ? bindings.map((binding) => valueRowKeys.get(binding) ?? binding) : bindings
+  return { bindings: [...shown, ...appKeys] }
+}
+
+function showsValueRows(run: RunState): boolean {
+  const { viewer, tableMode } = run
+  if (viewer === undefined || getActiveTab(run) !== 'Table' || tableMode !== 'overview') return false
+  return (
+    hasReplicaState(viewer.network) && hasValueRows(viewer.network) && getEvidenceKind(viewer) === 'replicas'
+  )
 }
 
 /** The problem isn't a run of this task's program, so there's no code, diagnosis or other run to go to. */

@@ -1,10 +1,11 @@
 import { Box } from 'ink'
+import type { EvidenceKind } from '../../../grading/checks/finding.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { hardWrap } from '../../format/text.ts'
-import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
 import { hasReplicaState } from '../../models/cluster/network-view.ts'
 import { layoutNodes } from '../../models/cluster/node-layout.ts'
-import { getTableCursor, type RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { getEvidenceKind } from '../../models/viewer/table-subject.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { renderSelectedNode } from '../../text/viewer/node-details.ts'
 import { formatHeadline, renderCenteredPlot } from '../../text/viewer/plot-pane.ts'
 import { Pane } from '../components/pane.tsx'
@@ -24,18 +25,23 @@ export function hasPlot({ chart, network: { shape, index, isLive } }: RunViewerS
   return chart !== undefined || (shape.order.length > 1 && hasEdges)
 }
 
-/** If the run has no replica state, shows the task's chart or the messages instead. */
+const tableTitles: Record<EvidenceKind, string> = {
+  replicas: 'Propagation table',
+  traffic: 'Traffic',
+  messages: 'Messages',
+  requests: 'Requests',
+  tree: 'Tree',
+}
+
+/** If the run has neither a failure nor replica state, shows the task's chart or the messages instead. */
 export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tableMode'] }) {
   const { network, chart } = viewer
-  if (!hasReplicaState(network))
+  const kind = mode === 'overview' || !hasReplicaState(network) ? getEvidenceKind(viewer) : 'replicas'
+  if (kind === 'replicas' && !hasReplicaState(network))
     return chart ? <NetworkPane viewer={viewer} isFocused /> : <MessagesPane viewer={viewer} isFocused />
   return (
-    <Pane title={chart ? 'Membership table' : 'Propagation table'} isFocused>
-      <PropagationTable
-        network={network}
-        {...getTableCursor(viewer)}
-        mode={hasRounds(network) ? mode : 'nodes'}
-      />
+    <Pane title={kind === 'replicas' && chart ? 'Membership table' : tableTitles[kind]} isFocused>
+      <PropagationTable viewer={viewer} mode={mode} />
     </Pane>
   )
 }

@@ -5,7 +5,7 @@ import { formatPath, pluralize, sanitize, truncateStart } from '../../format/tex
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { markStarHeadings, renderProblemOutcome, renderTaskHeading } from '../../text/course/task-overview.ts'
 import { renderSteps } from '../../text/report/check-text.ts'
-import { renderFinalState } from '../../text/report/final-state.ts'
+import { renderFailureTable } from '../../text/report/final-state.ts'
 import { Markdown, ScrollMarkdown, useMarkdownLines } from '../components/markdown.tsx'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
@@ -168,10 +168,12 @@ function ProblemView({ task: { text, problem }, textWidth, isWide = false }: Pro
   )
 }
 
-/** Uses only leftover space: for the table if all of it fits, and otherwise for the network. */
+const minTableRows = 6
+
+/** Uses only leftover space: for the table if enough of it fits, and otherwise for the network. */
 function Picture({ viewer }: { viewer: RunViewerState }) {
   const draw = (canvas: Canvas) => {
-    const table = renderFinalState(viewer.network, canvas)
+    const table = canvas.height < minTableRows ? [] : renderFailureTable(viewer, canvas, canvas.height)
     if (table.length === 0 || table.length > canvas.height) return drawPlotIfItFits(viewer, canvas)
     return table.length < canvas.height ? ['', ...table] : table
   }

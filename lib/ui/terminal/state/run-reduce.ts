@@ -7,6 +7,7 @@ import {
   goToSelectedMessage,
   reduceCode,
 } from '../../models/code/code-actions.ts'
+import { maxLiveEvents } from '../../models/viewer/preview.ts'
 import {
   advancePlayback,
   cycle,
@@ -17,6 +18,7 @@ import { createRerunViewer, createViewer, type RunViewerState } from '../../mode
 import { type CodeRecordingState, getActiveTab, listTabs, type RunState } from './run.ts'
 import { getCodeView } from './run-code.ts'
 import { findRequired, isSameRun, listFailures, listFindings } from './run-failures.ts'
+import { previewRun, skipPreview, tickPreview } from './run-preview.ts'
 import type { ProblemState } from './task.ts'
 
 export type RunAction =
@@ -24,7 +26,8 @@ export type RunAction =
   | { kind: 'ended'; outcome: Exclude<RunState['outcome'], { kind: 'running' }> }
   | { kind: 'tick'; now: number }
   | { kind: 'run-overlay'; overlay: RunState['overlay'] }
-  | { kind: 'table-mode' | 'show-rerun' }
+  | { kind: 'table-mode'; mode: RunState['tableMode'] }
+  | { kind: 'show-rerun' | 'skip-preview' }
   | { kind: 'cycle-tab' | 'cycle-failure' | 'cycle-run'; by: 1 | -1 }
   | { kind: 'show-code'; of: 'step' | 'message' }
   | { kind: 'code-recording'; trace: Trace; recording: CodeRecordingState }
@@ -33,8 +36,6 @@ export type RunAction =
 
 /** Keeps playback from jumping after a pause or a stall. */
 const maxTickMs = 100
-/** Indexing a longer trace during grading would delay key presses. */
-const maxLiveEvents = 20_000
 /** Limits retained traces to a few hundred megabytes. */
 const maxRetainedEvents = 600_000
 
@@ -49,7 +50,9 @@ export function startRun(task: string, now: number, lastViewer?: RunViewerState)
     previous: lastViewer?.explanation && lastViewer,
     isPinned: false,
     recordings: new Map(),
-    tableMode: 'nodes',
+    tableMode: 'overview',
+    previewed: [],
+    isPreviewSkipped: false,
   }
 }
 
@@ -73,10 +76,13 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
     case 'event':
       return applyGradeEvent(run, action.event, action.autoplay)
     case 'ended':
-      return run.outcome.kind === 'running' ? { ...run, outcome: action.outcome } : run
+      return run.outcome.kind === 'running' ? { ...run, outcome: action.outcome, preview: undefined } : run
     case 'tick': {
       const elapsedMs = Math.min(action.now - run.now, maxTickMs)
-      return { ...run, now: action.now, viewer: viewer && advancePlayback(viewer, elapsedMs) }
+      return tickPreview(
+        { ...run, now: action.now, viewer: viewer && advancePlayback(viewer, elapsedMs) },
+        elapsedMs,
+      )
     }
     case 'cycle-tab': {
       const shown = { ...run, viewer: run.deferredRun ? createViewer(run.deferredRun, undefined) : viewer }
@@ -86,7 +92,9 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
     case 'run-overlay':
       return { ...run, overlay: action.overlay }
     case 'table-mode':
-      return { ...run, tab: 'Table', tableMode: run.tableMode === 'nodes' ? 'rounds' : 'nodes' }
+      return { ...run, tab: 'Table', tableMode: action.mode }
+    case 'skip-preview':
+      return skipPreview(run)
     case 'show-rerun':
       return { ...run, viewer: run.rerun ?? viewer, isPinned: true, tab: 'Network', deferredRun: undefined }
     case 'cycle-failure': {
@@ -126,7 +134,7 @@ export function reduceRun(run: RunState, action: RunAction): RunState {
 }
 
 export function isAnimating(run: RunState | undefined): boolean {
-  return run?.outcome.kind === 'running' || run?.viewer?.isPlaying === true
+  return run?.outcome.kind === 'running' || run?.preview !== undefined || run?.viewer?.isPlaying === true
 }
 
 export function isShrinking(run: RunState | undefined): boolean {
@@ -145,10 +153,13 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
       const check = findRequired(failed) ?? failed.find(({ id }) => id === previous.explanation?.check.id)
       const viewer = createRerunViewer(trace, check, previous)
       const playback = autoplay && !check && { at: viewer.timeline[0]?.at ?? 0, isPlaying: true }
-      return { ...run, rerun: viewer, viewer: { ...viewer, ...playback } }
+      const shown = { ...run, rerun: viewer, viewer: { ...viewer, ...playback } }
+      return autoplay ? previewRun(shown, trace) : shown
     }
-    case 'run':
-      return showLiveRun(recordRun(run, event), event, autoplay)
+    case 'run': {
+      const shown = showLiveRun(recordRun(run, event), event, autoplay)
+      return autoplay ? previewRun(shown, event.trace) : shown
+    }
     case 'verdict':
       return { ...run, earlyVerdict: event, stage: undefined }
     case 'stage':
@@ -181,13 +192,15 @@ function showLiveRun(run: RunState, { trace, failed }: EventOf<'run'>, autoplay:
   if (run.isPinned || viewer?.explanation) return run
   const isIdle =
     !viewer?.isPlaying || (viewer.network.trace.plan.nodes.length === 1 && trace.plan.nodes.length > 1)
-  const shouldPlay = isIdle && trace.events.length <= maxLiveEvents
+  const shouldPlay = isIdle && !run.preview && trace.events.length <= maxLiveEvents
   return check || shouldPlay ? { ...run, viewer: createViewer(trace, check, { autoplay }) } : run
 }
 
 function showReport(run: RunState, { report, featuredRun }: EventOf<'done'>, autoplay: boolean): RunState {
   const smallest = featuredRun && { trace: featuredRun, check: run.smallest?.check }
-  const graded: RunState = { ...run, smallest, outcome: { kind: 'graded', report } }
+  // A passing run mustn't play on under the news of a crash.
+  const preview = report.verdict === 'passed' || run.preview?.viewer.explanation ? run.preview : undefined
+  const graded: RunState = { ...run, smallest, preview, outcome: { kind: 'graded', report } }
   const [failure] = listFailures(graded)
   const { explanation, isChangedRerun } = run.viewer ?? {}
   // A fixed run stays on display only if the learner is using it and nothing else fails.

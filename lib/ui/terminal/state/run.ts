@@ -5,6 +5,8 @@ import type { CheckResult, Report, RunOutcome } from '../../../grading/report/re
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { listLogs } from '../../models/playback/message-events.ts'
+import type { RunPreview } from '../../models/viewer/preview.ts'
+import type { TableMode } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 
 /** The problem's run has only these, because the others would show the internals of our solution. */
@@ -28,6 +30,10 @@ export type RunState = {
   stage?: GradingStage | undefined
   outcome: RunScreenOutcome
   viewer?: RunViewerState | undefined
+  /** The run that plays during grading. It covers the result until it ends, or the learner presses a key. */
+  preview?: RunPreview | undefined
+  previewed: Pick<CompletedRun, 'scenario' | 'seed'>[]
+  isPreviewSkipped: boolean
   /** A large featured run. It replaces `viewer` once the learner leaves the debrief, which doesn't show a run. */
   deferredRun?: Trace | undefined
   /** The failure that was on display when grading started. Its run is repeated first. */
@@ -40,7 +46,7 @@ export type RunState = {
   tab?: RunTab | undefined
   /** The runs that the Code tab has shown. */
   recordings: ReadonlyMap<Trace, CodeRecordingState>
-  tableMode: 'nodes' | 'rounds'
+  tableMode: TableMode
   overlay?: { kind: 'details' } | { kind: 'solution'; sources: SolutionSources } | undefined
 }
 

@@ -1,17 +1,20 @@
+import { formatExactTime } from '../../../common/format.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { formatTable } from '../../format/table.ts'
-import { justify } from '../../format/text.ts'
 import { createRunChart } from '../../models/chart/create-chart.ts'
-import { hasPropagation, type NetworkView } from '../../models/cluster/network-view.ts'
+import { hasPropagation, hasReplicaState, type NetworkView } from '../../models/cluster/network-view.ts'
+import { findClearestMoment, getEvidence } from '../../models/viewer/table-subject.ts'
+import { getTableCursor, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { renderRunChart } from '../chart/task-chart.ts'
-import { buildPropagationView } from '../table/table-view.ts'
+import { buildEvidenceView } from '../table/evidence-view.ts'
+import { buildReplicaView } from '../table/run-table.ts'
+import { renderView } from '../table/table-view.ts'
 
 const chartHeight = 12
 
 /** The propagation table at the end of a run. If nothing propagates, it's the task's own chart, or no lines. */
 export function renderFinalState(network: NetworkView, style: RenderOptions): string[] {
   const { end, nodes } = network.propagation
-  const { paint, width, symbols } = style
+  const { paint } = style
   if (!hasPropagation(network)) {
     const chart = createRunChart(network, undefined)
     if (chart === undefined) return []
@@ -22,15 +25,22 @@ export function renderFinalState(network: NetworkView, style: RenderOptions): st
     ]
   }
   const canvas = { ...style, height: Number.POSITIVE_INFINITY }
-  const { summary, overflow, caption, table, notes } = buildPropagationView(
-    network,
-    { at: end, since: end },
-    canvas,
-  )
-  return [
-    justify(paint('strong', summary), paint('accent', overflow), width, symbols.ellipsis),
-    ...caption,
-    ...formatTable(table, style).map((line) => line.trimEnd()),
-    ...notes,
-  ]
+  return renderView(buildReplicaView(network, { at: end, since: end }, canvas), canvas)
+}
+
+/** A failing run's table, at the time that shows the failure best. A task with a chart of its own shows that instead. */
+export function renderFailureTable(
+  viewer: RunViewerState,
+  style: RenderOptions,
+  height = Infinity,
+): string[] {
+  if (viewer.chart && !hasReplicaState(viewer.network)) return renderFinalState(viewer.network, style)
+  const canvas = { ...style, height }
+  const evidence = getEvidence(viewer)
+  if (evidence) return renderView(buildEvidenceView(evidence, canvas), canvas)
+  const shown = findClearestMoment(viewer)
+  const cursor = { ...getTableCursor(shown), since: shown.at, node: undefined }
+  const view = buildReplicaView(shown.network, cursor, canvas)
+  const time = shown.at < viewer.network.propagation.end ? ` at ${formatExactTime(shown.at)}` : ''
+  return renderView({ ...view, summary: view.summary + time }, canvas)
 }

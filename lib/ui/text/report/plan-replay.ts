@@ -20,8 +20,9 @@ import {
   wrap,
   wrapIndented,
 } from '../../format/text.ts'
-import { buildNetworkView, toPlaygroundView } from '../../models/cluster/network-view.ts'
+import { buildNetworkView, type NetworkView, toPlaygroundView } from '../../models/cluster/network-view.ts'
 import { describeVerdict } from '../../models/report/verdict-wording.ts'
+import { buildPropagationModel } from '../../models/table/build-table.ts'
 import { renderFinalState } from './final-state.ts'
 import { renderFatalError } from './report-text.ts'
 
@@ -36,18 +37,19 @@ export function renderPlanReplay(
   const { paint, symbols, width, base } = style
   const { outcome, featuredRun: trace } = result
   const errorReplies = trace ? renderErrorReplies(trace, style) : []
-  const isInconclusive = outcome.kind === 'unsettled' || errorReplies.length > 0
+  const network = trace && toPlaygroundView(buildNetworkView(trace))
+  const agreesOnWrongState = outcome.kind === 'agree' && network !== undefined && endsWrong(network)
+  const headline = agreesOnWrongState
+    ? 'The replicas agree, but not on the expected state.'
+    : describeOutcome(outcome)
+  const isInconclusive = outcome.kind === 'unsettled' || agreesOnWrongState || errorReplies.length > 0
   const tone = isFailedOutcome(outcome) ? 'bad' : isInconclusive ? 'warn' : 'good'
   const glyph = { bad: symbols.failed, warn: symbols.bullet, good: symbols.passed }[tone]
   const sections = [
     trace ? renderActions(trace, style) : [],
-    trace ? renderFinalState(toPlaygroundView(buildNetworkView(trace)), style) : [],
+    network ? renderFinalState(network, style) : [],
     [
-      ...wrapIndented(
-        paint(tone, `${glyph} ${task.number} `),
-        paint('strong', sanitize(describeOutcome(outcome))),
-        width,
-      ),
+      ...wrapIndented(paint(tone, `${glyph} ${task.number} `), paint('strong', sanitize(headline)), width),
       ...wrap(paint('quiet', formatPath(sanitize(file), base)), width),
     ],
     errorReplies,
@@ -56,6 +58,11 @@ export function renderPlanReplay(
   return sections
     .filter((lines) => lines.length > 0)
     .flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines))
+}
+
+function endsWrong(network: NetworkView): boolean {
+  const { end } = network.propagation
+  return buildPropagationModel(network, { at: end, since: end }).marked.length > 0
 }
 
 function renderActions({ plan, end }: Trace, { paint, symbols, width }: RenderOptions): string[] {
@@ -96,6 +103,8 @@ function describeOutcome(outcome: PlanOutcome): string {
       return describeVerdict({ verdict: outcome.error.verdict, checks: [], durationMs: 0 })
     case 'agree':
       return 'The replicas agree.'
+    case 'rejected':
+      return 'Your program rejected every write.'
     case 'unobserved':
       return 'Your program ran without errors.'
     case 'unreadable':
@@ -107,7 +116,6 @@ function describeOutcome(outcome: PlanOutcome): string {
   }
 }
 
-/** Replicas that reject every write, as a stub does, stay empty and therefore agree. */
 function renderErrorReplies(trace: Trace, { width }: RenderOptions): string[] {
   const rejected = indexTrace(trace).operations.filter(({ reply }) => reply?.body.type === 'error')
   const text = rejected[0]?.reply?.body.text

@@ -1,4 +1,4 @@
-import type { Tone } from '../../format/paint.ts'
+import type { Paint, Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { makeNonBreaking, truncate, truncateStart, wrap } from '../../format/text.ts'
@@ -7,29 +7,48 @@ import type { CellState, PropagationCell } from '../../models/table/table-model.
 /** From widest to narrowest. `short` omits the longer names of states, and `glyph` omits all text. */
 export type CellDensity = 'text' | 'short' | 'glyph'
 
-const appearances: Record<CellState | 'new', { tone: Tone; glyph(symbols: Symbols): string }> = {
+type Appearance = { tone: Tone; glyph(symbols: Symbols): string }
+
+const wrong: Appearance = { tone: 'alarm', glyph: ({ failed }) => failed }
+
+/** No state is green in itself. `getTone` makes a cell green only if it's correct. */
+const appearances: Record<CellState | 'new', Appearance> = {
+  lost: wrong,
+  resurrected: wrong,
+  'wrongly alive': wrong,
+  'wrongly removed': wrong,
+  'wrongly suspected': wrong,
+  wrong,
+  duplicated: wrong,
+  missing: { tone: 'alarm', glyph: ({ network }) => network.never },
+  late: { tone: 'alarm', glyph: () => 'L' },
   origin: { tone: 'accent', glyph: ({ network }) => network.origin },
-  present: { tone: 'good', glyph: ({ network }) => network.present },
-  new: { tone: 'fresh', glyph: ({ network }) => network.fresh },
+  present: { tone: 'accent', glyph: ({ network }) => network.present },
+  new: { tone: 'accent', glyph: ({ network }) => network.fresh },
   absent: { tone: 'quiet', glyph: ({ empty }) => empty },
   'in flight': { tone: 'warn', glyph: ({ network }) => network.arrowheads.right },
-  dropped: { tone: 'bad', glyph: ({ network }) => network.lost },
-  missing: { tone: 'bad', glyph: ({ network }) => network.never },
-  unexpected: { tone: 'bad', glyph: ({ network }) => network.unexpected },
-  removed: { tone: 'accent', glyph: ({ network }) => network.removed },
-  forgotten: { tone: 'bad', glyph: ({ network }) => network.forgot },
+  dropped: { tone: 'warn', glyph: ({ network }) => network.lost },
+  removed: { tone: 'warn', glyph: ({ network }) => network.removed },
+  forgotten: { tone: 'warn', glyph: ({ network }) => network.forgot },
+  overwritten: { tone: 'warn', glyph: ({ network }) => network.forgot },
   siblings: { tone: 'accent', glyph: () => '&' },
   concurrent: { tone: 'accent', glyph: ({ network }) => network.concurrent },
-  differs: { tone: 'warn', glyph: ({ network }) => network.replaced },
-  alive: { tone: 'good', glyph: ({ network }) => network.present },
+  stale: { tone: 'warn', glyph: ({ network }) => network.replaced },
+  alive: { tone: 'accent', glyph: ({ network }) => network.present },
   suspect: { tone: 'warn', glyph: ({ network }) => network.suspect },
-  down: { tone: 'bad', glyph: ({ network }) => network.down },
+  down: { tone: 'quiet', glyph: ({ network }) => network.down },
 }
 
 /** A cell that changed after `since` flashes as new. */
 function getAppearanceName({ state, changedAt }: PropagationCell, since: number): CellState | 'new' {
   const isNew = (state === 'present' || state === 'alive') && changedAt !== undefined && changedAt > since
   return isNew ? 'new' : state
+}
+
+function getTone(cell: PropagationCell, since: number): Tone {
+  const name = getAppearanceName(cell, since)
+  if (!cell.isCorrect || name === 'origin') return appearances[name].tone
+  return name === 'new' ? 'fresh' : 'good'
 }
 
 type CellStyle = { density: CellDensity; since: number; width: number; symbols: Symbols }
@@ -39,22 +58,38 @@ export function styleCell(
   { density, since, width, symbols }: CellStyle,
 ): { glyph: string; label: string; tone: Tone } {
   const { state, text = state === 'absent' ? '' : state, shortText = '' } = cell
-  const { glyph, tone } = appearances[getAppearanceName(cell, since)]
+  const { glyph } = appearances[getAppearanceName(cell, since)]
+  const tone = getTone(cell, since)
   if (density === 'glyph') return { glyph: glyph(symbols), label: '', tone }
   // Stored values tend to differ at the end. Wide characters can make that too long as well.
   const ending = truncateStart(density === 'text' ? text : shortText, width - 2, symbols.ellipsis)
   return { glyph: glyph(symbols), label: truncate(ending, width - 2, symbols.ellipsis), tone }
 }
 
-/** Explains only the glyphs that these cells use. */
+/** Explains only the glyphs that these cells use, and then adds the `extra` entries. */
 export function renderLegend(
   cells: PropagationCell[],
   since: number,
   { paint, symbols, width }: RenderOptions,
+  extra: string[] = [],
 ): string[] {
-  const used = new Set<string>(cells.map((cell) => getAppearanceName(cell, since)))
-  const entries = Object.entries(appearances)
-    .filter(([name]) => used.has(name))
-    .map(([name, { tone, glyph }]) => makeNonBreaking(`${paint(tone, glyph(symbols))} ${name}`))
-  return wrap(entries.join('  '), width)
+  const examples = new Map<string, PropagationCell>(
+    cells.map((cell) => [getAppearanceName(cell, since), cell]),
+  )
+  const entries = Object.entries(appearances).flatMap(([name, { glyph }]) => {
+    const cell = examples.get(name)
+    return cell ? `${paint(getTone(cell, since), glyph(symbols))} ${name}` : []
+  })
+  return wrap([...entries, ...extra].map(makeNonBreaking).join('  '), width)
+}
+
+/** Ink's render time grows with the number of escape sequences, so neighbors of one color share them. */
+export function paintSpans(parts: { tone: Tone | undefined; text: string }[], paint: Paint): string {
+  const spans: typeof parts = []
+  for (const { tone, text } of parts) {
+    const last = spans.at(-1)
+    if (last && last.tone === tone) last.text += text
+    else spans.push({ tone, text })
+  }
+  return spans.map(({ tone, text }) => (tone ? paint(tone, text) : text)).join('')
 }

@@ -22,13 +22,19 @@ const minWidthForTraffic = 60
 /** Picks the most detailed layout that shows every column. If none does, it shows the columns around the selection. */
 export function chooseLayout(
   model: PropagationModel,
-  { width, labelWidth, canScroll }: { width: number; labelWidth: number; canScroll: boolean },
+  {
+    width,
+    labelWidth,
+    canScroll,
+    nodes,
+  }: { nodes: string[]; width: number; labelWidth: number; canScroll: boolean },
 ): PropagationLayout {
   const counters = listCounters(model, 'dups')
+  const maxColumnWidth = Math.max(1, width - labelWidth - sumWidths(counters.slice(0, 1)) - '[]'.length)
   const create = (density: CellDensity, shown: PropagationLayout['counters']): PropagationLayout => ({
     density,
     labelWidth,
-    columns: measureColumns(model, density),
+    columns: measureColumns(model, density, nodes, maxColumnWidth),
     counters: shown,
   })
   const short = create('short', counters)
@@ -40,7 +46,10 @@ export function chooseLayout(
   ].find((layout) => measureTable(layout) <= width)
   if (complete) return complete
 
-  const hasLabels = model.noun === 'key' || (canScroll && model.columns.length <= maxScrolledColumns)
+  const hasLabels =
+    model.noun === 'key' ||
+    model.noun === 'counter' ||
+    (canScroll && model.columns.length <= maxScrolledColumns)
   const hasTraffic = model.noun === 'value' && width >= minWidthForTraffic
   const layout = create(hasLabels ? 'short' : 'glyph', hasTraffic ? counters : counters.slice(0, 1))
   return cropColumns(layout, model.focusColumn, width)
@@ -58,12 +67,27 @@ export const sumWidths = (columns: { width: number }[]) => columns.reduce((sum, 
 const measureTable = ({ labelWidth, columns, counters }: PropagationLayout) =>
   labelWidth + sumWidths(columns) + sumWidths(counters)
 
-function measureColumns({ columns }: PropagationModel, density: CellDensity): VisibleColumn[] {
-  return columns.map(({ label, textWidth, shortTextWidth }, index) => {
+function measureColumns(
+  model: PropagationModel,
+  density: CellDensity,
+  nodes: string[],
+  maxWidth: number,
+): VisibleColumn[] {
+  const marked = new Set(model.marked.map(({ column }) => column))
+  return model.columns.map(({ label, textWidth, shortTextWidth }, index) => {
     if (density === 'glyph') return { index, heading: '', width: 2 }
     const headingWidth = Math.min(measureWidth(label), maxHeadingWidth)
     const cellWidth = '* '.length + (density === 'text' ? textWidth : shortTextWidth)
-    return { index, heading: label, width: Math.max(headingWidth, cellWidth) + '[]'.length }
+    // Expected entries change during a run, so they widen a key's column only once it's marked.
+    const fitsExpected = marked.has(index) || model.noun !== 'key'
+    const indent = density === 'text' || model.noun === 'key' ? '* '.length : 0
+    const expectedWidth = fitsExpected ? indent + measureWidth(model.describeExpected(index)) : 0
+    const markWidths = (marked.has(index) ? nodes : []).map((node) => {
+      const cell = model.getCell(node, index)
+      return '* '.length + measureWidth((density === 'text' ? cell.text : cell.shortText) ?? '')
+    })
+    const width = Math.min(maxWidth, Math.max(headingWidth, cellWidth, expectedWidth, ...markWidths))
+    return { index, heading: label, width: width + '[]'.length }
   })
 }
 

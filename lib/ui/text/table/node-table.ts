@@ -1,15 +1,16 @@
-import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import type { TableColumn, TableData } from '../../format/table.ts'
-import { truncate } from '../../format/text.ts'
+import { measureWidth, truncate } from '../../format/text.ts'
 import { formatClockSkew } from '../../models/cluster/active-faults.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import { healthAt, listRunningNodes } from '../../models/cluster/propagation.ts'
 import { countTraffic } from '../../models/cluster/traffic.ts'
 import type { NodeRow } from '../../models/table/node-rows.ts'
 import type { PropagationModel, TableCursor } from '../../models/table/table-model.ts'
-import { styleCell } from './cells.ts'
+import { paintSpans, styleCell } from './cells.ts'
 import { type PropagationLayout, sumWidths } from './column-layout.ts'
+
+export const expectedHeading = 'expected'
 
 type TableContext = RenderOptions & {
   network: NetworkView
@@ -18,7 +19,7 @@ type TableContext = RenderOptions & {
   cursor: TableCursor
 }
 
-/** The visible rows, followed by the column totals of all running nodes. */
+/** The expected state, the visible rows, and the column totals of all running nodes. */
 export function buildNodeTable(rows: NodeRow[], context: TableContext): TableData {
   const { layout, model, paint } = context
   const body = rows.map((row) =>
@@ -28,9 +29,29 @@ export function buildNodeTable(rows: NodeRow[], context: TableContext): TableDat
   )
   return {
     columns: [{ heading: 'node', width: layout.labelWidth }, ...buildHeadings(context), ...layout.counters],
-    rows: [...body, [paint('strong', model.totals.column), ...formatColumnTotals(context)]],
+    rows: [
+      [paint('strong', expectedHeading), ...formatExpected(context)],
+      ...body,
+      [paint('strong', model.totals.column), ...formatColumnTotals(context)],
+    ],
     gap: 0,
   }
+}
+
+function formatExpected({ layout, model, symbols }: TableContext): string[] {
+  if (layout.density === 'glyph')
+    return [
+      truncate(
+        `${model.columns[model.focusColumn]?.label}: ${model.describeExpected(model.focusColumn)}`,
+        sumWidths(layout.columns),
+        symbols.ellipsis,
+      ),
+    ]
+  return layout.columns.map(({ index, width }) => {
+    const text = model.describeExpected(index)
+    // It lines up with the cells' text if it fits.
+    return truncate(measureWidth(text) < width - 3 ? `   ${text}` : ` ${text}`, width, symbols.ellipsis)
+  })
 }
 
 function buildHeadings({ layout, model, cursor, symbols }: TableContext): TableColumn[] {
@@ -79,24 +100,24 @@ function formatCells(
   if (density !== 'glyph')
     return cells.map(({ glyph, label, tone, isSelected }) => {
       const suffix = label && ` ${label}`
-      return isSelected ? paint('selected', `[${glyph}${suffix}]`) : ` ${paint(tone, glyph)}${suffix}`
+      if (isSelected) return paint(tone === 'alarm' ? tone : 'selected', `[${glyph}${suffix}]`)
+      return tone === 'alarm' ? ` ${paint('bad', glyph + suffix)}` : ` ${paint(tone, glyph)}${suffix}`
     })
 
-  // Ink's render time grows with the number of escape sequences, so neighbors of one color share them.
-  const spans: { tone: Tone; text: string }[] = []
-  for (const cell of cells) {
-    const tone = cell.isSelected ? 'selected' : cell.tone
-    const text = `${cell.glyph} `
-    const last = spans.at(-1)
-    if (last?.tone === tone) last.text += text
-    else spans.push({ tone, text })
-  }
-  return [spans.map(({ tone, text }) => paint(tone, text)).join('')]
+  return [
+    paintSpans(
+      cells.map(({ glyph, tone, isSelected }) => ({
+        text: `${glyph} `,
+        tone: isSelected ? 'selected' : tone,
+      })),
+      paint,
+    ),
+  ]
 }
 
 function formatCounters(node: string, { network, model, layout, cursor }: TableContext): string[] {
-  const count = model.columns.filter((_, column) => model.isUpToDate(node, column)).length
-  const total = `${count}/${model.totals.outOf ?? model.columns.length}`
+  const count = model.writtenColumns.filter((column) => model.isUpToDate(node, column)).length
+  const total = `${count}/${model.writtenColumns.length}`
   if (layout.counters.length <= 1) return [total]
   const { sent, duplicates } = countTraffic(network, node, cursor.at)
   // Six digits would run into the previous column.
@@ -114,6 +135,7 @@ function formatColumnTotals({ network, model, layout, cursor, paint, symbols }: 
       const bar = symbols.levels[Math.floor((count / nodes.length) * (symbols.levels.length - 1))] ?? ''
       return (count === 0 ? '' : bar).padEnd(width)
     }
+    if (!model.writtenColumns.includes(index)) return ''
     const hasSpace = ` ${nodes.length}/${nodes.length}`.length <= width
     return paint('strong', hasSpace ? ` ${count}/${nodes.length}` : ` ${count}`)
   })

@@ -63,7 +63,7 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
   let reached = 0
   const rows = rounds.map(({ arrivals, sends, duplicates, drops, predicted }, round) => {
     reached += count(arrivals)
-    const tone = arrivals.some((time) => cursor.since < time && time <= cursor.at) ? 'fresh' : 'good'
+    const tone = arrivals.some((time) => cursor.since < time && time <= cursor.at) ? 'title' : 'accent'
     const cells: Record<string, string> = {
       round: round === current ? paint('title', `${symbols.pointer} ${round}`) : String(round),
       predicted: paint('accent', predicted?.toFixed(1) ?? ''),
@@ -84,7 +84,7 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
   const legend = [
     'bar' in headings &&
       hasPrediction &&
-      `${paint('good', symbols.span)} reached  ${predictionMarker} predicted`,
+      `${paint('accent', symbols.span)} reached  ${predictionMarker} predicted`,
     inFlight > 0 && `${paint('warn', symbols.network.arrowheads.right)} ${inFlight} still in flight`,
   ]
   const explanation = `${legend.filter(Boolean).join('  ')}\n\n${describeModel(network, hasPrediction)}`

@@ -1,7 +1,7 @@
 import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { formatTable, type TableData } from '../../format/table.ts'
-import { measureWidth, pluralize, sanitize, truncate, wrap } from '../../format/text.ts'
+import { justify, measureWidth, pluralize, sanitize, truncate, wrap } from '../../format/text.ts'
 import { formatClockSkew } from '../../models/cluster/active-faults.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import { buildPropagationModel } from '../../models/table/build-table.ts'
@@ -10,7 +10,7 @@ import { listNodeRows } from '../../models/table/node-rows.ts'
 import type { ColumnEvent, PropagationModel, TableCursor } from '../../models/table/table-model.ts'
 import { renderLegend } from './cells.ts'
 import { chooseLayout, listHiddenCounters } from './column-layout.ts'
-import { buildNodeTable } from './node-table.ts'
+import { buildNodeTable, expectedHeading } from './node-table.ts'
 
 /** The part of a table that fits a canvas. The terminal UI and `replay` both draw it. */
 export type PropagationView = {
@@ -24,13 +24,14 @@ export type PropagationView = {
   notes: string[]
 }
 
-/** The summary, the header and the column totals. */
-const fixedRows = 3
-const minHeightForNotes = 11
+/** The summary, the header, the expected state and the column totals. */
+const fixedRows = 4
+const maxPrioritizedRows = 10
 const minHistoryRows = 3
 /** The longest legend needs two rows below this width. */
 const maxLegendWidth = 60
 
+/** A row for each node, and a column for each value, key or member. */
 export function buildPropagationView(
   network: NetworkView,
   cursor: TableCursor,
@@ -40,14 +41,23 @@ export function buildPropagationView(
   const model = buildPropagationModel(network, cursor)
   const measureLabel = (node: string) =>
     `${node} x ${formatClockSkew(network, node, cursor.at)}`.trimEnd().length + 1
-  const labelWidth = Math.max(6, ...network.propagation.nodes.map(measureLabel))
-  const layout = chooseLayout(model, { width, labelWidth, canScroll: Number.isFinite(height) })
-  const hasNotes = height >= minHeightForNotes
-  const selection = renderSelection(model, cursor, canvas)
-  const legendRows = width < maxLegendWidth ? 2 : 1
-  const bodyHeight = height - fixedRows - (hasNotes ? 1 + legendRows + selection.length : 0)
-
+  const labelWidth = Math.max(expectedHeading.length, ...network.propagation.nodes.map(measureLabel))
+  const layout = chooseLayout(model, {
+    width,
+    labelWidth,
+    nodes: network.propagation.nodes,
+    canScroll: Number.isFinite(height),
+  })
   const rows = listNodeRows(network, cursor.at)
+  const legendRows = width < maxLegendWidth ? 2 : 1
+  // Nodes come first. Spare rows go to the legend, then to the selected cell, and then to the caption.
+  const spareRows = height - fixedRows - Math.min(rows.length, maxPrioritizedRows)
+  const hasNotes = spareRows >= legendRows
+  const selection = spareRows >= legendRows + 2 ? renderSelection(model, cursor, canvas) : []
+  const hasCaption = spareRows > legendRows + selection.length
+  const bodyHeight = height - fixedRows - (hasNotes ? legendRows : 0) - selection.length - Number(hasCaption)
+  const summary = formatSummary(model, canvas)
+
   const { before, visible, after } = sliceAround(
     rows,
     rows.indexOf(cursor.node ?? ''),
@@ -77,14 +87,14 @@ export function buildPropagationView(
   const named = join(formatOverflow('column', ...hiddenColumns), formatOverflow('node', ...hiddenNodes))
   // The summary matters more than the names. If even the arrows would cut it off, the counts replace the caption.
   const overflow = [join(named, hiddenCounters), join(arrows, hiddenCounters), arrows || hiddenCounters].find(
-    (text) => text === '' || measureWidth(join(model.summary, text)) <= width,
+    (text) => text === '' || measureWidth(join(summary, text)) <= width,
   )
   const columns = `Columns: ${layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption}`
   const caption = paint('quiet', overflow === undefined ? join(named, hiddenCounters) : columns)
   return {
-    summary: model.summary,
-    overflow: overflow ?? (hasNotes ? '' : arrows),
-    caption: hasNotes ? [truncate(caption, width, symbols.ellipsis)] : [],
+    summary,
+    overflow: overflow ?? (hasCaption ? '' : arrows),
+    caption: hasCaption ? [truncate(caption, width, symbols.ellipsis)] : [],
     table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
     notes: hasNotes
       ? [...legend, ...appendHistory(selection, model, cursor, { ...canvas, height: freeRows })]
@@ -92,8 +102,26 @@ export function buildPropagationView(
   }
 }
 
+export function formatSummary({ summary, marked }: PropagationModel, { paint, symbols }: Canvas): string {
+  return marked.length > 0 ? paint('bad', `${symbols.failed} ${summary}`) : summary
+}
+
+/** The view as lines of text. */
+export function renderView(
+  { summary, overflow, caption, table, notes }: PropagationView,
+  canvas: Canvas,
+): string[] {
+  const { paint, width, symbols } = canvas
+  return [
+    justify(paint('strong', summary), overflow && paint('accent', ` ${overflow}`), width, symbols.ellipsis),
+    ...caption,
+    ...formatTable(table, canvas).map((line) => line.trimEnd()),
+    ...notes,
+  ]
+}
+
 /** Fills the free rows with the selected column's history. A member's history is short enough for one line. */
-function appendHistory(
+export function appendHistory(
   selection: string[],
   model: PropagationModel,
   { at, failure }: TableCursor,
@@ -152,13 +180,14 @@ export function describePropagation(network: NetworkView, cursor: TableCursor): 
   const { summary, noun, columns, focusColumn } = model
   const { node } = cursor
   if (node === undefined || columns.length === 0) return `${summary}.`
-  return `${summary}. ${titles[noun]} ${columns[focusColumn]?.label} at ${node}: ${model.describeCell(node, focusColumn, 'to')}`
+  const expected = model.describeExpected(focusColumn)
+  return `${summary}. ${titles[noun]} ${columns[focusColumn]?.label} at ${node}: ${model.describeCell(node, focusColumn, 'to')}${expected && ` Expected: ${expected}.`}`
 }
 
 const titles = { value: 'Value', key: 'Key', counter: 'Counter', member: 'Member' }
 
 /** Always the same height, so that the table doesn't move when the selection does. */
-function renderSelection(
+export function renderSelection(
   model: PropagationModel,
   { node }: TableCursor,
   { width, paint, symbols }: Canvas,

@@ -109,6 +109,8 @@ function describeRun({ end, agreement, messagesPerOperation }: RunSummary): stri
   if (end !== 'finished') return end === 'capped' ? 'reached a limit' : 'stopped with an error'
   const parts = [
     agreement.kind === 'agree' && 'replicas agree',
+    agreement.kind === 'rejected' && 'every write rejected',
+    agreement.kind === 'wrong' && 'replicas wrong',
     agreement.kind === 'differ' && `replicas differ at ${formatList(agreement.nodes, 3)}`,
     messagesPerOperation !== undefined && `${formatMetric(messagesPerOperation)} msgs/op`,
   ]

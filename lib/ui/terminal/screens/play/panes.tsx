@@ -52,7 +52,7 @@ export function TabPanes({ play }: { play: PlayState }) {
 function StatePane({ viewer }: { viewer: RunViewerState }) {
   const { network, chart } = viewer
   if (hasReplicaState(network) || chart || !network.trace.plan.observe)
-    return <TablePane viewer={viewer} mode="nodes" />
+    return <TablePane viewer={viewer} mode="overview" />
   return (
     <Pane title="Propagation table" isFocused>
       <Paragraph>No node has stored anything yet. Each value gets a column here.</Paragraph>

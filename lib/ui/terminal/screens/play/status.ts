@@ -49,6 +49,8 @@ export function formatClusterStatus(
   const messagesPerOperation = getMessagesPerOperation(viewer.network, viewer.at)
   return [
     convergence === 'agree' && paint('good', `${symbols.passed} replicas agree`),
+    convergence === 'rejected' && paint('bad', `${symbols.failed} writes rejected`),
+    convergence === 'wrong' && paint('bad', `${symbols.failed} replicas wrong`),
     convergence === 'propagating' && paint('quiet', 'propagating'),
     convergence === 'differ' && paint('warn', 'replicas differ'),
     !isShort && messagesPerOperation !== undefined && `${formatMetric(messagesPerOperation)} msgs/op`,

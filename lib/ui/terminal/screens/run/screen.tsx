@@ -22,7 +22,7 @@ const minSplitColumns = 120
 /** Leaves 60 columns inside the border. */
 const minWhyColumns = 64
 const minTimelineRows = 18
-/** The rows that the screen needs, besides one per node, to fit the network below the table. */
+/** The rows that the screen needs, besides two per node, to fit the network below the table. */
 const minStackedRows = 30
 
 export function RunScreen({ state }: { state: AppState }) {
@@ -32,7 +32,8 @@ export function RunScreen({ state }: { state: AppState }) {
   const selection = state.run?.viewer
   const viewer = useMemo(() => selection && rewindToStep(selection), [selection])
   if (!state.run) return null
-  const run = { ...state.run, viewer }
+  const { preview } = state.run
+  const run = { ...state.run, viewer: preview?.viewer ?? viewer }
   const { overlay } = run
   const name = isProblemRun(run) ? 'The problem' : task?.task.title
   const otherTitle = example ? `${run.task} Example: ${example.mistake.title}` : `Test of ${run.task}`
@@ -46,7 +47,7 @@ export function RunScreen({ state }: { state: AppState }) {
         <SolutionPanes sources={overlay.sources} isSplit={isSplit} />
       </Screen>
     )
-  const tab = getActiveTab(run)
+  const tab = preview ? 'Table' : getActiveTab(run)
   const tabs = listTabs(run)
   const tabBar = (
     <Box height={1} flexShrink={0}>
@@ -54,6 +55,15 @@ export function RunScreen({ state }: { state: AppState }) {
       {!isScreenReader && <RunStrip run={run} />}
     </Box>
   )
+  if (preview)
+    return (
+      <Screen title={title} status={status}>
+        {tabBar}
+        <RerunLine run={run} />
+        <TablePane viewer={preview.viewer} mode="overview" />
+        {rows >= minTimelineRows && <PlaybackBar viewer={preview.viewer} />}
+      </Screen>
+    )
   const report = getReport(run)
   if (tab === 'Debrief' && report?.debrief)
     return (
@@ -63,7 +73,8 @@ export function RunScreen({ state }: { state: AppState }) {
       </Screen>
     )
   const isWhyActive = !viewer || (tab === 'Why' && !overlay)
-  const hasSidebar = isSplit && tabs.includes('Why')
+  // The table states the failure itself, and a sidebar would leave it less room than a narrower terminal does.
+  const hasSidebar = isSplit && tabs.includes('Why') && tab !== 'Table'
   // Why spreads across the screen if it has no network or messages to show next to it.
   const hasTabPanes =
     viewer && (!isWhyActive || (isSplit && (hasPlot(viewer) || viewer.diagram.rows.length > 0)))
@@ -105,7 +116,7 @@ function TabPanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
         </>
       )
     case 'Table': {
-      const hasSpace = rows >= minStackedRows + viewer.network.propagation.nodes.length
+      const hasSpace = rows >= minStackedRows + 2 * viewer.network.propagation.nodes.length
       return (
         <>
           <TablePane viewer={viewer} mode={run.tableMode} />

@@ -1,0 +1,43 @@
+import type { PlanDraft, ReplicaRules } from '../../simulator/trace/plan.ts'
+import type { Check, Grader } from './grader.ts'
+
+/**
+ * Makes each plan say what the required checks of its scenario expect of replicas. A plan stays with its trace, so every
+ * view of the run has the rules without loading the grader.
+ */
+export function addReplicaRules(grader: Grader): Grader {
+  const { checks, scenarios, schedules } = grader
+  const addRules = (scenario: string, plan: PlanDraft): PlanDraft => {
+    const applicable = checks.filter((check) => check.scenarios.includes(scenario))
+    return plan.observe ? { ...plan, expects: collectRules(applicable, plan) } : plan
+  }
+  return {
+    ...grader,
+    scenarios: scenarios.map((scenario) => ({
+      ...scenario,
+      plan: (rng, seed) => addRules(scenario.name, scenario.plan(rng, seed)),
+    })),
+    ...(schedules && {
+      schedules: { ...schedules, plan: (...args) => addRules(schedules.scenario, schedules.plan(...args)) },
+    }),
+  }
+}
+
+/** The deadline of most tasks. A playground never ends, so it needs one even if its task has none. */
+const defaultDeadlineMs = 5000
+
+/** The rules of all scenarios, except for latency limits, which assume their own scenario's network. */
+export function getPlaygroundRules({ checks }: Grader, featured: PlanDraft): ReplicaRules {
+  const { latency: _latency, convergesByEnd: _convergesByEnd, ...rules } = collectRules(checks, featured)
+  return { convergeWithinMs: defaultDeadlineMs, ...rules }
+}
+
+function collectRules(checks: Check[], plan: PlanDraft): ReplicaRules {
+  const rules: ReplicaRules = {}
+  for (const { isStar, deadlineMs, expects } of checks) {
+    if (isStar) continue
+    if (deadlineMs !== undefined) rules.convergeWithinMs = Math.max(rules.convergeWithinMs ?? 0, deadlineMs)
+    Object.assign(rules, typeof expects === 'function' ? expects(plan) : expects)
+  }
+  return rules
+}

@@ -1,0 +1,80 @@
+import { formatExactTime, formatJson } from '../../../common/format.ts'
+import { findCauseStep, type Step } from '../../../grading/checks/steps.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
+import { type Body, harnessClientId, isClient, withoutIds } from '../../../simulator/protocol/message.ts'
+import type { TraceEvent } from '../../../simulator/trace/event.ts'
+import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
+import { sanitize } from '../../format/text.ts'
+import type { NetworkView } from '../cluster/network-view.ts'
+import type { TableCursor } from '../table/table-model.ts'
+import type { EvidenceRow, EvidenceTable } from './evidence-table.ts'
+
+/** More than a tall pane can show. */
+export const maxListedRows = 50
+const maxBodyLength = 300
+
+/** The latest messages that the selected node sent and received, with the step that broke the rule among them. */
+export function buildMessageEvidence(
+  network: NetworkView,
+  check: CheckResult,
+  cursor: TableCursor,
+): EvidenceTable {
+  const { trace, index } = network
+  const cause = findCauseStep(check.steps ?? [])
+  const { at, failure, node = cause?.node ?? trace.plan.nodes[0] } = cursor
+  const wrong = failure && cause && cause.at <= at ? cause : undefined
+  const wrongMessage = wrong && findCitedMessage(network, wrong)
+  const isListed = (event: TraceEvent) => {
+    if (event.at > at) return false
+    if (event.kind === 'send') return event.src === node && !isClient(event.dest)
+    return event.kind === 'deliver' && event.dest === node && event.src !== harnessClientId
+  }
+  const entries = trace.events
+    .filter(isListed)
+    .slice(-maxListedRows)
+    .filter((event) => event.kind === 'send' || event.kind === 'deliver')
+    .map((event) => {
+      const message = index.sent[event.message] as SentMessage
+      const isDropped = event.kind === 'send' && message.drops.some((drop) => drop.at <= at)
+      const link =
+        event.kind === 'send'
+          ? `sent to ${event.dest}${isDropped ? ', dropped' : ''}`
+          : `got from ${event.src}`
+      return {
+        at: event.at,
+        cells: [link, formatBody(message.event.body)],
+        isWrong: message === wrongMessage,
+      }
+    })
+  // The rule may have been broken by a message that was never sent, or by a change of state.
+  if (wrong && (wrong.node ?? node) === node && !entries.some(({ isWrong }) => isWrong))
+    entries.push({ at: wrong.at, cells: ['', sanitize(wrong.text)], isWrong: true })
+  const rows = entries
+    .sort((a, b) => a.at - b.at)
+    .map(
+      ({ at: time, cells, isWrong }): EvidenceRow => ({ cells: [formatExactTime(time), ...cells], isWrong }),
+    )
+  return {
+    kind: 'messages',
+    caption: `The latest messages at ${node}`,
+    columns: [{ heading: 'time', align: 'right' }, { heading: node ?? '' }, { heading: 'message' }],
+    rows,
+    focusRow: wrong?.at === at ? rows.findLastIndex(({ isWrong }) => isWrong) : rows.length - 1,
+  }
+}
+
+export function findCitedMessage(
+  { trace, index }: NetworkView,
+  { eventId = -1 }: Step,
+): SentMessage | undefined {
+  const event = trace.events[eventId]
+  return event && 'message' in event ? index.sent[event.message] : undefined
+}
+
+/** For example, `write key="x" value=3`. */
+export function formatBody(body: Body): string {
+  const { type, ...fields } = withoutIds(body)
+  const parts = Object.entries(fields).map(([name, value]) => `${name}=${formatJson(value)}`)
+  const text = [type, ...parts].join(' ')
+  return sanitize(text.length > maxBodyLength ? `${text.slice(0, maxBodyLength)}...` : text)
+}

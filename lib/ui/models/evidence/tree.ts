@@ -1,0 +1,66 @@
+import { getReportedNeighbors } from '../../../grading/checks/overlay/tree-info.ts'
+import { Run } from '../../../grading/checks/run.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
+import { sanitize } from '../../format/text.ts'
+import type { NetworkView } from '../cluster/network-view.ts'
+import { formatValueLabel, type PropagatedValue } from '../cluster/propagation.ts'
+import type { TableCursor } from '../table/table-model.ts'
+import type { EvidenceRow, EvidenceTable } from './evidence-table.ts'
+
+/** The overlay that the nodes report in `tree_info` or, if the failure is about a value, the tree of its first deliveries. */
+export function buildTreeEvidence(
+  network: NetworkView,
+  check: CheckResult,
+  { at, node: selected, failure }: TableCursor,
+): EvidenceTable {
+  const { nodes, values } = network.propagation
+  const value = values.find((candidate) => candidate.value === check.value)
+  const neighbors = value
+    ? findReceivers(value, at)
+    : getReportedNeighbors(new Run(network.trace, network.index))
+  const wrong = failure ? (check.nodes ?? [failure.node]) : []
+  // Starting at the first node that the failure mentions makes each depth a distance from it.
+  const root = value?.written?.node ?? check.steps?.[0]?.node ?? nodes[0] ?? ''
+  const rows = new Map<string, EvidenceRow>()
+  const unvisited = new Set(nodes)
+
+  function visit(node: string, depth: number, isConnected: boolean): void {
+    const own = neighbors.get(node)
+    rows.set(node, {
+      cells: [
+        node,
+        isConnected ? String(depth) : 'no path',
+        String(own?.length ?? ''),
+        sanitize(own?.join(' ') ?? ''),
+      ],
+      depth,
+      isWrong: wrong.includes(node),
+    })
+    const children = (own ?? []).filter((child) => unvisited.delete(child))
+    for (const child of children) visit(child, depth + 1, isConnected)
+  }
+  for (const start of [root, ...nodes]) if (unvisited.delete(start)) visit(start, 0, start === root)
+
+  return {
+    kind: 'tree',
+    caption: value
+      ? `The first deliveries of ${formatValueLabel(value)}`
+      : 'The tree that the nodes report in tree_info',
+    columns: [
+      { heading: 'node' },
+      { heading: `hops from ${root}`, align: 'right' },
+      { heading: 'count', align: 'right' },
+      { heading: value ? 'receivers' : 'neighbors' },
+    ],
+    rows: [...rows.values()],
+    focusRow: [...rows.keys()].indexOf(selected ?? wrong[0] ?? root),
+  }
+}
+
+function findReceivers({ presence }: PropagatedValue, at: number): Map<string, string[]> {
+  const receivers = new Map<string, string[]>()
+  for (const [node, [first]] of presence)
+    if (first?.source && first.from <= at)
+      receivers.set(first.source, [...(receivers.get(first.source) ?? []), node])
+  return receivers
+}

@@ -1,0 +1,48 @@
+import { maxBy } from '../../../common/collections.ts'
+import type { PropagationModel } from './table-model.ts'
+
+/** The model's columns to draw as rows. The worst one is `pinned` above them, unless it's among them anyway. */
+export type ValueRows = { pinned: number | undefined; listed: number[]; stride: number }
+
+type RowOptions = {
+  count: number
+  isFollowing: boolean
+  /** How many values usually spread at once. */
+  concurrency: number
+  /** Ranks values that have the same mark, or none. Undefined if the run has no latencies. */
+  getLatency: ((column: number) => number) | undefined
+}
+
+/** Picks the newest values, or those around the selected one. */
+export function pickValueRows(
+  model: PropagationModel,
+  { count, isFollowing, concurrency, getLatency }: RowOptions,
+): ValueRows {
+  const { writtenColumns, focusColumn, columns, noun } = model
+  const followsNewest = isFollowing && noun === 'value'
+  const selected = followsNewest || columns.length === 0 ? [] : [focusColumn]
+  const all = [...new Set([...writtenColumns, ...selected])].sort((a, b) => a - b)
+  // Under load, the newest few values have barely left their origin. A sample of them shows every stage of the spread.
+  const stride =
+    followsNewest && columns.length > 2 * count
+      ? Math.max(1, Math.round(concurrency / Math.max(1, count - 3)))
+      : 1
+  const candidates = all.filter((column) => column % stride === 0)
+  const focus = followsNewest ? candidates.length : candidates.indexOf(focusColumn)
+  const pick = (size: number) => {
+    const first = Math.max(0, Math.min(focus - Math.floor(size / 2), candidates.length - size))
+    return candidates.slice(first, first + size)
+  }
+  const worst = findWorstColumn(model, getLatency)
+  const listed = pick(count)
+  if (worst === undefined || listed.includes(worst) || count < 3) return { pinned: undefined, listed, stride }
+  return { pinned: worst, listed: pick(count - 1), stride }
+}
+
+function findWorstColumn(
+  { marked, writtenColumns }: PropagationModel,
+  getLatency: RowOptions['getLatency'],
+): number | undefined {
+  // The headline describes the first marked column, so that one has to be visible.
+  return marked[0]?.column ?? (getLatency && maxBy(writtenColumns, getLatency))
+}

@@ -1,0 +1,73 @@
+import type { CheckResult } from '../../../grading/report/report.ts'
+import { createCutoffEnd } from '../../../simulator/trace/event.ts'
+import { observesReplicas } from '../../../simulator/trace/plan.ts'
+import type { Trace } from '../../../simulator/trace/trace.ts'
+import { positionToTime, type Timeline } from '../playback/timeline.ts'
+import { getLatencyScale, hasLatencies } from '../table/latency.ts'
+import { createViewer, type RunViewerState } from './viewer-state.ts'
+
+/** A short playback of a run's table while grading continues. `source` is the whole run, and `elapsedMs` is real time. */
+export type RunPreview = { source: Trace; viewer: RunViewerState; elapsedMs: number }
+
+const playMs = 1600
+/** The last frame stays for a moment, so that it can be read. */
+const holdMs = 400
+/** Indexing a longer trace during grading would delay key presses. */
+export const maxLiveEvents = 20_000
+/** About as many values as the table has rows. */
+const shownValues = 12
+/** The most nodes that fit across 80 columns. */
+const maxVisibleNodes = 50
+
+/** How worthwhile a run is to watch: 0 if nothing can spread in it, and more for a larger cluster that still fits. */
+export function ratePreview({ plan, events }: Trace): number {
+  const { length } = plan.nodes
+  if (length === 1 || !observesReplicas(plan) || !events.some(({ kind }) => kind === 'learn')) return 0
+  return length > maxVisibleNodes ? 2 : length
+}
+
+/** A preview that is still playing gives way only to a much larger cluster. */
+export function isWorthPlaying(trace: Trace, playing: RunPreview | undefined): boolean {
+  return ratePreview(trace) > (playing ? 2 * ratePreview(playing.source) : 0)
+}
+
+/** Of a long run that passed, this indexes only the beginning. A failing run is played up to its failure. */
+export function createPreview(source: Trace, check?: CheckResult): RunPreview {
+  return toPreview(createViewer(check ? source : truncateTrace(source), check), source)
+}
+
+export function toPreview(viewer: RunViewerState, source = viewer.network.trace): RunPreview {
+  const timeline = buildPreviewTimeline(viewer)
+  return advancePreview({ source, viewer: { ...viewer, timeline, step: undefined }, elapsedMs: 0 }, 0)
+}
+
+export function advancePreview(preview: RunPreview, ms: number): RunPreview {
+  const elapsedMs = preview.elapsedMs + ms
+  const at = positionToTime(preview.viewer.timeline, Math.min(1, elapsedMs / playMs))
+  return { ...preview, elapsedMs, viewer: { ...preview.viewer, at, isPlaying: true } }
+}
+
+export const hasPreviewEnded = ({ elapsedMs }: RunPreview) => elapsedMs >= playMs + holdMs
+
+function truncateTrace(trace: Trace): Trace {
+  const cutAt = trace.events[maxLiveEvents]?.at
+  if (cutAt === undefined) return trace
+  // Cutting between two instants keeps each handler together with its changes.
+  const events = trace.events.slice(0, maxLiveEvents).filter(({ at }) => at < cutAt)
+  return { ...trace, events, end: createCutoffEnd('work', maxLiveEvents, events.at(-1)?.at ?? 0) }
+}
+
+/** Spaces the changes evenly, so that every frame shows one. Under load, it stops after a screenful or two of values. */
+function buildPreviewTimeline({ network, explanation }: RunViewerState): Timeline {
+  const { changeTimes, values, end } = network.propagation
+  const valueCount = hasLatencies(network)
+    ? Math.ceil(2 * (shownValues + getLatencyScale(network).concurrency))
+    : Infinity
+  const until = values[valueCount]?.written?.at ?? end
+  const failureTimes = explanation ? [explanation.violation.at, ...explanation.steps.map(({ at }) => at)] : []
+  const times = [...new Set([...changeTimes.filter((at) => at <= until), ...failureTimes])].sort(
+    (a, b) => a - b,
+  )
+  if (times.length <= 1) return [{ at: times[0] ?? end, position: 1 }]
+  return times.map((at, index) => ({ at, position: index / (times.length - 1) }))
+}

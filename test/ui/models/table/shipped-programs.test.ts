@@ -1,0 +1,126 @@
+import path from 'node:path'
+import { afterAll, assert, describe, expect, it } from 'vitest'
+import { allTasks, loadTrack } from '../../../../lib/course/track/load.ts'
+import { findPackageRoot } from '../../../../lib/course/track/root.ts'
+import { listPrograms, solutionFile } from '../../../../lib/course/track/solutions.ts'
+import type { Task } from '../../../../lib/course/track/task.ts'
+import { gradeRuns } from '../../../../lib/grading/grade/grade.ts'
+import { loadGrader } from '../../../../lib/grading/grader/load-grader.ts'
+import { planRuns } from '../../../../lib/grading/grader/planned-runs.ts'
+import { runProblem } from '../../../../lib/grading/lesson/run-problem.ts'
+import type { CheckResult } from '../../../../lib/grading/report/report.ts'
+import { Sandbox } from '../../../../lib/runtime/sandbox/sandbox.ts'
+import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
+import { paintPlain } from '../../../../lib/ui/format/paint.ts'
+import { unicodeSymbols } from '../../../../lib/ui/format/symbols.ts'
+import { measureWidth } from '../../../../lib/ui/format/text.ts'
+import { downsample } from '../../../../lib/ui/html/data/sampling.ts'
+import { buildNetworkView, hasReplicaState } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { failedChecks } from '../../../../lib/ui/models/report/check-wording.ts'
+import { createCrashCheck } from '../../../../lib/ui/models/report/crash-check.ts'
+import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
+import { rewindToStep } from '../../../../lib/ui/models/viewer/rewind.ts'
+import { getEvidence } from '../../../../lib/ui/models/viewer/table-subject.ts'
+import { createViewer, getTableCursor } from '../../../../lib/ui/models/viewer/viewer-state.ts'
+import { renderRunTable } from '../../../../lib/ui/text/table/run-table.ts'
+
+const root = findPackageRoot()
+const sandbox = new Sandbox(path.join(root, 'dist'), 1)
+afterAll(() => sandbox.close())
+
+const nameFiles = (files: string[]) => files.map((file) => ({ name: path.parse(file).name, file }))
+
+async function gradeFile(task: Task, file: string, onRun: (trace: Trace) => void = () => {}) {
+  const grader = await loadGrader(root, task)
+  return gradeRuns(
+    {
+      task,
+      grader,
+      file,
+      seed: 1,
+      sandbox,
+      now: () => 0,
+      onEvent: (event) => event.kind === 'run' && onRun(event.trace),
+    },
+    planRuns(grader, 1),
+  )
+}
+
+/** These checks are about the replicas' state, so a list of messages would be a poor substitute. */
+const stateChecks = [
+  'no-lost-values',
+  'convergence',
+  'delivery',
+  'latency',
+  'stays-removed',
+  'siblings',
+  'no-false-drops',
+  'rejoin',
+]
+
+/** The pane also quotes the failure's message, which doesn't count here. */
+function expectMarked(trace: Trace, check: CheckResult): void {
+  const viewer = rewindToStep(createViewer(trace, check))
+  const evidence = getEvidence(viewer)
+  if (stateChecks.includes(check.id)) expect(evidence?.kind).toBeUndefined()
+  if (evidence === undefined)
+    expect(buildPropagationModel(viewer.network, getTableCursor(viewer)).marked).not.toEqual([])
+  else if (evidence.kind === 'traffic') expect(evidence.rows[0]?.share).toBe(1)
+  else expect(evidence.rows.some(({ isWrong }) => isWrong)).toBe(true)
+
+  for (const [width, height] of [
+    [36, 6],
+    [76, 14],
+    [116, 30],
+  ] as const) {
+    const lines = renderRunTable(viewer, 'overview', {
+      width,
+      height,
+      paint: paintPlain,
+      symbols: unicodeSymbols,
+    })
+    expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(height)
+    expect(Math.max(...lines.map(measureWidth)), lines.join('\n')).toBeLessThanOrEqual(width)
+  }
+}
+
+function listMarks(trace: Trace): string[] {
+  const network = buildNetworkView(trace)
+  if (!hasReplicaState(network)) return []
+  const { changeTimes, end } = network.propagation
+  return [...downsample(changeTimes, 12), end].flatMap((at) => {
+    const { marked, summary } = buildPropagationModel(network, { at, since: at })
+    return marked.length === 0
+      ? []
+      : `${trace.plan.scenario}, seed ${trace.plan.seed}, at ${at} ms: ${summary}`
+  })
+}
+
+describe.each(allTasks(loadTrack(root)))('the table of task $number', (task) => {
+  it('marks its problem', async () => {
+    const { problem } = await loadGrader(root, task)
+    assert(problem)
+    const { trace, failure } = await runProblem(task, problem, { passed: new Map(), sandbox })
+    expectMarked(trace, failure)
+  })
+
+  it.each(nameFiles(listPrograms(task, 'mistakes')))('marks the mistake $name', async ({ file }) => {
+    const { report, featuredRun } = await gradeFile(task, file)
+    assert(featuredRun)
+    const check = createCrashCheck(report, featuredRun) ?? failedChecks(report)[0]
+    assert(check)
+    expectMarked(featuredRun, check)
+  })
+
+  // Set ALL_PROGRAMS=1 to test the variants too.
+  const variants = process.env.ALL_PROGRAMS === '1' ? listPrograms(task, 'variants') : []
+  it.each(nameFiles([solutionFile(task), ...variants]))(
+    'marks nothing in any run of $name',
+    async ({ file }) => {
+      const marks: string[] = []
+      const { report } = await gradeFile(task, file, (trace) => marks.push(...listMarks(trace).slice(0, 1)))
+      expect(report.verdict).toBe('passed')
+      expect(marks).toEqual([])
+    },
+  )
+})
