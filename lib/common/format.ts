@@ -106,8 +106,21 @@ export function formatBytes(bytes: number): string {
 
 /** Never rounds to "0%" or "100%", which would claim "never" or "always". */
 export function formatPercent(fraction: number): string {
-  if (fraction > 0 && fraction < 0.005) return '<1%'
-  return fraction < 1 && fraction >= 0.995 ? '>99%' : `${Math.round(100 * fraction)}%`
+  return formatFixedPercent(fraction, 0)
+}
+
+/** `formatPercent` with decimals: "12.50%", ">99.99%". */
+function formatFixedPercent(fraction: number, decimals: number): string {
+  return `${formatPortion(100 * fraction, 100, decimals)}%`
+}
+
+/** A part of `whole` with fixed decimals. It never rounds to none or all: 0.99996 of 1 is ">0.999". */
+export function formatPortion(part: number, whole: number, decimals: number): string {
+  const rounded = round(part, decimals)
+  const unit = 10 ** -decimals
+  if (part > 0 && rounded === 0) return `<${unit.toFixed(decimals)}`
+  if (part < whole && rounded >= whole) return `>${(whole - unit).toFixed(decimals)}`
+  return rounded.toFixed(decimals)
 }
 
 /** The formatters that graders use, under one name. */
@@ -117,6 +130,8 @@ export const format = {
   number: formatNumber,
   metric: formatMetric,
   percent: formatPercent,
+  fixedPercent: formatFixedPercent,
+  portion: formatPortion,
   bytes: formatBytes,
   value: formatValue,
   type: formatType,

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import {
   formatList,
   formatNumber,
+  formatPortion,
   formatTime,
   formatType,
   formatValue,
@@ -79,4 +80,14 @@ it.each([
   ['unicast', 'a "unicast"'],
 ])('formatType formats %s as %s', (type, text) => {
   expect(formatType(type)).toBe(text)
+})
+
+it.each([
+  [0, '0.000'],
+  [0.00004, '<0.001'],
+  [0.9994, '0.999'],
+  [0.99996, '>0.999'],
+  [1, '1.000'],
+])('formats the probability %d as %s', (probability, text) => {
+  expect(formatPortion(probability, 1, 3)).toBe(text)
 })

@@ -27,7 +27,9 @@ const terminal = startInTerminal(
 try {
   mkdirSync(outDir, { recursive: true })
   await terminal.waitForText('Gossip Workbench')
-  await recordDemo()
+  const recorder = createRecorder(terminal)
+  await recordLargeCluster(recorder)
+  await recordDemo(recorder)
   await captureTable()
   await captureOtherScreens()
 } finally {
@@ -36,8 +38,27 @@ try {
   rmSync(folder, { recursive: true })
 }
 
-async function recordDemo(): Promise<void> {
-  const { frames, setCaption, hold, play } = createRecorder(terminal)
+type Recorder = ReturnType<typeof createRecorder>
+
+async function recordLargeCluster({ setCaption, play }: Recorder): Promise<void> {
+  saveProgram('solution.ts', '2-gossip-protocol/5-tuning')
+  terminal.press('/2.5')
+  await terminal.waitForText('1 task found')
+  terminal.press(keys.esc)
+  await terminal.waitForText(/2\.4 .*▸\W+2\.5 /s)
+  terminal.press(keys.enter)
+  await terminal.waitForText('Press space')
+  terminal.press('g')
+  await terminal.waitForText('n21')
+  setCaption('Your program is graded on a simulated cluster. Here, values spread across 25 nodes')
+  await play(5000, '✓ passed')
+  await terminal.waitForText('Still breaks')
+  terminal.press(keys.esc)
+  await terminal.waitForText('enter result')
+  await returnToTrack()
+}
+
+async function recordDemo({ frames, setCaption, hold, play }: Recorder): Promise<void> {
   saveProgram('mistakes/fire-and-forget.ts')
   setCaption('Pick a task')
   terminal.press('/1.5')
@@ -52,7 +73,7 @@ async function recordDemo(): Promise<void> {
   setCaption('Write your program, then press g to grade it')
   await hold(2000, '[Goal]')
   terminal.press('g')
-  await play(1250, /checks? failed/)
+  await play(1750, 'Likely cause')
   setCaption('Here, the report shows a likely cause')
   await hold(4500, 'Likely cause')
   await saveScreenshot('failure', 'Likely cause')
@@ -68,7 +89,7 @@ async function recordDemo(): Promise<void> {
   setCaption('Add anti-entropy and save. Watch mode grades again')
   await hold(1500, 'Watch mode is on')
   saveProgram('solution.ts')
-  await play(1500, '✓ passed')
+  await play(2000, 'Still breaks')
   setCaption('A pass shows what your program did, in its own numbers')
   await hold(4500, 'Still breaks')
   terminal.press(keys.tab, ' ')
@@ -106,10 +127,10 @@ async function captureOtherScreens(): Promise<void> {
   await saveScreenshot('lost-write', 'milk lost')
 }
 
-function saveProgram(program: string): void {
+function saveProgram(program: string, task = demoTask): void {
   copyFileSync(
-    path.join(root, 'solutions', demoTask, program),
-    path.join(folder, 'gossip-workspace', `${demoTask}.ts`),
+    path.join(root, 'solutions', task, program),
+    path.join(folder, 'gossip-workspace', `${task}.ts`),
   )
 }
 

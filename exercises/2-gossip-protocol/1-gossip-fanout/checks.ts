@@ -343,4 +343,4 @@ export function* testCoverage(coverage: ReturnType<typeof measureCoverage>, erro
 }
 
 const formatRounded = (value: number) => format.number(Math.round(value))
-const formatShare = (fraction: number) => `${(100 * fraction).toFixed(2)}%`
+const formatShare = (fraction: number) => format.fixedPercent(fraction, 2)

@@ -215,7 +215,7 @@ function testDeliveryRate({ trials, successes, theory: { pSuccess } }: Pool) {
   const isCertain = pSuccess === 0 || pSuccess === 1
   const expectation = isCertain
     ? `With these parameters, ${pSuccess === 1 ? 'every trial must succeed' : 'there are too few rounds for any trial to succeed'}.`
-    : `The success probability is ${pSuccess.toFixed(4)}, so the odds of a count outside ${min} to ${max} are below ${formatOdds(errorRate)}.`
+    : `The success probability is ${format.portion(pSuccess, 1, 4)}, so the odds of a count outside ${min} to ${max} are below ${formatOdds(errorRate)}.`
   return {
     reason: isCertain ? 'impossible-rate' : 'unlikely-rate',
     message: `${format.number(successes)} of ${format.count(trials, 'trial')} reached every node. ${expectation}`,

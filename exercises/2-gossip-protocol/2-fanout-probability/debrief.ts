@@ -45,7 +45,7 @@ export const debrief: DebriefSpec = {
 }
 
 /** Whole percentages would hide whether a rate meets the target. */
-const formatRate = (rate: number) => (rate < 1 && rate > 0.99995 ? '>99.99%' : `${(100 * rate).toFixed(2)}%`)
+const formatRate = (rate: number) => format.fixedPercent(rate, 2)
 
 function describeSimulatedFanout(fanout: number): string {
   const senders = solveGossip({ nodes, fanout, rounds: rounds - 1 }).map(({ missed }) =>

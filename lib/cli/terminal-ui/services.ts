@@ -71,8 +71,8 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     track,
     getProgress(task) {
       const progress = readProgress(workspace)
-      const { status, attempts, hintsSeen } = getTaskProgress(progress, task)
-      return { status, stars: countEarnedStars(progress, task), attempts, hints: hintsSeen }
+      const { status, setback, attempts, hintsSeen } = getTaskProgress(progress, task)
+      return { status, setback, stars: countEarnedStars(progress, task), attempts, hints: hintsSeen }
     },
     readTask: readTaskSections,
     runProblem: (task) =>

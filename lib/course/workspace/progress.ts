@@ -6,8 +6,13 @@ import type { Workspace } from './workspace.ts'
 /** By task number. Omits tasks with no activity. */
 export type Progress = ReadonlyMap<string, TaskProgress>
 
+/** How an attempt ended, if it didn't pass. */
+export type Setback = 'failed' | 'inconclusive'
+
 export type TaskProgress = {
   status: 'new' | 'started' | 'passed'
+  /** Set if the latest attempt didn't pass. An earlier pass still counts. */
+  setback?: Setback | undefined
   /** Stars earned by the best passing attempt, or 0. */
   stars: number
   attempts: number
@@ -43,8 +48,17 @@ function applyEntry(before: TaskProgress, entry: JournalEntry): TaskProgress {
   switch (entry.kind) {
     case 'attempt': {
       const attempts = before.attempts + 1
-      if (entry.verdict !== 'passed') return { ...before, status, attempts }
-      return { ...before, status: 'passed', attempts, stars: Math.max(before.stars, entry.stars) }
+      if (entry.verdict !== 'passed') {
+        const setback = entry.verdict === 'inconclusive' ? 'inconclusive' : 'failed'
+        return { ...before, status, setback, attempts }
+      }
+      return {
+        ...before,
+        status: 'passed',
+        setback: undefined,
+        attempts,
+        stars: Math.max(before.stars, entry.stars),
+      }
     }
     case 'hint':
       return { ...before, status, hintsSeen: [...new Set([...before.hintsSeen, entry.level])] }

@@ -49,6 +49,8 @@ export type DebriefFindings = {
   plot?: DebriefPlot
   /** What still breaks this design. */
   limitation: string
+  /** A demo to suggest. The UI offers its key, and reports give its command. */
+  demo?: 'lost-write'
 }
 
 /** A string is shown as it is, a `fraction` as a percentage, and null as "never". */

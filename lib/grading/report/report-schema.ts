@@ -138,7 +138,14 @@ const plot = z.object({ x: axis, y: axis }).optional()
 
 const debrief = z.object({
   findings: z.discriminatedUnion('kind', [
-    z.object({ kind: z.literal('measured'), summary: string, table, plot, limitation: string }),
+    z.object({
+      kind: z.literal('measured'),
+      summary: string,
+      table,
+      plot,
+      limitation: string,
+      demo: z.literal('lost-write').optional(),
+    }),
     z.object({ kind: z.literal('unmeasured'), reason: string }),
   ]),
   question: string,

@@ -1,36 +1,96 @@
+import { sum } from '../../common/collections.ts'
 import type { Paint } from './paint.ts'
-import { wrapIndentedSimple } from './simple-line.ts'
+import { wrapSimple } from './simple-line.ts'
 
-/** Assumes one column per character (see simple-line.ts). Columns are right-aligned by default. */
+/**
+ * The first column names the rows. Columns are right-aligned by default. Assumes one terminal column per character
+ * (see simple-line.ts).
+ */
 type SimpleTable = { head: string[]; rows: string[][]; align?: readonly ('left' | 'right')[] }
+
+type Column = { heading: string[]; cells: string[]; width: number; isLeftAligned: boolean }
 
 const gap = '  '
 
-/** Falls back to "heading: cell" pairs if the table is too wide. */
-export function renderTable(
-  { head, rows, align = [] }: SimpleTable,
-  maxWidth: number,
-  paint: Paint,
-): string[] {
-  const widths = head.map((heading, column) =>
-    Math.max(heading.length, ...rows.map((row) => (row[column] ?? '').length)),
-  )
-  if (widths.reduce((sum, width) => sum + width + gap.length, 0) > maxWidth)
-    return renderAsList(head, rows, maxWidth)
-  const renderRow = (cells: string[]) =>
-    cells
-      .map((cell, column) => {
-        const width = widths[column] ?? 0
-        return gap + (align[column] === 'left' ? cell.padEnd(width) : cell.padStart(width))
-      })
-      .join('')
-      .trimEnd()
-  return [paint('strong', renderRow(head)), ...rows.map(renderRow)]
+/**
+ * If the table is too wide, puts its headings on two lines, and then splits it into tables that repeat the row names.
+ * Cells wrap only if a single column doesn't fit beside the names.
+ */
+export function renderTable(table: SimpleTable, maxWidth: number, paint: Paint): string[] {
+  const unbroken = buildColumns(table, (heading) => [heading])
+  const parts =
+    measureColumns(unbroken) <= maxWidth
+      ? [unbroken]
+      : splitColumns(buildColumns(table, breakHeading), maxWidth)
+  return parts.flatMap((columns, index) => {
+    const headings = [-2, -1].flatMap((line) => renderRow(columns, ({ heading }) => heading.at(line)))
+    return [
+      ...(index === 0 ? [] : ['']),
+      ...headings.filter(Boolean).map((line) => paint('strong', line)),
+      ...table.rows.flatMap((_, row) => renderRow(columns, ({ cells }) => cells[row])),
+    ]
+  })
 }
 
-function renderAsList(head: string[], rows: string[][], maxWidth: number): string[] {
-  return rows.flatMap((row) => {
-    const cells = row.map((cell, column) => (head[column] === '' ? cell : `${head[column]}: ${cell.trim()}`))
-    return wrapIndentedSimple(gap, cells.join(', '), maxWidth)
+/** The smallest width at which `renderTable` keeps the table in one piece. */
+export function measureUnsplitWidth(table: SimpleTable): number {
+  return measureColumns(buildColumns(table, breakHeading))
+}
+
+const measureColumns = (columns: Column[]) => sum(columns.map(({ width }) => width + gap.length))
+
+function buildColumns(
+  { head, rows, align = [] }: SimpleTable,
+  toLines: (heading: string) => string[],
+): Column[] {
+  return head.map((text, index) => {
+    const heading = toLines(text)
+    const cells = rows.map((row) => row[index] ?? '')
+    const width = Math.max(...[...heading, ...cells].map(({ length }) => length))
+    return { heading, cells, width, isLeftAligned: align[index] === 'left' }
   })
+}
+
+function splitColumns([first, ...others]: Column[], maxWidth: number): Column[][] {
+  if (first === undefined) return []
+  const narrow = (column: Column, limit: number) => ({
+    ...column,
+    width: Math.max(1, Math.min(column.width, limit)),
+  })
+  const room = maxWidth - 2 * gap.length
+  const widest = Math.max(0, ...others.map(({ width }) => width))
+  const names = narrow(first, Math.max(room - widest, Math.floor(room / 2)))
+  const parts = [[names]]
+  for (const other of others) {
+    const column = narrow(other, room - names.width)
+    const last = parts.at(-1)
+    if (last && measureColumns([...last, column]) <= maxWidth) last.push(column)
+    else parts.push([names, column])
+  }
+  return parts
+}
+
+function renderRow(columns: Column[], getCell: (column: Column) => string | undefined): string[] {
+  const cells = columns.map((column) => {
+    const text = getCell(column) ?? ''
+    return text.length <= column.width ? [text] : wrapSimple(text, column.width)
+  })
+  return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
+    columns
+      .map(({ width, isLeftAligned }, index) => {
+        const text = cells[index]?.[line] ?? ''
+        return gap + (isLeftAligned ? text.padEnd(width) : text.padStart(width))
+      })
+      .join('')
+      .trimEnd(),
+  )
+}
+
+/** Breaks at the space or slash that is nearest to the middle. */
+function breakHeading(heading: string): string[] {
+  const getDistance = (index: number) => Math.abs(index - heading.length / 2)
+  const [at] = [...heading.matchAll(/ |(?<=\w\w\w)\/(?=\w\w)/g)]
+    .map(({ index }) => index)
+    .sort((a, b) => getDistance(a) - getDistance(b))
+  return at === undefined ? [heading] : [heading.slice(0, at), heading.slice(at).trimStart()]
 }

@@ -18,6 +18,8 @@ export type Symbols = {
   shades: readonly string[]
   /** Bar heights, from lowest to a full cell. */
   levels: readonly string[]
+  /** Bar lengths, from shortest to a full cell. An empty array disables bars in tables. */
+  lengths: readonly string[]
   /** Fills an interval on a timeline. An empty string disables timelines. */
   span: string
   axis: { vertical: string; corner: string; cross: string; horizontal: string }
@@ -70,6 +72,9 @@ type NetworkSymbols = {
   brailleBase: string
 }
 
+/** A cross would claim a failure. */
+export const noVerdictGlyph = '?'
+
 export const unicodeSymbols: Symbols = {
   passed: '✓',
   failed: '✗',
@@ -84,6 +89,7 @@ export const unicodeSymbols: Symbols = {
   rule: '─',
   shades: ['·', '░', '▒', '▓', '█'],
   levels: ['▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'],
+  lengths: ['▏', '▎', '▍', '▌', '▋', '▊', '▉', '█'],
   span: '━',
   axis: { vertical: '│', corner: '└', cross: '┼', horizontal: '─' },
   bar: { done: '█', left: '░' },
@@ -99,7 +105,7 @@ export const unicodeSymbols: Symbols = {
     replaced: '◇',
     concurrent: '≈',
     unexpected: '✗',
-    down: '✖',
+    down: '†',
     paused: '‖',
     suspect: '?',
     idle: ['─', '│'],
@@ -133,24 +139,25 @@ export const asciiSymbols: Symbols = {
   rule: '-',
   shades: ['.', ':', '=', '%', '#'],
   levels: ['_', '.', ':', '-', '=', '+', '%', '#'],
+  lengths: ['-', '='],
   span: '=',
   axis: { vertical: '|', corner: '+', cross: '+', horizontal: '-' },
   bar: { done: '#', left: '.' },
   arrows: { up: '^', down: 'v', left: '<', right: '>' },
   network: {
     origin: '@',
-    fresh: '*',
+    fresh: 'N',
     present: '#',
-    pending: 'o',
+    pending: 'w',
     never: '!',
-    forgot: '?',
+    forgot: 'F',
     removed: '_',
     replaced: '$',
     concurrent: 'Y',
-    unexpected: 'X',
-    down: 'x',
-    paused: '=',
-    suspect: ':',
+    unexpected: 'x',
+    down: 'D',
+    paused: 'P',
+    suspect: '?',
     idle: ['-', '|'],
     used: ['=', 'H'],
     missing: ['.', ':'],
@@ -182,6 +189,7 @@ export const screenReaderSymbols: Symbols = {
   separator: ', ',
   rule: '',
   empty: '-',
+  lengths: [],
   span: '',
   arrows: { up: 'up arrow', down: 'down arrow', left: 'left arrow', right: 'right arrow' },
   play: '',

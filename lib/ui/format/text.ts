@@ -7,7 +7,7 @@ import { localizeCommands } from '../../course/launcher.ts'
 export { formatDuration, formatMetric, pluralize } from '../../common/format.ts'
 
 /** ASCII, and the arrows, box-drawing characters and shapes that the views use. All are one column wide. */
-const narrowText = /^[ -~·«»×‖…←-↓─-◯✓✖✗]*$/
+const narrowText = /^[ -~·«»×‖†…←-↓─-◯✓✗]*$/
 
 /** `stringWidth` segments any text that isn't ASCII, which took a quarter of a large table's render time. */
 export function measureWidth(text: string): number {

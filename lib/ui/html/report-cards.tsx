@@ -9,6 +9,7 @@ import {
   formatChallengeCommand,
   formatMistakeCommand,
   formatReplayCommand,
+  formatSummaryWithCommand,
 } from '../models/report/commands.ts'
 import { renderDebriefTable } from '../models/report/debrief-table.ts'
 import { listMetrics } from '../models/report/metrics.ts'
@@ -82,15 +83,14 @@ export function VerdictCard({ report, fileArg }: CardProps) {
 }
 
 function Findings({ findings }: { findings: DebriefFindings }) {
-  const { summary, limitation } = findings
   const lines = renderDebriefTable(findings, { width: Infinity, paint: paintPlain, symbols: unicodeSymbols })
   return (
     <>
       <p className="lead">
-        <Text>{summary}</Text>
+        <Text>{formatSummaryWithCommand(findings)}</Text>
       </p>
       <pre className="frame">{lines.join('\n')}</pre>
-      <Remark label="Still breaks" text={limitation} />
+      <Remark label="Still breaks" text={findings.limitation} />
     </>
   )
 }

@@ -56,6 +56,7 @@ export async function runApp(services: TuiServices, options: AppOptions): Promis
     only: options.only,
     playground: options.playground,
     onLeave: exits.offer,
+    onSuspend: terminal.suspend,
   })
   const onResize = () => session.resize(getTerminalSize(stdout))
   stdout.on('resize', onResize)

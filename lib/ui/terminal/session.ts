@@ -38,12 +38,14 @@ type SessionOptions = Pick<AppState, 'size' | 'isScreenReader'> & {
   /** Opens this playground instead of the track. */
   playground?: PlaygroundSetup | undefined
   onLeave: (request: LeaveRequest) => void
+  /** Called on Ctrl-Z. */
+  onSuspend?: () => void
 }
 
 /** Owns the UI state, maps keys to actions, and runs their side effects. */
 export function createSession(
   services: TuiServices,
-  { size, isScreenReader, only, playground, onLeave }: SessionOptions,
+  { size, isScreenReader, only, playground, onLeave, onSuspend }: SessionOptions,
 ) {
   const events: SessionView['events'] = new EventEmitter()
   const savedScroll = new Map<string, number>()
@@ -245,6 +247,7 @@ export function createSession(
     savedScroll.clear()
     events.emit('input')
     if (key === 'ctrl-c') return onLeave({ kind: 'quit', exitCode: sigintExitCode })
+    if (key === 'ctrl-z') return onSuspend?.()
     if (isShrinking(state.run)) grading.stopShrinking()
     const keymap = getKeymap(state)
     const binding = findBinding(keymap, key)

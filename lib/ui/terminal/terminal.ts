@@ -18,7 +18,7 @@ export function createTerminal({ stdin, stdout }: TerminalStreams, isFullScreen:
   let entered = false
   // Terminals rewrap the old frame on a resize, so Ink can't tell how many rows to erase.
   const clear = () => isFullScreen && stdout.write(clearScreen)
-  return {
+  const terminal = {
     isEntered: () => entered,
     enter() {
       entered = true
@@ -38,7 +38,15 @@ export function createTerminal({ stdin, stdout }: TerminalStreams, isFullScreen:
       // Last, because this stops the process if the shell has already taken the terminal back.
       stdin.setRawMode?.(false)
     },
+    /** Does what Ctrl-Z does outside raw mode. Windows has no job control, so there it does nothing. */
+    suspend() {
+      if (process.platform === 'win32' || !entered) return
+      terminal.leave()
+      // Signal the whole process group, because the shell may be waiting for a launcher such as npx.
+      process.kill(0, 'SIGTSTP')
+    },
   }
+  return terminal
 }
 
 type JobControlHandlers = { onSuspend(): void; onResume(): void }

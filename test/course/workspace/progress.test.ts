@@ -24,6 +24,16 @@ describe('task progress', () => {
     expect(progressAfter(entry).status).toBe('started')
   })
 
+  it.each([
+    [['violated'], 'started', 'failed'],
+    [['passed', 'build-error'], 'passed', 'failed'],
+    [['passed', 'inconclusive'], 'passed', 'inconclusive'],
+    [['violated', 'passed'], 'passed', undefined],
+  ])('remembers how the last of %j ended', (verdicts, status, setback) => {
+    const progress = progressAfter(...verdicts.map((verdict) => attempt('1', verdict)), hint(1))
+    expect([progress.status, progress.setback]).toEqual([status, setback])
+  })
+
   it('counts no more stars than the task has now', () => {
     expect(countEarnedStars(computeProgress([attempt('1', 'passed', 2)]), firstTask)).toBe(1)
   })

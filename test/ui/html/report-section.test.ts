@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { renderReportPage } from '../../../lib/ui/html/report-page.ts'
 import { renderReportSection } from '../../../lib/ui/html/report-section.tsx'
-import { brokenReport, violatedReport } from '../reports.ts'
+import { broadcast, floodTrace, line } from '../flood.ts'
+import { brokenReport, createCheck, violatedReport } from '../reports.ts'
 
 it('reports a crash once, with its source line', () => {
   const html = renderReportSection({ report: brokenReport })
@@ -16,4 +17,18 @@ it('lists each check once', () => {
 
 it('leaves the script out of a page without a run', () => {
   expect(renderReportPage('1.1', [renderReportSection({ report: brokenReport })])).not.toContain('<script')
+})
+
+it.each([
+  { name: 'long after the last step', at: 9000, step: { kind: 'note', at: 100 } },
+  { name: 'when a missing action was due', at: 100, step: { kind: 'missing', at: 9000 } },
+] as const)('gives one time in the header and on the axis for a failure $name', ({ at, step }) => {
+  const steps = [{ ...step, node: 'n1', text: 'n1 went silent.' }]
+  const checks = [createCheck('delivery', 'Delivery', { status: 'failed', scenario: 'line', at, steps })]
+  const html = renderReportSection({
+    report: { ...violatedReport, checks },
+    featuredRun: floodTrace(line(3), [broadcast(100, 'n1', 7)]),
+  })
+  expect(html).toContain('fails at 9 s')
+  expect(html).toContain('>9 s</text>')
 })

@@ -196,6 +196,8 @@ it('watch mode grades when the file changes', async () => {
 describe.skipIf(isWindows)('under a shell with job control', () => {
   // `sh` stands in for npx, which stops at once and so hands the terminal back to the shell early.
   it.each([
+    ['Ctrl-Z', 'exec'],
+    ['Ctrl-Z', ''],
     ['SIGTSTP', 'exec'],
     ['SIGTSTP', ''],
     ['SIGSTOP', 'exec'],
@@ -206,8 +208,9 @@ describe.skipIf(isWindows)('under a shell with job control', () => {
       `sh -c 'echo "group $$."; ${exec} "${process.execPath}" "${harness}"; exit'\r`,
       'Gossip Workbench',
     )
-    process.kill(-Number(/group (\d+)\./.exec(terminal.output())?.[1]), signal)
-    if (signal === 'SIGTSTP') await terminal.waitForText(/group \d+\./)
+    if (signal === 'Ctrl-Z') terminal.press(keys.ctrlZ)
+    else process.kill(-Number(/group (\d+)\./.exec(terminal.output())?.[1]), signal)
+    if (signal !== 'SIGSTOP') await terminal.waitForText(/group \d+\./)
     await expect.poll(terminal.output, { timeout: 30_000 }).toContain('Stopped')
     const { length } = terminal.frames
     terminal.press('fg\r')

@@ -1,4 +1,5 @@
 import path from 'node:path'
+import { formatPortion } from '../../../common/format.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
@@ -44,7 +45,7 @@ function toRow({ task, program, passed, passingSeeds, seeds, passRateUpperBound 
     task,
     program,
     `${passed} of ${seeds}`,
-    `${(100 * passRateUpperBound).toFixed(1)} %`,
+    `${formatPortion(100 * passRateUpperBound, 100, 1)} %`,
     `${passingSeeds[0] ?? ''}`,
   ]
 }

@@ -29,8 +29,11 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   const omissions = new Set<string>()
   const omit = (note: string) => omissions.add(note)
   const anchors = sortTimes([viewer.at, ...steps.map(({ at }) => at)])
+  const failureTimes = explanation ? [explanation.violation.at] : []
   // If the run continues long after the failure, the failure would get too little of the time axis.
-  const until = explanation ? (anchors.at(-1) ?? 0) * 1.25 + afterFailureMs : Infinity
+  const until = explanation
+    ? Math.max((anchors.at(-1) ?? 0) * 1.25 + afterFailureMs, ...failureTimes)
+    : Infinity
   // The viewer's keyframes also cover the other values, but the table has room for few of them.
   const hasManyValues = flow.value !== undefined && network.propagation.values.length > maxColumns.value
   const allKeyframes = hasManyValues
@@ -45,7 +48,12 @@ export function buildRunData({ viewer, steps, bundle }: RunDataInput): RunData {
   // The axis is stretched around messages so that their arrows slant, unless that would distort a line chart.
   const eventTimes =
     plot?.kind === 'lines' ? [] : sortTimes(events.flatMap(({ at, sentAt = at }) => [sentAt, at]))
-  const timeline = buildTimeline([...anchors, ...keyframes, ...downsample(eventTimes, maxKeyframes)])
+  const timeline = buildTimeline([
+    ...anchors,
+    ...failureTimes,
+    ...keyframes,
+    ...downsample(eventTimes, maxKeyframes),
+  ])
   // JSON has no Infinity.
   const never = Math.max(network.trace.end.at, timeline.at(-1)?.at ?? 0) + 1
   const times = timeline.map(({ at }) => at)

@@ -49,7 +49,7 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
           {drawLine(from, to, 'trail', fraction)}
           {isLost ? (
             <text className="glyph" x={point.x} y={point.y + 5}>
-              ✗
+              ×
             </text>
           ) : (
             <circle cx={point.x} cy={point.y} r={Math.max(3, radius / 4)} />
@@ -133,7 +133,7 @@ function listSymbols(run: RunData, network: PageNetwork): string[] {
       .flatMap((at) => listLinks(run, network, at).map(({ cutMark }) => cutMark)),
   )
   return [
-    run.events.some(({ kind, from, to }) => kind === 'loss' && isNode(from) && isNode(to)) && '✗ dropped',
+    run.events.some(({ kind, from, to }) => kind === 'loss' && isNode(from) && isNode(to)) && '× dropped',
     cutMarks.has('//') && '// cut link',
     cutMarks.has('/') && '/ cut one way',
     run.rows.some(([, rows]) => hasSides(rows)) && 'A, B: sides of the partition',

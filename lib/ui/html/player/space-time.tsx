@@ -16,7 +16,7 @@ export function SpaceTime({ run, at, step }: { run: RunData; at: number; step: n
   const { timeline, lanes, steps, events, failedAt } = run
   const legend = [
     '─• delivered',
-    events.some(({ kind }) => kind === 'loss') && '┄✗ dropped',
+    events.some(({ kind }) => kind === 'loss') && '┄× dropped',
     run.outages.length > 0 && '▬ down or paused',
     steps.length > 0 && '① step',
     failedAt !== undefined && '▼ the check fails',
@@ -116,8 +116,8 @@ function Arrow({ run, event: { from, to, sentAt = 0, at, kind, text } }: { run: 
       <line x1={toX(run.timeline, sentAt)} y1={y1} x2={x2} y2={y2} />
       {kind === 'arrival' && <circle cx={x2} cy={y2} r={3} />}
       {kind === 'loss' && (
-        <text x={x2} y={y2 + 5} textAnchor="middle">
-          ✗
+        <text x={x2} y={y2 + 6} fontSize={20} textAnchor="middle">
+          ×
         </text>
       )}
     </g>

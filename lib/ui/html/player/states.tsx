@@ -5,19 +5,18 @@ type State = CellState | PageNodeState
 
 const wrong = { glyph: '✗', tone: 'bad' }
 
-/** Every state has a glyph, so that color is never the only signal. */
+/** Every state has a glyph, so that color is never the only signal. A glyph means the same as in the terminal. */
 export const appearances: Record<State, { glyph: string; tone: string; label?: string }> = {
   origin: { glyph: '◆', tone: 'accent' },
   present: { glyph: '●', tone: 'good' },
   alive: { glyph: '●', tone: 'good' },
   siblings: { glyph: '&', tone: 'accent' },
-  'in flight': { glyph: '→', tone: 'warn' },
+  'in flight': { glyph: '»', tone: 'warn' },
   concurrent: { glyph: '≈', tone: 'accent' },
-  overwritten: { glyph: '∅', tone: 'warn' },
+  overwritten: { glyph: '◌', tone: 'warn' },
   stale: { glyph: '◇', tone: 'warn' },
   suspect: { glyph: '?', tone: 'warn' },
   paused: { glyph: '‖', tone: 'warn' },
-  dropped: { glyph: '✗', tone: 'bad' },
   lost: wrong,
   resurrected: wrong,
   'wrongly alive': wrong,
@@ -26,14 +25,15 @@ export const appearances: Record<State, { glyph: string; tone: string; label?: s
   wrong,
   duplicated: wrong,
   late: { glyph: 'L', tone: 'bad' },
+  dropped: { glyph: '×', tone: 'bad' },
   missing: { glyph: '!', tone: 'bad' },
-  unexpected: { glyph: '⊗', tone: 'bad' },
+  unexpected: { glyph: '✗', tone: 'bad' },
   never: { glyph: '!', tone: 'bad', label: 'never gets it' },
-  removed: { glyph: '−', tone: 'accent' },
+  removed: { glyph: '⊖', tone: 'accent' },
   replaced: { glyph: '◇', tone: 'muted', label: 'has another value' },
-  forgotten: { glyph: '∅', tone: 'bad' },
-  forgot: { glyph: '∅', tone: 'bad', label: 'no longer has it' },
-  down: { glyph: '↓', tone: 'bad' },
+  forgotten: { glyph: '◌', tone: 'bad' },
+  forgot: { glyph: '◌', tone: 'bad', label: 'no longer has it' },
+  down: { glyph: '†', tone: 'bad' },
   absent: { glyph: '·', tone: 'muted' },
   pending: { glyph: '·', tone: 'muted', label: 'not yet' },
   up: { glyph: '', tone: 'muted' },

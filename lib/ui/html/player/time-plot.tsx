@@ -41,7 +41,9 @@ export function TimePlot({ run, at, label, height, children, overlay }: TimePlot
   const { timeline, partitions, failedAt } = run
   const bottom = plotTop + height
   const getVerticalLine = (time: number) => ({ x1: toX(timeline, time), x2: toX(timeline, time), y2: bottom })
-  const ticks = pickTicks(timeline)
+  const ticks = pickTicks(timeline, failedAt)
+  // Narrow pages hide every other tick, but never the failure's.
+  const majorTick = Math.max(0, ticks.indexOf(failedAt ?? -1))
   let labeledUntil = 0
   return (
     <div className="track">
@@ -62,7 +64,7 @@ export function TimePlot({ run, at, label, height, children, overlay }: TimePlot
           )
         })}
         {ticks.map((time, index) => (
-          <g key={time} className={index % 2 === 1 ? 'tick minor' : 'tick'}>
+          <g key={time} className={(index + majorTick) % 2 === 1 ? 'tick minor' : 'tick'}>
             <line {...getVerticalLine(time)} y1={plotTop} y2={bottom + 4} />
             <text
               x={toX(timeline, time)}
@@ -92,11 +94,15 @@ export function TimePlot({ run, at, label, height, children, overlay }: TimePlot
   )
 }
 
-function pickTicks(timeline: Timeline): number[] {
+/** The failure always gets a tick, so that a neighbor's label isn't read as its time. */
+function pickTicks(timeline: Timeline, failedAt: number | undefined): number[] {
   const ticks: Timeline = []
   for (const keyframe of timeline) {
     const isCrowded = keyframe.position - (ticks.at(-1)?.position ?? -1) < minTickGap
     if (keyframe.position === 1 || (!isCrowded && keyframe.position < 1 - minTickGap)) ticks.push(keyframe)
   }
-  return ticks.map(({ at }) => at)
+  if (failedAt === undefined) return ticks.map(({ at }) => at)
+  const failure = timeToPosition(timeline, failedAt)
+  const others = ticks.filter(({ position }) => Math.abs(position - failure) >= minTickGap)
+  return [...others.map(({ at }) => at), failedAt].sort((a, b) => a - b)
 }

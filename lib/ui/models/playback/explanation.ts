@@ -6,6 +6,7 @@ import { containsValue } from '../../../simulator/trace/trace-index.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import type { FocusedLink } from '../cluster/node-marker.ts'
 import type { PropagatedValue } from '../cluster/propagation.ts'
+import { getFailureTime } from '../report/failure-time.ts'
 
 /** A step, with the time, node, link and value that selecting it shows. */
 export type ExplanationStep = {
@@ -45,8 +46,7 @@ export function buildExplanation(check: CheckResult, network: NetworkView): Fail
     })),
     violation: {
       text: check.message,
-      // A missing action can't be drawn before it was due.
-      at: cause?.kind === 'missing' ? Math.max(at, cause.at) : at,
+      at: getFailureTime(at, steps),
       node: cause?.node,
       focus: cause && getFocus(cause),
       step: cause && steps.indexOf(cause),

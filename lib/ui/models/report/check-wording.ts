@@ -3,6 +3,7 @@ import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import type { RunSize } from '../../../simulator/trace/plan.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
+import { getFailureTime } from './failure-time.ts'
 
 /** Excludes stars, which can't fail a task. Traffic rules come last, because correctness matters more. */
 export function failedChecks({ checks }: Pick<Report, 'checks'>): CheckResult[] {
@@ -36,10 +37,10 @@ export function getCheckBadge(
   }
 }
 
-export function describeRun({ scenario, seed, at, size, shrunkFrom }: CheckResult): string {
+export function describeRun({ scenario, seed, at, steps, size, shrunkFrom }: CheckResult): string {
   if (scenario === undefined) return ''
   const run = seed === undefined ? scenario : `${scenario}, seed ${seed}`
-  const time = at === undefined ? '' : `; fails at ${formatTime(at)}`
+  const time = at === undefined ? '' : `; fails at ${formatTime(getFailureTime(at, steps))}`
   const shrinkage = formatShrinkage(shrunkFrom, size)
   const shrunk = shrunkFrom === undefined ? '' : `, shrunk ${shrinkage}`.trimEnd()
   return `Failing run: ${run}${shrunk}${time}.`

@@ -1,5 +1,6 @@
 import { quoteForShell } from '../../../common/quote-for-shell.ts'
 import type { ChallengeDifferences } from '../../../grading/challenges/challenge.ts'
+import type { DebriefFindings } from '../../../grading/grader/lesson.ts'
 import { sanitize } from '../../format/text.ts'
 
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {
@@ -25,4 +26,11 @@ export function formatChallengeCommand(
 
 export function formatMistakeCommand(slug: string): string {
   return `npx workbench mistakes ${slug}`
+}
+
+/** A debrief's summary for a reader outside the UI, who needs a command to open its demo. */
+export function formatSummaryWithCommand({ summary, demo }: DebriefFindings): string {
+  return demo === 'lost-write'
+    ? `${summary} For a bigger race, run \`npx workbench lww-demo --mine\`.`
+    : summary
 }

@@ -2,7 +2,7 @@ import { formatDuration, pluralize } from '../../../common/format.ts'
 import type { EarlyVerdict, GradingStage } from '../../../grading/report/grade-event.ts'
 import type { Report, Verdict } from '../../../grading/report/report.ts'
 import type { Tone } from '../../format/paint.ts'
-import { type Symbols, unicodeSymbols } from '../../format/symbols.ts'
+import { noVerdictGlyph, type Symbols, unicodeSymbols } from '../../format/symbols.ts'
 import { formatFailureCount } from './check-wording.ts'
 
 const labels: { readonly [V in Verdict]: string } = {
@@ -15,9 +15,6 @@ const labels: { readonly [V in Verdict]: string } = {
   'budget-exceeded': 'exceeded a resource limit',
   inconclusive: 'no verdict',
 }
-
-/** A cross would claim a failure. */
-export const noVerdictGlyph = '?'
 
 export function getVerdictBadge(
   verdict: Verdict,

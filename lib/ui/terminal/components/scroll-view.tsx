@@ -1,17 +1,32 @@
-import { Box, Text } from 'ink'
-import { type ReactNode, useMemo } from 'react'
+import { Box, type DOMElement, Text } from 'ink'
+import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useState } from 'react'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { type BoxSize, useBoxSize } from '../hooks/use-box-size.ts'
 import { type ScrollOptions, useScroll } from '../hooks/use-scroll.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { Lines } from './text.tsx'
 
+type ScrollSelection = {
+  /** The selected box, which must be a direct child of the view. */
+  ref: RefObject<DOMElement | null>
+  /** Whether the view scrolls to the box. */
+  isFollowed: boolean
+  /** One line that stands in for the box while it's out of view. */
+  summary: string | undefined
+}
+
+type ScrollViewProps = ScrollOptions & { selection?: ScrollSelection; children: ReactNode }
+
 /** Fills the remaining space, and scrolls its children if they're taller. Change its `key` to return to the top. */
-export function ScrollView({ children, ...options }: ScrollOptions & { children: ReactNode }) {
+export function ScrollView({ children, selection, ...options }: ScrollViewProps) {
   const [ref, { height }] = useBoxSize()
   const [contentRef, content] = useBoxSize()
   const visibleRows = countVisibleRows(content.height, height)
-  const first = useScroll(content.height, visibleRows, options)
+  const selected = useRowRange(selection?.ref)
+  const focus = selection?.isFollowed && { focusRow: selected.top, focusHeight: selected.height }
+  const first = useScroll(content.height, visibleRows, { ...options, ...focus })
+  const isSelectionHidden =
+    selected.top !== undefined && (selected.top < first || selected.top >= first + visibleRows)
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
       <Box flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
@@ -21,10 +36,25 @@ export function ScrollView({ children, ...options }: ScrollOptions & { children:
       </Box>
       {/* A screen reader gets all of the content. */}
       <Box aria-hidden flexDirection="column" flexShrink={0}>
-        <OverflowMarker above={first} below={content.height - first - visibleRows} />
+        <OverflowMarker
+          above={first}
+          below={content.height - first - visibleRows}
+          label={isSelectionHidden ? selection?.summary : undefined}
+        />
       </Box>
     </Box>
   )
+}
+
+/** The rows that a box takes within its parent, as of the last layout. */
+function useRowRange(ref: RefObject<DOMElement | null> | undefined) {
+  const [top, setTop] = useState<number>()
+  const [height, setHeight] = useState<number>()
+  useLayoutEffect(() => {
+    setTop(ref?.current?.yogaNode?.getComputedTop())
+    setHeight(ref?.current?.yogaNode?.getComputedHeight())
+  })
+  return { top, height }
 }
 
 /** An array of rows, or an object that renders rows on demand. */
@@ -59,10 +89,12 @@ function OverflowMarker({
   above,
   below,
   keys,
+  label,
 }: {
   above: number
   below: number
   keys?: ScrollKeys | undefined
+  label?: string | undefined
 }) {
   const { paint, symbols } = useTheme()
   const parts = [
@@ -72,6 +104,11 @@ function OverflowMarker({
   if (parts.length === 0) return null
   return (
     <Box justifyContent="flex-end" flexShrink={0}>
+      {label && (
+        <Box flexGrow={1} flexBasis={0} marginRight={2}>
+          <Text wrap="truncate">{label}</Text>
+        </Box>
+      )}
       <Text wrap="truncate">{paint('accent', parts.join('  '))}</Text>
     </Box>
   )

@@ -7,6 +7,8 @@ export type ScrollOptions = {
   isActive?: boolean
   /** A row to keep in view, such as a list's selection. When it changes, it overrides manual scrolling. */
   focusRow?: number | undefined
+  /** How many rows to keep in view, starting at `focusRow`. Defaults to 1. */
+  focusHeight?: number | undefined
   /** Returns to the top when it changes. Unlike `key`, it keeps the measured size, so the view doesn't blink. */
   resetKey?: string
 }
@@ -15,7 +17,7 @@ export type ScrollOptions = {
 export function useScroll(
   rowCount: number,
   height: number,
-  { isActive = true, focusRow, resetKey = '' }: ScrollOptions,
+  { isActive = true, focusRow, focusHeight = 1, resetKey = '' }: ScrollOptions,
 ): number {
   const { events, savedScroll } = useContext(SessionContext) ?? {}
   const [manual, setManual] = useState<number>()
@@ -34,7 +36,7 @@ export function useScroll(
     return () => void events?.off('suspend', save)
   })
   const clamp = (row: number) => Math.max(0, Math.min(row, rowCount - height))
-  const centered = (focusRow ?? 0) - Math.floor(height / 2)
+  const centered = (focusRow ?? 0) - Math.max(0, Math.ceil((height - focusHeight) / 2))
   useLayoutEffect(() => {
     if (!isActive) return
     // Consecutive pages overlap by one row.

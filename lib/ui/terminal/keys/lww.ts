@@ -5,6 +5,10 @@ import { appKeys, back, playbackDisabledReason, scrollPages, scrollRows } from '
 /** Closely spaced in the range where the winning write changes. */
 const skewsMs = [0, 50, 100, 150, 200, 250, 300, 500, 1000, 2000]
 
+export const showLostWrite = bind('lostWrite', 'lww', 'See a lost write under last-writer-wins', {
+  label: 'lost write',
+})
+
 export const lwwKeys: Keymap = {
   bindings: [
     bindPair('step', 'lww-step', { label: 'step' }),

@@ -15,6 +15,7 @@ import {
 import { listFindings } from '../state/run-failures.ts'
 import { showEnding } from './ending.ts'
 import { bind, bindAction, bindPair, type KeyBinding, type Keymap, withoutKey } from './keymap.ts'
+import { showLostWrite } from './lww.ts'
 import { codeKeys, showMessageCode, showStepCode } from './run-code.ts'
 import {
   appKeys,
@@ -241,6 +242,8 @@ function listGradingKeys(state: AppState): KeyBinding[] {
   const showsResult = tab === 'Debrief' || tab === 'Why' || tab === 'Checks'
   const keyIf = (hasKey: boolean, binding: KeyBinding) => (hasKey ? binding : withoutKey(binding))
   const hasEnding = getDebrief(run)?.completesTrack === true
+  const findings = getDebrief(run)?.findings
+  const hasDemo = findings?.kind === 'measured' && findings.demo === 'lost-write'
   const comparison = keyIf(tab === 'Debrief', { ...showEnding, enabled: hasPassed })
   const failure = keyIf(showsResult || !isPassed, nextFailure)
   const primary = isPassed ? [nextTask, showSolution] : [edit, hint, keyIf(showsResult, explain)]
@@ -258,10 +261,11 @@ function listGradingKeys(state: AppState): KeyBinding[] {
       back,
       ...primary.slice(leading.length),
       keyIf(tab === 'Debrief', question),
+      ...(hasDemo ? [keyIf(tab === 'Debrief', showLostWrite)] : []),
       ...(hasEnding ? [] : [comparison]),
       ...(isPassed ? [edit, hint] : [showSolution]),
       grade,
-      playFromHere,
+      keyIf(!hasDemo || tab !== 'Debrief', playFromHere),
       concepts,
       watch,
     ),

@@ -2,6 +2,7 @@ import type { AppState } from '../state/app.ts'
 import { getSelectedEntry } from '../state/track.ts'
 import { showEnding } from './ending.ts'
 import { bind, type Keymap } from './keymap.ts'
+import { showLostWrite } from './lww.ts'
 import { appKeys, bindSelection } from './shared-bindings.ts'
 import { edit, playground } from './task.ts'
 
@@ -22,7 +23,7 @@ export const trackKeys: Keymap = {
     bind('study', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
     { ...playground, enabled: hasSelection },
     bind('fanout', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
-    bind('lostWrite', 'lww', 'See a lost write under last-writer-wins', { label: 'lost write' }),
+    showLostWrite,
     { ...edit, label: 'edit', enabled: (state) => state.editorError ?? hasSelection(state) },
     bind('search', 'track-search', 'Search the tasks', { label: 'search' }),
     bind('back', 'track-search-end', 'Clear the search', {

@@ -1,9 +1,10 @@
 import { Box, Text } from 'ink'
+import { formatPortion } from '../../../common/format.ts'
 import { renderTable } from '../../format/simple-table.ts'
 import { formatMetric, wrap } from '../../format/text.ts'
 import { fanoutChartTitle, renderFanoutChart } from '../../text/epidemic/fanout-chart.ts'
 import { describeAnswer, describeAssumptions, renderFormulas } from '../../text/epidemic/fanout-text.ts'
-import { formatProbability, formatSmallProbability } from '../../text/epidemic/format.ts'
+import { formatProbability, formatSmallProbability, keepUncertain } from '../../text/epidemic/format.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { Screen, Tabs } from '../components/screen.tsx'
@@ -108,12 +109,12 @@ function OutcomePane({ results, hasTable }: { results: FanoutResults; hasTable: 
   const { paint } = useTheme()
   const { reach, messages, byRound } = delivery
   const metrics = {
-    'P(all reached)': formatProbability(reach.pAll),
+    'P(all reached)': formatProbability(keepUncertain(reach.pAll, reach.pMiss)),
     'P(some missed)': formatSmallProbability(reach.pMiss),
     'Mean messages': formatMetric(Math.round(messages)),
   }
   const head = ['round', 'mean reached']
-  const reached = byRound.map(({ missed }) => (question.nodes - missed).toFixed(1))
+  const reached = byRound.map(({ missed }) => formatPortion(question.nodes - missed, question.nodes, 1))
   const rows = reached.map((count, round) => [`${round}`, count])
   return (
     <Pane title={`With K = ${fanout}`}>

@@ -1,8 +1,13 @@
 import { Box, Text } from 'ink'
 import { useContext, useMemo } from 'react'
 import type { Task } from '../../../course/track/task.ts'
-import { pluralize } from '../../format/text.ts'
-import { excludeOptionalTasks, formatTrackSummary, type TrackEntry } from '../../text/course/track-text.ts'
+import { measureWidth, pluralize, truncate } from '../../format/text.ts'
+import {
+  excludeOptionalTasks,
+  formatTrackSummary,
+  getStatusBadge,
+  type TrackEntry,
+} from '../../text/course/track-text.ts'
 import { Pane } from '../components/pane.tsx'
 import { Screen } from '../components/screen.tsx'
 import { ScrollView } from '../components/scroll-view.tsx'
@@ -17,6 +22,8 @@ import { getSelectedEntry, listVisibleEntries, type TrackState } from '../state/
 
 /** Fits the longest task title. */
 const listWidth = 74
+/** The pane's border and padding, and the pointer. */
+const listMargin = 5
 
 export function TrackScreen({ state: { track, size, isScreenReader } }: { state: AppState }) {
   const theme = useTheme()
@@ -36,9 +43,13 @@ export function TrackScreen({ state: { track, size, isScreenReader } }: { state:
           {!entry && <Text>No task's number, title or level matches. Press esc to clear the search.</Text>}
           {entry &&
             (isScreenReader ? (
-              <Text>{describeEntry(entry)}</Text>
+              <Text>{describeEntry(entry, theme)}</Text>
             ) : (
-              <TaskList track={track} isSpaced={isWide && size.rows >= 40} />
+              <TaskList
+                track={track}
+                width={(isWide ? listWidth : size.columns) - listMargin}
+                isSpaced={isWide && size.rows >= 40}
+              />
             ))}
         </Pane>
         {entry && !isWide && size.rows >= 20 && <TaskPreview task={entry.task} isCompact />}
@@ -53,15 +64,12 @@ export function TrackScreen({ state: { track, size, isScreenReader } }: { state:
   )
 }
 
-function TaskList({ track, isSpaced }: { track: TrackState; isSpaced: boolean }) {
-  const { paint, symbols } = useTheme()
-  const glyphs = { new: ' ', started: paint('warn', symbols.bullet), passed: paint('good', symbols.passed) }
-  const rows = listVisibleEntries(track).flatMap(({ task, status, stars }, index, entries) => {
-    const badge = status === 'started' ? paint('warn', 'started') : paint('star', symbols.star.repeat(stars))
-    const row = {
-      number: task.number,
-      text: `${glyphs[status]} ${task.number} ${task.title} ${badge}`.trimEnd(),
-    }
+function TaskList({ track, width, isSpaced }: { track: TrackState; width: number; isSpaced: boolean }) {
+  const theme = useTheme()
+  const { paint } = theme
+  const rows = listVisibleEntries(track).flatMap((entry, index, entries) => {
+    const { task } = entry
+    const row = { number: task.number, text: formatEntry(entry, width, theme) }
     if (entries[index - 1]?.task.subtrack.number === task.subtrack.number) return [row]
     const heading = paint('title', task.subtrack.title)
     const headings = isSpaced && index > 0 ? ['', heading] : [heading]
@@ -69,6 +77,17 @@ function TaskList({ track, isSpaced }: { track: TrackState; isSpaced: boolean })
   })
   const selected = rows.findIndex(({ number }) => number === track.selected)
   return <SelectList items={rows.map(({ text }) => text)} selected={selected} />
+}
+
+/** Shortens the title rather than the status, because "passed, then failed" must not end at "passed". */
+function formatEntry(entry: TrackEntry, width: number, { paint, symbols }: Theme): string {
+  const { task, status, setback, stars } = entry
+  const { glyph, label, tone } = getStatusBadge(entry, symbols)
+  const starBadge = stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : ''
+  const statusBadge = status === 'started' || setback ? ` ${paint(tone, label)}` : ''
+  const badges = starBadge + statusBadge
+  const name = `${paint(tone, glyph)} ${task.number} ${task.title}`
+  return truncate(name, width - measureWidth(badges), symbols.ellipsis) + badges
 }
 
 function SubtrackProgress({ track: { subtracks, entries } }: { track: TrackState }) {
@@ -92,8 +111,10 @@ function SubtrackProgress({ track: { subtracks, entries } }: { track: TrackState
 }
 
 /** Screen readers announce only the selection, instead of repeating the list after every key. */
-function describeEntry({ task, status, stars }: TrackEntry): string {
-  return `${task.number} ${task.title}, ${status}${stars > 0 ? `, ${pluralize(stars, 'star')}` : ''}; in ${task.subtrack.title}`
+function describeEntry(entry: TrackEntry, { symbols }: Theme): string {
+  const { task, stars } = entry
+  const { label } = getStatusBadge(entry, symbols)
+  return `${task.number} ${task.title}, ${label}${stars > 0 ? `, ${pluralize(stars, 'star')}` : ''}; in ${task.subtrack.title}`
 }
 
 function formatProgress(entries: TrackEntry[], hasBar: boolean, { paint, symbols }: Theme): string {

@@ -98,6 +98,7 @@ export function reduce(state: AppState, action: AppAction): AppState {
       if (state.screen === 'play') return { ...state, screen: play?.from ?? 'track', play: undefined }
       // If a task is open, these screens were opened from its result.
       if ((state.screen === 'study' || state.screen === 'ending') && task) return { ...state, screen: 'run' }
+      if (state.screen === 'lww' && task) return { ...state, screen: 'run', lww: lww && pauseLww(lww) }
       if (example)
         return { ...state, screen: 'study', task: example.task, run: example.run, example: undefined }
       return state.screen === 'run'

@@ -4,7 +4,7 @@ import type { Hint } from '../../../course/track/task-text.ts'
 import type { ProblemRun } from '../../../grading/lesson/run-problem.ts'
 import { cycle } from '../../models/viewer/viewer-actions.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import type { TaskStatus } from '../../text/course/track-text.ts'
+import type { TrackEntry } from '../../text/course/track-text.ts'
 
 export const taskPages = ['Problem', 'Goal', 'Details'] as const
 type TaskPage = (typeof taskPages)[number]
@@ -24,7 +24,7 @@ export type TaskState = {
 }
 
 /** `hints` lists the revealed hint levels, oldest first. */
-export type TaskProgressSummary = { status: TaskStatus; stars: number; attempts: number; hints: number[] }
+export type TaskProgressSummary = Omit<TrackEntry, 'task'> & { attempts: number; hints: number[] }
 
 export type ProblemState =
   | { kind: 'loaded'; run: ProblemRun; viewer: RunViewerState }

@@ -10,9 +10,9 @@ import { averageSamples, findWinners, type Samples } from '../../../demos/compar
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapIndentedSimple, wrapSimple } from '../../format/simple-line.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
+import { renderBarTable } from './bar-table.ts'
 import { renderCountChart } from './count-chart.ts'
 import { renderPaperTables } from './paper-tables.ts'
-import { renderSplitTable } from './split-table.ts'
 
 type Metric = ComparisonTrialResult['metrics'][number]
 
@@ -70,15 +70,18 @@ function renderTrials(result: ComparisonResult, style: RenderOptions): string[] 
 
 function renderTrial(trial: ComparisonTrialResult, names: string[], style: RenderOptions): string[] {
   const { title, metrics, samples, chart } = trial
-  const head = ['', ...metrics.map(({ heading }) => heading)]
-  const rows = samples.map((row, index) => [
-    names[index] ?? '',
-    ...row.map((cell, column) => formatCell(cell, metrics[column])),
-  ])
+  const head = metrics.map(({ heading }) => heading)
+  const rows = samples.map((row, index) => ({
+    name: names[index] ?? '',
+    cells: row.map((cell, column) => ({
+      text: formatCell(cell, metrics[column]),
+      value: averageSamples(cell),
+    })),
+  }))
   const winners = describeWinners(trial, names)
   return [
     ...wrapSimple(title, style.width),
-    ...renderSplitTable({ head, rows }, style),
+    ...renderBarTable({ head, rows }, style),
     ...(winners === '' ? [] : wrapIndentedSimple('  ', winners, style.width)),
     ...(chart === undefined
       ? []

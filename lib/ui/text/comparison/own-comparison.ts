@@ -6,9 +6,9 @@ import type { OwnComparison, OwnProgramRow } from '../../../demos/compare/own-pr
 import { ownSeedCount } from '../../../demos/compare/own-runs.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { formatDuration, formatMetric, padEnd, padStart, wrap } from '../../format/text.ts'
+import { type BarCell, renderBarTable } from './bar-table.ts'
 import { crdtDesigns } from './design-advice.ts'
 import { designQuestion, renderDesignGuide, renderProblems } from './design-guide.ts'
-import { renderSplitTable } from './split-table.ts'
 
 const plotRows = 13
 const axisWidth = 9
@@ -16,8 +16,8 @@ const axisWidth = 9
 const plotWidth = { min: 30, max: 66 }
 
 const nodeCount = broadcastLoad.side ** 2
-const unfinished = 'stopped'
-const unfinishedLegend = `"${unfinished}" means that the program crashed or hit a limit.`
+const unfinished: BarCell = { text: 'stopped' }
+const unfinishedLegend = `"${unfinished.text}" means that the program crashed or hit a limit.`
 
 /** The guide comes last, so that it stays on the screen. */
 export function renderOwnComparison(comparison: OwnComparison, style: RenderOptions): string[] {
@@ -48,10 +48,10 @@ export function renderBroadcastCosts({ broadcasts }: OwnComparison, style: Rende
       rows: broadcasts,
       getName: ({ task, slug }, index) => `${getMarker(index)} ${task} ${slug}`,
       getCells: ({ messagesPerValue, bytesPerValue, medianMs, idleMessages }) => [
-        formatMetric(messagesPerValue),
-        formatBytes(bytesPerValue),
-        formatTime(medianMs),
-        `${formatMetric(idleMessages)}/s`,
+        toCountCell(messagesPerValue),
+        toBytesCell(bytesPerValue),
+        toTimeCell(medianMs),
+        { text: `${formatMetric(idleMessages)}/s`, value: idleMessages },
       ],
       notes: [
         `Means of ${ownSeedCount} runs on ${nodeCount} nodes, with ${latencyMs} ms per hop. Programs that use a topology get a grid. Each node gets one value, ${everyMs} ms apart. Latency is the time until every node has a value.`,
@@ -91,7 +91,8 @@ export function renderBroadcastFaults({ broadcasts }: OwnComparison, style: Rend
       getCells: ({ delivered }) =>
         [delivered.faultFree, ...broadcastFaults.map((fault) => delivered[fault])].map((fraction) => {
           if (fraction === null) return unfinished
-          return fraction === 1 ? `${style.symbols.passed} all` : formatPercent(fraction)
+          const text = fraction === 1 ? `${style.symbols.passed} all` : formatPercent(fraction)
+          return { text, value: fraction, max: 1 }
         }),
       notes: [
         `Worst crash: one node is down throughout, and this is the worst of ${crashes} runs, one for each of the nodes that relayed the most deliveries. The other columns are means of ${ownSeedCount} runs.`,
@@ -113,11 +114,11 @@ export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: Rende
       rows: crdts,
       getName,
       getCells: ({ messagesPerUpdate, bytesPerUpdate, partition, reAdded }) => [
-        formatMetric(messagesPerUpdate),
-        formatBytes(bytesPerUpdate),
-        partition ? `${formatMetric(partition.kept)} of ${updates}` : unfinished,
-        partition ? formatTime(partition.agreeMs) : unfinished,
-        reAdded === undefined ? '-' : reAdded === null ? unfinished : `${reAdded} of ${reAdds}`,
+        toCountCell(messagesPerUpdate),
+        toBytesCell(bytesPerUpdate),
+        partition ? toShareCell(partition.kept, updates) : unfinished,
+        partition ? toTimeCell(partition.agreeMs) : unfinished,
+        reAdded === undefined ? { text: '-' } : toShareCell(reAdded, reAdds),
       ],
       notes: [
         `Means of ${ownSeedCount} runs on ${nodes} replicas. Each program gets ${updates} updates, ${everyMs} ms apart: new elements, writes or increments. Costs cover ${formatDuration(costMs)} without faults or removes.`,
@@ -133,7 +134,7 @@ export function renderCrdtFigures({ crdts, escrow }: OwnComparison, style: Rende
       head: ['seats sold', 'buyers rejected'],
       rows: escrow,
       getName,
-      getCells: ({ sold, rejected }) => [sold, rejected].map((count) => `${count} of ${seats}`),
+      getCells: ({ sold, rejected }) => [sold, rejected].map((count) => toShareCell(count, seats)),
       notes: [`One run on ${nodes} replicas. Every buyer arrives on the smaller side.`],
     },
     style,
@@ -146,7 +147,7 @@ type FigureSection<Figures> = {
   head: string[]
   rows: OwnProgramRow<Figures>[]
   getName(row: OwnProgramRow<Figures>, index: number): string
-  getCells(figures: Figures): string[]
+  getCells(figures: Figures): BarCell[]
   notes: string[]
 }
 
@@ -157,21 +158,32 @@ function renderSection<Figures>(
   const { width, paint } = style
   const heading = wrap(paint('title', title), width)
   if (rows.length === 0) return [...heading, ...wrap("You haven't passed one of these tasks yet.", width)]
-  const cells = rows.map((row, index) => [
-    getName(row, index),
-    ...(row.result === null ? head.map(() => '?') : getCells(row.result)),
-  ])
-  const legend = [...notes, ...(cells.flat().includes(unfinished) ? [unfinishedLegend] : [])].join(' ')
+  const tableRows = rows.map((row, index) => ({
+    name: getName(row, index),
+    cells: row.result === null ? head.map(() => ({ text: '?' })) : getCells(row.result),
+  }))
+  const hasUnfinished = tableRows.some(({ cells }) => cells.includes(unfinished))
+  const legend = [...notes, ...(hasUnfinished ? [unfinishedLegend] : [])].join(' ')
   return [
     ...heading,
-    ...renderSplitTable({ head: ['', ...head], rows: cells }, style),
+    ...renderBarTable({ head, rows: tableRows }, style),
     ...renderProblems(rows, style),
     '',
     ...wrap(paint('quiet', legend), width),
   ]
 }
 
-const formatTime = (ms: number | null) => (ms === null ? 'never' : formatDuration(Math.round(ms)))
+const toCountCell = (value: number): BarCell => ({ text: formatMetric(value), value })
+
+const toBytesCell = (value: number): BarCell => ({ text: formatBytes(value), value })
+
+const toTimeCell = (ms: number | null): BarCell => ({
+  text: ms === null ? 'never' : formatDuration(Math.round(ms)),
+  value: ms,
+})
+
+const toShareCell = (value: number | null, max: number): BarCell =>
+  value === null ? unfinished : { text: `${formatMetric(value)} of ${max}`, value, max }
 
 /** One character, so that close points stay where they belong in the plot. */
 const getMarker = (index: number) => String.fromCharCode('A'.charCodeAt(0) + index)

@@ -1,4 +1,4 @@
-import { formatFullList } from '../../../common/format.ts'
+import { formatFullList, formatPortion } from '../../../common/format.ts'
 import type { ComparisonResult, MetricEstimate, PublishedResults } from '../../../demos/compare/comparison.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { wrapSimple } from '../../format/simple-line.ts'
@@ -64,7 +64,8 @@ function formatWithRange(estimate: MetricEstimate): string {
   const decimals = chooseDecimals(estimate)
   const format = (rounding: (value: number) => number, value: number) =>
     value === 0 ? '0' : round(rounding, value, decimals)
-  return `${format(Math.round, mean)} (${format(Math.floor, low)}-${format(Math.ceil, high)})`
+  const shownMean = mean === 0 ? '0' : formatPortion(mean, 1, decimals)
+  return `${shownMean} (${format(Math.floor, low)}-${format(Math.ceil, high)})`
 }
 
 /** Gives the interval's width two significant digits, or one if it starts with 4 or more. */

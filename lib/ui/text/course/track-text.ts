@@ -1,13 +1,14 @@
 import type { Track } from '../../../course/track/load.ts'
 import { isOptional, type Task } from '../../../course/track/task.ts'
+import type { Setback } from '../../../course/workspace/progress.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { fitsOnOneLine, justifySimple, wrapIndentedSimple } from '../../format/simple-line.ts'
-import type { Symbols } from '../../format/symbols.ts'
+import { noVerdictGlyph, type Symbols } from '../../format/symbols.ts'
 
-export type TaskStatus = 'new' | 'started' | 'passed'
+type TaskStatus = 'new' | 'started' | 'passed'
 
-export type TrackEntry = { task: Task; status: TaskStatus; stars: number }
+export type TrackEntry = { task: Task; status: TaskStatus; setback?: Setback | undefined; stars: number }
 
 export function renderTrack(
   { subtracks }: Pick<Track, 'subtracks'>,
@@ -52,11 +53,11 @@ function renderWrappedTask(entry: TrackEntry, style: RenderOptions): string[] {
 }
 
 function formatTaskParts(
-  { task, status, stars }: TrackEntry,
+  { task, status, setback, stars }: TrackEntry,
   { paint, symbols }: RenderOptions,
   isNarrow = false,
 ) {
-  const { label, glyph, tone } = getStatusBadge(status, symbols)
+  const { label, glyph, tone } = getStatusBadge({ status, setback }, symbols)
   const start = `  ${glyph} ${task.number} `
   const progress = paint(tone, label) + (stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : '')
   return {
@@ -66,7 +67,15 @@ function formatTaskParts(
   }
 }
 
-function getStatusBadge(status: TaskStatus, symbols: Symbols): { label: string; glyph: string; tone: Tone } {
+/** The glyph and the tone follow the latest attempt. The label also mentions an earlier pass. */
+export function getStatusBadge(
+  { status, setback }: Pick<TrackEntry, 'status' | 'setback'>,
+  symbols: Symbols,
+): { label: string; glyph: string; tone: Tone } {
+  const history = status === 'passed' ? 'passed, then ' : ''
+  if (setback === 'failed') return { label: `${history}failed`, glyph: symbols.failed, tone: 'bad' }
+  if (setback === 'inconclusive')
+    return { label: `${history}no verdict`, glyph: noVerdictGlyph, tone: 'warn' }
   switch (status) {
     case 'new':
       return { label: 'new', glyph: ' ', tone: 'strong' }

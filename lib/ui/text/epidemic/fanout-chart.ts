@@ -1,7 +1,7 @@
 import type { DeliveryStats } from '../../../theory/delivery.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { pickLevelGlyph } from '../chart/round-curve.ts'
-import { formatPercentage } from './format.ts'
+import { formatPercentage, keepUncertain } from './format.ts'
 
 export type FanoutRow = { fanout: number; delivery: DeliveryStats }
 
@@ -17,7 +17,8 @@ export function renderFanoutChart(
   { width, height, paint, symbols }: Canvas,
 ): string[] {
   const { axis, levels } = symbols
-  const formatReach = ({ delivery }: FanoutRow) => formatPercentage(delivery.reach.pAll, target)
+  const formatReach = ({ delivery: { reach } }: FanoutRow) =>
+    formatPercentage(keepUncertain(reach.pAll, reach.pMiss), target)
   const neededWidth = candidates.length * Math.max(...candidates.map((row) => formatReach(row).length + 1))
   // A precise target makes the labels long, so a narrow chart keeps only the answer and its neighbors.
   const answer = minFanout ?? Math.max(...candidates.map(({ fanout }) => fanout))

@@ -1,4 +1,4 @@
-import { formatMetric, pluralize } from '../../../common/format.ts'
+import { formatMetric, formatPortion, pluralize } from '../../../common/format.ts'
 import { type ErrorBounds, getErrorBounds } from '../../../theory/accuracy.ts'
 import type { DeliveryStats, InfectionModel, RoundLimit } from '../../../theory/delivery.ts'
 import type { GossipParams } from '../../../theory/exact/gossip-params.ts'
@@ -18,6 +18,7 @@ import {
   formatProbability,
   formatProbabilityDelta,
   formatSmallProbability,
+  keepUncertain,
 } from './format.ts'
 
 export type FanoutAssumptions = Omit<GossipParams, 'fanout'> & { model: InfectionModel; rounds: RoundLimit }
@@ -119,9 +120,9 @@ function renderFanoutTable(
   const alive = assumptions.nodes - assumptions.crashed
   const cells = rows.map(({ fanout, delivery: { reach, messages } }) => [
     `${fanout === chosen ? symbols.pointer : ' '} ${formatMetric(fanout)}`,
-    formatProbability(reach.pAll),
+    formatProbability(keepUncertain(reach.pAll, reach.pMiss)),
     formatSmallProbability(reach.pMiss),
-    formatProbability(1 - reach.missed / alive),
+    formatProbability(keepUncertain(1 - reach.missed / alive, reach.missed)),
     formatMetric(Math.round(messages)),
     formatSmallProbability(computeIndependentMiss({ ...assumptions, fanout }, assumptions.rounds)),
   ])
@@ -181,7 +182,8 @@ function renderSamplingStrategies(
 ): string[] {
   if (model === 'once' || rounds === 'inf' || params.nodes > maxSamplingNodes || params.fanout < 2) return []
   const parts = strategies.map(
-    ({ name, sampling }) => `${name} ${computeReachWithSampling(params, rounds, sampling).toFixed(3)}`,
+    ({ name, sampling }) =>
+      `${name} ${formatPortion(computeReachWithSampling(params, rounds, sampling), 1, 3)}`,
   )
   return wrapSimple(`P(all) by peer sampling strategy: ${parts.join(', ')}.`, width)
 }

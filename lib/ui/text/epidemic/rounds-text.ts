@@ -9,7 +9,7 @@ import { wrapSimple } from '../../format/simple-line.ts'
 import { renderTable } from '../../format/simple-table.ts'
 import { renderRoundCurve } from '../chart/round-curve.ts'
 import { describeAccuracy, renderTrialSummary, type TrialSummary } from './fanout-text.ts'
-import { formatProbability, formatSmallProbability } from './format.ts'
+import { formatProbability, formatSmallProbability, keepUncertain } from './format.ts'
 
 type RoundsReport = {
   question: GossipParams & { model: InfectionModel; target: number }
@@ -32,9 +32,9 @@ export function renderRoundsReport(
     .slice(first)
     .map(({ pAll, pMiss, missed }, index) => [
       `${first + index === minRounds ? style.symbols.pointer : ' '} ${first + index}`,
-      formatProbability(pAll),
+      formatProbability(keepUncertain(pAll, pMiss)),
       formatSmallProbability(pMiss),
-      formatProbability(1 - missed / alive),
+      formatProbability(keepUncertain(1 - missed / alive, missed)),
       formatSmallProbability(computeIndependentMiss(question, first + index)),
     ])
   const head = ['R', 'P(all)', 'P(missed)', 'coverage', '(1-K/(N-1))^R']

@@ -1,4 +1,4 @@
-import { formatDuration, formatTimestamp, pluralize } from '../../../common/format.ts'
+import { formatDuration, formatPortion, formatTimestamp, pluralize } from '../../../common/format.ts'
 import { fastClockNode } from '../../../demos/lww/config.ts'
 import type { LwwDemo } from '../../../demos/lww/demo.ts'
 import type { LostWriteStats } from '../../../demos/lww/lost-writes.ts'
@@ -92,7 +92,7 @@ const describeExperiment = (seeds: number, replicas: number, skewLabels: string[
   `How often does it happen without a partition? ${pluralize(replicas, 'replica')} gossip every 200 ms; clients read and then write one key within two seconds; clocks are exact, or each is ahead by up to ${skewLabels.join(' or ')}; a write always beats the value that it overwrites; ${pluralize(seeds, 'run')} per cell. The share of acknowledged writes lost before any later writer read them:`
 
 function formatPercent(part: number, whole: number): string {
-  return whole === 0 ? '-' : `${((100 * part) / whole).toFixed(1)} %`
+  return whole === 0 ? '-' : `${formatPortion((100 * part) / whole, 100, 1)} %`
 }
 
 /** An event in the race and the resulting replica state under each strategy. */

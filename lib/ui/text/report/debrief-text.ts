@@ -4,6 +4,7 @@ import type { CheckResult, Report } from '../../../grading/report/report.ts'
 import { paintCodeSpans } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, sanitize, wrap, wrapIndented } from '../../format/text.ts'
+import { formatSummaryWithCommand } from '../../models/report/commands.ts'
 import { renderDebriefTable } from '../../models/report/debrief-table.ts'
 import { describeSearch } from '../../models/report/search-wording.ts'
 
@@ -17,11 +18,11 @@ export function renderDebrief(
   debrief: Debrief,
   style: RenderOptions,
 ): string[] {
-  return fitSections(maxDebriefLines, (hasDetails) => [
+  return fitSections(maxDebriefLines, [
     verdict,
     renderNotes(report, style),
     ...renderFindings(debrief, style),
-    renderMissedStars(report, hasDetails, style),
+    renderMissedStars(report, style),
     renderLinks(report, debrief, style),
   ])
 }
@@ -33,13 +34,9 @@ export function renderNotes(report: Report, { width, paint }: RenderOptions): st
   return messages.flatMap((message) => wrap(`${paint('warn', 'Note:')} ${sanitize(message)}`, width))
 }
 
-/** The details of missed stars must leave room for this many blank lines. */
-const minGaps = 2
-
 /** Separates a debrief's sections with as many blank lines as fit, starting from the bottom. May exceed `height`. */
-export function fitSections(height: number, listSections: (hasDetails: boolean) => string[][]): string[] {
-  const hasDetails = listSections(true).flat().length + minGaps <= height
-  const sections = listSections(hasDetails).filter((lines) => lines.length > 0)
+export function fitSections(height: number, allSections: string[][]): string[] {
+  const sections = allSections.filter((lines) => lines.length > 0)
   const spareRows = height - sections.flat().length
   return sections.flatMap((lines, index) =>
     index > 0 && sections.length - index <= spareRows ? ['', ...lines] : lines,
@@ -52,7 +49,7 @@ export function renderFindings({ findings }: Debrief, style: RenderOptions): str
   const format = (text: string) => paintCodeSpans(localizeCommands(sanitize(text)), paint)
   if (findings.kind === 'unmeasured') return [wrap(format(findings.reason), width)]
   return [
-    wrap(format(findings.summary), width),
+    wrap(format(style.hideCommandHints ? findings.summary : formatSummaryWithCommand(findings)), width),
     renderDebriefTable(findings, style),
     wrap(`${paint('warn', 'Still breaks:')} ${format(findings.limitation)}`, width),
   ]
@@ -64,18 +61,14 @@ export function listMissedStars({ checks }: Report): CheckResult[] {
   )
 }
 
-function renderMissedStars(
-  report: Report,
-  hasDetails: boolean,
-  { width, paint, symbols }: RenderOptions,
-): string[] {
+function renderMissedStars(report: Report, { width, paint, symbols }: RenderOptions): string[] {
   return listMissedStars(report).flatMap(({ name, status, message }) => [
     ...wrapIndented(
       `${symbols.noStar} ${status === 'failed' ? 'Missed' : 'Not checked'}: `,
       paint('strong', name),
       width,
     ),
-    ...(hasDetails ? wrapIndented('  ', sanitize(message), width) : []),
+    ...wrapIndented('  ', sanitize(message), width),
   ])
 }
 

@@ -7,8 +7,8 @@ import type {
 import type { SearchSize } from '../../../grading/explore/search-size.ts'
 import { formatSearchSize } from '../../../grading/explore/search-size.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
+import { noVerdictGlyph } from '../../format/symbols.ts'
 import { sanitize, wrap, wrapIndented } from '../../format/text.ts'
-import { noVerdictGlyph } from '../../models/report/verdict-wording.ts'
 
 /** The model checker's result. Only sizes that were searched exhaustively are reported as verified. */
 export function renderExploration(

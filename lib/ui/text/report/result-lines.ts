@@ -4,13 +4,13 @@ import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { renderSuggestedCommand } from '../../format/suggested-command.ts'
+import { noVerdictGlyph } from '../../format/symbols.ts'
 import { justify, sanitize, wrap, wrapIndented } from '../../format/text.ts'
 import { formatFailureCount } from '../../models/report/check-wording.ts'
 import {
   formatBudgetLabel,
   formatVerdictLabel,
   getVerdictBadge,
-  noVerdictGlyph,
 } from '../../models/report/verdict-wording.ts'
 
 /** One task's line in `grade --all`. */

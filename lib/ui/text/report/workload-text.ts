@@ -1,3 +1,4 @@
+import { formatPercent } from '../../../common/format.ts'
 import type { UninjectedFaults } from '../../../grading/report/report.ts'
 import { describeSchemaViolation } from '../../../grading/workloads/reply-schema.ts'
 import type { StricterCheck, TestResults } from '../../../grading/workloads/results.ts'
@@ -150,7 +151,7 @@ const stricterChecks: Record<StricterCheck, string> = {
 }
 
 function describeOverload({ stallMs, starvation }: NonNullable<TestResults['overload']>): string {
-  const starved = `a node spent up to ${Math.round(starvation * 100)}% of its time waiting for a CPU`
+  const starved = `a node spent up to ${formatPercent(starvation)} of its time waiting for a CPU`
   return `The longest stall was ${formatDuration(Math.round(stallMs))}, and ${starved}. That can make a correct program time out or miss values. Run the test again on an idle machine, or lower --node-count or --rate. If nothing else was running, your nodes do more work than this machine can handle.`
 }
 

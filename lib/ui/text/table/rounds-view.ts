@@ -1,3 +1,4 @@
+import { formatPercent, formatPortion } from '../../../common/format.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import type { TableColumn } from '../../format/table.ts'
@@ -66,7 +67,7 @@ export function buildRoundsView(network: NetworkView, cursor: TableCursor, canva
     const tone = arrivals.some((time) => cursor.since < time && time <= cursor.at) ? 'title' : 'accent'
     const cells: Record<string, string> = {
       round: round === current ? paint('title', `${symbols.pointer} ${round}`) : String(round),
-      predicted: paint('accent', predicted?.toFixed(1) ?? ''),
+      predicted: paint('accent', predicted === undefined ? '' : formatPortion(predicted, nodes.length, 1)),
       ...(round <= current && {
         reached: paint(tone, `${reached}/${nodes.length}`),
         bar: renderBar(reached, predicted, tone),
@@ -122,7 +123,7 @@ function describeModel(network: NetworkView, hasPrediction: boolean): string {
   if (!hasPrediction)
     return `${round} A prediction needs a fixed fanout, a full mesh and no partitions or crashes.`
   const { loss } = network.trace.plan
-  const params = `fanout ${fanout}${loss ? ` and ${Math.round(loss * 100)}% loss` : ''}`
+  const params = `fanout ${fanout}${loss ? ` and ${formatPercent(loss)} loss` : ''}`
   return intervalMs === undefined
     ? `${round} The prediction is the mean reach if each node forwards once with ${params}. Skipping the sender reaches more.`
     : `${round} The prediction is the mean reach of synchronous push gossip with ${params}. Pulling or forwarding on receipt is faster.`

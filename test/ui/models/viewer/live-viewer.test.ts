@@ -231,7 +231,7 @@ test('active faults show in the table and the network, and not before they begin
   expect(describeActiveFaults(network, 50)).toEqual([])
   expect(listNodeRows(network, at)[0]).toEqual({ divider: 'cut n2 to n1 (one way)' })
   const { rows } = buildPropagationView(network, getTableCursor(viewer), canvas).table
-  expect(rows.slice(1, 4).map((row) => Array.isArray(row) && row[0])).toEqual(['n1 -2 s', 'n2 ‖', 'n3 ✖'])
+  expect(rows.slice(1, 4).map((row) => Array.isArray(row) && row[0])).toEqual(['n1 -2 s', 'n2 ‖', 'n3 †'])
   expect(renderRunPlot(viewer, canvas)[0]).toContain('←░')
 })
 

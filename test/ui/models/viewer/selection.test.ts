@@ -127,12 +127,16 @@ describe.each(programs)('$name', ({ task, file }) => {
       if (noun === 'key') expect(columns[focusColumn]?.label).toBe(JSON.stringify(record?.key))
       if (noun !== 'value') continue
       expect(network.propagation.values[focusColumn]?.value).toBe(value)
-      const { state } = getCell(node, focusColumn)
-      expect(['origin', 'present', 'unexpected'].includes(state), step.text).toBe(isStored)
-      expect(marker === 'unexpected', step.text).toBe(state === 'unexpected')
+      const { state, changedAt } = getCell(node, focusColumn)
+      const unexpected = ['resurrected', 'wrong']
+      const hasArrivedLate = state === 'late' && changedAt !== undefined
+      expect(['origin', 'present', 'stale', ...unexpected].includes(state) || hasArrivedLate, step.text).toBe(
+        isStored,
+      )
+      if (marker === 'unexpected') expect(unexpected, step.text).toContain(state)
       const expected = step.comparison?.rows.find(({ role }) => role === 'expected')?.element
       if (expected)
-        expect(expected === 'absent' ? ['unexpected'] : ['missing', 'removed'], step.text).toContain(state)
+        expect(expected === 'absent' ? unexpected : ['missing', 'lost'], step.text).toContain(state)
     }
   })
 

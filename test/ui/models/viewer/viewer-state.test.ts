@@ -41,11 +41,10 @@ describe('a store whose keys are overwritten', () => {
     ])
   })
 
-  it('names the missing value in a cell, not the value that the node holds', () => {
-    const failure = { at: 900, check: 'Keeps writes', node: 'n1', missing: milk }
-    const model = buildPropagationModel(network, { at: 900, since: 900, failure })
-    expect(model.getCell('n1', 0)).toMatchObject({ state: 'missing', text: 'lacks "milk"' })
-    expect(model.columns[0]?.textWidth).toBe('lacks "milk"'.length)
+  it("doesn't mark a write that was rightly overwritten", () => {
+    const model = buildPropagationModel(network, { at: 900, since: 900 })
+    expect(model.marked).toEqual([])
+    expect(model.getCell('n1', 0).isCorrect).toBe(true)
   })
 })
 

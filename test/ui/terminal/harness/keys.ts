@@ -4,6 +4,7 @@ export const keys = {
   esc: '\u001b',
   tab: '\t',
   ctrlC: '\u0003',
+  ctrlZ: '\u001a',
   up: '\u001b[A',
   down: '\u001b[B',
   right: '\u001b[C',

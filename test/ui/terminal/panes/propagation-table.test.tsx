@@ -1,15 +1,26 @@
 import { Box } from 'ink'
 import { expect, it } from 'vitest'
 import { buildNetworkView, type NetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { buildTimeline } from '../../../../lib/ui/models/playback/timeline.ts'
+import type { TableMode } from '../../../../lib/ui/models/viewer/table-subject.ts'
+import { createViewer, selectValue } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { PropagationTable } from '../../../../lib/ui/terminal/panes/propagation-table.tsx'
 import { broadcast, floodTrace, line } from '../../flood.ts'
 import { renderAt } from '../render.tsx'
 
-async function renderTable(network: NetworkView, at: number, node: string, column = 0) {
-  const value = network.propagation.values[column]
+async function renderTable(
+  network: NetworkView,
+  at: number,
+  node: string,
+  column = 0,
+  mode: TableMode = 'nodes',
+) {
+  const opened = createViewer(network.trace, undefined)
+  const selected = selectValue(opened, opened.network.propagation.values[column])
+  const viewer = { ...selected, at, node, timeline: buildTimeline([at - 10, at, at + 10]) }
   const { text } = await renderAt(
-    <Box height={16}>
-      <PropagationTable network={network} at={at} since={at - 10} node={node} value={value} />
+    <Box height={17}>
+      <PropagationTable viewer={viewer} mode={mode} />
     </Box>,
   )
   return text()
@@ -25,7 +36,7 @@ const partitioned = buildNetworkView(
 it('shows latencies, new cells, messages in flight and the selected path', async () => {
   const text = await renderTable(partitioned, 125, 'n3')
   expect(text).toMatch(
-    /n1 +◆ origin.*\nn2 +● {2}10 ms.*\nn3 +\[\+ {2}20 ms\].*\nn4 +» in flight.*\nreach +3\/4 +0\/4/,
+    /n1 +◆ origin.*\nn2 +● {2}10 ms.*\nn3 +\[\+ {2}20 ms\].*\nn4 +» in flight.*\nreach +3\/4/,
   )
   expect(text).toContain('2 hops in 20 ms, n1 → n2 → n3')
 })
@@ -50,4 +61,22 @@ it('keeps labeled, timed cells when 25 nodes and 20 values need to scroll', asyn
   expect(text).toMatch(/node .*1009 +1010 +1011/)
   expect(text.match(/\[.*?\]/g)).toEqual(['[● 190 ms]'])
   expect(text).not.toContain('dropped')
+})
+
+it('gives each of 25 nodes one character, and shows which were past the latency limit', async () => {
+  const trace = floodTrace(line(25), [broadcast(100, 'n1', 7)], { expects: { latency: { maxMs: 180 } } })
+  const text = await renderTable(buildNetworkView(trace), 900, 'n1', 0, 'overview')
+  expect(text).toContain('✗ 7 is late on 6 nodes')
+  expect(text).toMatch(/◆1122 33445 56677 8899L LLLLL +25\/25 +240 ms +━+┼━+/)
+})
+
+it('counts the nodes that are too many even for one character each', async () => {
+  const text = await renderTable(
+    buildNetworkView(floodTrace(line(100), [broadcast(100, 'n1', 7)])),
+    2000,
+    'n50',
+    0,
+    'overview',
+  )
+  expect(text).toMatch(/← \d+ → \d+ nodes.*100\/100/s)
 })

@@ -18,6 +18,14 @@ describe('lost write screen', () => {
     expect(text).toMatch(/✗ milk lost.*n1 has bread \{c2:2\} \| milk \{c1:2\}/)
   })
 
+  it('has one step counter, and clips no label as the timeline scrolls', async () => {
+    const { press } = await renderApp()
+    await press('l')
+    for (let step = 1; step < 13; step++)
+      expect(await press('right')).not.toMatch(/…|\d events|network +[a-z]*tion/)
+    expect(await press()).toContain('◆bread+milk')
+  })
+
   it('scrolls to the second store in a small window', async () => {
     const { press } = await renderApp({}, { columns: 40, rows: 12 })
     expect(await press('l', ...stepsToLoss)).toMatch(/milk lost.*↓ \d+ more/s)

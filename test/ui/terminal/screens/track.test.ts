@@ -32,3 +32,12 @@ it('filters by every word of the query', async () => {
   expect(await press('q', 'enter')).toMatch(/Gossip Workbench.*No task is selected\./s)
   expect(await press('backspace', 'esc')).toMatch(/3\.1.*▸ +3\.2/s)
 })
+
+it('says that a passed task has since failed, even if its title is cut short', async () => {
+  const progress = { status: 'passed', setback: 'failed', stars: 1, attempts: 2 } as const
+  const { text } = await renderApp(
+    { getProgress: () => ({ ...progress, hints: [] }) },
+    { columns: 50, rows: 24 },
+  )
+  expect(text()).toMatch(/✗ 1\.1 .*… ★ passed, then failed/)
+})

@@ -69,10 +69,10 @@ describe('renderComparison', () => {
     const start = lines.indexOf('No faults.')
     expect(lines.slice(start, start + 5)).toEqual([
       'No faults.',
-      '          messages/value  convergence',
-      '  tree                24        50 ms',
-      '  gossip           1,235        50 ms',
-      '  hybrid            30.9       1.51 s',
+      '          messages/value      convergence',
+      '  tree       24 ▏              50 ms ▍',
+      '  gossip  1,235 ████████████   50 ms ▍',
+      '  hybrid   30.9 ▎             1.51 s ████████████',
     ])
   })
 

@@ -6,7 +6,7 @@ import { plainStyle } from '../../style.ts'
 const render = (width: number) => renderOwnComparison(ownComparison, plainStyle(width))
 
 it('lists every program, and never rounds a loss up to a pass', () => {
-  const text = render(80).join('\n')
+  const text = render(80).join('\n').replace(/[█-▏]/g, '')
   expect(text).toMatch(/A 1\.1 gossip +10 +32\.2 kB +1 s/)
   expect(text).toMatch(/1\.2 tree +✓ all +✓ all +>99% +✓ all +stopped/)
   expect(text).toMatch(/C 2\.1 .* never/)

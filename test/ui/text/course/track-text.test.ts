@@ -26,6 +26,14 @@ describe('a task', () => {
     )
   })
 
+  it.each([
+    ['started', 'failed', /✗ 1\.1 .* · failed/],
+    ['passed', 'failed', /✗ 1\.1 .* · passed, then failed/],
+    ['started', 'inconclusive', /\? 1\.1 .* · no verdict/],
+  ] as const)('shows the latest attempt when %s and %s', (status, setback, expected) => {
+    expect(renderTaskLine({ ...passed, status, setback }, plainStyle(80))).toMatch(expected)
+  })
+
   it('shows its slug on a narrow terminal', () => {
     expect(renderTaskLine(passed, plainStyle(40))).toBe('  ✓ 1.1 basic-broadcast         passed ★')
   })

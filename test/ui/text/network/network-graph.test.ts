@@ -42,7 +42,7 @@ describe('renderNetwork', () => {
     const partition = { kind: 'partition', name: 'p', from: 0, to: 5000, links } as const
     expect(draw(line(3), 130, { plan: { faults: [partition] } })[0]).toMatch(/^◆ n1━+● n2╌+░╌+! n3$/)
     const crash = { kind: 'crash', node: 'n3', at: 0 } as const
-    expect(draw(line(3), 130, { plan: { faults: [crash] } })[0]).toMatch(/^◆ n1━+● n2╌+×╌+✖ n3$/)
+    expect(draw(line(3), 130, { plan: { faults: [crash] } })[0]).toMatch(/^◆ n1━+● n2╌+×╌+† n3$/)
   })
 
   it('marks a link on which the value was never sent', () => {

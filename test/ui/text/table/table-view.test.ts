@@ -79,7 +79,7 @@ it("shows each node's view of each member", () => {
   const states = events.map(
     ({ at }) => buildPropagationModel(network, { at, since: at }).getCell('n1', 1).state,
   )
-  expect(states).toEqual(['alive', 'suspect', 'removed'])
+  expect(states).toEqual(['alive', 'suspect', 'wrongly removed'])
 })
 
 it('names every counter that a narrow table hides', () => {
@@ -124,7 +124,7 @@ it.each([
     expect(renderFinalState(network, style).join('\n')).toMatch(expected)
 })
 
-it("shows each node's value of a counter, and never calls one stale", async () => {
+it("shows each node's value of a counter, and compares it with the sum of the adds", async () => {
   const [, , network] = (await simulateTask('5-beyond-the-track/5-pn-counter')) as [
     unknown,
     unknown,
@@ -136,7 +136,7 @@ it("shows each node's value of a counter, and never calls one stale", async () =
   }
   const total = String(network.index.operations.at(-1)?.reply?.body.value)
   expect(listCells(network.propagation.end)).toEqual(Array(5).fill([total, true]))
-  // During the partition, the larger side is the majority.
-  expect(listCells(11_000).map(([, agrees]) => agrees)).toEqual([false, false, true, true, true])
-  expect(new Set(listStates(network))).toEqual(new Set(['present']))
+  // During the partition, the nodes of each side agree, but none has the total.
+  expect(listCells(11_000).map(([, agrees]) => agrees)).toEqual(Array(5).fill(false))
+  expect(new Set(listStates(network))).toEqual(new Set(['present', 'stale']))
 })

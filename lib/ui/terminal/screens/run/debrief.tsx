@@ -25,7 +25,7 @@ const maxWidth = 100
 export function DebriefView(props: DebriefProps) {
   const { columns, rows } = useWindowSize()
   const padding = columns >= 82 ? 1 : 0
-  const style = { ...useTheme(), width: Math.min(columns - 2 * padding, maxWidth) }
+  const style = { ...useTheme(), width: Math.min(columns - 2 * padding, maxWidth), hideCommandHints: true }
   const height = useIsScreenReaderEnabled() ? Infinity : rows - frameRows
   return (
     <ScrollView>
@@ -36,20 +36,20 @@ export function DebriefView(props: DebriefProps) {
   )
 }
 
-/** As a last resort, drops the verdict, which the title row repeats. */
+/** If the debrief is too tall, drops the verdict, which the title row repeats. The rest scrolls. */
 function renderToFit({ report, debrief }: DebriefProps, height: number, style: RenderOptions): string[] {
   const verdict = renderVerdict(report, style)
-  const lines = fitSections(height, (hasDetails) => [
+  const lines = fitSections(height, [
     verdict,
     renderNotes(report, style),
     ...renderFindings(debrief, style),
-    renderMissedStars(report, hasDetails, style),
+    renderMissedStars(report, style),
     renderNextSteps(debrief, style),
   ])
   return lines.length > height ? lines.slice(verdict.length) : lines
 }
 
-function renderMissedStars(report: Report, hasDetails: boolean, style: RenderOptions): string[] {
+function renderMissedStars(report: Report, style: RenderOptions): string[] {
   const { width, paint, symbols } = style
   const stars = listMissedStars(report).filter(({ status }) => status === 'failed')
   if (stars.length === 0) return []
@@ -58,13 +58,13 @@ function renderMissedStars(report: Report, hasDetails: boolean, style: RenderOpt
     ...wrap(`${title} (press ${paint('title', 'h')} for a hint):`, width),
     ...stars.flatMap(({ name, message }) => [
       ...wrapIndented(`  ${symbols.noStar} `, paint('strong', sanitize(name)), width),
-      ...(hasDetails ? wrapIndented('    ', sanitize(message), width) : []),
+      ...wrapIndented('    ', sanitize(message), width),
     ]),
   ]
 }
 
 function renderNextSteps(
-  { question, isComparable, completesTrack, next }: Debrief,
+  { findings, question, isComparable, completesTrack, next }: Debrief,
   { width, paint }: RenderOptions,
 ) {
   const renderStep = (key: string, label: string, text: string) =>
@@ -73,7 +73,9 @@ function renderNextSteps(
   const comparison = isComparable
     ? renderStep('d', 'Compare', 'All your broadcast programs on the same workload')
     : []
+  const hasDemo = findings.kind === 'measured' && findings.demo === 'lost-write'
   return [
+    ...(hasDemo ? renderStep('l', 'Lost write', 'Step through a bigger race on the reference store') : []),
     ...(question === '' ? [] : renderStep('s', 'Interview', question)),
     ...(completesTrack ? ending : comparison),
     ...(next ? renderStep('n', 'Next', `${next.number} ${next.title}`) : []),

@@ -1,4 +1,5 @@
 import { Box, Text } from 'ink'
+import { noVerdictGlyph } from '../../../format/symbols.ts'
 import { pluralize } from '../../../format/text.ts'
 import { formatFailureCount } from '../../../models/report/check-wording.ts'
 import {
@@ -6,7 +7,6 @@ import {
   formatBudgetLabel,
   formatVerdictLabel,
   getVerdictBadge,
-  noVerdictGlyph,
   stageLabels,
 } from '../../../models/report/verdict-wording.ts'
 import { formatProblemProgram } from '../../../text/course/task-overview.ts'

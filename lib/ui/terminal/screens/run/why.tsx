@@ -1,16 +1,17 @@
 import { Box, type DOMElement, Text } from 'ink'
-import { type Ref, useLayoutEffect, useRef, useState } from 'react'
+import { type Ref, useRef, useState } from 'react'
 import { formatExactTime } from '../../../../common/format.ts'
 import { localizeCommands } from '../../../../course/launcher.ts'
 import type { StateComparison } from '../../../../grading/checks/state-comparison.ts'
 import type { CheckResult, Diagnosis, Report } from '../../../../grading/report/report.ts'
 import { paintCodeSpans } from '../../../format/paint.ts'
+import { noVerdictGlyph } from '../../../format/symbols.ts'
 import { formatPath, measureWidth, sanitize } from '../../../format/text.ts'
 import { failedChecks, formatShrinkage } from '../../../models/report/check-wording.ts'
 import { formatChallengeCommand } from '../../../models/report/commands.ts'
 import { crashCheckId } from '../../../models/report/crash-check.ts'
 import { describeOutcome } from '../../../models/report/step-outcome.ts'
-import { describeVerdict, noVerdictGlyph, otherFailureLabel } from '../../../models/report/verdict-wording.ts'
+import { describeVerdict, otherFailureLabel } from '../../../models/report/verdict-wording.ts'
 import { getStepIndex, type RunViewerState } from '../../../models/viewer/viewer-state.ts'
 import { formatStepTimes, renderComparison } from '../../../text/report/check-text.ts'
 import { renderNotes } from '../../../text/report/debrief-text.ts'
@@ -18,7 +19,7 @@ import { Pane } from '../../components/pane.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
 import { Field, Lines, Paragraph } from '../../components/text.tsx'
 import { useBoxSize } from '../../hooks/use-box-size.ts'
-import { useTheme } from '../../hooks/use-theme.ts'
+import { type Theme, useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
 import { hasPlot, RunPlot } from '../../panes/network.tsx'
 import { getActiveTab, getReport, isProblemRun, type RunState } from '../../state/run.ts'
@@ -41,8 +42,6 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
   const shrinkage = formatShrinkage(check?.shrunkFrom, check?.size)
   const diagnosis = getDiagnosis(run)
   const stepRef = useRef<DOMElement>(null)
-  const [stepRow, setStepRow] = useState<number>()
-  useLayoutEffect(() => setStepRow(stepRef.current?.yogaNode?.getComputedTop()))
   // The diagnosis stays in view until the learner starts stepping.
   const [steppedCheck, setSteppedCheck] = useState<CheckResult>()
   const isStepping = steppedCheck === check
@@ -54,7 +53,11 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
       <ScrollView
         key={`${check?.id} ${check?.scenario} ${check?.seed}`}
         isActive={isFocused}
-        focusRow={isStepping ? stepRow : undefined}
+        selection={{
+          ref: stepRef,
+          isFollowed: isStepping,
+          summary: viewer && summarizeSelectedStep(viewer, theme),
+        }}
       >
         {viewer && check && check.id !== crashCheckId ? (
           <>
@@ -93,6 +96,12 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
       </ScrollView>
     </Pane>
   )
+}
+
+function summarizeSelectedStep({ explanation, step: index = -1 }: RunViewerState, { paint, symbols }: Theme) {
+  const step = explanation?.steps[index]
+  if (step === undefined) return undefined
+  return `${paint('title', `${symbols.pointer} ${index + 1}.`)} ${paint('strong', sanitize(step.text).replaceAll('\n', ' '))}`
 }
 
 function Notes({ report }: { report: Report }) {

@@ -1,7 +1,9 @@
-import { describe, expect, it } from 'vitest'
+import { assert, describe, expect, it } from 'vitest'
 import type { Debrief } from '../../../../../lib/grading/grader/lesson.ts'
 import type { CheckResult, Report } from '../../../../../lib/grading/report/report.ts'
 import type { TuiServices } from '../../../../../lib/ui/terminal/effects/services.ts'
+import { getKeymap } from '../../../../../lib/ui/terminal/keys/current-keymap.ts'
+import { getKeys } from '../../../../../lib/ui/terminal/keys/keymap.ts'
 import { ownComparison } from '../../../own-comparison.ts'
 import { debrief, debriefedReport, gradeEvents } from '../../fakes.ts'
 import { renderApp } from '../../render.tsx'
@@ -38,12 +40,22 @@ it('opens after a pass without a timeline, and keeps the other tabs reachable', 
   expect(await press('tab')).toMatch(/\[Table].*seed 3/s)
 })
 
-it('fits 80×24 with 13 lines of findings, two missed stars and a long question', async () => {
+it("keeps each missed star's explanation with 13 lines of findings, two missed stars and a long question", async () => {
   const findings = { kind: 'unmeasured', reason: `${'x'.repeat(39)} ${'y'.repeat(40)} `.repeat(13) } as const
   const stars = ['a', 'b'].map((letter) => createMissedStar(letter.repeat(72)))
-  const { text } = await renderPass({ findings, question: 'Why? '.repeat(25) }, {}, stars)
-  expect(text()).not.toMatch(/↓ \d+ more/)
-  expect(text()).toMatch(/✓ passed.*press h for a hint.*☆ a{72}.*☆ b{72}.*Next/s)
+  const { text, press } = await renderPass({ findings, question: 'Why? '.repeat(25) }, {}, stars)
+  expect(text()).toMatch(/✓ passed.*press h for a hint.*☆ a{72}\s+It took.*☆ b{72}\s+It took/s)
+  expect(await press('end')).toMatch(/Next +1\.3/)
+})
+
+it('offers a key for its demo, which returns to the debrief', async () => {
+  assert(debrief.findings.kind === 'measured')
+  const { press, session } = await renderPass({ findings: { ...debrief.findings, demo: 'lost-write' } })
+  expect(await press()).toMatch(/l +Lost write/)
+  expect(await press()).not.toContain('lww-demo')
+  expect(getKeymap(session.state).bindings.flatMap(getKeys)).toHaveLength(20)
+  expect(await press('l')).toContain('Step 1/13')
+  expect(await press('esc')).toContain('[Debrief]')
 })
 
 it('explains a missed star in Why, and stays reachable', async () => {

@@ -92,6 +92,7 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
       report.mistakes.some(({ title, fix }) => why.includes(compact(`${title} Fix: ${fix}`))),
       text(),
     ).toBe(true)
+    if (viewer.step !== undefined && !report.fatalError) expect(why, text()).toContain(`▸${viewer.step + 1}.`)
     for (const tab of listTabs(session.state.run as RunState)) {
       if (tab === 'Code') {
         const { kind } = (await recording) ?? {}

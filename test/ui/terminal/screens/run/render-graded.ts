@@ -26,5 +26,7 @@ export async function renderGraded(
   }
   const app = await renderApp(services, size)
   await app.press('enter', ...attempts.map(() => 'g'))
+  // Enter skips the preview that covers the result.
+  if (app.session.state.run?.preview) await app.press('enter')
   return { ...app, clock }
 }

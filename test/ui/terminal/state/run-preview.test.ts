@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest'
+import type { GradeEvent } from '../../../../lib/grading/report/grade-event.ts'
+import type { CheckResult } from '../../../../lib/grading/report/report.ts'
+import { failedChecks } from '../../../../lib/ui/models/report/check-wording.ts'
+import { getActiveTab, getReport, type RunState } from '../../../../lib/ui/terminal/state/run.ts'
+import { reduceRun, startRun } from '../../../../lib/ui/terminal/state/run-reduce.ts'
+import { broadcast, floodTrace, line } from '../../flood.ts'
+import { violatedReport } from '../../reports.ts'
+
+function finishRun(size: number, failed: CheckResult[] = []): GradeEvent {
+  const trace = floodTrace(line(size), [broadcast(0, 'n1', 7)], { scenario: `line-${size}` })
+  return { kind: 'run', done: 1, runs: 9, trace, failed, outcome: failed.length > 0 ? 'incorrect' : 'holds' }
+}
+
+const apply = (run: RunState, ...events: GradeEvent[]) =>
+  events.reduce((state, event) => reduceRun(state, { kind: 'event', event, autoplay: true }), run)
+const start = (...events: GradeEvent[]) => apply(startRun('1.1', 0), ...events)
+const wait = (run: RunState, ms: number): RunState =>
+  ms <= 0 ? run : wait(reduceRun(run, { kind: 'tick', now: run.now + 100 }), ms - 100)
+const getScenario = ({ preview }: RunState) => preview?.source.plan.scenario
+
+it('plays one run after another, and keeps playing while grading lasts', () => {
+  const run = start(finishRun(1), finishRun(4), finishRun(5), finishRun(6))
+  expect([0, 2000, 4000].map((ms) => getScenario(wait(run, ms)))).toEqual(['line-4', 'line-6', 'line-5'])
+  const [before = 0, after] = [20_100, 20_500].map((ms) => wait(run, ms).preview?.viewer.at)
+  expect(after).toBeGreaterThan(before)
+})
+
+it('switches at once to a much larger cluster, and to the first failure', () => {
+  const large = start(finishRun(3), finishRun(25))
+  expect(getScenario(large)).toBe('line-25')
+  const failed = apply(large, finishRun(4, failedChecks(violatedReport)), finishRun(30))
+  expect(getScenario(failed)).toBe('line-4')
+  expect(failed.preview?.viewer.explanation).toBeDefined()
+})
+
+it('has the verdict while the table is still playing, and then uncovers the explanation', () => {
+  const run = start(finishRun(4, failedChecks(violatedReport)), { kind: 'done', report: violatedReport })
+  expect([getReport(run), getScenario(run)]).toEqual([violatedReport, 'line-4'])
+  for (const after of [wait(run, 2000), reduceRun(run, { kind: 'skip-preview' })])
+    expect([after.preview, getActiveTab(after)]).toEqual([undefined, 'Why'])
+})
+
+it("doesn't come back once it's skipped, and never starts for a screen reader", () => {
+  expect(
+    apply(reduceRun(start(finishRun(3)), { kind: 'skip-preview' }), finishRun(25)).preview,
+  ).toBeUndefined()
+  expect(
+    reduceRun(startRun('1.1', 0), { kind: 'event', event: finishRun(3), autoplay: false }).preview,
+  ).toBeUndefined()
+})
