@@ -64,8 +64,8 @@ describe.concurrent('a plan file', () => {
     [
       'partition',
       'rejects.ts',
-      0,
-      /[^✓] 1.1 The replicas agree.*replied to 1 request with an error.*Not written yet/,
+      1,
+      /✗ 1.1 Your program rejected every write.*replied to 1 request with an error.*Not written yet/,
     ],
     ['partition', 'unreadable.ts', 1, /Can't read the state of n1/],
     ['partition', 'broken.ts', 1, /does not build/],

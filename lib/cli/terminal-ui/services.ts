@@ -141,7 +141,15 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       const bundled = await bundleProgram(file)
       // The program did build when it produced the trace.
       if (bundled.kind !== 'built') return { kind: 'unavailable', reason: 'program-changed' }
-      return recordCode(getSandbox(), bundled.bundle, trace)
+      // Finding the line of each write makes a long recording noticeably slower.
+      const auditsWrites = trace.events.length <= 50_000
+      const [recording, { outlineSource }] = await Promise.all([
+        recordCode(getSandbox(), bundled.bundle, trace, { auditsWrites }),
+        import('../../runtime/recording/outline-source.ts'),
+      ])
+      if (recording.kind !== 'recorded') return recording
+      const outlines = Object.entries(recording.sources).map(([name, text]) => [name, outlineSource(text)])
+      return { ...recording, outlines: Object.fromEntries(outlines) }
     },
     lastResult: ({ number }) => loadLastResult(requireTask(track, number, cwd), workspace),
     reproduceRun: async (result) =>

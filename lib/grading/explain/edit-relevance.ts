@@ -95,6 +95,6 @@ function listSubjectWords({ value, steps = [] }: CheckResult, { index }: Run): S
   return new Set(parts.flatMap((part) => (typeof part === 'object' ? [] : listWords(String(part)))))
 }
 
-function listWords(text: string): string[] {
+export function listWords(text: string): string[] {
   return text.match(/[\p{L}\p{N}_]+(\.\d+)?/gu) ?? []
 }

@@ -52,13 +52,13 @@ function compare(path: string[], before: Snapshot | undefined, after: Snapshot |
   if (before === after) return []
   const kind = before && after && classify(before) === classify(after) ? classify(after) : 'opaque'
   if (before === undefined || after === undefined || kind === 'opaque') return replace(path, before, after)
-  const keys = [...new Set([...before.parts.keys(), ...after.parts.keys()])]
-  const changed = keys.filter((key) => before.parts.get(key) !== after.parts.get(key))
+  const newKeys = [...after.parts.keys()].filter((key) => !before.parts.has(key))
+  const changed: string[] = []
+  for (const [key, part] of before.parts) if (part !== after.parts.get(key)) changed.push(key)
+  for (const key of newKeys) changed.push(key)
   // If many indexes changed, the elements probably moved.
   const isInPlace =
-    keys.length === before.parts.size &&
-    keys.length === after.parts.size &&
-    (kind === 'Set' || changed.length === 1)
+    newKeys.length === 0 && before.parts.size === after.parts.size && (kind === 'Set' || changed.length === 1)
   if (kind === 'Array' && isInPlace && formatSnapshot(after).length <= maxWholeLength)
     return replace(path, before, after)
   if (kind === 'record' || isInPlace)

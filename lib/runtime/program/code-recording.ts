@@ -49,10 +49,23 @@ export function dropImpliedChanges(changes: VariableChange[]): VariableChange[] 
   )
 }
 
+/** `from` and `to` are columns, counted from 0. `to` is exclusive, and Infinity if the token continues on the next line. */
+export type SyntaxToken = { kind: 'keyword' | 'literal' | 'comment'; from: number; to: number }
+
+/** The syntax of one file. Lines count from 1. `reusedNames` are declared more than once. */
+export type SourceOutline = {
+  tokens: { [line: number]: SyntaxToken[] }
+  functions: { first: number; last: number }[]
+  reusedNames: string[]
+}
+
+/** Only the Code tab's recordings have these, so that grading doesn't load the parser. */
+export type SourceOutlines = { [file: string]: SourceOutline | undefined }
+
 /** What the learner's code did in one run. */
 export type CodeRecording =
   /** `sources` maps each of the program's files to its text. Steps are in execution order. */
-  | { kind: 'recorded'; sources: { [file: string]: string }; steps: CodeStep[] }
+  | { kind: 'recorded'; sources: { [file: string]: string }; steps: CodeStep[]; outlines?: SourceOutlines }
   /** `program-changed` means that the program no longer produces the same trace. */
   | {
       kind: 'unavailable'

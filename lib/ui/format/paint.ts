@@ -13,6 +13,8 @@ export type Tone =
   | 'title'
   | 'quiet'
   | 'code'
+  | 'keyword'
+  | 'literal'
   | 'selected'
 
 /** Styles text without changing its content or width. */
@@ -57,5 +59,7 @@ const styles: Record<Tone, ChalkInstance> = {
   title: chalk.bold.cyan,
   quiet: chalk.dim,
   code: chalk.cyan,
+  keyword: chalk.magenta,
+  literal: chalk.blueBright,
   selected: chalk.inverse,
 }

@@ -9,6 +9,8 @@ import {
   selectStep,
 } from '../viewer/viewer-state.ts'
 import { type CodeView, findLastChange, getTriggerEvent } from './code-view.ts'
+import { getFollowedVariable } from './history.ts'
+import { findAdjacentStep } from './idle-timers.ts'
 import { listVariables } from './variables.ts'
 
 export type CodeAction =
@@ -17,10 +19,17 @@ export type CodeAction =
 
 export function reduceCode(viewer: RunViewerState, view: CodeView, action: CodeAction): RunViewerState {
   switch (action.kind) {
-    case 'code-step':
-      return goToStep(viewer, view, view.index + action.by)
-    case 'code-last-change':
-      return goToStep(viewer, view, findLastChange(view, viewer.variable), viewer.variable)
+    case 'code-step': {
+      const explainedTimes = viewer.explanation?.steps.map(({ at }) => at)
+      const next = findAdjacentStep(view.steps, view.index, action.by, explainedTimes)
+      return goToStep(viewer, view.steps, next, viewer.code?.changed)
+    }
+    case 'code-last-change': {
+      const variable = getFollowedVariable(viewer, view)
+      const moved = goToStep(viewer, view.steps, findLastChange(view, variable), variable)
+      // The variable's history takes the place of the list.
+      return { ...moved, variable: undefined }
+    }
     case 'code-sender':
       return goToSender(viewer, getTriggerEvent(viewer, view))
     case 'code-line': {
@@ -49,13 +58,14 @@ export function goToSelectedMessage(viewer: RunViewerState): RunViewerState {
 
 /** Selects the step of the explanation that happened last, and with it the code behind that step. */
 export function goToExplanationStep(viewer: RunViewerState): RunViewerState {
-  // In a short window, a selected variable would hide the source.
-  return { ...selectStep(viewer, getStepIndex(viewer) ?? 0), variable: undefined }
+  // In a short window, a selected variable would hide the source. Setting `code` tells `openCode` to stay here.
+  return { ...selectStep(viewer, getStepIndex(viewer) ?? 0), variable: undefined, code: {} }
 }
 
-function goToStep(
+/** Selects one of the selected node's steps, and follows the variable `changed`. */
+export function goToStep(
   viewer: RunViewerState,
-  { steps }: CodeView,
+  steps: CodeView['steps'],
   index: number,
   changed?: string,
 ): RunViewerState {

@@ -1,14 +1,22 @@
 import { basename } from 'node:path'
-import type { CodeLine, CodeRecording, CodeStep } from '../../../runtime/program/code-recording.ts'
+import { groupBy } from '../../../common/collections.ts'
+import type {
+  CodeLine,
+  CodeRecording,
+  CodeStep,
+  SourceOutlines,
+} from '../../../runtime/program/code-recording.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { findTrigger } from '../playback/explanation.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
+import { getFollowedValue, involvesValue, listEdits } from './edits.ts'
 import { findChangingLine } from './mentions.ts'
 
 /** The selected node's code at the clock. */
 export type CodeView = {
   /** The lines of each file. */
   sources: { [file: string]: string[] }
+  outlines?: SourceOutlines | undefined
   /** All steps of the node. */
   steps: CodeStep[]
   /** The step on display, or -1 if the node hasn't run yet. */
@@ -17,12 +25,20 @@ export type CodeView = {
   line: CodeLine | undefined
 }
 
-export function buildCodeView(
-  viewer: RunViewerState,
-  recording: Extract<CodeRecording, { kind: 'recorded' }>,
-): CodeView {
+export type RecordedCode = Extract<CodeRecording, { kind: 'recorded' }>
+
+const stepsByRecording = new WeakMap<RecordedCode, Map<string, CodeStep[]>>()
+
+/** Returns the same array each time, so that it can be the key of a cache. */
+export function listNodeSteps(recording: RecordedCode, node: string): CodeStep[] {
+  const byNode = stepsByRecording.get(recording) ?? groupBy(recording.steps, (step) => step.node)
+  stepsByRecording.set(recording, byNode)
+  return byNode.get(node) ?? []
+}
+
+export function buildCodeView(viewer: RunViewerState, recording: RecordedCode): CodeView {
   const { node, at, code } = viewer
-  const steps = recording.steps.filter((step) => step.node === node)
+  const steps = listNodeSteps(recording, node)
   const eventId = code?.index === undefined ? (code?.eventId ?? findExplainedEvent(viewer)) : undefined
   const isTarget = (event: { eventId?: number }) => eventId !== undefined && event.eventId === eventId
   const target = steps.findIndex((step) => isTarget(step) || step.sends.some(isTarget))
@@ -32,15 +48,23 @@ export function buildCodeView(
     Object.entries(recording.sources).map(([file, text]) => [file, text.trimEnd().split('\n')]),
   )
   const source = viewer.explanation?.check.steps?.[viewer.step ?? -1]?.source
+  const edits = listEdits(steps).filter((recorded) => recorded.step === step)
+  const findEditedLine = (candidates: typeof edits) =>
+    (candidates.findLast(({ edit }) => involvesValue(edit, getFollowedValue(viewer))) ?? candidates[0])?.line
+  const changed = step?.changes.find(({ path }) => path[0] === code?.changed)?.path[0]
   const line =
     code?.line ??
-    (step && code?.changed !== undefined ? findChangingLine(sources, step, code.changed) : undefined) ??
+    findEditedLine(edits.filter(({ edit }) => edit.path[0] === changed)) ??
+    (step && changed !== undefined ? findChangingLine(sources, step, changed) : undefined) ??
     step?.sends.find(isTarget)?.line ??
     step?.lines.find(({ file, line }) => line === source?.line && basename(file) === basename(source.file)) ??
     step?.caught[0]?.line ??
+    findEditedLine(edits) ??
+    (target === -1 ? step?.sends[0]?.line : undefined) ??
     step?.lines[0]
   return {
     sources,
+    outlines: recording.outlines,
     steps,
     index,
     line: line && { file: line.file, line: line.line },

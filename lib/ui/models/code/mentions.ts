@@ -1,7 +1,7 @@
 import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
 
-// The recording doesn't say which line touched a variable, so this searches the text. A match only orders the variables
-// and places the cursor.
+// The recording doesn't always say which line touched a variable, so this searches the text. A match only orders the
+// variables, and places their values and the cursor.
 
 type Sources = { [file: string]: string[] }
 
@@ -14,6 +14,12 @@ const mutatingCall = String.raw`\??\.(?:add|set|delete|clear|push|pop|shift|unsh
 export function createMentionTest(sources: Sources, step: CodeStep | undefined): (name: string) => boolean {
   const text = step?.lines.map((line) => readCode(sources, line)).join('\n') ?? ''
   return (name) => new RegExp(matchVariable(name)).test(text)
+}
+
+/** The first line that ran in `step` and mentions a variable. */
+export function findMention(sources: Sources, step: CodeStep, name: string): CodeLine | undefined {
+  const pattern = new RegExp(matchVariable(name))
+  return step.lines.find((line) => pattern.test(readCode(sources, line)))
 }
 
 /** The line that most likely made the step's change to a variable. For a new variable, that's its declaration. */

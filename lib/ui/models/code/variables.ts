@@ -15,8 +15,7 @@ export type CodeVariable = {
 
 /** The node's variables after the step on display. Those that it changed come first, then those that it mentions. */
 export function listVariables({ sources, steps, index }: CodeView): CodeVariable[] {
-  const root: VariableTree = { parts: new Map() }
-  for (const { changes } of steps.slice(0, index + 1)) for (const change of changes) applyChange(root, change)
+  const root = replayChanges(steps, index)
   const changes = dropImpliedChanges(steps[index]?.changes ?? [])
   const before: VariableTree = { parts: new Map() }
   for (const { path, from } of steps[index]?.changes ?? [])
@@ -29,6 +28,18 @@ export function listVariables({ sources, steps, index }: CodeView): CodeVariable
     before: before.parts.get(name),
     changes: changes.filter(({ path }) => path[0] === name),
   }))
+}
+
+const lastReplays = new WeakMap<CodeView['steps'], { index: number; root: VariableTree }>()
+
+/** Keeps the last result, because several panes need it for each frame. */
+function replayChanges(steps: CodeView['steps'], index: number): VariableTree {
+  const last = lastReplays.get(steps)
+  if (last?.index === index) return last.root
+  const root: VariableTree = { parts: new Map() }
+  for (const { changes } of steps.slice(0, index + 1)) for (const change of changes) applyChange(root, change)
+  lastReplays.set(steps, { index, root })
+  return root
 }
 
 function applyChange(root: VariableTree, { path, to }: VariableChange): void {

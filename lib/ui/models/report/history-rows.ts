@@ -3,6 +3,7 @@ import { formatNumber } from '../../../common/format.ts'
 import type {
   HistoryChange,
   HistoryTrigger,
+  VariableEdit,
   VariableHistoryEntry,
 } from '../../../grading/report/variable-history.ts'
 import type { Symbols } from '../../format/symbols.ts'
@@ -42,7 +43,7 @@ function describeTrigger(trigger: HistoryTrigger | undefined, { ellipsis }: Symb
   return `${truncate(trigger.type, maxKeyWidth, ellipsis)} from ${trigger.from}`
 }
 
-function describeChange(change: HistoryChange, { arrows, ellipsis }: Symbols): string {
+export function describeChange(change: VariableEdit, { arrows, ellipsis }: Symbols): string {
   const name = change.path.map((key) => truncate(key, maxKeyWidth, ellipsis)).join('.')
   const shorten = (text: string) => truncate(text, maxValueWidth, ellipsis)
   if (change.kind === 'value') {

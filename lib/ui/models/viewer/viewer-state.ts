@@ -46,7 +46,14 @@ export type RunViewerState = {
    * Without a line, the cursor is where the step changed the variable `changed`.
    */
   code?:
-    | { index?: number; eventId?: number; changed?: string | undefined; line?: CodeLine | undefined }
+    | {
+        index?: number
+        eventId?: number
+        changed?: string | undefined
+        line?: CodeLine | undefined
+        /** The selection before the tab moved it; see `openCode`. */
+        openedFrom?: RunViewerState
+      }
     | undefined
   /** The selected variable in the Code tab. */
   variable?: string | undefined

@@ -1,5 +1,6 @@
 import { isClient } from '../../../simulator/protocol/message.ts'
 import { type CodeView, findLastChange, getTriggerEvent } from '../../models/code/code-view.ts'
+import { getFollowedVariable } from '../../models/code/history.ts'
 import { getSelectedRow, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { AppState } from '../state/app.ts'
 import { getCodeView, getRecording } from '../state/run-code.ts'
@@ -23,7 +24,8 @@ export const codeKeys: KeyBinding[] = [
   }),
   bind('open', 'code-last-change', "Go to the selected variable's last change", {
     label: 'change',
-    enabled: requireCode((view, { variable }) => {
+    enabled: requireCode((view, viewer) => {
+      const variable = getFollowedVariable(viewer, view)
       if (variable === undefined) return 'Press v to select a variable.'
       return findLastChange(view, variable) !== -1 || "That variable didn't change before this event."
     }),

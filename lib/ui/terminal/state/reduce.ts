@@ -10,6 +10,7 @@ import { type LwwAction, openLww, pauseLww, reduceLww } from './lww.ts'
 import { openPlayground, type PlaygroundSetup, type PlayState } from './play.ts'
 import { type PlayAction, reducePlay } from './play-reduce.ts'
 import { getGrading, type LastGradingResult } from './run.ts'
+import { syncCodeTab } from './run-code.ts'
 import { type RunAction, reduceRun, startProblemRun, startRun } from './run-reduce.ts'
 import { reduceStudy, type StudyAction } from './study.ts'
 import { openStudy, type StudyStart } from './study-open.ts'
@@ -143,7 +144,7 @@ export function reduce(state: AppState, action: AppAction): AppState {
       return { ...state, screen: 'run', hintLevel: undefined, run: started }
     }
     default:
-      return { ...state, run: run && reduceRun(run, action) }
+      return { ...state, run: run && syncCodeTab(run, reduceRun(run, action)) }
   }
 }
 

@@ -1,5 +1,6 @@
 import type { CodeLine, CodeRecording } from '../../../runtime/program/code-recording.ts'
 import { buildCodeView, type CodeView } from '../../models/code/code-view.ts'
+import { closeCode, openCode } from '../../models/code/opening.ts'
 import type { AppState } from './app.ts'
 import { type CodeRecordingState, getActiveTab, type RunState } from './run.ts'
 
@@ -10,6 +11,17 @@ export function getRecording({ viewer, recordings }: RunState): CodeRecordingSta
 export function getCodeView(run: RunState | undefined): CodeView | undefined {
   const recording = run && getRecording(run)
   return run?.viewer && recording?.kind === 'recorded' ? buildCodeView(run.viewer, recording) : undefined
+}
+
+/** Moves the selection if an action brought a run's code on display, or left the Code tab. */
+export function syncCodeTab(before: RunState, after: RunState): RunState {
+  const { viewer } = after
+  const recording = getRecording(after)
+  if (viewer === undefined || recording?.kind !== 'recorded') return after
+  const wasShown = getActiveTab(before) === 'Code' && getRecording(before) === recording
+  if (getActiveTab(after) !== 'Code') return wasShown ? { ...after, viewer: closeCode(viewer) } : after
+  const isSame = wasShown && before.viewer?.network === viewer.network
+  return isSame ? after : { ...after, viewer: openCode(viewer, recording) }
 }
 
 /** The line under the cursor, if the Code tab is on display. */

@@ -45,12 +45,12 @@ export function renderStrip(
   )
 }
 
-/** The letter of each node's side of a partition. Empty if there are no clear sides. */
-export function labelSides(rows: NodeRow[]): Map<string, string> {
+/** A shade for each node's side of a partition. Empty if there are no clear sides. */
+export function shadeSides(rows: NodeRow[], { symbols: { shades } }: RenderOptions): Map<string, string> {
   const sides = new Map<string, string>()
   let side = 0
   for (const row of rows) {
-    if (typeof row === 'string') sides.set(row, 'ABC'.charAt(side))
+    if (typeof row === 'string') sides.set(row, [shades[4], shades[1], shades[2]][side] ?? ' ')
     else side++
   }
   return new Set(sides.values()).size > 1 ? sides : new Map()

@@ -14,7 +14,7 @@ import type { PropagationCell, PropagationModel, TableCursor } from '../../model
 import { pickValueRows, type ValueRows } from '../../models/table/value-rows.ts'
 import { renderLegend, styleCell } from './cells.ts'
 import { formatBarHeading, formatLevel, renderLatencyBar, renderLatencySummary } from './latency-view.ts'
-import { labelSides, layOutStrip, type NodeStrip, renderRuler, renderStrip } from './node-strip.ts'
+import { shadeSides, layOutStrip, type NodeStrip, renderRuler, renderStrip } from './node-strip.ts'
 import {
   appendHistory,
   formatOverflow,
@@ -274,10 +274,10 @@ function renderPartition(context: Context): string[] {
   const rows = listNodeRows(network, cursor.at)
   const divider = rows.find((row) => typeof row !== 'string')?.divider
   if (divider === undefined) return network.partitions.length > 0 ? [''] : []
-  const sides = labelSides(rows)
+  const sides = shadeSides(rows, context)
   if (sides.size === 0) return [paint('warn', ` ${divider}`)]
   const cells = renderStrip(strip, (node) => ({ text: sides.get(node) ?? ' ', tone: 'warn' }), context)
-  return [renderFooterRow('side', cells, divider, context)]
+  return [renderFooterRow('sides', cells, divider, context)]
 }
 
 function formatHiddenParts(

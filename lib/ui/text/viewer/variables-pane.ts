@@ -45,7 +45,7 @@ export function layoutVariables(
 const isA = (kind: 'Array' | 'Set', tree: VariableTree | undefined) =>
   tree?.value === `${kind}(${tree?.parts.size})`
 
-function formatTree(tree: VariableTree): string {
+export function formatTree(tree: VariableTree): string {
   const { value = 'Object', parts } = tree
   const hasKeys = !isA('Array', tree) && !isA('Set', tree)
   const entries = Array.from(parts, ([key, part]) => (hasKeys ? `${key}: ` : '') + formatTree(part)).join(

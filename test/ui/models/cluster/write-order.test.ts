@@ -32,7 +32,7 @@ describe('a write that arrives last and correctly loses a tie', () => {
   it("doesn't make the winner's node look behind", () => {
     const network = simulate('n2')
     const model = buildPropagationModel(network, { at: 500, since: 500 })
-    expect(['n1', 'n2'].map((node) => model.getCell(node, 0).state)).toEqual(['origin', 'differs'])
+    expect(['n1', 'n2'].map((node) => model.getCell(node, 0).state)).toEqual(['origin', 'stale'])
     expect(listLaggingNodes(network, 500)).toEqual(['n2'])
   })
 })

@@ -231,7 +231,7 @@ test('active faults show in the table and the network, and not before they begin
   expect(describeActiveFaults(network, 50)).toEqual([])
   expect(listNodeRows(network, at)[0]).toEqual({ divider: 'cut n2 to n1 (one way)' })
   const { rows } = buildPropagationView(network, getTableCursor(viewer), canvas).table
-  expect(rows.slice(1, 4).map((row) => Array.isArray(row) && row[0])).toEqual(['n1 -2 s', 'n2 ‖', 'n3 †'])
+  expect(rows.slice(2, 5).map((row) => Array.isArray(row) && row[0])).toEqual(['n1 -2 s', 'n2 ‖', 'n3 †'])
   expect(renderRunPlot(viewer, canvas)[0]).toContain('←░')
 })
 
@@ -255,16 +255,16 @@ test("a store's table shows a write that lost to an older one from a fast clock"
   }
   const [partitioned, healed] = [inspect(1000), inspect(1500)]
   expect(partitioned.agreement).toEqual({ kind: 'differ', nodes: ['n2', 'n3'] })
-  expect(partitioned.model.getCell('n2', 0).state).toBe('differs')
+  expect(partitioned.model.getCell('n2', 0).state).toBe('stale')
   expect(healed.agreement).toEqual({ kind: 'agree' })
   expect(healed.model.summary).toBe('Lost write: x = "new"')
-  expect(healed.model.getCell('n2', 0)).toMatchObject({ state: 'missing', text: 'lost "new"' })
+  expect(healed.model.getCell('n2', 0)).toMatchObject({ state: 'overwritten', text: 'lost "new"' })
   expect(healed.model.describeCell('n2', 0, '')).toContain(
     'lost to the older write "old" (n1, 3 ms, clock +5 s)',
   )
 })
 
-test('the membership chart follows the latest crash, and the survivors agree on it', () => {
+test('the membership chart follows the latest crash, which the survivors suspect but still list', () => {
   const viewer = open(
     play(failureDetector, memberSetup, [
       { kind: 'restart', node: 'n2' },
@@ -274,5 +274,5 @@ test('the membership chart follows the latest crash, and the survivors agree on 
     ]),
   )
   expect(viewer.chart?.summary(viewer.at, 'n1')).toBe('n3 as its running peers see it: 2 suspect')
-  expect(getClusterStatus(viewer).agreement).toEqual({ kind: 'agree' })
+  expect(getClusterStatus(viewer).agreement).toEqual({ kind: 'incomplete' })
 })

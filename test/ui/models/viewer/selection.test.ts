@@ -16,6 +16,7 @@ import { buildReportRun } from '../../../../lib/ui/html/report-section.tsx'
 import { hasReplicaState } from '../../../../lib/ui/models/cluster/network-view.ts'
 import { getNodeMarker } from '../../../../lib/ui/models/cluster/node-marker.ts'
 import { countTraffic } from '../../../../lib/ui/models/cluster/traffic.ts'
+import { isIdleTimer } from '../../../../lib/ui/models/code/idle-timers.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
 import { rewindToStep } from '../../../../lib/ui/models/viewer/rewind.ts'
 import {
@@ -25,7 +26,7 @@ import {
   type RunViewerState,
 } from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { getReport, type RunState } from '../../../../lib/ui/terminal/state/run.ts'
-import { getCodeView } from '../../../../lib/ui/terminal/state/run-code.ts'
+import { getCodeView, syncCodeTab } from '../../../../lib/ui/terminal/state/run-code.ts'
 import { getDiagnosis, listFailures } from '../../../../lib/ui/terminal/state/run-failures.ts'
 import { reduceRun, startRun } from '../../../../lib/ui/terminal/state/run-reduce.ts'
 import { bundleOrThrow } from '../../../runtime/sandbox/harness.ts'
@@ -38,6 +39,7 @@ afterAll(() => sandbox.close())
 const sample = [
   '1.1 never-forwards',
   '1.5 fire-and-forget',
+  '2.5 evicts-peers',
   '2.5 excessive-hop-delay',
   '3.2 premature-ack',
   '4.2 add-clears-tombstone',
@@ -163,6 +165,18 @@ describe.each(programs)('$name', ({ task, file }) => {
           shown?.sends.map(({ eventId }) => eventId),
           step.text,
         ).toContain(event.id)
+    }
+  })
+
+  it('never opens the Code tab on an idle timer, and moves the clock and the node with it', () => {
+    for (const { run, step } of screens) {
+      const opened = syncCodeTab(run, { ...run, tab: 'Code' })
+      const view = getCodeView(opened)
+      const shown = view?.steps[view.index]
+      if (shown === undefined) continue
+      expect(isIdleTimer(shown), step.text).toBe(false)
+      if (opened.viewer !== run.viewer)
+        expect(opened.viewer).toMatchObject({ at: shown.at, node: shown.node })
     }
   })
 

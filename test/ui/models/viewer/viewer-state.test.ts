@@ -97,7 +97,7 @@ describe('the table of a broadcast', () => {
   it('counts the values written so far, in the summary and in each row', () => {
     expect(modelAt(601, [])).toMatchObject({
       summary: '1 of 2 values so far on all nodes',
-      totals: { outOf: 2 },
+      writtenColumns: [0, 1],
     })
   })
 

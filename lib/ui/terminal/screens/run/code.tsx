@@ -3,13 +3,16 @@ import { Box, Text } from 'ink'
 import { formatExactTime } from '../../../../common/format.ts'
 import { sanitize, truncate } from '../../../format/text.ts'
 import { type CodeView, findLastChange } from '../../../models/code/code-view.ts'
+import { buildCodeHistory, type CodeHistory } from '../../../models/code/history.ts'
 import { listVariables } from '../../../models/code/variables.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
-import { describeCodeStep, layoutSource } from '../../../text/viewer/source-pane.ts'
+import { describeCodeStep, describeTrigger, toOneLine } from '../../../text/viewer/code-wording.ts'
+import { renderCodeHistory } from '../../../text/viewer/history-pane.ts'
+import { layoutSource } from '../../../text/viewer/source-pane.ts'
 import { layoutVariables } from '../../../text/viewer/variables-pane.ts'
 import { Pane } from '../../components/pane.tsx'
 import { ScrollText, ScrollView } from '../../components/scroll-view.tsx'
-import { Paragraph } from '../../components/text.tsx'
+import { Lines, Paragraph } from '../../components/text.tsx'
 import { useBoxSize } from '../../hooks/use-box-size.ts'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
@@ -20,6 +23,8 @@ type CodeProps = { viewer: RunViewerState; view: CodeView }
 
 /** A shorter window shows the variables in place of the source, while one is selected. */
 const minStackedRows = 20
+/** A shorter window shows the variables in place of the history, while one is selected. */
+const minThreePaneRows = 32
 
 export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
   const { rows } = useWindowSize()
@@ -38,12 +43,18 @@ export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerSta
     ) : (
       <VariablesPane viewer={viewer} view={view} />
     )
+  const hasThreePanes = rows >= minThreePaneRows
+  const history = hasThreePanes || viewer.variable === undefined ? buildCodeHistory(viewer, view) : undefined
+  const height = Math.floor(rows / 6)
   return (
     <>
       <SourcePane viewer={viewer} view={view} />
-      <Box height="33%" flexShrink={0}>
-        <VariablesPane viewer={viewer} view={view} />
-      </Box>
+      {history && <HistoryPane viewer={viewer} view={view} history={history} height={height} />}
+      {(hasThreePanes || !history) && (
+        <Box height={height + 2} flexShrink={0}>
+          <VariablesPane viewer={viewer} view={view} />
+        </Box>
+      )}
     </>
   )
 }
@@ -52,28 +63,59 @@ function SourcePane({ viewer, view }: CodeProps) {
   const theme = useTheme()
   const { separator, ellipsis } = theme.symbols
   const [ref, size] = useBoxSize()
-  const { rows, cursorRow } = layoutSource(viewer, view, { ...theme, ...size, width: size.width || 80 })
-  const title = [
-    viewer.node,
-    `event ${view.index + 1} of ${view.steps.length}`,
-    view.line && sanitize(`${basename(view.line.file)}:${view.line.line}`),
-  ]
+  const width = size.width || 80
+  const { rows, focusRow } = layoutSource(viewer, view, { ...theme, ...size, width })
+  const step = view.steps[view.index]
+  const title = [viewer.node]
+  if (step) title.push(formatExactTime(step.at), describeTrigger(viewer.network, step))
+  const location = view.line && sanitize(`${basename(view.line.file)}:${view.line.line}`)
+  for (const part of [location, `event ${view.index + 1}/${view.steps.length}`])
+    if (part && [...title, part].join(separator).length + 2 <= width) title.push(part)
+  const description = describeCodeStep(viewer, view, theme.symbols)
   const isFocused = viewer.variable === undefined
   return (
-    <Pane title={title.filter(Boolean).join(separator)} isFocused={isFocused}>
-      <Box flexShrink={0}>
-        {/* A message's body can be long enough to fill the pane. */}
-        <Paragraph>
-          {truncate(describeCodeStep(viewer, view), 2 * (size.width || 80) - 10, ellipsis)}
-        </Paragraph>
-      </Box>
+    <Pane title={title.join(separator)} isFocused={isFocused}>
+      {description && (
+        <Box flexShrink={0}>
+          {/* A message's body can be long enough to fill the pane. */}
+          <Paragraph>{truncate(description, 2 * width - 10, ellipsis)}</Paragraph>
+        </Box>
+      )}
       <Box ref={ref} flexGrow={1} flexBasis={0}>
         <ScrollText
           render={() => rows}
           isActive={isFocused}
-          focusRow={cursorRow}
+          focusRow={focusRow}
           resetKey={`${viewer.node} ${view.index}`}
         />
+      </Box>
+    </Pane>
+  )
+}
+
+/** Shows `height` rows around the step on display. Stepping scrolls them, so the title counts the hidden ones. */
+function HistoryPane({
+  viewer,
+  view,
+  history,
+  height,
+}: CodeProps & { history: CodeHistory; height: number }) {
+  const theme = useTheme()
+  const [ref, { width }] = useBoxSize()
+  const { variable, rows, current } = history
+  const first = Math.max(0, Math.min(current - Math.floor(height / 2), rows.length - height))
+  const visible = rows.slice(first, first + height)
+  const later = rows.length - first - visible.length
+  const title = [
+    `History of ${toOneLine(variable)} at ${viewer.node}`,
+    first > 0 && `${first} earlier`,
+    later > 0 && `${later} later`,
+  ]
+  const lines = renderCodeHistory(visible, view.steps[view.index], viewer, { ...theme, width: width || 80 })
+  return (
+    <Pane title={title.filter(Boolean).join(theme.symbols.separator)} fitsContent>
+      <Box ref={ref} flexDirection="column">
+        <Lines lines={lines} />
       </Box>
     </Pane>
   )

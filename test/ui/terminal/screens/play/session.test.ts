@@ -327,7 +327,7 @@ it('releases its resources on esc, and opens a graded run at the time on screen'
 
 it("opens from a run's detail pane", async () => {
   const { session, press } = await startPlayground()
-  await press('esc', 'g', 'enter')
+  await press('esc', 'g', 'enter', 'enter')
   expect(session.state.run?.overlay).toEqual({ kind: 'details' })
   await press('p')
   expect(session.state.screen).toBe('play')

@@ -84,6 +84,13 @@ describe('navigation', () => {
     expect(await (await start()).press(':code')).toMatchObject({ node: 'n3', at: 600 })
   })
 
+  it('moves the selection when the tab opens, and moves it back unless the learner has stepped', async () => {
+    const { press } = await start()
+    expect(await press('tab', 'tab', 'tab', 'tab')).toMatchObject({ node: 'n1', at: 100 })
+    expect(await press('tab')).toEqual({ node: 'n3', at: 600 })
+    expect(await press('shift-tab', 'right', 'tab')).toEqual({ node: 'n1', at: 500 })
+  })
+
   it('distinguishes messages that arrive at the same time', async () => {
     const senders = []
     for (const ups of [[], ['up']]) {
@@ -153,7 +160,11 @@ describe('the Code tab', () => {
     const frame = await (await render()).press(':step 1', ':code')
     expect(frame).toMatch(/Why {2}Table {2}Network {2}Messages \[Code] Checks/)
     expect(frame).toMatch(/n1 received from c\d: broadcast 42.*… \d+ lines.*42▌ seen.add.*forward.ts/s)
-    expect(frame).toMatch(/▸ {2}2▌ +node.send\(peer, body\) +ran 2 times.*sent \w+ 42 to n., n./s)
+    expect(frame).toMatch(/▸ {2}2 2x▌ +node.send\(peer, body\).*sent \w+ 42 to n., n./s)
+  })
+
+  it("shows a variable's history", async () => {
+    expect(await (await render()).press(':code', 'left')).toMatch(/History of seen at n3.*▸ +510 ms/s)
   })
 
   it('is cited by the Why tab', async () => {
@@ -183,7 +194,7 @@ describe('the Code tab', () => {
 
   it('shows caught exceptions and what changed', async () => {
     const { press } = await render()
-    expect(await press(':code', 'left')).toMatch(
+    expect(await press(':code', 'left', 'v')).toMatch(
       /43▌ try.*caught TypeError: no peer.*seen = Set\(2\) { 42, 43 }.*└ added 43/s,
     )
     expect(await press('left')).toMatch(/seen = Set\(1\) { 42 }(?!.*added)/s)

@@ -105,7 +105,7 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
       expect(lines, frame).toHaveLength(size.rows - 1)
       expect(Math.max(...lines.map((line) => stringWidth(line))), frame).toBeLessThanOrEqual(size.columns)
       expect(lines.at(-1)).toMatch(/e edit.*tab view.*: actions/)
-      const pane = readPanes(frame)[size.columns >= 120 && tab !== 'Why' ? 1 : 0] ?? ''
+      const pane = readPanes(frame)[size.columns >= 120 && tab !== 'Why' && tab !== 'Code' ? 1 : 0] ?? ''
       if (!/[↑↓]\d+(more|node)/.test(pane))
         for (const content of listContents(tab, viewer, report, getCodeView(session.state.run)))
           expect(pane, frame).toContain(compact(content))

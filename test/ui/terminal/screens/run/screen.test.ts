@@ -54,7 +54,8 @@ describe('a failure', () => {
   it('shares one clock between the tabs, with Why alongside in a wide window', async () => {
     const { press } = await renderGraded([failing], wide)
     expect(await press(':step 2', 'tab', 'tab')).toMatch(/\[Network].*at 10 ms.*▸ 2/s)
-    expect(await press('right', 'shift-tab')).toMatch(/\[Table].*▸ 3.*at 10 ms/s)
+    expect(await press('right', 'tab')).toMatch(/\[Messages].*▸ 3.*at 10 ms/s)
+    expect(await press('shift-tab', 'shift-tab')).toMatch(/\[Table].*at 10 ms/s)
   })
 
   it('scrolls the selected step into view', async () => {

@@ -1,0 +1,70 @@
+import { parse } from '@babel/parser'
+import type { SourceOutline, SyntaxToken } from '../program/code-recording.ts'
+
+type Position = { line: number; column: number }
+type Located = { loc: { start: Position; end: Position } }
+type BabelToken = Located & {
+  type: string | { label: string; keyword?: string }
+  start: number
+}
+type BabelNode = Located & { type: string; start: number; [field: string]: unknown }
+
+/** Finds the tokens and functions of a TypeScript or JavaScript file. Returns undefined if it doesn't parse. */
+export function outlineSource(text: string): SourceOutline | undefined {
+  try {
+    const file = parse(text, {
+      sourceType: 'module',
+      plugins: ['typescript', 'decorators'],
+      tokens: true,
+      errorRecovery: true,
+      attachComment: false,
+    })
+    return buildOutline(listNodes(file.program), file.tokens ?? [])
+  } catch (error) {
+    if (error instanceof SyntaxError || error instanceof RangeError) return undefined
+    throw error
+  }
+}
+
+function buildOutline(nodes: BabelNode[], babelTokens: BabelToken[]): SourceOutline {
+  const identifiers = new Set(nodes.filter(isIdentifier).map(({ start }) => start))
+  const tokens: SourceOutline['tokens'] = {}
+  for (const token of babelTokens) {
+    const kind = classifyToken(token, identifiers)
+    if (kind === undefined) continue
+    const { start, end } = token.loc
+    for (let line = start.line; line <= end.line; line++) {
+      const from = line === start.line ? start.column : 0
+      const to = line === end.line ? end.column : Infinity
+      tokens[line] = [...(tokens[line] ?? []), { kind, from, to }]
+    }
+  }
+  const functions = nodes
+    .filter((node) => node.params && node.body)
+    .map(({ loc }) => ({ first: loc.start.line, last: loc.end.line }))
+  const declared = nodes.flatMap(({ id, params, param }) => {
+    const names = listNodes([id, params, param]).filter(isIdentifier)
+    return [...new Set(names.map(({ name }) => String(name)))]
+  })
+  const reusedNames = declared.filter((name, index) => declared.indexOf(name) !== index)
+  return { tokens, functions, reusedNames }
+}
+
+const isIdentifier = ({ type }: BabelNode) => type === 'Identifier'
+
+function listNodes(value: unknown): BabelNode[] {
+  if (Array.isArray(value)) return value.flatMap(listNodes)
+  if (typeof value !== 'object' || value === null || !('type' in value)) return []
+  return [value as BabelNode, ...Object.values(value).flatMap(listNodes)]
+}
+
+/** Only the syntax tree knows whether a word such as `delete` or `type` is a keyword where it stands. */
+function classifyToken(
+  { type, start }: BabelToken,
+  identifiers: Set<number>,
+): SyntaxToken['kind'] | undefined {
+  if (typeof type === 'string') return 'comment'
+  if (identifiers.has(start)) return undefined
+  if (type.keyword || type.label === 'name') return 'keyword'
+  return ['string', 'template', '`', 'regexp', 'num', 'bigint'].includes(type.label) ? 'literal' : undefined
+}

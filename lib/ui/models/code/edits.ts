@@ -1,0 +1,38 @@
+import { listWords } from '../../../grading/explain/edit-relevance.ts'
+import { listVariableEdits, type RecordedEdit } from '../../../grading/explain/variable-edits.ts'
+import type { VariableEdit } from '../../../grading/report/variable-history.ts'
+import type { CodeStep } from '../../../runtime/program/code-recording.ts'
+import { toPayloadValue } from '../cluster/value-flow.ts'
+import type { RunViewerState } from '../viewer/viewer-state.ts'
+
+const editsBySteps = new WeakMap<CodeStep[], RecordedEdit[]>()
+
+/** The edits of one node's steps, in order. They're computed once, because every frame needs them. */
+export function listEdits(steps: CodeStep[]): RecordedEdit[] {
+  const edits = editsBySteps.get(steps) ?? listVariableEdits(steps)
+  editsBySteps.set(steps, edits)
+  return edits
+}
+
+/** The selected value as a program would store it, or the member that a chart follows. */
+export function getFollowedValue({ flow, chart }: RunViewerState): string | undefined {
+  return flow.value ? String(toPayloadValue(flow.value)) : chart?.subject
+}
+
+/** The recorder keeps only display text, so a match is a guess. It may choose what to show, but proves nothing. */
+export function mentionsValue(text: string | undefined, value: string | undefined): boolean {
+  if (!value || !text?.includes(value)) return false
+  const words = listWords(text)
+  return listWords(value).every((word) => words.includes(word))
+}
+
+export function involvesValue(edit: VariableEdit, value: string | undefined): boolean {
+  const contents = edit.kind === 'value' ? [edit.from, edit.to] : edit.members
+  return [...edit.path.slice(1), ...contents].some((text) => mentionsValue(text, value))
+}
+
+export function removesValue(edit: VariableEdit, value: string | undefined): boolean {
+  if (!involvesValue(edit, value)) return false
+  if (edit.kind !== 'value') return edit.kind === 'removed'
+  return edit.to === undefined || (mentionsValue(edit.from, value) && !mentionsValue(edit.to, value))
+}

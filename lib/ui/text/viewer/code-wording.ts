@@ -1,0 +1,79 @@
+import { groupBy } from '../../../common/collections.ts'
+import { formatExactTime } from '../../../common/format.ts'
+import type { VariableEdit } from '../../../grading/report/variable-history.ts'
+import type { CodeStep } from '../../../runtime/program/code-recording.ts'
+import { timerLabel } from '../../../simulator/trace/event.ts'
+import type { Symbols } from '../../format/symbols.ts'
+import { sanitize } from '../../format/text.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
+import type { CodeView } from '../../models/code/code-view.ts'
+import { getFollowedValue, listEdits, mentionsValue } from '../../models/code/edits.ts'
+import { summarizeBody } from '../../models/playback/message-events.ts'
+import { describeChange } from '../../models/report/history-rows.ts'
+import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
+
+export const toOneLine = (text: string) => sanitize(text).replaceAll('\n', ' ')
+
+/** Why a step ran, such as "gossip from n2". */
+export function describeTrigger(network: NetworkView, step: CodeStep): string {
+  const event = network.trace.events[step.eventId ?? -1]
+  if (event?.kind === 'start') return event.isRestart ? 'restart' : 'startup'
+  const message = getHandledMessage(network, step)
+  if (message) return toOneLine(`${message.body.type} from ${message.src}`)
+  return step.activity === timerLabel ? 'timer' : toOneLine(step.activity)
+}
+
+/** What the pane's title leaves out about the step on display. May be empty. */
+export function describeCodeStep(viewer: RunViewerState, view: CodeView, symbols: Symbols): string {
+  const { node, at, network } = viewer
+  const step = view.steps[view.index]
+  if (step === undefined) return `${node} hasn't run any code yet.`
+  const message = getHandledMessage(network, step)
+  const body = message && summarizeBody(message.body)
+  const health = network.propagation.health.get(node)?.findLast((change) => change.at <= at)
+  const isLatest = step.at < at && (view.steps[view.index + 1]?.at ?? Infinity) > at
+  // The other edits appear under their lines.
+  const unplaced = listEdits(view.steps)
+    .filter((edit) => edit.step === step && !edit.line)
+    .map(({ edit }) => describeEdit(edit, viewer, symbols))
+  const sentences = [
+    message && body !== message.body.type && `${node} received from ${message.src}: ${body}.`,
+    step.lines.length === 0 && 'None of your lines ran.',
+    isLatest && `${node} has run no code since ${formatExactTime(step.at)}.`,
+    health && health.state !== 'up' && `${node} is ${health.state} now.`,
+    unplaced.length > 0 && `Changes: ${unplaced.join('; ')}.`,
+  ]
+  return sanitize(sentences.filter(Boolean).join(' '))
+}
+
+function getHandledMessage({ trace, index }: NetworkView, { eventId = -1 }: CodeStep) {
+  const event = trace.events[eventId]
+  return event?.kind === 'deliver' ? index.sent[event.message]?.event : undefined
+}
+
+/** Lists the selected value first, because a long list of members is cut short. */
+export function describeEdit(edit: VariableEdit, viewer: RunViewerState, symbols: Symbols): string {
+  if (edit.kind === 'value') return toOneLine(describeChange(edit, symbols))
+  const value = getFollowedValue(viewer)
+  const groups = groupBy(edit.members, (member) => mentionsValue(member, value))
+  const members = [...(groups.get(true) ?? []), ...(groups.get(false) ?? [])]
+  return toOneLine(describeChange({ ...edit, members }, symbols))
+}
+
+/** One note for each distinct message, with all of its receivers. */
+export function describeSends(
+  sends: CodeStep['sends'],
+  { trace, index }: NetworkView,
+  summarize = summarizeBody,
+): string[] {
+  const receivers = new Map<string, string[]>()
+  for (const { eventId } of sends) {
+    const event = trace.events[eventId]
+    if (event?.kind !== 'send') continue
+    const sent = index.sent[event.message]
+    const isDropped = sent?.deliveries.length === 0 && sent.drops.length > 0
+    const summary = summarize(event.body)
+    receivers.set(summary, [...(receivers.get(summary) ?? []), event.dest + (isDropped ? ' (dropped)' : '')])
+  }
+  return Array.from(receivers, ([summary, names]) => toOneLine(`sent ${summary} to ${names.join(', ')}`))
+}
