@@ -25,7 +25,7 @@ export const recordSchema = z.object({
 })
 
 /** Increase this when saved sections no longer fit the page's styles or script, so that they're rendered again. */
-export const sectionFormat = 2
+export const sectionFormat = 3
 
 /** Describes the run that wrote a report folder. */
 export const manifestSchema = z.object({

@@ -58,6 +58,7 @@ type NetworkSymbols = {
   /** Edge strokes, as [horizontal, vertical]. */
   idle: readonly [string, string]
   used: readonly [string, string]
+  heavy: readonly [string, string]
   missing: readonly [string, string]
   /** Edge markers: never sent, lost, partitioned, or sent outside the topology. */
   unsent: string
@@ -66,6 +67,13 @@ type NetworkSymbols = {
   stray: string
   /** The left and right corners of an edge routed below a row of nodes. */
   detour: readonly [string, string]
+  /**
+   * Where lines meet. The index has a base-3 digit for each arm (none, light or heavy), from the lowest: up, right,
+   * down and left.
+   */
+  junctions: string
+  /** The end of a link on which a value arrived. */
+  arrivals: { up: string; down: string; left: string; right: string }
   /** Messages in flight. */
   arrowheads: { up: string; down: string; left: string; right: string }
   /** The blank braille character, used for diagonal lines. Empty if braille is unavailable. */
@@ -108,14 +116,17 @@ export const unicodeSymbols: Symbols = {
     down: '†',
     paused: '‖',
     suspect: '?',
-    idle: ['─', '│'],
-    used: ['━', '┃'],
+    idle: ['┈', '┊'],
+    used: ['─', '│'],
+    heavy: ['━', '┃'],
     missing: ['╌', '┆'],
     unsent: '∅',
     lost: '×',
     partition: '░',
     stray: '≠',
     detour: ['╰', '╯'],
+    junctions: ' ╵╹╶╰┖╺┕┗╷│╿╭├┞┍┝┡╻╽┃┎┟┠┏┢┣╴╯┚─┴┸╼┶┺╮┤┦┬┼╀┮┾╄┒┧┨┰╁╂┲╆╊╸┙┛╾┵┹━┷┻┑┥┩┭┽╃┯┿╇┓┪┫┱╅╉┳╈╋',
+    arrivals: { up: '▲', down: '▼', left: '◀', right: '▶' },
     arrowheads: { up: '▴', down: '▾', left: '«', right: '»' },
     brailleBase: '\u2800',
   },
@@ -158,14 +169,17 @@ export const asciiSymbols: Symbols = {
     down: 'D',
     paused: 'P',
     suspect: '?',
-    idle: ['-', '|'],
-    used: ['=', 'H'],
+    idle: ['.', ':'],
+    used: ['-', '|'],
+    heavy: ['=', 'H'],
     missing: ['.', ':'],
     unsent: '0',
     lost: '~',
     partition: '/',
     stray: '%',
     detour: ['\\', '/'],
+    junctions: '+'.repeat(3 ** 4),
+    arrivals: { up: '^', down: 'v', left: '<', right: '>' },
     arrowheads: { up: '^', down: 'v', left: '<', right: '>' },
     brailleBase: '',
   },

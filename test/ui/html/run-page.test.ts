@@ -61,6 +61,14 @@ it("a small run's table matches the terminal's model at every event", () => {
   }
 })
 
+it('the network has the route to each node, from the time that the value arrives', () => {
+  const viewer = createViewer(simulate(buildHealingPlan()), undefined)
+  const { network } = buildRunData({ viewer, steps: [], bundle: undefined })
+  expect(network?.deliveries.map(({ to }) => to)).toEqual(['n2', 'n3'])
+  const path = network?.nodes.find(({ id }) => id === 'n2')?.path ?? []
+  expect([sampleAt(path, 100), sampleAt(path, 4000)]).toEqual([[], ['n1', 'n2']])
+})
+
 it('a busy run stays under 1 MB, and says what it left out', () => {
   const plan = advanceWithTraffic(grader, createPlaygroundPlan(grader, { nodes: 25, seed: 1 }), 10_000, 10)
   const html = renderPage(plan)

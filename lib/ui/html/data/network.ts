@@ -1,8 +1,11 @@
+import { pairwise } from '../../../common/collections.ts'
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
 import { layoutNodes } from '../../models/cluster/node-layout.ts'
 import { getNodeMarker } from '../../models/cluster/node-marker.ts'
+import { findPartitionSides } from '../../models/cluster/partition-sides.ts'
 import { healthAt } from '../../models/cluster/propagation.ts'
-import type { TopologyShape } from '../../models/cluster/topology-shape.ts'
+import { findPath, listFirstDeliveries } from '../../models/cluster/route.ts'
+import { isFullMesh, type TopologyShape } from '../../models/cluster/topology-shape.ts'
 import { listRivals } from '../../models/cluster/write-order.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { PageNetwork, PageNodeState, TimeSeries } from '../player/run-data.ts'
@@ -12,25 +15,33 @@ type Point = { id: string; x: number; y: number }
 
 const width = 440
 const margin = 32
-/** A larger mesh has too many edges to draw. */
-const maxMeshNodes = 8
 
 export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefined {
   const { shape } = viewer.network
   const { order } = shape
   if (order.length < 2) return undefined
-  const points = placeNodes(shape)
+  // Nodes don't move during playback, so a circle keeps the sides of one partition together.
+  const { partitions } = viewer.network
+  const partition = partitions.findLast(({ from }) => from <= viewer.at) ?? partitions[0]
+  const bySide = findPartitionSides(viewer.network, partition?.from ?? 0).flat()
+  const points = placeNodes(isFullMesh(shape) ? { ...shape, order: bySide } : shape)
+  const edges = order.length === 2 ? pairwise(order) : shape.edges
   const pairs = points.flatMap((a, index) => points.slice(index + 1).map((b) => [a, b] as const))
   const gap = pairs.reduce((min, [a, b]) => Math.min(min, Math.hypot(a.x - b.x, a.y - b.y)), Infinity)
-  const isSmallMesh = shape.edges.length === 0 && order.length <= maxMeshNodes
+  const { value } = viewer.flow
+  const samplePath = (node: string) => {
+    const times = value?.presence.get(node)?.flatMap(({ from, to }) => [from, to]) ?? []
+    return sampleSeries(times, (at) => findPath(value, node, at))
+  }
   const { caption, getStates } = buildNodeMarkers(viewer)
   return {
     caption,
     width,
     height: Math.max(...points.map(({ y }) => y)) + margin,
     radius: Math.round(Math.max(7, Math.min(22, gap * (shape.kind === 'grid' ? 0.28 : 0.38)))),
-    nodes: points.map((point) => ({ ...point, states: getStates(point.id) })),
-    edges: isSmallMesh ? pairs.map(([a, b]) => [a.id, b.id]) : shape.edges,
+    nodes: points.map((point) => ({ ...point, states: getStates(point.id), path: samplePath(point.id) })),
+    edges: isFullMesh(shape) ? [] : edges,
+    deliveries: listFirstDeliveries(value),
   }
 }
 

@@ -33,6 +33,22 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
     return start && end && <line className={className} x1={start.x} y1={start.y} x2={end.x} y2={end.y} />
   }
 
+  // Only a step selects a node, so a run without steps follows the last node that the value reached.
+  const target = selected ?? network.deliveries.at(-1)?.to
+  const path = sampleAt(positions.get(target ?? '')?.path ?? [], at) ?? []
+
+  function drawArrow(from: string, to: string, className: string) {
+    const [start, end] = [locate(from, to, 0), locate(from, to, 1)]
+    if (!start || !end) return null
+    const degrees = Math.round((Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI)
+    return (
+      <g key={`${from} ${to}`} className={className}>
+        {drawLine(from, to, 'shaft')}
+        <path d="M0 0L-6 -3V3Z" transform={`translate(${end.x} ${end.y}) rotate(${degrees})`} />
+      </g>
+    )
+  }
+
   const toPosition = (time: number) => timeToPosition(run.timeline, time)
   const messages = run.events.map(({ from = '', to = '', sentAt = Infinity, at: endsAt, kind }, index) => {
     const isLost = kind === 'loss' && at >= endsAt
@@ -78,6 +94,10 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
             </g>
           )
         })}
+        {network.deliveries.map(
+          ({ from, to, at: arrival }) => arrival <= at && drawArrow(from, to, 'delivery'),
+        )}
+        {path.slice(1).map((to, index) => drawArrow(path[index] ?? '', to, 'delivery selected-path'))}
         {nodes.map(({ id, x, y }, index) => {
           const state = states[index] ?? 'up'
           const { glyph, tone } = appearances[state]
@@ -102,6 +122,9 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
         })}
         {messages}
       </svg>
+      {network.deliveries.length > 0 && (
+        <div className="route">{path.length > 1 && `Route to ${target}: ${path.join(' → ')}`}</div>
+      )}
       <Legend states={nodes.flatMap((node) => node.states.map(([, state]) => state))} extra={symbols} />
     </Panel>
   )
@@ -134,6 +157,8 @@ function listSymbols(run: RunData, network: PageNetwork): string[] {
   )
   return [
     run.events.some(({ kind, from, to }) => kind === 'loss' && isNode(from) && isNode(to)) && '× dropped',
+    network.deliveries.length > 0 && '─▶ first delivery',
+    network.edges.length === 0 && 'Full mesh: idle links not drawn',
     cutMarks.has('//') && '// cut link',
     cutMarks.has('/') && '/ cut one way',
     run.rows.some(([, rows]) => hasSides(rows)) && 'A, B: sides of the partition',

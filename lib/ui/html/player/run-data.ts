@@ -70,8 +70,11 @@ export type PageNetwork = {
   width: number
   height: number
   radius: number
-  nodes: { id: string; x: number; y: number; states: TimeSeries<PageNodeState> }[]
+  nodes: { id: string; x: number; y: number; states: TimeSeries<PageNodeState>; path: TimeSeries<string[]> }[]
+  /** The topology. Empty for a full mesh, where only the links that were used are drawn. */
   edges: [string, string][]
+  /** The link on which each node first got the followed value, and when. */
+  deliveries: { from: string; to: string; at: number }[]
 }
 
 export type PageCell = [state: CellState, text: string, isUpToDate: boolean]

@@ -74,7 +74,11 @@ export function describeDelivery(
 }
 
 /** The nodes from the origin to `node`. The path starts later if a relay never stored the value. */
-function tracePath(value: PropagatedValue, node: string, { source, from, hops }: PresenceInterval): string[] {
+export function tracePath(
+  value: PropagatedValue,
+  node: string,
+  { source, from, hops }: PresenceInterval,
+): string[] {
   if (source === undefined || isClient(source)) return [node]
   const previous = value.presence
     .get(source)

@@ -1,9 +1,10 @@
 import { buildAdjacency, distancesFrom } from '../../../grading/checks/network/graph.ts'
 import type { TopologyShape } from './topology-shape.ts'
 
-export type NodePosition = { x: number; y: number; labelSide: 'left' | 'right' }
+export type GridPoint = { x: number; y: number }
+export type NodePosition = GridPoint & { labelSide: 'left' | 'right' }
 
-type LayoutBounds = { width: number; height: number }
+export type LayoutBounds = { width: number; height: number }
 type Layout = Map<string, NodePosition> | undefined
 
 /** Positions the nodes to show the topology's shape. Returns undefined if they don't fit. */
@@ -17,6 +18,9 @@ export function layoutNodes(shape: TopologyShape, bounds: LayoutBounds): Layout 
     case 'grid':
       return layoutRows(shape.order, shape.columns ?? 1, labelWidth, bounds, false)
     case 'ring':
+      return shape.order.length > 3
+        ? layoutRectangle(shape.order, labelWidth, bounds)
+        : layoutCircle(shape.order, labelWidth, bounds)
     case 'circle':
       // A circle of two nodes would be a vertical line.
       if (shape.order.length < 3)
@@ -50,7 +54,8 @@ function layoutRows(
   const stepX = columns < 2 ? labelWidth : Math.min(maxStep, Math.floor((width - labelWidth) / (columns - 1)))
   if (columns < 1 || stepX < labelWidth + (columns < 2 ? 0 : minEdgeLength)) return undefined
   const stepY = rowCount < 2 ? 1 : Math.min(maxStepY, Math.floor((height - 1) / (rowCount - 1)))
-  if (stepY < 1 || rowCount > height) return undefined
+  // Vertical edges need a line between the rows.
+  if ((rowCount > 1 && stepY < 2) || rowCount > height) return undefined
   return new Map(
     order.map((node, index) => {
       const [row, offset] = [Math.floor(index / columns), index % columns]
@@ -58,6 +63,56 @@ function layoutRows(
       return [node, { x: column * stepX, y: row * stepY, labelSide: 'right' as const }]
     }),
   )
+}
+
+/** Clockwise around a rectangle, so that every edge of a ring is horizontal or vertical. */
+function layoutRectangle(order: string[], labelWidth: number, { width, height }: LayoutBounds): Layout {
+  const rows = Math.min(Math.ceil(height / 2), Math.max(2, Math.floor(order.length / 4)))
+  const columns = Math.ceil(order.length / 2) - (rows - 2)
+  const stepX = Math.min(maxStepX + labelWidth, Math.floor((width - labelWidth) / (columns - 1)))
+  if (rows < 2 || stepX < labelWidth + minEdgeLength - 1) return undefined
+  const stepY = Math.min(maxStepY + 1, Math.floor((height - 1) / (rows - 1)))
+  const [right, bottom] = [(columns - 1) * stepX, (rows - 1) * stepY]
+  const points: GridPoint[] = []
+  for (let x = 0; x < right; x += stepX) points.push({ x, y: 0 })
+  for (let y = 0; y < bottom; y += stepY) points.push({ x: right, y })
+  // An odd ring has one node fewer along the bottom.
+  const bottomEdges = columns - 1 - (order.length % 2)
+  for (let edge = bottomEdges; edge > 0; edge--)
+    points.push({ x: Math.round((right * edge) / bottomEdges), y: bottom })
+  for (let y = bottom; y > 0; y -= stepY) points.push({ x: 0, y })
+  return new Map(points.map((point, index) => [order[index] ?? '', { ...point, labelSide: 'right' }]))
+}
+
+/**
+ * Puts the two sides of a partition on arcs that face each other across the column `wall`, below a line for headings.
+ * Returns undefined if there aren't two sides, or if they don't fit.
+ */
+export function layoutFacingSides(
+  sides: string[][],
+  bounds: LayoutBounds,
+): { positions: Map<string, NodePosition>; wall: number } | undefined {
+  const labelWidth = 2 + Math.max(...sides.flat().map((node) => node.length))
+  const largest = Math.max(...sides.map((side) => side.length))
+  const span = Math.min(bounds.height - 2, (maxStepY + 1) * (largest - 1))
+  const wall = getCenterX(bounds) - 1
+  const radius = wall - labelWidth + 1
+  if (sides.length !== 2 || span < 2 * (largest - 1) || radius < 2 * minEdgeLength) return undefined
+  const positions = new Map<string, NodePosition>()
+  for (const side of sides) {
+    const isLeft = side === sides[0]
+    for (const [index, node] of side.entries()) {
+      const fraction = side.length === 1 ? 0.5 : index / (side.length - 1)
+      const offset = Math.round((radius * (1 + Math.sin(Math.PI * fraction))) / 2)
+      const y = 1 + Math.round(span * fraction)
+      positions.set(node, {
+        x: isLeft ? wall - offset : wall + offset,
+        y,
+        labelSide: isLeft ? 'left' : 'right',
+      })
+    }
+  }
+  return { positions, wall }
 }
 
 /** Clockwise from the top, with labels on the outside. */
@@ -132,7 +187,7 @@ const maxCircleNodes = 16
 /** A terminal cell is about twice as tall as it is wide. */
 const cellAspectRatio = 2.2
 const maxCircleWidth = 64
-const maxStepX = 14
+const maxStepX = 12
 const maxSingleRowStepX = 44
 const maxStepY = 3
 const minEdgeLength = 3

@@ -38,6 +38,11 @@ export function detectShape(nodes: string[], topology: Topology | undefined): To
   return { kind: 'circle', order: nodes, edges: isComplete ? [] : edges }
 }
 
+/** Whether three or more nodes can all send to each other, so that an unused link says nothing. */
+export function isFullMesh({ order, edges }: TopologyShape): boolean {
+  return order.length > 2 && (edges.length === 0 || edges.length === (order.length * (order.length - 1)) / 2)
+}
+
 /** Undirected edges, including those that only one endpoint lists. */
 function listEdges(nodes: string[], topology: Topology): [string, string][] {
   const indexes = new Map(nodes.map((node, index) => [node, index]))

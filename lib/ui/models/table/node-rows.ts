@@ -1,6 +1,7 @@
 import { formatExactTime } from '../../../common/format.ts'
 import { describeCuts, listCutLinks } from '../cluster/active-faults.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
+import { findPartitionSides } from '../cluster/partition-sides.ts'
 
 /** A node ID, or the line between two sides of a partition. */
 export type NodeRow = string | { divider: string }
@@ -22,10 +23,7 @@ export function listNodeRows(network: NetworkView, at: number, formatTime = form
   const active = partitions.filter(({ from, to }) => from <= at && at < to)
   const newest = active.at(-1)
   if (newest === undefined) return nodes
-  const sides = findComponents(
-    nodes,
-    (a, b) => !active.some(({ links }) => links.has(`${a}>${b}`) || links.has(`${b}>${a}`)),
-  )
+  const sides = findPartitionSides(network, at)
   const since = `since ${formatTime(newest.from)}`
   // The user cut these links, and needs to see which ones and in which direction.
   const cuts = isLive ? describeCuts(network, at) : undefined
@@ -36,19 +34,4 @@ export function listNodeRows(network: NetworkView, at: number, formatTime = form
   const divider =
     cuts && listCutLinks(network, at).some(({ isOneWay }) => isOneWay) ? cuts : `partitioned ${since}`
   return sides.flatMap((side) => [{ divider }, ...side]).slice(1)
-}
-
-function findComponents(nodes: string[], areConnected: (a: string, b: string) => boolean): string[][] {
-  const unvisited = new Set(nodes)
-  const components: string[][] = []
-  for (const start of unvisited) {
-    const component = new Set([start])
-    for (const node of component) {
-      unvisited.delete(node)
-      for (const other of unvisited)
-        if (!component.has(other) && areConnected(node, other)) component.add(other)
-    }
-    components.push(nodes.filter((node) => component.has(node)))
-  }
-  return components
 }

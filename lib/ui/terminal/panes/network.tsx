@@ -1,18 +1,19 @@
 import { Box } from 'ink'
 import type { EvidenceKind } from '../../../grading/checks/finding.ts'
-import type { Canvas } from '../../format/render-options.ts'
+import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { hardWrap } from '../../format/text.ts'
+import { buildNetworkScene } from '../../models/cluster/network-scene.ts'
 import { hasReplicaState } from '../../models/cluster/network-view.ts'
-import { layoutNodes } from '../../models/cluster/node-layout.ts'
 import { getEvidenceKind } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { renderSelectedNode } from '../../text/viewer/node-details.ts'
+import { formatNodeHeading, renderSelectedNode } from '../../text/viewer/node-details.ts'
 import { formatHeadline, renderCenteredPlot } from '../../text/viewer/plot-pane.ts'
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { Paragraph } from '../components/text.tsx'
 import { useTheme } from '../hooks/use-theme.ts'
+import { useWindowSize } from '../hooks/use-window-size.ts'
 import type { RunState } from '../state/run.ts'
 import { MessagesPane } from './messages.tsx'
 import { PropagationTable } from './propagation-table.tsx'
@@ -48,9 +49,13 @@ export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tabl
 
 export function NetworkPane({ viewer, isFocused }: ViewerProps & { isFocused: boolean }) {
   const { symbols } = useTheme()
+  const headline = formatHeadline(viewer, symbols.separator)
+  const name = viewer.chart ? 'Chart' : 'Network'
+  // The border saves a line, but can't wrap a chart's summary or a playground's list of faults.
+  const isInBorder = !viewer.chart && !viewer.network.isLive
   return (
-    <Pane title={viewer.chart ? 'Chart' : 'Network'} isFocused={isFocused}>
-      <Paragraph>{formatHeadline(viewer, symbols.separator)}</Paragraph>
+    <Pane title={isInBorder ? `${name} ${headline}` : name} isFocused={isFocused}>
+      {!isInBorder && <Paragraph>{headline}</Paragraph>}
       <RunPlot viewer={viewer} />
     </Pane>
   )
@@ -67,19 +72,37 @@ export function RunPlot({ viewer, isOptional = false }: ViewerProps & { isOption
 }
 
 export function drawPlotIfItFits(viewer: RunViewerState, canvas: Canvas): string[] {
-  const fits = !viewer.chart && layoutNodes(viewer.network.shape, { ...canvas, height: canvas.height - 2 })
+  const { network, flow, chart, node, at } = viewer
+  const cursor = { at, since: at, node, focus: undefined }
+  const fits = !chart && buildNetworkScene(network, flow, cursor, { ...canvas, height: canvas.height - 2 })
   return fits ? renderCenteredPlot(viewer, canvas) : []
 }
 
+/** A larger cluster needs most of a short window for its links. */
+const maxNodesWithTallPane = 3
+const minTallPaneRows = 32
+
 export function NodePane({ viewer, isFullHeight = false }: ViewerProps & { isFullHeight?: boolean }) {
+  const { rows } = useWindowSize()
+  const theme = useTheme()
+  const isBelowPlot = hasPlot(viewer) && !isFullHeight
+  const isShort =
+    isBelowPlot &&
+    !viewer.chart &&
+    rows < minTallPaneRows &&
+    viewer.network.shape.order.length > maxNodesWithTallPane
+  const title = hasPlot(viewer) ? 'Node' : 'Node (no network in this run)'
+  // A short pane has its heading in the border.
+  const render = (style: RenderOptions) =>
+    renderSelectedNode(viewer, style)
+      .slice(isShort ? 1 : 0)
+      .flatMap((line) => hardWrap(line, style.width))
   return (
     <Pane
-      title={hasPlot(viewer) ? 'Node' : 'Node (no network in this run)'}
-      {...(hasPlot(viewer) && !isFullHeight ? { height: '30%' } : { isFocused: true })}
+      title={isShort ? `${title} ${formatNodeHeading(viewer, theme.paint)}` : title}
+      {...(isBelowPlot ? { height: isShort ? 4 : '30%' } : { isFocused: true })}
     >
-      <ScrollText
-        render={(style) => renderSelectedNode(viewer, style).flatMap((line) => hardWrap(line, style.width))}
-      />
+      <ScrollText render={render} />
     </Pane>
   )
 }

@@ -1,23 +1,29 @@
-import { distancesFrom } from '../../../grading/checks/network/graph.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import { padEnd, pluralize, truncate } from '../../format/text.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import { getNodeMarker, type NetworkCursor, type NodeMarker } from '../../models/cluster/node-marker.ts'
+import { findPartitionSides, formatSideName, maxDrawnSides } from '../../models/cluster/partition-sides.ts'
 import type { ValueFlow } from '../../models/cluster/value-flow.ts'
 import { markerStyles, renderNetworkLegend } from './legend.ts'
 
 /**
- * Draws one cell per node, grouped by hops from the value's origin. Nodes are labeled if there is space, and the
- * selected node always is.
+ * Draws one cell per node, grouped by side during a partition, and otherwise by hops from the value's origin.
+ * Nodes are labeled if there is space, and the selected node always is.
  */
 export function renderHopGroups(
   network: NetworkView,
   flow: ValueFlow,
   cursor: NetworkCursor,
   canvas: Canvas,
+  legendRows: number,
 ): string[] {
-  const { width, height, paint, symbols } = canvas
-  const groups = groupByHops(network, flow, height - 1)
+  const { width, paint, symbols } = canvas
+  const height = canvas.height - legendRows
+  const sides = findPartitionSides(network, cursor.at)
+  const groups =
+    sides.length > 1 && sides.length <= maxDrawnSides
+      ? sides.map((nodes, index) => ({ name: formatSideName(index), nodes }))
+      : groupByHops(network, flow, height)
   const indent = Math.max(...groups.map(({ name }) => name.length)) + 2
   const labelWidth = 2 + Math.max(...network.propagation.nodes.map((node) => node.length))
   const measureLayout = (cellWidth: number) => {
@@ -26,7 +32,7 @@ export function renderHopGroups(
     return { cellWidth, perRow, rows }
   }
   const layouts = [labelWidth, 2, 1].map(measureLayout)
-  const { cellWidth, perRow } = layouts.find(({ rows }) => rows < height) ?? measureLayout(1)
+  const { cellWidth, perRow } = layouts.find(({ rows }) => rows <= height) ?? measureLayout(1)
   const markers = new Set<NodeMarker>()
   const draw = (node: string) => {
     const marker = getNodeMarker(network, flow, node, cursor)
@@ -42,28 +48,24 @@ export function renderHopGroups(
       return truncate((heading + cells.join('')).trimEnd(), width, symbols.ellipsis)
     }),
   )
-  const visible =
-    lines.length < height ? lines : [...lines.slice(0, Math.max(0, height - 2)), symbols.ellipsis]
-  return [...visible.slice(0, Math.max(0, height - 1)), ...renderNetworkLegend(markers, canvas)]
+  const omission = lines.length > height ? 'links and some nodes not drawn' : 'links not drawn'
+  return [
+    ...lines.slice(0, Math.max(0, height)),
+    ...renderNetworkLegend(markers, canvas, legendRows, omission),
+  ]
 }
 
-/**
- * Uses distance in the topology, or the hops the value actually took if the program ignores the topology. Merges
- * adjacent distances to fit in `rows`.
- */
+/** Uses the hops that the value took. Merges adjacent counts to fit in `rows`. */
 function groupByHops(
-  { shape, propagation, trace, isLive }: NetworkView,
-  { value, ignoresTopology }: ValueFlow,
+  { propagation, isLive }: NetworkView,
+  { value }: ValueFlow,
   rows: number,
 ): { name: string; nodes: string[] }[] {
   const { nodes } = propagation
   // Hops mean nothing unless the value spread from one node.
   if (value === undefined || [...value.presence.values()].filter(([first]) => first?.hops === 0).length > 1)
     return [{ name: 'nodes', nodes }]
-  const origin = value.written?.node ?? nodes[0] ?? ''
-  const distances = distancesFrom(trace.plan.topology ?? {}, origin)
-  const hopsTo = (node: string) =>
-    shape.edges.length > 0 && !ignoresTopology ? distances.get(node) : value.presence.get(node)?.[0]?.hops
+  const hopsTo = (node: string) => value.presence.get(node)?.[0]?.hops
   const nearestFirst = nodes.toSorted((a, b) => (hopsTo(a) ?? 0) - (hopsTo(b) ?? 0))
   const farthest = hopsTo(nearestFirst.at(-1) ?? '') ?? 0
   const unreached = nodes.filter((node) => hopsTo(node) === undefined)

@@ -1,32 +1,60 @@
 import type { Tone } from '../../format/paint.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
-import { measureWidth } from '../../format/text.ts'
+import { measureWidth, truncate } from '../../format/text.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
 import type { NodeMarker } from '../../models/cluster/node-marker.ts'
+import { findPartitionSides } from '../../models/cluster/partition-sides.ts'
 
 /** `stray` marks a message between nodes that aren't neighbors. */
-export type EdgeMarker = 'unsent' | 'lost' | 'partition' | 'stray' | 'inFlight' | 'delivered'
+export type EdgeMarker =
+  | 'unsent'
+  | 'lost'
+  | 'partition'
+  | 'stray'
+  | 'inFlight'
+  | 'delivered'
+  | 'path'
+  | 'carried'
+  | 'idle'
 
-/** Explains as many of the markers in use as fit in `rows` lines, most important first. */
+/** Explains as many of the markers in use as fit in `rows` lines, most important first. `omission` always gets room. */
 export function renderNetworkLegend(
   usedMarkers: ReadonlySet<NodeMarker | EdgeMarker>,
   { symbols, paint, width }: RenderOptions,
-  rows = 1,
+  rows: number,
+  omission: string | undefined,
 ): string[] {
   const order = Object.keys(markerStyles) as (NodeMarker | EdgeMarker)[]
   const { network } = symbols
-  const glyphs = { ...network, inFlight: network.arrowheads.right, delivered: network.used[0] }
+  const glyphs = {
+    ...network,
+    inFlight: network.arrowheads.right,
+    delivered: network.used[0] + network.arrivals.right,
+    path: network.heavy[0] + network.arrivals.right,
+    carried: network.used[0],
+    idle: network.idle[0],
+  }
+  const note = omission ? paint('quiet', truncate(`(${omission})`, width, symbols.ellipsis)) : ''
+  const addNote = (line: string, row: number) => (row === rows - 1 ? `${line}  ${note}` : line).trim()
   const lines = Array<string>(rows).fill('')
   for (const marker of order.filter((candidate) => usedMarkers.has(candidate))) {
     const { label, tone } = markerStyles[marker]
     const entry = `${paint(tone, glyphs[marker])} ${label}`
-    const row = lines.findIndex((line) => measureWidth(`${line}  ${entry}`.trimStart()) <= width)
+    const row = lines.findIndex((line, index) => measureWidth(addNote(`${line}  ${entry}`, index)) <= width)
     if (row !== -1) lines[row] = `${lines[row]}  ${entry}`.trimStart()
   }
-  return lines
+  // Spare rows go on top, where they separate the legend from the picture.
+  const filled = lines.map(addNote).filter((line) => line !== '')
+  return [...Array<string>(rows - filled.length).fill(''), ...filled]
 }
 
-/** The number of rows is fixed, so that the graph doesn't move when a marker appears. */
-export const countLegendRows = ({ width, height }: Canvas) => (width < 100 && height >= 10 ? 2 : 1)
+/** Doesn't depend on the markers in use, so that the graph doesn't move when one appears. */
+export const countLegendRows = (network: NetworkView, at: number, { width, height }: Canvas) => {
+  if (width < 60 && height >= 14) return 3
+  // In a small pane, the headings of a partition's sides need the second row.
+  if (width < 40 && height >= 9 && findPartitionSides(network, at).length === 1) return 2
+  return height >= 11 ? 2 : 1
+}
 
 /** In the order of the legend. */
 export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: string; tone: Tone } } = {
@@ -42,9 +70,12 @@ export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: strin
   replaced: { label: 'has another value', tone: 'quiet' },
   paused: { label: 'paused', tone: 'warn' },
   inFlight: { label: 'in flight', tone: 'warn' },
-  fresh: { label: 'new', tone: 'fresh' },
+  fresh: { label: 'new', tone: 'title' },
   origin: { label: 'origin', tone: 'accent' },
-  present: { label: 'present', tone: 'good' },
-  delivered: { label: 'delivered', tone: 'good' },
+  present: { label: 'has it', tone: 'accent' },
+  delivered: { label: 'first delivery', tone: 'accent' },
+  path: { label: 'selected path', tone: 'strong' },
   pending: { label: 'not yet', tone: 'quiet' },
+  carried: { label: 'used link', tone: 'quiet' },
+  idle: { label: 'link', tone: 'quiet' },
 }

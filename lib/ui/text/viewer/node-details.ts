@@ -2,7 +2,7 @@ import { formatExactTime, formatJson } from '../../../common/format.ts'
 import { type Body, withoutIds } from '../../../simulator/protocol/message.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
-import { padEnd, sanitize, truncate, wrapIndented } from '../../format/text.ts'
+import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import { describeDelivery } from '../../models/cluster/delivery.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import {
@@ -14,6 +14,7 @@ import {
   presenceAt,
   valuesAt,
 } from '../../models/cluster/propagation.ts'
+import { findPath } from '../../models/cluster/route.ts'
 import { listLogs } from '../../models/playback/message-events.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 
@@ -38,12 +39,11 @@ export function renderSelectedNode(
   const missing = selectedFirst.filter((value) => !value.presence.has(node) || arrivesLater(value, node, at))
   const renderField = (name: string, text: string) =>
     text === '' ? [] : wrapIndented(`  ${paint('strong', padEnd(name, 6))} `, text, width)
-  const state = healthAt(propagation, node, at)
   const describeMissing = (value: PropagatedValue) =>
     network.isLive || value.presence.has(node)
       ? formatValueLabel(value)
       : `${formatValueLabel(value)} (never learns it)`
-  const title = `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` is ${state}`)}`
+  const title = formatNodeHeading({ network, node, at }, paint)
   const logs = renderField('logs', formatLastLog(network, node, at))
   if (stateSummary !== undefined) return [title, ...renderField('holds', sanitize(stateSummary)), ...logs]
   const reason =
@@ -55,6 +55,7 @@ export function renderSelectedNode(
     title,
     // The selected value comes first, because a short pane shows only a few lines.
     ...renderField('lacks', reason),
+    ...renderField('route', formatRoute(selected, node, at, style)),
     // Skip this field if the run tracks no values.
     ...(propagation.values.length === 0
       ? []
@@ -68,6 +69,28 @@ export function renderSelectedNode(
       : []),
     ...logs,
   ]
+}
+
+export function formatNodeHeading(
+  { network, node, at }: Pick<RunViewerState, 'network' | 'node' | 'at'>,
+  paint: RenderOptions['paint'],
+): string {
+  const state = healthAt(network.propagation, node, at)
+  return `${paint('title', node)}${paint('quiet', ` at ${formatExactTime(at)}`)}${state === 'up' ? '' : paint('bad', ` is ${state}`)}`
+}
+
+/** For example, "n1 → n2 → n5 · 2 hops". Empty unless the node got the value from another node. */
+function formatRoute(
+  value: PropagatedValue | undefined,
+  node: string,
+  at: number,
+  { symbols }: RenderOptions,
+): string {
+  const hops = value && presenceAt(value, node, at)?.hops
+  if (!hops) return ''
+  return (
+    findPath(value, node, at).join(` ${symbols.arrows.right} `) + symbols.separator + pluralize(hops, 'hop')
+  )
 }
 
 /** The node's latest client request and its reply, as [label, text] pairs. */

@@ -33,7 +33,7 @@ export function renderRunPlot(viewer: RunViewerState, canvas: Canvas, isAnnotate
 export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas): string[] {
   const lines = renderRunPlot(viewer, canvas, true)
   if (viewer.chart) return lines.length > 0 ? lines : ['Enlarge the window to see the chart.']
-  const legendRows = countLegendRows(canvas)
+  const legendRows = countLegendRows(viewer.network, viewer.at, canvas)
   const graph = lines.slice(0, -legendRows)
   const left = Math.min(...graph.map((line) => sanitize(line).search(/\S/)).filter((column) => column >= 0))
   const right = Math.max(...graph.map((line) => measureWidth(line)))

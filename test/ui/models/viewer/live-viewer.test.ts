@@ -177,7 +177,7 @@ test('a message in flight moves at the expected speed, and nothing is marked as 
     [51, 5000].map((at) => getProgress(plan, sent, at)),
   )
   expect(progress).toEqual([[0.5, 0.9]])
-  expect(renderRunPlot(viewer, canvas).at(-1)).toBe('» in flight  ◆ origin  ○ not yet')
+  expect(renderRunPlot(viewer, canvas).at(-1)).toBe('» in flight  ◆ origin  ○ not yet  ┈ link')
   expect(getClusterStatus(viewer)).toEqual({
     agreement: { kind: 'differ', nodes: ['n2', 'n3'] },
     messagesPerOperation: 1,

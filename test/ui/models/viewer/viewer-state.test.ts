@@ -63,7 +63,7 @@ describe.each<[string, Plan['faults']]>([
     const draw = (at: number) =>
       renderRunPlot({ ...viewer, at }, { ...plainStyle(76), height: 12 }, true).join('\n')
     expect(draw(499)).toContain('╌')
-    expect(draw(500)).toMatch(/n1─+×─+/)
+    expect(draw(500)).toMatch(/n1 ─+×─+/)
     expect(draw(500)).not.toContain('partitioned')
   })
 })

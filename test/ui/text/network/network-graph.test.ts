@@ -1,6 +1,6 @@
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
-import { fullMeshTopology, starTopology } from '../../../../lib/grading/scenarios/topologies.ts'
+import { fullMeshTopology, starTopology, treeTopology } from '../../../../lib/grading/scenarios/topologies.ts'
 import type { Plan, Topology } from '../../../../lib/simulator/trace/plan.ts'
 import type { Canvas } from '../../../../lib/ui/format/render-options.ts'
 import { asciiSymbols } from '../../../../lib/ui/format/symbols.ts'
@@ -32,46 +32,50 @@ function draw(topology: Topology, at: number, options: DrawOptions = {}): string
 describe('renderNetwork', () => {
   it('shows node states and messages in flight', () => {
     expect(draw(line(5), 115)).toEqual([
-      expect.stringMatching(/^◆ n1━+\+ n2━+»━+○ n3─+○ n4─+○ n5$/),
-      '» in flight  + new  ◆ origin  ━ delivered  ○ not yet',
+      expect.stringMatching(/^◆ n1 ─+▶\+ n2 ─+»─+○ n3 ┈+○ n4 ┈+○ n5$/),
+      '',
+      '» in flight  + new  ◆ origin  ─▶ first delivery  ○ not yet',
     ])
   })
 
   it('marks dropped messages and unreached nodes', () => {
     const links = [{ from: ['n2'], to: ['n3'] }]
     const partition = { kind: 'partition', name: 'p', from: 0, to: 5000, links } as const
-    expect(draw(line(3), 130, { plan: { faults: [partition] } })[0]).toMatch(/^◆ n1━+● n2╌+░╌+! n3$/)
+    expect(draw(line(3), 130, { plan: { faults: [partition] } })[0]).toMatch(/^◆ n1 ─+▶● n2 ╌+×╌*░→╌+! n3$/)
     const crash = { kind: 'crash', node: 'n3', at: 0 } as const
-    expect(draw(line(3), 130, { plan: { faults: [crash] } })[0]).toMatch(/^◆ n1━+● n2╌+×╌+† n3$/)
+    expect(draw(line(3), 130, { plan: { faults: [crash] } })[0]).toMatch(/^◆ n1 ─+▶● n2 ╌+×╌+† n3$/)
   })
 
   it('marks a link on which the value was never sent', () => {
     // n2 doesn't list n3 as a neighbor.
     const oneSided = { n1: ['n2'], n2: ['n1'], n3: ['n2'] }
-    expect(draw(oneSided, 130)[0]).toMatch(/^◆ n1━+● n2─+∅─+! n3$/)
+    expect(draw(oneSided, 130)[0]).toMatch(/^◆ n1 ─+▶● n2 ┈+∅┈+! n3$/)
     const focus = { from: 'n1', to: 'n3', unsent: true }
     expect(draw(fullMeshTopology(3), 50, { cursor: { focus } }).join('')).toContain('∅')
   })
 
   it('draws a message outside the topology as a labeled detour', () => {
     const text = draw(fullMeshTopology(3), 200, { drawnAs: line(3) })
-    expect(text.join('\n')).toMatch(/^◆ n1━+● n2━+● n3\n╰━+≠━+╯/)
+    expect(text.join('\n')).toMatch(/^◆ n1 ─+▶● n2 ─+● n3\n╰─+≠─+▶╯/)
     expect(text.at(-1)).toContain('≠ not a neighbor')
     const inFlight = draw(fullMeshTopology(3), 101, { drawnAs: line(3) })
-    expect(inFlight[1]).toMatch(/^╰━+»━+≠━+╯$/)
+    expect(inFlight[1]).toMatch(/^╰─+»─+≠─+╯$/)
   })
 
-  it('groups nodes by hop count if messages would obscure the topology', () => {
-    const text = draw(fullMeshTopology(9), 200, { drawnAs: grid(3) })
+  it('groups nodes by hop count if the route has no room, and says so', () => {
+    const text = draw(fullMeshTopology(9), 200, { drawnAs: grid(3), canvas: { height: 3, width: 48 } })
+    expect(text.at(-1)).toContain('(links not drawn)')
     expect(text.slice(0, 2)).toEqual(['origin  ◆n1', '1 hop   ●n2 ●n3 ●n4 ●n5 ●n6 ●n7 ●n8 ●n9'])
-    expect(draw(fullMeshTopology(9), 200, { drawnAs: grid(3), hasValue: false })[0]).toMatch(/^nodes +○n1 /)
+    expect(
+      draw(fullMeshTopology(9), 200, { drawnAs: grid(3), hasValue: false, canvas: { height: 3 } })[0],
+    ).toMatch(/^nodes +○n1 /)
   })
 
   it('marks partitioned edges until the partition heals', () => {
     const links = [{ from: ['n4'], to: ['n5'] }]
     const plan = { faults: [{ kind: 'partition', name: 'p', from: 20, to: 60, links } as const] }
-    expect(draw(line(5), 40, { plan })[0]).toMatch(/n4─+░─+○ n5$/)
-    expect(draw(line(5), 70, { plan })[0]).toMatch(/n4─+○ n5$/)
+    expect(draw(line(5), 40, { plan })[0]).toMatch(/n4 ┈+░→┈+○ n5$/)
+    expect(draw(line(5), 70, { plan })[0]).toMatch(/n4 ┈+○ n5$/)
   })
 
   it('keeps node positions stable over time', () => {
@@ -102,6 +106,52 @@ describe('renderNetwork', () => {
       const graph = lines.slice(0, -1).join('')
       expect(graph.match(/[◆+●○]/g)).toHaveLength(Object.keys(topology).length)
     }
+  })
+
+  it.each([
+    ['grid', grid(5)],
+    ['line', line(25)],
+    ['ring', ring(25)],
+    ['star', starTopology(25)],
+    ['binary tree', treeTopology(25, 2)],
+    ['4-ary tree', treeTopology(25, 4)],
+  ])('shows all 24 first deliveries of a %s in the space of an 80x24 screen', (_, topology) => {
+    const lines = draw(topology, 900, { canvas: { width: 76, height: 11 } })
+    expect(
+      lines
+        .slice(0, -1)
+        .join('')
+        .match(/[▶◀▲▼]/g),
+    ).toHaveLength(24)
+    expect(lines.at(-1)).not.toContain('not drawn')
+  })
+
+  it("keeps a grid's vertical edges, or says that it doesn't", () => {
+    expect(
+      draw(grid(5), 50, { canvas: { height: 10 } })
+        .join('')
+        .match(/┊/g),
+    ).toHaveLength(20)
+    expect(draw(grid(5), 50, { canvas: { height: 9 } }).at(-1)).toContain('not drawn')
+  })
+
+  it("emphasizes the selected node's path once the value has arrived", () => {
+    const cursor = { node: 'n3' }
+    expect(draw(line(4), 200, { cursor })[0]).toMatch(/^◆ n1 ━+▶● n2 ━+▶● n3 ─+▶● n4$/)
+    expect(draw(line(4), 115, { cursor })[0]).not.toContain('━')
+  })
+
+  it('groups a mesh by the sides of a partition, and counts the links that it omits', () => {
+    const links = [{ from: ['n1', 'n3'], to: ['n2', 'n4'] }]
+    const plan = { faults: [{ kind: 'partition', name: 'p', from: 0, to: 5000, links } as const] }
+    const lines = draw(fullMeshTopology(4), 200, { plan })
+    const listSide = (side: number) => lines.flatMap((text) => text.split('░')[side]?.match(/n\d/g) ?? [])
+    expect([listSide(0), listSide(1)]).toEqual([
+      ['n1', 'n3'],
+      ['n2', 'n4'],
+    ])
+    expect(lines.join('\n')).toMatch(/×.*░.*! n2\n.*2 dropped/)
+    expect(lines.at(-1)).toContain('2 of 5 used links not drawn')
   })
 
   it('supports ASCII-only output', () => {

@@ -1,0 +1,101 @@
+import { countPrefix, pairwise } from '../../../common/collections.ts'
+import { findPartitionOnLink } from '../../../grading/checks/partitions.ts'
+import type { NetworkView } from './network-view.ts'
+import type { NetworkCursor } from './node-marker.ts'
+import { healthAt } from './propagation.ts'
+import { type DirectedLink, findPath, getPairKey, listFirstDeliveries } from './route.ts'
+import {
+  getProgress,
+  isOutsideTopology,
+  isUnsent,
+  type ValueFlow,
+  type ValueTransmission,
+} from './value-flow.ts'
+
+/** From least to most prominent. A `carried` link had a message that wasn't a first delivery. */
+export const linkRoles = ['idle', 'carried', 'broken', 'sending', 'delivered', 'path'] as const
+export type LinkRole = (typeof linkRoles)[number]
+
+/** `stray` is a message between nodes that aren't neighbors. `position` runs from 0 at `from` to 1 at the other node. */
+export type LinkMark = {
+  kind: 'unsent' | 'partition' | 'oneWay' | 'arrival' | 'lost' | 'inFlight' | 'stray'
+  from: string
+  position: number
+}
+
+/** Covers both directions. The most important marks come first, because a short link has no room for all. */
+export type LinkState = DirectedLink & { role: LinkRole; marks: LinkMark[] }
+
+/** What has happened to the selected value on each of `links` by the cursor's time. */
+export function listLinkStates(
+  network: NetworkView,
+  flow: ValueFlow,
+  { at, node, focus }: NetworkCursor,
+  links: DirectedLink[],
+): LinkState[] {
+  const path = pairwise(findPath(flow.value, node, at)).map(([from, to]) => ({ from, to }))
+  const pathKeys = new Set(path.map(getPairKey))
+  const arrivals = [...path, ...listFirstDeliveries(flow.value).filter((delivery) => delivery.at <= at)]
+  const arrivalKeys = new Set(arrivals.map(({ from, to }) => `${from} ${to}`))
+  const edgeKeys = new Set(network.shape.edges.map(([from, to]) => getPairKey({ from, to })))
+  const isCut = ({ from, to }: DirectedLink) =>
+    findPartitionOnLink(network.partitions, from, to, at) !== undefined
+
+  function isMissing({ from, to }: DirectedLink): boolean {
+    if (focus?.unsent && focus.from === from && focus.to === to) return true
+    return !network.isLive && edgeKeys.has(getPairKey({ from, to })) && isUnsent(flow, from, to, at)
+  }
+
+  /** Once a fault is over, the link works again, and only a mark shows the drop. */
+  function isStillBroken(dropped: ValueTransmission): boolean {
+    if (dropped.outcome === 'partition') return isCut(dropped)
+    return dropped.outcome !== 'crashed' || healthAt(network.propagation, dropped.to, at) !== 'up'
+  }
+
+  return links.map((link) => {
+    const directions = [link, { from: link.to, to: link.from }]
+    const latest = directions.flatMap(
+      ({ from, to }) => findLatest(flow.links.get(`${from} ${to}`) ?? [], at) ?? [],
+    )
+    const inFlight = latest.filter(({ endsAt }) => endsAt > at)
+    const dropped = latest.filter(({ endsAt, outcome }) => endsAt <= at && outcome !== 'arrives')
+    const delivered = directions.filter(({ from, to }) => arrivalKeys.has(`${from} ${to}`))
+    const cuts = directions.filter(isCut)
+    const strays = latest.filter((sent) => isOutsideTopology(network, sent))
+    const applies: Record<LinkRole, boolean> = {
+      idle: true,
+      carried: latest.length > 0,
+      broken: dropped.some(isStillBroken),
+      sending: inFlight.length > 0,
+      delivered: delivered.length > 0,
+      path: pathKeys.has(getPairKey(link)),
+    }
+    const marks = [
+      ...createMarks('unsent', directions.filter(isMissing), 0.5),
+      ...createMarks('partition', cuts.slice(0, 1), 0.5),
+      ...createMarks('arrival', delivered, 1),
+      ...createMarks('oneWay', cuts.length === 1 ? cuts : [], 0.5),
+      ...createMarks('lost', dropped, 0.4),
+      // Links share the cells next to a node, so a mark there could be read as being on another link.
+      ...inFlight.flatMap((sent) =>
+        createMarks('inFlight', [sent], 0.25 + getProgress(network.trace.plan, sent, at) / 2),
+      ),
+      ...createMarks('stray', strays.slice(0, 1), 0.5),
+    ]
+    return {
+      from: link.from,
+      to: link.to,
+      role: linkRoles.findLast((role) => applies[role]) ?? 'idle',
+      marks,
+    }
+  })
+}
+
+/** The last of one link's messages that was sent by time `at`. */
+export function findLatest(sent: ValueTransmission[], at: number): ValueTransmission | undefined {
+  return sent[countPrefix(sent, ({ sentAt }) => sentAt <= at) - 1]
+}
+
+function createMarks(kind: LinkMark['kind'], links: DirectedLink[], position: number): LinkMark[] {
+  return links.map(({ from }) => ({ kind, from, position }))
+}
