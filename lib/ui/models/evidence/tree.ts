@@ -21,6 +21,8 @@ export function buildTreeEvidence(
   const wrong = failure ? (check.nodes ?? [failure.node]) : []
   // Starting at the first node that the failure mentions makes each depth a distance from it.
   const root = value?.written?.node ?? check.steps?.[0]?.node ?? nodes[0] ?? ''
+  // A shrunk run may ask only some of the nodes, and the others could connect the tree.
+  const unconnected = neighbors.size === nodes.length ? 'no path' : ''
   const rows = new Map<string, EvidenceRow>()
   const unvisited = new Set(nodes)
 
@@ -29,9 +31,9 @@ export function buildTreeEvidence(
     rows.set(node, {
       cells: [
         node,
-        isConnected ? String(depth) : 'no path',
+        isConnected ? String(depth) : unconnected,
         String(own?.length ?? ''),
-        sanitize(own?.join(' ') ?? ''),
+        sanitize(own?.join(' ') ?? (value ? '' : 'not reported in this run')),
       ],
       depth,
       isWrong: wrong.includes(node),

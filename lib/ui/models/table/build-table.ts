@@ -24,6 +24,12 @@ export function buildPropagationModel(network: NetworkView, cursor: TableCursor)
     .sort((a, b) => rank(a) - rank(b))
   const [worst] = marked
   if (worst === undefined) return { ...table, marked }
+  if (cursor.isFollowing && marked.length > 1 && marked.every(({ mark }) => mark === 'late'))
+    return {
+      ...table,
+      marked,
+      summary: `${marked.length} of ${table.writtenColumns.length} values are late so far`,
+    }
   const where = describeNodes(worst.nodes, network.propagation.nodes.length)
   const others = marked.length > 1 ? ` (${pluralize(marked.length, table.noun)} affected)` : ''
   return { ...table, marked, summary: table.describeMark(worst, where) + others }

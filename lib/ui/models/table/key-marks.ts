@@ -55,7 +55,9 @@ export function judgeKey(
     const wasDiscarded = (write: PropagatedValue) => findRemoval(network, write, node, at)?.isCrash === false
     const isGone = (write: PropagatedValue) => !current.includes(write)
     const isDue =
-      isOverdue || (blamed && node === failure?.node) || contradictsCheck(node, key, held, failure)
+      isOverdue ||
+      (blamed && (node === failure?.node || !blamed.presence.has(node))) ||
+      contradictsCheck(node, key, held, failure)
     const lost = lacking.find(
       (write) => (isDue || write === blamed) && (wasDiscarded(write) || isGone(write)),
     )

@@ -2,14 +2,23 @@ import { formatExactTime } from '../../../common/format.ts'
 import { describeCuts, listCutLinks } from '../cluster/active-faults.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { findPartitionSides } from '../cluster/partition-sides.ts'
+import { hasLatencies } from './latency.ts'
 
 /** A node ID, or the line between two sides of a partition. */
 export type NodeRow = string | { divider: string }
 
-/** Above this many nodes, the table has a row per value and a character per node, so that every node is visible. */
 const maxNodeRows = 9
+const maxValueColumns = 12
 
-export const hasValueRows = ({ propagation }: NetworkView) => propagation.nodes.length > maxNodeRows
+export const hasManyNodes = ({ propagation }: NetworkView) => propagation.nodes.length > maxNodeRows
+
+/** Whether the table has a row per value and a character per node. A playground's table keeps its layout as it grows. */
+export function hasValueRows(network: NetworkView): boolean {
+  const { isLive, propagation } = network
+  return (
+    hasManyNodes(network) || (!isLive && hasLatencies(network) && propagation.values.length > maxValueColumns)
+  )
+}
 
 const maxSides = 3
 

@@ -54,7 +54,7 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
       return { state: 'overwritten', text: formatLoss(discarded), shortText: formatLoss(discarded) }
     if (held.length === 0) return { state: 'absent' }
     const intervals = held.flatMap((write) => presenceAt(write, node, at) ?? [])
-    const text = held.map(formatStored).join(' | ')
+    const text = held.map(formatStored).join(', ')
     const cell = { text, shortText: text, changedAt: Math.max(...intervals.map(({ from }) => from)) }
     if (!isUpToDate)
       return {
@@ -132,7 +132,7 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
     totals: { row: 'correct', column: 'correct' },
     describeExpected(column) {
       const { kind, entries } = getColumn(column).expected
-      return entries.map(formatStored).join(kind === 'all-of' ? ' | ' : ' or ')
+      return entries.map(formatStored).join(kind === 'all-of' ? ', ' : ' or ')
     },
     findMark: (node, column) => getColumn(column).replicas.get(node)?.error?.mark,
     describeMark,
@@ -153,7 +153,7 @@ const formatLoss = (write: PropagatedValue) => `lost ${formatShort(write)}`
 
 /** The replica's real state, and then what's wrong with it. */
 function formatError(held: PropagatedValue[], { mark, entry }: NonNullable<KeyReplica['error']>): string {
-  const state = held.map(formatShort).join(' | ')
+  const state = held.map(formatShort).join(', ')
   if (held.length === 0) return `${mark} ${formatShort(entry)}`
   if (mark === 'lost' && held.includes(entry)) return `${state} (lost another ${formatShort(entry)})`
   return held.length === 1 && held[0] === entry

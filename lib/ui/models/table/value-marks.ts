@@ -6,6 +6,7 @@ import {
   type PropagatedValue,
   presenceAt,
 } from '../cluster/propagation.ts'
+import { supportsRemoval } from '../cluster/traffic.ts'
 import { createDeadline } from '../expected/deadline.ts'
 import { type ExpectedElement, expectElement } from '../expected/elements.ts'
 import type { CellMark, TableCursor } from './table-model.ts'
@@ -27,6 +28,9 @@ export function createValueJudge(network: NetworkView, { at, failure }: TableCur
     const writtenAt = updates[0]?.arrival.at ?? Infinity
     const lateAt = latency && writtenAt >= (latency.from ?? 0) ? writtenAt + latency.maxMs : Infinity
     const hasRemoves = updates.some(({ kind }) => kind === 'remove')
+    // Once a failure about one value is on display, others that will miss their deadline too mustn't look harmless.
+    const foreseesDeadline =
+      failure?.result.nodes !== undefined && deadline <= network.propagation.end && !supportsRemoval(network)
     const finding = failure?.result.value === value.value ? failure : undefined
     const isNamed = (node: string) =>
       finding?.result.shows !== 'tree' && finding?.result.nodes?.includes(node)
@@ -64,7 +68,10 @@ export function createValueJudge(network: NetworkView, { at, failure }: TableCur
           other.event.at <= at,
       )
       if (isImpossible || (removal && !removal.isCrash && !hasRemoves)) return 'lost'
-      if (at >= deadline || isBlamed) return removal ? 'lost' : 'missing'
+      const staysAbsent = () =>
+        !value.presence.get(node)?.some(({ from }) => from > at) && network.index.liveNodes.has(node)
+      if (at >= deadline || isBlamed || (foreseesDeadline && staysAbsent()))
+        return removal ? 'lost' : 'missing'
       return at > lateAt ? 'late' : undefined
     }
 

@@ -43,6 +43,8 @@ function findWorstColumn(
   { marked, writtenColumns }: PropagationModel,
   getLatency: RowOptions['getLatency'],
 ): number | undefined {
-  // The headline describes the first marked column, so that one has to be visible.
-  return marked[0]?.column ?? (getLatency && maxBy(writtenColumns, getLatency))
+  const [first] = marked
+  // Any other mark is worse than being late, and the headline describes the first.
+  if (getLatency === undefined || marked.some(({ mark }) => mark !== 'late')) return first?.column
+  return maxBy(first ? marked.map(({ column }) => column) : writtenColumns, getLatency)
 }

@@ -82,7 +82,7 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
     mark: 'late' | undefined,
     isExpected: boolean,
   ): PropagationCell {
-    if (!isExpected) return { state: 'stale', text: 'present', shortText: 'has it', changedAt: from }
+    if (!isExpected) return { state: 'stale', text: 'still has', shortText: 'has it', changedAt: from }
     if (hops === 0 && !mark) return { state: 'origin', isCorrect: true, shortText: 'origin', changedAt: from }
     // An element can be added again and again, so it has no single latency.
     const latencyMs = hasRemoves ? undefined : from - (value.written?.at ?? getOriginTime(value))
@@ -98,6 +98,10 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
     const { maxMs, from = 0 } = network.trace.plan.expects?.latency ?? {}
     const isTimed = maxMs !== undefined && (updates[0]?.arrival.at ?? 0) >= from
     if (outcome === 'present' && isTimed) return `in ${formatShortTime(maxMs)}`
+    const { failure } = cursor
+    const isNamed = failure?.result.value === getValue(column).value
+    if (isNamed && failure.result.nodes?.some((node) => getJudgment(column).findMark(node) === 'late'))
+      return `by ${formatShortTime(failure.at)}`
     if (outcome === 'unwritten') return listHolders(getValue(column), at).length > 0 ? 'absent' : ''
     return outcome
   }

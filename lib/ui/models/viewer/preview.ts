@@ -18,12 +18,15 @@ export const maxLiveEvents = 20_000
 const shownValues = 12
 /** The most nodes that fit across 80 columns. */
 const maxVisibleNodes = 50
+const maxStoreNodes = 6
 
 /** How worthwhile a run is to watch: 0 if nothing can spread in it, and more for a larger cluster that still fits. */
 export function ratePreview({ plan, events }: Trace): number {
   const { length } = plan.nodes
   if (length === 1 || !observesReplicas(plan) || !events.some(({ kind }) => kind === 'learn')) return 0
-  return length > maxVisibleNodes ? 2 : length
+  // A store's values only fit in the cells of a small cluster.
+  const isStore = plan.observe !== undefined && 'keys' in plan.observe
+  return length > (isStore ? maxStoreNodes : maxVisibleNodes) ? 1 : length
 }
 
 /** A preview that is still playing gives way only to a much larger cluster. */
@@ -63,8 +66,12 @@ function buildPreviewTimeline({ network, explanation }: RunViewerState): Timelin
   const valueCount = hasLatencies(network)
     ? Math.ceil(2 * (shownValues + getLatencyScale(network).concurrency))
     : Infinity
-  const until = values[valueCount]?.written?.at ?? end
   const failureTimes = explanation ? [explanation.violation.at, ...explanation.steps.map(({ at }) => at)] : []
+  // The replicas may recover later, and the last frame should show the failure.
+  const until = Math.min(
+    values[valueCount]?.written?.at ?? end,
+    explanation ? Math.max(...failureTimes) : end,
+  )
   const times = [...new Set([...changeTimes.filter((at) => at <= until), ...failureTimes])].sort(
     (a, b) => a - b,
   )

@@ -142,7 +142,10 @@ const valueRowKeys = new Map<KeyBinding, KeyBinding>([
   [nextValue, bind('nextValue', { kind: 'node', by: 1 }, 'Select the next node', { label: 'node' })],
 ])
 
-const skipPreview = bind('open', 'skip-preview', 'Skip the playback', { label: 'skip playback' })
+const skipPreview = bind('open', 'skip-preview', 'Skip the playback', {
+  label: ({ run }) =>
+    run?.smallest?.trace.plan.shrunkFrom ? 'skip to a smaller run that fails the same way' : 'skip playback',
+})
 
 const showRerun = bindAction('show-rerun', 'Show the rerun: how your edit changed the failing run', {
   label: 'rerun',

@@ -71,5 +71,7 @@ function pickNextRun({ completed, previewed, viewer }: RunState): CompletedRun |
       : outcome === 'holds'
   })
   const unseen = candidates.filter(({ scenario }) => previewed.every((other) => other.scenario !== scenario))
-  return maxBy(unseen.length > 0 ? unseen : candidates, ({ trace }) => (trace ? ratePreview(trace) : 0))
+  const rate = (run: CompletedRun) =>
+    (run.trace ? ratePreview(run.trace) : 0) * (unseen.includes(run) ? 2 : 1)
+  return maxBy(candidates, rate)
 }

@@ -21,7 +21,7 @@ const appearances: Record<CellState | 'new', Appearance> = {
   wrong,
   duplicated: wrong,
   missing: { tone: 'alarm', glyph: ({ network }) => network.never },
-  late: { tone: 'alarm', glyph: () => 'L' },
+  late: { tone: 'bad', glyph: () => 'L' },
   origin: { tone: 'accent', glyph: ({ network }) => network.origin },
   present: { tone: 'accent', glyph: ({ network }) => network.present },
   new: { tone: 'accent', glyph: ({ network }) => network.fresh },

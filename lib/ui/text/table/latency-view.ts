@@ -54,7 +54,7 @@ export function renderLatencySummary(
       times.filter((ms) => Math.max(1, Math.ceil((ms / scaleMs) * histogramBins)) === bin + 1).length,
   )
   const histogram = counts.map((count) => formatLevel(count / Math.max(...counts), symbols.levels)).join('')
-  const title = paint('strong', 'latency so far:')
+  const title = paint('strong', `${times.length} complete:`)
   const full = `${title} ${figures}  0 ${paint('accent', histogram)} ${formatShortTime(scaleMs)}`
   return times.length >= histogramBins && measureWidth(full) <= width ? full : `${title} ${figures}`
 }

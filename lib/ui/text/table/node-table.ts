@@ -42,7 +42,7 @@ function formatExpected({ layout, model, symbols }: TableContext): string[] {
   if (layout.density === 'glyph')
     return [
       truncate(
-        `${model.columns[model.focusColumn]?.label}: ${model.describeExpected(model.focusColumn)}`,
+        ` ${model.columns[model.focusColumn]?.label}: ${model.describeExpected(model.focusColumn)}`,
         sumWidths(layout.columns),
         symbols.ellipsis,
       ),
@@ -99,9 +99,10 @@ function formatCells(
   }))
   if (density !== 'glyph')
     return cells.map(({ glyph, label, tone, isSelected }) => {
+      const isWrong = tone === 'alarm' || tone === 'bad'
       const suffix = label && ` ${label}`
-      if (isSelected) return paint(tone === 'alarm' ? tone : 'selected', `[${glyph}${suffix}]`)
-      return tone === 'alarm' ? ` ${paint('bad', glyph + suffix)}` : ` ${paint(tone, glyph)}${suffix}`
+      if (isSelected) return paint(isWrong ? 'alarm' : 'selected', `[${glyph}${suffix}]`)
+      return isWrong ? ` ${paint('bad', glyph + suffix)}` : ` ${paint(tone, glyph)}${suffix}`
     })
 
   return [

@@ -6,6 +6,7 @@ import { formatClockSkew } from '../../models/cluster/active-faults.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import { buildPropagationModel } from '../../models/table/build-table.ts'
 import { listEventsUntil } from '../../models/table/column-history.ts'
+import { hasLatencies } from '../../models/table/latency.ts'
 import { listNodeRows } from '../../models/table/node-rows.ts'
 import type { ColumnEvent, PropagationModel, TableCursor } from '../../models/table/table-model.ts'
 import { renderLegend } from './cells.ts'
@@ -34,9 +35,12 @@ const maxLegendWidth = 60
 /** A row for each node, and a column for each value, key or member. */
 export function buildPropagationView(
   network: NetworkView,
-  cursor: TableCursor,
+  selected: TableCursor,
   canvas: Canvas,
 ): PropagationView {
+  // A playground's viewer follows the newest value by itself.
+  const followsNewest = selected.isFollowing && !selected.failure && !network.isLive && hasLatencies(network)
+  const cursor = followsNewest ? { ...selected, value: undefined } : selected
   const { width, height, paint, symbols } = canvas
   const model = buildPropagationModel(network, cursor)
   const measureLabel = (node: string) =>
@@ -194,15 +198,20 @@ export function renderSelection(
 ): string[] {
   const column = model.columns[model.focusColumn]
   if (node === undefined || column === undefined) return []
-  const title = paint(
-    'title',
-    `${titles[model.noun]} ${truncate(column.label, 20, symbols.ellipsis)} at ${node}:`,
+  const describe = (other: string, tone: 'title' | 'bad') => {
+    const title = `${titles[model.noun]} ${truncate(column.label, 20, symbols.ellipsis)} at ${other}:`
+    return `${paint(tone, title)} ${model.describeCell(other, model.focusColumn, symbols.arrows.right)}`
+  }
+  // A failure often selects the sender, whose own cell is fine.
+  const victim = model.marked.find((marked) => marked.column === model.focusColumn)?.nodes[0]
+  const showsVictim = victim !== undefined && model.findMark(node, model.focusColumn) === undefined
+  const own = wrap(describe(node, 'title'), width)
+  const other = showsVictim ? wrap(describe(victim, 'bad'), width) : []
+  const [first = '', ...rest] =
+    other.length > 1 ? other : [...(showsVictim ? [own.join(' ')] : own), ...other]
+  return (rest.length === 0 ? ['', first] : [first, rest.join(' ')]).map((line) =>
+    truncate(line, width, symbols.ellipsis),
   )
-  const [first = '', ...rest] = wrap(
-    `${title} ${model.describeCell(node, model.focusColumn, symbols.arrows.right)}`,
-    width,
-  )
-  return rest.length === 0 ? ['', first] : [first, truncate(rest.join(' '), width, symbols.ellipsis)]
 }
 
 /** A title and the latest events that fit. */

@@ -14,7 +14,7 @@ import type { PropagationCell, PropagationModel, TableCursor } from '../../model
 import { pickValueRows, type ValueRows } from '../../models/table/value-rows.ts'
 import { renderLegend, styleCell } from './cells.ts'
 import { formatBarHeading, formatLevel, renderLatencyBar, renderLatencySummary } from './latency-view.ts'
-import { shadeSides, layOutStrip, type NodeStrip, renderRuler, renderStrip } from './node-strip.ts'
+import { layOutStrip, type NodeStrip, renderRuler, renderStrip, shadeSides } from './node-strip.ts'
 import {
   appendHistory,
   formatOverflow,
@@ -41,6 +41,8 @@ const minLabelWidth = 7
 const maxLabelWidth = 12
 const minBarWidth = 12
 const maxBarWidth = 40
+/** Cells spread out only if the latency and its bar still get this much. */
+const minSideWidth = 25
 /** Notes give way until this many values fit. */
 const minValueRows = 5
 /** Printed output has no height, but a thousand rows would help no one. */
@@ -55,7 +57,7 @@ export function buildValueRowsView(
   const context = createContext(network, cursor, canvas)
   const { model, strip, labelWidth, spreads, height, width, paint, symbols } = context
   const isFollowing = cursor.isFollowing || (cursor.value ?? cursor.member) === undefined
-  const hasSelection = !(isFollowing && model.noun === 'value')
+  const hasSelection = !isFollowing || (network.isLive && model.noun !== 'value')
 
   // The summary and the header always take a row. Notes are listed by importance.
   const neededRows = Math.min(minValueRows, model.columns.length)
@@ -148,7 +150,12 @@ function createContext(network: NetworkView, cursor: TableCursor, canvas: Canvas
   const available = canvas.width - labelWidth - 1
   const withTotal = available - measureTotal(model, nodes) - 1
   const stripWidth = nodes.length <= available ? Math.max(nodes.length, withTotal) : withTotal
-  const strip = layOutStrip(nodes, cursor.node ?? model.marked[0]?.nodes[0], stripWidth)
+  const strip = layOutStrip(
+    nodes,
+    cursor.node ?? model.marked[0]?.nodes[0],
+    withTotal - minSideWidth,
+    stripWidth,
+  )
   const spreads = hasLatencies(network)
     ? values.map((value) => measureSpread(value, running, cursor.at))
     : undefined
@@ -237,7 +244,7 @@ function styleCharacter(cell: PropagationCell, isSelected: boolean, { network, c
   // A node that gets a value back after a restart can be off the scale.
   return {
     text: units <= 9 ? String(units) : glyph,
-    tone: isSelected && tone !== 'alarm' ? 'selected' : tone,
+    tone: isSelected ? 'selected' : tone,
   }
 }
 
@@ -263,7 +270,7 @@ function renderTraffic(context: Context): string {
   return renderFooterRow(
     'sent',
     renderStrip(strip, drawCell, context),
-    most === 0 ? total : `${total}, ${formatNumber(most)} by ${busiest}`,
+    most === 0 ? total : `${total}, max ${formatNumber(most)} (${busiest})`,
     context,
   )
 }

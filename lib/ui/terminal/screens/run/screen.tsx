@@ -1,6 +1,6 @@
 import { Box } from 'ink'
 import { useMemo } from 'react'
-import { hasValueRows } from '../../../models/table/node-rows.ts'
+import { hasManyNodes } from '../../../models/table/node-rows.ts'
 import { rewindToStep } from '../../../models/viewer/rewind.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
 import { Screen, Tabs } from '../../components/screen.tsx'
@@ -75,8 +75,10 @@ export function RunScreen({ state }: { state: AppState }) {
     )
   const isWhyActive = !viewer || (tab === 'Why' && !overlay)
   // A sidebar mustn't leave a tab less room than an 80-column window does. The table states the failure itself.
-  const needsWidth = tab === 'Code' || (tab === 'Network' && viewer !== undefined && hasValueRows(viewer.network))
-  const hasSidebar = isSplit && tabs.includes('Why') && tab !== 'Table' && (!needsWidth || columns >= minWhyColumns + 80)
+  const needsWidth =
+    tab === 'Code' || (tab === 'Network' && viewer !== undefined && hasManyNodes(viewer.network))
+  const hasSidebar =
+    isSplit && tabs.includes('Why') && tab !== 'Table' && (!needsWidth || columns >= minWhyColumns + 80)
   // Why spreads across the screen if it has no network or messages to show next to it.
   const hasTabPanes =
     viewer && (!isWhyActive || (isSplit && (hasPlot(viewer) || viewer.diagram.rows.length > 0)))

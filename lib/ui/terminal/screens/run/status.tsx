@@ -34,7 +34,7 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
     const progress = paint('accent', `${spinner} ${work}`)
     if (run.earlyVerdict === undefined) return progress
     const { label, tone } = describeEarlyVerdict(run.earlyVerdict)
-    return `${paint(tone, label)} ${progress}`
+    return `${paint(tone, label)}${symbols.separator}${progress}`
   }
   const { verdict, stars, checks, isStub, overBudget } = outcome.report
   if (isStub) return paint('strong', 'not started')
@@ -50,7 +50,7 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
 }
 
 /** One glyph per run. If they don't all fit, each glyph stands for several runs and shows the worst result. */
-export function RunStrip({ run: { completed, plannedRuns, viewer } }: { run: RunState }) {
+export function RunStrip({ run: { completed, plannedRuns, viewer, preview, outcome } }: { run: RunState }) {
   const { paint, symbols } = useTheme()
   const [ref, { width }] = useBoxSize()
   const shown = completed.findIndex((run) => isSameRun(run, viewer?.network.trace.plan))
@@ -67,14 +67,17 @@ export function RunStrip({ run: { completed, plannedRuns, viewer } }: { run: Run
     return start <= shown && shown < end ? paint('selected', glyph) : glyph
   })
   if (plannedRuns === 0) return null
+  const describe = () => {
+    if (preview && outcome.kind === 'running') return `${completed.length}/${plannedRuns} done`
+    if (preview || shown === -1) return pluralize(plannedRuns, 'run')
+    return `run ${shown + 1}/${plannedRuns}${viewer?.network.trace.plan.shrunkFrom ? ', shrunk' : ''}`
+  }
   return (
     <Box flexGrow={1} flexBasis={0} paddingRight={1} columnGap={1}>
       <Box ref={ref} flexGrow={1} flexBasis={0} justifyContent="flex-end">
         <Text wrap="truncate">{glyphs.join('')}</Text>
       </Box>
-      <Text wrap="truncate">
-        {shown === -1 ? pluralize(plannedRuns, 'run') : `run ${shown + 1}/${plannedRuns}`}
-      </Text>
+      <Text wrap="truncate">{describe()}</Text>
     </Box>
   )
 }
