@@ -135,6 +135,14 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
       runCancelable(signal, async (runner) =>
         (await import('../programs/load-ending.ts')).loadEnding(workspace, runner, { onProgress }),
       ),
+    readSource(file) {
+      try {
+        return /\.[cm]?[jt]s$/.test(file) ? readFileSync(file, 'utf8') : undefined
+      } catch {
+        // The recording that follows reports the problem.
+        return undefined
+      }
+    },
     async recordCode(file, trace) {
       const { bundleProgram } = await import('../../runtime/build/bundle.ts')
       const { recordCode } = await import('../../runtime/recording/record-code.ts')

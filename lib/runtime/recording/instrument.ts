@@ -77,8 +77,12 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
       case 'SwitchCase':
         return markStatements(node.consequent)
       case 'IfStatement':
-        for (const branch of [node.consequent, node.alternate])
-          if (branch && findSite(branch) !== findSite(node)) wrapBody(branch)
+        for (const branch of [node.consequent, node.alternate]) {
+          // The source map has no entry for the `if` of an `else if`, but it has one for the condition.
+          if (branch?.type === 'IfStatement' && branch === node.alternate)
+            wrap(branch, (site) => `{${countRun(site)};`, '}', findSite(branch.test))
+          else if (branch && findSite(branch) !== findSite(node)) wrapBody(branch)
+        }
         return
       case 'ForStatement':
       case 'ForInStatement':

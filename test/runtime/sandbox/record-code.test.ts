@@ -64,6 +64,12 @@ describe('lines', () => {
     expect(listLines(steps[0] as CodeStep)).toEqual([3, 4, 5, 6])
   })
 
+  it('include an `else if` only if its condition ran', async () => {
+    const chain =
+      'if (message < 0) seen.has(1)\nelse if (message < 1) seen.has(2)\nelse if (message) seen.has(3)\nelse if (seen.size) seen.has(4)'
+    expect(listLines((await record(inHandler(chain))).handled)).toEqual([6, 7, 8, 9, 11])
+  })
+
   it('include imported files', async () => {
     const helper =
       'export const calls: number[] = []\nexport function note(n: number) {\n  calls.push(n)\n}\n'

@@ -10,6 +10,8 @@ import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { findTrigger } from '../playback/explanation.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { getFollowedValue, involvesValue, listEdits } from './edits.ts'
+import { type CodeFinding, getFinding } from './finding.ts'
+import { locateFinding } from './finding-line.ts'
 import { findChangingLine } from './mentions.ts'
 
 /** The selected node's code at the clock. */
@@ -23,6 +25,8 @@ export type CodeView = {
   index: number
   /** The line under the cursor. */
   line: CodeLine | undefined
+  /** Set if the step on display has a part in the failure. */
+  finding?: CodeFinding | undefined
 }
 
 export type RecordedCode = Extract<CodeRecording, { kind: 'recorded' }>
@@ -52,8 +56,14 @@ export function buildCodeView(viewer: RunViewerState, recording: RecordedCode): 
   const findEditedLine = (candidates: typeof edits) =>
     (candidates.findLast(({ edit }) => involvesValue(edit, getFollowedValue(viewer))) ?? candidates[0])?.line
   const changed = step?.changes.find(({ path }) => path[0] === code?.changed)?.path[0]
+  const found = getFinding(viewer, recording.steps)
+  const finding =
+    found && found.step === step
+      ? { ...found, line: locateFinding(viewer, found, { sources, outlines: recording.outlines, steps }) }
+      : undefined
   const line =
     code?.line ??
+    (changed === undefined && code?.index !== undefined ? finding?.line : undefined) ??
     findEditedLine(edits.filter(({ edit }) => edit.path[0] === changed)) ??
     (step && changed !== undefined ? findChangingLine(sources, step, changed) : undefined) ??
     step?.sends.find(isTarget)?.line ??
@@ -67,6 +77,7 @@ export function buildCodeView(viewer: RunViewerState, recording: RecordedCode): 
     outlines: recording.outlines,
     steps,
     index,
+    finding,
     line: line && { file: line.file, line: line.line },
   }
 }

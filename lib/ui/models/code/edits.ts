@@ -36,3 +36,19 @@ export function removesValue(edit: VariableEdit, value: string | undefined): boo
   if (edit.kind !== 'value') return edit.kind === 'removed'
   return edit.to === undefined || (mentionsValue(edit.from, value) && !mentionsValue(edit.to, value))
 }
+
+/** The selected value's key in a store, or the member that a chart follows. */
+export function getFollowedKey({ flow, chart }: RunViewerState): string | undefined {
+  return flow.value?.record ? String(flow.value.record.key) : chart?.subject
+}
+
+/** The variable that stores the key of a failed comparison. Bookkeeping may use the same key, but not its values. */
+export function findStateVariable({ explanation }: RunViewerState, steps: CodeStep[]): string | undefined {
+  const comparison = explanation?.check.steps?.[explanation.violation.step ?? -1]?.comparison
+  const values = comparison?.rows.flatMap(({ value }) => (value === undefined ? [] : String(value))) ?? []
+  if (values.length === 0) return undefined
+  const key = String(comparison?.subject)
+  return listEdits(steps).find(
+    ({ edit }) => edit.path.includes(key) && values.some((value) => involvesValue(edit, value)),
+  )?.edit.path[0]
+}

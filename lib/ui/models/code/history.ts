@@ -5,7 +5,7 @@ import { isClient } from '../../../simulator/protocol/message.ts'
 import { timerLabel } from '../../../simulator/trace/event.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import type { CodeView } from './code-view.ts'
-import { getFollowedValue, involvesValue, listEdits } from './edits.ts'
+import { findStateVariable, getFollowedValue, involvesValue, listEdits } from './edits.ts'
 
 export type CodeHistoryRow =
   | ({ kind: 'edit' } & RecordedEdit)
@@ -17,9 +17,12 @@ export type CodeHistoryRow =
 /** `current` is the row of the step on display, or else the last row before it, or -1. */
 export type CodeHistory = { variable: string; rows: CodeHistoryRow[]; current: number }
 
-/** The variable whose history is on display: the selected one, or else the one that changed most recently. */
-export function getFollowedVariable(viewer: RunViewerState, { steps, index }: CodeView): string | undefined {
-  const chosen = viewer.variable ?? viewer.code?.changed
+/** The variable whose history is on display: the selected one, the one that's wrong, or the last to change. */
+export function getFollowedVariable(
+  viewer: RunViewerState,
+  { steps, index, finding }: CodeView,
+): string | undefined {
+  const chosen = viewer.variable ?? viewer.code?.changed ?? (finding && findStateVariable(viewer, steps))
   if (chosen !== undefined) return chosen
   const past = new Set(steps.slice(0, index + 1))
   const edits = listEdits(steps).filter(({ step }) => past.has(step))
@@ -55,7 +58,7 @@ export function buildCodeHistory(viewer: RunViewerState, view: CodeView): CodeHi
   return { variable, rows, current }
 }
 
-function isSendOfValue({ network, flow }: RunViewerState, eventId: number): boolean {
+export function isSendOfValue({ network, flow }: RunViewerState, eventId: number): boolean {
   const event = network.trace.events[eventId]
   if (event?.kind !== 'send' || isClient(event.dest) || flow.value === undefined) return false
   return flow.messages?.has(event.message) === true

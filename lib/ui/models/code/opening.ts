@@ -7,18 +7,19 @@ import { type RunViewerState, selectStep } from '../viewer/viewer-state.ts'
 import { goToStep } from './code-actions.ts'
 import { buildCodeView, listNodeSteps, type RecordedCode } from './code-view.ts'
 import { getFollowedValue, involvesValue, listEdits, removesValue } from './edits.ts'
+import { getFinding } from './finding.ts'
 import { isIdleTimer } from './idle-timers.ts'
 
-type OpeningTarget = { step: CodeStep; variable?: string | undefined }
+type OpeningTarget = { step: CodeStep; variable?: string | undefined; isCited?: true }
 
 /** Moves the selection to the code that best explains it. An event that the learner picked stays selected. */
 export function openCode(viewer: RunViewerState, recording: RecordedCode): RunViewerState {
   const target = findTarget(viewer, recording)
   if (target === undefined) return viewer
-  const { step, variable } = target
+  const { step, variable, isCited } = target
   const steps = listNodeSteps(recording, step.node)
   const moved = goToStep({ ...viewer, node: step.node }, steps, steps.indexOf(step), variable)
-  return { ...moved, code: { ...moved.code, openedFrom: viewer } }
+  return { ...moved, code: { ...moved.code, openedFrom: viewer, isCited } }
 }
 
 /** Undoes `openCode` unless the learner has moved since, so that passing through the tab doesn't lose the failure. */
@@ -37,6 +38,10 @@ function findTarget(viewer: RunViewerState, recording: RecordedCode): OpeningTar
   const isAtCause = viewer.step !== undefined && viewer.step === explanation?.violation.step
   const isAtEnd = !explanation && at === viewer.timeline.at(-1)?.at
   const cited = explanation?.check.steps?.[viewer.step ?? -1]
+  const finding = isAtCause ? getFinding(viewer, recording.steps) : undefined
+  // The explanation of a late value ends at its receiver, which did nothing wrong.
+  if (finding?.kind === 'held') return { step: finding.step }
+  if (finding?.kind === 'wrong-state' || finding?.kind === 'not-stored') return { step: finding.step }
   if (shown && shown.at >= at && !isIdle && !isAtEnd) {
     if (!isAtCause || cited?.comparison) return undefined
     if (cited?.eventId !== undefined && !isRead(viewer, shown)) return undefined
@@ -56,8 +61,13 @@ function findTarget(viewer: RunViewerState, recording: RecordedCode): OpeningTar
   const stored = toTarget(ofValue.at(-1))
   const isCitedLater =
     stored && citedCode?.step.sends[0] && steps.indexOf(citedCode.step) > steps.indexOf(stored.step)
+  const removal = toTarget(ofValue.findLast(({ edit }) => removesValue(edit, value)))
+  if (finding) {
+    // Discarding a value explains why its sender gave up, but only if the sender discarded it.
+    return removal?.step.node === finding.step.node ? removal : { step: finding.step }
+  }
   return (
-    toTarget(ofValue.findLast(({ edit }) => removesValue(edit, value))) ??
+    removal ??
     findReportedChange(viewer, recording) ??
     (isCitedLater ? citedCode : stored) ??
     citedCode ??
@@ -100,7 +110,8 @@ function findCitedCode(viewer: RunViewerState, recording: RecordedCode): Opening
     const selection = selectStep(viewer, cited)
     const { steps, index } = buildCodeView(selection, recording)
     const step = steps[index]
-    if (step && step.at >= selection.at && !isIdleTimer(step) && !isRead(viewer, step)) return { step }
+    if (step && step.at >= selection.at && !isIdleTimer(step) && !isRead(viewer, step))
+      return { step, isCited: true }
   }
   return undefined
 }

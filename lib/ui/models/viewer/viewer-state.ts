@@ -53,6 +53,8 @@ export type RunViewerState = {
         line?: CodeLine | undefined
         /** The selection before the tab moved it; see `openCode`. */
         openedFrom?: RunViewerState
+        /** The tab moved here because the explanation cites this event. */
+        isCited?: true | undefined
       }
     | undefined
   /** The selected variable in the Code tab. */

@@ -8,9 +8,14 @@ export async function loadCode(services: TuiServices, { dispatch, getState }: Ap
   const { screen, run, task } = getState()
   if (screen !== 'run' || !run?.viewer || getActiveTab(run) !== 'Code' || getRecording(run)) return
   const { trace } = run.viewer.network
-  dispatch({ kind: 'code-recording', trace, recording: { kind: 'loading' } })
+  const file = getReport(run)?.file ?? task?.file ?? ''
+  dispatch({
+    kind: 'code-recording',
+    trace,
+    recording: { kind: 'loading', source: services.readSource(file) },
+  })
   const recording = await services
-    .recordCode(getReport(run)?.file ?? task?.file ?? '', trace)
+    .recordCode(file, trace)
     .catch((error): CodeRecordingState => ({ kind: 'error', message: formatError(error) }))
   // A new grading may have started in the meantime.
   if (getState().run?.recordings.has(trace)) dispatch({ kind: 'code-recording', trace, recording })

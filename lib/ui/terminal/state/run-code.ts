@@ -1,4 +1,5 @@
 import type { CodeLine, CodeRecording } from '../../../runtime/program/code-recording.ts'
+import { pluralize } from '../../format/text.ts'
 import { buildCodeView, type CodeView } from '../../models/code/code-view.ts'
 import { closeCode, openCode } from '../../models/code/opening.ts'
 import type { AppState } from './app.ts'
@@ -34,7 +35,8 @@ export function describeMissingCode(run: RunState): string {
   const recording = getRecording(run)
   if (recording?.kind === 'unavailable') return unavailableMessages[recording.reason]
   if (recording?.kind === 'error') return `Recording your code failed. ${recording.message}`
-  return 'Recording your code for this run.'
+  const events = pluralize(run.viewer?.network.trace.events.length ?? 0, 'event')
+  return `Repeating this run's ${events} to record every line and variable. A large run takes several seconds.`
 }
 
 const unavailableMessages: Record<Extract<CodeRecording, { kind: 'unavailable' }>['reason'], string> = {

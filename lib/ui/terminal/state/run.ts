@@ -50,7 +50,10 @@ export type RunState = {
   overlay?: { kind: 'details' } | { kind: 'solution'; sources: SolutionSources } | undefined
 }
 
-export type CodeRecordingState = CodeRecording | { kind: 'loading' } | { kind: 'error'; message: string }
+export type CodeRecordingState =
+  | CodeRecording
+  | { kind: 'loading'; source?: string | undefined }
+  | { kind: 'error'; message: string }
 
 export type LastGradingResult = { report: Report; featuredRun?: Trace | undefined }
 

@@ -4,7 +4,7 @@ import type { VariableEdit } from '../../../grading/report/variable-history.ts'
 import type { CodeStep } from '../../../runtime/program/code-recording.ts'
 import { timerLabel } from '../../../simulator/trace/event.ts'
 import type { Symbols } from '../../format/symbols.ts'
-import { sanitize } from '../../format/text.ts'
+import { sanitize, truncate } from '../../format/text.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import type { CodeView } from '../../models/code/code-view.ts'
 import { getFollowedValue, listEdits, mentionsValue } from '../../models/code/edits.ts'
@@ -23,8 +23,13 @@ export function describeTrigger(network: NetworkView, step: CodeStep): string {
   return step.activity === timerLabel ? 'timer' : toOneLine(step.activity)
 }
 
-/** What the pane's title leaves out about the step on display. May be empty. */
-export function describeCodeStep(viewer: RunViewerState, view: CodeView, symbols: Symbols): string {
+/** What the pane's title leaves out about the step on display. May be empty. A long message is cut to `rowWidth` columns. */
+export function describeCodeStep(
+  viewer: RunViewerState,
+  view: CodeView,
+  symbols: Symbols,
+  rowWidth = Infinity,
+): string {
   const { node, at, network } = viewer
   const step = view.steps[view.index]
   if (step === undefined) return `${node} hasn't run any code yet.`
@@ -36,12 +41,15 @@ export function describeCodeStep(viewer: RunViewerState, view: CodeView, symbols
   const unplaced = listEdits(view.steps)
     .filter((edit) => edit.step === step && !edit.line)
     .map(({ edit }) => describeEdit(edit, viewer, symbols))
+  // A body that's only a little too long is worth its second row, because it's complete.
+  const shorten = (text: string) =>
+    text.length > 1.5 * rowWidth ? truncate(sanitize(text), rowWidth, symbols.ellipsis) : text
   const sentences = [
-    message && body !== message.body.type && `${node} received from ${message.src}: ${body}.`,
+    message && body !== message.body.type && shorten(`${node} received from ${message.src}: ${body}.`),
     step.lines.length === 0 && 'None of your lines ran.',
     isLatest && `${node} has run no code since ${formatExactTime(step.at)}.`,
     health && health.state !== 'up' && `${node} is ${health.state} now.`,
-    unplaced.length > 0 && `Changes: ${unplaced.join('; ')}.`,
+    unplaced.length > 0 && !view.finding && `Changes: ${unplaced.join('; ')}.`,
   ]
   return sanitize(sentences.filter(Boolean).join(' '))
 }

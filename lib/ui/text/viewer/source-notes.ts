@@ -5,18 +5,28 @@ import type { Symbols } from '../../format/symbols.ts'
 import { pluralize } from '../../format/text.ts'
 import { formatValueLabel, presenceAt } from '../../models/cluster/propagation.ts'
 import type { CodeView } from '../../models/code/code-view.ts'
-import { getFollowedValue, involvesValue, listEdits, removesValue } from '../../models/code/edits.ts'
+import {
+  getFollowedKey,
+  getFollowedValue,
+  involvesValue,
+  listEdits,
+  removesValue,
+} from '../../models/code/edits.ts'
+import { getFollowedVariable, isSendOfValue } from '../../models/code/history.ts'
 import { findMention } from '../../models/code/mentions.ts'
 import { listVariables } from '../../models/code/variables.ts'
 import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { describeEdit, describeSends, toOneLine } from './code-wording.ts'
+import { describeFinding } from './finding-wording.ts'
 import { formatTree } from './variables-pane.ts'
 
-/** An `effect` is something that the line did. A `value` is shown only if there's room beside the line. */
+/** An `effect` goes below its line. A `value` is shown only if there's room beside the line. */
 export type SourceNote = { kind: 'effect' | 'value'; line: CodeLine | undefined; tone: Tone; text: string }
 
 const maxEditsPerLine = 2
+const maxSendsPerLine = 2
 const maxValueLength = 36
+const maxEntryLength = 70
 
 export function listSourceNotes(viewer: RunViewerState, view: CodeView, symbols: Symbols): SourceNote[] {
   const step = view.steps[view.index]
@@ -29,18 +39,31 @@ export function listSourceNotes(viewer: RunViewerState, view: CodeView, symbols:
     .filter((recorded) => recorded.step === step)
     .sort((a, b) => Number(involvesValue(b.edit, value)) - Number(involvesValue(a.edit, value)))
   for (const [line, group] of groupByLine(edits)) {
-    const shown = group.length > maxEditsPerLine ? group.slice(0, 1) : group
-    for (const { edit } of shown) add(line, 'title', describeEdit(edit, viewer, symbols))
-    if (shown !== group) add(line, 'accent', `and ${pluralize(group.length - 1, 'more change')}`)
+    const texts = group.slice(0, maxEditsPerLine).map(({ edit }) => describeEdit(edit, viewer, symbols))
+    const fits = group.length <= maxEditsPerLine && texts.join('').length <= maxEntryLength
+    const shown = fits ? texts : texts.slice(0, 1)
+    for (const text of shown) add(line, 'title', text)
+    if (shown.length < group.length) add(line, 'accent', `and ${pluralize(group.length - 1, 'more change')}`)
     const warning = group.some(({ edit }) => removesValue(edit, value)) && describeUnreachedNode(viewer, step)
     if (warning) add(line, 'bad', warning)
   }
   for (const [line, sends] of groupByLine(step.sends))
-    for (const text of describeSends(sends, viewer.network)) add(line, 'accent', text)
+    for (const text of summarizeSends(sends, viewer)) add(line, 'accent', text)
   for (const [line, caught] of groupByLine(step.caught))
     for (const error of new Set(caught.map(({ error }) => error)))
       add(line, 'warn', toOneLine(`caught ${error}`))
-  return [...notes, ...listValues(view, step)]
+  if (view.finding)
+    add(view.finding.line, 'bad', toOneLine(`${symbols.failed} ${describeFinding(view.finding)}`).trim())
+  return [...notes, ...listValues(viewer, view, step)]
+}
+
+/** A long list would push the code off the screen, so it unfolds only when the learner moves the cursor. */
+function summarizeSends(sends: CodeStep['sends'], viewer: RunViewerState): string[] {
+  const texts = describeSends(sends, viewer.network)
+  if (texts.length <= maxSendsPerLine || viewer.code?.line) return texts
+  const ofValue = sends.filter(({ eventId }) => isSendOfValue(viewer, eventId))
+  const [first = ''] = ofValue.length > 0 ? describeSends(ofValue, viewer.network) : texts
+  return [first, `${pluralize(sends.length, 'message')} in all`]
 }
 
 function groupByLine<Item extends { line?: CodeLine | undefined }>(items: Item[]) {
@@ -57,8 +80,9 @@ function describeUnreachedNode(viewer: RunViewerState, step: CodeStep): string |
 }
 
 /** Values are recorded after the step, so a changed variable goes beside the last line that changed it. */
-function listValues(view: CodeView, step: CodeStep): SourceNote[] {
-  return listVariables(view).flatMap(({ name, tree, changes }) => {
+function listValues(viewer: RunViewerState, view: CodeView, step: CodeStep): SourceNote[] {
+  const followed = viewer.explanation && getFollowedVariable(viewer, view)
+  return listVariables(view).flatMap(({ name, tree, changes }): SourceNote | [] => {
     const hasChanged = ({ file, line }: CodeLine) =>
       changes.some((change) => change.line?.file === file && change.line.line === line)
     const line = changes.length > 0 ? step.lines.findLast(hasChanged) : findMention(view.sources, step, name)
@@ -66,6 +90,14 @@ function listValues(view: CodeView, step: CodeStep): SourceNote[] {
     if (!tree || !line || view.outlines?.[line.file]?.reusedNames.includes(name)) return []
     const contents = tree.parts.size < maxValueLength ? formatTree(tree) : undefined
     const text = contents && contents.length <= maxValueLength ? contents : tree.value
+    // A size such as Map(1) hides the fields that decided a conflict, so the entry at stake gets a row of its own.
+    const key = getFollowedKey(viewer) ?? changes[0]?.path[1] ?? ''
+    const entry = name === followed && text !== contents ? tree.parts.get(key) : undefined
+    const isInEdit = changes.some(({ path }) => path.length === 2 && path[1] === key)
+    if (entry?.parts.size && !isInEdit) {
+      const entryText = toOneLine(`${name}.${key} = ${formatTree(entry)}`)
+      if (entryText.length <= maxEntryLength) return { kind: 'effect', line, tone: 'quiet', text: entryText }
+    }
     if (text === undefined || text === 'Object') return []
     return { kind: 'value', line, tone: 'quiet', text: toOneLine(`${name} = ${text}`) }
   })

@@ -7,6 +7,7 @@ import { buildCodeHistory, type CodeHistory } from '../../../models/code/history
 import { listVariables } from '../../../models/code/variables.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
 import { describeCodeStep, describeTrigger, toOneLine } from '../../../text/viewer/code-wording.ts'
+import { describeMove } from '../../../text/viewer/finding-wording.ts'
 import { renderCodeHistory } from '../../../text/viewer/history-pane.ts'
 import { layoutSource } from '../../../text/viewer/source-pane.ts'
 import { layoutVariables } from '../../../text/viewer/variables-pane.ts'
@@ -17,7 +18,7 @@ import { useBoxSize } from '../../hooks/use-box-size.ts'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
 import type { RunState } from '../../state/run.ts'
-import { describeMissingCode, getCodeView } from '../../state/run-code.ts'
+import { describeMissingCode, getCodeView, getRecording } from '../../state/run-code.ts'
 
 type CodeProps = { viewer: RunViewerState; view: CodeView }
 
@@ -25,6 +26,7 @@ type CodeProps = { viewer: RunViewerState; view: CodeView }
 const minStackedRows = 20
 /** A shorter window shows the variables in place of the history, while one is selected. */
 const minThreePaneRows = 32
+const shortHistoryRows = 3
 
 export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
   const { rows } = useWindowSize()
@@ -34,6 +36,7 @@ export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerSta
       <Pane title="Code" isFocused>
         <ScrollView>
           <Paragraph>{sanitize(describeMissingCode(run))}</Paragraph>
+          <SourcePreview run={run} />
         </ScrollView>
       </Pane>
     )
@@ -46,16 +49,32 @@ export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerSta
   const hasThreePanes = rows >= minThreePaneRows
   const history = hasThreePanes || viewer.variable === undefined ? buildCodeHistory(viewer, view) : undefined
   const height = Math.floor(rows / 6)
+  const historyHeight = hasThreePanes ? height : shortHistoryRows
   return (
     <>
       <SourcePane viewer={viewer} view={view} />
-      {history && <HistoryPane viewer={viewer} view={view} history={history} height={height} />}
+      {history && <HistoryPane viewer={viewer} view={view} history={history} height={historyHeight} />}
       {(hasThreePanes || !history) && (
         <Box height={height + 2} flexShrink={0}>
           <VariablesPane viewer={viewer} view={view} />
         </Box>
       )}
     </>
+  )
+}
+
+/** Something to read while a large run is recorded. */
+function SourcePreview({ run }: { run: RunState }) {
+  const { paint } = useTheme()
+  const recording = getRecording(run)
+  if (recording?.kind !== 'loading' || !recording.source) return null
+  const lines = recording.source.trimEnd().split('\n')
+  return (
+    <Lines
+      lines={lines.map(
+        (text, index) => `${paint('quiet', String(index + 1).padStart(4))}  ${sanitize(text)}`,
+      )}
+    />
   )
 }
 
@@ -71,10 +90,18 @@ function SourcePane({ viewer, view }: CodeProps) {
   const location = view.line && sanitize(`${basename(view.line.file)}:${view.line.line}`)
   for (const part of [location, `event ${view.index + 1}/${view.steps.length}`])
     if (part && [...title, part].join(separator).length + 2 <= width) title.push(part)
-  const description = describeCodeStep(viewer, view, theme.symbols)
+  const { rows: windowRows } = useWindowSize()
+  const rowWidth = windowRows < minThreePaneRows ? width : undefined
+  const description = describeCodeStep(viewer, view, theme.symbols, rowWidth)
+  const move = windowRows >= minStackedRows && describeMove(viewer, view)
   const isFocused = viewer.variable === undefined
   return (
     <Pane title={title.join(separator)} isFocused={isFocused}>
+      {move && (
+        <Box flexShrink={0}>
+          <Text wrap="truncate">{theme.paint('quiet', toOneLine(move))}</Text>
+        </Box>
+      )}
       {description && (
         <Box flexShrink={0}>
           {/* A message's body can be long enough to fill the pane. */}

@@ -67,6 +67,11 @@ describe('recording', () => {
     expect(session.state.notice).toBe('')
   })
 
+  it('shows the source while it is in progress', async () => {
+    const { press } = await render(undefined, () => new Promise(() => {}))
+    expect(await press(':code')).toMatch(/\d+ events.*1 {2}const draft/s)
+  })
+
   it('shows an error', async () => {
     const { press } = await render(undefined, () => Promise.reject(new Error('No runner.')))
     expect(await press(':code')).toMatch(/Recording your code failed.*No runner/s)
@@ -165,6 +170,10 @@ describe('the Code tab', () => {
 
   it("shows a variable's history", async () => {
     expect(await (await render()).press(':code', 'left')).toMatch(/History of seen at n3.*▸ +510 ms/s)
+  })
+
+  it('says why it moved the clock', async () => {
+    expect(await (await render()).press('tab', 'tab', 'tab', 'tab')).toContain('Moved from n3 at 600 ms')
   })
 
   it('is cited by the Why tab', async () => {
