@@ -52,7 +52,7 @@ type NetworkSymbols = {
   replaced: string
   /** A replica whose version is concurrent with one that it lacks. */
   concurrent: string
-  unexpected: string
+  duplicate: string
   /** A member that a failure detector suspects. */
   suspect: string
   /** Edge strokes, as [horizontal, vertical]. */
@@ -112,7 +112,7 @@ export const unicodeSymbols: Symbols = {
     removed: '⊖',
     replaced: '◇',
     concurrent: '≈',
-    unexpected: '✗',
+    duplicate: '≡',
     down: '†',
     paused: '‖',
     suspect: '?',
@@ -165,7 +165,7 @@ export const asciiSymbols: Symbols = {
     removed: '_',
     replaced: '$',
     concurrent: 'Y',
-    unexpected: 'x',
+    duplicate: '"',
     down: 'D',
     paused: 'P',
     suspect: '?',

@@ -5,9 +5,7 @@ it.each([
   ['Unicode', unicodeSymbols],
   ['ASCII', asciiSymbols],
 ])('gives each status its own %s glyph', (_, { passed, failed, star, noStar, skipped, empty, network }) => {
-  const { unexpected, ...others } = network
-  const markers = Object.values(others).filter((glyph) => typeof glyph === 'string')
+  const markers = Object.values(network).filter((glyph) => typeof glyph === 'string')
   const glyphs = [passed, failed, star, noStar, skipped, empty, ...network.used, ...markers]
   expect(glyphs).toEqual([...new Set(glyphs)])
-  expect(unexpected).toBe(failed)
 })

@@ -111,7 +111,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const plan = advancePlan(applyAction(start, { kind: 'crash', node: 'n2' }), 5000)
     const { page, problems } = await open(plan, scriptedMembership)
     expect(await page.locator('.chart h3').textContent()).toBe("Each node's view of n2")
-    expect(await page.locator('.chart .legend').textContent()).toMatch(/down.*suspect.*dropped/)
+    expect(await page.locator('.chart .legend').textContent()).toMatch(/down.*stale.*suspect.*removed/)
     expect(await page.locator('.network .down .name').textContent()).toBe('n2')
     expect(await findAxeViolations(page)).toEqual([])
     expect(await measurePhoneOverflow(page)).toBe(0)

@@ -1,23 +1,30 @@
 import { pairwise } from '../../../common/collections.ts'
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
+import { isCounter, type NetworkView } from '../../models/cluster/network-view.ts'
 import { layoutNodes } from '../../models/cluster/node-layout.ts'
-import { getNodeMarker } from '../../models/cluster/node-marker.ts'
 import { findPartitionSides } from '../../models/cluster/partition-sides.ts'
-import { healthAt } from '../../models/cluster/propagation.ts'
+import { getLastChange, healthAt, type PropagatedValue } from '../../models/cluster/propagation.ts'
 import { findPath, listFirstDeliveries } from '../../models/cluster/route.ts'
-import { isFullMesh, type TopologyShape } from '../../models/cluster/topology-shape.ts'
+import { describeReporters, isFullMesh, type TopologyShape } from '../../models/cluster/topology-shape.ts'
 import { listRivals } from '../../models/cluster/write-order.ts'
-import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
+import { createDeadline } from '../../models/expected/deadline.ts'
+import { judgeNodes, type NodeStatus } from '../../models/network/node-status.ts'
+import { getNetworkSubject } from '../../models/viewer/network-subject.ts'
+import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { PageNetwork, PageNodeState, TimeSeries } from '../player/run-data.ts'
-import { formatValueName, sampleSeries } from './sampling.ts'
+import { downsample, formatValueName, sampleSeries } from './sampling.ts'
 
 type Point = { id: string; x: number; y: number }
 
 const width = 440
 const margin = 32
+const maxSamples = 500
 
 export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefined {
-  const { shape } = viewer.network
+  const {
+    network: { shape },
+    flow: { value },
+  } = getNetworkSubject(viewer)
   const { order } = shape
   if (order.length < 2) return undefined
   // Nodes don't move during playback, so a circle keeps the sides of one partition together.
@@ -25,10 +32,9 @@ export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefine
   const partition = partitions.findLast(({ from }) => from <= viewer.at) ?? partitions[0]
   const bySide = findPartitionSides(viewer.network, partition?.from ?? 0).flat()
   const points = placeNodes(isFullMesh(shape) ? { ...shape, order: bySide } : shape)
-  const edges = order.length === 2 ? pairwise(order) : shape.edges
+  const edges = order.length === 2 && !shape.reportedBy ? pairwise(order) : shape.edges
   const pairs = points.flatMap((a, index) => points.slice(index + 1).map((b) => [a, b] as const))
   const gap = pairs.reduce((min, [a, b]) => Math.min(min, Math.hypot(a.x - b.x, a.y - b.y)), Infinity)
-  const { value } = viewer.flow
   const samplePath = (node: string) => {
     const times = value?.presence.get(node)?.flatMap(({ from, to }) => [from, to]) ?? []
     return sampleSeries(times, (at) => findPath(value, node, at))
@@ -41,6 +47,7 @@ export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefine
     radius: Math.round(Math.max(7, Math.min(22, gap * (shape.kind === 'grid' ? 0.28 : 0.38)))),
     nodes: points.map((point) => ({ ...point, states: getStates(point.id), path: samplePath(point.id) })),
     edges: isFullMesh(shape) ? [] : edges,
+    isFullMesh: isFullMesh(shape),
     deliveries: listFirstDeliveries(value),
   }
 }
@@ -48,22 +55,45 @@ export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefine
 type NodeMarkers = { caption: string; getStates(node: string): TimeSeries<PageNodeState> }
 
 /** A node's marker shows its view of the followed member, or else whether it has the followed value. */
-function buildNodeMarkers({ network, flow, chart }: RunViewerState): NodeMarkers {
+function buildNodeMarkers(viewer: RunViewerState): NodeMarkers {
+  const { chart, explanation } = viewer
+  const { network, flow, cursor } = getNetworkSubject(viewer)
   const { propagation, trace } = network
   const { value, removedAt } = flow
   const member = trace.plan.chart?.kind === 'members' ? chart?.subject : undefined
   const history = member === undefined ? [] : getMemberHistory(network, member)
 
+  const statusesByTime = new Map<number, Map<string, NodeStatus>>()
+
+  function getStatus(node: string, at: number): NodeStatus {
+    const statuses =
+      statusesByTime.get(at) ??
+      judgeNodes(network, flow, { ...cursor, at, since: at, failure: getTableFailure({ ...viewer, at }) })
+    statusesByTime.set(at, statuses)
+    return statuses.get(node) as NodeStatus
+  }
+
   function getState(node: string, at: number): PageNodeState {
-    const health = healthAt(propagation, node, at)
-    if (health !== 'up') return health
-    if (value) return getNodeMarker(network, flow, node, { at, since: at }) as PageNodeState
+    const { marker, mark } = getStatus(node, at)
+    if (mark) return mark
+    if (value || marker !== 'pending') return marker as PageNodeState
     const state = membershipEntryAt(history, node, at)?.state
     if (state === undefined) return 'up'
+    if (state === 'alive' && healthAt(propagation, member ?? '', at) === 'down') return 'stale'
     return state === 'alive' || state === 'suspect' ? state : 'removed'
   }
 
+  // A node can become wrong or stale without changing.
+  const judgmentTimes = [
+    propagation.end,
+    createDeadline(network, propagation.end)(() => (value ? getLastChange(value, Infinity) : 0)),
+    (value?.written?.at ?? 0) + (trace.plan.expects?.latency?.maxMs ?? Infinity) + 1,
+    ...(explanation ? [...explanation.steps, explanation.violation] : []).map(({ at }) => at),
+    ...(propagation.health.get(member ?? '') ?? []).map(({ at }) => at),
+    ...(isCounter(network) || value?.record ? downsample(propagation.changeTimes, maxSamples) : []),
+  ]
   const listTimes = (node: string) => [
+    ...judgmentTimes,
     removedAt,
     value?.written?.at ?? 0,
     ...(value ? [value, ...listRivals(network, value)] : [])
@@ -72,11 +102,16 @@ function buildNodeMarkers({ network, flow, chart }: RunViewerState): NodeMarkers
     ...(propagation.health.get(node) ?? []).map(({ at }) => at),
     ...history.filter(({ observer }) => observer === node).map(({ at }) => at),
   ]
-  const valueCaption = value ? `Which nodes have ${formatValueName(value)}` : ''
   return {
-    caption: member === undefined ? valueCaption : `Each node's view of ${member}`,
+    caption: member === undefined ? describeSubject(network, value) : `Each node's view of ${member}`,
     getStates: (node) => sampleSeries(listTimes(node), (at) => getState(node, at)),
   }
+}
+
+function describeSubject(network: NetworkView, value: PropagatedValue | undefined): string {
+  if (network.shape.reportedBy) return `Links from the tree_info of ${describeReporters(network.shape)}`
+  if (isCounter(network)) return 'Which nodes read the total of the adds'
+  return value ? `Which nodes have ${formatValueName(value)}` : ''
 }
 
 function placeNodes(shape: TopologyShape): Point[] {

@@ -11,7 +11,13 @@ type ChartProps<Kind> = { run: RunData; chart: ChartPlot & { kind: Kind } }
 const linesHeight = 180
 const laneHeight = 20
 const lineTones = ['accent', 'good dashed']
-const laneTones: Record<string, string> = { alive: 'good', suspect: 'warn', paused: 'muted', down: 'muted' }
+const laneTones: Record<string, string> = {
+  alive: 'good',
+  suspect: 'warn',
+  stale: 'warn',
+  paused: 'muted',
+  down: 'muted',
+}
 const getLaneTone = (state: string) => (Object.hasOwn(laneTones, state) ? laneTones[state] : 'bad')
 
 export function Chart({ run, chart, at }: ChartProps<string> & { at: number }) {

@@ -158,7 +158,7 @@ function listSymbols(run: RunData, network: PageNetwork): string[] {
   return [
     run.events.some(({ kind, from, to }) => kind === 'loss' && isNode(from) && isNode(to)) && '× dropped',
     network.deliveries.length > 0 && '─▶ first delivery',
-    network.edges.length === 0 && 'Full mesh: idle links not drawn',
+    network.isFullMesh && 'Full mesh: idle links not drawn',
     cutMarks.has('//') && '// cut link',
     cutMarks.has('/') && '/ cut one way',
     run.rows.some(([, rows]) => hasSides(rows)) && 'A, B: sides of the partition',

@@ -5,7 +5,7 @@ import type { DiagramEvent } from '../../models/playback/message-events.ts'
 import type { Timeline } from '../../models/playback/timeline.ts'
 import type { ComparisonTable } from '../../models/report/state-comparison.ts'
 import type { NodeRow } from '../../models/table/node-rows.ts'
-import type { CellState } from '../../models/table/table-model.ts'
+import type { CellMark, CellState } from '../../models/table/table-model.ts'
 
 // The code in this folder runs in the browser too, so it can't import anything that needs Node.js.
 
@@ -63,10 +63,11 @@ export type PageEvent = Pick<DiagramEvent, 'at' | 'kind' | 'text'> & {
   sentAt?: number | undefined
 }
 
-export type PageNodeState = Exclude<NodeMarker, 'fresh'> | 'up' | 'alive' | 'suspect'
+export type PageNodeState = Exclude<NodeMarker, 'fresh'> | CellMark | 'up' | 'alive' | 'suspect'
 
 export type PageNetwork = {
   caption: string
+  isFullMesh: boolean
   width: number
   height: number
   radius: number

@@ -1,3 +1,4 @@
+import { pluralize } from '../../../common/format.ts'
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { healthAt } from '../cluster/propagation.ts'
@@ -40,12 +41,16 @@ export function createMembershipChart(
 
   function listStates(node: string): [number, string][] {
     const entries = history.filter(({ observer }) => observer === node)
-    const times = new Set([...entries, ...(propagation.health.get(node) ?? [])].map(({ at }) => at))
+    const healthChanges = [node, subject].flatMap((member) => propagation.health.get(member) ?? [])
+    const times = new Set([...entries, ...healthChanges].map(({ at }) => at))
     return [...times]
       .sort((a, b) => a - b)
       .map((at): [number, string] => {
         const health = healthAt(propagation, node, at)
-        return [at, health === 'up' ? (membershipEntryAt(entries, node, at)?.state ?? 'unknown') : health]
+        if (health !== 'up') return [at, health]
+        const state = membershipEntryAt(entries, node, at)?.state ?? 'unknown'
+        const isStale = state === 'alive' && healthAt(propagation, subject, at) === 'down'
+        return [at, isStale ? 'stale' : formatMemberState(state)]
       })
       .filter(([, state], index, all) => state !== all[index - 1]?.[1])
   }
@@ -76,7 +81,11 @@ function describeMembers(network: NetworkView, node: string, at: number): string
   )
   const changed = entries
     .filter(({ state, incarnation }) => state !== 'alive' || incarnation !== 0)
-    .map(({ member, state, incarnation }) => `${member} ${state} (${incarnation})`)
+    .map(
+      ({ member, state, incarnation }) =>
+        `${member} ${formatMemberState(state)} (incarnation ${incarnation})`,
+    )
   const rest = entries.length - changed.length
-  return [...changed, ...(rest > 0 ? [`${rest} alive (0)`] : [])].join(', ')
+  const noun = changed.length > 0 ? 'other member' : 'member'
+  return [...changed, ...(rest > 0 ? [`${pluralize(rest, noun)} alive`] : [])].join(', ')
 }

@@ -35,7 +35,7 @@ export function layoutForest(
     // The parent's line stays free for the link to the further columns.
     const top = own.length > 1 && countLeaves(node) * rowHeight > maxHeight ? 1 : 0
     const subtrees = own.map((child) => layoutSubtree(child, maxHeight - top))
-    const packed = packColumns(subtrees, maxHeight - top, stub + 2)
+    const packed = placeColumns(fillShallowestFirst(subtrees, maxHeight - top), stub + 2)
     const left = labelWidth + 1 + stub
     const descendants = move(packed.placed, left, top).map((child) => {
       if (child.wire.length > 0) return child
@@ -59,7 +59,7 @@ export function layoutForest(
   const roots = nodes.filter((node) => !nodes.includes(parents.get(node) ?? ''))
   const trees = roots.map((root) => layoutSubtree(root, height))
   trees.sort((a, b) => b.placed.length - a.placed.length)
-  return packColumns(trees, height, 2)
+  return placeColumns(fillColumns(trees, height), 2)
 }
 
 /** Puts each side to the right of the last, and keeps the links between them. Undefined if a link leads back. */
@@ -111,7 +111,7 @@ export function layoutSeparateSides(
 }
 
 /** Stacks each block in the first column that has room for it. */
-function packColumns(blocks: ForestLayout[], maxHeight: number, gap: number): ForestLayout {
+function fillColumns(blocks: ForestLayout[], maxHeight: number): ForestLayout[][] {
   const columns: ForestLayout[][] = []
   for (const block of blocks) {
     const column = columns.find(
@@ -120,6 +120,18 @@ function packColumns(blocks: ForestLayout[], maxHeight: number, gap: number): Fo
     if (column) column.push(block)
     else columns.push([block])
   }
+  return columns
+}
+
+/** Distance reads as hops, so if subtrees need several columns, the deepest ones go farthest from their parent. */
+function fillShallowestFirst(subtrees: ForestLayout[], maxHeight: number): ForestLayout[][] {
+  const inOrder = fillColumns(subtrees, maxHeight)
+  if (inOrder.length <= 1) return inOrder
+  const deepestFirst = subtrees.toSorted((a, b) => b.width - a.width)
+  return fillColumns(deepestFirst, maxHeight).sort(([a], [b]) => (a?.width ?? 0) - (b?.width ?? 0))
+}
+
+function placeColumns(columns: ForestLayout[][], gap: number): ForestLayout {
   const result: ForestLayout = { placed: [], width: 0, height: 0, walls: [] }
   for (const column of columns) {
     const x = result.width === 0 ? 0 : result.width + gap

@@ -8,6 +8,7 @@ import {
   getProgress,
   isOutsideTopology,
   isUnsent,
+  listDuplicates,
   type ValueFlow,
   type ValueTransmission,
 } from './value-flow.ts'
@@ -18,7 +19,7 @@ export type LinkRole = (typeof linkRoles)[number]
 
 /** `stray` is a message between nodes that aren't neighbors. `position` runs from 0 at `from` to 1 at the other node. */
 export type LinkMark = {
-  kind: 'unsent' | 'partition' | 'oneWay' | 'arrival' | 'lost' | 'inFlight' | 'stray'
+  kind: 'unsent' | 'partition' | 'oneWay' | 'arrival' | 'lost' | 'inFlight' | 'stray' | 'duplicate'
   from: string
   position: number
 }
@@ -26,11 +27,14 @@ export type LinkMark = {
 /** Covers both directions. The most important marks come first, because a short link has no room for all. */
 export type LinkState = DirectedLink & { role: LinkRole; marks: LinkMark[] }
 
+/** More messages than this would hide their link. */
+const maxInFlightMarks = 4
+
 /** What has happened to the selected value on each of `links` by the cursor's time. */
 export function listLinkStates(
   network: NetworkView,
   flow: ValueFlow,
-  { at, node, focus }: NetworkCursor,
+  { at, node, focus, marksDuplicates }: NetworkCursor,
   links: DirectedLink[],
 ): LinkState[] {
   const path = pairwise(findPath(flow.value, node, at)).map(([from, to]) => ({ from, to }))
@@ -38,6 +42,8 @@ export function listLinkStates(
   const arrivals = [...path, ...listFirstDeliveries(flow.value).filter((delivery) => delivery.at <= at)]
   const arrivalKeys = new Set(arrivals.map(({ from, to }) => `${from} ${to}`))
   const edgeKeys = new Set(network.shape.edges.map(([from, to]) => getPairKey({ from, to })))
+  const duplicates = marksDuplicates ? listDuplicates(flow, at) : []
+  const duplicateKeys = new Set(duplicates.map(({ from, to }) => `${from} ${to}`))
   const isCut = ({ from, to }: DirectedLink) =>
     findPartitionOnLink(network.partitions, from, to, at) !== undefined
 
@@ -57,7 +63,11 @@ export function listLinkStates(
     const latest = directions.flatMap(
       ({ from, to }) => findLatest(flow.links.get(`${from} ${to}`) ?? [], at) ?? [],
     )
-    const inFlight = latest.filter(({ endsAt }) => endsAt > at)
+    const inFlight = directions.flatMap(
+      ({ from, to }) =>
+        flow.links.get(`${from} ${to}`)?.filter(({ sentAt, endsAt }) => sentAt <= at && at < endsAt) ?? [],
+    )
+    const duplicated = directions.filter(({ from, to }) => duplicateKeys.has(`${from} ${to}`))
     const dropped = latest.filter(({ endsAt, outcome }) => endsAt <= at && outcome !== 'arrives')
     const delivered = directions.filter(({ from, to }) => arrivalKeys.has(`${from} ${to}`))
     const cuts = directions.filter(isCut)
@@ -76,10 +86,13 @@ export function listLinkStates(
       ...createMarks('arrival', delivered, 1),
       ...createMarks('oneWay', cuts.length === 1 ? cuts : [], 0.5),
       ...createMarks('lost', dropped, 0.4),
+      ...createMarks('duplicate', duplicated, 0.6),
       // Links share the cells next to a node, so a mark there could be read as being on another link.
-      ...inFlight.flatMap((sent) =>
-        createMarks('inFlight', [sent], 0.25 + getProgress(network.trace.plan, sent, at) / 2),
-      ),
+      ...inFlight
+        .slice(-maxInFlightMarks)
+        .flatMap((sent) =>
+          createMarks('inFlight', [sent], 0.25 + getProgress(network.trace.plan, sent, at) / 2),
+        ),
       ...createMarks('stray', strays.slice(0, 1), 0.5),
     ]
     return {

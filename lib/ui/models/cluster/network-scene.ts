@@ -1,3 +1,4 @@
+import { buildAdjacency, distancesFrom } from '../../../grading/checks/network/graph.ts'
 import { listCutLinks } from './active-faults.ts'
 import {
   type ForestLayout,
@@ -70,10 +71,12 @@ export function buildNetworkScene(
     )
   }
 
+  if (shape.reportedBy && shape.kind === 'circle' && !isSmall) return buildSpanningScene(network, bounds)
   if (shape.kind === 'circle' || isFullMesh(shape)) {
-    // A tree can't show the messages that removed a value, and would rearrange the nodes for each new live value.
+    // A tree can't show the messages that removed or duplicated a value, and would rearrange the nodes for each
+    // new live value.
     const isEverRemoved = [...(value?.presence.values() ?? [])].some(([first]) => first?.to !== Infinity)
-    const prefersGraph = isSmall && (isLive || isEverRemoved || !isFullMesh(shape))
+    const prefersGraph = isSmall && (isLive || isEverRemoved || cursor.marksDuplicates || !isFullMesh(shape))
     return prefersGraph ? (buildGraph() ?? buildRoute()) : (buildRoute() ?? buildGraph())
   }
   const edgeKeys = new Set(shape.edges.map(([from, to]) => getPairKey({ from, to })))
@@ -81,10 +84,24 @@ export function buildNetworkScene(
   if (!isSmall && listFirstDeliveries(value).some(isExtra)) return buildRoute()
   const needsExtraLinks = isSmall && listUsedLinks(flow, Infinity).some(isExtra)
   if ((shape.kind !== 'tree' && shape.kind !== 'star') || needsExtraLinks) return buildGraph() ?? buildRoute()
-  // A tree's order lists parents before their children.
-  const parents = new Map(
-    shape.edges.map(([a, b]) => (shape.order.indexOf(a) < shape.order.indexOf(b) ? [b, a] : [a, b])),
-  )
+  return buildSpanningScene(network, bounds)
+}
+
+/** Draws a breadth-first spanning forest of the topology, which has every edge unless there's a cycle. */
+function buildSpanningScene(
+  { shape, propagation: { nodes } }: NetworkView,
+  bounds: LayoutBounds,
+): NetworkScene | undefined {
+  const adjacency = buildAdjacency(nodes, shape.edges)
+  const parents = new Map<string, string>()
+  for (const root of shape.order) {
+    if (parents.has(root)) continue
+    const distances = distancesFrom(adjacency, root)
+    for (const [node, distance] of distances) {
+      const parent = adjacency[node]?.find((other) => distances.get(other) === distance - 1)
+      if (parent !== undefined) parents.set(node, parent)
+    }
+  }
   const tree = getForestScene({ nodes, parents }, [nodes], bounds)
   return tree && { ...tree, drawsIdleLinks: true }
 }
@@ -114,7 +131,12 @@ function buildGraphScene(
   const drawsIdleLinks =
     !isMesh || (isSmall && isLive && !facing && network.index.serverMessages.length === 0)
   const links: DirectedLink[] = shape.edges.map(([from, to]) => ({ from, to }))
-  if (isSmall && drawsIdleLinks && (isMesh || (order.length === 2 && links.length === 0)))
+  if (
+    isSmall &&
+    drawsIdleLinks &&
+    !shape.reportedBy &&
+    (isMesh || (order.length === 2 && links.length === 0))
+  )
     links.push(...order.flatMap((from, index) => order.slice(index + 1).map((to) => ({ from, to }))))
   const used = listUsedLinks(flow, at)
   if (isSmall || !flow.ignoresTopology) links.push(...used)

@@ -79,3 +79,8 @@ export function hasReplicaState({ trace: { plan }, propagation, isLive }: Networ
 export function hasPropagation(network: NetworkView): boolean {
   return network.propagation.nodes.length > 1 && hasReplicaState(network)
 }
+
+export function isCounter({ trace }: NetworkView): boolean {
+  const { observe } = trace.plan
+  return observe !== undefined && 'keys' in observe && observe.isSingle === true
+}

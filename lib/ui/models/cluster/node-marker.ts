@@ -1,5 +1,5 @@
 import type { NetworkView } from './network-view.ts'
-import { hasDroppedValue, healthAt, presenceAt, type ValueFailure } from './propagation.ts'
+import { hasDroppedValue, healthAt, presenceAt } from './propagation.ts'
 import type { ValueFlow } from './value-flow.ts'
 import { listRivals } from './write-order.ts'
 
@@ -12,7 +12,8 @@ export type NetworkCursor = {
   since: number
   node: string | undefined
   focus: FocusedLink | undefined
-  failure?: ValueFailure | undefined
+  /** Set if the failure is about cost. Otherwise, duplicates are a normal part of gossip. */
+  marksDuplicates?: boolean
 }
 
 export type NodeMarker =
@@ -21,18 +22,20 @@ export type NodeMarker =
   | 'present'
   | 'pending'
   | 'never'
-  | 'unexpected'
   | 'forgot'
   | 'removed'
   | 'replaced'
   | 'down'
   | 'paused'
+  /** A counter reads the total of the adds, or doesn't yet. */
+  | 'total'
+  | 'stale'
 
 export function getNodeMarker(
   network: NetworkView,
   { value, removedAt }: ValueFlow,
   node: string,
-  { at, since, failure }: Pick<NetworkCursor, 'at' | 'since' | 'failure'>,
+  { at, since }: Pick<NetworkCursor, 'at' | 'since'>,
 ): NodeMarker {
   const { propagation, isLive } = network
   const state = healthAt(propagation, node, at)
@@ -40,7 +43,6 @@ export function getNodeMarker(
   if (value === undefined) return 'pending'
   const presence = presenceAt(value, node, at)
   if (presence !== undefined) {
-    if (failure?.node === node && failure.unexpected === value) return 'unexpected'
     if (presence.hops === 0) return 'origin'
     return presence.from > since ? 'fresh' : 'present'
   }

@@ -12,6 +12,8 @@ export type TopologyShape = {
   edges: [string, string][]
   /** Set only for grids. */
   columns?: number
+  /** Set if the edges aren't the plan's topology, but the overlay as these nodes report it. */
+  reportedBy?: string[]
 }
 
 export function detectShape(nodes: string[], topology: Topology | undefined): TopologyShape {
@@ -38,8 +40,18 @@ export function detectShape(nodes: string[], topology: Topology | undefined): To
   return { kind: 'circle', order: nodes, edges: isComplete ? [] : edges }
 }
 
+/** Keeps every edge, because an overlay without edges is disconnected rather than a full mesh. */
+export function detectReportedShape(nodes: string[], neighbors: Topology): TopologyShape {
+  return {
+    ...detectShape(nodes, neighbors),
+    edges: listEdges(nodes, neighbors),
+    reportedBy: Object.keys(neighbors),
+  }
+}
+
 /** Whether three or more nodes can all send to each other, so that an unused link says nothing. */
-export function isFullMesh({ order, edges }: TopologyShape): boolean {
+export function isFullMesh({ order, edges, reportedBy }: TopologyShape): boolean {
+  if (reportedBy) return false
   return order.length > 2 && (edges.length === 0 || edges.length === (order.length * (order.length - 1)) / 2)
 }
 
@@ -78,4 +90,10 @@ function detectGridColumns(nodes: string[], edges: [string, string][]): number |
     edges.length === rows * (columns - 1) + columns * (rows - 1) &&
     indexPairs.every(([a, b]) => b - a === columns || (b - a === 1 && b % columns !== 0))
   return isGrid ? columns : undefined
+}
+
+/** A shrunk run may ask only some of the nodes, so the others can have links that the picture lacks. */
+export function describeReporters({ order, reportedBy = [] }: TopologyShape): string {
+  if (reportedBy.length === order.length) return 'every node'
+  return reportedBy.length === 1 ? `${reportedBy[0]} only` : `${reportedBy.length} of ${order.length} nodes`
 }

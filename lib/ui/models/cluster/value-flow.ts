@@ -7,7 +7,13 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import { containsValue, type TraceIndex } from '../../../simulator/trace/trace-index.ts'
 import { findLatencyFault } from './active-faults.ts'
 import type { NetworkView } from './network-view.ts'
-import { getFirstAppearance, type PropagatedValue, presenceAt, removesElement } from './propagation.ts'
+import {
+  getFirstAppearance,
+  type PresenceInterval,
+  type PropagatedValue,
+  presenceAt,
+  removesElement,
+} from './propagation.ts'
 
 /** A message between two nodes. `endsAt` is Infinity if it's still in flight when the run ends. */
 export type ValueTransmission = {
@@ -16,6 +22,7 @@ export type ValueTransmission = {
   sentAt: number
   endsAt: number
   outcome: 'arrives' | DropReason
+  isReply: boolean
 }
 
 type FlowMessages = {
@@ -33,7 +40,7 @@ function foldFlowMessages(value: PropagatedValue | undefined, from: number): Tra
   const payload = value && toPayloadValue(value)
   const undelivered = new Map<number, ValueTransmission>()
 
-  function addMessage({ message, src, dest, at }: EventOf<'send'>): ValueTransmission | undefined {
+  function addMessage({ message, src, dest, at, body }: EventOf<'send'>): ValueTransmission | undefined {
     flow.messages?.add(message)
     if (src === dest || isClient(src) || isClient(dest)) return undefined
     const transmission: ValueTransmission = {
@@ -42,6 +49,7 @@ function foldFlowMessages(value: PropagatedValue | undefined, from: number): Tra
       sentAt: at,
       endsAt: Infinity,
       outcome: 'arrives',
+      isReply: body.in_reply_to !== undefined,
     }
     const onLink = flow.links.get(`${src} ${dest}`) ?? []
     if (onLink.length === 0) flow.links.set(`${src} ${dest}`, onLink)
@@ -89,22 +97,34 @@ export type ValueFlow = FlowMessages & {
   removedAt: number
 }
 
+export const emptyFlow: ValueFlow = {
+  value: undefined,
+  messages: new Set(),
+  transmissions: [],
+  links: new Map(),
+  ignoresTopology: false,
+  removedAt: Infinity,
+}
+
 /** Only the selected value's flow is kept, because a long run has hundreds of large ones. */
 const lastFlows = new WeakMap<
   TraceIndex,
   { value: PropagatedValue | undefined; read(trace: Trace): FlowMessages }
 >()
+/** A counter's picture needs all messages on every frame, whichever value is selected. */
+const unfilteredFlows: typeof lastFlows = new WeakMap()
 
 export function buildValueFlow(
   { trace, index, shape, isLive }: NetworkView,
   value: PropagatedValue | undefined,
 ): ValueFlow {
-  let last = lastFlows.get(index)
+  const cache = value ? lastFlows : unfilteredFlows
+  let last = cache.get(index)
   if (last === undefined || last.value !== value) {
     // A live view keeps moving on to new values, and can't afford to search all earlier messages for each.
     const from = isLive && value ? getFirstAppearance(value) : 0
     last = { value, read: createTraceReader(foldFlowMessages(value, from)) }
-    lastFlows.set(index, last)
+    cache.set(index, last)
   }
   const flow = last.read(trace)
   const extraEdges = new Set(
@@ -141,6 +161,19 @@ export const maxExtraEdges = 15
 
 export function countInFlight({ transmissions }: ValueFlow, at: number): number {
   return transmissions.filter(({ sentAt, endsAt }) => sentAt <= at && at < endsAt).length
+}
+
+/** The forwards sent by time `at` whose receiver already has the value when they arrive. Replies don't count. */
+export function listDuplicates({ value, transmissions }: ValueFlow, at: number): ValueTransmission[] {
+  if (value === undefined) return []
+  const reached = new Set<PresenceInterval>()
+  return transmissions.filter(({ from, to, sentAt, endsAt, outcome, isReply }) => {
+    const presence = sentAt <= at && outcome === 'arrives' ? presenceAt(value, to, endsAt) : undefined
+    if (presence === undefined) return false
+    const isFirst = presence.from === endsAt && presence.source === from && !reached.has(presence)
+    if (isFirst) reached.add(presence)
+    return !isFirst && !isReply
+  })
 }
 
 /** An overdue message waits just short of its receiver, which may be paused. */

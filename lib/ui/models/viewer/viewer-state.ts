@@ -6,7 +6,13 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import type { RunChart } from '../chart/chart-model.ts'
 import { createRunChart } from '../chart/create-chart.ts'
 import { buildNetworkView, type NetworkView } from '../cluster/network-view.ts'
-import { hasUnusualKey, type PropagatedValue, presenceAt, valuesAt } from '../cluster/propagation.ts'
+import {
+  hasUnusualKey,
+  listHolders,
+  type PropagatedValue,
+  presenceAt,
+  valuesAt,
+} from '../cluster/propagation.ts'
 import { supportsRemoval } from '../cluster/traffic.ts'
 import { buildValueFlow, type ValueFlow } from '../cluster/value-flow.ts'
 import { buildExplanation, type FailureExplanation } from '../playback/explanation.ts'
@@ -313,7 +319,8 @@ function findLastReceiver(value: PropagatedValue | undefined): string | undefine
 
 /**
  * The most instructive value written by `until`: the first of those that reached the most nodes. If the run has
- * faults, it's the slowest of them instead, because that value had to survive one.
+ * faults, it's the slowest of them instead, because that value had to survive one. A value that was overwritten
+ * or removed comes last, because it would make a correct run look like data loss.
  */
 function pickFeaturedValue(
   { propagation, trace }: NetworkView,
@@ -322,12 +329,14 @@ function pickFeaturedValue(
   const ranked = valuesAt(propagation, until)
     .map((value) => ({
       value,
+      survives: listHolders(value, until).length > 0,
       reach: value.presence.size,
       latency: trace.plan.faults.length > 0 ? measureLatency(value) : 0,
     }))
     .sort(
       (a, b) =>
         Number(hasUnusualKey(a.value)) - Number(hasUnusualKey(b.value)) ||
+        Number(b.survives) - Number(a.survives) ||
         b.reach - a.reach ||
         b.latency - a.latency,
     )

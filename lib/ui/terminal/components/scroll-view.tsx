@@ -68,17 +68,32 @@ type ScrollTextProps = ScrollOptions & {
   estimatedSize?: BoxSize
   /** The keys that reveal hidden rows, if the arrow keys don't. */
   scrollKeys?: ScrollKeys | undefined
+  /** Saves a row by drawing the overflow marker over the bottom border of the surrounding pane. */
+  hasMarkerInBorder?: boolean
 }
 
 /** A `ScrollView` for long text and lists, which lays out only the visible rows. Memoize `render` if it's slow. */
-export function ScrollText({ render, estimatedSize, scrollKeys, ...options }: ScrollTextProps) {
+export function ScrollText({
+  render,
+  estimatedSize,
+  scrollKeys,
+  hasMarkerInBorder = false,
+  ...options
+}: ScrollTextProps) {
   const theme = useTheme()
   const [ref, { width, height }] = useBoxSize(estimatedSize)
   const lines = useMemo(() => (width > 0 ? render({ ...theme, width }) : []), [render, theme, width])
-  const visibleRows = countVisibleRows(lines.length, height)
+  const visibleRows = hasMarkerInBorder ? Math.max(0, height - 1) : countVisibleRows(lines.length, height)
   const first = useScroll(lines.length, visibleRows, options)
   return (
-    <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
+    <Box
+      ref={ref}
+      flexDirection="column"
+      flexGrow={1}
+      flexBasis={0}
+      overflowY="hidden"
+      marginBottom={hasMarkerInBorder ? -1 : 0}
+    >
       <Lines lines={lines.slice(first, first + visibleRows)} />
       <OverflowMarker above={first} below={lines.length - first - visibleRows} keys={scrollKeys} />
     </Box>

@@ -4,6 +4,7 @@ import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { hardWrap } from '../../format/text.ts'
 import { buildNetworkScene } from '../../models/cluster/network-scene.ts'
 import { hasReplicaState } from '../../models/cluster/network-view.ts'
+import { getNetworkSubject } from '../../models/viewer/network-subject.ts'
 import { getEvidenceKind } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { formatNodeHeading, renderSelectedNode } from '../../text/viewer/node-details.ts'
@@ -72,9 +73,9 @@ export function RunPlot({ viewer, isOptional = false }: ViewerProps & { isOption
 }
 
 export function drawPlotIfItFits(viewer: RunViewerState, canvas: Canvas): string[] {
-  const { network, flow, chart, node, at } = viewer
-  const cursor = { at, since: at, node, focus: undefined }
-  const fits = !chart && buildNetworkScene(network, flow, cursor, { ...canvas, height: canvas.height - 2 })
+  const { network, flow, cursor } = getNetworkSubject(viewer)
+  const fits =
+    !viewer.chart && buildNetworkScene(network, flow, cursor, { ...canvas, height: canvas.height - 2 })
   return fits ? renderCenteredPlot(viewer, canvas) : []
 }
 
@@ -86,11 +87,8 @@ export function NodePane({ viewer, isFullHeight = false }: ViewerProps & { isFul
   const { rows } = useWindowSize()
   const theme = useTheme()
   const isBelowPlot = hasPlot(viewer) && !isFullHeight
-  const isShort =
-    isBelowPlot &&
-    !viewer.chart &&
-    rows < minTallPaneRows &&
-    viewer.network.shape.order.length > maxNodesWithTallPane
+  const isShort = isBelowPlot && rows < minTallPaneRows
+  const isLargeNetwork = !viewer.chart && viewer.network.shape.order.length > maxNodesWithTallPane
   const title = hasPlot(viewer) ? 'Node' : 'Node (no network in this run)'
   // A short pane has its heading in the border.
   const render = (style: RenderOptions) =>
@@ -100,9 +98,9 @@ export function NodePane({ viewer, isFullHeight = false }: ViewerProps & { isFul
   return (
     <Pane
       title={isShort ? `${title} ${formatNodeHeading(viewer, theme.paint)}` : title}
-      {...(isBelowPlot ? { height: isShort ? 4 : '30%' } : { isFocused: true })}
+      {...(isBelowPlot ? { height: isShort && isLargeNetwork ? 4 : '30%' } : { isFocused: true })}
     >
-      <ScrollText render={render} />
+      <ScrollText render={render} hasMarkerInBorder={isShort} />
     </Pane>
   )
 }

@@ -35,9 +35,11 @@ export function renderMembershipChart(
   const axis =
     ' '.repeat(labelWidth + 1) + justify(formatDuration(from), formatDuration(to), columns, symbols.ellipsis)
   const healthStates = new Set([...propagation.health.values()].flat().map(({ state }) => state))
+  const hasCrashed = propagation.health.get(subject)?.some(({ state }) => state === 'down')
   const legend = [
     ...(visibleNodes.length < nodes.length ? [`${visibleNodes.length} of ${nodes.length} rows`] : []),
     ...memberStates.map((state) => `${getStateBadge(state, canvas).glyph} ${formatMemberState(state)}`),
+    ...(hasCrashed ? [`${symbols.network.replaced} stale`] : []),
     ...(healthStates.has('down') ? [`${symbols.network.down} down`] : []),
     ...(healthStates.has('paused') ? [`${symbols.network.paused} paused`] : []),
     '1-9 incarnation',
@@ -58,7 +60,7 @@ export function renderMembershipChart(
 }
 
 function renderRow(
-  { from, to, history, propagation }: MembershipChart,
+  { subject, from, to, history, propagation }: MembershipChart,
   node: string,
   now: number,
   columns: number,
@@ -72,12 +74,17 @@ function renderRow(
     if (start > now) return ' '
     const at = Math.min(now, start + msPerColumn)
     const health = healthAt(propagation, node, at)
-    if (health !== 'up') return style.paint('bad', style.symbols.network[health])
+    if (health !== 'up') return style.paint('quiet', style.symbols.network[health])
     const previous = current
     // Show a suspicion even if it's refuted within the same column.
     current =
       entries.findLast((entry) => entry.state !== 'alive' && start < entry.at && entry.at <= at) ??
       membershipEntryAt(entries, node, at)
+    const isSubjectDown = healthAt(propagation, subject, at) === 'down'
+    if (isSubjectDown && current?.state === 'alive')
+      return style.paint('warn', style.symbols.network.replaced)
+    if (isSubjectDown && current?.state === 'dropped')
+      return style.paint('good', style.symbols.network.removed)
     return renderCell(current, previous, style)
   }).join('')
 }

@@ -1,10 +1,10 @@
 import type { Canvas } from '../../format/render-options.ts'
 import { padEnd, pluralize, truncate } from '../../format/text.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
-import { getNodeMarker, type NetworkCursor, type NodeMarker } from '../../models/cluster/node-marker.ts'
 import { findPartitionSides, formatSideName, maxDrawnSides } from '../../models/cluster/partition-sides.ts'
 import type { ValueFlow } from '../../models/cluster/value-flow.ts'
-import { markerStyles, renderNetworkLegend } from './legend.ts'
+import { judgeNodes, type NodeStatus, type PictureCursor } from '../../models/network/node-status.ts'
+import { listExplainedStatuses, renderNetworkLegend, styleNode } from './legend.ts'
 
 /**
  * Draws one cell per node, grouped by side during a partition, and otherwise by hops from the value's origin.
@@ -13,7 +13,7 @@ import { markerStyles, renderNetworkLegend } from './legend.ts'
 export function renderHopGroups(
   network: NetworkView,
   flow: ValueFlow,
-  cursor: NetworkCursor,
+  cursor: PictureCursor,
   canvas: Canvas,
   legendRows: number,
 ): string[] {
@@ -33,13 +33,12 @@ export function renderHopGroups(
   }
   const layouts = [labelWidth, 2, 1].map(measureLayout)
   const { cellWidth, perRow } = layouts.find(({ rows }) => rows <= height) ?? measureLayout(1)
-  const markers = new Set<NodeMarker>()
+  const statuses = judgeNodes(network, flow, cursor)
   const draw = (node: string) => {
-    const marker = getNodeMarker(network, flow, node, cursor)
-    if (flow.value !== undefined || marker !== 'pending') markers.add(marker)
+    const { glyph, tone } = styleNode(statuses.get(node) as NodeStatus, symbols)
     const isSelected = node === cursor.node
     const name = isSelected ? paint('selected', node) : cellWidth === labelWidth ? node : ''
-    return padEnd(paint(markerStyles[marker].tone, symbols.network[marker]) + name, cellWidth)
+    return padEnd(paint(tone, glyph) + name, cellWidth)
   }
   const lines = groups.flatMap(({ name, nodes }) =>
     Array.from({ length: Math.ceil(nodes.length / perRow) }, (_, row) => {
@@ -51,7 +50,7 @@ export function renderHopGroups(
   const omission = lines.length > height ? 'links and some nodes not drawn' : 'links not drawn'
   return [
     ...lines.slice(0, Math.max(0, height)),
-    ...renderNetworkLegend(markers, canvas, legendRows, omission),
+    ...renderNetworkLegend(listExplainedStatuses(statuses, flow), [], canvas, legendRows, omission),
   ]
 }
 

@@ -1,9 +1,13 @@
 import type { Tone } from '../../format/paint.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
+import type { Symbols } from '../../format/symbols.ts'
 import { measureWidth, truncate } from '../../format/text.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import type { NodeMarker } from '../../models/cluster/node-marker.ts'
 import { findPartitionSides } from '../../models/cluster/partition-sides.ts'
+import type { ValueFlow } from '../../models/cluster/value-flow.ts'
+import type { NodeStatus } from '../../models/network/node-status.ts'
+import { styleCell } from '../table/cells.ts'
 
 /** `stray` marks a message between nodes that aren't neighbors. */
 export type EdgeMarker =
@@ -11,6 +15,7 @@ export type EdgeMarker =
   | 'lost'
   | 'partition'
   | 'stray'
+  | 'duplicate'
   | 'inFlight'
   | 'delivered'
   | 'path'
@@ -19,33 +24,60 @@ export type EdgeMarker =
 
 /** Explains as many of the markers in use as fit in `rows` lines, most important first. `omission` always gets room. */
 export function renderNetworkLegend(
-  usedMarkers: ReadonlySet<NodeMarker | EdgeMarker>,
+  statuses: NodeStatus[],
+  edgeMarkers: EdgeMarker[],
   { symbols, paint, width }: RenderOptions,
   rows: number,
   omission: string | undefined,
 ): string[] {
   const order = Object.keys(markerStyles) as (NodeMarker | EdgeMarker)[]
-  const { network } = symbols
-  const glyphs = {
-    ...network,
-    inFlight: network.arrowheads.right,
-    delivered: network.used[0] + network.arrivals.right,
-    path: network.heavy[0] + network.arrivals.right,
-    carried: network.used[0],
-    idle: network.idle[0],
-  }
+  const unmarked = statuses.filter(({ mark }) => mark === undefined)
+  const used = new Set([...unmarked.map(({ marker }) => marker), ...edgeMarkers])
+  const styles = [
+    ...statuses.filter(({ mark }) => mark !== undefined).map((status) => styleNode(status, symbols)),
+    ...order.filter((marker) => used.has(marker)).map((marker) => styleMarker(marker, symbols)),
+  ]
+  const entries = new Set(styles.map(({ glyph, tone, label }) => `${paint(tone, glyph)} ${label}`))
   const note = omission ? paint('quiet', truncate(`(${omission})`, width, symbols.ellipsis)) : ''
   const addNote = (line: string, row: number) => (row === rows - 1 ? `${line}  ${note}` : line).trim()
   const lines = Array<string>(rows).fill('')
-  for (const marker of order.filter((candidate) => usedMarkers.has(candidate))) {
-    const { label, tone } = markerStyles[marker]
-    const entry = `${paint(tone, glyphs[marker])} ${label}`
+  for (const entry of entries) {
     const row = lines.findIndex((line, index) => measureWidth(addNote(`${line}  ${entry}`, index)) <= width)
     if (row !== -1) lines[row] = `${lines[row]}  ${entry}`.trimStart()
   }
   // Spare rows go on top, where they separate the legend from the picture.
   const filled = lines.map(addNote).filter((line) => line !== '')
   return [...Array<string>(rows - filled.length).fill(''), ...filled]
+}
+
+type MarkerStyle = { glyph: string; tone: Tone; label: string }
+
+const maxValueWidth = 13
+
+/** A node that is wrong looks like its cell in the table. */
+export function styleNode({ marker, mark, markedValue = '' }: NodeStatus, symbols: Symbols): MarkerStyle {
+  if (mark === undefined) return styleMarker(marker, symbols)
+  const { glyph, tone } = styleCell({ state: mark }, { density: 'glyph', since: 0, width: 1, symbols })
+  return { glyph, tone, label: `${mark} ${truncate(markedValue, maxValueWidth, symbols.ellipsis)}`.trimEnd() }
+}
+
+function styleMarker(marker: NodeMarker | EdgeMarker, { network }: Symbols): MarkerStyle {
+  const glyphs = {
+    ...network,
+    total: network.present,
+    stale: network.replaced,
+    inFlight: network.arrowheads.right,
+    delivered: network.used[0] + network.arrivals.right,
+    path: network.heavy[0] + network.arrivals.right,
+    carried: network.used[0],
+    idle: network.idle[0],
+  }
+  return { ...markerStyles[marker], glyph: glyphs[marker] }
+}
+
+/** With no value selected, "not yet" would be meaningless in the legend. */
+export function listExplainedStatuses(statuses: Map<string, NodeStatus>, { value }: ValueFlow): NodeStatus[] {
+  return [...statuses.values()].filter(({ marker, mark }) => value || mark || marker !== 'pending')
 }
 
 /** Doesn't depend on the markers in use, so that the graph doesn't move when one appears. */
@@ -56,18 +88,20 @@ export const countLegendRows = (network: NetworkView, at: number, { width, heigh
   return height >= 11 ? 2 : 1
 }
 
-/** In the order of the legend. */
+/** In the order of the legend. No node marker is red, because only the table's marks say that a node is wrong. */
 export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: string; tone: Tone } } = {
-  never: { label: 'never learns it', tone: 'bad' },
-  unexpected: { label: "shouldn't have it", tone: 'bad' },
+  never: { label: 'never learns it', tone: 'warn' },
+  duplicate: { label: 'duplicate', tone: 'bad' },
   unsent: { label: 'missing message', tone: 'bad' },
   stray: { label: 'not a neighbor', tone: 'accent' },
   lost: { label: 'dropped', tone: 'bad' },
   partition: { label: 'partition', tone: 'warn' },
-  down: { label: 'down', tone: 'bad' },
-  forgot: { label: 'forgotten', tone: 'bad' },
+  down: { label: 'down', tone: 'quiet' },
+  forgot: { label: 'forgotten', tone: 'warn' },
   removed: { label: 'removed', tone: 'quiet' },
   replaced: { label: 'has another value', tone: 'quiet' },
+  stale: { label: 'not the total', tone: 'warn' },
+  total: { label: 'has the total', tone: 'accent' },
   paused: { label: 'paused', tone: 'warn' },
   inFlight: { label: 'in flight', tone: 'warn' },
   fresh: { label: 'new', tone: 'title' },

@@ -16,14 +16,14 @@ const roleStyles: Record<LinkRole, { stroke: Stroke; tone: Tone; marker?: EdgeMa
   path: { stroke: 'heavy', tone: 'strong', marker: 'path' },
 }
 
-/** Draws the links around the cells that the plotter has reserved, and returns the markers that the legend needs. */
+/** Draws the links around the cells that the plotter has reserved, and returns a marker for each thing drawn. */
 export function drawLinks(
   plotter: Plotter,
   scene: NetworkScene,
   links: LinkState[],
   symbols: Symbols,
-): Set<EdgeMarker> {
-  const used = new Set<EdgeMarker>()
+): EdgeMarker[] {
+  const used: EdgeMarker[] = []
   // Straight lines between all the nodes of two sides would be a tangle, so dropped messages end at the wall.
   const endsAtWall = ({ role, marks }: LinkState) =>
     scene.walls.length > 0 &&
@@ -34,7 +34,7 @@ export function drawLinks(
   for (const { kind, from } of links.filter(endsAtWall).flatMap(({ marks }) => marks)) {
     if (kind !== 'lost') continue
     drawDropAtWall(plotter, scene, from, symbols)
-    used.add(kind)
+    used.push(kind)
   }
   const drawn = links
     .filter((link) => !endsAtWall(link))
@@ -42,7 +42,7 @@ export function drawLinks(
     .map((link) => ({ link, ...drawStroke(plotter, scene, link) }))
   for (const { link, cells, start, end } of drawn.toReversed()) {
     const { marker, tone } = roleStyles[link.role]
-    if (marker && (marker !== 'carried' || link.marks.length === 0)) used.add(marker)
+    if (marker && (marker !== 'carried' || link.marks.length === 0)) used.push(marker)
     const open = cells.filter((cell) => plotter.isFree(cell))
     for (const mark of link.marks) {
       const crossesWall = scene.walls.some(
@@ -59,7 +59,7 @@ export function drawLinks(
       }
       const kind = mark.kind === 'oneWay' ? 'partition' : mark.kind
       plotter.reserve(cell, glyph, markerStyles[kind].tone)
-      used.add(kind)
+      used.push(kind)
     }
   }
   return used
@@ -115,6 +115,7 @@ function getGlyph({ kind }: LinkMark, heading: Heading, { network, arrows }: Sym
     case 'partition':
     case 'lost':
     case 'stray':
+    case 'duplicate':
       return network[kind]
   }
 }

@@ -1,6 +1,5 @@
-import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
-import { padEnd, pluralize } from '../../format/text.ts'
+import { padEnd, pluralize, truncate } from '../../format/text.ts'
 import { type LinkState, listLinkStates } from '../../models/cluster/link-state.ts'
 import {
   buildNetworkScene,
@@ -8,16 +7,15 @@ import {
   type NetworkScene,
   noteWidth,
 } from '../../models/cluster/network-scene.ts'
-import type { NetworkView } from '../../models/cluster/network-view.ts'
-import { getNodeMarker, type NetworkCursor, type NodeMarker } from '../../models/cluster/node-marker.ts'
+import { isCounter, type NetworkView } from '../../models/cluster/network-view.ts'
 import { formatSideName } from '../../models/cluster/partition-sides.ts'
-import { presenceAt } from '../../models/cluster/propagation.ts'
 import { getPairKey } from '../../models/cluster/route.ts'
 import { isFullMesh } from '../../models/cluster/topology-shape.ts'
-import type { ValueFlow } from '../../models/cluster/value-flow.ts'
+import { countInFlight, type ValueFlow } from '../../models/cluster/value-flow.ts'
+import { judgeNodes, type NodeStatus, type PictureCursor } from '../../models/network/node-status.ts'
 import { renderHopChart } from './hop-chart.ts'
 import { renderHopGroups } from './hop-groups.ts'
-import { countLegendRows, type EdgeMarker, markerStyles, renderNetworkLegend } from './legend.ts'
+import { countLegendRows, listExplainedStatuses, renderNetworkLegend, styleNode } from './legend.ts'
 import { drawLinks } from './links.ts'
 import { Plotter } from './plotter.ts'
 import { renderRowAnnotations } from './row-annotations.ts'
@@ -34,7 +32,7 @@ const chartGap = 5
 export function renderNetwork(
   network: NetworkView,
   flow: ValueFlow,
-  cursor: NetworkCursor,
+  cursor: PictureCursor,
   { isAnnotated = false, ...canvas }: Canvas & { isAnnotated?: boolean },
 ): string[] {
   const legendRows = isAnnotated ? countLegendRows(network, cursor.at, canvas) : 1
@@ -46,32 +44,41 @@ export function renderNetwork(
   // The extra line is for notes and detours. It's always there, so the layout doesn't shift when one appears.
   const height = Math.min(bounds.height, nodeRows + 1)
   const plotter = new Plotter(bounds.width, height, canvas.symbols)
-  const markers = new Set<NodeMarker | EdgeMarker>(drawNodes(plotter, scene, network, flow, cursor, canvas))
+  const statuses = judgeNodes(network, flow, cursor)
+  drawNodes(plotter, scene, statuses, cursor, canvas)
   drawWalls(plotter, scene, { ...canvas, height })
-  if (scene.walls.length > 0) markers.add('partition')
   const links = listLinkStates(network, flow, cursor, scene.links).filter((link) => isVisible(link, scene))
-  for (const marker of drawLinks(plotter, scene, links, canvas.symbols)) markers.add(marker)
+  const markers = drawLinks(plotter, scene, links, canvas.symbols)
+  if (scene.walls.length > 0) markers.push('partition')
   const graph = plotter.render(canvas.paint)
+  const hiddenMessages =
+    countInFlight(flow, cursor.at) - markers.filter((marker) => marker === 'inFlight').length
+  const omitted = [
+    describeOmittedLinks(network, flow, links, cursor.at),
+    hiddenMessages > 0 && isAnnotated && `${hiddenMessages} in flight`,
+  ].filter(Boolean)
+  const omission = omitted.length > 0 ? `${omitted.join(' and ')} not drawn` : undefined
   const legend = renderNetworkLegend(
+    listExplainedStatuses(statuses, flow),
     markers,
     canvas,
     legendRows,
-    describeOmission(network, flow, links, cursor.at),
+    omission,
   )
   if (!isAnnotated) return [...graph, ...legend]
-  if (flow.value && positions.size >= minChartNodes) {
-    const left = Math.max(...[...positions].map(([node, { x }]) => x + `* ${node}`.length)) + chartGap
-    const chart = renderHopChart(flow.value, cursor.at, {
-      ...canvas,
-      width: bounds.width - left,
-      height: bounds.height,
-    })
-    for (const [row, line] of chart.entries()) graph[row] = padEnd(graph[row] ?? '', left) + line
-  }
   const isSingleRow = nodeRows === 1 && positions.size > 1 && scene.wires.size === 0
   const hasSpace = canvas.height >= minAnnotatedHeight && canvas.width >= positions.size * annotationWidth
-  if (!isSingleRow || !hasSpace) return [...graph, ...legend]
-  const { above, below } = renderRowAnnotations(network, flow, positions, cursor, canvas)
+  if (!isSingleRow || !hasSpace) {
+    const left = Math.max(...[...positions].map(([node, { x }]) => x + `* ${node}`.length)) + chartGap
+    const margin = { ...canvas, width: bounds.width - left, height: bounds.height }
+    let sidebar: string[] = []
+    if (flow.value && positions.size >= minChartNodes) sidebar = renderHopChart(flow.value, cursor.at, margin)
+    else if (scene.labels !== 'noted' && (flow.value || isCounter(network)))
+      sidebar = renderNodeNotes(statuses, margin)
+    for (const [row, line] of sidebar.entries()) graph[row] = padEnd(graph[row] ?? '', left) + line
+    return [...graph, ...legend]
+  }
+  const { above, below } = renderRowAnnotations(network, flow, statuses, positions, cursor, canvas)
   return [...above, ...graph, ...below, ...legend]
 }
 
@@ -82,38 +89,41 @@ function isVisible({ role, marks }: LinkState, { drawsIdleLinks, walls }: Networ
   )
 }
 
-/** Returns the markers that the legend needs. */
 function drawNodes(
   plotter: Plotter,
   { positions, labels }: NetworkScene,
-  network: NetworkView,
-  flow: ValueFlow,
-  cursor: NetworkCursor,
+  statuses: Map<string, NodeStatus>,
+  cursor: PictureCursor,
   { symbols }: Canvas,
-): NodeMarker[] {
+): void {
   const gap = labels === 'tight' ? '' : ' '
-  return [...positions].flatMap(([node, { x, y, labelSide }]) => {
-    const marker = getNodeMarker(network, flow, node, cursor)
+  for (const [node, { x, y, labelSide }] of positions) {
+    const status = statuses.get(node) as NodeStatus
+    const { glyph, tone } = styleNode(status, symbols)
     const left = labelSide === 'left' ? x - node.length - 2 * gap.length : x + 1
-    plotter.reserve({ x: left, y }, gap + node + gap)
+    plotter.reserve({ x: left, y }, gap + node + gap, status.mark && 'bad')
     if (node === cursor.node) plotter.reserve({ x: left + gap.length, y }, node, 'selected')
-    plotter.reserve({ x, y }, symbols.network[marker], markerStyles[marker].tone)
-    const note = labels === 'noted' ? describeArrival(flow, node, cursor.at) : ''
-    if (note.length <= noteWidth) plotter.write({ x, y: y + 1 }, note, 'quiet')
-    // With no value selected, "not yet" would be meaningless in the legend.
-    return flow.value === undefined && marker === 'pending' ? [] : marker
-  })
+    plotter.reserve({ x, y }, glyph, tone)
+    if (labels === 'noted')
+      plotter.write(
+        { x, y: y + 1 },
+        truncate(status.note, noteWidth, symbols.ellipsis),
+        status.mark ? 'bad' : 'quiet',
+      )
+  }
 }
 
-/** When the node got the value, or else how many messages that carried it there were dropped. */
-function describeArrival({ value, transmissions }: ValueFlow, node: string, at: number): string {
-  if (value === undefined) return ''
-  const presence = presenceAt(value, node, at)
-  if (presence) return `at ${formatExactTime(presence.from)}`
-  const drops = transmissions.filter(
-    ({ to, endsAt, outcome }) => to === node && endsAt <= at && outcome !== 'arrives',
-  )
-  return drops.length > 0 ? `${drops.length} dropped` : ''
+/** For a small cluster whose links leave no room below the nodes. The padding keeps a centered picture still. */
+function renderNodeNotes(
+  statuses: Map<string, NodeStatus>,
+  { width, height, paint, symbols }: Canvas,
+): string[] {
+  if (statuses.size > height || width < noteWidth) return []
+  const lineWidth = Math.min(width, annotationWidth)
+  return [...statuses].map(([node, { note, mark }]) => {
+    const text = note === '' ? '' : truncate(`${node} ${note}`, lineWidth, symbols.ellipsis)
+    return padEnd(paint(mark ? 'bad' : 'quiet', text), lineWidth)
+  })
 }
 
 function drawWalls(plotter: Plotter, { walls }: NetworkScene, { height, symbols }: Canvas): void {
@@ -124,7 +134,7 @@ function drawWalls(plotter: Plotter, { walls }: NetworkScene, { height, symbols 
   }
 }
 
-function describeOmission(
+function describeOmittedLinks(
   { shape }: NetworkView,
   flow: ValueFlow,
   links: LinkState[],
@@ -133,10 +143,11 @@ function describeOmission(
   const drawn = new Set(links.map(getPairKey))
   const used = new Set(listUsedLinks(flow, at).map(getPairKey))
   const hidden = [...used].filter((key) => !drawn.has(key)).length
-  if (hidden > 0) return `${hidden} of ${pluralize(used.size, 'used link')} not drawn`
+  if (hidden > 0) return `${hidden} of ${pluralize(used.size, 'used link')}`
   const size = shape.order.length
   const isComplete = isFullMesh(shape)
     ? drawn.size === (size * (size - 1)) / 2
     : shape.edges.every(([from, to]) => drawn.has(getPairKey({ from, to })))
-  return isComplete ? undefined : 'unused links not drawn'
+  if (isComplete) return undefined
+  return shape.reportedBy ? 'some links' : 'unused links'
 }

@@ -2,18 +2,22 @@ import { formatExactTime } from '../../../common/format.ts'
 import { findPartitionOnLink } from '../../../grading/checks/partitions.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Canvas } from '../../format/render-options.ts'
+import { truncate } from '../../format/text.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
 import type { NodePosition } from '../../models/cluster/node-layout.ts'
-import { getNodeMarker, type NetworkCursor } from '../../models/cluster/node-marker.ts'
-import { presenceAt } from '../../models/cluster/propagation.ts'
+import type { NetworkCursor } from '../../models/cluster/node-marker.ts'
 import type { ValueFlow } from '../../models/cluster/value-flow.ts'
-import { markerStyles } from './legend.ts'
+import type { NodeStatus } from '../../models/network/node-status.ts'
+import { styleNode } from './legend.ts'
 import { Plotter } from './plotter.ts'
+
+const maxTextWidth = 18
 
 /** Labels a single row of nodes: two lines about its links to go above it, and two about its nodes to go below. */
 export function renderRowAnnotations(
   network: NetworkView,
   flow: ValueFlow,
+  statuses: Map<string, NodeStatus>,
   positions: Map<string, NodePosition>,
   cursor: NetworkCursor,
   { width, symbols, paint }: Canvas,
@@ -26,11 +30,11 @@ export function renderRowAnnotations(
     plotter.write({ x, y }, text, tone)
   }
   for (const [index, [node, { x }]] of nodes.entries()) {
-    if (flow.value) {
-      const { label, tone } = markerStyles[getNodeMarker(network, flow, node, cursor)]
-      const presence = presenceAt(flow.value, node, cursor.at)
-      writeCentered(x + 2, 2, label, tone)
-      if (presence) writeCentered(x + 2, 3, `at ${formatExactTime(presence.from)}`)
+    const status = statuses.get(node)
+    if (status && (flow.value || status.note)) {
+      const { label, tone } = styleNode(status, symbols)
+      writeCentered(x + 2, 2, truncate(label, maxTextWidth, symbols.ellipsis), status.mark ? 'bad' : tone)
+      writeCentered(x + 2, 3, truncate(status.note, maxTextWidth, symbols.ellipsis))
     }
     const next = nodes[index + 1]
     if (next === undefined) continue

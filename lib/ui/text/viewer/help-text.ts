@@ -51,6 +51,7 @@ const runGlyphs = {
   removed: 'The node removed the value',
   replaced: 'The node has another value',
   lost: 'The message was dropped',
+  duplicate: 'The recipient already had it',
   unsent: 'A needed message is missing',
   stray: "The recipient isn't a neighbor",
   partition: 'The link is partitioned',

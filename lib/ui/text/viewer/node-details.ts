@@ -4,7 +4,7 @@ import type { Operation } from '../../../simulator/trace/trace-index.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import { describeDelivery } from '../../models/cluster/delivery.ts'
-import type { NetworkView } from '../../models/cluster/network-view.ts'
+import { isCounter, type NetworkView } from '../../models/cluster/network-view.ts'
 import {
   formatValueLabel,
   hasDroppedValue,
@@ -16,6 +16,8 @@ import {
 } from '../../models/cluster/propagation.ts'
 import { findPath } from '../../models/cluster/route.ts'
 import { listLogs } from '../../models/playback/message-events.ts'
+import { buildCounterModel } from '../../models/table/counter-table.ts'
+import { hasLatencies } from '../../models/table/latency.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 
 /** Lists the values that a node has, lacks and has dropped at time `at`, and its latest log line. */
@@ -46,6 +48,15 @@ export function renderSelectedNode(
   const title = formatNodeHeading({ network, node, at }, paint)
   const logs = renderField('logs', formatLastLog(network, node, at))
   if (stateSummary !== undefined) return [title, ...renderField('holds', sanitize(stateSummary)), ...logs]
+  if (isCounter(network)) {
+    const counter = buildCounterModel(network, { at, since: at })
+    const reading = counter.describeCell(node, 0, symbols.arrows.right)
+    return [
+      title,
+      ...renderField('reads', `${reading} The adds total ${counter.describeExpected(0)}.`),
+      ...logs,
+    ]
+  }
   const reason =
     selected && missing.includes(selected)
       ? `${formatValueLabel(selected)}: ${describeDelivery(network, selected, { node, at, arrow: symbols.arrows.right })}`
@@ -55,7 +66,7 @@ export function renderSelectedNode(
     title,
     // The selected value comes first, because a short pane shows only a few lines.
     ...renderField('lacks', reason),
-    ...renderField('route', formatRoute(selected, node, at, style)),
+    ...renderField('route', formatRoute(selected, node, at, hasLatencies(network), style)),
     // Skip this field if the run tracks no values.
     ...(propagation.values.length === 0
       ? []
@@ -84,13 +95,16 @@ function formatRoute(
   value: PropagatedValue | undefined,
   node: string,
   at: number,
+  isTimed: boolean,
   { symbols }: RenderOptions,
 ): string {
-  const hops = value && presenceAt(value, node, at)?.hops
-  if (!hops) return ''
-  return (
-    findPath(value, node, at).join(` ${symbols.arrows.right} `) + symbols.separator + pluralize(hops, 'hop')
-  )
+  const presence = value && presenceAt(value, node, at)
+  if (!presence?.hops) return ''
+  const path = findPath(value, node, at).join(` ${symbols.arrows.right} `)
+  const parts = [path, pluralize(presence.hops, 'hop')]
+  if (isTimed && value?.written)
+    parts.push(`${formatExactTime(presence.from - value.written.at)} after the write`)
+  return parts.join(symbols.separator)
 }
 
 /** The node's latest client request and its reply, as [label, text] pairs. */

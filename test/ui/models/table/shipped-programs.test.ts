@@ -16,12 +16,18 @@ import { unicodeSymbols } from '../../../../lib/ui/format/symbols.ts'
 import { measureWidth } from '../../../../lib/ui/format/text.ts'
 import { downsample } from '../../../../lib/ui/html/data/sampling.ts'
 import { buildNetworkView, hasReplicaState } from '../../../../lib/ui/models/cluster/network-view.ts'
+import { judgeNodes } from '../../../../lib/ui/models/network/node-status.ts'
 import { failedChecks } from '../../../../lib/ui/models/report/check-wording.ts'
 import { createCrashCheck } from '../../../../lib/ui/models/report/crash-check.ts'
 import { buildPropagationModel } from '../../../../lib/ui/models/table/build-table.ts'
+import { getNetworkSubject } from '../../../../lib/ui/models/viewer/network-subject.ts'
 import { rewindToStep } from '../../../../lib/ui/models/viewer/rewind.ts'
 import { getEvidence } from '../../../../lib/ui/models/viewer/table-subject.ts'
-import { createViewer, getTableCursor } from '../../../../lib/ui/models/viewer/viewer-state.ts'
+import {
+  createViewer,
+  getTableCursor,
+  type RunViewerState,
+} from '../../../../lib/ui/models/viewer/viewer-state.ts'
 import { renderRunTable } from '../../../../lib/ui/text/table/run-table.ts'
 
 const root = findPackageRoot()
@@ -58,9 +64,24 @@ const stateChecks = [
   'rejoin',
 ]
 
+function expectNetworkToAgree(viewer: RunViewerState): void {
+  const { network, flow, cursor } = getNetworkSubject(viewer)
+  const statuses = [...judgeNodes(network, flow, cursor)].filter(([, { marker }]) => marker !== 'down')
+  const evidence = getEvidence(viewer)
+  if (evidence?.kind === 'tree') {
+    expect(statuses.filter(([, { mark }]) => mark)).toHaveLength(
+      evidence.rows.filter(({ isWrong }) => isWrong).length,
+    )
+  } else if (viewer.flow.value) {
+    const { findMark, focusColumn } = buildPropagationModel(network, getTableCursor(viewer))
+    for (const [node, { mark }] of statuses) expect(mark, node).toBe(findMark(node, focusColumn))
+  }
+}
+
 /** The pane also quotes the failure's message, which doesn't count here. */
 function expectMarked(trace: Trace, check: CheckResult): void {
   const viewer = rewindToStep(createViewer(trace, check))
+  expectNetworkToAgree(viewer)
   const evidence = getEvidence(viewer)
   if (stateChecks.includes(check.id)) expect(evidence?.kind).toBeUndefined()
   if (evidence === undefined)

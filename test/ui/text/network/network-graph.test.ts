@@ -154,6 +154,14 @@ describe('renderNetwork', () => {
     expect(lines.at(-1)).toContain('2 of 5 used links not drawn')
   })
 
+  it('marks duplicates on request, but never a first delivery', () => {
+    const countMarks = (topology: Topology, marksDuplicates: boolean) =>
+      draw(topology, 200, { cursor: { marksDuplicates } }).slice(0, -1).join('').split('≡').length - 1
+    expect(countMarks(ring(5), true)).toBe(2)
+    expect(countMarks(ring(5), false)).toBe(0)
+    expect(countMarks(line(5), true)).toBe(0)
+  })
+
   it('supports ASCII-only output', () => {
     expect(draw(ring(6), 115, { canvas: { symbols: asciiSymbols } }).join('')).toMatch(/^[ -~]*$/)
   })

@@ -1,0 +1,96 @@
+import { formatExactTime } from '../../../common/format.ts'
+import { isCounter, type NetworkView } from '../cluster/network-view.ts'
+import { getNodeMarker, type NetworkCursor, type NodeMarker } from '../cluster/node-marker.ts'
+import { formatStored, presenceAt } from '../cluster/propagation.ts'
+import type { ValueFlow } from '../cluster/value-flow.ts'
+import { buildCounterModel } from '../table/counter-table.ts'
+import { judgeKey } from '../table/key-marks.ts'
+import type { CellMark, TableCursor } from '../table/table-model.ts'
+import { createValueJudge } from '../table/value-marks.ts'
+
+export type PictureCursor = NetworkCursor & Pick<TableCursor, 'failure'>
+
+export type NodeStatus = {
+  marker: NodeMarker
+  /** What the table says is wrong with the node. It's drawn instead of `marker`. */
+  mark?: CellMark | undefined
+  /** For a key, the stored value that `mark` is about, which needn't be the selected one. */
+  markedValue?: string | undefined
+  /** What the node holds, or when it got the selected value. May be empty. */
+  note: string
+}
+
+/** The status of every node. It uses the table's rules, but only for the selected value, its key or the counter. */
+export function judgeNodes(
+  network: NetworkView,
+  flow: ValueFlow,
+  cursor: PictureCursor,
+): Map<string, NodeStatus> {
+  const judge = createNodeJudge(network, flow, cursor)
+  const statuses = new Map(
+    network.propagation.nodes.map((node): [string, NodeStatus] => {
+      const marker = getNodeMarker(network, flow, node, cursor)
+      const status = { marker, note: describeArrival(flow, node, cursor.at) }
+      return [node, marker === 'down' ? status : judge(node, status)]
+    }),
+  )
+  // `never` and `missing` share a glyph, so without color, a node that still has time would look like one that failed.
+  if ([...statuses.values()].some(({ mark }) => mark === 'missing'))
+    for (const status of statuses.values()) if (status.marker === 'never') status.marker = 'pending'
+  return statuses
+}
+
+type NodeJudge = (node: string, status: NodeStatus) => NodeStatus
+
+function createNodeJudge(network: NetworkView, { value }: ValueFlow, cursor: PictureCursor): NodeJudge {
+  const { at, failure } = cursor
+  if (failure?.result.shows === 'tree') {
+    const wrong = failure.result.nodes ?? [failure.node]
+    return (node, status) => (wrong.includes(node) ? { ...status, mark: 'wrong' } : status)
+  }
+  if (isCounter(network)) return createCounterJudge(network, cursor)
+  if (value === undefined) return (_, status) => status
+  const { observe } = network.trace.plan
+  if (!observe || !('keys' in observe)) {
+    const { findMark } = createValueJudge(network, cursor)(value)
+    return (node, status) => ({ ...status, mark: findMark(node) })
+  }
+  const key = String(value.record?.key)
+  const writes = network.propagation.values.filter(({ record }) => String(record?.key) === key)
+  const { replicas } = judgeKey(network, key, writes, cursor)
+  return (node, { marker, note }) => {
+    const { held = [], error } = replicas.get(node) ?? {}
+    const showsState = held.length > 0 && (error !== undefined || !presenceAt(value, node, at))
+    return {
+      marker,
+      mark: error?.mark,
+      markedValue: error && formatStored(error.entry),
+      note: showsState ? `has ${held.map(formatStored).join(' | ')}` : note,
+    }
+  }
+}
+
+function createCounterJudge(network: NetworkView, cursor: PictureCursor): NodeJudge {
+  const { getCell, findMark } = buildCounterModel(network, cursor)
+  return (node, status) => {
+    const { shortText: reading, isCorrect } = getCell(node, 0)
+    if (reading === undefined) return status
+    const marker = isCorrect ? 'total' : 'stale'
+    return {
+      marker: status.marker === 'paused' ? 'paused' : marker,
+      mark: findMark(node, 0),
+      note: `reads ${reading}`,
+    }
+  }
+}
+
+/** When the node got the value, or else how many messages that carried it there were dropped. */
+function describeArrival({ value, transmissions }: ValueFlow, node: string, at: number): string {
+  if (value === undefined) return ''
+  const presence = presenceAt(value, node, at)
+  if (presence) return `at ${formatExactTime(presence.from)}`
+  const drops = transmissions.filter(
+    ({ to, endsAt, outcome }) => to === node && endsAt <= at && outcome !== 'arrives',
+  )
+  return drops.length > 0 ? `${drops.length} dropped` : ''
+}

@@ -1,0 +1,38 @@
+import { memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
+import { getReportedNeighbors } from '../../../grading/checks/overlay/tree-info.ts'
+import { Run } from '../../../grading/checks/run.ts'
+import { isCounter, type NetworkView } from '../cluster/network-view.ts'
+import { detectReportedShape } from '../cluster/topology-shape.ts'
+import { buildValueFlow, emptyFlow, type ValueFlow } from '../cluster/value-flow.ts'
+import type { PictureCursor } from '../network/node-status.ts'
+import { getEvidenceKind } from './table-subject.ts'
+import { getHighlightStart, getStepIndex, getTableFailure, type RunViewerState } from './viewer-state.ts'
+
+export type NetworkSubject = { network: NetworkView; flow: ValueFlow; cursor: PictureCursor }
+
+/**
+ * What the Network tab draws: usually the selected value. A counter has no value to follow, so it gets all messages,
+ * and a failure about the overlay gets the links that the nodes report.
+ */
+export function getNetworkSubject(viewer: RunViewerState): NetworkSubject {
+  const { network, flow, explanation, node, at } = viewer
+  const check = explanation?.check
+  const step = explanation?.steps[getStepIndex(viewer) ?? -1]
+  const cursor = {
+    at,
+    since: getHighlightStart(viewer),
+    node,
+    // "Never sent" is true only of the step's own value.
+    focus: (step?.value ?? flow.value) === flow.value ? step?.focus : undefined,
+    failure: getTableFailure(viewer),
+    marksDuplicates: getEvidenceKind(viewer) === 'traffic',
+  }
+  if (check?.shows === 'tree' && check.value === undefined)
+    return { network: { ...network, shape: getReportedShape(network) }, flow: emptyFlow, cursor }
+  return { network, flow: isCounter(network) ? buildValueFlow(network, undefined) : flow, cursor }
+}
+
+const getReportedShape = memoizePerRun(({ trace, index }: NetworkView) => {
+  const neighbors = getReportedNeighbors(new Run(trace, index))
+  return detectReportedShape(trace.plan.nodes, Object.fromEntries(neighbors))
+})
