@@ -46,6 +46,8 @@ type NetworkSymbols = {
   forgot: string
   down: string
   paused: string
+  /** A value that misses its time limit. */
+  late: string
   /** A node without a set element that a client removed. */
   removed: string
   /** A replica that holds a competing write to the same key. */
@@ -108,6 +110,7 @@ export const unicodeSymbols: Symbols = {
     present: '●',
     pending: '○',
     never: '!',
+    late: 'L',
     forgot: '◌',
     removed: '⊖',
     replaced: '◇',
@@ -161,6 +164,7 @@ export const asciiSymbols: Symbols = {
     present: '#',
     pending: 'w',
     never: '!',
+    late: 'L',
     forgot: 'F',
     removed: '_',
     replaced: '$',

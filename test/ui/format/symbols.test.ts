@@ -6,6 +6,6 @@ it.each([
   ['ASCII', asciiSymbols],
 ])('gives each status its own %s glyph', (_, { passed, failed, star, noStar, skipped, empty, network }) => {
   const markers = Object.values(network).filter((glyph) => typeof glyph === 'string')
-  const glyphs = [passed, failed, star, noStar, skipped, empty, ...network.used, ...markers]
+  const glyphs = [passed, failed, star, noStar, skipped, empty, ...network.heavy, ...markers]
   expect(glyphs).toEqual([...new Set(glyphs)])
 })

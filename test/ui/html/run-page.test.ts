@@ -98,7 +98,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     await page.getByRole('slider').press('End')
     await expect
       .poll(() => read('.propagation tbody td'))
-      .toEqual(Array(3).fill(expect.stringContaining('"old"')))
+      .toEqual(Array(4).fill(expect.stringContaining('"old"')))
     expect(await read('.network .link.cut')).toEqual([])
     expect(await read('.network .legend li')).toContain('// cut link')
     expect(await read('.network .legend li')).not.toContain('/ cut one way')

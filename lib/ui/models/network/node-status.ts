@@ -65,7 +65,7 @@ function createNodeJudge(network: NetworkView, { value }: ValueFlow, cursor: Pic
       marker,
       mark: error?.mark,
       markedValue: error && formatStored(error.entry),
-      note: showsState ? `has ${held.map(formatStored).join(' | ')}` : note,
+      note: showsState ? `has ${held.map(formatStored).join(', ')}` : note,
     }
   }
 }

@@ -33,7 +33,9 @@ export function buildCounterModel(network: NetworkView, { at, failure }: TableCu
   const deadline = createDeadline(network, at)(() => adds.at(-1)?.invokedAt ?? 0)
   const running = listRunningNodes(propagation, at)
   const isUpToDate = (node: string) => current.get(node)?.reading === total
-  const isDue = (node: string) => at >= deadline || failure?.result.nodes?.includes(node)
+  const isDue = (node: string) =>
+    at >= deadline ||
+    failure?.result.nodes?.some((named) => current.get(named)?.text === current.get(node)?.text)
   const findMark = (node: string) =>
     current.has(node) && !isUpToDate(node) && isDue(node) ? 'wrong' : undefined
   const listReadings = (nodes: string[]) => [

@@ -204,7 +204,7 @@ export function getRunKeymap(state: AppState): Keymap {
   if (run?.preview) {
     // The other keys still work, but they act on a screen that isn't visible yet.
     const hidden = bindings
-      .filter(({ meaning }) => meaning !== 'open')
+      .filter(({ meaning }) => meaning !== 'open' && meaning !== 'ends')
       .map((binding) => ({ ...binding, label: '' }))
     return { bindings: [skipPreview, ...hidden, ...appKeys] }
   }

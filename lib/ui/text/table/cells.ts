@@ -21,7 +21,7 @@ const appearances: Record<CellState | 'new', Appearance> = {
   wrong,
   duplicated: wrong,
   missing: { tone: 'alarm', glyph: ({ network }) => network.never },
-  late: { tone: 'bad', glyph: () => 'L' },
+  late: { tone: 'bad', glyph: ({ network }) => network.late },
   origin: { tone: 'accent', glyph: ({ network }) => network.origin },
   present: { tone: 'accent', glyph: ({ network }) => network.present },
   new: { tone: 'accent', glyph: ({ network }) => network.fresh },

@@ -293,7 +293,10 @@ function formatHiddenParts(
   { model, strip, symbols }: Context,
 ): string {
   const hidden = model.writtenColumns.length - shownCount
-  const values = stride > 1 ? `1 in ${stride} shown` : `${formatNumber(hidden)} hidden`
+  const values =
+    stride > 1
+      ? `1 in ${stride} shown`
+      : `${symbols.arrows.up}${symbols.arrows.down} ${formatNumber(hidden)} more`
   const nodes = formatOverflow(
     'node',
     [symbols.arrows.left, strip.hiddenBefore],

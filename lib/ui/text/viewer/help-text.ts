@@ -46,7 +46,6 @@ const runGlyphs = {
   present: 'The node has the value',
   fresh: 'The node just learned the value',
   pending: "The latest value hasn't arrived",
-  never: 'A required value is missing',
   forgot: 'The node lost the value',
   removed: 'The node removed the value',
   replaced: 'The node has another value',
@@ -55,8 +54,6 @@ const runGlyphs = {
   unsent: 'A needed message is missing',
   stray: "The recipient isn't a neighbor",
   partition: 'The link is partitioned',
-  down: 'The node is down',
-  paused: 'The node is paused',
 }
 
 /** The glyphs of the run screen's table, diagrams and timeline. */
@@ -67,9 +64,11 @@ export function listRunGlyphs({
   const names = Object.keys(runGlyphs) as (keyof typeof runGlyphs)[]
   return [
     ...names.map((name) => ({ label: paint(markerStyles[name].tone, network[name]), text: runGlyphs[name] })),
+    { label: paint('bad', `${network.never} ${network.late}`), text: 'The value is missing, late' },
+    { label: `${network.down} ${network.paused}`, text: 'The node is down, paused' },
     { label: paint('warn', network.arrowheads.right), text: 'The message is in flight' },
     { label: paint('warn', network.suspect), text: 'The member is suspected' },
     { label: paint('accent', `& ${network.concurrent}`), text: 'All concurrent values, only some' },
-    { label: paint('good', executed), text: 'The line ran in this step' },
+    { label: paint('accent', executed), text: 'The line ran in this step' },
   ]
 }

@@ -40,10 +40,13 @@ it.each([
     await terminal.pressAndWait(`/${task}`, '1 task found')
     await terminal.pressAndWait('\r', 'e edit')
     terminal.press('g')
-    expectTablesToMatch(await watchPlayback(isGrading), JSON.parse(readFileSync(traceFile, 'utf8')))
+    // The playback repeats for as long as grading lasts, so wait for one pass.
+    await terminal.waitForFrame(() => hasLooped(terminal.frames.filter(isGrading)))
+    expectTablesToMatch(terminal.frames.filter(isGrading), JSON.parse(readFileSync(traceFile, 'utf8')))
 
     await terminal.pressAndWait('g', '[Debrief]')
-    await terminal.pressAndWait('\t ', 'space pause')
+    // Without a row per node, the cells have no exact times.
+    await terminal.pressAndWait(task === '4.3' ? '\t ' : '\t:nodes\r ', 'space pause')
     const frames = await watchPlayback(hasPassed)
     terminal.press('q')
     await terminal.exited
@@ -82,11 +85,16 @@ function expectTablesToMatch(frames: Frame[], trace: Trace): void {
 
 const isGrading = ({ lines }: Frame) => /grading *$/.test(lines[0] ?? '')
 
+function hasLooped(frames: Frame[]): boolean {
+  const times = frames.filter(showsEveryRow).map((frame) => parseTable(frame).at)
+  return times.some((at, index) => at < (times[index - 1] ?? 0))
+}
+
 const hasPassed = ({ lines }: Frame) => lines.some((line) => line.includes('n next task'))
 
 /** After the panes change, the first frame still uses the table's previous size. */
 const showsEveryRow = ({ lines }: Frame) =>
-  lines.some((line) => /│ (reach|synced) /.test(line)) && !lines.some((line) => /[↑↓] \d+ node/.test(line))
+  lines.some((line) => /│ (reach|correct) /.test(line)) && !lines.some((line) => /[↑↓] \d+ node/.test(line))
 
 async function reproduceSavedRun(folder: string, task: string): Promise<Trace> {
   const saved = loadLastResult(resolveTask(task, { cwd: folder }), { folder }) as SavedResult
@@ -116,10 +124,10 @@ function parseTime(text: string) {
 
 function parseTable({ lines }: Frame) {
   const top = lines.findIndex((line) => line.includes('│ node '))
-  const bottom = lines.findIndex((line) => /│ (reach|synced) /.test(line))
+  const bottom = lines.findIndex((line) => /│ (reach|correct) /.test(line))
   const left = (lines[top] ?? '').indexOf('│ node ') + 2
   const [header = '', ...rows] = lines.slice(top, bottom).map((line) => line.slice(left))
-  const headings = [...header.matchAll(/(-?\d+|"[^"…]*["…])|has|in sync/g)]
+  const headings = [...header.matchAll(/(-?\d+|"[^"…]*["…])|has|correct/g)]
   const cells = rows
     .filter((row) => /^n\d/.test(row))
     .flatMap((row) =>

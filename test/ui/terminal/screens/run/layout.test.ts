@@ -66,9 +66,11 @@ it.each(['merge-drops-siblings', 'overwrites-siblings'])(
       value: flow.value,
       failure: getTableFailure(viewer),
     })
-    expect(model.getCell(node, model.focusColumn).state).toBe('missing')
+    expect(model.getCell(node, model.focusColumn).state).toBe(
+      name === 'overwrites-siblings' ? 'lost' : 'missing',
+    )
     expect(model.isUpToDate(node, model.focusColumn)).toBe(false)
-    expect(await press('tab')).toMatch(/" is missing from/)
+    expect(await press('tab')).toMatch(/" (is missing|was lost) on n1/)
   },
 )
 
@@ -105,7 +107,8 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
       expect(lines, frame).toHaveLength(size.rows - 1)
       expect(Math.max(...lines.map((line) => stringWidth(line))), frame).toBeLessThanOrEqual(size.columns)
       expect(lines.at(-1)).toMatch(/e edit.*tab view.*: actions/)
-      const pane = readPanes(frame)[size.columns >= 120 && tab !== 'Why' && tab !== 'Code' ? 1 : 0] ?? ''
+      const hasSidebar = tab !== 'Why' && frame.includes('╭─ Why')
+      const pane = readPanes(frame)[hasSidebar ? 1 : 0] ?? ''
       if (!/[↑↓]\d+(more|node)/.test(pane))
         for (const content of listContents(tab, viewer, report, getCodeView(session.state.run)))
           expect(pane, frame).toContain(compact(content))

@@ -6,16 +6,16 @@ const passed: GradeEvent = { kind: 'verdict', verdict: 'passed' }
 
 it.each<[RegExp, GradeEvent[]]>([
   [
-    /not yet . grading$/m,
+    /not yet · . grading$/m,
     [
       { kind: 'stage', stage: 'searching' },
       { kind: 'verdict', verdict: 'violated' },
     ],
   ],
-  [/passed . preparing the debrief$/m, [passed, { kind: 'stage', stage: 'debriefing' }]],
-  [/not started . grading$/m, [{ kind: 'verdict', verdict: 'violated', isStub: true }]],
+  [/passed · . preparing the debrief$/m, [passed, { kind: 'stage', stage: 'debriefing' }]],
+  [/not started · . grading$/m, [{ kind: 'verdict', verdict: 'violated', isStub: true }]],
   [
-    /correct, but over budget . grading$/m,
+    /correct, but over budget · . grading$/m,
     [{ kind: 'verdict', verdict: 'violated', overBudget: { isCorrect: true } }],
   ],
 ])('shows the verdict before the report: %s', async (status, events) => {
