@@ -103,7 +103,8 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
     const correct = accepted.filter(
       ({ replicas }) => replicas.size > 0 && [...replicas.values()].every(({ isUpToDate }) => isUpToDate),
     )
-    return `${correct.length} of ${pluralize(accepted.length, 'key')} as expected on every node`
+    const progress = correct.length < accepted.length ? ' so far' : ''
+    return `${correct.length} of ${pluralize(accepted.length, 'key')} as expected on every node${progress}`
   }
 
   return {
@@ -132,6 +133,7 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
     totals: { row: 'correct', column: 'correct' },
     describeExpected(column) {
       const { kind, entries } = getColumn(column).expected
+      if (kind === 'one-of' && entries.length > 2) return `one of ${entries.length} writes`
       return entries.map(formatStored).join(kind === 'all-of' ? ', ' : ' or ')
     },
     findMark: (node, column) => getColumn(column).replicas.get(node)?.error?.mark,

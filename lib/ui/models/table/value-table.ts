@@ -107,7 +107,7 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
   }
 
   function describeMark({ column, mark }: MarkedColumn, where: string): string {
-    const label = truncateStart(formatValueLabel(getValue(column)), maxLabelWidth, '...')
+    const label = `Value ${truncateStart(formatValueLabel(getValue(column)), maxLabelWidth, '...')}`
     if (mark !== 'wrong')
       return `${label} ${mark === 'lost' || mark === 'resurrected' ? 'was' : 'is'} ${mark} on ${where}`
     return getJudgment(column).outcome === 'unwritten'

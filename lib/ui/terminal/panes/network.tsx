@@ -30,7 +30,7 @@ export function hasPlot({ chart, network: { shape, index, isLive } }: RunViewerS
 const tableTitles: Record<EvidenceKind, string> = {
   replicas: 'Propagation table',
   traffic: 'Traffic',
-  messages: 'Messages',
+  messages: 'Messages behind the failure',
   requests: 'Requests',
   tree: 'Tree',
 }

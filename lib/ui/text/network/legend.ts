@@ -92,7 +92,7 @@ export const countLegendRows = (network: NetworkView, at: number, { width, heigh
 export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: string; tone: Tone } } = {
   never: { label: 'never learns it', tone: 'warn' },
   duplicate: { label: 'duplicate', tone: 'bad' },
-  unsent: { label: 'missing message', tone: 'bad' },
+  unsent: { label: 'needed, not sent', tone: 'bad' },
   stray: { label: 'not a neighbor', tone: 'accent' },
   lost: { label: 'dropped', tone: 'bad' },
   partition: { label: 'partition', tone: 'warn' },

@@ -8,7 +8,9 @@ import { getLatencyScale, getMedian, type SpreadTime } from '../../models/table/
 export function formatBarHeading(network: NetworkView, width: number): string {
   const limitMs = network.trace.plan.expects?.latency?.maxMs
   if (limitMs !== undefined) return `limit ${formatShortTime(limitMs)}`
-  return `0${formatShortTime(getLatencyScale(network).maxMs).padStart(width - 1)}`
+  const end = formatShortTime(getLatencyScale(network).maxMs)
+  const start = ['0  (no limit in this run) ', '0  (no limit) '].find((text) => (text + end).length <= width)
+  return (start ?? '0').padEnd(width - end.length) + end
 }
 
 /** A bar on the run's scale. If latency is limited, a line marks the limit, and the part beyond it is red. */
@@ -39,7 +41,7 @@ export function renderLatencySummary(
 ): string {
   const times = spreads.flatMap(({ ms, isComplete }) => (isComplete ? ms : [])).sort((a, b) => a - b)
   const slowest = times.at(-1)
-  if (slowest === undefined) return paint('quiet', 'No value has reached every node.')
+  if (slowest === undefined) return paint('quiet', 'No value has reached every node yet.')
   const { maxMs, medianMs } = network.trace.plan.expects?.latency ?? {}
   const describe = (name: string, ms: number, limit: number | undefined) => {
     const text = `${name} ${formatShortTime(ms)}`
@@ -54,7 +56,7 @@ export function renderLatencySummary(
       times.filter((ms) => Math.max(1, Math.ceil((ms / scaleMs) * histogramBins)) === bin + 1).length,
   )
   const histogram = counts.map((count) => formatLevel(count / Math.max(...counts), symbols.levels)).join('')
-  const title = paint('strong', `${times.length} complete:`)
+  const title = paint('strong', `${times.length} ${times.length < spreads.length ? 'done so far' : 'done'}:`)
   const full = `${title} ${figures}  0 ${paint('accent', histogram)} ${formatShortTime(scaleMs)}`
   return times.length >= histogramBins && measureWidth(full) <= width ? full : `${title} ${figures}`
 }

@@ -28,7 +28,11 @@ export function buildNodeTable(rows: NodeRow[], context: TableContext): TableDat
       : row,
   )
   return {
-    columns: [{ heading: 'node', width: layout.labelWidth }, ...buildHeadings(context), ...layout.counters],
+    columns: [
+      { heading: model.noun === 'member' ? 'seen by' : 'node', width: layout.labelWidth },
+      ...buildHeadings(context),
+      ...layout.counters,
+    ],
     rows: [
       [paint('strong', expectedHeading), ...formatExpected(context)],
       ...body,

@@ -1,3 +1,4 @@
+import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import { hasRounds } from '../../models/cluster/gossip-rounds.ts'
@@ -31,16 +32,18 @@ export function buildReplicaView(network: NetworkView, cursor: TableCursor, canv
   return (hasValueRows(network) ? buildValueRowsView : buildPropagationView)(network, cursor, canvas)
 }
 
-/** What the failed check found, in at most `maxRows` lines. It's about the whole run, so it doesn't follow the clock. */
+/** What the failed check found, in at most `maxRows` lines. If the clock hasn't reached the failure, it says when that is. */
 export function renderFailureBanner(
-  { explanation }: RunViewerState,
+  { explanation, at }: RunViewerState,
   maxRows: number,
   { width, paint, symbols }: RenderOptions,
 ): string[] {
   if (explanation === undefined || maxRows < 1) return []
   const { required, message } = explanation.check
   const glyph = required ? paint('bad', `${symbols.failed} `) : paint('star', `${symbols.noStar} `)
-  const lines = wrapIndented(glyph, sanitize(message), width)
+  const failsAt = explanation.violation.at
+  const when = required && at < failsAt ? paint('strong', `Fails at ${formatExactTime(failsAt)}: `) : ''
+  const lines = wrapIndented(glyph, when + sanitize(message), width)
   const rest = lines.splice(maxRows).map((line) => line.trim())
   return lines.map((line, row) =>
     truncate([line, ...(row === maxRows - 1 ? rest : [])].join(' '), width, symbols.ellipsis),

@@ -241,9 +241,10 @@ export function renderHistory(
     .slice(events.length - rows.length)
     .filter(({ at }) => failure && at > failure.at).length
   const count = rows.length < events.length ? ` (${events.length - rows.length} earlier hidden)` : ''
+  const title = `${paint('strong', `History of ${subject}`)}${count} `
   return [
     ...(rows.length + verdict.length + 1 < height ? [''] : []),
-    paint('strong', `History of ${subject}`) + count,
+    title + paint('quiet', symbols.axis.horizontal.repeat(Math.max(0, width - measureWidth(title)))),
     ...formatTable({ columns, rows }, canvas)
       .slice(1)
       .toSpliced(rows.length - laterCount, 0, ...verdict),

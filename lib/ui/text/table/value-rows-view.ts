@@ -1,5 +1,5 @@
 import { maxBy, sum } from '../../../common/collections.ts'
-import { formatDuration, formatNumber } from '../../../common/format.ts'
+import { formatNumber } from '../../../common/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import type { TableColumn } from '../../format/table.ts'
 import { measureWidth, padEnd, pluralize, truncate } from '../../format/text.ts'
@@ -107,7 +107,10 @@ export function buildValueRowsView(
     canvas,
     [
       ...(allCells.some(showsDigit)
-        ? [`${paint('good', '1-9')} delay in ${formatDuration(getLatencyScale(network).unitMs)} units`]
+        ? [1, 2].map(
+            (digit) =>
+              `${paint('good', String(digit))} within ${formatShortTime(digit * getLatencyScale(network).unitMs)}`,
+          )
         : []),
       ...(picked.pinned === undefined ? [] : [`${pinGlyph} worst`]),
     ],
@@ -264,7 +267,7 @@ function renderTraffic(context: Context): string {
   const [busiest, most] = maxBy(counts, ([, count]) => count) ?? ['', 0]
   const drawCell = (node: string) => ({
     text: formatLevel((counts.get(node) ?? 0) / most, symbols.levels),
-    tone: 'accent' as const,
+    tone: 'quiet' as const,
   })
   const total = pluralize(sum([...counts.values()]), 'message')
   return renderFooterRow(

@@ -47,10 +47,10 @@ function describeComparison(comparison: StateComparison): string {
 export function describeMove({ code, at, node }: RunViewerState, { finding }: CodeView): string | undefined {
   const from = code?.openedFrom
   if (!from || (from.at === at && from.node === node)) return undefined
-  const start = `Moved from ${from.node} at ${formatExactTime(from.at)} to`
+  const start = `Jumped to ${node} at ${formatExactTime(at)}:`
   if (finding?.kind === 'held') return `${start} the longest wait on the value's route.`
-  if (finding?.kind === 'not-resent') return `${start} the dropped message that ${node} never resent.`
-  if (code.changed !== undefined) return `${start} this change to ${code.changed}.`
+  if (finding?.kind === 'not-resent') return `${start} the dropped message that it never resent.`
+  if (code.changed !== undefined) return `${start} a change to ${code.changed}.`
   if (finding || code.isCited) return `${start} the code behind the explanation.`
-  return `${start} its last active event before then.`
+  return `${start} its last active event before ${formatExactTime(from.at)}.`
 }

@@ -134,7 +134,7 @@ function HistoryPane({
   const visible = rows.slice(first, first + height)
   const later = rows.length - first - visible.length
   const title = [
-    `History of ${toOneLine(variable)} at ${viewer.node}`,
+    `History of ${toOneLine(variable)} at ${viewer.node}${rows.some(({ kind }) => kind === 'sends') ? ', and related sends' : ''}`,
     first > 0 && `${first} earlier`,
     later > 0 && `${later} later`,
   ]

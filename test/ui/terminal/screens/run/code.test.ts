@@ -173,7 +173,7 @@ describe('the Code tab', () => {
   })
 
   it('says why it moved the clock', async () => {
-    expect(await (await render()).press('tab', 'tab', 'tab', 'tab')).toContain('Moved from n3 at 600 ms')
+    expect(await (await render()).press('tab', 'tab', 'tab', 'tab')).toContain('Jumped to n3 at')
   })
 
   it('is cited by the Why tab', async () => {
