@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import type { ClassLearner } from './records.ts'
 
 /** The parsed name of a top-level file or folder in a class export. */
 export type ExportName = {
@@ -10,11 +11,13 @@ export type ExportName = {
   uploadName: string
   /** Canvas only. It increases with each upload. */
   attachmentId?: number
+  /** Only Canvas marks late submissions. */
+  isLate?: true
 }
 
 /** Recognizes Moodle and Canvas names. */
 export function parseExportName(name: string): ExportName | undefined {
-  const { learner, userId, upload, attachment } = (moodle.exec(name) ?? canvas.exec(name))?.groups ?? {}
+  const { learner, userId, upload, attachment, late } = (moodle.exec(name) ?? canvas.exec(name))?.groups ?? {}
   if (learner === undefined || userId === undefined) return undefined
   return {
     learner,
@@ -22,7 +25,14 @@ export function parseExportName(name: string): ExportName | undefined {
     userId,
     uploadName: upload || name,
     ...(attachment && { attachmentId: Number(attachment) }),
+    ...(late && { isLate: true }),
   }
+}
+
+/** Returns undefined if the name has no ID. It also does if the name has two, since one may imitate a classmate's. */
+export function findAccount({ learner, platform, userId }: ExportName): ClassLearner['account'] {
+  if (platform === undefined || userId === undefined || /_\d+(_|$)/.test(learner)) return undefined
+  return { platform, id: userId }
 }
 
 /** Canvas renames a second upload of `1.1.ts` to `1.1-1.ts`. */
@@ -50,4 +60,4 @@ export function formatFileName(name: Buffer): string {
 const moodle = /^(?<learner>.+)_(?<userId>\d+)_assignsubmission_[a-z]*_?(?<upload>.*)$/
 // Canvas file names often contain numbers, so this takes the first marker.
 const canvas =
-  /^(?<learner>(?:(?!_\d+_).)+?)(?:_late)?_(?<userId>\d+)_(?:(?<attachment>\d+)_(?<upload>.+)|(?:text|link)\.html)$/i
+  /^(?<learner>(?:(?!_\d+_).)+?)(?<late>_late)?_(?<userId>\d+)_(?:(?<attachment>\d+)_(?<upload>.+)|(?:text|link)\.html)$/i

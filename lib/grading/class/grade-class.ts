@@ -25,6 +25,8 @@ export type ClassJob = {
   report: ReportFolder
   workers: WorkerLauncher
   tempFolder: string
+  /** How many submissions to grade at once. The default depends on the machine. */
+  jobs?: number | undefined
   signal: AbortSignal
   onProgress(): void
 }
@@ -44,7 +46,7 @@ export async function gradeClass(submissions: ClassSubmission[], job: ClassJob):
       job.onProgress()
     }
   }
-  await Promise.all(Array.from({ length: countWorkers() }, gradeRemaining))
+  await Promise.all(Array.from({ length: job.jobs ?? countWorkers() }, gradeRemaining))
 }
 
 /** One for each core, if memory allows. With at least two, a slow submission doesn't hold up the others. */

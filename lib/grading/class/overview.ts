@@ -1,5 +1,6 @@
 import type { Report } from '../report/report.ts'
-import type { ClassManifest, ClassRecord } from './records.ts'
+import type { ClassManifest, ClassOutcome, ClassRecord } from './records.ts'
+import type { Shard } from './shard.ts'
 import { type SkippedFile, skipReasons } from './skipped.ts'
 
 /** Each learner's results, the most common mistakes, and where learners are stuck. */
@@ -11,18 +12,46 @@ export type ClassOverview = {
   stuck: { task: string; firstFailure: string; learners: string[] }[]
   skipped: SkippedFile[]
   isolation: ClassManifest['isolation']
+  /** Set if the overview covers only part of the class. */
+  shard: Shard | undefined
 }
 
 /** A learner's result on one task. records.ts defines the kinds. */
 export type Standing =
-  | { kind: 'graded'; task: string; report: Report }
+  | { kind: 'graded'; task: string; report: ReportSummary }
   | { kind: 'missing' | 'refused' | 'broke'; task: string; why: string }
+
+type ReportSummary = Pick<Report, 'verdict' | 'stars'> & {
+  mistakes: Pick<Report['mistakes'][number], 'slug' | 'title' | 'fix'>[]
+  /** The name of the first required check that failed. Checks on traffic come last. */
+  failedCheck: string | undefined
+}
+
+/** The part of a record that the overview needs. It's small enough to keep for every learner and task. */
+export type RecordSummary = Omit<ClassRecord, 'outcome'> & {
+  outcome: { kind: 'graded'; report: ReportSummary } | Exclude<ClassOutcome, { kind: 'graded' }>
+}
+
+export function summarizeRecord(record: ClassRecord): RecordSummary {
+  const { outcome } = record
+  if (outcome.kind !== 'graded') return { ...record, outcome }
+  const { verdict, stars, checks, mistakes } = outcome.report
+  const failures = checks.filter((check) => check.required && check.status === 'failed')
+  const failed = failures.find(({ traffic }) => !traffic) ?? failures[0]
+  const report = {
+    verdict,
+    stars,
+    mistakes: mistakes.map(({ slug, title, fix }) => ({ slug, title, fix })),
+    failedCheck: failed?.name,
+  }
+  return { ...record, outcome: { kind: 'graded', report } }
+}
 
 /** Each learner's `records` are sorted by task. The overview lists learners in natural order: s2 before s10. */
 export function summarizeClass(
-  records: ClassRecord[],
+  records: RecordSummary[],
   manifest: ClassManifest,
-  describeVerdict: (report: Report) => string,
+  describeVerdict: (report: ReportSummary) => string,
 ): ClassOverview {
   const tasks = new Map(records.map(({ task, title }) => [task, { task, title }]))
   const learners = new Map<string, Standing[]>()
@@ -36,9 +65,7 @@ export function summarizeClass(
     if (standing.kind !== 'graded' || ['passed', 'inconclusive'].includes(standing.report.verdict)) continue
     for (const { slug, title, fix } of standing.report.mistakes)
       addToGroup(mistakes, `${task} ${slug}`, { task, slug, title, fix }, learner)
-    const failures = standing.report.checks.filter((check) => check.required && check.status === 'failed')
-    const failed = failures.find(({ traffic }) => !traffic) ?? failures[0]
-    const firstFailure = failed?.name ?? describeVerdict(standing.report)
+    const firstFailure = standing.report.failedCheck ?? describeVerdict(standing.report)
     addToGroup(stuck, `${task} ${firstFailure}`, { task, firstFailure }, learner)
   }
   return {
@@ -47,19 +74,28 @@ export function summarizeClass(
     mistakes: sortBySize(mistakes),
     stuck: sortBySize(stuck),
     skipped: listSkipped(records, manifest),
-    isolation: manifest.isolation,
+    isolation: manifest.tasks.some(({ isolation }) => isolation === 'processes')
+      ? 'processes'
+      : manifest.isolation,
+    shard: manifest.shard,
   }
 }
 
-function listSkipped(records: ClassRecord[], { files }: ClassManifest): SkippedFile[] {
+function listSkipped(records: RecordSummary[], { files }: ClassManifest): SkippedFile[] {
   const used = new Set(records.flatMap(({ inputs = [] }) => inputs))
   return files
     .filter(({ path }) => !used.has(path))
-    .sort((a, b) => skipReasons.indexOf(a.reason) - skipReasons.indexOf(b.reason))
+    .sort((a, b) => skipReasons.indexOf(a.reason) - skipReasons.indexOf(b.reason) || compareOwners(a, b))
+}
+
+/** Makes the order of files independent of how the class was sharded. */
+function compareOwners({ learner: a = '' }: SkippedFile, { learner: b = '' }: SkippedFile): number {
+  if (a === b) return 0
+  return a < b ? -1 : 1
 }
 
 /** The locale is fixed so that every machine writes the same report. */
-const compareNaturally = new Intl.Collator('en', { numeric: true }).compare
+export const compareNaturally = new Intl.Collator('en', { numeric: true }).compare
 
 function addToGroup<Group extends { learners: string[] }>(
   groups: Map<string, Group>,

@@ -1,14 +1,18 @@
+import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { basename, dirname, relative, resolve, sep } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { isWithin } from '../../runtime/isolation/files.ts'
+import { extendManifest, sortLearners } from './extend-manifest.ts'
+import { applyPoints, type TaskPoints } from './gradebook.ts'
 import { applyMapping, type MappingRow } from './mapping.ts'
 import { type ClassManifest, sectionFormat } from './records.ts'
 import type { ReportFolder } from './report-folder.ts'
-import { readRoster } from './roster.ts'
+import { type Roster, readRoster } from './roster.ts'
+import { isInShard, type Shard } from './shard.ts'
 import {
   type ClassSubmission,
   findSubmittedTasks,
@@ -25,15 +29,20 @@ export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation'>
   /** Defaults to the tasks that files are named after. */
   tasks: Task[] | undefined
   mapping: MappingRow[]
+  points?: TaskPoints
+  shard?: Shard | undefined
+  /** Recorded so that `class merge` can compare the shards' limits. */
+  cpuSeconds?: number | undefined
 }
 
 /** Decides what to grade. Throws a UserError if the folders or options are unusable. */
 export async function planClass(
   options: ClassOptions,
 ): Promise<{ manifest: ClassManifest; submissions: ClassSubmission[] }> {
-  const { folder, report, tempFolder, track, version, seed, isolation } = options
+  const { folder, report, tempFolder, track, shard } = options
   checkFolders(folder, report)
-  const roster = await readRoster(folder, report.path, tempFolder)
+  if (shard !== undefined) checkShardOptions(options)
+  const roster = await readRoster(folder, report.path, tempFolder, selectLearnersToOpen(options))
   applyMapping(roster, options.mapping, folder, tempFolder)
   if (roster.learners.length === 0)
     throw new UserError(
@@ -44,19 +53,93 @@ export async function planClass(
   const tasks = allTasks(track).filter((task) => requested.includes(task))
   if (tasks.length === 0)
     throw new UserError('no-task', "Can't infer the task from the file names. Specify it, as in --task 1.1.")
+  const previous = report.readManifest()
+  if (options.tasks === undefined) checkInferredTasks(tasks, previous, folder)
+  const learners = roster.learners.filter(({ name }) => shard === undefined || isInShard(shard, name))
+  const { manifest, names } = extendManifest(previous, describeRun(roster, learners, tasks, options))
   return {
-    manifest: {
-      format: 'gossip-workbench-class/1',
-      version,
-      sectionFormat,
-      seed,
-      isolation,
-      tasks: tasks.map(({ number }) => number),
-      learners: roster.learners.map(({ name }) => name).sort(),
-      files: [...roster.skipped, ...roster.learners.flatMap(listSkipCandidates)],
-    },
-    submissions: roster.learners.flatMap((learner) => selectSubmissions(learner, tasks, track)),
+    manifest: applyPoints(manifest, options.points ?? new Map()),
+    submissions: learners.flatMap((learner) =>
+      selectSubmissions({ ...learner, name: names.get(learner.name) ?? learner.name }, tasks, track),
+    ),
   }
+}
+
+/** A shard opens its own learners' uploads, and any other upload that `--map` assigns to one of them. */
+function selectLearnersToOpen({ shard, mapping, folder }: ClassOptions) {
+  if (shard === undefined) return () => true
+  const rows = mapping.filter(({ learner }) => isInShard(shard, learner))
+  const mapped = new Set(rows.map(({ file }) => relative(folder, resolve(folder, file)).split(sep)[0]))
+  return (name: string, uploadPaths: string[]) =>
+    isInShard(shard, name) || uploadPaths.some((path) => mapped.has(path))
+}
+
+/** `learners` are the part of the roster that this run grades. */
+function describeRun(
+  roster: Roster,
+  learners: Roster['learners'],
+  tasks: Task[],
+  options: ClassOptions,
+): ClassManifest {
+  const { folder, version, seed, isolation, shard, cpuSeconds, mapping } = options
+  const numbers = tasks.map(({ number }) => number)
+  // Only one shard lists the files that belong to no learner.
+  const unowned = shard === undefined || shard.part === 1 ? roster.skipped : []
+  return {
+    format: 'gossip-workbench-class/2',
+    version,
+    sectionFormat,
+    seed,
+    isolation,
+    shard: shard && {
+      ...shard,
+      classSize: roster.learners.length,
+      classHash: hashClass(roster, mapping),
+      cpuSeconds,
+    },
+    tasks: tasks.map(({ number, title }) => ({ task: number, title, isolation, source: basename(folder) })),
+    learners: sortLearners(
+      learners.map(({ name, account, isLate }) => ({
+        name,
+        account,
+        tasks: numbers,
+        lateTasks: isLate ? numbers : [],
+      })),
+    ),
+    files: [...unowned, ...learners.flatMap(listSkipCandidates)],
+  }
+}
+
+function hashClass({ learners }: Roster, mapping: MappingRow[]): string {
+  const uploads = learners.map(({ name, uploadPaths }) => [name, uploadPaths])
+  const rows = mapping.map(({ learner, task, file }) => [learner, task.number, file])
+  return createHash('sha256')
+    .update(JSON.stringify([uploads, rows]))
+    .digest('hex')
+    .slice(0, 12)
+}
+
+function checkShardOptions({ tasks, folder, report }: ClassOptions): void {
+  if (tasks === undefined)
+    throw new UserError(
+      'shard-without-task',
+      "A shard can't infer the tasks, because it reads only its own learners' files. Specify them, as in --task 1.1 1.2.",
+    )
+  if (isWithin(folder, report.path))
+    throw new UserError(
+      'report-in-class',
+      `The other shards would mistake ${report.path} for a submission. Choose a folder outside ${folder} with --report.`,
+    )
+}
+
+/** One learner who uploads last week's file again must not erase the whole class's grades for last week. */
+function checkInferredTasks(tasks: Task[], previous: ClassManifest | undefined, folder: string): void {
+  for (const { task, source } of previous?.tasks ?? [])
+    if (source !== basename(folder) && tasks.some(({ number }) => number === task))
+      throw new UserError(
+        'task-already-graded',
+        `${basename(folder)} has a file for task ${task}, but the report's grades for that task came from ${source}. Specify the tasks with --task. If you include ${task}, its grades are replaced.`,
+      )
 }
 
 function checkFolders(folder: string, report: ReportFolder): void {

@@ -8,7 +8,7 @@ const outcomeSchema = z.discriminatedUnion('kind', [
     /** Cache key: a hash of the submitted files, the seed, the isolation and the workbench version. */
     program: z.string(),
     report: reportSchema,
-    /** HTML for the learner's page. */
+    /** HTML for the learner's page. It's empty if it was in an older format. */
     section: z.string(),
   }),
   /** missing: not submitted. refused: not gradable. broke: the grading machine failed. These appear in grades.csv. */
@@ -27,15 +27,49 @@ export const recordSchema = z.object({
 /** Increase this when saved sections no longer fit the page's styles or script, so that they're rendered again. */
 export const sectionFormat = 3
 
-/** Describes the run that wrote a report folder. */
+const isolationSchema = z.enum(['bubblewrap', 'processes'])
+
+const learnerSchema = z.object({
+  /** Unique in the report. */
+  name: z.string().min(1),
+  account: z.object({ platform: z.enum(['moodle', 'canvas']), id: z.string() }).optional(),
+  /** The tasks that have a record. The learner wasn't in the class folder when the others were graded. */
+  tasks: z.array(taskNumberSchema),
+  /** The tasks whose export marked the learner's submission as late. */
+  lateTasks: z.array(taskNumberSchema),
+})
+
+const taskSchema = z.object({
+  task: taskNumberSchema,
+  title: z.string(),
+  isolation: isolationSchema,
+  /** The name of the class folder that the task was graded from. */
+  source: z.string(),
+  /** The points for a pass, if the teacher set them. */
+  points: z.number().min(0).optional(),
+})
+
+const shardSchema = z.object({
+  part: z.int().min(1),
+  of: z.int().min(1).max(9999),
+  /** The number of learners in all shards. */
+  classSize: z.int(),
+  /** A hash of the learners' top-level file names and the rows of `--map`. */
+  classHash: z.string(),
+  cpuSeconds: z.int().optional(),
+})
+
+/** Describes a report folder. `tasks` and `learners` include earlier runs, and the other fields describe the latest. */
 export const manifestSchema = z.object({
-  format: z.literal('gossip-workbench-class/1'),
+  format: z.literal('gossip-workbench-class/2'),
   version: z.string(),
   sectionFormat: z.int(),
   seed: z.int(),
-  isolation: z.enum(['bubblewrap', 'processes']),
-  tasks: z.array(taskNumberSchema).min(1),
-  learners: z.array(z.string().min(1)),
+  isolation: isolationSchema,
+  /** Absent if the folder holds the whole class. */
+  shard: shardSchema.refine(({ part, of }) => part <= of).optional(),
+  tasks: z.array(taskSchema).min(1),
+  learners: z.array(learnerSchema),
   /** Every file, with the reason to report if no record lists it as an input. */
   files: z.array(z.object({ path: z.string(), reason: z.enum(skipReasons), learner: z.string().optional() })),
   /** The SHA-256 of each record, by file name. Absent until the run finishes. */
@@ -46,4 +80,6 @@ export const manifestSchema = z.object({
 export type ClassRecord = z.infer<typeof recordSchema>
 export type ClassOutcome = ClassRecord['outcome']
 export type RecordKey = Pick<ClassRecord, 'learner' | 'task'>
+export type ClassLearner = z.infer<typeof learnerSchema>
+export type ClassTask = z.infer<typeof taskSchema>
 export type ClassManifest = z.infer<typeof manifestSchema>

@@ -1,10 +1,12 @@
 import { isUtf8 } from 'node:buffer'
 import { lstatSync } from 'node:fs'
 import { basename } from 'node:path'
+import { groupBy } from '../../common/collections.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import {
   type ExportName,
+  findAccount,
   findClassroomPrefix,
   parseExportName,
   stripResubmissionSuffix,
@@ -19,11 +21,16 @@ import {
   type SubmittedFile,
   stripExtension,
 } from './inventory.ts'
+import type { ClassLearner } from './records.ts'
 import type { SkippedFile } from './skipped.ts'
 
 /** `name` is unique in the class: learners who share a name get their user ID appended. */
 export type RosterEntry = {
   name: string
+  account?: ClassLearner['account']
+  isLate?: boolean
+  /** The learner's entries in the class folder. Absent for a learner that only `--map` names. */
+  uploadPaths?: string[]
   files: SubmittedFile[]
   skipped: SkippedFile[]
   /** The files that `--map` assigns to tasks. */
@@ -37,9 +44,15 @@ type Upload = ExportName & { path: string; location: Buffer; isFolder: boolean }
 
 /**
  * Reads a class export from GitHub Classroom, Moodle or Canvas, or a hand-made folder with one entry per learner. Loose
- * files and archives are unpacked into `tempFolder`. All three paths must be real paths.
+ * files and archives are unpacked into `tempFolder`. All three paths must be real paths. A learner that `shouldOpen`
+ * rejects is listed without any files.
  */
-export async function readRoster(folder: string, reportFolder: string, tempFolder: string): Promise<Roster> {
+export async function readRoster(
+  folder: string,
+  reportFolder: string,
+  tempFolder: string,
+  shouldOpen: (name: string, uploadPaths: string[]) => boolean = () => true,
+): Promise<Roster> {
   const skipped: SkippedFile[] = []
   const entries = withDiskErrors(folder, () =>
     listFolder(Buffer.from(folder)).flatMap(({ name, location }) => {
@@ -79,20 +92,31 @@ export async function readRoster(folder: string, reportFolder: string, tempFolde
   const names = assignUniqueNames(groups.map(([first]) => first as Upload))
   const learners: RosterEntry[] = []
   for (const [index, uploads] of groups.entries()) {
+    const identity = {
+      name: names[index] as string,
+      account: findAccount(uploads[0] as Upload),
+      isLate: uploads.some(({ isLate }) => isLate),
+      uploadPaths: uploads.map(({ path }) => path),
+    }
+    if (!shouldOpen(identity.name, identity.uploadPaths)) {
+      learners.push({ ...identity, files: [], skipped: [] })
+      continue
+    }
     const inventory = new Inventory(tempFolder)
     for (const { isFolder, path, location } of uploads)
       if (isFolder) inventory.addFolder({ path, name: '.', location })
     inventory.addCopies(restoreNames(uploads.filter(({ isFolder }) => !isFolder)))
     await inventory.extractArchives()
-    learners.push({ name: names[index] as string, files: inventory.files, skipped: inventory.skipped })
+    learners.push({ ...identity, files: inventory.files, skipped: inventory.skipped })
   }
   return { learners, skipped }
 }
 
 function assignUniqueNames(authors: ExportName[]): string[] {
   const names = new Set<string>()
+  const namesakes = groupBy(authors, ({ learner }) => learner)
   for (const { learner, userId } of authors) {
-    const isShared = authors.filter((other) => other.learner === learner).length > 1
+    const isShared = namesakes.get(learner)?.length !== 1
     // The display name "Ada (12)" must not take the place of the Ada whose ID is 12.
     const needsId = isShared || /\(\d+\)$/.test(learner)
     const preferred = needsId && userId !== undefined ? `${learner} (${userId})` : learner

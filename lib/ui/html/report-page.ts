@@ -1,6 +1,7 @@
 import playerScript from 'virtual:player'
 import type { ClassRecord } from '../../grading/class/records.ts'
 import { escapeMarkup } from '../format/markup.ts'
+import { formatVerdictLabel } from '../models/report/verdict-wording.ts'
 import { renderPage } from './page.ts'
 import { reportStyles } from './report-styles.ts'
 
@@ -12,12 +13,14 @@ export function renderReportPage(title: string, sections: string[]): string {
 }
 
 export function renderLearnerPage(learner: string, records: ClassRecord[]): string {
-  return renderReportPage(
-    learner,
-    records.map(({ task, title, outcome }) =>
-      outcome.kind === 'graded'
-        ? outcome.section
-        : `<section id="${escapeMarkup(task)}" class="stack report"><h2 class="task">${escapeMarkup(`${task} ${title}`)}</h2><p class="card muted">${escapeMarkup(outcome.why)}</p></section>`,
-    ),
-  )
+  return renderReportPage(learner, records.map(renderRecord))
+}
+
+function renderRecord({ task, title, outcome }: ClassRecord): string {
+  if (outcome.kind === 'graded' && outcome.section !== '') return outcome.section
+  const note =
+    outcome.kind === 'graded'
+      ? `Result: ${formatVerdictLabel(outcome.report.verdict)}. Another version of the workbench graded this task. Grade it again to see the details.`
+      : outcome.why
+  return `<section id="${escapeMarkup(task)}" class="stack report"><h2 class="task">${escapeMarkup(`${task} ${title}`)}</h2><p class="card muted">${escapeMarkup(note)}</p></section>`
 }

@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { summarizeClass } from '../../../lib/grading/class/overview.ts'
+import { summarizeClass, summarizeRecord } from '../../../lib/grading/class/overview.ts'
 import type { ClassManifest, ClassOutcome } from '../../../lib/grading/class/records.ts'
 import { pageFile } from '../../../lib/grading/class/report-folder.ts'
 import type { Report } from '../../../lib/grading/report/report.ts'
@@ -30,7 +30,7 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
     })),
   )
   const manifest: ClassManifest = {
-    format: 'gossip-workbench-class/1',
+    format: 'gossip-workbench-class/2',
     version: '',
     sectionFormat: 1,
     seed: 1,
@@ -39,7 +39,9 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
     learners: [],
     files: [],
   }
-  const html = renderClassPage(summarizeClass(records, manifest, ({ verdict }) => verdict))
+  const html = renderClassPage(
+    summarizeClass(records.map(summarizeRecord), manifest, ({ verdict }) => verdict),
+  )
   return join(createTempDir({ 'index.html': html }), 'index.html')
 }
 

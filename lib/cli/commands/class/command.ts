@@ -3,14 +3,16 @@ import { seed } from '../shared-options.ts'
 
 export const classCommand = {
   name: 'class',
-  arguments: '<folder>',
+  arguments: '<folder...>',
   summary: 'grade a whole class',
   examples: {
     'class submissions --task 1.1': 'one task',
     'class submissions --report out': 'every submitted task',
+    'class in --task 1.1 --shard 3/8 --report out/3': 'one of eight machines',
+    'class merge out/* --report all': 'merge the shards',
   },
   description:
-    'Grades a folder with one subfolder or file per learner, as exported by GitHub Classroom, Moodle or Canvas. Writes a page for each learner, plus an overview page, a CSV and a JUnit file. Run it again to resume after an interruption. Each submission runs in its own processes, which bubblewrap isolates on Linux.',
+    'Grades a folder with one subfolder or file per learner, as exported by GitHub Classroom, Moodle or Canvas. Writes a page for each learner, plus an overview page, a gradebook and a JUnit file. Run it again to resume after an interruption, or to add another task to the report. Each submission runs in its own processes, which bubblewrap isolates on Linux.',
   options: {
     tasks: {
       flags: '--task <task...>',
@@ -21,7 +23,17 @@ export const classCommand = {
       flags: '--map <csv>',
       help: '"learner,task,file" rows for files that can\'t be identified by name',
     },
-    seed,
+    points: { flags: '--points <task=n...>', help: 'gradebook points for a pass, as in 1.1=10 (default: 1)' },
+    seed: { ...seed, help: 'random seed; choose your own, because learners practice with the default' },
+    shard: {
+      flags: '--shard <i/n>',
+      help: 'grade one of n parts of the class, for `class merge`; needs --task',
+    },
+    jobs: {
+      flags: '--jobs <n>',
+      help: 'submissions to grade at once (default: one per core, if memory allows)',
+      integer: { min: 1, max: 1024 },
+    },
     requireIsolation: { flags: '--require-isolation', help: 'grade nothing unless bubblewrap works' },
     cpuLimit: {
       flags: '--cpu-limit <s>',

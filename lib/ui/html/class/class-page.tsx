@@ -1,6 +1,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { capitalize } from '../../../common/format.ts'
 import type { ClassOverview } from '../../../grading/class/overview.ts'
+import { formatShard } from '../../../grading/class/shard.ts'
 import { countStandings } from '../../../grading/class/totals.ts'
 import { pluralize } from '../../format/text.ts'
 import { isolationText, mistakesTitle, stuckTitle } from '../../models/report/class-wording.ts'
@@ -12,6 +13,26 @@ import { classStyles } from './styles.ts'
 /** The teacher's overview, with links to each learner's page. Only sorting needs JavaScript. */
 export function renderClassPage(overview: ClassOverview): string {
   const html = renderToStaticMarkup(<ClassPage {...overview} />)
+  const title = overview.shard ? `Results of shard ${formatShard(overview.shard)}` : 'Class results'
+  return renderPage(title, [html], { styles: classStyles, script: sortScript })
+}
+
+/** One page of a large class's results table. */
+export function renderResultsPage(
+  tasks: ClassOverview['tasks'],
+  learners: ClassOverview['learners'],
+): string {
+  const html = renderToStaticMarkup(
+    <>
+      <nav aria-label="Overview">
+        <a href="index.html#results">Back to the whole class</a>
+      </nav>
+      <p className="muted">
+        Totals and sorting cover only the {pluralize(learners.length, 'learner')} on this page.
+      </p>
+      <ResultsTable tasks={tasks} learners={learners} />
+    </>,
+  )
   return renderPage('Class results', [html], { styles: classStyles, script: sortScript })
 }
 
@@ -31,6 +52,7 @@ function ClassPage({ tasks, learners, mistakes, stuck, skipped, isolation }: Cla
       <p className={isolation === 'bubblewrap' ? 'muted' : 'warn'}>{isolationText[isolation]}</p>
       <nav aria-label="Results and downloads">
         <a href="#results">Results by learner</a>
+        <a href="gradebook.csv">gradebook.csv</a>
         <a href="grades.csv">grades.csv</a>
         {skipped.length > 0 && <a href="skipped.csv">{pluralize(skipped.length, 'skipped file')}</a>}
       </nav>
@@ -61,7 +83,7 @@ function Count({ count, label, tone }: { count: number; label: string; tone: str
 const sortScript = `
 const body = document.getElementById('learners')
 const rows = [...(body?.rows ?? [])]
-const headers = [...document.querySelectorAll('#results thead th')]
+const headers = rows.length === 0 ? [] : [...document.querySelectorAll('#results thead th')]
 for (const [column, header] of headers.entries()) {
   const button = document.createElement('button')
   button.append(...header.childNodes)

@@ -10,6 +10,7 @@ type ListProps = { groups: LearnerGroup[]; tasks: ClassOverview['tasks'] }
 
 const maxGroupsShown = 5
 const maxNamesShown = 5
+const maxNamesListed = 200
 
 /** `groups` are sorted from the largest down. The smaller ones start collapsed. */
 export function LearnerGroups({
@@ -59,7 +60,8 @@ function GroupList({ groups, tasks }: ListProps) {
               {learners.length > maxNamesShown && (
                 <details>
                   <summary>and {pluralize(learners.length - maxNamesShown, 'other')}</summary>
-                  <Names learners={learners.slice(maxNamesShown)} task={task} />
+                  <Names learners={learners.slice(maxNamesShown, maxNamesListed)} task={task} />
+                  {learners.length > maxNamesListed && '. See grades.csv for the rest.'}
                 </details>
               )}
             </div>

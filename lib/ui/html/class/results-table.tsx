@@ -1,4 +1,5 @@
 import type { ClassOverview, Standing } from '../../../grading/class/overview.ts'
+import { listResultsPages } from '../../../grading/class/report-folder.ts'
 import {
   classifyStanding,
   countStandings,
@@ -20,13 +21,18 @@ const ranks: Record<StandingCategory, number> = { failed: 0, ungraded: 1, missin
 
 /** Every cell has a numeric `data-rank` for `sortScript`, so the browser needs no collation rules. */
 export function ResultsTable({ tasks, learners }: Results) {
+  const pages = listResultsPages(learners)
+  const rows = pages.length === 0 ? learners : []
   return (
     <section id="results" className="card">
       <h2 id="results-heading">Results by learner</h2>
-      <p className="muted small">
-        {`${listSymbols(learners).join(', ')}. `}
-        <span className="screen-only">Each symbol opens its report.</span>
-      </p>
+      {pages.length > 0 && <PageLinks pages={pages} />}
+      {rows.length > 0 && (
+        <p className="muted small">
+          {`${listSymbols(learners).join(', ')}. `}
+          <span className="screen-only">Each symbol opens its report.</span>
+        </p>
+      )}
       <div className="scroll">
         <table
           aria-labelledby="results-heading"
@@ -55,13 +61,26 @@ export function ResultsTable({ tasks, learners }: Results) {
           </thead>
           <TaskTotals tasks={tasks} learners={learners} />
           <tbody id="learners">
-            {learners.map(({ learner, standings }, index) => (
+            {rows.map(({ learner, standings }, index) => (
               <LearnerRow key={learner} learner={learner} standings={standings} rank={index} />
             ))}
           </tbody>
         </table>
       </div>
     </section>
+  )
+}
+
+function PageLinks({ pages }: { pages: { file: string; learners: Results['learners'] }[] }) {
+  return (
+    <nav aria-label="Pages of results">
+      {pages.map(({ file, learners }) => (
+        <a key={file} href={file}>
+          <bdi>{sanitize(learners[0]?.learner ?? '')}</bdi> to{' '}
+          <bdi>{sanitize(learners.at(-1)?.learner ?? '')}</bdi>
+        </a>
+      ))}
+    </nav>
   )
 }
 

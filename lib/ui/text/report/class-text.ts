@@ -1,4 +1,5 @@
 import type { ClassOverview, Standing } from '../../../grading/class/overview.ts'
+import { maxLearnersPerPage } from '../../../grading/class/report-folder.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import {
@@ -15,9 +16,10 @@ export function renderClassOverview(
   style: RenderOptions,
 ): string[] {
   const { paint, width, symbols } = style
+  const gridRows = learners.length > maxLearnersPerPage ? [] : learners
   const nameWidth = Math.min(
     Math.floor(width / 2),
-    Math.max(...learners.map(({ learner }) => learner.length)),
+    Math.max(0, ...gridRows.map(({ learner }) => learner.length)),
   )
   const row = (name: string, cells: string[]) =>
     truncate(
@@ -32,9 +34,11 @@ export function renderClassOverview(
   const renderSection = (title: string, lines: string[]) =>
     lines.length === 0 ? [] : ['', paint('title', title), ...lines]
   const headings = tasks.map(({ task }) => padEnd(task, columnWidth))
+  const grid = gridRows.map(({ learner, standings }) => row(sanitize(learner), standings.map(cell)))
   return [
-    paint('strong', row('', headings)),
-    ...learners.map(({ learner, standings }) => row(sanitize(learner), standings.map(cell))),
+    ...(grid.length === 0
+      ? [pluralize(learners.length, 'learner')]
+      : [paint('strong', row('', headings)), ...grid]),
     '',
     ...tasks.flatMap((task) => renderTaskTotals(task, learners, style)),
     ...renderSection('Not graded', renderUngraded(learners, width)),

@@ -1,13 +1,16 @@
 import papaparse from 'papaparse'
 import { withDefaultLauncher } from '../../../course/launcher.ts'
-import type { ClassRecord } from '../../../grading/class/records.ts'
+import type { GradebookRow } from '../../../grading/class/gradebook.ts'
+import type { ClassLearner, ClassRecord, ClassTask } from '../../../grading/class/records.ts'
 import type { SkippedFile } from '../../../grading/class/skipped.ts'
 import { sanitize } from '../../format/text.ts'
 import { skipReasonText } from '../../models/report/class-wording.ts'
-import { buildJunitSuite, type JunitSuite, renderJunitSuites } from './junit.ts'
+import { buildJunitSuite, type JunitSuite } from './junit.ts'
+
+export const gradesCsvHeader = 'learner,task,verdict,stars,failed,mistakes,note\n'
 
 /** One row for each learner and task. */
-export function renderGradesCsv(records: ClassRecord[]): string {
+export function renderGradesRows(records: ClassRecord[]): string {
   const rows = records.map(({ learner, task, outcome }) => {
     if (outcome.kind !== 'graded') return [learner, task, outcome.kind, '0', '', '', outcome.why]
     const { verdict, stars, checks, mistakes, fatalError } = outcome.report
@@ -15,7 +18,30 @@ export function renderGradesCsv(records: ClassRecord[]): string {
     const slugs = mistakes.map(({ slug }) => slug)
     return [learner, task, verdict, String(stars), failed.join(' '), slugs.join(' '), fatalError]
   })
-  return renderCsv([['learner', 'task', 'verdict', 'stars', 'failed', 'mistakes', 'note'], ...rows])
+  return renderCsv(rows)
+}
+
+/** One row for each learner. Canvas requires the first three columns, and ignores one named "Final Points". */
+export function renderGradebookCsv(tasks: ClassTask[], gradebook: GradebookRow[]): string {
+  const taskNames = tasks.map(({ task, title }) => `${task} ${title}`)
+  const rows = gradebook.map(({ learner, points, total }) => [
+    learner.name,
+    learner.account?.id ?? '',
+    '',
+    ...[...points, total].map((amount) => String(amount ?? '')),
+    formatLateFlag(learner),
+    learner.lateTasks.join(' '),
+  ])
+  return renderCsv([
+    ['Student', 'ID', 'Section', ...taskNames, 'Final Points', 'Late', 'Late Tasks'],
+    ...rows,
+  ])
+}
+
+function formatLateFlag({ account, lateTasks }: ClassLearner): string {
+  if (lateTasks.length > 0) return 'yes'
+  // Other exports don't say whether a submission was on time.
+  return account?.platform === 'canvas' ? 'no' : ''
 }
 
 export function renderSkippedCsv(files: SkippedFile[]): string {
@@ -36,8 +62,8 @@ function renderCsv(rows: string[][]): string {
 }
 
 /** One test suite for each learner and task. */
-export function renderClassJunit(records: ClassRecord[]): string {
-  return `${renderJunitSuites(withDefaultLauncher(() => records.map(buildSuite))).join('\n')}\n`
+export function buildClassSuites(records: ClassRecord[]): JunitSuite[] {
+  return withDefaultLauncher(() => records.map(buildSuite))
 }
 
 function buildSuite({ learner, task, title, outcome }: ClassRecord): JunitSuite {

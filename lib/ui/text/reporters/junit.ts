@@ -14,7 +14,9 @@ export type JunitSuite = {
 
 /** Renders JUnit XML with one suite per task. See https://github.com/testmoapp/junitxml. */
 export function renderJunit(reports: ReporterInput[]): string[] {
-  return renderJunitSuites(reports.map((input) => buildJunitSuite(input)))
+  const suites = reports.map((input) => buildJunitSuite(input))
+  const totals = countOutcomes(suites.flatMap(({ cases }) => cases))
+  return [...renderOpening(totals), ...suites.flatMap(renderSuite), closingTag]
 }
 
 /** `namePrefix` identifies the learner in a class report. */
@@ -33,19 +35,33 @@ export function buildJunitSuite(input: ReporterInput, namePrefix = ''): JunitSui
   }
 }
 
-export function renderJunitSuites(suites: JunitSuite[]): string[] {
-  const totals = formatCounts(suites.flatMap(({ cases }) => cases))
-  return [
-    '<?xml version="1.0" encoding="UTF-8"?>',
-    `<testsuites name="workbench"${totals}>`,
-    ...suites.flatMap(renderSuite),
-    '</testsuites>',
-  ]
+/** Renders a document that may be too large for one string, in pieces. */
+export class JunitStream {
+  readonly footer = `${closingTag}\n`
+  readonly #totals = countOutcomes([])
+
+  /** Has the totals so far. Its length never changes, so the final header can overwrite the first. */
+  renderHeader(): string {
+    return `${renderOpening(this.#totals).join('\n').padEnd(headerLength)}\n`
+  }
+
+  renderSuites(suites: JunitSuite[]): string {
+    for (const { outcome } of suites.flatMap(({ cases }) => cases)) this.#totals[outcome]++
+    return `${suites.flatMap(renderSuite).join('\n')}\n`
+  }
+}
+
+/** Leaves room for four totals of twelve digits. */
+const headerLength = 160
+const closingTag = '</testsuites>'
+
+function renderOpening(totals: OutcomeCounts): string[] {
+  return ['<?xml version="1.0" encoding="UTF-8"?>', `<testsuites name="workbench"${formatCounts(totals)}>`]
 }
 
 function renderSuite({ name, file, durationMs, cases, systemOut }: JunitSuite): string[] {
   return [
-    `<testsuite${formatAttributes({ name, file, time: formatSeconds(durationMs) })}${formatCounts(cases)}>`,
+    `<testsuite${formatAttributes({ name, file, time: formatSeconds(durationMs) })}${formatCounts(countOutcomes(cases))}>`,
     ...cases.flatMap((testCase) => renderTestCase(testCase, name)),
     ...(systemOut.length === 0 ? [] : [`<system-out>${escapeMarkup(systemOut.join('\n'))}</system-out>`]),
     '</testsuite>',
@@ -72,14 +88,20 @@ function renderTestCase(
   }
 }
 
-function formatCounts(cases: ReporterTestCase[]): string {
-  const count = (wanted: ReporterTestCase['outcome']) =>
-    String(cases.filter(({ outcome }) => outcome === wanted).length)
+type OutcomeCounts = Record<ReporterTestCase['outcome'], number>
+
+function countOutcomes(cases: ReporterTestCase[]): OutcomeCounts {
+  const counts = { passed: 0, failed: 0, error: 0, skipped: 0 }
+  for (const { outcome } of cases) counts[outcome]++
+  return counts
+}
+
+function formatCounts({ passed, failed, error, skipped }: OutcomeCounts): string {
   return formatAttributes({
-    tests: String(cases.length),
-    failures: count('failed'),
-    errors: count('error'),
-    skipped: count('skipped'),
+    tests: String(passed + failed + error + skipped),
+    failures: String(failed),
+    errors: String(error),
+    skipped: String(skipped),
   })
 }
 
