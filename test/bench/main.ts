@@ -2,22 +2,24 @@ import path from 'node:path'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { benchGrade } from './grade.ts'
 import { benchHeavy, benchMessages } from './heavy.ts'
+import { benchMerge } from './merge.ts'
 import { benchNodes } from './nodes.ts'
 import { benchMemory, benchScreens } from './screens.ts'
 import { benchVerdict } from './verdict.ts'
 
 const root = findPackageRoot()
-const [name, baseline] = process.argv.slice(2)
+const [name, argument] = process.argv.slice(2)
 if (name === 'verdict') await benchVerdict(root)
-else if (name === 'grade' && baseline !== undefined) await benchGrade(root, path.resolve(baseline))
+else if (name === 'grade' && argument !== undefined) await benchGrade(root, path.resolve(argument))
 else if (name === 'nodes') await benchNodes(root)
 else if (name === 'messages') await benchMessages(root)
 else if (name === 'heavy') await benchHeavy(root)
 else if (name === 'memory') await benchMemory(root)
 else if (name === 'screens') await benchScreens(root)
+else if (name === 'merge') await benchMerge(root, Number(argument ?? 10_000))
 else {
   console.error(
-    'Usage: npm run bench -- verdict | grade <path of another built checkout> | heavy | nodes | messages | memory | screens',
+    'Usage: npm run bench -- verdict | grade <path of another built checkout> | heavy | nodes | messages | memory | screens | merge [learners]',
   )
   process.exitCode = 2
 }

@@ -8,7 +8,7 @@ export const classCommand = {
   examples: {
     'class submissions --task 1.1': 'one task',
     'class submissions --report out': 'every submitted task',
-    'class in --task 1.1 --shard 3/8 --report out/3': 'one of eight machines',
+    'class in --task 1.1 --shard 3/8': 'one of eight machines',
     'class merge out/* --report all': 'merge the shards',
   },
   description:

@@ -1,0 +1,51 @@
+# Grades a class in eight parallel jobs and uploads the report as an artifact. Save this in .github/workflows/ in a
+# repository that depends on the workbench and has the class export in submissions/.
+name: Grade the class
+on: workflow_dispatch
+permissions:
+  contents: read
+jobs:
+  grade:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1, 2, 3, 4, 5, 6, 7, 8]
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          # Don't leave the token on disk, where a submission might read it.
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: npm ci
+      - run: sudo apt-get update && sudo apt-get install -y bubblewrap
+      # Ubuntu forbids the user namespaces that bubblewrap needs.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: npx workbench class submissions --shard ${{ matrix.part }}/8 --report out/${{ matrix.part }}
+      - uses: actions/upload-artifact@v7
+        with:
+          name: part-${{ matrix.part }}
+          path: out
+  report:
+    needs: grade
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: npm ci
+      - uses: actions/download-artifact@v8
+        with:
+          path: out
+          merge-multiple: true
+      - run: npx workbench class merge out/* --report report
+      - uses: actions/upload-artifact@v7
+        with:
+          name: report
+          path: report
