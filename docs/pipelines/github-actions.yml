@@ -1,7 +1,13 @@
 # Grades a class in eight parallel jobs and uploads the report as an artifact. Save this in .github/workflows/ in a
-# repository that depends on the workbench and has the class export in submissions/.
+# private repository that depends on the workbench and has the class export in submissions/. Put your own seed, a number,
+# in a secret named GRADING_SEED. Each run starts a new report. See ../large-classes.md.
 name: Grade the class
-on: workflow_dispatch
+on:
+  workflow_dispatch:
+    inputs:
+      tasks:
+        description: Tasks to grade, separated by spaces
+        required: true
 permissions:
   contents: read
 jobs:
@@ -24,7 +30,15 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install -y bubblewrap
       # Ubuntu forbids the user namespaces that bubblewrap needs.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: npx workbench class submissions --shard ${{ matrix.part }}/8 --report out/${{ matrix.part }}
+      - name: Grade one shard
+        env:
+          TASKS: ${{ inputs.tasks }}
+          SEED: ${{ secrets.GRADING_SEED }}
+          PART: ${{ matrix.part }}
+        run: |
+          # shellcheck disable=SC2086 # TASKS is a list.
+          npx workbench class submissions --task $TASKS --seed "$SEED" --require-isolation \
+            --shard "$PART/8" --report "out/$PART"
       - uses: actions/upload-artifact@v7
         with:
           name: part-${{ matrix.part }}
@@ -43,6 +57,7 @@ jobs:
       - uses: actions/download-artifact@v8
         with:
           path: out
+          pattern: part-*
           merge-multiple: true
       - run: npx workbench class merge out/* --report report
       - uses: actions/upload-artifact@v7

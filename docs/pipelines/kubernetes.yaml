@@ -1,7 +1,11 @@
 # Grades untrusted code in eight pods with no network, a read-only root filesystem and resource limits. Requires the
 # image from ./Dockerfile and a ReadWriteMany volume claim named "class", with the class export in submissions/.
-# A pod protects the cluster, but not the learners in it from each other; see ../security.md.
-# When the job completes, merge the shards in out/:
+# ../large-classes.md explains the settings that bubblewrap needs. Set TASKS and the image below, then:
+#
+#   kubectl create secret generic grading --from-literal=seed="$MY_SEED"
+#   kubectl apply --filename kubernetes.yaml
+#
+# When the job completes, merge the shards on a machine that has the volume:
 #
 #   npx workbench class merge out/* --report report
 apiVersion: batch/v1
@@ -21,12 +25,16 @@ spec:
       restartPolicy: Never
       automountServiceAccountToken: false
       enableServiceLinks: false
+      # Bubblewrap needs this, the two unconfined profiles, and procMount.
+      hostUsers: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 1000
         fsGroup: 1000
         seccompProfile:
-          type: RuntimeDefault
+          type: Unconfined
+        appArmorProfile:
+          type: Unconfined
       containers:
         - name: workbench
           image: workbench
@@ -34,8 +42,19 @@ spec:
           command: [sh, -c]
           # A replacement pod resumes from the saved results.
           args:
-            - workbench class submissions --shard $((JOB_COMPLETION_INDEX + 1))/8 --report out/$JOB_COMPLETION_INDEX
+            - |
+              exec workbench class submissions --task $TASKS --seed "$SEED" --require-isolation --jobs 2 \
+                --shard "$((JOB_COMPLETION_INDEX + 1))/8" --report "out/$JOB_COMPLETION_INDEX"
+          env:
+            - name: TASKS
+              value: "1.1"
+            - name: SEED
+              valueFrom:
+                secretKeyRef:
+                  name: grading
+                  key: seed
           securityContext:
+            procMount: Unmasked
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities:
@@ -46,7 +65,7 @@ spec:
               memory: 1Gi
             limits:
               cpu: "2"
-              memory: 4Gi
+              memory: 6Gi
           volumeMounts:
             - name: class
               mountPath: /class/submissions

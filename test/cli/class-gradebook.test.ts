@@ -6,7 +6,8 @@ import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createTempDir } from './workbench.ts'
 
 const runClass = (cwd: string, args: string) => runWorkbench(['class', ...args.split(' ')], { cwd })
-const readGradebook = (cwd: string) => readCsv(cwd, 'class-report/gradebook.csv').map((row) => Object.values(row).join())
+const readGradebook = (cwd: string) =>
+  readCsv(cwd, 'class-report/gradebook.csv').map((row) => Object.values(row).join())
 
 it('gives points for a pass, 0 for a failure or no program, and a blank for no grade', async () => {
   const cwd = createTempDir({
@@ -16,7 +17,12 @@ it('gives points for a pass, 0 for a failure or no program, and a blank for no g
     'in/Di_4_assignsubmission_file_/notes.txt': '',
   })
   await runClass(cwd, 'in --task 0.1 --points 0.1=2.5')
-  expect(readGradebook(cwd)).toEqual(['Di,4,,0,0,,', 'ada,1,,2.5,2.5,yes,0.1', 'bob,2,,0,0,no,', 'cy,3,,,,no,'])
+  expect(readGradebook(cwd)).toEqual([
+    'Di,4,,0,0,,',
+    'ada,1,,2.5,2.5,yes,0.1',
+    'bob,2,,0,0,no,',
+    'cy,3,,,,no,',
+  ])
 })
 
 it("doesn't take an ID from a file name that imitates a classmate's", async () => {

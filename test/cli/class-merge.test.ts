@@ -16,7 +16,8 @@ const graded = createTempDir({
   'map.csv': 'grace,0.1,bob/partner/work.ts',
 })
 const shards = ['s1', 's2', 's3']
-const shardArgs = (part: number) => `class in --task 0.1 --map map.csv --shard ${part}/3 --report s${part}`.split(' ')
+const shardArgs = (part: number) =>
+  `class in --task 0.1 --map map.csv --shard ${part}/3 --report s${part}`.split(' ')
 const mergeArgs = (folders = shards) => ['class', 'merge', ...folders, '--report', 'all']
 
 beforeAll(async () => {
@@ -33,11 +34,15 @@ const editManifest = (changes: Partial<ClassManifest>) => (cwd: string) => {
   const file = join(cwd, 's1/class.json')
   writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...changes }))
 }
-const regradeWith = (...options: string[]) => (cwd: string) => runWorkbench([...shardArgs(1), ...options], { cwd })
+const regradeWith =
+  (...options: string[]) =>
+  (cwd: string) =>
+    runWorkbench([...shardArgs(1), ...options], { cwd })
 
 it("merges shards, in any order, into a single run's report", async () => {
   const cwd = copyShards()
-  const findShard = (name: string) => shards.findIndex((shard) => readCsv(cwd, shard, 'grades.csv').some(({ learner }) => learner === name))
+  const findShard = (name: string) =>
+    shards.findIndex((shard) => readCsv(cwd, shard, 'grades.csv').some(({ learner }) => learner === name))
   expect(findShard('grace')).not.toBe(findShard('bob'))
   expect(new Set([1, 2, 3, 4].map((id) => findShard(`smith (${id})`))).size).toBeGreaterThan(1)
   expect((await runWorkbench(mergeArgs(shards.toReversed()), { cwd })).code).toBe(0)
@@ -47,7 +52,9 @@ it("merges shards, in any order, into a single run's report", async () => {
   expect(readReport('all')).toEqual(readReport('out'))
   const junit = readFileSync(join(cwd, 'all/junit.xml'), 'utf8')
   const count = (tag: string) => junit.split(`<${tag} `).length - 1
-  expect(junit).toContain(`<testsuites name="workbench" tests="${count('testcase')}" failures="${count('failure')}"`)
+  expect(junit).toContain(
+    `<testsuites name="workbench" tests="${count('testcase')}" failures="${count('failure')}"`,
+  )
   expect(count('testsuite')).toBe(7)
 })
 
@@ -65,10 +72,14 @@ it.each<[string, string, (cwd: string) => unknown]>([
   ['another CPU limit', 'mixed-runs', regradeWith('--cpu-limit', '99')],
   ['other tasks', 'mixed-runs', regradeWith('--task', '1.1')],
   ['other points', 'mixed-runs', regradeWith('--points', '0.1=3')],
-  ['a newer export', 'mixed-runs', (cwd) => {
-    renameSync(join(cwd, 'in/smith_1_9_0.1.ts'), join(cwd, 'in/smith_1_10_0.1.ts'))
-    return runWorkbench(shardArgs(1), { cwd })
-  }],
+  [
+    'a newer export',
+    'mixed-runs',
+    (cwd) => {
+      renameSync(join(cwd, 'in/smith_1_9_0.1.ts'), join(cwd, 'in/smith_1_10_0.1.ts'))
+      return runWorkbench(shardArgs(1), { cwd })
+    },
+  ],
 ])('rejects a shard with %s, and writes nothing', async (_, errorCode, damage) => {
   const cwd = copyShards()
   await damage(cwd)

@@ -18,7 +18,8 @@ it.skipIf(!hasBubblewrap).each([
   const cwd = createTempDir({ 'submissions/ada/1.1.ts': 'export default (' })
   symlinkSync(executable, join(cwd, 'workbench'))
   const env = { ...createCleanEnv(), PATH: cwd + delimiter + process.env.PATH, TASKS: '1.1 1.2', SEED: '7' }
-  const runShell = (command: string, jobEnv = {}) => promisify(execFile)('sh', ['-c', command], { cwd, env: { ...env, ...jobEnv } })
+  const runShell = (command: string, jobEnv = {}) =>
+    promisify(execFile)('sh', ['-c', command], { cwd, env: { ...env, ...jobEnv } })
   for (let index = 0; index < 8; index++) await runShell(grade, { [variable]: String(firstIndex + index) })
   await runShell(merge)
   expect(readCsv(cwd, 'report/grades.csv').map(({ verdict }) => verdict)).toEqual(['build-error', 'missing'])

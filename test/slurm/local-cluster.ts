@@ -71,8 +71,6 @@ AuthType=auth/none
 CredType=cred/none
 # A requeued job waits until its credential has expired.
 AuthInfo=cred_expire=10
-# Send SIGKILL right after SIGTERM.
-KillWait=0
 SlurmUser=${username}
 SlurmdUser=${username}
 ProctrackType=proctrack/linuxproc

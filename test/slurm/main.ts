@@ -76,7 +76,11 @@ async function gradeOnSlurm(cluster: LocalCluster): Promise<void> {
   const job = '1_1'
   const readField = (field: string) =>
     cluster.run('squeue', '--noheader', '--states=all', `--jobs=${job}`, `--Format=${field}`)
-  await waitUntil('shard 1 is under way', 600, () => listSavedRecords().length >= classSize / shardCount / 4)
+  await waitUntil(
+    'shard 1 has saved some results',
+    600,
+    () => listSavedRecords().length >= classSize / shardCount / 4,
+  )
   cluster.run('scontrol', 'requeue', job)
   await waitUntil('the job is pending again', 120, () => readField('State') === 'PENDING')
   const saved = listSavedRecords()

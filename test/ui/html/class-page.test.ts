@@ -119,6 +119,16 @@ describe.skipIf(!hasBrowser)('the class page', () => {
     expect(problems).toEqual([])
   })
 
+  it('links to pages of results above 500 learners, and still totals the whole class', async () => {
+    const learners = Array.from({ length: 501 }, (_, index) => [`s${index}`, [failed]])
+    const { page, problems } = await open(writePage(Object.fromEntries(learners)))
+    expect(await page.locator('#results a').allTextContents()).toEqual(['s0 to s499', 's500 to s500'])
+    expect(await page.locator('#totals td').last().textContent()).toBe('501')
+    expect(await page.locator('#mistakes a').count()).toBe(200)
+    expect(await page.locator('button').count()).toBe(0)
+    expect(problems).toEqual([])
+  })
+
   it('fits 200 learners and 19 tasks on a phone, a laptop and paper', async () => {
     const outcomes = Array.from({ length: 19 }, (_, task) => (task % 3 === 0 ? failed : starred))
     const learners = Array.from({ length: 200 }, (_, index) => [`${'long'.repeat(20)}${index}`, outcomes])
