@@ -5,6 +5,7 @@ import { mkdir, readdir, rm, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import { buildCommandLine, buildInspector, buildRunner } from './build/bundles.mjs'
 import { buildDeclarations } from './build/declarations.mjs'
+import { buildFingerprints } from './build/fingerprints.mjs'
 import { collectThirdPartyLicenses } from './build/licenses.mjs'
 import { bundlePackages, root, scriptMetafiles } from './build/modules.mjs'
 import { buildTestingDeclarations } from './build/testing-declarations.mjs'
@@ -23,12 +24,13 @@ async function replaceDist(/** @type {Map<string, string | Uint8Array>} */ files
   }
 }
 
-const [commandLine, runner, inspector, types, packages] = await Promise.all([
+const [commandLine, runner, inspector, types, packages, fingerprints] = await Promise.all([
   buildCommandLine(),
   buildRunner(),
   buildInspector(),
   buildDeclarations(),
   bundlePackages(),
+  buildFingerprints(),
 ])
 
 /** @type {Map<string, string | Uint8Array>} */
@@ -42,6 +44,7 @@ files.set(
 // With DEV=true, Ink reads ../package.json relative to its chunk, and throws if it's missing.
 files.set(path.join(dist, 'package.json'), '{ "type": "module" }\n')
 files.set(path.join(dist, 'sandbox-packages.json'), packages)
+files.set(path.join(dist, fingerprints.name), fingerprints.contents)
 files.set(path.join(dist, 'types/gossip-workbench.d.ts'), types)
 files.set(
   path.join(dist, 'THIRD-PARTY-LICENSES.txt'),

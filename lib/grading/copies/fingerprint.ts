@@ -1,0 +1,82 @@
+import { WinnowFilter } from '@dodona/dolos-core'
+import { type AnyNode, parse } from 'acorn'
+
+/** About one statement. Shorter sequences appear in every program. */
+const tokensPerFingerprint = 12
+
+/**
+ * Hashes every short sequence of syntax nodes in a JavaScript program. Names, constants, comments, layout and the order
+ * of functions don't affect the result. Throws if acorn can't parse the code, or if it's nested too deeply.
+ */
+export function fingerprintCode(code: string): Set<number> {
+  const program = parse(code, {
+    ecmaVersion: 'latest',
+    allowAwaitOutsideFunction: true,
+    allowImportExportEverywhere: true,
+  })
+  // A window of one keeps every hash, because these programs are too short to sample.
+  const filter = new WinnowFilter(tokensPerFingerprint, 1)
+  const fingerprints = listTokenSequences(program).flatMap((tokens) => filter.fingerprints(tokens))
+  return new Set(fingerprints.map(({ hash }) => hash))
+}
+
+/** Each function or handler gets its own sequence, so that no fingerprint depends on its neighbors. */
+function listTokenSequences(program: AnyNode): string[][] {
+  const sequences: string[][] = []
+  const addSequence = (node: AnyNode) => {
+    const tokens: string[] = []
+    sequences.push(tokens)
+    addTokens(node, tokens)
+  }
+  const addTokens = (node: AnyNode, tokens: string[]) => {
+    const token = toToken(node)
+    if (token !== undefined) tokens.push(token)
+    for (const child of Object.values(node).flat().filter(isSyntaxNode)) {
+      if (definesFunction(child)) addSequence(child)
+      else addTokens(child, tokens)
+    }
+  }
+  addSequence(program)
+  return sequences
+}
+
+function isSyntaxNode(value: unknown): value is AnyNode {
+  return typeof value === 'object' && value !== null && 'type' in value
+}
+
+function definesFunction(node: AnyNode): boolean {
+  switch (node.type) {
+    case 'FunctionDeclaration':
+    case 'MethodDefinition':
+      return true
+    case 'VariableDeclaration':
+      return node.declarations.some(({ init }) => init && isFunctionExpression(init))
+    case 'ExpressionStatement':
+      return node.expression.type === 'CallExpression' && node.expression.arguments.some(isFunctionExpression)
+    default:
+      return false
+  }
+}
+
+function isFunctionExpression({ type }: AnyNode): boolean {
+  return type === 'ArrowFunctionExpression' || type === 'FunctionExpression'
+}
+
+/** Returns undefined for syntax that a formatter or the bundler may add or remove. */
+function toToken(node: AnyNode): string | undefined {
+  switch (node.type) {
+    case 'BlockStatement':
+    case 'EmptyStatement':
+    case 'ExpressionStatement':
+    case 'VariableDeclaration':
+    case 'ExportDefaultDeclaration':
+    case 'ExportNamedDeclaration':
+      return undefined
+    case 'ArrowFunctionExpression':
+    case 'FunctionExpression':
+    case 'FunctionDeclaration':
+      return 'Function'
+    default:
+      return 'operator' in node ? node.operator : node.type
+  }
+}
