@@ -98,7 +98,13 @@ async function gradeSubmission(
         : loaded.has(relative(root, other.file))
     return {
       inputs: [...new Set([path, ...learner.files.filter(isInput).map((input) => input.path)])],
-      outcome: { kind: 'graded', program: cacheKey, report: result.report, section: result.section },
+      outcome: {
+        kind: 'graded',
+        program: cacheKey,
+        report: result.report,
+        section: result.section,
+        ...(result.match && { match: result.match }),
+      },
     }
   } finally {
     await rm(copy, { recursive: true, force: true, maxRetries: 3 })

@@ -1,3 +1,4 @@
+import type { ShippedMatch } from '../copies/shipped-match.ts'
 import type { Report } from '../report/report.ts'
 import type { ClassManifest, ClassOutcome, ClassRecord } from './records.ts'
 import type { Shard } from './shard.ts'
@@ -10,6 +11,8 @@ export type ClassOverview = {
   mistakes: { task: string; slug: string; title: string; fix: string; learners: string[] }[]
   /** Failing learners, grouped by task and by the first failed check, or else the verdict. */
   stuck: { task: string; firstFailure: string; learners: string[] }[]
+  /** Learners whose program closely matches a shipped one, grouped by task and by that program. */
+  matches: { task: string; file: string; isShort: boolean; learners: string[] }[]
   skipped: SkippedFile[]
   isolation: ClassManifest['isolation']
   /** Set if the overview covers only part of the class. */
@@ -29,7 +32,9 @@ type ReportSummary = Pick<Report, 'verdict' | 'stars'> & {
 
 /** The part of a record that the overview needs. It's small enough to keep for every learner and task. */
 export type RecordSummary = Omit<ClassRecord, 'outcome'> & {
-  outcome: { kind: 'graded'; report: ReportSummary } | Exclude<ClassOutcome, { kind: 'graded' }>
+  outcome:
+    | { kind: 'graded'; report: ReportSummary; match?: ShippedMatch | undefined }
+    | Exclude<ClassOutcome, { kind: 'graded' }>
 }
 
 export function summarizeRecord(record: ClassRecord): RecordSummary {
@@ -44,7 +49,7 @@ export function summarizeRecord(record: ClassRecord): RecordSummary {
     mistakes: mistakes.map(({ slug, title, fix }) => ({ slug, title, fix })),
     failedCheck: failed?.name,
   }
-  return { ...record, outcome: { kind: 'graded', report } }
+  return { ...record, outcome: { kind: 'graded', report, match: outcome.match } }
 }
 
 /** Each learner's `records` are sorted by task. The overview lists learners in natural order: s2 before s10. */
@@ -73,12 +78,25 @@ export function summarizeClass(
     learners: [...learners].map(([learner, standings]) => ({ learner, standings })),
     mistakes: sortBySize(mistakes),
     stuck: sortBySize(stuck),
+    matches: groupMatches(sorted),
     skipped: listSkipped(records, manifest),
     isolation: manifest.tasks.some(({ isolation }) => isolation === 'processes')
       ? 'processes'
       : manifest.isolation,
     shard: manifest.shard,
   }
+}
+
+/** Short programs come last, because matching one says the least. */
+function groupMatches(records: RecordSummary[]): ClassOverview['matches'] {
+  const groups = new Map<string, ClassOverview['matches'][number]>()
+  for (const { learner, task, outcome } of records) {
+    if (outcome.kind !== 'graded' || outcome.match === undefined) continue
+    const { file, isShort } = outcome.match
+    // The key has every field, so that a forged match can't relabel other learners' group.
+    addToGroup(groups, `${task} ${file} ${isShort}`, { task, file, isShort }, learner)
+  }
+  return sortBySize(groups).sort((a, b) => Number(a.isShort) - Number(b.isShort))
 }
 
 function listSkipped(records: RecordSummary[], { files }: ClassManifest): SkippedFile[] {

@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { shippedMatchSchema } from '../copies/shipped-match.ts'
 import { reportSchema, taskNumberSchema } from '../report/report-schema.ts'
 import { skipReasons } from './skipped.ts'
 
@@ -8,6 +9,7 @@ const outcomeSchema = z.discriminatedUnion('kind', [
     /** Cache key: a hash of the submitted files, the seed, the isolation and the workbench version. */
     program: z.string(),
     report: reportSchema,
+    match: shippedMatchSchema.optional(),
     /** HTML for the learner's page. It's empty if it was in an older format. */
     section: z.string(),
   }),

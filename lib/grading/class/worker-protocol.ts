@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { shippedMatchSchema } from '../copies/shipped-match.ts'
 import { uniqueById } from '../evaluate/evaluate.ts'
 import type { Grader } from '../grader/grader.ts'
 import type { Report } from '../report/report.ts'
@@ -11,6 +12,7 @@ const replySchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('graded'),
     report: reportSchema,
+    match: shippedMatchSchema.optional(),
     /** HTML for the learner's page. */
     section: z.string().refine(isInertMarkup),
     /** The files that a JavaScript or TypeScript build loaded, relative to `root`. */

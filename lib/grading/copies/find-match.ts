@@ -5,7 +5,7 @@ import type { TaskFingerprints } from './shipped-index.ts'
 import type { ShippedMatch } from './shipped-match.ts'
 
 /** Comparing a larger bundle could use enough of the learner's budget to cost them their grade. */
-const maxCodeLength = 2 ** 20
+const maxCodeLength = 512 * 2 ** 10
 
 /** In fingerprints. The hints spell out most of a program that is shorter than this. */
 const shortProgramSize = 100

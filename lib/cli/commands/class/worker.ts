@@ -1,8 +1,11 @@
 // Entry point of the process that builds, grades and renders one submission for `class`. See WorkerLauncher.
+
 import path from 'node:path'
 import { allTasks, loadTrack } from '../../../course/track/load.ts'
 import { findPackageRoot } from '../../../course/track/root.ts'
 import type { WorkerJob, WorkerReply } from '../../../grading/class/worker-protocol.ts'
+import { findShippedMatch } from '../../../grading/copies/find-match.ts'
+import { readShippedIndex } from '../../../grading/copies/shipped-index.ts'
 import { grade } from '../../../grading/grade/grade.ts'
 import { loadGrader } from '../../../grading/grader/load-grader.ts'
 import { bundleProgram } from '../../../runtime/build/bundle.ts'
@@ -33,7 +36,11 @@ async function gradeJob(job: WorkerJob, sandbox: Sandbox): Promise<WorkerReply> 
     featuredRun: report.verdict === 'passed' ? undefined : graded.featuredRun,
     bundle: bundled.kind === 'built' ? bundled.bundle : undefined,
   })
-  return { kind: 'graded', report, section, inputs: [...inputs] }
+  const match =
+    bundled.kind === 'built' && !file.endsWith('.go')
+      ? findShippedMatch(bundled.bundle.code, task, readShippedIndex(findPackageRoot()))
+      : undefined
+  return { kind: 'graded', report, section, match, inputs: [...inputs] }
 }
 
 const sandbox = new Sandbox(path.join(findPackageRoot(), 'dist'), 1)

@@ -4,7 +4,14 @@ import type { ClassOverview } from '../../../grading/class/overview.ts'
 import { formatShard } from '../../../grading/class/shard.ts'
 import { countStandings } from '../../../grading/class/totals.ts'
 import { pluralize } from '../../format/text.ts'
-import { isolationText, mistakesTitle, stuckTitle } from '../../models/report/class-wording.ts'
+import {
+  describeMatch,
+  isolationText,
+  matchesNote,
+  matchesTitle,
+  mistakesTitle,
+  stuckTitle,
+} from '../../models/report/class-wording.ts'
 import { renderPage } from '../page.ts'
 import { LearnerGroups } from './learner-groups.tsx'
 import { ResultsTable } from './results-table.tsx'
@@ -36,7 +43,7 @@ export function renderResultsPage(
   return renderPage('Class results', [html], { styles: classStyles, script: sortScript })
 }
 
-function ClassPage({ tasks, learners, mistakes, stuck, skipped, isolation }: ClassOverview) {
+function ClassPage({ tasks, learners, mistakes, stuck, matches, skipped, isolation }: ClassOverview) {
   const { passed, failed, missing, ungraded } = countStandings(learners.flatMap(({ standings }) => standings))
   return (
     <>
@@ -63,6 +70,13 @@ function ClassPage({ tasks, learners, mistakes, stuck, skipped, isolation }: Cla
           heading={stuckTitle}
           note="Grouped by the first check that failed."
           groups={stuck.map((group) => ({ ...group, title: `✗ ${capitalize(group.firstFailure)}` }))}
+          tasks={tasks}
+        />
+        <LearnerGroups
+          id="matches"
+          heading={matchesTitle}
+          note={matchesNote}
+          groups={matches.map((group) => ({ ...group, title: describeMatch(group) }))}
           tasks={tasks}
         />
       </div>

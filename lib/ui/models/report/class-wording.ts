@@ -1,5 +1,6 @@
 import type { ClassOverview, Standing } from '../../../grading/class/overview.ts'
 import type { SkipReason } from '../../../grading/class/skipped.ts'
+import type { ShippedMatch } from '../../../grading/copies/shipped-match.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { formatVerdictLabel, getVerdictBadge } from './verdict-wording.ts'
@@ -48,4 +49,11 @@ export const skipReasonText: Record<SkipReason, string> = {
   unsupported: 'not a TypeScript, JavaScript or Go program',
   hidden: 'hidden or operating system metadata',
   packages: 'installed packages, read only if imported',
+}
+
+export const matchesTitle = 'Close matches to shipped programs'
+export const matchesNote = "A match doesn't change a grade, and doesn't prove copying. Read both programs."
+
+export function describeMatch({ file, isShort }: Pick<ShippedMatch, 'file' | 'isShort'>): string {
+  return isShort ? `${file} (short enough to match by chance)` : file
 }

@@ -3,8 +3,11 @@ import { maxLearnersPerPage } from '../../../grading/class/report-folder.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import {
+  describeMatch,
   getStandingBadge,
   isolationText,
+  matchesNote,
+  matchesTitle,
   mistakesTitle,
   skipReasonText,
   stuckTitle,
@@ -12,7 +15,7 @@ import {
 
 /** The teacher's overview: a progress grid, common mistakes, and where learners are stuck. */
 export function renderClassOverview(
-  { tasks, learners, mistakes, stuck, skipped, isolation }: ClassOverview,
+  { tasks, learners, mistakes, stuck, matches, skipped, isolation }: ClassOverview,
   style: RenderOptions,
 ): string[] {
   const { paint, width, symbols } = style
@@ -51,6 +54,11 @@ export function renderClassOverview(
       stuckTitle,
       stuck.flatMap((group) => renderGroup(group, group.firstFailure, width)),
     ),
+    ...renderSection(
+      matchesTitle,
+      matches.flatMap((group) => renderGroup(group, describeMatch(group), width)),
+    ),
+    ...(matches.length > 0 ? wrapIndented('', paint('quiet', matchesNote), width) : []),
     '',
     ...wrapIndented('', isolationText[isolation], width),
   ]

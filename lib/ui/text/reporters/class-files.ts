@@ -4,19 +4,20 @@ import type { GradebookRow } from '../../../grading/class/gradebook.ts'
 import type { ClassLearner, ClassRecord, ClassTask } from '../../../grading/class/records.ts'
 import type { SkippedFile } from '../../../grading/class/skipped.ts'
 import { sanitize } from '../../format/text.ts'
-import { skipReasonText } from '../../models/report/class-wording.ts'
+import { describeMatch, skipReasonText } from '../../models/report/class-wording.ts'
 import { buildJunitSuite, type JunitSuite } from './junit.ts'
 
-export const gradesCsvHeader = 'learner,task,verdict,stars,failed,mistakes,note\n'
+export const gradesCsvHeader = 'learner,task,verdict,stars,failed,mistakes,note,match,match_percent\n'
 
 /** One row for each learner and task. */
 export function renderGradesRows(records: ClassRecord[]): string {
   const rows = records.map(({ learner, task, outcome }) => {
-    if (outcome.kind !== 'graded') return [learner, task, outcome.kind, '0', '', '', outcome.why]
+    if (outcome.kind !== 'graded') return [learner, task, outcome.kind, '0', '', '', outcome.why, '', '']
     const { verdict, stars, checks, mistakes, fatalError } = outcome.report
     const failed = checks.filter((check) => check.required && check.status === 'failed').map(({ id }) => id)
     const slugs = mistakes.map(({ slug }) => slug)
-    return [learner, task, verdict, String(stars), failed.join(' '), slugs.join(' '), fatalError]
+    const match = outcome.match ? [describeMatch(outcome.match), String(outcome.match.percent)] : ['', '']
+    return [learner, task, verdict, String(stars), failed.join(' '), slugs.join(' '), fatalError, ...match]
   })
   return renderCsv(rows)
 }
