@@ -1,3 +1,4 @@
+import { autogradeCommand } from './commands/autograde/command.ts'
 import { classCommand } from './commands/class/command.ts'
 import { compareCommand } from './commands/compare/command.ts'
 import { conceptsCommand } from './commands/concepts/command.ts'
@@ -61,7 +62,10 @@ export const helpGroups = {
     withHandler(readingCommand, () => import('./commands/reading/run.ts')),
     withHandler(prerequisitesCommand, () => import('./commands/prerequisites/run.ts')),
   ],
-  Teach: [withHandler(classCommand, () => import('./commands/class/run.ts'))],
+  Teach: [
+    withHandler(classCommand, () => import('./commands/class/run.ts')),
+    withHandler(autogradeCommand, () => import('./commands/autograde/run.ts')),
+  ],
   Maelstrom: [
     withHandler(testCommand, () => import('./commands/test/run.ts')),
     withHandler(nodeCommand, () => import('./commands/node/run.ts')),

@@ -5,7 +5,7 @@ import type { ClassLearner } from './records.ts'
 export type ExportName = {
   learner: string
   platform?: 'moodle' | 'canvas'
-  /** The platform's user ID. Absent for GitHub Classroom and hand-made folders, where names are unique. */
+  /** The platform's user ID. Absent for cloned repositories and hand-made folders, where names are unique. */
   userId?: string
   /** The file name without the platform's prefix. */
   uploadName: string
@@ -40,9 +40,13 @@ export function stripResubmissionSuffix(name: string): string {
   return name.replace(/(?<=.)-\d+(?=\.\w+$)/, '')
 }
 
-/** `gh classroom clone` creates `<assignment>-submissions/<assignment>-<learner>`. Returns `<assignment>-`, or ''. */
+/**
+ * Classroom 50 clones into `<assignment>_submissions_<time>/<assignment>-<learner>`, and its predecessor's folders are
+ * named `<assignment>-submissions`. Returns `<assignment>-`, or ''.
+ */
 export function findClassroomPrefix(classFolderName: string, folders: string[]): string {
-  const [, prefix = ''] = /^(.+-)submissions$/.exec(classFolderName) ?? []
+  const [, assignment] = /^(.+)(?:-submissions|_submissions_[\dT_]+)$/.exec(classFolderName) ?? []
+  const prefix = assignment === undefined ? '' : `${assignment}-`
   return folders.every((name) => name.startsWith(prefix) && name !== prefix) ? prefix : ''
 }
 

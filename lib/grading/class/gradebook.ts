@@ -16,7 +16,7 @@ export type GradebookRow = {
   total: number | undefined
 }
 
-const defaultPoints = 1
+export const defaultPoints = 1
 
 /** Parses values like "1.1=10". Throws a UserError if one is malformed. */
 export function parsePoints(values: string[], requireTask: (name: string) => Task): TaskPoints {
@@ -57,7 +57,8 @@ export function buildGradebook(manifest: ClassManifest, overview: ClassOverview)
   })
 }
 
-function awardPoints(standing: Standing, maxPoints: number): number | undefined {
+/** Returns undefined if the submission has no grade. */
+export function awardPoints(standing: Standing, maxPoints: number): number | undefined {
   switch (classifyStanding(standing)) {
     case 'passed':
       return maxPoints

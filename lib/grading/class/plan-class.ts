@@ -11,7 +11,7 @@ import { applyPoints, type TaskPoints } from './gradebook.ts'
 import { applyMapping, type MappingRow } from './mapping.ts'
 import { type ClassManifest, sectionFormat } from './records.ts'
 import type { ReportFolder } from './report-folder.ts'
-import { type Roster, readRoster } from './roster.ts'
+import { type FolderLayout, type Roster, readRoster } from './roster.ts'
 import { isInShard, type Shard } from './shard.ts'
 import {
   type ClassSubmission,
@@ -23,6 +23,7 @@ import {
 export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation'> & {
   /** The real path of the class folder. */
   folder: string
+  layout?: FolderLayout
   report: ReportFolder
   tempFolder: string
   track: Track
@@ -42,7 +43,13 @@ export async function planClass(
   const { folder, report, tempFolder, track, shard } = options
   checkFolders(folder, report)
   if (shard !== undefined) checkShardOptions(options)
-  const roster = await readRoster(folder, report.path, tempFolder, selectLearnersToOpen(options))
+  const roster = await readRoster(
+    folder,
+    report.path,
+    tempFolder,
+    selectLearnersToOpen(options),
+    options.layout,
+  )
   applyMapping(roster, options.mapping, folder, tempFolder)
   if (roster.learners.length === 0)
     throw new UserError(

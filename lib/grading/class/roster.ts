@@ -40,10 +40,13 @@ export type RosterEntry = {
 /** `skipped` holds the files that belong to no learner. */
 export type Roster = { learners: RosterEntry[]; skipped: SkippedFile[] }
 
+/** Whether a folder has an entry for each learner, or is itself one learner's submission. */
+export type FolderLayout = 'class' | 'submission'
+
 type Upload = ExportName & { path: string; location: Buffer; isFolder: boolean }
 
 /**
- * Reads a class export from GitHub Classroom, Moodle or Canvas, or a hand-made folder with one entry per learner. Loose
+ * Reads a class export from Classroom 50, Moodle or Canvas, or a hand-made folder with one entry per learner. Loose
  * files and archives are unpacked into `tempFolder`. All three paths must be real paths. A learner that `shouldOpen`
  * rejects is listed without any files.
  */
@@ -52,10 +55,11 @@ export async function readRoster(
   reportFolder: string,
   tempFolder: string,
   shouldOpen: (name: string, uploadPaths: string[]) => boolean = () => true,
+  layout: FolderLayout = 'class',
 ): Promise<Roster> {
   const skipped: SkippedFile[] = []
   const entries = withDiskErrors(folder, () =>
-    listFolder(Buffer.from(folder)).flatMap(({ name, location }) => {
+    listTopLevel(folder, layout).flatMap(({ name, location }) => {
       // A learner's name may start with a dot, but "._" marks macOS metadata.
       const reason = parseExportName(name) && !name.startsWith('._') ? undefined : findIgnoreReason(name)
       if (reason !== undefined) skipped.push({ path: name, reason })
@@ -110,6 +114,11 @@ export async function readRoster(
     learners.push({ ...identity, files: inventory.files, skipped: inventory.skipped })
   }
   return { learners, skipped }
+}
+
+function listTopLevel(folder: string, layout: FolderLayout): { name: string; location: Buffer }[] {
+  const location = Buffer.from(folder)
+  return layout === 'class' ? listFolder(location) : [{ name: 'submission', location }]
 }
 
 function assignUniqueNames(authors: ExportName[]): string[] {

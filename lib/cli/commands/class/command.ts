@@ -12,7 +12,7 @@ export const classCommand = {
     'class merge out/* --report all': 'merge the shards',
   },
   description:
-    'Grades a folder with one subfolder or file per learner, as exported by GitHub Classroom, Moodle or Canvas. Writes a page for each learner, plus an overview page, a gradebook and a JUnit file. Run it again to resume after an interruption, or to add another task to the report. Each submission runs in its own processes, which bubblewrap isolates on Linux.',
+    'Grades a folder with one subfolder or file per learner, as exported by Classroom 50, Moodle or Canvas. Writes a page for each learner, plus an overview page, a gradebook and a JUnit file. Run it again to resume after an interruption, or to add another task to the report. Each submission runs in its own processes, which bubblewrap isolates on Linux.',
   options: {
     tasks: {
       flags: '--task <task...>',
