@@ -30,7 +30,7 @@ const replySchema = z.discriminatedUnion('kind', [
 /** What the worker prints, as JSON. */
 export type WorkerReply = z.infer<typeof replySchema>
 
-/** Every report stays in memory until the class's summaries are written. Real ones take a few kilobytes. */
+/** Real reports take a few kilobytes. */
 const maxReportLength = 256 * 2 ** 10
 
 /** Validates a worker's output, which the submission may have written itself. */
@@ -64,12 +64,12 @@ function isReportOf(report: Report, job: WorkerJob, { checks, mistakes }: Grader
 }
 
 /** Whether the HTML has no links, scripts, handlers or redirects. React escapes every "<" that doesn't start a tag. */
-function isInertMarkup(html: string): boolean {
+export function isInertMarkup(html: string): boolean {
   return !html.replace(inertTag, '').includes('<')
 }
 
 const inertElements =
-  'b|button|caption|circle|code|dd|details|div|dl|dt|em|g|h[2-4]|input|label|li|line|ol|p|path|polyline|pre|rect|section|small|span|strong|summary|svg|table|tbody|td|text|tfoot|th|thead|title|tr|ul'
+  'b|button|caption|circle|code|dd|details|div|dl|dt|em|g|h[2-4]|input|label|li|line|ol|p|path|polyline|pre|progress|rect|section|small|span|strong|summary|svg|table|tbody|td|text|tfoot|th|thead|title|tr|ul'
 const inertTag = new RegExp(
   `</?(${inertElements})( (?!on|href|src)[a-zA-Z][\\w-]*="[^"<>]*")*/?>|<!-- -->|<script type="application/json">[^<]*</script>`,
   'g',
