@@ -12,7 +12,8 @@ const replySchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('graded'),
     report: reportSchema,
-    match: shippedMatchSchema.optional(),
+    // An invalid match is dropped, because it must not cost the learner a grade.
+    match: shippedMatchSchema.optional().catch(undefined),
     /** HTML for the learner's page. */
     section: z.string().refine(isInertMarkup),
     /** The files that a JavaScript or TypeScript build loaded, relative to `root`. */
