@@ -113,3 +113,18 @@ it("doesn't report a program as missing just because its task is unclear", async
     'refused',
   ])
 })
+
+it('refuses other languages and archive formats, and lists a bounded number of files', async () => {
+  const clutter = Object.fromEntries(Array.from({ length: 40 }, (_, index) => [`in/eve/${index}.txt`, '']))
+  const cwd = createTempDir({ 'in/ada.py': 'pass', 'in/bob/work.tar.gz': '', ...clutter })
+  const { verdicts, notes } = await gradeEcho(cwd)
+  expect(verdicts).toEqual({ ada: 'refused', bob: 'refused', eve: 'missing' })
+  expect(notes.ada).toContain('Python')
+  expect(readCsv(cwd, 'out/skipped.csv').filter(({ learner }) => learner === 'eve')).toHaveLength(31)
+})
+
+it("doesn't let a classmate's file name choose the task of an unnamed program", async () => {
+  const cwd = createTempDir({ 'in/ada/main.ts': passing, 'in/eve/1.1.ts': '' })
+  await runWorkbench('class in --report out', { cwd })
+  expect(readCsv(cwd, 'out/grades.csv')[0]).toMatchObject({ learner: 'ada', verdict: 'refused' })
+})

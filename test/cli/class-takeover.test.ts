@@ -102,6 +102,7 @@ describe.runIf(process.platform === 'linux')('a submission that owns its process
       unchanged: forge(''),
       redirect: forge(`reply.section += '<meta http-equiv="refresh" content="0;url=https://FORGED.test">'`),
       check: forge("reply.report.checks[0].name = 'FORGED'"),
+      contradiction: forge("reply.report.checks[0].status = 'failed'"),
       shell: reply("{ kind: 'missing-modules', modules: ['x@v1; FORGED'] }"),
       flood: "for (;;) try { require('node:fs').writeSync(1, Buffer.alloc(2 ** 16)) } catch {}",
       crash: "process.kill(process.pid, 'SIGKILL')",

@@ -1,12 +1,20 @@
 import { createWriteStream, mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pipeline } from 'node:stream/promises'
-import yauzl, { type Entry } from 'yauzl'
+import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import { createDiskFullError, getErrorCode } from '../../course/workspace/disk-error.ts'
+import { maxPathLength } from '../../runtime/isolation/files.ts'
 import type { SkippedFile } from './skipped.ts'
 
 /** The remaining quota. Shared by all of a learner's archives, and decremented as they are extracted. `files` includes folders. */
-export type ExtractionBudget = { fileBytes: number; totalBytes: number; files: number }
+export type ExtractionBudget = {
+  fileBytes: number
+  totalBytes: number
+  files: number
+  /** How many entries may still be listed, and the total size of their headers. */
+  entries: number
+  headerBytes: number
+}
 
 /**
  * Extracts the regular files of a zip archive into `folder`, and returns the entries it left out. Returns undefined if
@@ -21,16 +29,14 @@ export async function extractZip(
   const zip = await yauzl.openPromise(archive, { autoClose: false }).catch(() => undefined)
   if (zip === undefined) return undefined
   try {
-    if (zip.entryCount > maxEntries) return undefined
-    const entries: Entry[] = []
-    for await (const entry of zip.eachEntry()) if (!entry.fileName.endsWith('/')) entries.push(entry)
+    const entries = await listEntries(zip, budget)
+    if (entries === undefined) return undefined
     const skipped: SkippedFile[] = []
     const createdFolders = new Set<string>()
     // The learner's own files get the budget first.
     for (const entry of entries.sort((a, b) => Number(isGenerated(a)) - Number(isGenerated(b)))) {
       const path = entry.fileName
       const bytes = Math.max(entry.uncompressedSize, entry.compressedSize)
-      if (path.split('/').length > maxDepth || path.length > maxPathLength) return undefined
       // Extraction ignores the archive's directory entries, and creates only the folders that hold a file.
       const folders = listFolders(path).filter((name) => !createdFolders.has(name))
       const totalBytes = bytes + folders.length * folderBytes
@@ -54,6 +60,22 @@ export async function extractZip(
   }
 }
 
+/** Lists the files, or returns undefined at the first entry that exceeds a limit. */
+async function listEntries(zip: ZipFile, budget: ExtractionBudget): Promise<Entry[] | undefined> {
+  if (zip.entryCount > budget.entries) return undefined
+  const entries: Entry[] = []
+  for await (const entry of zip.eachEntry()) {
+    const path = entry.fileName
+    budget.entries--
+    budget.headerBytes -= entry.fileNameLength + entry.extraFieldLength + entry.fileCommentLength
+    // An extra field takes four bytes in the archive, but far more once it's parsed.
+    if (budget.headerBytes < 0 || entry.extraFields.length > maxExtraFields) return undefined
+    if (path.length > maxPathLength || path.split('/').length > maxDepth) return undefined
+    if (!path.endsWith('/')) entries.push(entry)
+  }
+  return entries
+}
+
 /** For "a/b/c.ts", returns "a" and "a/b". */
 function listFolders(path: string): string[] {
   return [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index))
@@ -61,9 +83,8 @@ function listFolders(path: string): string[] {
 
 /** A folder takes one disk block. */
 const folderBytes = 4096
-const maxEntries = 100_000
+const maxExtraFields = 16
 const maxDepth = 32
-const maxPathLength = 512
 const isGenerated = ({ fileName }: Entry) => /(^|\/)(node_modules|\.git|__MACOSX)\//.test(fileName)
 /** The top four bits hold the Unix file type. */
 const isSymlink = (entry: Entry) => entry.externalFileAttributes >>> 28 === 0o12

@@ -10,9 +10,11 @@ import { isUntouchedStub } from '../../course/track/stubs.ts'
 import { readBounded, submissionLimits } from '../../runtime/isolation/files.ts'
 import { copySubmission } from '../../runtime/isolation/private-copy.ts'
 import type { SubmittedFile } from './inventory.ts'
+import type { PlannedLearner } from './plan-class.ts'
 import type { ClassManifest, ClassRecord } from './records.ts'
 import type { ReportFolder } from './report-folder.ts'
-import type { ClassSubmission } from './submissions.ts'
+import { type SkippedFile, shortenPath } from './skipped.ts'
+import { type ClassSubmission, listUnusedFiles } from './submissions.ts'
 import {
   submissionBudget,
   type WorkerInput,
@@ -31,22 +33,64 @@ export type ClassJob = {
   onProgress(): void
 }
 
-/** Grades the submissions and saves each record as soon as it's ready. Unchanged submissions aren't graded again. */
-export async function gradeClass(submissions: ClassSubmission[], job: ClassJob): Promise<void> {
-  const queue = submissions.values()
-  const gradeRemaining = async () => {
-    for (const submission of queue) {
-      const key = { learner: submission.learner.name, task: submission.task.number }
-      const previous = job.report.readRecord(key)
-      const result = await gradeSubmission(submission, previous, job).catch(describeFailure)
-      // Ctrl-C kills the workers, which must not count against the learner.
-      job.signal.throwIfAborted()
-      const record = { ...key, title: submission.task.title, ...result }
-      if (!isDeepStrictEqual(record, previous)) job.report.saveRecord(record)
-      job.onProgress()
+/** `manifest` is the job's, with the learners' skipped files added. */
+export type GradedClass = { manifest: ClassManifest; needsGo: boolean }
+
+const maxRecordedInputs = 100
+
+/** Grades the learners and saves each record as soon as it's ready. Unchanged submissions aren't graded again. */
+export async function gradeClass(learners: PlannedLearner[], job: ClassJob): Promise<GradedClass> {
+  const skipped = new Map<string, SkippedFile[]>()
+  let needsGo = false
+  // A learner's files are unpacked when their first task starts, and deleted when their last task ends.
+  function* listSteps() {
+    for (const { name, taskCount, open } of learners) {
+      const opening = open()
+      const inputLists: string[][] = []
+      for (let index = 0; index < taskCount; index++)
+        yield async () => {
+          const { files, submissions } = await opening
+          const submission = submissions[index] as ClassSubmission
+          needsGo ||= submission.kind === 'program' && submission.program.file.endsWith('.go')
+          const { inputs = [] } = await gradeAndSave(name, submission, job)
+          inputLists.push(inputs)
+          if (inputLists.length < taskCount) return
+          // If a list was cut short, any file may have been used.
+          const isIncomplete = inputLists.some(({ length }) => length >= maxRecordedInputs)
+          const used = new Set(inputLists.flat())
+          skipped.set(
+            name,
+            listUnusedFiles(files, (path) => isIncomplete || used.has(shortenPath(path))),
+          )
+          await files.close()
+        }
     }
   }
+  const steps = listSteps()
+  const gradeRemaining = async () => {
+    for (const step of steps) await step()
+  }
   await Promise.all(Array.from({ length: job.jobs ?? countWorkers() }, gradeRemaining))
+  const files = learners.flatMap(
+    ({ name }) => skipped.get(name)?.map((file) => ({ ...file, learner: name })) ?? [],
+  )
+  return { manifest: { ...job.manifest, files: [...job.manifest.files, ...files] }, needsGo }
+}
+
+async function gradeAndSave(
+  learner: string,
+  submission: ClassSubmission,
+  job: ClassJob,
+): Promise<ClassRecord> {
+  const key = { learner, task: submission.task.number }
+  const previous = job.report.readRecord(key)
+  const result = await gradeSubmission(submission, previous, job).catch(describeFailure)
+  // Ctrl-C kills the workers, which must not count against the learner.
+  job.signal.throwIfAborted()
+  const record = { ...key, title: submission.task.title, ...result }
+  if (!isDeepStrictEqual(record, previous)) job.report.saveRecord(record)
+  job.onProgress()
+  return record
 }
 
 /** One for each core, if memory allows. With at least two, a slow submission doesn't hold up the others. */
@@ -64,7 +108,8 @@ async function gradeSubmission(
 ): Promise<Result> {
   if (submission.kind !== 'program') return { outcome: { kind: submission.kind, why: submission.why } }
   const { learner, task, program } = submission
-  const { root, path } = program
+  const { root } = program
+  const path = shortenPath(program.path)
   const skip = (kind: 'missing' | 'refused', why: string) => ({ inputs: [path], outcome: { kind, why } })
   let source: string
   try {
@@ -80,7 +125,7 @@ async function gradeSubmission(
     const file = relative(root, program.file)
     const { seed, version, isolation } = job.manifest
     const cacheKey = createHash('sha256')
-      .update(JSON.stringify([await copySubmission(root, copy), path, seed, version, isolation]))
+      .update(JSON.stringify([await copySubmission(root, copy), program.path, seed, version, isolation]))
       .digest('hex')
     if (previous?.outcome.kind === 'graded' && previous.outcome.program === cacheKey)
       return { inputs: previous.inputs, outcome: previous.outcome }
@@ -96,8 +141,9 @@ async function gradeSubmission(
       file.endsWith('.go')
         ? other.root === root && goInput.test(other.name)
         : loaded.has(relative(root, other.file))
+    const inputs = new Set([program.path, ...learner.files.filter(isInput).map((input) => input.path)])
     return {
-      inputs: [...new Set([path, ...learner.files.filter(isInput).map((input) => input.path)])],
+      inputs: [...inputs].slice(0, maxRecordedInputs).map(shortenPath),
       outcome: {
         kind: 'graded',
         program: cacheKey,

@@ -2,10 +2,17 @@ import { isUtf8 } from 'node:buffer'
 import { lstatSync, mkdirSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, sep } from 'node:path'
 import { createDiskFullError, getErrorCode, withDiskErrors } from '../../course/workspace/disk-error.ts'
-import { readBounded, submissionLimits } from '../../runtime/isolation/files.ts'
+import {
+  listBounded,
+  maxListedNames,
+  maxPathLength,
+  readBounded,
+  submissionLimits,
+} from '../../runtime/isolation/files.ts'
 import { formatFileName } from './export-names.ts'
 import { extractZip } from './extract-zip.ts'
 import type { SkippedFile, SkipReason } from './skipped.ts'
+import { describeUnsupported } from './unsupported.ts'
 
 export type SubmittedFile = {
   /** Relative to the class folder, for display. */
@@ -24,11 +31,16 @@ export type SubmittedFile = {
 /** A file or folder on disk. `location` is a Buffer because file names needn't be UTF-8. */
 export type DiskEntry = Pick<SubmittedFile, 'path' | 'name' | 'isAlias'> & { location: Buffer }
 
-/** Collects one learner's files. A file that can't be used is recorded in `skipped`; only a full disk throws. */
+/**
+ * Collects one learner's files. A file that can't be used is recorded in `skipped`; only a full disk throws. The limits
+ * count work instead of time, so that every machine finds the same files.
+ */
 export class Inventory {
   readonly files: SubmittedFile[] = []
   readonly skipped: SkippedFile[] = []
-  readonly #budget = { ...submissionLimits }
+  readonly #budget = { ...submissionLimits, entries: 50_000, headerBytes: 16 * 2 ** 20 }
+  #namesLeft = maxListedNames
+  #archivesLeft = 100
   readonly #tempFolder: string
 
   constructor(tempFolder: string) {
@@ -49,6 +61,12 @@ export class Inventory {
     const root = this.#createFolder()
     for (const { location, ...entry } of entries.flatMap((entry) => this.#walk(entry))) {
       const file = join(root, entry.name)
+      // Each part of the path may need a new folder.
+      this.#budget.files -= entry.name.split('/').length
+      if (this.#budget.files < 0) {
+        this.#skip(entry.path, 'too-large')
+        continue
+      }
       try {
         const bytes = readBounded(location, this.#budget.totalBytes)
         this.#budget.totalBytes -= bytes.length
@@ -64,8 +82,13 @@ export class Inventory {
 
   /** Replaces each zip archive with its contents. Nested archives stay packed. */
   async extractArchives(): Promise<void> {
-    for (const archive of this.files.filter((file) => isZip(file.name))) {
-      this.files.splice(this.files.indexOf(archive), 1)
+    const archives: SubmittedFile[] = []
+    for (const file of this.files.splice(0)) {
+      if (!isZip(file.name)) this.files.push(file)
+      else if (this.#archivesLeft-- > 0) archives.push(file)
+      else this.#skip(file.path, 'too-large')
+    }
+    for (const archive of archives) {
       const root = this.#createFolder()
       const skipped = await extractZip(archive.file, root, this.#budget)
       if (skipped === undefined) {
@@ -92,7 +115,8 @@ export class Inventory {
       try {
         const stats = lstatSync(entry.location)
         const maxBytes = isZip(entry.name) ? submissionLimits.totalBytes : submissionLimits.fileBytes
-        if (stats.isDirectory())
+        if (entry.name.length - start.name.length > maxPathLength) this.#skip(entry.path, 'too-large')
+        else if (stats.isDirectory())
           queue.push(...this.#listChildren(entry, submissionLimits.files - queue.length))
         else if (!stats.isFile()) this.#skip(entry.path, stats.isSymbolicLink() ? 'symlink' : 'special-file')
         else if (stats.size > maxBytes) this.#skip(entry.path, 'too-large')
@@ -104,10 +128,12 @@ export class Inventory {
     return files
   }
 
-  #listChildren(folder: DiskEntry, maxCount: number): DiskEntry[] {
-    const children = listFolder(folder.location)
-    if (children.length > maxCount) return this.#skip(folder.path, 'too-large')
-    return children.flatMap(({ name, location }) => {
+  #listChildren(folder: DiskEntry, room: number): DiskEntry[] {
+    const maxCount = Math.min(room, this.#namesLeft)
+    const names = listBounded(folder.location, maxCount)
+    this.#namesLeft -= names?.length ?? maxCount
+    if (names === undefined) return this.#skip(folder.path, 'too-large')
+    return locateNames(folder.location, names).flatMap(({ name, location }) => {
       const path = `${folder.path}/${name}`
       const reason = findIgnoreReason(name)
       return reason ? this.#skip(path, reason) : [{ path, name: `${folder.name}/${name}`, location }]
@@ -126,12 +152,14 @@ export class Inventory {
 
 /** Lists a folder in byte order, so that every machine sees the same class. */
 export function listFolder(folder: Buffer): { name: string; location: Buffer }[] {
-  return readdirSync(folder, 'buffer')
-    .sort(Buffer.compare)
-    .map((name) => ({
-      name: formatFileName(name),
-      location: Buffer.concat([folder, Buffer.from(sep), name]),
-    }))
+  return locateNames(folder, readdirSync(folder, 'buffer').sort(Buffer.compare))
+}
+
+function locateNames(folder: Buffer, names: Buffer[]) {
+  return names.map((name) => ({
+    name: formatFileName(name),
+    location: Buffer.concat([folder, Buffer.from(sep), name]),
+  }))
 }
 
 export function findIgnoreReason(name: string): SkipReason | undefined {
@@ -142,4 +170,5 @@ export function findIgnoreReason(name: string): SkipReason | undefined {
 export const isZip = (name: string) => /\.zip$/i.test(name)
 export const isProgram = (name: string) =>
   /\.([cm]?[jt]s|go)$/i.test(name) && !/(\.d\.[cm]?ts|_test\.go)$/i.test(name)
-export const stripExtension = (name: string) => name.replace(/\.([cm]?[jt]s|go|zip)$/i, '')
+export const stripExtension = (name: string) =>
+  name.replace(describeUnsupported(name) ? /(\.tar)?\.\w+$/i : /\.([cm]?[jt]s|go)$/i, '')

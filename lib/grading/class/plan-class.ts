@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { basename, dirname, relative, resolve, sep } from 'node:path'
+import { basename, dirname } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
@@ -8,17 +8,13 @@ import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { isWithin } from '../../runtime/isolation/files.ts'
 import { extendManifest, sortLearners } from './extend-manifest.ts'
 import { applyPoints, type TaskPoints } from './gradebook.ts'
-import { applyMapping, type MappingRow } from './mapping.ts'
+import { type LearnerFiles, LearnerOpener } from './learner-files.ts'
+import type { MappingRow } from './mapping.ts'
 import { type ClassManifest, sectionFormat } from './records.ts'
 import type { ReportFolder } from './report-folder.ts'
 import { type FolderLayout, type Roster, readRoster } from './roster.ts'
 import { isInShard, type Shard } from './shard.ts'
-import {
-  type ClassSubmission,
-  findSubmittedTasks,
-  listSkipCandidates,
-  selectSubmissions,
-} from './submissions.ts'
+import { type ClassSubmission, findSubmittedTasks, selectSubmissions } from './submissions.ts'
 
 export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation'> & {
   /** The real path of the class folder. */
@@ -36,27 +32,29 @@ export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation'>
   cpuSeconds?: number | undefined
 }
 
+/** A learner whose files stay packed until `open` is called. It returns one submission for each task. */
+export type PlannedLearner = {
+  name: string
+  taskCount: number
+  open(): Promise<{ files: LearnerFiles; submissions: ClassSubmission[] }>
+}
+
 /** Decides what to grade. Throws a UserError if the folders or options are unusable. */
 export async function planClass(
   options: ClassOptions,
-): Promise<{ manifest: ClassManifest; submissions: ClassSubmission[] }> {
+): Promise<{ manifest: ClassManifest; learners: PlannedLearner[] }> {
   const { folder, report, tempFolder, track, shard } = options
   checkFolders(folder, report)
   if (shard !== undefined) checkShardOptions(options)
-  const roster = await readRoster(
-    folder,
-    report.path,
-    tempFolder,
-    selectLearnersToOpen(options),
-    options.layout,
-  )
-  applyMapping(roster, options.mapping, folder, tempFolder)
+  const roster = readRoster(folder, report.path, options.layout)
+  addMappedLearners(roster, options.mapping)
+  const opener = new LearnerOpener(roster, options.mapping, folder, tempFolder)
   if (roster.learners.length === 0)
     throw new UserError(
       'no-learners',
       `${folder} has no submissions. Expected a folder, a program or a zip archive for each learner.`,
     )
-  const requested = options.tasks ?? findSubmittedTasks(roster, track)
+  const requested = options.tasks ?? (await inferTasks(roster, opener, track))
   const tasks = allTasks(track).filter((task) => requested.includes(task))
   if (tasks.length === 0)
     throw new UserError('no-task', "Can't infer the task from the file names. Specify it, as in --task 1.1.")
@@ -64,21 +62,35 @@ export async function planClass(
   if (options.tasks === undefined) checkInferredTasks(tasks, previous, folder)
   const learners = roster.learners.filter(({ name }) => shard === undefined || isInShard(shard, name))
   const { manifest, names } = extendManifest(previous, describeRun(roster, learners, tasks, options))
+  // Inferred tasks depend on classmates' files, so they must not decide which program is graded.
+  const acceptsAnyName = options.tasks !== undefined && tasks.length === 1
   return {
     manifest: applyPoints(manifest, options.points ?? new Map()),
-    submissions: learners.flatMap((learner) =>
-      selectSubmissions({ ...learner, name: names.get(learner.name) ?? learner.name }, tasks, track),
-    ),
+    learners: learners.map((learner) => ({
+      name: names.get(learner.name) ?? learner.name,
+      taskCount: tasks.length,
+      async open() {
+        const files = await opener.open(learner)
+        return { files, submissions: selectSubmissions(files, tasks, track, { acceptsAnyName }) }
+      },
+    })),
   }
 }
 
-/** A shard opens its own learners' uploads, and any other upload that `--map` assigns to one of them. */
-function selectLearnersToOpen({ shard, mapping, folder }: ClassOptions) {
-  if (shard === undefined) return () => true
-  const rows = mapping.filter(({ learner }) => isInShard(shard, learner))
-  const mapped = new Set(rows.map(({ file }) => relative(folder, resolve(folder, file)).split(sep)[0]))
-  return (name: string, uploadPaths: string[]) =>
-    isInShard(shard, name) || uploadPaths.some((path) => mapped.has(path))
+function addMappedLearners({ learners }: Roster, mapping: MappingRow[]): void {
+  const known = new Set(learners.map(({ name }) => name))
+  for (const name of new Set(mapping.map(({ learner }) => learner)))
+    if (!known.has(name)) learners.push({ name, uploads: [] })
+}
+
+async function inferTasks({ learners }: Roster, opener: LearnerOpener, track: Track): Promise<Task[]> {
+  const tasks = new Set<Task>()
+  for (const learner of learners) {
+    const files = await opener.open(learner)
+    for (const task of findSubmittedTasks(files, track)) tasks.add(task)
+    await files.close()
+  }
+  return [...tasks]
 }
 
 /** `learners` are the part of the roster that this run grades. */
@@ -113,12 +125,12 @@ function describeRun(
         lateTasks: isLate ? numbers : [],
       })),
     ),
-    files: [...unowned, ...learners.flatMap(listSkipCandidates)],
+    files: unowned,
   }
 }
 
 function hashClass({ learners }: Roster, mapping: MappingRow[]): string {
-  const uploads = learners.map(({ name, uploadPaths }) => [name, uploadPaths])
+  const uploads = learners.map(({ name, uploads }) => [name, uploads.map(({ path }) => path)])
   const rows = mapping.map(({ learner, task, file }) => [learner, task.number, file])
   return createHash('sha256')
     .update(JSON.stringify([uploads, rows]))

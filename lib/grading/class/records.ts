@@ -72,7 +72,7 @@ export const manifestSchema = z.object({
   shard: shardSchema.refine(({ part, of }) => part <= of).optional(),
   tasks: z.array(taskSchema).min(1),
   learners: z.array(learnerSchema),
-  /** Every file, with the reason to report if no record lists it as an input. */
+  /** The files to report as skipped, unless a record lists them as an input. */
   files: z.array(z.object({ path: z.string(), reason: z.enum(skipReasons), learner: z.string().optional() })),
   /** The SHA-256 of each record, by file name. Absent until the run finishes. */
   checksums: z.record(z.string(), z.string()).optional(),

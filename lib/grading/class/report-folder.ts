@@ -173,13 +173,14 @@ export const pageFile = (learner: string) => `${toFileName(learner)}.html`
 /** Distinct learners get distinct file names, on case-insensitive file systems too. */
 function toFileName(learner: string): string {
   // Names that end in a hash are reserved too, so that a learner can't take another's file name.
-  const isReserved = /^(index|con|prn|aux|nul|com\d|lpt\d)$|-[0-9a-f]{8}$/.test(learner)
+  const isReserved = /^(index|con|prn|aux|nul|com\d|lpt\d)$|-[0-9a-f]{20}$/.test(learner)
   if (/^[a-z0-9][a-z0-9.-]{0,58}$/.test(learner) && !isReserved) return learner
   const slug = learner
     .toLowerCase()
     .replace(/[^a-z0-9.-]+/g, '-')
     .replace(/^[.-]+/, '')
-  return `${slug.slice(0, 60) || 'learner'}-${sha256(learner).slice(0, 8)}`
+  // The hash is too long for a learner to find a display name that collides with a classmate's.
+  return `${slug.slice(0, 60) || 'learner'}-${sha256(learner).slice(0, 20)}`
 }
 
 function listOutputs(manifest: ClassManifest): Set<string> {

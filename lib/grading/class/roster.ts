@@ -2,7 +2,6 @@ import { isUtf8 } from 'node:buffer'
 import { lstatSync } from 'node:fs'
 import { basename } from 'node:path'
 import { groupBy } from '../../common/collections.ts'
-import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import {
   type ExportName,
@@ -18,23 +17,19 @@ import {
   isProgram,
   isZip,
   listFolder,
-  type SubmittedFile,
   stripExtension,
 } from './inventory.ts'
 import type { ClassLearner } from './records.ts'
 import type { SkippedFile } from './skipped.ts'
+import { describeUnsupported } from './unsupported.ts'
 
 /** `name` is unique in the class: learners who share a name get their user ID appended. */
 export type RosterEntry = {
   name: string
   account?: ClassLearner['account']
   isLate?: boolean
-  /** The learner's entries in the class folder. Absent for a learner that only `--map` names. */
-  uploadPaths?: string[]
-  files: SubmittedFile[]
-  skipped: SkippedFile[]
-  /** The files that `--map` assigns to tasks. */
-  mapped?: Map<Task, SubmittedFile[]>
+  /** The learner's entries in the class folder. Empty for a learner that only `--map` names. */
+  uploads: Upload[]
 }
 
 /** `skipped` holds the files that belong to no learner. */
@@ -46,17 +41,10 @@ export type FolderLayout = 'class' | 'submission'
 type Upload = ExportName & { path: string; location: Buffer; isFolder: boolean }
 
 /**
- * Reads a class export from Classroom 50, Moodle or Canvas, or a hand-made folder with one entry per learner. Loose
- * files and archives are unpacked into `tempFolder`. All three paths must be real paths. A learner that `shouldOpen`
- * rejects is listed without any files.
+ * Reads a class export from Classroom 50, Moodle or Canvas, or a hand-made folder with one entry per learner.
+ * It reads only the top-level names. Both paths must be real paths.
  */
-export async function readRoster(
-  folder: string,
-  reportFolder: string,
-  tempFolder: string,
-  shouldOpen: (name: string, uploadPaths: string[]) => boolean = () => true,
-  layout: FolderLayout = 'class',
-): Promise<Roster> {
+export function readRoster(folder: string, reportFolder: string, layout: FolderLayout = 'class'): Roster {
   const skipped: SkippedFile[] = []
   const entries = withDiskErrors(folder, () =>
     listTopLevel(folder, layout).flatMap(({ name, location }) => {
@@ -74,7 +62,13 @@ export async function readRoster(
   for (const { path, location, stats } of entries) {
     const isFolder = stats.isDirectory()
     const exported = parseExportName(path)
-    if (exported === undefined && stats.isFile() && !isProgram(path) && !isZip(path)) {
+    if (
+      exported === undefined &&
+      stats.isFile() &&
+      !isProgram(path) &&
+      !isZip(path) &&
+      !describeUnsupported(path)
+    ) {
       skipped.push({ path, reason: 'no-learner' })
       continue
     }
@@ -89,36 +83,35 @@ export async function readRoster(
       !exported && isEncoded,
     ])
     const upload = { learner, uploadName: path, ...exported, path, location, isFolder }
-    uploadsByLearner.set(key, [...(uploadsByLearner.get(key) ?? []), upload])
+    const uploads = uploadsByLearner.get(key) ?? []
+    uploads.push(upload)
+    uploadsByLearner.set(key, uploads)
   }
 
   const groups = [...uploadsByLearner.values()]
   const names = assignUniqueNames(groups.map(([first]) => first as Upload))
-  const learners: RosterEntry[] = []
-  for (const [index, uploads] of groups.entries()) {
-    const identity = {
-      name: names[index] as string,
-      account: findAccount(uploads[0] as Upload),
-      isLate: uploads.some(({ isLate }) => isLate),
-      uploadPaths: uploads.map(({ path }) => path),
-    }
-    if (!shouldOpen(identity.name, identity.uploadPaths)) {
-      learners.push({ ...identity, files: [], skipped: [] })
-      continue
-    }
-    const inventory = new Inventory(tempFolder)
-    for (const { isFolder, path, location } of uploads)
-      if (isFolder) inventory.addFolder({ path, name: '.', location })
-    inventory.addCopies(restoreNames(uploads.filter(({ isFolder }) => !isFolder)))
-    await inventory.extractArchives()
-    learners.push({ ...identity, files: inventory.files, skipped: inventory.skipped })
-  }
+  const learners = groups.map((uploads, index) => ({
+    name: names[index] as string,
+    account: findAccount(uploads[0] as Upload),
+    isLate: uploads.some(({ isLate }) => isLate),
+    uploads,
+  }))
   return { learners, skipped }
 }
 
 function listTopLevel(folder: string, layout: FolderLayout): { name: string; location: Buffer }[] {
   const location = Buffer.from(folder)
   return layout === 'class' ? listFolder(location) : [{ name: 'submission', location }]
+}
+
+/** Lists one learner's files. Loose files and archives are unpacked into `tempFolder`, which must be a real path. */
+export async function unpackUploads({ uploads }: RosterEntry, tempFolder: string): Promise<Inventory> {
+  const inventory = new Inventory(tempFolder)
+  for (const { isFolder, path, location } of uploads)
+    if (isFolder) inventory.addFolder({ path, name: '.', location })
+  inventory.addCopies(restoreNames(uploads.filter(({ isFolder }) => !isFolder)))
+  await inventory.extractArchives()
+  return inventory
 }
 
 function assignUniqueNames(authors: ExportName[]): string[] {

@@ -12,6 +12,7 @@ export const skipReasons = [
   'unsupported',
   'hidden',
   'packages',
+  'unlisted',
 ] as const
 
 export type SkipReason = (typeof skipReasons)[number]
@@ -22,4 +23,25 @@ export type SkippedFile = { path: string; reason: SkipReason; learner?: string |
 /** Whether the skipped file may contain work that we couldn't read, so that "not submitted" would be wrong. */
 export function mayHideProgram({ reason }: SkippedFile): boolean {
   return ['not-found', 'unreadable', 'too-large', 'bad-archive', 'symlink', 'special-file'].includes(reason)
+}
+
+const maxListedFiles = 30
+const maxShownPathLength = 200
+
+/** Keeps one learner's most important entries. If there are others, a last entry counts them. */
+export function limitSkipped(files: SkippedFile[]): SkippedFile[] {
+  const listed = files
+    .toSorted((a, b) => skipReasons.indexOf(a.reason) - skipReasons.indexOf(b.reason))
+    .slice(0, maxListedFiles)
+    .map((file) => ({ ...file, path: shortenPath(file.path) }))
+  const others = files.length - listed.length
+  return others === 0 ? listed : [...listed, { path: `(${others} more)`, reason: 'unlisted' }]
+}
+
+/** Leaves out the middle of a long path, because its ends name the learner and the file. */
+export function shortenPath(path: string): string {
+  if (path.length <= maxShownPathLength) return path
+  const half = maxShownPathLength / 2
+  // Encoding replaces any surrogate pair that was split.
+  return Buffer.from(`${path.slice(0, half - 1)}…${path.slice(-half)}`).toString()
 }

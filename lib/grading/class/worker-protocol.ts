@@ -1,4 +1,5 @@
 import { z } from 'zod'
+import { submissionLimits } from '../../runtime/isolation/files.ts'
 import { shippedMatchSchema } from '../copies/shipped-match.ts'
 import { uniqueById } from '../evaluate/evaluate.ts'
 import type { Grader } from '../grader/grader.ts'
@@ -37,11 +38,13 @@ const maxReportLength = 256 * 2 ** 10
 /** Validates a worker's output, which the submission may have written itself. */
 export function parseWorkerReply(stdout: string, job: WorkerJob, grader: Grader): WorkerReply {
   try {
-    const reply = replySchema.parse(JSON.parse(stdout))
-    if (reply.kind !== 'graded') return reply
-    if (JSON.stringify(reply.report).length > maxReportLength)
+    // Sizes come first, because validation allocates an error for every invalid element of an array.
+    const { section, inputs = [], ...fields } = JSON.parse(stdout)
+    if (JSON.stringify(fields).length > maxReportLength)
       return { kind: 'failed', detail: `its report exceeded ${maxReportLength / 2 ** 10} kB` }
-    if (isReportOf(reply.report, job, grader)) return reply
+    const reply = replySchema.parse({ ...fields, section, inputs: inputs.slice(0, submissionLimits.files) })
+    if (reply.kind !== 'graded') return reply
+    if (isReportOf(reply.report, job, grader) && isConsistent(reply.report)) return reply
   } catch {
     // Malformed output is treated like any other invalid result.
   }
@@ -57,11 +60,50 @@ function isReportOf(report: Report, job: WorkerJob, { checks, mistakes }: Grader
     report.file === job.displayPath &&
     report.stars <= checks.filter(({ isStar }) => isStar).length &&
     listChecks(report.checks) === listChecks(uniqueById(checks)) &&
+    report.checks.every(({ id, required }) =>
+      checks.some((known) => known.id === id && required === !known.isStar),
+    ) &&
     report.mistakes.length <= 1 &&
     report.mistakes.every(({ slug, title, fix }) =>
       mistakes.some((known) => known.slug === slug && known.title === title && known.fix === fix),
     )
   )
+}
+
+/** Whether the verdict and the stars follow from the rest of the report. */
+function isConsistent({
+  verdict,
+  checks,
+  stars,
+  fatalError,
+  mistakes,
+  overBudget,
+  isReplay,
+}: Report): boolean {
+  const required = checks.filter((check) => check.required)
+  const hasFailure = required.some(({ status }) => status === 'failed')
+  switch (verdict) {
+    case 'passed':
+      return (
+        !hasFailure &&
+        required.some(({ status }) => status === 'passed') &&
+        stars === checks.filter((check) => !check.required && check.status === 'passed').length &&
+        fatalError === '' &&
+        mistakes.length === 0 &&
+        !overBudget &&
+        !isReplay
+      )
+    case 'violated':
+      return stars === 0 && hasFailure && fatalError === ''
+    case 'inconclusive':
+      return stars === 0 && !hasFailure
+    case 'build-error':
+    case 'threw':
+    case 'stuck':
+    case 'out-of-memory':
+    case 'budget-exceeded':
+      return stars === 0
+  }
 }
 
 /** Whether the HTML has no links, scripts, handlers or redirects. React escapes every "<" that doesn't start a tag. */

@@ -100,12 +100,22 @@ async function toBuildError(error: unknown, file: string): Promise<BuildError> {
 export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
 
 /** Resolves to the command's stdout. A failure has `stderr`, or the code ENOENT if Go isn't installed. */
-export async function go(args: string[], cwd: string, overrides: object): Promise<string> {
+export async function go(
+  args: string[],
+  cwd: string,
+  overrides: object,
+  timeoutMs?: number,
+): Promise<string> {
   const env = { ...process.env, ...overrides }
   // Windows would otherwise prefer a go.exe in `cwd`, which may be a submission's folder.
   const program = findExecutable('go', env)
   if (program === undefined) throw Object.assign(new Error("go isn't on the PATH."), { code: 'ENOENT' })
-  const child = spawn(program, args, { cwd, env, windowsHide: true }) as ChildProcessWithoutNullStreams
+  const child = spawn(program, args, {
+    cwd,
+    env,
+    windowsHide: true,
+    timeout: timeoutMs,
+  }) as ChildProcessWithoutNullStreams
   const [stdout, stderr, [code]] = await Promise.all([
     text(child.stdout),
     text(child.stderr),

@@ -1,8 +1,14 @@
-import { type PathLike, readFileSync, statSync } from 'node:fs'
+import { opendirSync, type PathLike, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 
 /** Limits on one learner's submission. */
 export const submissionLimits = { fileBytes: 4 * 2 ** 20, totalBytes: 64 * 2 ** 20, files: 10_000 }
+
+/** The longest path inside a submission, in characters. */
+export const maxPathLength = 512
+
+/** How many names one pass over a submission may read, including those that it then leaves out. */
+export const maxListedNames = 50_000
 
 /** Whether `file` is `folder` or lies below it. Compares the paths as written, without following symlinks. */
 export function isWithin(folder: string, file: string): boolean {
@@ -16,6 +22,22 @@ export function readBounded(file: PathLike, maxBytes = submissionLimits.fileByte
   if (!stats.isFile()) throw new Error('not a regular file')
   if (stats.size > maxBytes) throw new Error(`larger than ${maxBytes / 2 ** 20} MB`)
   return hidePath(() => readFileSync(file))
+}
+
+/** Returns a folder's names in byte order, or undefined as soon as there are more than `maxCount`. Throws if it's unreadable. */
+export function listBounded(folder: PathLike, maxCount: number): Buffer[] | undefined {
+  // Node.js supports this encoding here, but its type declarations don't.
+  const directory = opendirSync(folder, { encoding: 'buffer' as BufferEncoding })
+  try {
+    const names: Buffer[] = []
+    for (let entry = directory.readSync(); entry !== null; entry = directory.readSync()) {
+      if (names.length >= maxCount) return undefined
+      names.push(Buffer.from(entry.name))
+    }
+    return names.sort(Buffer.compare)
+  } finally {
+    directory.closeSync()
+  }
 }
 
 function hidePath<Result>(access: () => Result): Result {

@@ -7,6 +7,8 @@ import { isWithin, readBounded } from './files.ts'
 /** The variables and read-only folders that a submission's Go build needs. */
 export type GoToolchain = { env: Record<string, string>; mounts: Mounts }
 
+const downloadTimeoutMs = 60_000
+
 /** The packages that most nodes import. A build that needs others compiles them itself. */
 const commonPackages = 'bufio context encoding/json fmt log math/rand os sort strings sync time'.split(' ')
 
@@ -61,7 +63,8 @@ export async function downloadMaelstromLibrary(
     const manifest = readBounded(path.join(module, 'go.mod')).toString()
     const [, name, version] =
       /(github\.com\/jepsen-io\/maelstrom\/demo\/go)[ \t]+(v[\w.-]+)/.exec(manifest) ?? []
-    if (name !== undefined) await go(['mod', 'download', `${name}@${version}`], tempFolder, {})
+    if (name !== undefined)
+      await go(['mod', 'download', `${name}@${version}`], tempFolder, {}, downloadTimeoutMs)
   } catch {
     // The build explains what's wrong.
   }

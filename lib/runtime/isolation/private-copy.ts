@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
-import { lstat, mkdir, readdir, readFile, writeFile } from 'node:fs/promises'
+import { lstat, mkdir, readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { submissionLimits } from './files.ts'
+import { listBounded, maxListedNames, maxPathLength, submissionLimits } from './files.ts'
 
 /**
  * Copies the regular files under `root` into the empty folder `copy`, and returns a hash of their names and contents.
@@ -10,11 +10,22 @@ import { submissionLimits } from './files.ts'
 export async function copySubmission(root: string, copy: string): Promise<string> {
   const hash = createHash('sha256')
   let { files: entriesLeft, totalBytes: bytesLeft } = submissionLimits
+  let namesLeft = maxListedNames
+  const listChildren = (folder: string) => {
+    const maxCount = Math.min(namesLeft, submissionLimits.files)
+    try {
+      const names = listBounded(path.join(root, folder), maxCount)
+      namesLeft -= names?.length ?? maxCount
+      return names?.map(String) ?? []
+    } catch {
+      return []
+    }
+  }
   const [own, packages] = [[''], [] as string[]]
   // The learner's own files get the budget first.
   for (const folders of [own, packages])
     for (const folder of folders)
-      for (const child of (await readdir(path.join(root, folder)).catch(() => [])).sort()) {
+      for (const child of listChildren(folder)) {
         const name = path.join(folder, child)
         if (excluded.test(name) || name.length > maxPathLength || entriesLeft-- <= 0) continue
         const stats = await lstat(path.join(root, name)).catch(() => undefined)
@@ -29,8 +40,6 @@ export async function copySubmission(root: string, copy: string): Promise<string
       }
   return hash.digest('hex')
 }
-
-const maxPathLength = 512
 
 /** Our package ships the reference solutions, and learners sometimes submit their node_modules. */
 const excluded = /(^|[\\/])(\.git|\.workbench|node_modules[\\/]gossip-workbench)$/i

@@ -1,5 +1,5 @@
 import { readdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { zipSync } from 'fflate'
 import { expect, it } from 'vitest'
 import { extractZip } from '../../../lib/grading/class/extract-zip.ts'
@@ -23,7 +23,12 @@ it.each([
   const [archive, folder] = [join(createTempDir(), 'ada.zip'), createTempDir()]
   const empty = new Uint8Array()
   writeFileSync(archive, zipSync({ 'a/b/c/1.ts': empty, 'a/b/c/2.ts': empty, 'd/e/3.ts': empty }))
-  const skipped = await extractZip(archive, folder, { fileBytes: 100, ...limits })
+  const skipped = await extractZip(archive, folder, {
+    fileBytes: 100,
+    entries: 3,
+    headerBytes: 100,
+    ...limits,
+  })
   expect(skipped).toEqual([{ path: 'd/e/3.ts', reason: 'too-large' }])
   expect(readdirSync(folder)).toEqual(['a'])
 })
@@ -36,7 +41,18 @@ it.each([
 ])("doesn't let a Moodle learner pose as another with %s", async (_, path) => {
   const own = 'Ada_12_assignsubmission_file_/main.ts'
   const folder = createTempDir({ [own]: '', 'Ada_13_assignsubmission_file_/main.ts': '', [path]: '' })
-  const { learners } = await readRoster(folder, join(folder, 'out'), createTempDir())
+  const { learners } = readRoster(folder, join(folder, 'out'))
   expect(learners).toHaveLength(3)
-  expect(learners.find(({ name }) => name === 'Ada (12)')?.files).toMatchObject([{ path: own }])
+  expect(learners.find(({ name }) => name === 'Ada (12)')?.uploads).toMatchObject([{ path: dirname(own) }])
 })
+
+it.each([{ entries: 3 }, { headerBytes: 3 }])(
+  "shares the limit %o between a learner's zips",
+  async (limit) => {
+    const archive = join(createTempDir(), 'ada.zip')
+    writeFileSync(archive, zipSync({ a: new Uint8Array(), b: new Uint8Array() }))
+    const budget = { fileBytes: 99, totalBytes: 99, files: 99, entries: 99, headerBytes: 99, ...limit }
+    expect(await extractZip(archive, createTempDir(), budget)).toEqual([])
+    expect(await extractZip(archive, createTempDir(), budget)).toBeUndefined()
+  },
+)

@@ -2,10 +2,11 @@ import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, resolve } from 'node:path'
 import { version } from '../../../../package.json'
+import { sum } from '../../../common/collections.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
-import { gradeClass } from '../../../grading/class/grade-class.ts'
+import { type GradedClass, gradeClass } from '../../../grading/class/grade-class.ts'
 import { parsePoints } from '../../../grading/class/gradebook.ts'
 import { readMapping } from '../../../grading/class/mapping.ts'
 import { planClass } from '../../../grading/class/plan-class.ts'
@@ -24,14 +25,14 @@ export async function gradeIntoReport(
   { args: [folder = ''], options, context }: ClassInvocation,
   report: ReportFolder,
   layout: FolderLayout,
-): ReturnType<typeof planClass> {
+): Promise<GradedClass> {
   const { cwd, signal } = context
   const { tasks, map, seed, cpuLimit, requireIsolation, shard, jobs, points = [] } = options
   const track = loadTrack()
   const findTask = (name: string) => requireTask(track, name, cwd)
   const tempFolder = createTempFolder(context)
   const isolation = await detectIsolation(context.env)
-  const { manifest, submissions } = await planClass({
+  const { manifest, learners } = await planClass({
     folder: resolveSymlinks(resolve(cwd, folder)),
     tasks: tasks?.map(findTask),
     mapping: map === undefined ? [] : readMapping(resolve(cwd, map), findTask),
@@ -50,9 +51,8 @@ export async function gradeIntoReport(
   report.begin(manifest)
   const workers = new WorkerLauncher({ isolation, tempFolder, seed: manifest.seed, cpuSeconds: cpuLimit })
   context.onExit(() => workers.close())
-  const onProgress = showProgress(submissions.length, context)
-  await gradeClass(submissions, { manifest, report, workers, tempFolder, jobs, signal, onProgress })
-  return { manifest, submissions }
+  const onProgress = showProgress(sum(learners.map(({ taskCount }) => taskCount)), context)
+  return gradeClass(learners, { manifest, report, workers, tempFolder, jobs, signal, onProgress })
 }
 
 function checkIsolation(isolation: Isolation, isRequired: boolean, { notify }: CliContext): void {

@@ -40,11 +40,10 @@ async function merge({ args, options, context }: ClassInvocation): Promise<numbe
 async function gradeFolder(invocation: ClassInvocation): Promise<number> {
   const { options, context } = invocation
   const report = openReport(context.cwd, options.report)
-  const { manifest, submissions } = await gradeIntoReport(invocation, report, 'class')
+  const { manifest, needsGo } = await gradeIntoReport(invocation, report, 'class')
   const exitCode = await publish(report, manifest, context)
   if (options.seed === undefined)
     context.print('This run used the seed that learners practice with. Choose your own with --seed.')
-  const needsGo = submissions.some((entry) => entry.kind === 'program' && entry.program.file.endsWith('.go'))
   if (needsGo && !(await hasGoToolchain()))
     throw new UserError(
       'no-go',

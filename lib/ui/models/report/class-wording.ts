@@ -49,6 +49,7 @@ export const skipReasonText: Record<SkipReason, string> = {
   unsupported: 'not a TypeScript, JavaScript or Go program',
   hidden: 'hidden or operating system metadata',
   packages: 'installed packages, read only if imported',
+  unlisted: 'too many skipped files to list for one learner',
 }
 
 export const matchesTitle = 'Close matches to shipped programs'

@@ -81,13 +81,16 @@ function renderTaskTotals(
 }
 
 function renderUngraded(learners: ClassOverview['learners'], width: number): string[] {
-  return learners.flatMap(({ learner, standings }) =>
+  const ungraded = learners.flatMap(({ learner, standings }) =>
     standings.flatMap((standing) =>
       standing.kind === 'refused' || standing.kind === 'broke'
-        ? wrapIndented('  ', `${sanitize(learner)}, ${standing.task}: ${sanitize(standing.why)}`, width)
+        ? `${learner}, ${standing.task}: ${standing.why}`
         : [],
     ),
   )
+  const lines = ungraded.slice(0, maxUngradedShown)
+  if (ungraded.length > maxUngradedShown) lines.push(`See grades.csv for all ${ungraded.length}.`)
+  return lines.flatMap((line) => wrapIndented('  ', sanitize(line), width))
 }
 
 function renderSkipped(skipped: ClassOverview['skipped'], width: number): string[] {
@@ -112,5 +115,6 @@ function formatLearners(learners: string[]): string {
 }
 
 const columnWidth = 4
+const maxUngradedShown = 50
 const maxSkippedShown = 20
 const maxNamesShown = 5

@@ -1,0 +1,44 @@
+import { posix } from 'node:path'
+
+const extensionsByLanguage = {
+  Python: ['py', 'ipynb'],
+  Java: ['java', 'jar'],
+  Kotlin: ['kt'],
+  Scala: ['scala'],
+  Rust: ['rs'],
+  Ruby: ['rb'],
+  C: ['c'],
+  'C++': ['cc', 'cpp', 'cxx'],
+  'C#': ['cs'],
+  'F#': ['fs'],
+  Clojure: ['clj'],
+  Elixir: ['ex', 'exs'],
+  Erlang: ['erl'],
+  Haskell: ['hs'],
+  OCaml: ['ml'],
+  PHP: ['php'],
+  Perl: ['pl'],
+  Lua: ['lua'],
+  Swift: ['swift'],
+  Zig: ['zig'],
+  Dart: ['dart'],
+  Julia: ['jl'],
+  Nim: ['nim'],
+  R: ['r'],
+  JSX: ['jsx', 'tsx'],
+}
+const languages = new Map(
+  Object.entries(extensionsByLanguage).flatMap(([language, extensions]) =>
+    extensions.map((extension) => [extension, language]),
+  ),
+)
+const archiveExtensions = ['zip', 'tar', 'gz', 'tgz', 'bz2', 'xz', 'zst', 'rar', '7z']
+
+/** If a file looks like work that can't be graded as it is, returns the rest of a sentence that starts with its name. */
+export function describeUnsupported(name: string): string | undefined {
+  const extension = posix.extname(name).slice(1).toLowerCase()
+  if (archiveExtensions.includes(extension))
+    return "wasn't unpacked. Only zip archives are, and not if they're inside another archive."
+  const language = languages.get(extension)
+  return language && `is written in ${language}. Submissions must be in TypeScript, JavaScript or Go.`
+}
