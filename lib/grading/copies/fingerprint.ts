@@ -31,13 +31,22 @@ function listTokenSequences(program: AnyNode): string[][] {
   const addTokens = (node: AnyNode, tokens: string[]) => {
     const token = toToken(node)
     if (token !== undefined) tokens.push(token)
-    for (const child of Object.values(node).flat().filter(isSyntaxNode)) {
+    for (const child of listChildren(node)) {
       if (definesFunction(child)) addSequence(child)
       else addTokens(child, tokens)
     }
   }
   addSequence(program)
   return sequences
+}
+
+/** Omits the name of a function or class, because the bundler names the anonymous ones. */
+function listChildren(node: AnyNode): AnyNode[] {
+  const name = 'id' in node && node.type !== 'VariableDeclarator' ? node.id : undefined
+  return Object.values(node)
+    .flat()
+    .filter(isSyntaxNode)
+    .filter((child) => child !== name)
 }
 
 function isSyntaxNode(value: unknown): value is AnyNode {
@@ -47,6 +56,7 @@ function isSyntaxNode(value: unknown): value is AnyNode {
 function definesFunction(node: AnyNode): boolean {
   switch (node.type) {
     case 'FunctionDeclaration':
+    case 'ClassDeclaration':
     case 'MethodDefinition':
       return true
     case 'VariableDeclaration':
@@ -59,12 +69,13 @@ function definesFunction(node: AnyNode): boolean {
 }
 
 function isFunctionExpression({ type }: AnyNode): boolean {
-  return type === 'ArrowFunctionExpression' || type === 'FunctionExpression'
+  return type === 'ArrowFunctionExpression' || type === 'FunctionExpression' || type === 'ClassExpression'
 }
 
 /** Returns undefined for syntax that a formatter or the bundler may add or remove. */
 function toToken(node: AnyNode): string | undefined {
   switch (node.type) {
+    case 'Program':
     case 'BlockStatement':
     case 'EmptyStatement':
     case 'ExpressionStatement':
@@ -76,6 +87,9 @@ function toToken(node: AnyNode): string | undefined {
     case 'FunctionExpression':
     case 'FunctionDeclaration':
       return 'Function'
+    // The bundler turns `class A {}` into `var A = class {}`.
+    case 'ClassDeclaration':
+      return 'ClassExpression'
     default:
       return 'operator' in node ? node.operator : node.type
   }

@@ -6,7 +6,7 @@ nav { column-gap: 1.25rem; margin-bottom: 1.25rem; font-size: .875rem; }
 
 .findings { display: flex; flex-wrap: wrap; column-gap: 1rem; }
 .findings > * { margin-bottom: 1rem; }
-#mistakes { flex: 3 1 30rem; } #stuck { flex: 1 1 22rem; }
+#mistakes { flex: 3 1 30rem; } #stuck { flex: 1 1 22rem; } #matches { flex: 1 1 100%; }
 .groups { margin: 0; padding: 0; list-style: none; }
 .groups li {
   display: grid; grid-template-columns: 3.25rem minmax(0, 1fr); gap: .75rem; padding: .625rem 0;
