@@ -12,8 +12,8 @@ const slowTests = [
   /\/(challenges\/|viewer\/selection|run\/layout)/,
   // Programs that attack the sandbox or run into its limits.
   /attacks|isolation\.test|realm-boundary|live-run|message-storm|untrusted-output|test-limits|\/heavy\/|large-cluster/,
-  // Real terminals, browsers, debuggers, Go and processes.
-  /\/e2e\/|terminal\.test|accessibility|-page\.test|inspect\.test|\bgo\.test|other-languages/,
+  // Real terminals, browsers, shells, debuggers, Go and processes.
+  /\/e2e\/|terminal\.test|accessibility|-page\.test|completion|inspect\.test|\bgo\.test|other-languages/,
   /real-time-runner|start-up|kill\.test/,
   // Installs, builds, whole classes and long searches.
   /tarball|launcher|dev-new|cli\/.*(\bclass\b|packages|explore|fuzz|compare|lww-demo)|tuning\/debrief/,

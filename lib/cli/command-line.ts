@@ -7,6 +7,12 @@ import type { CliContext } from './process/context.ts'
 
 /** Parses the arguments, runs the command and resolves to its exit code. */
 export async function runCommandLine(argv: string[], version: string, context: CliContext): Promise<number> {
+  // The shell completion scripts call this on every Tab press.
+  if (argv[0] === 'complete' && argv[1] === '--') {
+    const { listCompletions } = await import('./commands/completion/candidates.ts')
+    context.print(...listCompletions(commands, argv.slice(2), context.cwd))
+    return 0
+  }
   // A pasted command may still start with the path to Maelstrom.
   if (/(^|[\\/])maelstrom$/.test(argv[0] ?? '') && argv[1] === 'test')
     return runCommandLine(argv.slice(1), version, context)

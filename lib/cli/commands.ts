@@ -1,6 +1,7 @@
 import { autogradeCommand } from './commands/autograde/command.ts'
 import { classCommand } from './commands/class/command.ts'
 import { compareCommand } from './commands/compare/command.ts'
+import { completionCommand } from './commands/completion/command.ts'
 import { conceptsCommand } from './commands/concepts/command.ts'
 import { withHandler } from './commands/definition.ts'
 import { devCheckCommand } from './commands/dev-check/command.ts'
@@ -70,7 +71,10 @@ export const helpGroups = {
     withHandler(testCommand, () => import('./commands/test/run.ts')),
     withHandler(nodeCommand, () => import('./commands/node/run.ts')),
   ],
-  Setup: [withHandler(doctorCommand, () => import('./commands/doctor/run.ts'))],
+  Setup: [
+    withHandler(doctorCommand, () => import('./commands/doctor/run.ts')),
+    withHandler(completionCommand, () => import('./commands/completion/run.ts')),
+  ],
 }
 
 export const commands = Object.values(helpGroups).flat()

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { listCompletions } from '../../lib/cli/commands/completion/candidates.ts'
+import { commands } from '../../lib/cli/commands.ts'
 import { serializePlanFile } from '../../lib/grading/playground/plan-file.ts'
 import type { Plan } from '../../lib/simulator/trace/plan.ts'
 import { runWorkbench } from './in-process.ts'
@@ -86,4 +88,12 @@ describe.concurrent('a plan file', () => {
     const result = await runWorkbench(['replay', 'bad.plan.json', '--file', floods], { cwd })
     expect(result).toMatchObject({ code: 2, stdout: '', errorCode: 'invalid-plan-file' })
   })
+})
+
+it('completion offers plan files, and falls back to paths', () => {
+  const complete = (word: string) =>
+    listCompletions(commands, ['replay', word], cwd).map((line) => line.split('\t')[0])
+  expect(complete('p')).toContain('partition.plan.json')
+  expect(complete('plans/')).toContain('plans/short.plan.json')
+  expect(complete('pla')).toEqual([':0'])
 })

@@ -40,6 +40,7 @@ const cases: [args: string, error: string | RegExp, detail?: string][] = [
   ['status', 'no-workspace'],
   ['compare lww-vv --all', 'names-and-all'],
   ['compare puhs-pull', 'unknown-comparison', 'push-pull?'],
+  ['completion tcsh', 'unknown-shell', 'bash, zsh, fish'],
   ['concepts fanuot', 'unknown-concept', 'Fanout'],
   ['concepts disease', 'unknown-concept', 'Epidemic'],
   ['dev power program.ts', 'no-task'],

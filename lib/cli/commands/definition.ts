@@ -16,6 +16,7 @@ export type CliCommand = {
 }
 
 export type OptionSpec = {
+  /** In Commander's syntax. Tab completion goes by the placeholder, such as <task>, <run>, <file> or <folder>. */
   flags: string
   /** An option without help text is hidden. */
   help?: string

@@ -31,7 +31,7 @@ export function writeGeneratedFile(file: string, text: string, marker: string): 
   })
 }
 
-function isGeneratedFile(file: string, marker: string): boolean {
+export function isGeneratedFile(file: string, marker: string): boolean {
   return withDiskErrors(
     file,
     () => existsSync(file) && statSync(file).isFile() && readFileSync(file).includes(marker),
@@ -39,7 +39,7 @@ function isGeneratedFile(file: string, marker: string): boolean {
 }
 
 /** Follows symlinks and preserves the mode and owner. A failed write leaves the old contents in place. */
-function writeAtomically(file: string, data: string | Buffer): void {
+export function writeAtomically(file: string, data: string | Buffer): void {
   const old = statSync(file, { throwIfNoEntry: false })
   const target = old ? realpathSync(file) : file
   // A rename would replace even a read-only file.

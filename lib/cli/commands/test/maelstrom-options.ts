@@ -3,7 +3,7 @@ const sshReason = 'nodes run on this machine, without SSH'
 
 /**
  * The less common options of `maelstrom test`, including those it inherits from Jepsen. They exist so that pasted
- * commands work. Options without `help` are left out of --help.
+ * commands work. Options without `help` are left out of --help and tab completion.
  */
 export const maelstromOptions = {
   nodeId: { flags: '-n, --node <id>', repeatable: true },

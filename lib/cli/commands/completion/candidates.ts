@@ -1,0 +1,125 @@
+import { readdirSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { allTasks, loadTrack } from '../../../course/track/load.ts'
+import { locateWorkspace } from '../../../course/workspace/learner.ts'
+import { statePath } from '../../../course/workspace/workspace.ts'
+import { parseRunId } from '../../../grading/report/run-id.ts'
+import type { CliCommand, OptionSpec } from '../definition.ts'
+import { shells } from './scripts.ts'
+
+type Candidate = { value: string; description: string }
+
+/** With `allowsPaths`, the shell completes file names if no candidate matches. */
+type Completions = { candidates: Candidate[]; allowsPaths: boolean }
+
+/**
+ * Completes the last of `words`, which are the arguments after "workbench". The last one is empty when the cursor starts
+ * a new word. Returns the lines that the shell scripts read: "value<Tab>description" for each candidate, then a directive.
+ */
+export function listCompletions(commands: CliCommand[], words: string[], cwd: string): string[] {
+  const last = words.at(-1) ?? ''
+  const [, flag, current = last] = /^(--[\w-]+)=(.*)$/.exec(last) ?? []
+  const before = words.slice(0, -1)
+  if (flag !== undefined) before.push(flag)
+  const { candidates, allowsPaths } = findCompletions(commands, before, current, cwd)
+  const matches = candidates.filter(({ value }) => value.startsWith(current))
+  if (matches.length === 0 && allowsPaths) return [completeFilesDirective]
+  return [...matches.map(({ value, description }) => `${value}\t${description}`), noFilesDirective]
+}
+
+function findCompletions(
+  commands: CliCommand[],
+  before: string[],
+  current: string,
+  cwd: string,
+): Completions {
+  const [name, ...args] = before
+  if (name === undefined || name === 'help')
+    return offerOnly(commands.map(({ name, summary }) => ({ value: name, description: summary })))
+  const command = commands.find((command) => command.name === name)
+  if (command === undefined || args.includes('--')) return { candidates: [], allowsPaths: true }
+  if (current.startsWith('-')) return offerOnly(listOptions(command))
+  const option = findPendingOption(command, args)
+  if (option?.choices) return offerOnly(option.choices.map((value) => ({ value, description: '' })))
+  return completePlaceholder(option?.flags ?? command.arguments ?? '', current, cwd)
+}
+
+function offerOnly(candidates: Candidate[]): Completions {
+  return { candidates, allowsPaths: false }
+}
+
+function listOptions({ options }: CliCommand): Candidate[] {
+  const visible = Object.values(options).flatMap(({ flags, help }) =>
+    help === undefined ? [] : listFlagNames(flags).map((value) => ({ value, description: help })),
+  )
+  return [...visible, { value: '--help', description: 'show help for this command' }]
+}
+
+/** Finds the option that takes the next word as a value. */
+function findPendingOption({ options }: CliCommand, args: string[]): OptionSpec | undefined {
+  const flag = args.findLast((word) => word.startsWith('-')) ?? ''
+  const option = Object.values(options).find(({ flags }) => listFlagNames(flags).includes(flag))
+  if (!option?.flags.includes('<')) return undefined
+  return args.at(-1) === flag || option.flags.includes('...') ? option : undefined
+}
+
+function listFlagNames(flags: string): string[] {
+  return flags.split(/[ ,]+/).filter((word) => word.startsWith('-'))
+}
+
+/** `syntax` is from a command's definition, such as "[task...]" or "--file <program>". */
+function completePlaceholder(syntax: string, current: string, cwd: string): Completions {
+  const [, placeholder = ''] = /[<[]([^.>\]]+)/.exec(syntax) ?? []
+  switch (placeholder) {
+    case 'task':
+      return { candidates: listTasks(current), allowsPaths: true }
+    case 'run': {
+      // A command whose run is optional also accepts a task.
+      const tasks = syntax === '[run]' ? listTasks(current) : []
+      return {
+        candidates: [...tasks, ...listSavedRuns(cwd), ...listPlanFiles(current, cwd)],
+        allowsPaths: true,
+      }
+    }
+    case 'shell':
+      return offerOnly(shells.map((value) => ({ value, description: '' })))
+    default:
+      return { candidates: [], allowsPaths: /^(program|files?|folder|csv|command)$/.test(placeholder) }
+  }
+}
+
+/** Offers slugs if the user has typed a letter, and task numbers otherwise. */
+function listTasks(current: string): Candidate[] {
+  return allTasks(loadTrack()).map(({ number, slug, title }) => ({
+    value: /^[a-z]/.test(current) ? slug : number,
+    description: title,
+  }))
+}
+
+function listSavedRuns(cwd: string): Candidate[] {
+  const workspace = locateWorkspace(cwd)
+  if (workspace === undefined) return []
+  try {
+    const names = readdirSync(statePath(workspace, 'runs')).map((name) => name.replace(/\.json$/, ''))
+    return names.filter(parseRunId).map((value) => ({ value, description: 'saved run' }))
+  } catch {
+    // The folder doesn't exist until a task is graded.
+    return []
+  }
+}
+
+/** Searches the folder that has been typed so far. */
+function listPlanFiles(current: string, cwd: string): Candidate[] {
+  const folder = current.slice(0, current.lastIndexOf('/') + 1)
+  try {
+    return readdirSync(resolve(cwd, folder))
+      .filter((name) => /^\P{Cc}+\.plan\.json$/u.test(name))
+      .map((name) => ({ value: folder + name, description: 'plan file' }))
+  } catch {
+    return []
+  }
+}
+
+/** Tells the shell to use its own file name completion. */
+const completeFilesDirective = ':0'
+const noFilesDirective = ':4'
