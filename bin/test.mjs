@@ -106,6 +106,7 @@ async function runTests() {
 
 /**
  * Counts each entry that `workbench dev check` reports as one test, which passes if all its boolean fields are true.
+ * The entries in `tasks` are lint results, so they count only if they fail.
  * @returns {Promise<Tally>}
  */
 async function checkExercises() {
@@ -114,15 +115,15 @@ async function checkExercises() {
   if (child.pid !== undefined) setPriority(child.pid, 10)
   const { status, stdout, stderr } = await waitForOutput(child)
   if (status !== 0) process.stdout.write(stderr.replace(/^Graded .*\n/gm, ''))
-  const { tasks, stubs, solutions, variants, mistakes, confusion } = JSON.parse(stdout)
-  const entries = [...tasks, ...stubs, ...solutions, ...variants, ...mistakes, ...confusion]
-  const failures = entries.filter((entry) => {
+  const { tasks, problems, stubs, solutions, variants, mistakes, confusion } = JSON.parse(stdout)
+  const entries = [...problems, ...stubs, ...solutions, ...variants, ...mistakes, ...confusion]
+  const failures = [...tasks, ...entries].filter((entry) => {
     const results = Object.values(entry).filter((value) => typeof value === 'boolean')
     return results.length === 0 || results.includes(false)
   })
   for (const entry of failures) console.log(`  failed: ${JSON.stringify(entry)}`)
   return {
-    passed: entries.length - failures.length,
+    passed: entries.filter((entry) => !failures.includes(entry)).length,
     failed: failures.length === 0 ? toTally(status === 0).failed : failures.length,
     skipped: 0,
   }
@@ -132,9 +133,13 @@ function readJson(/** @type {string} */ file) {
   return JSON.parse(readFileSync(file, 'utf8'))
 }
 
-/** @returns {Tally} */
+/**
+ * Tallies a step that isn't a test, such as lint. It never counts as a pass, but it does count as a failure, so that the
+ * summary of a failed run never says "0 failed".
+ * @returns {Tally}
+ */
 function toTally(/** @type {boolean} */ passed) {
-  return { passed: passed ? 1 : 0, failed: passed ? 0 : 1, skipped: 0 }
+  return { passed: 0, failed: passed ? 0 : 1, skipped: 0 }
 }
 
 /** @returns {Promise<Tally>} */

@@ -9,6 +9,7 @@ it('dev check verifies a task, prints the documented JSON and reports progress o
   const report = JSON.parse(stdout)
   expect(report).toMatchObject({
     tasks: [{ task, complete: true }],
+    problems: [{ task, isShown: true }],
     stubs: [{ task, failed: true }],
     solutions: [{ task, file: expect.any(String), passed: true }],
     variants: [{ task, file: expect.any(String), passed: true }],

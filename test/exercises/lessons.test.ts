@@ -3,7 +3,9 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { allTasks, loadTrack } from '../../lib/course/track/load.ts'
 import { findPackageRoot } from '../../lib/course/track/root.ts'
 import { solutionFile } from '../../lib/course/track/solutions.ts'
+import type { Task } from '../../lib/course/track/task.ts'
 import { readTaskText } from '../../lib/course/track/task-text.ts'
+import { verifyProblem } from '../../lib/grading/audit/verify-problem.ts'
 import { validateSteps } from '../../lib/grading/audit/verify-programs.ts'
 import { addDebrief } from '../../lib/grading/grade/amend-result.ts'
 import { buildJob } from '../../lib/grading/grade/job.ts'
@@ -29,6 +31,13 @@ afterAll(() => context.sandbox.close())
 it('keeps the median task.md within 600 words', () => {
   const counts = tasks.map((task) => readTaskText(task).trim().split(/\s+/).length).sort((a, b) => a - b)
   expect(counts[Math.floor(counts.length / 2)]).toBeLessThanOrEqual(600)
+})
+
+it('dev check rejects a problem whose rule holds', async () => {
+  const task = tasks[0] as Task
+  const problem = (await loadGrader(findPackageRoot(), task)).problem as Problem
+  const result = await verifyProblem(task, { ...problem, *evaluate() {} }, context.sandbox)
+  expect(result.isShown).toBe(false)
 })
 
 describe.each(tasks)('task $number', (task) => {

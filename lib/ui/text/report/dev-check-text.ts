@@ -27,7 +27,7 @@ export function renderDevCheck(report: DevCheckReport, root: string, style: Rend
 }
 
 function listAssertions(report: DevCheckReport, root: string): Assertion[] {
-  const { tasks, stubs, solutions, variants, mistakes, confusion } = report
+  const { tasks, problems, stubs, solutions, variants, mistakes, confusion } = report
   return [
     ...tasks.flatMap(({ task, complete, gaps }) =>
       (complete ? ['the task is complete'] : gaps).map((text) => ({
@@ -35,6 +35,11 @@ function listAssertions(report: DevCheckReport, root: string): Assertion[] {
         title: `${task}: ${text}`,
       })),
     ),
+    ...problems.map(({ task, isShown, message }) => ({
+      ok: isShown,
+      title: `${task}: the problem run fails as expected`,
+      detail: message,
+    })),
     ...stubs.map(({ task, failed, failedAsExpected, message }) => ({
       ok: failed && failedAsExpected,
       title: `${task}: the stub fails as expected`,
