@@ -5,7 +5,8 @@ import { loadTrack } from '../course/track/load.ts'
 import { findPackageRoot } from '../course/track/root.ts'
 import { solutionFile } from '../course/track/solutions.ts'
 import { findEditor, noEditorMessage } from '../course/workspace/editor.ts'
-import { locateWorkspace, noWorkspaceMessage } from '../course/workspace/learner.ts'
+import { findJournalDamage, type JournalDamage, journalPath } from '../course/workspace/journal.ts'
+import { locateStatelessWorkspace, locateWorkspace, noWorkspaceMessage } from '../course/workspace/learner.ts'
 import { statePath } from '../course/workspace/workspace.ts'
 import { writeFileAtomic } from '../course/workspace/write-file-atomic.ts'
 import { detectIsolation } from '../runtime/isolation/bubblewrap.ts'
@@ -82,13 +83,39 @@ export async function checkIsolation(env: NodeJS.ProcessEnv): Promise<HealthStat
 
 export function checkWorkspace(cwd: string): HealthStatus {
   const workspace = locateWorkspace(cwd)
-  if (workspace === undefined) return { kind: 'note', text: noWorkspaceMessage }
+  if (workspace === undefined) return checkMissingWorkspace(cwd)
   try {
     writeFileAtomic(workspace, statePath(workspace, 'tmp', 'doctor'), '', { durable: true })
+    const damage = findJournalDamage(workspace)
+    if (damage !== undefined) return { kind: 'error', text: describeDamage(damage, journalPath(workspace)) }
     return { kind: 'ok', text: `The workspace ${workspace.folder} is writable.` }
   } catch (error) {
     if (error instanceof UserError) return { kind: 'error', text: error.message }
     throw error
+  }
+}
+
+function checkMissingWorkspace(cwd: string): HealthStatus {
+  const workspace = locateStatelessWorkspace(cwd, loadTrack())
+  if (workspace === undefined) return { kind: 'note', text: noWorkspaceMessage }
+  return {
+    kind: 'error',
+    text: `${statePath(workspace)}, which records your progress, is missing. Restore it from a backup, or run \`npx workbench start\` and grade your programs again.`,
+  }
+}
+
+const maxListedLines = 5
+
+function describeDamage(damage: JournalDamage, file: string): string {
+  switch (damage.kind) {
+    case 'erased':
+      return `The progress journal ${file} is empty or filled with zeros. Restore it from a backup, or delete it and grade your programs again.`
+    case 'invalid-lines': {
+      const { lines } = damage
+      const noun = lines.length === 1 ? 'line' : 'lines'
+      const more = lines.length > maxListedLines ? ` and ${lines.length - maxListedLines} more` : ''
+      return `The progress journal ${file} is damaged at ${noun} ${lines.slice(0, maxListedLines).join(', ')}${more}, so some progress may be missing. Restore it from a backup, or delete the ${noun} and grade your programs again.`
+    }
   }
 }
 

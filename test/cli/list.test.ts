@@ -13,6 +13,7 @@ const listSchema = z.array(
     subtrack: z.string().min(1),
     level: z.enum(['beginner', 'intermediate', 'advanced']),
     status: z.enum(['new', 'started', 'passed']),
+    setback: z.enum(['failed', 'inconclusive']).nullable(),
     stars: z.int().min(0),
     file: z.string().nullable(),
   }),
@@ -35,6 +36,17 @@ describe.concurrent('list', () => {
     const listed = listSchema.parse(await runJson('list', { cwd: createTempDir() }))
     expect(listed.map(({ task }) => task)).toEqual(track.tasks.map(({ number }) => number))
     expect(listed[0]).toMatchObject({ task: '1.1', slug: 'basic-broadcast', status: 'new', file: null })
+  })
+
+  it.each([
+    [['passed', 'failed'], 'failed'],
+    [['failed', 'passed'], null],
+  ])('reports the setback after the attempts %j', async (verdicts, setback) => {
+    const lines = verdicts.map((verdict) =>
+      JSON.stringify({ kind: 'attempt', task: '1.1', at: '', verdict, stars: 0, seed: 1 }),
+    )
+    const cwd = createTempDir({ '.workbench/attempts.jsonl': lines.join('\n') })
+    expect((await runJson('list', { cwd }))[0]).toMatchObject({ status: 'passed', setback })
   })
 
   it('finds the workspace from its parent, its root and a subfolder', async () => {

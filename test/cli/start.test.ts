@@ -2,6 +2,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { allTasks } from '../../lib/course/track/load.ts'
+import { checkWorkspace } from '../../lib/grading/health-checks.ts'
 import { expectUsageError, runWorkbench } from './in-process.ts'
 import { createDirWithWorkspace, createTempDir, learnerProgramPath, track } from './workbench.ts'
 
@@ -32,6 +33,20 @@ describe.concurrent('start without a terminal', () => {
     expect(stderr).toMatch(/^.*tsconfig\.json.*\n$/)
     expect(readFileSync(join(folder, learnerProgramPath), 'utf8')).toBe('// mine\n')
   })
+
+  it.each(['.', '1-naive-broadcast'])(
+    'recreates a deleted .workbench in place, from %s',
+    async (subfolder) => {
+      const program = '1-naive-broadcast/1-basic-broadcast.ts'
+      const folder = createTempDir({ [program]: '// mine\n' })
+      const cwd = join(folder, subfolder)
+      expect(checkWorkspace(cwd).kind).toBe('error')
+      await runWorkbench('start', { cwd })
+      expect(existsSync(join(cwd, 'gossip-workspace'))).toBe(false)
+      expect(checkWorkspace(folder).kind).toBe('ok')
+      expect(readFileSync(join(folder, program), 'utf8')).toBe('// mine\n')
+    },
+  )
 
   it('fails if a file is in the way of the workspace', async () => {
     await expectUsageError('start', 'not-a-folder', createTempDir({ 'gossip-workspace': 'a file' }))

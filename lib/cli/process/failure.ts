@@ -3,6 +3,7 @@ import { HarnessFailure } from '../../common/harness-failure.ts'
 import { quoteForShell } from '../../common/quote-for-shell.ts'
 import { UserError } from '../../common/user-error.ts'
 import { localizeCommands } from '../../course/launcher.ts'
+import { ContentError } from '../../course/track/content-error.ts'
 
 export type CliFailure = { exitCode: number; message: string }
 
@@ -13,6 +14,11 @@ export function toCliFailure(
 ): CliFailure {
   if (error instanceof UserError)
     return { exitCode: error.exitCode, message: localizeCommands(error.message) }
+  if (error instanceof ContentError)
+    return {
+      exitCode: 3,
+      message: `${error.message}\nFix this course file. If you didn't edit it, reinstall the workbench.`,
+    }
   if (error instanceof Error && 'syscall' in error && error.syscall === 'uv_cwd')
     return { exitCode: 2, message: 'The current folder no longer exists. Change folders and try again.' }
   const lines = [

@@ -35,7 +35,7 @@ export function loadConcepts(root: string, track: Track): Concept[] {
 
 function splitSources({ title, location, text }: StudyEntry): { text: string; sources: SourceLink[] } {
   const lines = text.text.split('\n')
-  const sources = lines.filter((line) => line.startsWith(sourcePrefix))
+  const sources = text.lines.filter((line) => line.text.startsWith(sourcePrefix))
   const body = lines
     .filter((line) => !line.startsWith(sourcePrefix))
     .join('\n')
@@ -43,8 +43,8 @@ function splitSources({ title, location, text }: StudyEntry): { text: string; so
   if (sources.length === 0)
     throw new ContentError('no-source', location, `"${title}" needs a "Source: [text](url)" line.`)
   if (body === '') throw new ContentError('empty', location, `"${title}" has no definition.`)
-  const items = sources.map((line) => `- ${line.slice(sourcePrefix.length).trim()}`).join('\n')
-  return { text: body, sources: parseLinks({ text: items, location }) }
+  const items = sources.map((line) => ({ ...line, text: `- ${line.text.slice(sourcePrefix.length).trim()}` }))
+  return { text: body, sources: parseLinks(items) }
 }
 
 const sourcePrefix = 'Source:'

@@ -3,13 +3,16 @@ import { ContentError } from '../track/content-error.ts'
 /** `location` is the `file:line` where the fragment starts. */
 export type TextFragment = { text: string; location: string }
 
+/** The text under a heading. `lines` omits blank lines. */
+export type StudyPassage = TextFragment & { lines: TextFragment[] }
+
 /** A `## ` heading followed by `name: value` fields, text, and `### ` sections. */
 export type StudyEntry = {
   title: string
   location: string
   fields: Map<string, TextFragment>
-  text: TextFragment
-  sections: Map<string, TextFragment>
+  text: StudyPassage
+  sections: Map<string, StudyPassage>
 }
 
 /** `fields` and `sections` are required. `optional` lists the only other fields allowed. */
@@ -22,24 +25,24 @@ export type EntrySchema = {
 /** Parses a study file, ignoring any introduction before the first entry. `file` is only used in errors. */
 export function parseEntries(source: string, file: string, schema: EntrySchema): StudyEntry[] {
   const entries: StudyEntry[] = []
-  let fragment: TextFragment | undefined
+  let fragment: StudyPassage | undefined
   let inFields = false
-  let inCodeBlock = false
+  let codeBlockStart: string | undefined
   for (const [index, line] of source.replaceAll('\r\n', '\n').split('\n').entries()) {
     const location = `${file}:${index + 1}`
-    if (line.startsWith('```')) inCodeBlock = !inCodeBlock
-    const [, hashes, heading = ''] = (!inCodeBlock && /^(#+)\s+(\S.*?)\s*$/.exec(line)) || []
+    if (line.startsWith('```')) codeBlockStart = codeBlockStart ? undefined : location
+    const [, hashes, heading = ''] = (!codeBlockStart && /^(#+)\s+(\S.*?)\s*$/.exec(line)) || []
     const entry = entries.at(-1)
     if (hashes === '##') {
       if (entries.some(({ title }) => title === heading)) throw duplicateError(location, heading)
-      fragment = { text: '', location }
+      fragment = { text: '', location, lines: [] }
       entries.push({ title: heading, location, fields: new Map(), text: fragment, sections: new Map() })
       inFields = true
     } else if (entry === undefined) continue
     else if (hashes === '###') {
       assertAllowed('section', heading, schema.sections, location)
       if (entry.sections.has(heading)) throw duplicateError(location, heading)
-      fragment = { text: '', location }
+      fragment = { text: '', location, lines: [] }
       entry.sections.set(heading, fragment)
       inFields = false
     } else if (hashes !== undefined)
@@ -48,14 +51,17 @@ export function parseEntries(source: string, file: string, schema: EntrySchema):
     else if (fragment !== undefined) {
       if (line.trim() !== '') inFields = false
       fragment.text += `${line}\n`
+      if (line.trim() !== '') fragment.lines.push({ text: line, location })
     }
   }
+  if (codeBlockStart)
+    throw new ContentError('unclosed-code-block', codeBlockStart, 'this code block is never closed.')
   if (entries.length === 0) throw new ContentError('no-entries', file, 'expected at least one "## " heading.')
   for (const entry of entries) finalizeEntry(entry, schema)
   return entries
 }
 
-export function requireFragment(fragments: Map<string, TextFragment>, name: string): TextFragment {
+export function requireFragment<Fragment>(fragments: Map<string, Fragment>, name: string): Fragment {
   const fragment = fragments.get(name)
   if (fragment === undefined) throw new Error(`The schema doesn't require "${name}".`)
   return fragment

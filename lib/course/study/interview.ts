@@ -27,7 +27,7 @@ export function loadInterviewQuestions(root: string, track: Track): InterviewQue
     answer: requireFragment(sections, 'Model answer').text,
     weakAnswerMisses: requireFragment(sections, 'What a weak answer misses').text,
     followUp: requireFragment(sections, 'Follow-up').text,
-    sources: parseLinks(requireFragment(sections, 'Sources')),
+    sources: parseLinks(requireFragment(sections, 'Sources').lines),
   }))
 }
 

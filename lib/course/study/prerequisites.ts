@@ -36,7 +36,7 @@ export function loadPrerequisites(root: string, track: Track): Prerequisite[] {
       practice: practice === undefined ? [] : parseTaskNumbers(practice, track),
       about: text.text,
       whoMaySkip: requireFragment(sections, 'When to skip this').text,
-      sources: parseLinks(requireFragment(sections, 'What to read')),
+      sources: parseLinks(requireFragment(sections, 'What to read').lines),
     }
   })
 }

@@ -20,8 +20,8 @@ export function parseNames({ text }: TextFragment): string[] {
 }
 
 /** Parses a Markdown list with one link per item. */
-export function parseLinks({ text, location }: TextFragment): SourceLink[] {
-  return text.split('\n').map((item) => {
+export function parseLinks(lines: TextFragment[]): SourceLink[] {
+  return lines.map(({ text: item, location }) => {
     const match = /^- \[([^\]]+)\]\((\S+)\)$/.exec(item.trim())
     if (match === null)
       throw new ContentError('invalid-link', location, `expected "- [text](url)", got "${item}".`)

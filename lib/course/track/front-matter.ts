@@ -9,16 +9,21 @@ export function parseFrontMatter(text: string, file: string, allowed: readonly s
   if (lines[0] !== '---' || end === -1)
     throw new ContentError('no-front-matter', file, 'expected front matter between two "---" lines.')
   const fields = new Map<string, string>()
-  for (const line of lines.slice(1, end)) {
+  for (const [index, line] of lines.slice(1, end).entries()) {
+    const location = `${file}:${index + 2}`
     if (line.trim() === '') continue
     const colon = line.indexOf(':')
     const name = line.slice(0, colon).trim()
     const value = line.slice(colon + 1).trim()
     if (colon === -1 || value === '')
-      throw new ContentError('invalid-field', file, `expected "name: value", got "${line}".`)
+      throw new ContentError('invalid-field', location, `expected "name: value", got "${line}".`)
     if (!allowed.includes(name))
-      throw new ContentError('unknown-field', file, `unknown field "${name}". Use: ${allowed.join(', ')}.`)
-    if (fields.has(name)) throw new ContentError('duplicate', file, `duplicate field "${name}".`)
+      throw new ContentError(
+        'unknown-field',
+        location,
+        `unknown field "${name}". Use: ${allowed.join(', ')}.`,
+      )
+    if (fields.has(name)) throw new ContentError('duplicate', location, `duplicate field "${name}".`)
     fields.set(name, value)
   }
   const body = lines

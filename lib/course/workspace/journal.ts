@@ -1,5 +1,6 @@
 import { closeSync, fstatSync, fsyncSync, openSync, readSync, writeSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { detectEncoding } from '../../common/decode-text.ts'
 import { createDiskFullError, readIfExists, withDiskErrors } from './disk-error.ts'
 import { ensureFolder } from './paths.ts'
 import { assertWorkspaceExists, statePath, type Workspace } from './workspace.ts'
@@ -45,10 +46,41 @@ let lastRead: { bytes: Buffer; entries: JournalEntry[] } | undefined
 export function readJournal(workspace: Workspace): readonly JournalEntry[] {
   const bytes = readIfExists(journalPath(workspace)) ?? Buffer.alloc(0)
   if (!lastRead?.bytes.equals(bytes)) {
-    const lines = bytes.toString().split('\n')
-    lastRead = { bytes, entries: lines.flatMap((line) => parseEntry(line) ?? []) }
+    // A crash can leave a block of zeros in place of a line break, with an intact entry on either side.
+    const records = decodeLines(bytes).flatMap((line) => line.split(/\0+/))
+    lastRead = { bytes, entries: records.flatMap((record) => parseEntry(record) ?? []) }
   }
   return lastRead.entries
+}
+
+/** `lines` are line numbers, starting at 1. */
+export type JournalDamage = { kind: 'erased' } | { kind: 'invalid-lines'; lines: number[] }
+
+/** Returns undefined if the journal is intact or doesn't exist yet. Throws a UserError if it can't be read. */
+export function findJournalDamage(workspace: Workspace): JournalDamage | undefined {
+  const bytes = readIfExists(journalPath(workspace))
+  if (bytes === undefined) return undefined
+  // The first entry creates the file, so an empty file has lost something too.
+  if (bytes.every((byte) => byte === 0)) return { kind: 'erased' }
+  const lines = decodeLines(bytes).flatMap((line, index) => (isDamaged(line) ? [index + 1] : []))
+  return lines.length === 0 ? undefined : { kind: 'invalid-lines', lines }
+}
+
+function isDamaged(line: string): boolean {
+  if (line.trim() === '') return false
+  const { kind } = parseFields(line)
+  const isFromNewerVersion = typeof kind === 'string' && !['attempt', 'hint', 'solution'].includes(kind)
+  return !isFromNewerVersion && parseEntry(line) === undefined
+}
+
+/**
+ * An editor may have added a byte order mark, or saved the journal as UTF-16, while later entries are still appended as
+ * UTF-8. Entries are ASCII, so dropping UTF-16's lone zero bytes decodes both parts.
+ */
+function decodeLines(bytes: Buffer): string[] {
+  if (detectEncoding(bytes) === 'utf-8') return bytes.toString().replaceAll('\uFEFF', '').split('\n')
+  const text = bytes.toString('latin1').replace(/^[\xfe\xff]{2}/, '')
+  return text.replace(/(?<!\0)\0(?!\0)/g, '').split('\n')
 }
 
 export function journalPath(workspace: Workspace): string {

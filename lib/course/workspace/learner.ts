@@ -1,9 +1,12 @@
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
+import { allTasks, type Track } from '../track/load.ts'
 import type { Task } from '../track/task.ts'
 import { findWorkspace } from './find.ts'
+import { listAncestors } from './paths.ts'
 import { countEarnedStars, getTaskProgress, type Progress, readProgress } from './progress.ts'
-import type { Workspace } from './workspace.ts'
+import { taskFilePath, type Workspace } from './workspace.ts'
 
 /** The parts of the running process that the CLI passes to lower layers. */
 export type UserSession = {
@@ -25,6 +28,13 @@ export const defaultWorkspaceName = 'gossip-workspace'
 /** Finds the workspace that encloses `folder`, or the default workspace directly inside it. */
 export function locateWorkspace(folder: string): Workspace | undefined {
   return findWorkspace(folder) ?? findWorkspace(join(folder, defaultWorkspaceName))
+}
+
+/** Recognizes a workspace whose `.workbench/` was deleted, by its task files. Use it if `locateWorkspace` finds nothing. */
+export function locateStatelessWorkspace(cwd: string, track: Track): Workspace | undefined {
+  return [...listAncestors(cwd), join(cwd, defaultWorkspaceName)]
+    .map((folder) => ({ folder }))
+    .find((workspace) => allTasks(track).some((task) => existsSync(taskFilePath(workspace, task))))
 }
 
 /** Returns undefined outside a workspace. */

@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from 'node:fs'
 import papaparse from 'papaparse'
+import { decodeText } from '../../common/decode-text.ts'
 import { UserError } from '../../common/user-error.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
@@ -12,7 +13,7 @@ export type MappingRow = { learner: string; task: Task; file: string }
 export function readMapping(file: string, requireTask: (name: string) => Task): MappingRow[] {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile())
     throw new UserError('no-file', `There is no file ${file}.`)
-  const text = withDiskErrors(file, () => readFileSync(file, 'utf8'))
+  const text = withDiskErrors(file, () => decodeText(readFileSync(file)))
   const { data } = papaparse.parse<string[]>(text, { skipEmptyLines: 'greedy' })
   const rows = data.map((row) => row.map((cell) => formatFileName(Buffer.from(cell.trim()))))
   const hasHeader = rows[0]?.join().toLowerCase() === 'learner,task,file'

@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from 'node:fs'
 import { basename } from 'node:path'
+import { decodeText } from '../../common/decode-text.ts'
 import { UserError } from '../../common/user-error.ts'
 import { findTaskByName } from '../../course/track/find.ts'
 import { loadTrack } from '../../course/track/load.ts'
@@ -58,7 +59,7 @@ function readText(path: string): string {
     // Reading a pipe could block forever.
     if (!stats.isFile()) throw new UserError('not-a-file', `${path} is a pipe or device. Use a regular file.`)
     if (stats.size > maxMegabytes * 1e6) throw createInvalidPlanError(path, `it exceeds ${maxMegabytes} MB`)
-    return readFileSync(path, 'utf8')
+    return decodeText(readFileSync(path))
   } catch (error) {
     const code = getErrorCode(error)
     if (error instanceof UserError) throw error
@@ -72,8 +73,7 @@ function readText(path: string): string {
 
 function parseJson(path: string, text: string): unknown {
   try {
-    // Some Windows editors add a byte order mark.
-    return JSON.parse(text.replace(/^\uFEFF/, ''))
+    return JSON.parse(text)
   } catch (error) {
     throw createInvalidPlanError(path, `invalid JSON (${(error as Error).message.replace(/\s+/g, ' ')})`)
   }

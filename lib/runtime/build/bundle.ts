@@ -17,6 +17,7 @@ import {
   type SourceLocation,
 } from '../program/source-location.ts'
 import { describeUnsupported, findPackageName } from '../program/unsupported.ts'
+import { findEncodingError } from './encoding-error.ts'
 
 /** Keeps a build to one folder: `plugin` loads every file, and an error may quote only the files that `mayQuote` accepts. */
 export type Confinement = { plugin: Plugin; mayQuote(file: string): boolean }
@@ -107,7 +108,8 @@ async function bundleWith(
     const quoted = first.location && path.resolve(path.dirname(file), first.location.file)
     if (quoted && confinement?.mayQuote(quoted) === false)
       return { kind: 'build-error', error: await createBuildError(undefined, 'an import is invalid', file) }
-    return { kind: 'build-error', error: await toBuildError(first, file) }
+    const encodingError = quoted ? await findEncodingError(quoted) : undefined
+    return { kind: 'build-error', error: encodingError ?? (await toBuildError(first, file)) }
   }
 }
 

@@ -17,6 +17,7 @@ import {
   formatLocation,
   readCodeFrame,
 } from '../program/source-location.ts'
+import { findEncodingError } from './encoding-error.ts'
 
 const minGoMinorVersion = 21
 
@@ -159,6 +160,10 @@ export async function parseGoErrors(
   const unwrapped = stderr.replace(/:\n\t/g, ': ').replace(/\n\t+(?=(have|want) )/g, '; ')
   const [first = [], ...others] = unwrapped.matchAll(/^(?:vet: )?(.+\.go):(\d+):(\d+): (.*)/gm)
   const [, name, line, column, reason] = first
+  const [, nameWithNul] = /read (.+\.go): unexpected NUL/.exec(stderr) ?? []
+  const culprit = path.resolve(path.dirname(file), name ?? nameWithNul ?? file)
+  const encodingError = mayRead(culprit) ? await findEncodingError(culprit) : undefined
+  if (encodingError !== undefined) return encodingError
   if (name === undefined || reason === undefined)
     return { message: `${path.basename(file)} does not build: ${lines.join(' ')}` }
   const location = {

@@ -13,7 +13,11 @@ describe('parseEntries', () => {
     )
     expect(first).toMatchObject({ title: 'One', location: 'a.md:5', text: { text: '' } })
     expect(first?.fields.get('tasks')).toEqual({ text: '1.1', location: 'a.md:6' })
-    expect(first?.sections.get('Answer')).toEqual({ text: 'Yes.', location: 'a.md:9' })
+    expect(first?.sections.get('Answer')).toEqual({
+      text: 'Yes.',
+      location: 'a.md:9',
+      lines: [{ text: 'Yes.', location: 'a.md:10' }],
+    })
     expect(second?.text.text).toBe('Text: here.')
     expect(second?.sections.get('More')?.text).toBe('M.')
   })

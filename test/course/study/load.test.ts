@@ -52,8 +52,8 @@ describe('loadInterviewQuestions', () => {
 
   it.each([
     ['an unknown task', question.replace('2.1', '7.7'), 'unknown-task', 2],
-    ['a source without a link', question.replace(link, 'X'), 'invalid-link', 11],
-    ['an invalid URL', question.replace('https:', 'htps:'), 'invalid-url', 11],
+    ['a source without a link', question.replace(link, 'X'), 'invalid-link', 12],
+    ['an invalid URL', question.replace('https:', 'htps:'), 'invalid-url', 12],
   ])('rejects %s', (_, text, reason, line) => {
     expect(() => loadFixture(loadInterviewQuestions, 'interview.md', text)).toThrow(
       contentError(reason, `interview.md:${line}`),

@@ -97,15 +97,21 @@ describe('loadTrack rejects', () => {
     ['unclosed front matter', '---\ntitle: T\n', 'no-front-matter'],
     ['a missing title', '---\nlevel: beginner\n---\n\nText.\n', 'missing'],
     ['an unknown level', '---\ntitle: T\nlevel: hard\n---\n\nText.\n', 'invalid-level'],
-    ['a misspelled field', buildTaskFile('titel: T'), 'unknown-field'],
-    ['a duplicate field', buildTaskFile('title: U'), 'duplicate'],
-    ['a field without a value', buildTaskFile('builds'), 'invalid-field'],
     ['an empty body', '---\ntitle: T\nlevel: beginner\n---\n', 'empty'],
     ['a dependency on a later task', buildTaskFile('builds: 2.1'), 'invalid-dependency'],
     ['a task that depends on itself', buildTaskFile('builds: 1.1'), 'invalid-dependency'],
   ])('%s', (_, text, reason) => {
     const root = createTempFolder({ ...exercises, 'exercises/1-rumors/1-first-word/task.md': text })
     expect(() => loadTrack(root)).toThrow(contentError(reason, '1-first-word.task.md'))
+  })
+
+  it.each([
+    ['a misspelled field', buildTaskFile('titel: T'), 'unknown-field'],
+    ['a duplicate field', buildTaskFile('title: U'), 'duplicate'],
+    ['a field without a value', buildTaskFile('builds'), 'invalid-field'],
+  ])('%s, with its line', (_, text, reason) => {
+    const root = createTempFolder({ ...exercises, 'exercises/1-rumors/1-first-word/task.md': text })
+    expect(() => loadTrack(root)).toThrow(contentError(reason, '1-first-word.task.md:4'))
   })
 
   it.each([

@@ -20,15 +20,16 @@ export async function run({ options, context }: ListInvocation): Promise<number>
   return 0
 }
 
-/** `file` is null outside of a workspace. */
+/** `file` is null outside of a workspace. `setback` is null unless the latest attempt failed or was inconclusive. */
 function toJson(track: Track, learner: Learner | undefined) {
-  return buildTrackEntries(track.tasks, learner).map(({ task, status, stars }) => ({
+  return buildTrackEntries(track.tasks, learner).map(({ task, status, setback, stars }) => ({
     task: task.number,
     slug: task.slug,
     title: task.title,
     subtrack: task.subtrack.slug,
     level: task.level,
     status,
+    setback: setback ?? null,
     stars,
     file: learner === undefined ? null : taskFilePath(learner.workspace, task),
   }))

@@ -6,6 +6,7 @@ import {
   buildTrackEntries,
   defaultWorkspaceName,
   findLearner,
+  locateStatelessWorkspace,
   locateWorkspace,
 } from '../../../course/workspace/learner.ts'
 import type { Workspace } from '../../../course/workspace/workspace.ts'
@@ -48,8 +49,13 @@ function openWorkspace(root: string, track: Track, { cwd, notify }: CliContext):
   const source = { types: join(root, 'dist', 'types', 'gossip-workbench.d.ts') }
   const workspace = locateWorkspace(cwd)
   if (workspace === undefined) {
-    const created = createWorkspace(join(cwd, defaultWorkspaceName), track, source)
-    notify(`Created a workspace in ${created.folder}`)
+    const stateless = locateStatelessWorkspace(cwd, track)
+    const created = createWorkspace(stateless?.folder ?? join(cwd, defaultWorkspaceName), track, source)
+    notify(
+      stateless === undefined
+        ? `Created a workspace in ${created.folder}`
+        : `Recreated the missing .workbench folder in ${created.folder}. Your programs are unchanged. Grade them again to recover your progress.`,
+    )
     return created
   }
   for (const file of ensureWorkspace(workspace, track, source))

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
+import { decodeText } from '../../../common/decode-text.ts'
 import { UserError } from '../../../common/user-error.ts'
 import { type TestSettings, toTestSettings } from '../../../grading/workloads/settings.ts'
 import { maxTestNodes, type TestInvocation } from './command.ts'
@@ -44,7 +45,7 @@ function parseNodeIds(
 
 function readNodesFile(file: string): string {
   try {
-    return readFileSync(file, 'utf8')
+    return decodeText(readFileSync(file))
   } catch {
     throw new UserError('no-file', `Can't read ${file}. Check the path after --nodes-file.`)
   }

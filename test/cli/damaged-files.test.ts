@@ -1,0 +1,74 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { toCliFailure } from '../../lib/cli/process/failure.ts'
+import { decodeText } from '../../lib/common/decode-text.ts'
+import { loadConcepts } from '../../lib/course/study/concepts.ts'
+import { ContentError } from '../../lib/course/track/content-error.ts'
+import { findJournalDamage, journalPath, readJournal } from '../../lib/course/workspace/journal.ts'
+import { checkWorkspace } from '../../lib/grading/health-checks.ts'
+import { bundleProgram } from '../../lib/runtime/build/bundle.ts'
+import { createTempDir, track } from './workbench.ts'
+
+const entry = `${JSON.stringify({ kind: 'attempt', task: '1.1', at: '', verdict: 'passed', stars: 0, seed: 1 })}\n`
+
+function createJournal(content: string | Buffer) {
+  const workspace = { folder: createTempDir({ '.workbench/attempts.jsonl': '' }) }
+  writeFileSync(journalPath(workspace), content)
+  return workspace
+}
+
+it.each([
+  ['byte order marks', `\uFEFF${entry}\uFEFF${entry}`, 2, undefined],
+  ['an entry from a newer version', `${entry}{"kind":"badge"}\n`, 1, undefined],
+  ['no bytes', '', 0, { kind: 'erased' }],
+  ['only zeros', '\0'.repeat(99), 0, { kind: 'erased' }],
+  ['zeros before an entry', `${entry}\0\0\0${entry}`, 2, { kind: 'invalid-lines', lines: [2] }],
+  ['a torn line', `{"kind":"att\n${entry}`, 1, { kind: 'invalid-lines', lines: [1] }],
+])('reads and diagnoses a journal with %s', (_, content, entries, damage) => {
+  const workspace = createJournal(content)
+  expect(readJournal(workspace)).toHaveLength(entries)
+  expect(findJournalDamage(workspace)).toEqual(damage)
+  expect(checkWorkspace(workspace.folder).kind).toBe(damage ? 'error' : 'ok')
+})
+
+describe.each([
+  ['little-endian', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
+  ['big-endian', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
+  ['unmarked', (text: string) => Buffer.from(text, 'utf16le')],
+])('%s UTF-16', (_, encode) => {
+  it('is decoded in a data file', () => {
+    expect(decodeText(encode('zoë,1.1'))).toBe('zoë,1.1')
+  })
+
+  it('is read in a journal that continues in UTF-8', () => {
+    const workspace = createJournal(Buffer.concat([encode(entry), Buffer.from(`\n${entry}`)]))
+    expect(readJournal(workspace)).toHaveLength(2)
+    expect(findJournalDamage(workspace)).toBeUndefined()
+  })
+
+  it.each(['main.ts', 'helper.ts'])('is the reported cause if %s fails to build', async (name) => {
+    const folder = createTempDir({ 'main.ts': "import './helper.ts'" })
+    writeFileSync(join(folder, name), encode('export default () => {}'))
+    expect(await bundleProgram(join(folder, 'main.ts'))).toMatchObject({
+      error: { message: expect.stringContaining('UTF-16'), location: { file: join(folder, name) } },
+    })
+  })
+})
+
+describe('a malformed study file', () => {
+  it.each([
+    ['invalid-link', 'Source: none'],
+    ['unclosed-code-block', '```'],
+  ])('has the line of an %s', (reason, line) => {
+    const root = createTempDir({ 'exercises/study/concepts.md': `## Node\ntasks: 1.1\n\nText.\n\n${line}\n` })
+    const expected = expect.objectContaining({ reason, location: expect.stringMatching(/:6$/) })
+    expect(() => loadConcepts(root, track)).toThrow(expected)
+  })
+
+  it('is reported without a stack trace', () => {
+    const error = new ContentError('empty', 'concepts.md:6', 'no text.')
+    const { message } = toCliFailure(error, { version: '1', argv: [] })
+    expect(message.split('\n')).toEqual([error.message, expect.any(String)])
+  })
+})
