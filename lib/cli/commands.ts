@@ -1,5 +1,7 @@
+import { autogradeCommand } from './commands/autograde/command.ts'
 import { classCommand } from './commands/class/command.ts'
 import { compareCommand } from './commands/compare/command.ts'
+import { completionCommand } from './commands/completion/command.ts'
 import { conceptsCommand } from './commands/concepts/command.ts'
 import { withHandler } from './commands/definition.ts'
 import { devCheckCommand } from './commands/dev-check/command.ts'
@@ -61,12 +63,18 @@ export const helpGroups = {
     withHandler(readingCommand, () => import('./commands/reading/run.ts')),
     withHandler(prerequisitesCommand, () => import('./commands/prerequisites/run.ts')),
   ],
-  Teach: [withHandler(classCommand, () => import('./commands/class/run.ts'))],
+  Teach: [
+    withHandler(classCommand, () => import('./commands/class/run.ts')),
+    withHandler(autogradeCommand, () => import('./commands/autograde/run.ts')),
+  ],
   Maelstrom: [
     withHandler(testCommand, () => import('./commands/test/run.ts')),
     withHandler(nodeCommand, () => import('./commands/node/run.ts')),
   ],
-  Setup: [withHandler(doctorCommand, () => import('./commands/doctor/run.ts'))],
+  Setup: [
+    withHandler(doctorCommand, () => import('./commands/doctor/run.ts')),
+    withHandler(completionCommand, () => import('./commands/completion/run.ts')),
+  ],
 }
 
 export const commands = Object.values(helpGroups).flat()

@@ -1,62 +1,164 @@
+import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { basename, dirname } from 'node:path'
 import { UserError } from '../../common/user-error.ts'
 import { allTasks, type Track } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import { isWithin } from '../../runtime/isolation/files.ts'
-import { applyMapping, type MappingRow } from './mapping.ts'
+import { extendManifest, sortLearners } from './extend-manifest.ts'
+import { applyPoints, type TaskPoints } from './gradebook.ts'
+import { type LearnerFiles, LearnerOpener } from './learner-files.ts'
+import type { MappingRow } from './mapping.ts'
 import { type ClassManifest, sectionFormat } from './records.ts'
 import type { ReportFolder } from './report-folder.ts'
-import { readRoster } from './roster.ts'
-import {
-  type ClassSubmission,
-  findSubmittedTasks,
-  listSkipCandidates,
-  selectSubmissions,
-} from './submissions.ts'
+import { type FolderLayout, type Roster, readRoster } from './roster.ts'
+import { isInShard, type Shard } from './shard.ts'
+import { type ClassSubmission, findSubmittedTasks, selectSubmissions } from './submissions.ts'
 
 export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation'> & {
   /** The real path of the class folder. */
   folder: string
+  layout?: FolderLayout
   report: ReportFolder
   tempFolder: string
   track: Track
   /** Defaults to the tasks that files are named after. */
   tasks: Task[] | undefined
   mapping: MappingRow[]
+  points?: TaskPoints
+  shard?: Shard | undefined
+  /** Recorded so that `class merge` can compare the shards' limits. */
+  cpuSeconds?: number | undefined
+}
+
+/** A learner whose files stay packed until `open` is called. It returns one submission for each task. */
+export type PlannedLearner = {
+  name: string
+  taskCount: number
+  open(): Promise<{ files: LearnerFiles; submissions: ClassSubmission[] }>
 }
 
 /** Decides what to grade. Throws a UserError if the folders or options are unusable. */
 export async function planClass(
   options: ClassOptions,
-): Promise<{ manifest: ClassManifest; submissions: ClassSubmission[] }> {
-  const { folder, report, tempFolder, track, version, seed, isolation } = options
+): Promise<{ manifest: ClassManifest; learners: PlannedLearner[] }> {
+  const { folder, report, tempFolder, track, shard } = options
   checkFolders(folder, report)
-  const roster = await readRoster(folder, report.path, tempFolder)
-  applyMapping(roster, options.mapping, folder, tempFolder)
+  if (shard !== undefined) checkShardOptions(options)
+  const roster = readRoster(folder, report.path, options.layout)
+  addMappedLearners(roster, options.mapping)
+  const opener = new LearnerOpener(roster, options.mapping, folder, tempFolder)
   if (roster.learners.length === 0)
     throw new UserError(
       'no-learners',
       `${folder} has no submissions. Expected a folder, a program or a zip archive for each learner.`,
     )
-  const requested = options.tasks ?? findSubmittedTasks(roster, track)
+  const requested = options.tasks ?? (await inferTasks(roster, opener, track))
   const tasks = allTasks(track).filter((task) => requested.includes(task))
   if (tasks.length === 0)
     throw new UserError('no-task', "Can't infer the task from the file names. Specify it, as in --task 1.1.")
+  const previous = report.readManifest()
+  if (options.tasks === undefined) checkInferredTasks(tasks, previous, folder)
+  const learners = roster.learners.filter(({ name }) => shard === undefined || isInShard(shard, name))
+  const { manifest, names } = extendManifest(previous, describeRun(roster, learners, tasks, options))
+  // Inferred tasks depend on classmates' files, so they must not decide which program is graded.
+  const acceptsAnyName = options.tasks !== undefined && tasks.length === 1
   return {
-    manifest: {
-      format: 'gossip-workbench-class/1',
-      version,
-      sectionFormat,
-      seed,
-      isolation,
-      tasks: tasks.map(({ number }) => number),
-      learners: roster.learners.map(({ name }) => name).sort(),
-      files: [...roster.skipped, ...roster.learners.flatMap(listSkipCandidates)],
-    },
-    submissions: roster.learners.flatMap((learner) => selectSubmissions(learner, tasks, track)),
+    manifest: applyPoints(manifest, options.points ?? new Map()),
+    learners: learners.map((learner) => ({
+      name: names.get(learner.name) ?? learner.name,
+      taskCount: tasks.length,
+      async open() {
+        const files = await opener.open(learner)
+        return { files, submissions: selectSubmissions(files, tasks, track, { acceptsAnyName }) }
+      },
+    })),
   }
+}
+
+function addMappedLearners({ learners }: Roster, mapping: MappingRow[]): void {
+  const known = new Set(learners.map(({ name }) => name))
+  for (const name of new Set(mapping.map(({ learner }) => learner)))
+    if (!known.has(name)) learners.push({ name, uploads: [] })
+}
+
+async function inferTasks({ learners }: Roster, opener: LearnerOpener, track: Track): Promise<Task[]> {
+  const tasks = new Set<Task>()
+  for (const learner of learners) {
+    const files = await opener.open(learner)
+    for (const task of findSubmittedTasks(files, track)) tasks.add(task)
+    await files.close()
+  }
+  return [...tasks]
+}
+
+/** `learners` are the part of the roster that this run grades. */
+function describeRun(
+  roster: Roster,
+  learners: Roster['learners'],
+  tasks: Task[],
+  options: ClassOptions,
+): ClassManifest {
+  const { folder, version, seed, isolation, shard, cpuSeconds, mapping } = options
+  const numbers = tasks.map(({ number }) => number)
+  // Only one shard lists the files that belong to no learner.
+  const unowned = shard === undefined || shard.part === 1 ? roster.skipped : []
+  return {
+    format: 'gossip-workbench-class/2',
+    version,
+    sectionFormat,
+    seed,
+    isolation,
+    shard: shard && {
+      ...shard,
+      classSize: roster.learners.length,
+      classHash: hashClass(roster, mapping),
+      cpuSeconds,
+    },
+    tasks: tasks.map(({ number, title }) => ({ task: number, title, isolation, source: basename(folder) })),
+    learners: sortLearners(
+      learners.map(({ name, account, isLate }) => ({
+        name,
+        account,
+        tasks: numbers,
+        lateTasks: isLate ? numbers : [],
+      })),
+    ),
+    files: unowned,
+  }
+}
+
+function hashClass({ learners }: Roster, mapping: MappingRow[]): string {
+  const uploads = learners.map(({ name, uploads }) => [name, uploads.map(({ path }) => path)])
+  const rows = mapping.map(({ learner, task, file }) => [learner, task.number, file])
+  return createHash('sha256')
+    .update(JSON.stringify([uploads, rows]))
+    .digest('hex')
+    .slice(0, 12)
+}
+
+function checkShardOptions({ tasks, folder, report }: ClassOptions): void {
+  if (tasks === undefined)
+    throw new UserError(
+      'shard-without-task',
+      "A shard can't infer the tasks, because it reads only its own learners' files. Specify them, as in --task 1.1 1.2.",
+    )
+  if (isWithin(folder, report.path))
+    throw new UserError(
+      'report-in-class',
+      `The other shards would mistake ${report.path} for a submission. Choose a folder outside ${folder} with --report.`,
+    )
+}
+
+/** One learner who uploads last week's file again must not erase the whole class's grades for last week. */
+function checkInferredTasks(tasks: Task[], previous: ClassManifest | undefined, folder: string): void {
+  for (const { task, source } of previous?.tasks ?? [])
+    if (source !== basename(folder) && tasks.some(({ number }) => number === task))
+      throw new UserError(
+        'task-already-graded',
+        `${basename(folder)} has a file for task ${task}, but the report's grades for that task came from ${source}. Specify the tasks with --task. If you include ${task}, its grades are replaced.`,
+      )
 }
 
 function checkFolders(folder: string, report: ReportFolder): void {

@@ -1,10 +1,11 @@
 import { isUtf8 } from 'node:buffer'
 import { lstatSync } from 'node:fs'
 import { basename } from 'node:path'
-import type { Task } from '../../course/track/task.ts'
+import { groupBy } from '../../common/collections.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import {
   type ExportName,
+  findAccount,
   findClassroomPrefix,
   parseExportName,
   stripResubmissionSuffix,
@@ -16,33 +17,37 @@ import {
   isProgram,
   isZip,
   listFolder,
-  type SubmittedFile,
   stripExtension,
 } from './inventory.ts'
+import type { ClassLearner } from './records.ts'
 import type { SkippedFile } from './skipped.ts'
+import { describeUnsupported } from './unsupported.ts'
 
 /** `name` is unique in the class: learners who share a name get their user ID appended. */
 export type RosterEntry = {
   name: string
-  files: SubmittedFile[]
-  skipped: SkippedFile[]
-  /** The files that `--map` assigns to tasks. */
-  mapped?: Map<Task, SubmittedFile[]>
+  account?: ClassLearner['account']
+  isLate?: boolean
+  /** The learner's entries in the class folder. Empty for a learner that only `--map` names. */
+  uploads: Upload[]
 }
 
 /** `skipped` holds the files that belong to no learner. */
 export type Roster = { learners: RosterEntry[]; skipped: SkippedFile[] }
 
+/** Whether a folder has an entry for each learner, or is itself one learner's submission. */
+export type FolderLayout = 'class' | 'submission'
+
 type Upload = ExportName & { path: string; location: Buffer; isFolder: boolean }
 
 /**
- * Reads a class export from GitHub Classroom, Moodle or Canvas, or a hand-made folder with one entry per learner. Loose
- * files and archives are unpacked into `tempFolder`. All three paths must be real paths.
+ * Reads a class export from Classroom 50, Moodle or Canvas, or a hand-made folder with one entry per learner.
+ * It reads only the top-level names. Both paths must be real paths.
  */
-export async function readRoster(folder: string, reportFolder: string, tempFolder: string): Promise<Roster> {
+export function readRoster(folder: string, reportFolder: string, layout: FolderLayout = 'class'): Roster {
   const skipped: SkippedFile[] = []
   const entries = withDiskErrors(folder, () =>
-    listFolder(Buffer.from(folder)).flatMap(({ name, location }) => {
+    listTopLevel(folder, layout).flatMap(({ name, location }) => {
       // A learner's name may start with a dot, but "._" marks macOS metadata.
       const reason = parseExportName(name) && !name.startsWith('._') ? undefined : findIgnoreReason(name)
       if (reason !== undefined) skipped.push({ path: name, reason })
@@ -57,7 +62,13 @@ export async function readRoster(folder: string, reportFolder: string, tempFolde
   for (const { path, location, stats } of entries) {
     const isFolder = stats.isDirectory()
     const exported = parseExportName(path)
-    if (exported === undefined && stats.isFile() && !isProgram(path) && !isZip(path)) {
+    if (
+      exported === undefined &&
+      stats.isFile() &&
+      !isProgram(path) &&
+      !isZip(path) &&
+      !describeUnsupported(path)
+    ) {
       skipped.push({ path, reason: 'no-learner' })
       continue
     }
@@ -72,27 +83,42 @@ export async function readRoster(folder: string, reportFolder: string, tempFolde
       !exported && isEncoded,
     ])
     const upload = { learner, uploadName: path, ...exported, path, location, isFolder }
-    uploadsByLearner.set(key, [...(uploadsByLearner.get(key) ?? []), upload])
+    const uploads = uploadsByLearner.get(key) ?? []
+    uploads.push(upload)
+    uploadsByLearner.set(key, uploads)
   }
 
   const groups = [...uploadsByLearner.values()]
   const names = assignUniqueNames(groups.map(([first]) => first as Upload))
-  const learners: RosterEntry[] = []
-  for (const [index, uploads] of groups.entries()) {
-    const inventory = new Inventory(tempFolder)
-    for (const { isFolder, path, location } of uploads)
-      if (isFolder) inventory.addFolder({ path, name: '.', location })
-    inventory.addCopies(restoreNames(uploads.filter(({ isFolder }) => !isFolder)))
-    await inventory.extractArchives()
-    learners.push({ name: names[index] as string, files: inventory.files, skipped: inventory.skipped })
-  }
+  const learners = groups.map((uploads, index) => ({
+    name: names[index] as string,
+    account: findAccount(uploads[0] as Upload),
+    isLate: uploads.some(({ isLate }) => isLate),
+    uploads,
+  }))
   return { learners, skipped }
+}
+
+function listTopLevel(folder: string, layout: FolderLayout): { name: string; location: Buffer }[] {
+  const location = Buffer.from(folder)
+  return layout === 'class' ? listFolder(location) : [{ name: 'submission', location }]
+}
+
+/** Lists one learner's files. Loose files and archives are unpacked into `tempFolder`, which must be a real path. */
+export async function unpackUploads({ uploads }: RosterEntry, tempFolder: string): Promise<Inventory> {
+  const inventory = new Inventory(tempFolder)
+  for (const { isFolder, path, location } of uploads)
+    if (isFolder) inventory.addFolder({ path, name: '.', location })
+  inventory.addCopies(restoreNames(uploads.filter(({ isFolder }) => !isFolder)))
+  await inventory.extractArchives()
+  return inventory
 }
 
 function assignUniqueNames(authors: ExportName[]): string[] {
   const names = new Set<string>()
+  const namesakes = groupBy(authors, ({ learner }) => learner)
   for (const { learner, userId } of authors) {
-    const isShared = authors.filter((other) => other.learner === learner).length > 1
+    const isShared = namesakes.get(learner)?.length !== 1
     // The display name "Ada (12)" must not take the place of the Ada whose ID is 12.
     const needsId = isShared || /\(\d+\)$/.test(learner)
     const preferred = needsId && userId !== undefined ? `${learner} (${userId})` : learner

@@ -17,6 +17,7 @@ import {
   formatLocation,
   readCodeFrame,
 } from '../program/source-location.ts'
+import { findEncodingError } from './encoding-error.ts'
 
 const minGoMinorVersion = 21
 
@@ -100,12 +101,22 @@ async function toBuildError(error: unknown, file: string): Promise<BuildError> {
 export const wasmTarget = { GOOS: 'js', GOARCH: 'wasm' }
 
 /** Resolves to the command's stdout. A failure has `stderr`, or the code ENOENT if Go isn't installed. */
-export async function go(args: string[], cwd: string, overrides: object): Promise<string> {
+export async function go(
+  args: string[],
+  cwd: string,
+  overrides: object,
+  timeoutMs?: number,
+): Promise<string> {
   const env = { ...process.env, ...overrides }
   // Windows would otherwise prefer a go.exe in `cwd`, which may be a submission's folder.
   const program = findExecutable('go', env)
   if (program === undefined) throw Object.assign(new Error("go isn't on the PATH."), { code: 'ENOENT' })
-  const child = spawn(program, args, { cwd, env, windowsHide: true }) as ChildProcessWithoutNullStreams
+  const child = spawn(program, args, {
+    cwd,
+    env,
+    windowsHide: true,
+    timeout: timeoutMs,
+  }) as ChildProcessWithoutNullStreams
   const [stdout, stderr, [code]] = await Promise.all([
     text(child.stdout),
     text(child.stderr),
@@ -149,6 +160,10 @@ export async function parseGoErrors(
   const unwrapped = stderr.replace(/:\n\t/g, ': ').replace(/\n\t+(?=(have|want) )/g, '; ')
   const [first = [], ...others] = unwrapped.matchAll(/^(?:vet: )?(.+\.go):(\d+):(\d+): (.*)/gm)
   const [, name, line, column, reason] = first
+  const [, nameWithNul] = /read (.+\.go): unexpected NUL/.exec(stderr) ?? []
+  const culprit = path.resolve(path.dirname(file), name ?? nameWithNul ?? file)
+  const encodingError = mayRead(culprit) ? await findEncodingError(culprit) : undefined
+  if (encodingError !== undefined) return encodingError
   if (name === undefined || reason === undefined)
     return { message: `${path.basename(file)} does not build: ${lines.join(' ')}` }
   const location = {

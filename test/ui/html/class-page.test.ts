@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, it } from 'vitest'
-import { summarizeClass } from '../../../lib/grading/class/overview.ts'
+import { summarizeClass, summarizeRecord } from '../../../lib/grading/class/overview.ts'
 import type { ClassManifest, ClassOutcome } from '../../../lib/grading/class/records.ts'
 import { pageFile } from '../../../lib/grading/class/report-folder.ts'
 import type { Report } from '../../../lib/grading/report/report.ts'
@@ -30,7 +30,7 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
     })),
   )
   const manifest: ClassManifest = {
-    format: 'gossip-workbench-class/1',
+    format: 'gossip-workbench-class/2',
     version: '',
     sectionFormat: 1,
     seed: 1,
@@ -39,7 +39,9 @@ function writePage(results: Record<string, ClassOutcome[]>): string {
     learners: [],
     files: [],
   }
-  const html = renderClassPage(summarizeClass(records, manifest, ({ verdict }) => verdict))
+  const html = renderClassPage(
+    summarizeClass(records.map(summarizeRecord), manifest, ({ verdict }) => verdict),
+  )
   return join(createTempDir({ 'index.html': html }), 'index.html')
 }
 
@@ -114,6 +116,16 @@ describe.skipIf(!hasBrowser)('the class page', () => {
       true,
     )
     expect(await findAxeViolations(page)).toEqual([])
+    expect(problems).toEqual([])
+  })
+
+  it('links to pages of results above 500 learners, and still totals the whole class', async () => {
+    const learners = Array.from({ length: 501 }, (_, index) => [`s${index}`, [failed]])
+    const { page, problems } = await open(writePage(Object.fromEntries(learners)))
+    expect(await page.locator('#results a').allTextContents()).toEqual(['s0 to s499', 's500 to s500'])
+    expect(await page.locator('#totals td').last().textContent()).toBe('501')
+    expect(await page.locator('#mistakes a').count()).toBe(200)
+    expect(await page.locator('button').count()).toBe(0)
     expect(problems).toEqual([])
   })
 

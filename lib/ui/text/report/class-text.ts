@@ -1,9 +1,13 @@
 import type { ClassOverview, Standing } from '../../../grading/class/overview.ts'
+import { maxLearnersPerPage } from '../../../grading/class/report-folder.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { padEnd, pluralize, sanitize, truncate, wrapIndented } from '../../format/text.ts'
 import {
+  describeMatch,
   getStandingBadge,
   isolationText,
+  matchesNote,
+  matchesTitle,
   mistakesTitle,
   skipReasonText,
   stuckTitle,
@@ -11,13 +15,14 @@ import {
 
 /** The teacher's overview: a progress grid, common mistakes, and where learners are stuck. */
 export function renderClassOverview(
-  { tasks, learners, mistakes, stuck, skipped, isolation }: ClassOverview,
+  { tasks, learners, mistakes, stuck, matches, skipped, isolation }: ClassOverview,
   style: RenderOptions,
 ): string[] {
   const { paint, width, symbols } = style
+  const gridRows = learners.length > maxLearnersPerPage ? [] : learners
   const nameWidth = Math.min(
     Math.floor(width / 2),
-    Math.max(...learners.map(({ learner }) => learner.length)),
+    Math.max(0, ...gridRows.map(({ learner }) => learner.length)),
   )
   const row = (name: string, cells: string[]) =>
     truncate(
@@ -32,9 +37,11 @@ export function renderClassOverview(
   const renderSection = (title: string, lines: string[]) =>
     lines.length === 0 ? [] : ['', paint('title', title), ...lines]
   const headings = tasks.map(({ task }) => padEnd(task, columnWidth))
+  const grid = gridRows.map(({ learner, standings }) => row(sanitize(learner), standings.map(cell)))
   return [
-    paint('strong', row('', headings)),
-    ...learners.map(({ learner, standings }) => row(sanitize(learner), standings.map(cell))),
+    ...(grid.length === 0
+      ? [pluralize(learners.length, 'learner')]
+      : [paint('strong', row('', headings)), ...grid]),
     '',
     ...tasks.flatMap((task) => renderTaskTotals(task, learners, style)),
     ...renderSection('Not graded', renderUngraded(learners, width)),
@@ -47,6 +54,11 @@ export function renderClassOverview(
       stuckTitle,
       stuck.flatMap((group) => renderGroup(group, group.firstFailure, width)),
     ),
+    ...renderSection(
+      matchesTitle,
+      matches.flatMap((group) => renderGroup(group, describeMatch(group), width)),
+    ),
+    ...(matches.length > 0 ? wrapIndented('', paint('quiet', matchesNote), width) : []),
     '',
     ...wrapIndented('', isolationText[isolation], width),
   ]
@@ -69,13 +81,16 @@ function renderTaskTotals(
 }
 
 function renderUngraded(learners: ClassOverview['learners'], width: number): string[] {
-  return learners.flatMap(({ learner, standings }) =>
+  const ungraded = learners.flatMap(({ learner, standings }) =>
     standings.flatMap((standing) =>
       standing.kind === 'refused' || standing.kind === 'broke'
-        ? wrapIndented('  ', `${sanitize(learner)}, ${standing.task}: ${sanitize(standing.why)}`, width)
+        ? `${learner}, ${standing.task}: ${standing.why}`
         : [],
     ),
   )
+  const lines = ungraded.slice(0, maxUngradedShown)
+  if (ungraded.length > maxUngradedShown) lines.push(`See grades.csv for all ${ungraded.length}.`)
+  return lines.flatMap((line) => wrapIndented('  ', sanitize(line), width))
 }
 
 function renderSkipped(skipped: ClassOverview['skipped'], width: number): string[] {
@@ -100,5 +115,6 @@ function formatLearners(learners: string[]): string {
 }
 
 const columnWidth = 4
+const maxUngradedShown = 50
 const maxSkippedShown = 20
 const maxNamesShown = 5
