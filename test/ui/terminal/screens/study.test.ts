@@ -74,7 +74,9 @@ describe('the mistakes', () => {
 
   it('show the example program in the run screen, without a task to edit', async () => {
     const { press, session } = await renderApp()
-    expect(await press('s', 'tab', 'enter', 'enter', 'enter')).toMatch(/1\.1 Example: Missing deduplication.*\[Why]/s)
+    expect(await press('s', 'tab', 'enter', 'enter', 'enter')).toMatch(
+      /1\.1 Example: Missing deduplication.*\[Why]/s,
+    )
     expect(session.state.task).toBeUndefined()
     await press('esc')
     expect(session.state).toMatchObject({ screen: 'study', run: undefined, study: { focus: 'reader' } })
