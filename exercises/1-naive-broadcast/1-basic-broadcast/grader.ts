@@ -15,7 +15,7 @@ import {
   trafficStopsAfterLastRequest,
 } from '../../shared/checks.ts'
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
-import { challenge } from '../challenge.ts'
+import { original } from '../original.ts'
 import { limitsForwards, skipsSender } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -47,7 +47,7 @@ export default defineGrader({
     }),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
   schedules,

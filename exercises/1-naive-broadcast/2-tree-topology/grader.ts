@@ -10,7 +10,7 @@ import {
   sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
-import { challenge } from '../challenge.ts'
+import { original } from '../original.ts'
 import { limitsForwards, limitsHops } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -41,7 +41,7 @@ export default defineGrader({
     star('hops', 'Every value arrives within 2 × radius hops', limitsHops, { shows: 'tree' }),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
   schedules,

@@ -7,7 +7,7 @@ import {
   repliesAsDocumented,
   sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
-import { challenge } from '../challenge.ts'
+import { original } from '../original.ts'
 import { beatsFloodingBy, flushesInTime, keepsAckedValues, sendsOnlyBatches } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -65,7 +65,7 @@ export default defineGrader({
     star('durability', 'Acknowledged values survive a crash', keepsAckedValues, { only: crashes }),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
 })

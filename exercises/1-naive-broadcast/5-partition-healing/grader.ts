@@ -12,7 +12,7 @@ import {
 } from '../../shared/checks.ts'
 import { healWithinMs, limitsPartitionTraffic, limitsRetryRate, replyWithinMs } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { challenge, mistakes } from './mistakes.ts'
+import { mistakes, original } from './mistakes.ts'
 import { problem, scenarios, schedules } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
@@ -54,7 +54,7 @@ export default defineGrader({
     ),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
   schedules,

@@ -1,12 +1,12 @@
-import {
-  broadcastDifferences,
-  type Challenge,
-  createDifference,
-  noServices,
-  replyDeadline,
-} from '#challenges'
 import { cite, format, groupBy, type Mistake, pairwise, type Run } from '#checks'
 import { fireAndForget, stalledSender } from '#mistakes'
+import {
+  broadcastDifferences,
+  createDifference,
+  noServices,
+  type OriginalChallenge,
+  replyDeadline,
+} from '#original'
 import type { Operation, Value } from '#trace'
 import { findRetryBursts } from './checks.ts'
 
@@ -127,7 +127,7 @@ function receivesInput(run: Run, node: string, from: number, to: number): boolea
 }
 
 /** Why a node that was written for Maelstrom may fail this task. */
-export const challenge: Challenge = {
+export const original: OriginalChallenge = {
   name: "Fly.io's challenge 3c",
   test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10, nemesis: 'partition' },
   requests: ['topology', 'broadcast', 'read'],

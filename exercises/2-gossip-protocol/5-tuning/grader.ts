@@ -7,7 +7,7 @@ import {
 } from '../../shared/checks.ts'
 import { healWithinMs, limits, limitsCost, limitsLatency, reportsStats } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { challenge, mistakes } from './mistakes.ts'
+import { mistakes, original } from './mistakes.ts'
 import { followsConfiguration } from './rounds.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
@@ -60,7 +60,7 @@ export default defineGrader({
     }),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
 })

@@ -1,6 +1,6 @@
-import { broadcastDifferences, type Challenge, createDifference } from '#challenges'
 import { cite, format, groupBy, type Mistake, maxBy } from '#checks'
 import { divisionByZero, evictsPeers, fireAndForget } from '#mistakes'
+import { broadcastDifferences, createDifference, type OriginalChallenge } from '#original'
 import { valueKey } from '#trace'
 
 /** Shorter waits matter less than the network latency. */
@@ -64,7 +64,7 @@ export const mistakes: Mistake[] = [
 ]
 
 /** Why a node that was written for Maelstrom may fail this task. */
-export const challenge: Challenge = {
+export const original: OriginalChallenge = {
   name: "Fly.io's challenge 3d",
   test: { workload: 'broadcast', nodeCount: 25, timeLimit: 20, rate: 100, latency: 100 },
   requests: ['topology', 'broadcast', 'read'],

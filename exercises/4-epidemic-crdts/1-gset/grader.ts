@@ -7,10 +7,10 @@ import {
   readsOwnAckedWrites,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
-import { challenge } from './challenge.ts'
 import { contract, laws, neverShrinks, replySchemas, workload } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
+import { original } from './original.ts'
 import { problem, scenarios, schedules } from './scenarios.ts'
 
 const converges = (run: Run) => checkConvergenceAfterHeal(run, workload, convergeWithinMs)
@@ -43,7 +43,7 @@ export default defineGrader({
     }),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
   schedules,

@@ -1,7 +1,6 @@
 import { check, checkAvailability, defineGrader, type Run } from '#checks'
 import { findUnreadableStore } from '#stores'
 import { prerequisite, protocolCheck, repliesAsDocumented } from '../../shared/checks.ts'
-import { challenge } from './challenge.ts'
 import {
   catchesUpCheaply,
   convergesToTotal,
@@ -11,6 +10,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
+import { original } from './original.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
@@ -43,7 +43,7 @@ export default defineGrader({
     }),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
 })

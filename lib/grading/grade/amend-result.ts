@@ -1,11 +1,11 @@
 // The stages that add to a report after its verdict is known.
 
-import { type Difference, findDifferences } from '../challenges/challenge.ts'
-import { extraRequests, noServices, renamedReadField } from '../challenges/differences.ts'
 import { tryOr } from '../evaluate/evaluate.ts'
 import { listFailures } from '../evaluate/select-failure.ts'
 import { citeSources } from '../explain/cite-sources.ts'
 import { buildDebrief } from '../lesson/build-debrief.ts'
+import { type Difference, findDifferences } from '../original/challenge.ts'
+import { extraRequests, noServices, renamedReadField } from '../original/differences.ts'
 import type { GradingJob } from './job.ts'
 import type { Judgment } from './judge.ts'
 import { amendReport, type GradeResult } from './result.ts'
@@ -47,7 +47,7 @@ export async function testOriginalChallenge(
     bundle,
     report: { verdict, overBudget, differences },
   } = result
-  const { challenge } = job.grader
+  const { original: challenge } = job.grader
   if (!bundle || !differences || !challenge || overBudget) return result
   const breaks = (difference: Difference) => differences.rules.some(({ id }) => id === difference.id)
   const shouldRegrade =
@@ -75,7 +75,7 @@ export async function testOriginalChallenge(
   })
 }
 
-function findJobDifferences({ execution, grader: { challenge } }: GradingJob, judgment: Judgment) {
+function findJobDifferences({ execution, grader: { original: challenge } }: GradingJob, judgment: Judgment) {
   if (execution.kind === 'simulated' || challenge === undefined) return undefined
   const found = tryOr(undefined, () => findDifferences(challenge, listFailures(judgment)))
   return found && { ...found, challenge }

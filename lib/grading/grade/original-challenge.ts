@@ -1,16 +1,16 @@
 import type { Bundle } from '../../runtime/program/source-location.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import { type Challenge, type ChallengeDifferences, findDifferences } from '../challenges/challenge.ts'
+import { maxCaps } from '../evaluate/heavy-runs.ts'
+import { listFailures } from '../evaluate/select-failure.ts'
+import { runBundle } from '../grader/run-plans.ts'
+import { type ChallengeDifferences, findDifferences, type OriginalChallenge } from '../original/challenge.ts'
 import {
   describeExtraRequests,
   describeReadField,
   extraRequests,
   renamedReadField,
-} from '../challenges/differences.ts'
-import { maxCaps } from '../evaluate/heavy-runs.ts'
-import { listFailures } from '../evaluate/select-failure.ts'
-import { runBundle } from '../grader/run-plans.ts'
+} from '../original/differences.ts'
 import { buildTestPlan } from '../workloads/plan.ts'
 import { computeTestResults } from '../workloads/results.ts'
 import { toTestSettings } from '../workloads/settings.ts'
@@ -26,7 +26,7 @@ type ChallengeOutcome = Regraded & Pick<ChallengeDifferences, 'isCorrect'>
 export async function judgeOnChallenge(
   job: GradingJob,
   program: Bundle,
-  challenge: Challenge,
+  challenge: OriginalChallenge,
   { shouldRegrade }: { shouldRegrade: boolean },
 ): Promise<ChallengeOutcome> {
   const { test, readField, differences, differencesAfterTest = [] } = challenge
@@ -62,7 +62,7 @@ export async function judgeOnChallenge(
 /** A node may acknowledge an extra request without handling it, if its own messages have the same type. */
 async function tryExtraRequests(
   job: GradingJob,
-  challenge: Challenge,
+  challenge: OriginalChallenge,
 ): Promise<ChallengeDifferences['rules']> {
   const run = job.runs.find(({ plan }) =>
     plan.operations.some(({ body }) => !challenge.requests.includes(body.type)),
@@ -77,7 +77,7 @@ async function tryExtraRequests(
 /** Grades a node on only the requests that Maelstrom sends. `rules` are the differences that explain its failures. */
 async function gradeWithoutExtraRequests(
   job: GradingJob,
-  challenge: Challenge,
+  challenge: OriginalChallenge,
 ): Promise<Regraded & { isIncomplete?: boolean }> {
   const runs = job.runs
     .filter(({ scenario }) => !challenge.extraScenarios?.includes(scenario.name))
@@ -100,7 +100,7 @@ async function gradeWithoutExtraRequests(
 async function passesChallengeTest(
   sandbox: ProgramRunner,
   program: Bundle,
-  test: Challenge['test'],
+  test: OriginalChallenge['test'],
 ): Promise<boolean> {
   const plan = { ...buildTestPlan(toTestSettings(test)), caps: maxCaps }
   const [trace] = await runBundle(sandbox, program, [plan])

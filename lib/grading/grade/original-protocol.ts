@@ -2,23 +2,23 @@
 
 import { isClient } from '../../simulator/protocol/message.ts'
 import type { Plan } from '../../simulator/trace/plan.ts'
-import type { Challenge } from '../challenges/challenge.ts'
 import { memoizePerRun } from '../checks/memoize-per-run.ts'
 import { Run } from '../checks/run.ts'
 import type { Grader } from '../grader/grader.ts'
+import type { OriginalChallenge } from '../original/challenge.ts'
 
-export function removeExtraRequests(plan: Plan, { requests }: Challenge): Plan {
+export function removeExtraRequests(plan: Plan, { requests }: OriginalChallenge): Plan {
   return { ...plan, operations: plan.operations.filter(({ body }) => requests.includes(body.type)) }
 }
 
-export function observeOriginalField(plan: Plan, { readField }: Challenge): Plan {
+export function observeOriginalField(plan: Plan, { readField }: OriginalChallenge): Plan {
   return readField && plan.observe
     ? { ...plan, observe: { ...plan.observe, field: readField.original } }
     : plan
 }
 
 /** The checks see each `read_ok` as if the node had used the task's field. */
-export function acceptOriginalField(grader: Grader, { readField }: Challenge): Grader {
+export function acceptOriginalField(grader: Grader, { readField }: OriginalChallenge): Grader {
   if (readField === undefined) return grader
   const renameField = memoizePerRun(({ trace }) => {
     const events = trace.events.map((event) => {

@@ -3,11 +3,11 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { Latency, Plan, PlanDraft, ReplicaRules, Topology } from '../../simulator/trace/plan.ts'
-import type { Challenge } from '../challenges/challenge.ts'
 import type { EvidenceKind, Finding } from '../checks/finding.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
+import type { OriginalChallenge } from '../original/challenge.ts'
 import type { ClientRequest } from '../scenarios/define-plans.ts'
 import type { FaultModel } from '../scenarios/fault-model.ts'
 import type { DebriefSpec, Problem } from './lesson.ts'
@@ -25,7 +25,7 @@ export type Grader = {
   checks: Check[]
   /** Only the first mistake with evidence is reported, so list the most specific ones first. */
   mistakes: Mistake[]
-  challenge?: Challenge
+  original?: OriginalChallenge
   problem?: Problem
   debrief?: DebriefSpec
   schedules?: ScheduleSpace

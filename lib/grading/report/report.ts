@@ -1,10 +1,10 @@
 import type { UnsupportedFault } from '../../runtime/process/unsupported-faults.ts'
 import type { Value } from '../../simulator/protocol/message.ts'
 import type { RunSize } from '../../simulator/trace/plan.ts'
-import type { ChallengeDifferences } from '../challenges/challenge.ts'
 import type { EvidenceKind } from '../checks/finding.ts'
 import type { Step } from '../checks/steps.ts'
 import type { Debrief } from '../grader/lesson.ts'
+import type { ChallengeDifferences } from '../original/challenge.ts'
 import type { VariableHistoryEntry } from './variable-history.ts'
 
 /** The result of grading one program. The terminal, `--json`, JUnit and HTML output all derive from it. */

@@ -1,6 +1,6 @@
 import { quoteForShell } from '../../../common/quote-for-shell.ts'
-import type { ChallengeDifferences } from '../../../grading/challenges/challenge.ts'
 import type { DebriefFindings } from '../../../grading/grader/lesson.ts'
+import type { ChallengeDifferences } from '../../../grading/original/challenge.ts'
 import { sanitize } from '../../format/text.ts'
 
 export function formatReplayCommand(replay: string, fileArg: string | undefined): string {

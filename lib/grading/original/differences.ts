@@ -5,7 +5,7 @@ import { isForward, type Operation } from '../../simulator/trace/trace-index.ts'
 import type { Violation } from '../checks/finding.ts'
 import { findMissingService } from '../checks/network/missing-services.ts'
 import type { Run } from '../checks/run.ts'
-import type { Challenge, Difference } from './challenge.ts'
+import type { Difference, OriginalChallenge } from './challenge.ts'
 
 const hasReason = (finding: Violation | undefined, ...reasons: string[]) =>
   reasons.includes(finding?.reason ?? '')
@@ -35,7 +35,7 @@ export const extraRequests: Difference = {
   },
 }
 
-export function describeExtraRequests({ contract }: Plan, { requests }: Challenge): string {
+export function describeExtraRequests({ contract }: Plan, { requests }: OriginalChallenge): string {
   const extra = Object.keys(contract).filter((type) => !requests.includes(type))
   return `This task's clients also send ${formatList(extra.map(formatValue))} requests, which your node must handle.`
 }
@@ -62,7 +62,7 @@ export const renamedReadField: Difference = {
   },
 }
 
-export function describeReadField({ original, task }: NonNullable<Challenge['readField']>): string {
+export function describeReadField({ original, task }: NonNullable<OriginalChallenge['readField']>): string {
   return `Maelstrom expects the state in the \`${original}\` field of "read_ok". This task expects it in \`${task}\`.`
 }
 

@@ -1,14 +1,14 @@
 import {
   broadcastDifferences,
-  type Challenge,
   createDifference,
   noServices,
+  type OriginalChallenge,
   oneWayAcks,
   periodicGossip,
-} from '#challenges'
+} from '#original'
 
 /** Why a node that was written for Maelstrom may fail task 1.1, 1.2 or 1.4. */
-export const challenge: Challenge = {
+export const original: OriginalChallenge = {
   name: "Fly.io's challenge 3b",
   test: { workload: 'broadcast', nodeCount: 5, timeLimit: 20, rate: 10 },
   requests: ['topology', 'broadcast', 'read'],

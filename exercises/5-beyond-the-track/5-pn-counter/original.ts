@@ -1,16 +1,16 @@
+import type { Run } from '#checks'
 import {
-  type Challenge,
   createDifference,
   localReads,
   nodeNumbering,
   noServices,
+  type OriginalChallenge,
   replyDeadline,
-} from '#challenges'
-import type { Run } from '#checks'
+} from '#original'
 import { getChanges, getDelta, sumDeltas } from './checks.ts'
 
 /** Why a node that was written for Maelstrom may fail this task. */
-export const challenge: Challenge = {
+export const original: OriginalChallenge = {
   name: "Fly.io's challenge 4",
   test: { workload: 'g-counter', nodeCount: 3, timeLimit: 20, rate: 100, nemesis: 'partition' },
   requests: ['add', 'read'],

@@ -1,16 +1,16 @@
 import {
-  type Challenge,
   createDifference,
   extraRequests,
   localReads,
   nodeNumbering,
   noServices,
+  type OriginalChallenge,
   renamedReadField,
   replyDeadline,
-} from '#challenges'
+} from '#original'
 
 /** Why a node that was written for Maelstrom may fail this task. */
-export const challenge: Challenge = {
+export const original: OriginalChallenge = {
   name: "Maelstrom's g-set workload",
   test: { workload: 'g-set', timeLimit: 20, rate: 10, nemesis: 'partition' },
   requests: ['add', 'read'],

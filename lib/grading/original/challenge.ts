@@ -2,7 +2,7 @@ import type { Violation } from '../checks/finding.ts'
 import type { Run } from '../checks/run.ts'
 
 /** The Maelstrom exercise that a task is based on. A node that solves it may still fail the task. */
-export type Challenge = {
+export type OriginalChallenge = {
   /** A noun phrase, such as "Fly.io's challenge 3b". */
   name: string
   /** The options for `maelstrom test`, without `--bin`, from https://fly.io/dist-sys or Maelstrom's guide. */
@@ -34,7 +34,7 @@ export type Difference = {
   /** A stable kebab-case code. */
   id: string
   /** Describes the difference if it caused this failure. `finding` is undefined if the run ended abnormally. */
-  explain(run: Run, finding: Violation | undefined, challenge: Challenge): string | undefined
+  explain(run: Run, finding: Violation | undefined, challenge: OriginalChallenge): string | undefined
 }
 
 /** The differences that caused a report's failures, and how to test the node on the original challenge. */
@@ -45,14 +45,14 @@ export type ChallengeDifferences = {
   isCorrect: boolean
   /** What still failed when the node was graded without the task's extra requests. */
   otherFailure?: string
-  test: Challenge['test']
+  test: OriginalChallenge['test']
   /** The program and its arguments, if it was graded with `--bin`. */
   commandLine?: string[]
 }
 
 /** Returns undefined if no difference explains the first failure, because a real bug shouldn't look like one. */
 export function findDifferences(
-  challenge: Challenge,
+  challenge: OriginalChallenge,
   failures: { run: Run; finding?: Violation | undefined }[],
 ): { rules: ChallengeDifferences['rules']; explainsAll: boolean } | undefined {
   const causes = failures.map(({ run, finding }) =>
