@@ -16,6 +16,7 @@ import {
 } from '../../shared/checks.ts'
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
 import { original } from '../original.ts'
+import { challenges } from './challenges.ts'
 import { limitsForwards, skipsSender } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -50,6 +51,7 @@ export default defineGrader({
   original,
   problem,
   debrief,
+  challenges,
   schedules,
   playground: { topology: lineTopology },
 })

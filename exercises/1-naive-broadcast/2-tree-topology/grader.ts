@@ -11,6 +11,7 @@ import {
 } from '../../shared/checks.ts'
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
 import { original } from '../original.ts'
+import { challenges } from './challenges.ts'
 import { limitsForwards, limitsHops } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -44,5 +45,6 @@ export default defineGrader({
   original,
   problem,
   debrief,
+  challenges,
   schedules,
 })

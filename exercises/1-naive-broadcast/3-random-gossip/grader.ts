@@ -12,6 +12,7 @@ import {
   repliesAsDocumented,
   sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
+import { challenges } from './challenges.ts'
 import { convergenceMs, limitsForwardRate, limitsIdleTraffic } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -68,5 +69,6 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  challenges,
   playground: { topology: fullMeshTopology },
 })

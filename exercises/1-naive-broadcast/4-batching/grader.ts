@@ -8,6 +8,7 @@ import {
   sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
 import { original } from '../original.ts'
+import { challenges } from './challenges.ts'
 import { beatsFloodingBy, flushesInTime, keepsAckedValues, sendsOnlyBatches } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -68,4 +69,5 @@ export default defineGrader({
   original,
   problem,
   debrief,
+  challenges,
 })

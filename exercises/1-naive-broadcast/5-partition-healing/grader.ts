@@ -10,6 +10,7 @@ import {
   readsOnlyWrittenValues,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
+import { challenges } from './challenges.ts'
 import { healWithinMs, limitsPartitionTraffic, limitsRetryRate, replyWithinMs } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes, original } from './mistakes.ts'
@@ -57,6 +58,7 @@ export default defineGrader({
   original,
   problem,
   debrief,
+  challenges,
   schedules,
   searchesWhileGrading: true,
   playground: { topology: lineTopology },

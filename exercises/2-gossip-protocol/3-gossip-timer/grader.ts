@@ -12,6 +12,7 @@ import {
   readsOnlyWrittenValues,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
+import { challenges } from './challenges.ts'
 import { deadlineMs, keepsInterval, pullDeadlineMs, sendsOnlyRounds } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -68,4 +69,5 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  challenges,
 })

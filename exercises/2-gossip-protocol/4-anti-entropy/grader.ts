@@ -5,6 +5,7 @@ import {
   readsOnlyWrittenValues,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
+import { challenges } from './challenges.ts'
 import {
   deadlineMs,
   digestsMatchSets,
@@ -70,4 +71,5 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  challenges,
 })

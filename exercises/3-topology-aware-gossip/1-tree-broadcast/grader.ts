@@ -7,6 +7,7 @@ import {
   readsOwnWritesAtOnce,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
+import { challenges } from './challenges.ts'
 import { sendsOneCopyPerNode, usesOnlyTreeEdges } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -50,5 +51,6 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  challenges,
   playground: { nodes: 7 },
 })

@@ -2,6 +2,7 @@ import { check, defineGrader, star } from '#checks'
 import { checkBalancedTree } from '#gossip'
 import { broadcastWorkload as workload } from '#sets'
 import { readsOnlyWrittenValues, readsOwnWritesAtOnce, repliesAsDocumented } from '../../shared/checks.ts'
+import { challenges } from './challenges.ts'
 import { acksInTime, avoidsResends, catchesUp, crossesEachEdgeOnce, reachesLiveNodes } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -48,5 +49,6 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  challenges,
   playground: { nodes: 7 },
 })

@@ -2,6 +2,7 @@ import { type CheckOptions, check, defineGrader, star } from '#checks'
 import { broadcastContract as contract, broadcastReplySchemas as replySchemas } from '#scenarios'
 import { broadcastWorkload as workload } from '#sets'
 import { readsOnlyWrittenValues, readsOwnWritesAtOnce, repliesAsDocumented } from '../../shared/checks.ts'
+import { challenges } from './challenges.ts'
 import {
   getLatencyLimit,
   limitsAllMessages,
@@ -68,5 +69,6 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  challenges,
   playground: { nodes: 7 },
 })

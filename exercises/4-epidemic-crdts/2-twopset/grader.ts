@@ -9,6 +9,7 @@ import {
   repliesAsDocumented,
 } from '../../shared/checks.ts'
 import { rejectsRemovesOfAbsentElements } from '../../shared/sets.ts'
+import { challenges } from './challenges.ts'
 import {
   contract,
   laws,
@@ -64,6 +65,7 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  challenges,
   schedules,
   searchesWhileGrading: true,
   playground: { defaults: { merge: () => ({ remove_set: [] }) } },

@@ -1,5 +1,6 @@
 import { check, defineGrader } from '#checks'
 import { prerequisite, protocolCheck, readValidator, repliesAsDocumented } from '../../shared/checks.ts'
+import { challenges } from './challenges.ts'
 import {
   converges,
   findLosingWrite,
@@ -63,6 +64,7 @@ export default defineGrader({
   mistakes,
   problem,
   debrief,
+  challenges,
   shiftTimestamps,
   playground: {
     defaults: {

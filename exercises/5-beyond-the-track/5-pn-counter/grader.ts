@@ -1,6 +1,7 @@
 import { check, checkAvailability, defineGrader, type Run } from '#checks'
 import { findUnreadableStore } from '#stores'
 import { prerequisite, protocolCheck, repliesAsDocumented } from '../../shared/checks.ts'
+import { challenges } from './challenges.ts'
 import {
   catchesUpCheaply,
   convergesToTotal,
@@ -46,4 +47,5 @@ export default defineGrader({
   original,
   problem,
   debrief,
+  challenges,
 })

@@ -55,7 +55,9 @@ type FlagValue<Spec> = Spec extends { flags: `${string}<${infer Placeholder}>` }
   ? Placeholder extends `${string}...`
     ? string[]
     : string
-  : true
+  : Spec extends { flags: `${string}[${string}]` }
+    ? string | true
+    : true
 
 /** `run` resolves to 0 on success, or 1 if the learner's program fails. It throws a `UserError` for a usage error. */
 type HandlerLoader<Command extends CliCommand> = () => Promise<{

@@ -1,8 +1,10 @@
 import { allTasks, loadTrack } from '../../course/track/load.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
 import { countTaskStars } from '../../course/track/task-sections.ts'
 import { countEarnedStars, getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
 import type { Workspace } from '../../course/workspace/workspace.ts'
 import { compareOwnPrograms, type OwnComparisonOptions } from '../../demos/compare/own-programs.ts'
+import { loadGrader } from '../../grading/grader/load-grader.ts'
 import { listPassedPrograms } from '../../grading/lesson/programs.ts'
 import type { ProgramRunner } from '../../runtime/sandbox/sandbox.ts'
 import type { Ending } from '../../ui/text/course/ending-text.ts'
@@ -14,11 +16,15 @@ export async function loadEnding(
   options: OwnComparisonOptions,
 ): Promise<Ending> {
   const progress = readProgress(workspace)
-  const entries = allTasks(loadTrack()).map((task) => ({
-    task,
-    status: getTaskProgress(progress, task).status,
-    stars: countEarnedStars(progress, task),
-    maxStars: countTaskStars(task),
-  }))
+  const entries = await Promise.all(
+    allTasks(loadTrack()).map(async (task) => ({
+      task,
+      status: getTaskProgress(progress, task).status,
+      stars: countEarnedStars(progress, task),
+      maxStars: countTaskStars(task),
+      challenges: getTaskProgress(progress, task).challenges,
+      allChallenges: (await loadGrader(findPackageRoot(), task)).challenges?.map(({ slug }) => slug),
+    })),
+  )
   return { entries, comparison: await compareOwnPrograms(listPassedPrograms(workspace), sandbox, options) }
 }

@@ -1,14 +1,19 @@
 import { resolve } from 'node:path'
 import { resolveTask } from '../../course/track/resolve-task.ts'
+import { findPackageRoot } from '../../course/track/root.ts'
 import type { Task } from '../../course/track/task.ts'
 import { resolveSubmission } from '../../course/workspace/submission.ts'
+import { type JudgedReplay, judgeChallenge } from '../../grading/challenges/judge.ts'
+import { getChallengeProgram } from '../../grading/challenges/prepare.ts'
+import { addRecovery, findChallengeOfPlan } from '../../grading/challenges/rules.ts'
+import { loadGrader } from '../../grading/grader/load-grader.ts'
 import { readPlanFile } from '../../grading/playground/plan-file.ts'
-import { type PlanReplay, replayPlan } from '../../grading/playground/replay-plan.ts'
+import { replayPlan } from '../../grading/playground/replay-plan.ts'
 import type { Invocation } from '../commands/definition.ts'
 import { openSandbox } from './open-sandbox.ts'
 
 /** `id` is the path as the user typed it, and `file` is the program's absolute path. */
-type ResolvedPlanFile = { id: string; task: Task; file: string; rerun(): Promise<PlanReplay> }
+type ResolvedPlanFile = { id: string; task: Task; file: string; rerun(): Promise<JudgedReplay> }
 
 /** Loads the plan file in the first argument, and finds the program to run it with. */
 export async function resolvePlanFile({
@@ -17,15 +22,29 @@ export async function resolvePlanFile({
   context,
 }: Invocation<{ file?: string }>): Promise<ResolvedPlanFile> {
   const { task: number, plan } = await readPlanFile(resolve(context.cwd, id))
-  const { task, file } = resolveSubmission(resolveTask(number, context), options.file, context)
+  const task = resolveTask(number, context)
+  const grader = await loadGrader(findPackageRoot(), task)
+  const challenge = findChallengeOfPlan(grader, plan)
+  const file =
+    challenge?.program && options.file === undefined
+      ? getChallengeProgram(task, challenge)
+      : resolveSubmission(task, options.file, context).file
   return {
     id,
     task,
     file,
     async rerun() {
-      const result = await replayPlan(openSandbox(context), { task, file }, plan)
+      const result = await replayPlan(
+        openSandbox(context),
+        { task, file },
+        challenge ? addRecovery(challenge, plan) : plan,
+      )
       context.signal.throwIfAborted()
-      return result
+      if (!challenge || !result.featuredRun) return result
+      return {
+        ...result,
+        challenge: { spec: challenge, verdict: judgeChallenge(grader, challenge, result.featuredRun) },
+      }
     },
   }
 }

@@ -7,6 +7,7 @@ import { solutionFile } from '../../course/track/solutions.ts'
 import { isUntouchedStub } from '../../course/track/stubs.ts'
 import type { Task } from '../../course/track/task.ts'
 import { withDiskErrors } from '../../course/workspace/disk-error.ts'
+import { recordChallenge } from '../../course/workspace/record.ts'
 import { getWorkspaceSubmission } from '../../course/workspace/submission.ts'
 import { writeGeneratedFile } from '../../course/workspace/user-files.ts'
 import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
@@ -73,6 +74,13 @@ export function createPlaygroundServices(
       const { message, location } = built.error
       return { error: { message, line: location?.file === file ? location.line : undefined } }
     },
+    start: (bundle) => getSandbox().openLiveRun(bundle),
+    async loadChallenge(task, request) {
+      const { loadChallenge } = await import('./challenge.ts')
+      return loadChallenge(task, request, workspace, getSandbox())
+    },
+    recordWin: (task, slug) =>
+      recordChallenge(workspace, { task: task.number, at: new Date().toISOString(), slug }),
     async save({ task, plan, file, isReference }) {
       const path = findUnusedPath(cwd, `play-${task.number}`)
       const name = formatPath(path, cwd)

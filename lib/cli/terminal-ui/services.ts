@@ -71,8 +71,15 @@ export function createServices(context: CliContext, track: Track, workspace: Wor
     track,
     getProgress(task) {
       const progress = readProgress(workspace)
-      const { status, setback, attempts, hintsSeen } = getTaskProgress(progress, task)
-      return { status, setback, stars: countEarnedStars(progress, task), attempts, hints: hintsSeen }
+      const { status, setback, challenges, attempts, hintsSeen } = getTaskProgress(progress, task)
+      return {
+        status,
+        setback,
+        challenges,
+        stars: countEarnedStars(progress, task),
+        attempts,
+        hints: hintsSeen,
+      }
     },
     readTask: readTaskSections,
     runProblem: (task) =>

@@ -14,10 +14,13 @@ export type JournalEntry =
   | ({ kind: 'attempt' } & GradingAttempt)
   | ({ kind: 'hint' } & HintSeen)
   | ({ kind: 'solution' } & SolutionSeen)
+  | ({ kind: 'challenge' } & ChallengeSolved)
 
 export type GradingAttempt = { task: string; at: string; verdict: string; stars: number; seed: number }
 
 export type HintSeen = { task: string; at: string; level: number }
+
+export type ChallengeSolved = { task: string; at: string; slug: string }
 
 export type SolutionSeen = { task: string; at: string }
 
@@ -66,7 +69,7 @@ function endsMidLine(file: number): boolean {
 
 /** Returns undefined for a malformed line or an unknown kind of entry. */
 function parseEntry(line: string): JournalEntry | undefined {
-  const { kind, task, at, verdict, stars, seed, level } = parseFields(line)
+  const { kind, task, at, verdict, stars, seed, level, slug } = parseFields(line)
   if (typeof task !== 'string' || !/^\d+\.\d+$/.test(task) || typeof at !== 'string') return undefined
   switch (kind) {
     case 'attempt':
@@ -74,6 +77,8 @@ function parseEntry(line: string): JournalEntry | undefined {
       return { kind, task, at, verdict, stars, seed }
     case 'hint':
       return isNonNegativeInteger(level) ? { kind, task, at, level } : undefined
+    case 'challenge':
+      return typeof slug === 'string' ? { kind, task, at, slug } : undefined
     case 'solution':
       return { kind, task, at }
     default:

@@ -18,6 +18,8 @@ export type TaskProgress = {
   attempts: number
   /** Hint levels, in the order they were shown. */
   hintsSeen: number[]
+  /** The slugs of the solved challenges. They never affect the status. */
+  challenges?: string[]
 }
 
 export function readProgress(workspace: Workspace): Progress {
@@ -62,6 +64,8 @@ function applyEntry(before: TaskProgress, entry: JournalEntry): TaskProgress {
     }
     case 'hint':
       return { ...before, status, hintsSeen: [...new Set([...before.hintsSeen, entry.level])] }
+    case 'challenge':
+      return { ...before, challenges: [...new Set([...(before.challenges ?? []), entry.slug])] }
     case 'solution':
       return { ...before, status }
   }

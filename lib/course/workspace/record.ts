@@ -1,4 +1,11 @@
-import { appendEntry, type GradingAttempt, type HintSeen, readJournal, type SolutionSeen } from './journal.ts'
+import {
+  appendEntry,
+  type ChallengeSolved,
+  type GradingAttempt,
+  type HintSeen,
+  readJournal,
+  type SolutionSeen,
+} from './journal.ts'
 import type { Workspace } from './workspace.ts'
 
 /** Durably records an attempt, or throws a UserError. */
@@ -12,6 +19,10 @@ export function recordHint(workspace: Workspace, hint: HintSeen): void {
 
 export function recordSolution(workspace: Workspace, solution: SolutionSeen): void {
   appendEntry(workspace, { kind: 'solution', ...solution })
+}
+
+export function recordChallenge(workspace: Workspace, challenge: ChallengeSolved): void {
+  appendEntry(workspace, { kind: 'challenge', ...challenge })
 }
 
 /** Returns a task's attempts, oldest first. */

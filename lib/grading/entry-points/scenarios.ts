@@ -72,6 +72,7 @@ export {
   gridTopology,
   lineTopology,
   nodeIds,
+  rectangularGridTopology,
   ringTopology,
   starTopology,
 } from '../scenarios/topologies.ts'

@@ -10,6 +10,7 @@ import type { Run } from '../checks/run.ts'
 import type { OriginalChallenge } from '../original/challenge.ts'
 import type { ClientRequest } from '../scenarios/define-plans.ts'
 import type { FaultModel } from '../scenarios/fault-model.ts'
+import type { Challenge } from './challenge.ts'
 import type { DebriefSpec, Problem } from './lesson.ts'
 
 /** Defines how a task is graded, using only data and pure functions. */
@@ -28,6 +29,8 @@ export type Grader = {
   original?: OriginalChallenge
   problem?: Problem
   debrief?: DebriefSpec
+  /** The first one is offered after a pass. */
+  challenges?: Challenge[]
   schedules?: ScheduleSpace
   /** Set if a program that passes every scenario must also pass a short search of `schedules`. */
   searchesWhileGrading?: true

@@ -13,6 +13,8 @@ export type KnownMistake = {
   fix: string
   /** Absolute path of an example program that makes this mistake. */
   program: string
+  /** Set if the task has a challenge with the same slug, on that program. */
+  hasChallenge?: true
   /** Why it matters, in Markdown. Only set for the track's key mistakes. */
   whyItMatters?: string
 }
@@ -42,6 +44,9 @@ export async function loadKnownMistakes(
         cause,
         fix,
         program: mistakeFile(task, slug),
+        ...(grader.challenges?.some((challenge) => challenge.slug === slug) && {
+          hasChallenge: true as const,
+        }),
       }
       return keyMistake ? { ...mistake, whyItMatters: keyMistake.whyItMatters } : mistake
     }),

@@ -69,6 +69,8 @@ export type Debrief = {
   /** `unmeasured` means that the program didn't finish an extra run, or ran in real time. */
   findings: ({ kind: 'measured' } & DebriefFindings) | { kind: 'unmeasured'; reason: string }
   question: string
+  /** The slug of the task's first challenge, if it has one. */
+  challenge?: string
   /** Whether `compare --mine` has a row for this task. */
   isComparable: boolean
   /** Whether this pass is the first of the last required task that was left. */

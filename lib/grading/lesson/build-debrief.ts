@@ -34,6 +34,7 @@ export async function buildDebrief(input: DebriefInput): Promise<Debrief> {
   return {
     findings: await measureFindings(input),
     question: findFeaturedQuestion(loadInterviewQuestions(findPackageRoot(), track), task)?.question ?? '',
+    ...(grader.challenges?.[0] && { challenge: grader.challenges[0].slug }),
     isComparable: 'broadcast' in grader.contract,
     completesTrack:
       track.tasks.every(({ number }) => passed.has(number) !== (number === task.number)) && !isOptional(task),

@@ -149,6 +149,7 @@ const debrief = z.object({
     z.object({ kind: z.literal('unmeasured'), reason: string }),
   ]),
   question: string,
+  challenge: string.optional(),
   isComparable: z.boolean(),
   completesTrack: z.boolean(),
   next: z.object({ number: taskNumberSchema, title: string }).optional(),

@@ -4,6 +4,8 @@ export type Symbols = {
   failed: string
   star: string
   noStar: string
+  /** A solved challenge. */
+  challenge: string
   skipped: string
   /** Placeholder for a missing value or an unfinished item. */
   empty: string
@@ -90,6 +92,7 @@ export const unicodeSymbols: Symbols = {
   failed: '✗',
   star: '★',
   noStar: '☆',
+  challenge: '⚑',
   skipped: '–',
   empty: '·',
   pointer: '▸',
@@ -144,6 +147,7 @@ export const asciiSymbols: Symbols = {
   failed: 'x',
   star: '*',
   noStar: 'o',
+  challenge: 'C',
   skipped: '-',
   empty: '.',
   pointer: '>',

@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events'
 import { allTasks } from '../../course/track/load.ts'
 import type { Task } from '../../course/track/task.ts'
 import type { TrackEntry } from '../text/course/track-text.ts'
+import { createChallengeDriver } from './effects/challenge.ts'
 import { createEndingLoader } from './effects/ending.ts'
 import { createGrading } from './effects/grading.ts'
 import { revealHint, showHint } from './effects/hints.ts'
@@ -62,6 +63,7 @@ export function createSession(
     if (actions.some(({ kind }) => kind === 'grade')) savedScroll.clear()
     events.emit('change')
     playDriver.sync()
+    challenges.sync()
     void loadRace()
     void loadCode(services, store)
     void comparisons.sync()
@@ -75,6 +77,7 @@ export function createSession(
   const comparisons = createComparisonLoader(services, store)
   const ending = createEndingLoader(services, store)
   const playDriver = createPlayDriver(services, store, () => events.emit('input'))
+  const challenges = createChallengeDriver(services, store, refreshProgress)
   const unwatchRecord = services.watchRecord(() => {
     const knownAttempts = state.task?.progress.attempts
     refreshProgress()
@@ -210,6 +213,8 @@ export function createSession(
         return void showStudy(services, store, 'comparisons')
       case 'playground':
         return void playDriver.open()
+      case 'challenge':
+        return void challenges.open()
       case 'playground-save':
         return void playDriver.save()
       case 'run-action': {
@@ -291,6 +296,7 @@ export function createSession(
       comparisons.close()
       ending.close()
       playDriver.close()
+      challenges.close()
       await grading.close()
     },
   }

@@ -66,6 +66,11 @@ export function fakeServices(
     playground: {
       load: () => Promise.reject(new Error('This test has no playground.')),
       build: async () => ({ error: { message: 'This test has no program.' } }),
+      start: () => {
+        throw new Error('This test has no program.')
+      },
+      loadChallenge: () => Promise.reject(new Error('This test has no challenge.')),
+      recordWin() {},
       save: async () => ({ file: 'play-1.1-1.plan.json', command: 'replay' }),
     },
     clock: manualClock(),

@@ -35,10 +35,14 @@ export async function renderAt(element: ReactElement, { columns, rows } = defaul
 }
 
 /** Renders the whole UI. `press` takes key names or actions (see `toKeys`), and resolves to the frame that shows the latest state. */
-export async function renderApp(changes: Partial<TuiServices> = {}, size = defaultSize) {
+export async function renderApp(
+  changes: Partial<TuiServices> = {},
+  size = defaultSize,
+  isScreenReader = false,
+) {
   await preloadMarkdown()
   const services = fakeServices(changes)
-  const session = createSession(services, { size, isScreenReader: false, onLeave() {} })
+  const session = createSession(services, { size, isScreenReader, onLeave() {} })
   onTestFinished(session.close)
   const ink = await renderAt(
     <App session={session} theme={{ paint: paintPlain, symbols: unicodeSymbols }} />,

@@ -9,6 +9,7 @@ export const playCommand = {
   examples: {
     play: 'a gossip cluster to try',
     'play 1.5 --nodes 9': 'your program',
+    'play 1.2 --challenge': 'break your program',
     'play 4.3 --reference': 'our solution',
     'play play-1.5-1.plan.json': 'a saved plan',
   },
@@ -19,6 +20,11 @@ export const playCommand = {
     nodes: { ...nodes, help: 'number of nodes', integer: { min: 1, max: maxPlaygroundNodes } },
     seed,
     reference: { flags: '--reference', help: 'run the reference solution, without showing its source' },
+    challenge: {
+      flags: '--challenge [name]',
+      help: "play the task's first challenge, or the named one",
+      conflicts: ['nodes', 'seed'],
+    },
   },
 } as const satisfies CliCommand
 

@@ -2,9 +2,13 @@ import { resolve } from 'node:path'
 import { UserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { resolveTask } from '../../../course/track/resolve-task.ts'
+import { findPackageRoot } from '../../../course/track/root.ts'
 import { locateWorkspace } from '../../../course/workspace/learner.ts'
 import { resolveSubmission } from '../../../course/workspace/submission.ts'
+import { requireChallenge } from '../../../grading/challenges/prepare.ts'
+import { loadGrader } from '../../../grading/grader/load-grader.ts'
 import { isPlanFilePath, readPlanFile } from '../../../grading/playground/plan-file.ts'
+import type { PlaygroundServices } from '../../../ui/terminal/effects/services.ts'
 import type { PlaygroundSetup } from '../../../ui/terminal/state/play.ts'
 import { loadPlayground } from '../../terminal-ui/playground.ts'
 import type { PlayInvocation } from './command.ts'
@@ -14,7 +18,7 @@ const demoTask = '2.4'
 
 export async function run(invocation: PlayInvocation): Promise<number> {
   const { context } = invocation
-  const playground = await resolveSetup(invocation)
+  const load = await (invocation.options.challenge ? resolveChallenge : resolveSetup)(invocation)
   if (!context.interactive)
     throw new UserError(
       'no-terminal',
@@ -24,13 +28,37 @@ export async function run(invocation: PlayInvocation): Promise<number> {
     import('../../terminal-ui/run.ts'),
     import('../../terminal-ui/services.ts'),
   ])
-  const workspace = locateWorkspace(context.cwd) ?? { folder: context.cwd }
-  const shared = createServices(context, loadTrack(), workspace)
-  // The playground needs no workspace, and records no progress.
-  return runTerminalUi({ ...shared, watchRecord: () => () => {} }, context, { playground })
+  const workspace = locateWorkspace(context.cwd)
+  const shared = createServices(context, loadTrack(), workspace ?? { folder: context.cwd })
+  // The playground needs no workspace. Without one, a win isn't recorded.
+  const services = workspace ? shared.playground : { ...shared.playground, recordWin() {} }
+  const playground = await load(services)
+  return runTerminalUi({ ...shared, playground: services, watchRecord: () => () => {} }, context, {
+    playground,
+  })
 }
 
-async function resolveSetup({ args: [name], options, context }: PlayInvocation): Promise<PlaygroundSetup> {
+/** The arguments are checked before the terminal is, and a challenge's search runs after both. */
+type SetupLoader = (services: PlaygroundServices) => PlaygroundSetup | Promise<PlaygroundSetup>
+
+async function resolveChallenge({ args: [name], options, context }: PlayInvocation): Promise<SetupLoader> {
+  const { challenge, file, reference = false } = options
+  if (name === undefined || isPlanFilePath(name))
+    throw new UserError(
+      'no-task',
+      '--challenge must follow a task, as in: npx workbench play 1.2 --challenge',
+    )
+  const task = resolveTask(name, context)
+  const grader = await loadGrader(findPackageRoot(), task)
+  const { slug, program } = requireChallenge(task, grader, challenge === true ? undefined : challenge)
+  if (program !== undefined && file !== undefined)
+    throw new UserError('challenge-program', `The challenge "${slug}" has its own program. Remove --file.`)
+  const ownFile = file === undefined ? undefined : resolveSubmission(task, file, context).file
+  return (services) =>
+    services.loadChallenge(task, { slug, ownFile, isReference: reference, signal: context.signal })
+}
+
+async function resolveSetup({ args: [name], options, context }: PlayInvocation): Promise<SetupLoader> {
   const { file, nodes, seed, reference = false } = options
   if (name === undefined && file !== undefined)
     throw new UserError('no-task', '--file needs a task, as in: npx workbench play 1.1 --file a.js')
@@ -50,5 +78,5 @@ async function resolveSetup({ args: [name], options, context }: PlayInvocation):
     seed,
     run: saved && { plan: saved.plan, at: saved.plan.until },
   })
-  return { ...setup, hasTraffic: name === undefined }
+  return () => ({ ...setup, hasTraffic: name === undefined })
 }

@@ -79,6 +79,7 @@ async function replayPlanFile(invocation: ReplayInvocation): Promise<number> {
   if (featuredRun) printDetails(task.number, featuredRun, invocation)
   context.print(...renderPlanReplay({ task, file, result }, { ...context.style, base: context.cwd }))
   if (result.outcome.kind === 'error') return getExitCode([result.outcome.error])
+  if (result.challenge) return { survived: 0, won: 1, stopped: 1, illegal: 2 }[result.challenge.verdict.kind]
   return isFailedOutcome(result.outcome) ? 1 : 0
 }
 

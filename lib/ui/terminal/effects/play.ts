@@ -1,4 +1,5 @@
 import { truncatePlan } from '../../../grading/scenarios/live-plan.ts'
+import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -16,6 +17,7 @@ const tickMs = 100
 export function createPlayDriver(services: TuiServices, store: AppStore, redraw: () => void) {
   /** The resources of the open playground. A result that arrives for an earlier one is discarded. */
   let session: { run?: LiveRun | undefined; revision: number; isBusy: boolean; unwatch(): void } | undefined
+  let challengeBundle: Bundle | undefined
   let stopTicking: (() => void) | undefined
 
   function sync(): void {
@@ -24,13 +26,16 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
       close()
       return
     }
+    // One challenge can lead straight to another.
+    if (play.challenge?.bundle !== challengeBundle) close()
+    challengeBundle = play.challenge?.bundle
     setTicking(isClockRunning(play) && !isScreenReader && !isHelpOpen && !actionList)
     session ??= { revision: -1, isBusy: false, unwatch: watch(play) }
     if (!session.isBusy && !play.error && !isTraceCurrent(play)) void simulate(session, play)
   }
 
-  function watch({ ownFile }: PlayState): () => void {
-    if (ownFile === undefined) return () => {}
+  function watch({ ownFile, challenge }: PlayState): () => void {
+    if (ownFile === undefined || challenge) return () => {}
     return services.watch(ownFile, () => {
       if (store.getState().play?.isReference)
         store.notify('Your file changed, but the reference solution is running. Type :switch to run yours.')
@@ -47,7 +52,9 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
     current.isBusy = true
     try {
       if (current.revision !== revision) {
-        const built = await services.playground.build(getProgramFile(play))
+        const built = play.challenge
+          ? { run: services.playground.start(play.challenge.bundle) }
+          : await services.playground.build(getProgramFile(play))
         if ('error' in built) return fail(built.error)
         if (session !== current) return built.run.close()
         current.run?.close()
@@ -108,7 +115,8 @@ export function createPlayDriver(services: TuiServices, store: AppStore, redraw:
         task,
         plan: reached < plan.until ? truncatePlan(plan, Math.floor(reached) + 1) : plan,
         file: getProgramFile(play),
-        isReference,
+        // Only `replay` judges a challenge, whichever program it ran on.
+        isReference: isReference && !play.challenge,
       })
       store.dispatch({ kind: 'play-feedback', feedback: { kind: 'saved', ...saved } })
     } catch (error) {

@@ -11,6 +11,7 @@ import type { GradeEvent } from '../../../grading/report/grade-event.ts'
 import type { Report } from '../../../grading/report/report.ts'
 import type { SavedResult } from '../../../grading/submission/load-runs.ts'
 import type { CodeRecording } from '../../../runtime/program/code-recording.ts'
+import type { Bundle } from '../../../runtime/program/source-location.ts'
 import type { LiveRun } from '../../../runtime/sandbox/live-run.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
@@ -98,6 +99,19 @@ export type PlaygroundServices = {
   /** Sets up the learner's program, with a new cluster or else at a point in a graded run. */
   load(task: Task, run?: { plan: Plan; at: number }): Promise<PlaygroundSetup>
   build(file: string): Promise<{ run: LiveRun } | { error: NonNullable<PlayState['error']> }>
+  /** Runs a program that is already built. */
+  start(bundle: Bundle): LiveRun
   /** Writes the plan to a new file. */
   save(playground: { task: Task; plan: Plan; file: string; isReference: boolean }): Promise<SavedFile>
+  /** Searches for a solution first, which can take a few seconds. Rejects soon after the request's signal aborts. */
+  loadChallenge(task: Task, request: ChallengeRequest): Promise<PlaygroundSetup>
+  recordWin(task: Task, slug: string): void
+}
+
+/** Defaults to the task's first challenge, on the learner's program if it has passed, and otherwise on our solution. */
+export type ChallengeRequest = {
+  slug?: string | undefined
+  ownFile?: string | undefined
+  isReference?: boolean
+  signal: AbortSignal
 }

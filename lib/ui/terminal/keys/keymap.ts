@@ -17,6 +17,7 @@ type SessionCommand =
   | { kind: 'playground' | 'playground-save' }
   /** Closes the action list and runs its selection. */
   | { kind: 'run-action' }
+  | { kind: 'challenge' }
   /** Opens the study material for the current task. */
   | { kind: 'read-about'; tab: 'interview' | 'mistakes' | 'concepts' }
 

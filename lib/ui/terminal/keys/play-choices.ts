@@ -3,6 +3,7 @@ import { formatDuration } from '../../../common/format.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
 import { describeAction, formatBody, formatLatency, formatPercent } from '../../format/actions.ts'
+import { describeFailedSearch } from '../../models/report/challenge-wording.ts'
 import { getSelectedNode, type PlayState } from '../state/play.ts'
 import { listMessages } from '../state/play-clock.ts'
 import { type ListPicker, openEditor } from '../state/play-picker.ts'
@@ -25,6 +26,8 @@ export const toIntent = (action: LiveAction): Intent => ({ kind: 'play-act', act
 export function getPickerContent(play: PlayState, picker: ListPicker): PickerContent {
   const node = getSelectedNode(play)
   const { nodes } = play.plan
+  const { challenge } = play
+  const unlessChallenge = (choice: PickerChoice) => (challenge ? [] : [choice])
   switch (picker.kind) {
     case 'stub':
       return {
@@ -36,6 +39,18 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
             intent: { kind: 'play-program', isReference: true },
           },
           { label: 'My untouched stub', intent: { kind: 'play-picker', picker: undefined } },
+        ],
+      }
+    case 'unbroken':
+      return {
+        title:
+          challenge?.ownResult?.kind === 'not-found'
+            ? 'No solution was found'
+            : "The challenge can't use your program",
+        caption: challenge?.ownResult ? describeFailedSearch(challenge.ownResult) : '',
+        choices: [
+          { label: 'Play the challenge on our solution', intent: { kind: 'play-picker', picker: undefined } },
+          { label: 'Leave', intent: { kind: play.from ? 'back' : 'quit' } },
         ],
       }
     case 'leave':
@@ -52,19 +67,27 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
         title: `Send a request to ${node}`,
         choices: listDefaultRequests(play).flatMap((body): PickerChoice[] => [
           { label: `Send ${formatBody(body)}`, intent: { kind: 'play-send', body } },
-          { label: '  Edit its JSON first', intent: { kind: 'play-picker', picker: openEditor(body) } },
+          ...unlessChallenge({
+            label: '  Edit its JSON first',
+            intent: { kind: 'play-picker', picker: openEditor(body) },
+          }),
         ]),
       }
     case 'message':
       return {
         title: 'Messages in flight',
-        choices: listMessages(play).flatMap(({ message, src, dest, body }) => {
-          const text = `${src} to ${dest}  ${formatBody(body)}`
-          return [
-            { label: `Drop       ${text}`, intent: toIntent({ kind: 'drop-message', message }) },
-            { label: `Duplicate  ${text}`, intent: toIntent({ kind: 'duplicate-message', message }) },
-          ]
-        }),
+        choices: listMessages(play)
+          .flatMap(({ message, src, dest, body }) => {
+            const text = `${src} to ${dest}  ${formatBody(body)}`
+            return [
+              { label: `Drop       ${text}`, intent: toIntent({ kind: 'drop-message', message }) },
+              ...unlessChallenge({
+                label: `Duplicate  ${text}`,
+                intent: toIntent({ kind: 'duplicate-message', message }),
+              }),
+            ]
+          })
+          .concat({ label: 'Wait for the next message', intent: { kind: 'play-next-message' } }),
       }
     case 'link': {
       const neighbors = play.plan.topology?.[node] ?? []

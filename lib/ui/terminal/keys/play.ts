@@ -1,5 +1,5 @@
 import type { AppState } from '../state/app.ts'
-import { getSelectedNode, isAtAbnormalEnd, type PlayState } from '../state/play.ts'
+import { getSelectedNode, getVerdict, isAtAbnormalEnd, type PlayState } from '../state/play.ts'
 import { type ListPicker, type Picker, parseRequest, type RequestEditor } from '../state/play-picker.ts'
 import { getFaults } from '../state/play-reduce.ts'
 import {
@@ -11,8 +11,9 @@ import {
   type Keymap,
   withoutKey,
 } from './keymap.ts'
+import { listChallengeBindings, restrictToChallenge } from './play-challenge.ts'
 import { getPickerContent, toIntent } from './play-choices.ts'
-import { appKeys, back, bindSelection, scrollPages } from './shared-bindings.ts'
+import { appKeys, back, bindSelection, scrollPages, scrollRows } from './shared-bindings.ts'
 
 const openPicker = (picker: Picker | undefined): Intent => ({ kind: 'play-picker', picker })
 const cancel = bind('back', openPicker(undefined), 'Close this list', { label: 'cancel' })
@@ -26,23 +27,40 @@ export function getPlayKeymap(state: AppState): Keymap {
   const { picker } = play
   if (picker?.kind === 'editor') return getEditorKeymap(picker)
   if (picker) return getPickerKeymap(play, picker)
-  const hasUnsavedActions = play.history.length > 0 && play.feedback?.kind !== 'saved'
+  const hasWon = getVerdict(play)?.kind === 'won'
+  const hideLabel = (binding: KeyBinding) => ({ ...binding, label: '' })
+  const nextValue = bind(
+    'nextValue',
+    { kind: 'play-value', by: 1 },
+    'Follow the next value, or member in a chart',
+  )
+  const hasUnsavedActions = play.history.length > 0 && play.feedback?.kind !== 'saved' && !hasWon
   const bindings = [
     // The screen lists these above the footer.
-    ...listClusterBindings(play).map((binding) => ({ ...binding, label: '' })),
-    ...listClockBindings(state, play),
+    ...listUpperBindings(state, play).map(hideLabel),
+    ...(hasWon ? listChallengeBindings(state, play) : []),
+    ...listClockBindings(state, play).map((binding) => (hasWon ? hideLabel(binding) : binding)),
     bindPair('tab', 'play-tab', { label: 'view' }),
     ...(play.from ? [hasUnsavedActions ? confirmBack : back] : []),
     ...listPlanBindings(state, play),
-    bind('nextValue', { kind: 'play-value', by: 1 }, 'Follow the next value, or member in a chart'),
+    // A screen has at most 20 keys.
+    play.challenge ? withoutKey(nextValue) : nextValue,
     scrollPages,
     ...appKeys,
   ]
   return { bindings }
 }
 
-/** The bindings that act on the cluster. Those with a label are always on screen. */
-export function listClusterBindings(play: PlayState): KeyBinding[] {
+/** The bindings of the row above the footer. Those with a label are on screen until a challenge is won. */
+export function listUpperBindings(state: AppState, play: PlayState): KeyBinding[] {
+  const { challenge, tab } = play
+  if (challenge === undefined) return listClusterBindings(play)
+  const own = getVerdict(play)?.kind === 'won' ? [] : listChallengeBindings(state, play)
+  if (tab === 'Program') return [{ ...scrollRows, label: 'scroll' }, ...own]
+  return [...restrictToChallenge(listClusterBindings(play), play, challenge), ...own]
+}
+
+function listClusterBindings(play: PlayState): KeyBinding[] {
   const node = getSelectedNode(play)
   const { nodeStates, partitions } = getFaults(play)
   const hasPeers = enableIf(play.plan.nodes.length > 1, 'This cluster has only one node.')
@@ -117,14 +135,19 @@ function listClockBindings({ isScreenReader }: AppState, play: PlayState): KeyBi
 }
 
 function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBinding[] {
-  const { isReference, ownFile, history } = play
-  return [
+  const { isReference, ownFile, history, challenge } = play
+  const planBindings = [
     bindAction(
       'play-undo',
       'Undo the last action or branch',
       enableIf(history.length > 0, 'Nothing to undo.'),
     ),
     bindAction('playground-save', 'Save the plan to a file'),
+  ]
+  // A challenge's par holds only for the program that was searched.
+  if (challenge) return planBindings
+  return [
+    ...planBindings,
     bind('edit', 'edit', 'Edit your program; saving replays the plan', {
       enabled: () => (isReference ? "The reference solution can't be edited." : (editorError ?? true)),
     }),

@@ -16,6 +16,7 @@ import { listFindings } from '../state/run-failures.ts'
 import { showEnding } from './ending.ts'
 import { bind, bindAction, bindPair, type KeyBinding, type Keymap, withoutKey } from './keymap.ts'
 import { showLostWrite } from './lww.ts'
+import { startChallenge } from './play-challenge.ts'
 import { codeKeys, showMessageCode, showStepCode } from './run-code.ts'
 import {
   appKeys,
@@ -247,6 +248,7 @@ function listGradingKeys(state: AppState): KeyBinding[] {
   const hasEnding = getDebrief(run)?.completesTrack === true
   const findings = getDebrief(run)?.findings
   const hasDemo = findings?.kind === 'measured' && findings.demo === 'lost-write'
+  const hasChallenge = getDebrief(run)?.challenge !== undefined
   const comparison = keyIf(tab === 'Debrief', { ...showEnding, enabled: hasPassed })
   const failure = keyIf(showsResult || !isPassed, nextFailure)
   const primary = isPassed ? [nextTask, showSolution] : [edit, hint, keyIf(showsResult, explain)]
@@ -255,6 +257,7 @@ function listGradingKeys(state: AppState): KeyBinding[] {
   return [
     ...(hasEnding ? ifTask(comparison) : []),
     ...ifTask(...leading),
+    ...(hasChallenge ? ifTask(keyIf(tab === 'Debrief', startChallenge)) : []),
     ...(state.example ? [back] : []),
     switchTab,
     ...(showsResult
@@ -268,7 +271,7 @@ function listGradingKeys(state: AppState): KeyBinding[] {
       ...(hasEnding ? [] : [comparison]),
       ...(isPassed ? [edit, hint] : [showSolution]),
       grade,
-      keyIf(!hasDemo || tab !== 'Debrief', playFromHere),
+      keyIf(!(hasDemo || hasChallenge) || tab !== 'Debrief', playFromHere),
       concepts,
       watch,
     ),

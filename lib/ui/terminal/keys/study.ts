@@ -1,6 +1,7 @@
 import type { AppState } from '../state/app.ts'
-import { getStudyList } from '../state/study.ts'
+import { getSelectedMistake, getStudyList } from '../state/study.ts'
 import { bind, bindPair, type Intent, type KeyBinding, type Keymap } from './keymap.ts'
+import { startChallenge } from './play-challenge.ts'
 import { appKeys, back, bindSelection, scrolling } from './shared-bindings.ts'
 
 const openLabels: Record<string, string> = { interview: 'answer', comparisons: 'measure' }
@@ -28,13 +29,16 @@ const common: KeyBinding[] = [
 
 export function getStudyKeymap({ study }: AppState): Keymap {
   if (study?.focus === 'search') return getSearchKeymap(study.query)
+  const challenge = getSelectedMistake(study)?.hasChallenge
+    ? [{ ...startChallenge, label: 'break it yourself' }]
+    : []
   if (study?.focus === 'reader') {
     const watch = study.tab === 'mistakes' ? [watchExample] : []
     const close = study.isOpenedDirectly ? back : closeReader
-    return { bindings: [...watch, step, close, switchTab, ...common, ...scrolling] }
+    return { bindings: [...watch, ...challenge, step, close, switchTab, ...common, ...scrolling] }
   }
   const close = study?.query ? clearSearch : back
-  return { bindings: [open, switchTab, close, ...common, ...bindSelection('study-select')] }
+  return { bindings: [open, ...challenge, switchTab, close, ...common, ...bindSelection('study-select')] }
 }
 
 function getSearchKeymap(query: string): Keymap {

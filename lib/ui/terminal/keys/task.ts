@@ -3,6 +3,7 @@ import { getReport } from '../state/run.ts'
 import { getCodeLine } from '../state/run-code.ts'
 import { getAdjacentPage, isWide } from '../state/task.ts'
 import { bind, bindAction, bindPair, type Keymap } from './keymap.ts'
+import { startChallenge } from './play-challenge.ts'
 import { appKeys, back, scrolling } from './shared-bindings.ts'
 
 export const grade = bind('grade', 'grade', 'Grade your program', { label: 'grade' })
@@ -57,5 +58,7 @@ export function getTaskKeymap({ task }: AppState): Keymap {
       "You can copy code only into an unedited task that builds on one you've started.",
   })
   const primary = [turnPage, playProblem, edit, startFrom, grade, result, hint, back]
-  return { bindings: [...primary, playground, watch, ...scrolling, ...appKeys] }
+  return {
+    bindings: [...primary, playground, { ...startChallenge, label: '' }, watch, ...scrolling, ...appKeys],
+  }
 }

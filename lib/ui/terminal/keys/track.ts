@@ -3,6 +3,7 @@ import { getSelectedEntry } from '../state/track.ts'
 import { showEnding } from './ending.ts'
 import { bind, type Keymap } from './keymap.ts'
 import { showLostWrite } from './lww.ts'
+import { startChallenge } from './play-challenge.ts'
 import { appKeys, bindSelection } from './shared-bindings.ts'
 import { edit, playground } from './task.ts'
 
@@ -22,6 +23,11 @@ export const trackKeys: Keymap = {
     bind('compare', 'compare', 'Compare designs', { label: 'compare' }),
     bind('study', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
     { ...playground, enabled: hasSelection },
+    {
+      ...startChallenge,
+      label: ({ track }) => (getSelectedEntry(track)?.status === 'passed' ? 'challenge' : ''),
+      enabled: hasSelection,
+    },
     bind('fanout', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
     showLostWrite,
     { ...edit, label: 'edit', enabled: (state) => state.editorError ?? hasSelection(state) },

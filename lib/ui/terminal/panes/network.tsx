@@ -43,7 +43,7 @@ export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tabl
     return chart ? <NetworkPane viewer={viewer} isFocused /> : <MessagesPane viewer={viewer} isFocused />
   return (
     <Pane title={kind === 'replicas' && chart ? 'Membership table' : tableTitles[kind]} isFocused>
-      <PropagationTable viewer={viewer} mode={mode} />
+      <PropagationTable viewer={viewer} mode={mode} hasBanner={!network.isLive} />
     </Pane>
   )
 }

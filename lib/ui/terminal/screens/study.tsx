@@ -37,6 +37,10 @@ const labels = {
   prerequisites: { list: 'Prerequisites', item: 'Topic' },
 }
 
+/** Replaces the preview of a mistake's cause, which would give its challenge away. */
+const challengeOffer =
+  'Press a to read a program with this mistake, and make it fail yourself. Or press enter for the cause and the fix.'
+
 export function StudyScreen({ state }: { state: AppState }) {
   const { study, size, isScreenReader } = state
   if (!study) return null
@@ -76,8 +80,12 @@ export function StudyScreen({ state }: { state: AppState }) {
             isFocused={isOpen}
             {...(isQuiz && !isOpen && { height: 8 })}
           >
-            {'fix' in item && isPreviewShort ? (
-              <ScrollText render={(style) => renderCauseAndFix(item, style)} />
+            {'fix' in item && (isPreviewShort || (item.hasChallenge && !isOpen)) ? (
+              <ScrollText
+                render={(style) =>
+                  item.hasChallenge ? wrap(challengeOffer, style.width) : renderCauseAndFix(item, style)
+                }
+              />
             ) : (
               <Reader item={item} isOpen={isOpen} measurement={measurement} />
             )}

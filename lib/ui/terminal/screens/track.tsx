@@ -81,11 +81,13 @@ function TaskList({ track, width, isSpaced }: { track: TrackState; width: number
 
 /** Shortens the title rather than the status, because "passed, then failed" must not end at "passed". */
 function formatEntry(entry: TrackEntry, width: number, { paint, symbols }: Theme): string {
-  const { task, status, setback, stars } = entry
+  const { task, status, setback, stars, challenges = [] } = entry
   const { glyph, label, tone } = getStatusBadge(entry, symbols)
   const starBadge = stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : ''
   const statusBadge = status === 'started' || setback ? ` ${paint(tone, label)}` : ''
-  const badges = starBadge + statusBadge
+  const challengeBadge =
+    challenges.length > 0 ? ` ${paint('accent', symbols.challenge.repeat(challenges.length))}` : ''
+  const badges = starBadge + challengeBadge + statusBadge
   const name = `${paint(tone, glyph)} ${task.number} ${task.title}`
   return truncate(name, width - measureWidth(badges), symbols.ellipsis) + badges
 }
@@ -112,9 +114,10 @@ function SubtrackProgress({ track: { subtracks, entries } }: { track: TrackState
 
 /** Screen readers announce only the selection, instead of repeating the list after every key. */
 function describeEntry(entry: TrackEntry, { symbols }: Theme): string {
-  const { task, stars } = entry
+  const { task, stars, challenges } = entry
+  const solved = challenges ? `, ${pluralize(challenges.length, 'challenge')} solved` : ''
   const { label } = getStatusBadge(entry, symbols)
-  return `${task.number} ${task.title}, ${label}${stars > 0 ? `, ${pluralize(stars, 'star')}` : ''}; in ${task.subtrack.title}`
+  return `${task.number} ${task.title}, ${label}${stars > 0 ? `, ${pluralize(stars, 'star')}` : ''}${solved}; in ${task.subtrack.title}`
 }
 
 function formatProgress(entries: TrackEntry[], hasBar: boolean, { paint, symbols }: Theme): string {

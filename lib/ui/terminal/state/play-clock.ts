@@ -10,7 +10,9 @@ import {
   isClockRunning,
   isTraceCurrent,
   type PlayState,
+  type StepTarget,
 } from './play.ts'
+import { getSpeedup } from './play-challenge.ts'
 
 /** A slow simulation slows the clock, instead of making it jump. */
 const maxTickMs = 400
@@ -25,7 +27,10 @@ export function tickPlayground(play: PlayState, now: number): PlayState {
   const elapsedMs = play.now === 0 ? 0 : now - play.now
   const isBehind = elapsedMs > maxTickMs
   if (!isTraceCurrent(play)) return { ...play, isBehind }
-  const next = moveClock(play, getClock(play) + Math.min(elapsedMs, maxTickMs) * play.speed)
+  const next = moveClock(
+    play,
+    getClock(play) + Math.min(elapsedMs, maxTickMs) * play.speed * getSpeedup(play),
+  )
   return { ...next, now, isBehind }
 }
 
@@ -45,7 +50,7 @@ export function stepBack(play: PlayState): PlayState {
 }
 
 /** Moves to the next event, or to the first time that a message is in flight, and then opens its picker. */
-export function stepForward(play: PlayState, target: 'event' | 'message'): PlayState {
+export function stepForward(play: PlayState, target: StepTarget): PlayState {
   if (!isTraceCurrent(play)) return { ...play, pendingStep: target }
   if (target === 'message' && listMessages(play).length > 0)
     return { ...play, pendingStep: undefined, picker: { kind: 'message', index: 0 } }

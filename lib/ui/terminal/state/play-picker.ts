@@ -1,7 +1,7 @@
 import type { Body } from '../../../simulator/protocol/message.ts'
 
 export type ListPicker = { index: number } & (
-  | { kind: 'stub' | 'leave' | 'request' | 'message' | 'loss' | 'latency' | 'skew' | 'link' }
+  | { kind: 'stub' | 'unbroken' | 'leave' | 'request' | 'message' | 'loss' | 'latency' | 'skew' | 'link' }
   | { kind: 'partition'; side: string[] }
 )
 

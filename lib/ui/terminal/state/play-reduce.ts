@@ -1,4 +1,5 @@
 import { UserError } from '../../../common/user-error.ts'
+import { completeRequest, findBrokenRule } from '../../../grading/challenges/rules.ts'
 import { branchFromTrace } from '../../../grading/playground/messages.ts'
 import { listRequests, sendRequest } from '../../../grading/playground/requests.ts'
 import { applyAction, getActiveFaults, type LiveAction } from '../../../grading/scenarios/live-plan.ts'
@@ -19,6 +20,7 @@ import {
   type PlayState,
   type RunSummary,
 } from './play.ts'
+import { type ChallengeAction, discardVerdict, reduceChallenge, settleChallenge } from './play-challenge.ts'
 import { moveClock, stepBack, stepForward, tickPlayground } from './play-clock.ts'
 import { type EditorAction, type Picker, reduceEditor } from './play-picker.ts'
 
@@ -33,9 +35,10 @@ export type PlayAction =
   | { kind: 'play-program'; isReference: boolean }
   | { kind: 'play-clock'; isPlaying: boolean }
   | { kind: 'play-seek'; to: 'start' | 'end' }
-  | { kind: 'play-traffic' | 'play-undo' | 'play-reload' | 'play-pick-message' }
+  | { kind: 'play-traffic' | 'play-undo' | 'play-reload' | 'play-pick-message' | 'play-next-message' }
   | { kind: 'play-step' | 'play-skip' | 'play-speed' | 'play-node' | 'play-value' | 'play-tab'; by: 1 | -1 }
   | EditorAction
+  | ChallengeAction
 
 const skipMs = 1000
 const maxUndoSteps = 100
@@ -43,7 +46,7 @@ const maxUndoSteps = 100
 const [minSpeed, maxSpeed] = [1 / 64, 8]
 
 export function reducePlay(play: PlayState, action: PlayAction): PlayState {
-  const next = applyPlayAction(play, action)
+  const next = settleChallenge(applyPlayAction(play, action))
   const { viewer } = next
   // While the trace catches up, the viewer stays on the last complete frame.
   if (!viewer || next.shown?.plan !== next.plan || viewer.at === getClock(next)) return next
@@ -75,6 +78,13 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
       return { ...play, picker: action.picker, now: 0, feedback: undefined }
     case 'play-pick-message':
       return stepForward(paused, 'message')
+    case 'play-next-message':
+      return stepForward({ ...paused, picker: undefined }, 'later-message')
+    case 'play-judge':
+    case 'play-solution':
+    case 'play-hint':
+    case 'play-retry':
+      return reduceChallenge(play, action)
     case 'play-program':
       return { ...reload(play), isReference: action.isReference, picker: undefined }
     case 'play-reload':
@@ -85,7 +95,7 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
       return { ...play, hasTraffic: !play.hasTraffic }
     case 'play-undo':
       return {
-        ...paused,
+        ...discardVerdict(paused),
         ...play.history.at(-1),
         history: play.history.slice(0, -1),
         feedback: { kind: 'undone' },
@@ -111,7 +121,12 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
 }
 
 export function listDefaultRequests(play: PlayState): Body[] {
-  return listRequests(play.grader, getPlanSoFar(play), getSelectedNode(play))
+  const { grader, challenge } = play
+  const [plan, node] = [getPlanSoFar(play), getSelectedNode(play)]
+  return (
+    challenge?.spec.requests.map((request) => completeRequest(grader, plan, node, request)) ??
+    listRequests(grader, plan, node)
+  )
 }
 
 export const getFaults = (play: PlayState) => getActiveFaults(play.plan, getActionTime(play))
@@ -132,9 +147,11 @@ function act(play: PlayState, apply: (plan: Plan) => Plan): PlayState {
   const at = getActionTime(play)
   try {
     const plan = apply(getPlanSoFar(play))
+    const rule = play.challenge && findBrokenRule(play.grader, play.challenge.spec, plan)
+    if (rule) return { ...play, picker: undefined, feedback: { kind: 'illegal', rule } }
     const previous = { plan: play.plan, at: play.at, reached: play.reached }
     return {
-      ...play,
+      ...discardVerdict(play),
       plan,
       at: plan.until,
       reached: plan.until,

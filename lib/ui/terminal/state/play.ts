@@ -1,5 +1,8 @@
 import { basename } from 'node:path'
 import type { Task } from '../../../course/track/task.ts'
+import type { ChallengeVerdict } from '../../../grading/challenges/judge.ts'
+import type { PreparedChallenge } from '../../../grading/challenges/prepare.ts'
+import type { BrokenRule } from '../../../grading/challenges/rules.ts'
 import type { Grader } from '../../../grading/grader/grader.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Plan } from '../../../simulator/trace/plan.ts'
@@ -7,9 +10,10 @@ import type { Trace } from '../../../simulator/trace/trace.ts'
 import { listLogs } from '../../models/playback/message-events.ts'
 import type { ClusterStatus } from '../../models/viewer/live-viewer.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
+import type { ProgramListing } from '../../text/viewer/program-listing.ts'
 import type { Picker } from './play-picker.ts'
 
-const playTabs = ['Cluster', 'Table', 'Network', 'Messages', 'Logs', 'Actions'] as const
+const playTabs = ['Program', 'Cluster', 'Table', 'Network', 'Messages', 'Logs', 'Actions'] as const
 
 export type PlaygroundSetup = {
   task: Task
@@ -25,11 +29,25 @@ export type PlaygroundSetup = {
   isStub: boolean
   isPlaying: boolean
   hasTraffic: boolean
+  challenge?: ChallengeState | undefined
+}
+
+export type ChallengeState = PreparedChallenge & {
+  /** The learner's program, for the task's other challenges. */
+  ownFile: string | undefined
+  /** Set for an example program, which the learner should read. */
+  listing: ProgramListing | undefined
+  /** The learner has asked for a verdict, so the clock stops there. */
+  isJudging: boolean
+  /** The plan started as our solution, so a win doesn't count. */
+  isDemo: boolean
+  /** The verdict on the current actions, and the time at which it was due. */
+  result?: { at: number; verdict: ChallengeVerdict } | undefined
 }
 
 export type PlayState = PlaygroundSetup & {
   /** The screen that esc returns to. Undefined if the playground was opened from the command line. */
-  from: 'track' | 'task' | 'run' | undefined
+  from: 'track' | 'task' | 'run' | 'study' | undefined
   /** The latest time that the clock has reached. Stepping extends the plan beyond this, to look for the next event. */
   reached: number
   /** Changes whenever the program must be rebuilt. */
@@ -45,7 +63,7 @@ export type PlayState = PlaygroundSetup & {
   /** Whether the last tick advanced the clock by less than the real time that had passed. */
   isBehind: boolean
   /** A step forward that is waiting for the trace to grow. */
-  pendingStep?: 'event' | 'message' | undefined
+  pendingStep?: StepTarget | undefined
   tab: (typeof playTabs)[number]
   picker?: Picker | undefined
   /** The state before each action, oldest first. */
@@ -54,12 +72,17 @@ export type PlayState = PlaygroundSetup & {
   feedback?: PlayFeedback | undefined
 }
 
+/** `message` stays put if one is in flight, and `later-message` doesn't. */
+export type StepTarget = 'event' | 'message' | 'later-message'
+
 export type RunSummary = ClusterStatus & { end: Trace['end']['kind'] }
 
 export type PlayFeedback =
   | { kind: 'branched'; at: number; discardedMs: number }
   | { kind: 'acted'; action: LiveAction }
   | { kind: 'undone' | 'nothing-in-flight' | 'stopped' }
+  | { kind: 'hint'; text: string }
+  | { kind: 'illegal'; rule: BrokenRule }
   | { kind: 'rejected'; message: string }
   | { kind: 'reloaded'; before: RunSummary; after: RunSummary; isIdentical: boolean }
   | ({ kind: 'saved' } & SavedFile)
@@ -76,15 +99,28 @@ export function openPlayground(setup: PlaygroundSetup, from: PlayState['from']):
     speed: 1,
     now: 0,
     isBehind: false,
-    tab: 'Cluster',
-    picker: setup.isStub && !setup.isReference ? { kind: 'stub', index: 0 } : undefined,
+    tab: setup.challenge?.listing ? 'Program' : 'Cluster',
+    picker: getOpeningPicker(setup),
     history: [],
   }
 }
 
+function getOpeningPicker({ challenge, isStub, isReference }: PlaygroundSetup): Picker | undefined {
+  if (challenge?.ownResult) return { kind: 'unbroken', index: 0 }
+  return isStub && !isReference ? { kind: 'stub', index: 0 } : undefined
+}
+
 /** Logs appears once the program has logged something. */
-export function listPlayTabs({ viewer }: PlayState) {
-  return playTabs.filter((tab) => tab !== 'Logs' || (viewer && listLogs(viewer.network).length > 0))
+export function listPlayTabs({ viewer, challenge }: PlayState) {
+  return playTabs
+    .filter((tab) => tab !== 'Logs' || (viewer && listLogs(viewer.network).length > 0))
+    .filter((tab) => tab !== 'Program' || challenge?.listing)
+}
+
+/** The challenge's verdict, unless the clock was rewound to before it. */
+export function getVerdict(play: PlayState): ChallengeVerdict | undefined {
+  const result = play.challenge?.result
+  return result && result.at <= getClock(play) ? result.verdict : undefined
 }
 
 export function getProgramFile({ isReference, ownFile, referenceFile }: PlayState): string {

@@ -1,4 +1,5 @@
 import type { ComparisonProgress, ComparisonResult } from '../../../demos/compare/comparison.ts'
+import type { KnownMistake } from '../../../grading/grader/known-mistakes.ts'
 import { cycle } from '../../models/viewer/viewer-actions.ts'
 import {
   isAboutTask,
@@ -77,4 +78,11 @@ function select(state: StudyState, item: StudyItem | undefined): StudyState {
   const hidesAnswer = state.tab === 'interview' && state.focus === 'reader'
   const selected = { ...state.selected, [state.tab]: item }
   return { ...state, selected, focus: hidesAnswer ? 'list' : state.focus }
+}
+
+export function getSelectedMistake(study: StudyState | undefined): KnownMistake | undefined {
+  if (study === undefined) return undefined
+  const { items, index } = getStudyList(study)
+  const item = items[index]
+  return item && 'fix' in item ? item : undefined
 }

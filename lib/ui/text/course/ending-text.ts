@@ -8,8 +8,11 @@ import { formatInlineCommand, wrap, wrapIndented } from '../../format/text.ts'
 import { designQuestion, renderDesignGuide } from '../comparison/design-guide.ts'
 import type { TrackEntry } from './track-text.ts'
 
-/** `entries` covers every task, and `maxStars` is how many stars a task offers. */
-export type Ending = { entries: (TrackEntry & { maxStars: number })[]; comparison: OwnComparison }
+/** `entries` covers every task. `maxStars` and `allChallenges` are what a task offers. */
+export type Ending = {
+  entries: (TrackEntry & { maxStars: number; allChallenges?: string[] | undefined })[]
+  comparison: OwnComparison
+}
 
 /** What each required part builds, by its number. */
 const achievements: Record<number, string> = {
@@ -49,7 +52,19 @@ export function renderTrackProgress(entries: Ending['entries'], style: RenderOpt
     `${text}: ${hideCommandHints ? keys : formatInlineCommand(`npx workbench ${command}`)}`
   const suggestTask = (text: string, { number, title }: Task) =>
     suggest(`${text}, with ${title}`, `show ${number}`, `open ${number} in the task list.`)
+  const challenges = entries.flatMap(({ task, challenges: solvedSlugs = [], allChallenges = [] }) =>
+    allChallenges.map((slug) => ({ number: task.number, slug, isSolved: solvedSlugs.includes(slug) })),
+  )
+  const solved = challenges.filter(({ isSolved }) => isSolved)
+  const unsolved = challenges.find(({ isSolved }) => !isSolved)
+  const solvedTasks = formatFullList([...new Set(solved.map(({ number }) => number))])
   const suggestions = [
+    unsolved &&
+      suggest(
+        'Break a program',
+        `play ${unsolved.number} --challenge ${unsolved.slug}`,
+        `press a on ${unsolved.number} in the task list.`,
+      ),
     missed.length > 0 &&
       suggest(
         `Earn the remaining stars, in ${formatFullList(missed)}`,
@@ -79,6 +94,9 @@ export function renderTrackProgress(entries: Ending['entries'], style: RenderOpt
         )
   return [
     ...wrap(verdict, width),
+    ...(solved.length === 0
+      ? []
+      : wrap(`You solved ${solved.length} of ${challenges.length} challenges, in ${solvedTasks}.`, width)),
     ...(built.length === 0 ? [] : ['', paint('title', 'What you built'), ...built]),
     '',
     paint('title', 'Where to go next'),

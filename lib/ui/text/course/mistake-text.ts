@@ -14,6 +14,13 @@ export function renderMistake(mistake: KnownMistake, style: StudyRenderOptions):
       [slug, tasks.length > 1 ? `Tasks ${tasks.join(', ')}` : `Task ${task.number} ${task.title}`],
       style,
     ),
+    ...(mistake.hasChallenge
+      ? renderSuggestedCommand(
+          'Break it first:',
+          `npx workbench play ${task.number} --challenge ${slug}`,
+          style,
+        )
+      : []),
     '',
     ...renderCauseAndFix(mistake, style),
     ...(whyItMatters === undefined ? [] : renderSection('Why it matters in production', whyItMatters, style)),

@@ -8,7 +8,14 @@ import { noVerdictGlyph, type Symbols } from '../../format/symbols.ts'
 
 type TaskStatus = 'new' | 'started' | 'passed'
 
-export type TrackEntry = { task: Task; status: TaskStatus; setback?: Setback | undefined; stars: number }
+export type TrackEntry = {
+  task: Task
+  status: TaskStatus
+  setback?: Setback | undefined
+  stars: number
+  /** The slugs of the solved challenges. */
+  challenges?: string[] | undefined
+}
 
 export function renderTrack(
   { subtracks }: Pick<Track, 'subtracks'>,
@@ -53,13 +60,16 @@ function renderWrappedTask(entry: TrackEntry, style: RenderOptions): string[] {
 }
 
 function formatTaskParts(
-  { task, status, setback, stars }: TrackEntry,
+  { task, status, setback, stars, challenges = [] }: TrackEntry,
   { paint, symbols }: RenderOptions,
   isNarrow = false,
 ) {
   const { label, glyph, tone } = getStatusBadge({ status, setback }, symbols)
   const start = `  ${glyph} ${task.number} `
-  const progress = paint(tone, label) + (stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : '')
+  const solved =
+    challenges.length > 0 ? ` ${paint('accent', symbols.challenge.repeat(challenges.length))}` : ''
+  const progress =
+    paint(tone, label) + (stars > 0 ? ` ${paint('star', symbols.star.repeat(stars))}` : '') + solved
   return {
     left: start + (isNarrow ? task.slug : task.title),
     right: isNarrow ? progress : task.level + symbols.separator + progress,

@@ -74,7 +74,7 @@ function renderMissedStars(report: Report, { width, paint, symbols }: RenderOpti
 
 function renderLinks(
   report: Report,
-  { question, isComparable, next }: Debrief,
+  { challenge, question, isComparable, next }: Debrief,
   { width, paint }: RenderOptions,
 ): string[] {
   const link = (label: string, command: string, text?: string) => {
@@ -92,6 +92,7 @@ function renderLinks(
     ...(listMissedStars(report).some(({ status }) => status === 'failed')
       ? link('Star hint', `hint ${task}`)
       : []),
+    ...(challenge ? link('Challenge', `play ${task} --challenge`) : []),
     ...(question === '' ? [] : link('Interview', `interview --task ${task}`, question)),
     ...(isComparable ? link('Compare', 'compare --mine') : []),
     ...(next ? linkNext(next) : []),

@@ -1,12 +1,8 @@
 import { formatList, formatTime } from '../../../common/format.ts'
 import type { Task } from '../../../course/track/task.ts'
+import type { JudgedReplay } from '../../../grading/challenges/judge.ts'
 import { listActions } from '../../../grading/playground/actions.ts'
-import {
-  isFailedOutcome,
-  type PlanOutcome,
-  type PlanReplay,
-  settleMs,
-} from '../../../grading/playground/replay-plan.ts'
+import { isFailedOutcome, type PlanOutcome, settleMs } from '../../../grading/playground/replay-plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
 import { indexTrace } from '../../../simulator/trace/trace-index.ts'
 import { describeAction } from '../../format/actions.ts'
@@ -21,6 +17,7 @@ import {
   wrapIndented,
 } from '../../format/text.ts'
 import { buildNetworkView, type NetworkView, toPlaygroundView } from '../../models/cluster/network-view.ts'
+import { describeChallengeVerdict } from '../../models/report/challenge-wording.ts'
 import { describeVerdict } from '../../models/report/verdict-wording.ts'
 import { buildPropagationModel } from '../../models/table/build-table.ts'
 import { renderFinalState } from './final-state.ts'
@@ -31,7 +28,7 @@ const maxListedRequests = 5
 
 /** The output of `replay` for a plan file: the actions, the final state and the outcome. */
 export function renderPlanReplay(
-  { task, file, result }: { task: Task; file: string; result: PlanReplay },
+  { task, file, result }: { task: Task; file: string; result: JudgedReplay },
   style: RenderOptions & { base: string },
 ): string[] {
   const { paint, symbols, width, base } = style
@@ -42,7 +39,11 @@ export function renderPlanReplay(
   const headline = agreesOnWrongState
     ? 'The replicas agree, but not on the expected state.'
     : describeOutcome(outcome)
-  const isInconclusive = outcome.kind === 'unsettled' || agreesOnWrongState || errorReplies.length > 0
+  const isInconclusive =
+    outcome.kind === 'unsettled' ||
+    result.challenge?.verdict.kind === 'won' ||
+    agreesOnWrongState ||
+    errorReplies.length > 0
   const tone = isFailedOutcome(outcome) ? 'bad' : isInconclusive ? 'warn' : 'good'
   const glyph = { bad: symbols.failed, warn: symbols.bullet, good: symbols.passed }[tone]
   const sections = [
@@ -54,10 +55,26 @@ export function renderPlanReplay(
     ],
     errorReplies,
     renderDetails(outcome, style),
+    result.challenge ? renderChallenge(result.challenge, style) : [],
   ]
   return sections
     .filter((lines) => lines.length > 0)
     .flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines))
+}
+
+function renderChallenge(
+  { spec, verdict }: NonNullable<JudgedReplay['challenge']>,
+  { paint, width }: RenderOptions,
+): string[] {
+  const result =
+    verdict.kind === 'won'
+      ? `The plan meets the goal in ${pluralize(verdict.moves, 'move')}.`
+      : "The plan doesn't meet the goal."
+  return [
+    ...wrap(`${paint('title', 'Challenge:')} ${spec.goal}`, width),
+    ...wrap(`${paint('strong', result)} ${sanitize(describeChallengeVerdict(verdict))}`, width),
+    ...(verdict.kind === 'won' ? wrap(spec.lesson, width) : []),
+  ]
 }
 
 function endsWrong(network: NetworkView): boolean {

@@ -34,8 +34,8 @@ export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'
   return [
     { label: `${paint('good', symbols.passed)} ${paint('bad', symbols.failed)}`, text: 'Passed, failed' },
     {
-      label: paint('star', `${symbols.star} ${symbols.noStar}`),
-      text: 'Star earned, not earned',
+      label: paint('star', `${symbols.star} ${symbols.noStar} ${symbols.challenge}`),
+      text: 'Star earned, missed; challenge won',
     },
     { label: `${symbols.empty} ${symbols.skipped}`, text: 'Nothing yet, skipped' },
   ]

@@ -18,10 +18,11 @@ import { getActiveTab } from '../../../../lib/ui/terminal/state/run.ts'
 import flood from '../../../../solutions/1-naive-broadcast/1-basic-broadcast/solution.ts'
 import { runPlan } from '../../../support/run.ts'
 import { violatedReport } from '../../reports.ts'
-import { debriefedReport, gradeEvents } from '../fakes.ts'
+import { debriefedReport, fakeServices, gradeEvents } from '../fakes.ts'
 import { flushPromises, startSession, toKeys } from '../start-session.ts'
 
 const playground: PlaygroundServices = {
+  ...fakeServices().playground,
   load: async (task) => ({
     task,
     grader,

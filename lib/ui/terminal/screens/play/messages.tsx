@@ -4,6 +4,7 @@ import { localizeCommands } from '../../../../course/launcher.ts'
 import { getExitReason } from '../../../../grading/report/exit-reason.ts'
 import { describeAction } from '../../../format/actions.ts'
 import { sanitize } from '../../../format/text.ts'
+import { describeBrokenRule } from '../../../models/report/challenge-wording.ts'
 import { Pane } from '../../components/pane.tsx'
 import { Paragraph } from '../../components/text.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
@@ -21,6 +22,7 @@ import {
 } from '../../state/play.ts'
 import { getFaults } from '../../state/play-reduce.ts'
 import { listUserActions } from './action-log.ts'
+import { suggestChallengeStep } from './challenge.tsx'
 
 export function ErrorPane({ play }: { play: PlayState }) {
   const { paint } = useTheme()
@@ -56,7 +58,7 @@ function describeError(play: PlayState) {
       message: `A run can have at most ${formatMetric(end.limit)} ${end.cap}. If it was short, look for a message or timer storm.`,
       advice: 'Press r to rewind and try something else, or type :save to save the plan.',
     }
-  const advice = `Your actions are kept. Press r to rewind${play.isReference ? '' : ', or fix the file and save it'}.`
+  const advice = `Your actions are kept. Press r to rewind${play.isReference || play.challenge ? '' : ', or fix the file and save it'}.`
   return { title: 'The program stopped', message, advice }
 }
 
@@ -96,6 +98,10 @@ function describeFeedback(feedback: PlayFeedback, nodes: string[]): string {
       return 'The run stopped here. Press r to rewind first.'
     case 'rejected':
       return feedback.message
+    case 'hint':
+      return `Hint: ${feedback.text} (:show plays a solution.)`
+    case 'illegal':
+      return `${describeBrokenRule(feedback.rule)} Type :undo or :retry to take one back.`
     case 'saved':
       return `Wrote ${feedback.file}. Run: ${localizeCommands(feedback.command)}`
     case 'reloaded':
@@ -118,7 +124,8 @@ function describeRun({ end, agreement, messagesPerOperation }: RunSummary): stri
 }
 
 function suggestNextStep(play: PlayState, isScreenReader: boolean): string {
-  const { plan, hasTraffic, reached } = play
+  const { plan, hasTraffic, reached, challenge } = play
+  if (challenge) return suggestChallengeStep({ play, challenge })
   const node = getSelectedNode(play)
   const isQuiet = !hasTraffic && plan.chart?.kind !== 'members'
   if (isScreenReader) return 'Press space to advance 1 s, or : to list every action.'

@@ -4,6 +4,7 @@ import { hardWrap } from '../../../format/text.ts'
 import { hasReplicaState } from '../../../models/cluster/network-view.ts'
 import { formatValueLabel } from '../../../models/cluster/propagation.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
+import { renderListing } from '../../../text/viewer/program-listing.ts'
 import { Pane } from '../../components/pane.tsx'
 import { ScrollText } from '../../components/scroll-view.tsx'
 import { Lines, Paragraph } from '../../components/text.tsx'
@@ -22,6 +23,14 @@ export function TabPanes({ play }: { play: PlayState }) {
   const { viewer, tab } = play
   if (!viewer) return <Pane>{!play.error && <Text>Starting the cluster.</Text>}</Pane>
   switch (tab) {
+    case 'Program': {
+      const listing = play.challenge?.listing
+      return (
+        <Pane title="The program, without its comments" isFocused>
+          <ScrollText render={(style) => (listing ? renderListing(listing, style) : [])} />
+        </Pane>
+      )
+    }
     case 'Cluster':
       return (
         <>

@@ -7,16 +7,26 @@ import { Screen, StatusLine, Tabs } from '../../components/screen.tsx'
 import { type Theme, useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
 import { listKeyHints } from '../../keys/keymap.ts'
-import { listClusterBindings } from '../../keys/play.ts'
+import { listUpperBindings } from '../../keys/play.ts'
 import { TimeAxis } from '../../panes/playback-bar.tsx'
 import type { AppState } from '../../state/app.ts'
-import { getClock, hasError, isClockRunning, listPlayTabs, type PlayState } from '../../state/play.ts'
+import {
+  getClock,
+  getVerdict,
+  hasError,
+  isClockRunning,
+  listPlayTabs,
+  type PlayState,
+} from '../../state/play.ts'
+import { getShownViewer } from '../../state/play-challenge.ts'
+import { ChallengeBrief, ChallengeLog, formatChallengeTitle, formatScore } from './challenge.tsx'
 import { ErrorPane, Feedback } from './messages.tsx'
 import { RecentActions, TabPanes } from './panes.tsx'
 import { PickerPane } from './picker-pane.tsx'
 import { formatClusterStatus, formatFaultList, listFaultLabels } from './status.ts'
 
 const minRowsForHistory = 22
+const minRoomyChallengeRows = 32
 
 export function PlayScreen({ state }: { state: AppState }) {
   const theme = useTheme()
@@ -24,28 +34,39 @@ export function PlayScreen({ state }: { state: AppState }) {
   const { play, isScreenReader } = state
   if (!play) return null
   const { paint, symbols } = theme
-  const { task, viewer, picker, isReference } = play
-  const title = `Playground${symbols.separator}${task.number} ${task.title}`
+  const { task, viewer, picker, isReference, challenge } = play
+  const name =
+    columns < 60 ? `Play ${task.number}` : `Playground${symbols.separator}${task.number} ${task.title}`
+  const title = challenge ? formatChallengeTitle({ play, challenge }, theme) : name
+  const score = challenge ? formatScore({ play, challenge }, theme) + symbols.separator : ''
+  const hasWon = getVerdict(play)?.kind === 'won'
   const faults = listFaultLabels(play)
   const clusterStatus = viewer ? formatClusterStatus(viewer, theme, columns < 70) : ''
   // The status line's padding and gap take 4 columns.
   const faultList = formatFaultList(faults, columns - 4 - measureWidth(clusterStatus), symbols.separator)
-  const isRoomy = rows >= minRowsForHistory
-  const clusterKeys = listClusterBindings(play).map(({ enabled: _, ...binding }) => binding)
+  // A challenge needs rows for its goal, and its table shows the same faults.
+  const isRoomy = rows >= (challenge ? minRoomyChallengeRows : minRowsForHistory)
+  const showsActions = !picker && play.tab === 'Cluster' && !hasError(play)
+  const clusterKeys = listUpperBindings(state, play).map(({ enabled: _, ...binding }) => binding)
   return (
-    <Screen title={columns < 60 ? `Play ${task.number}` : title} status={formatClock(play, theme)}>
+    <Screen title={title} status={score + formatClock(play, theme)}>
+      {challenge && <ChallengeBrief play={play} challenge={challenge} />}
       <Box height={1} flexShrink={0} justifyContent="space-between" paddingRight={1} overflowY="hidden">
         <Tabs names={listPlayTabs(play)} selected={play.tab} />
-        {(columns >= 80 || isScreenReader) && (
+        {!challenge && (columns >= 80 || isScreenReader) && (
           <Text>{paint('quiet', isReference ? 'reference solution' : 'your program')}</Text>
         )}
       </Box>
       <Box flexGrow={1} flexBasis={0} overflowY="hidden">
-        {picker ? <PickerPane state={state} play={play} picker={picker} /> : <TabPanes play={play} />}
+        {picker ? (
+          <PickerPane state={state} play={play} picker={picker} />
+        ) : (
+          <TabPanes play={{ ...play, viewer: getShownViewer(play) }} />
+        )}
       </Box>
       {!picker && <ErrorPane play={play} />}
-      {!picker && isRoomy && play.tab === 'Cluster' && !hasError(play) && <RecentActions play={play} />}
-      {viewer && (
+      {showsActions && (isRoomy ? <RecentActions play={play} /> : challenge && <ChallengeLog play={play} />)}
+      {viewer && (!challenge || isRoomy || isScreenReader) && (
         <StatusLine
           left={faults.length === 0 ? 'No faults' : paint('warn', faultList)}
           right={clusterStatus}
@@ -53,7 +74,7 @@ export function PlayScreen({ state }: { state: AppState }) {
       )}
       {viewer && isRoomy && <TimeAxis viewer={{ ...viewer, timeline: buildTimeline([0, play.reached]) }} />}
       {state.notice === '' && <Feedback play={play} isScreenReader={isScreenReader} />}
-      {!picker && rows >= 16 && <Footer hints={listKeyHints({ bindings: clusterKeys }, state)} />}
+      {!picker && !hasWon && rows >= 16 && <Footer hints={listKeyHints({ bindings: clusterKeys }, state)} />}
     </Screen>
   )
 }

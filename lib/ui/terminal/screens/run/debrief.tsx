@@ -64,7 +64,7 @@ function renderMissedStars(report: Report, style: RenderOptions): string[] {
 }
 
 function renderNextSteps(
-  { findings, question, isComparable, completesTrack, next }: Debrief,
+  { findings, challenge, question, isComparable, completesTrack, next }: Debrief,
   { width, paint }: RenderOptions,
 ) {
   const renderStep = (key: string, label: string, text: string) =>
@@ -75,6 +75,7 @@ function renderNextSteps(
     : []
   const hasDemo = findings.kind === 'measured' && findings.demo === 'lost-write'
   return [
+    ...(challenge ? renderStep('a', 'Challenge', 'Play the network, and break your own program') : []),
     ...(hasDemo ? renderStep('l', 'Lost write', 'Step through a bigger race on the reference store') : []),
     ...(question === '' ? [] : renderStep('s', 'Interview', question)),
     ...(completesTrack ? ending : comparison),

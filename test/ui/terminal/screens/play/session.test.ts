@@ -18,7 +18,7 @@ import flood from '../../../../../solutions/1-naive-broadcast/1-basic-broadcast/
 import retry from '../../../../../solutions/1-naive-broadcast/5-partition-healing/variants/batched-acks.ts'
 import type { ProgramMain } from '../../../../support/in-process-program.ts'
 import { runPlan } from '../../../../support/run.ts'
-import { manualClock } from '../../fakes.ts'
+import { fakeServices, manualClock } from '../../fakes.ts'
 import { flushPromises, startSession, toKeys } from '../../start-session.ts'
 
 const throwOnBroadcast: ProgramMain = (node) => {
@@ -44,6 +44,7 @@ async function startPlayground(
     delay: Promise.resolve(),
   }
   const playground: PlaygroundServices = {
+    ...fakeServices().playground,
     load: async (task, run) => ({
       task,
       grader,

@@ -1,0 +1,49 @@
+import { attack, type Challenge, leavesGap, notMet } from '#challenges'
+import { fail, format, type Run, step } from '#checks'
+import { lineTopology, rectangularGridTopology, ringTopology } from '#scenarios'
+
+const { send, wait, drop } = attack
+const broadcast = { type: 'broadcast' }
+const read = { type: 'read' }
+const joinEnds = { type: 'topology', topology: ringTopology(3) }
+
+export const challenges: Challenge[] = [
+  {
+    slug: 'one-left-out',
+    goal: 'Make exactly one node miss a value for good.',
+    cluster: rectangularGridTopology(6, 3),
+    requests: [broadcast],
+    faults: { drop: 3 },
+    evaluate: leavesGap(({ missing }) => missing.length > 1 && 'the goal is exactly one node'),
+    hint: 'A node can get a copy from each of its neighbors. Which nodes have the fewest neighbors?',
+    lesson:
+      "A flood's spare copies hide most losses, but nothing replaces the last one. Task 1.3 keeps gossiping, so a later round repairs any loss.",
+    attacks: (nodes) =>
+      nodes.slice(1).map((victim) => [send('n1', broadcast), drop(victim), drop(victim), drop(victim)]),
+  },
+  {
+    slug: 'no-dedup',
+    program: 'mistakes/no-dedup.ts',
+    goal: 'Make the nodes keep sending messages long after the last request.',
+    cluster: lineTopology(3),
+    requests: [broadcast, read, joinEnds],
+    faults: {},
+    evaluate: keepsSending,
+    shows: 'traffic',
+    hint: "On a line, a value stops at the ends. A topology request changes a node's neighbors.",
+    lesson:
+      'The program forwards every copy, even of a value that it has seen, so a value circles a cycle forever. Deduplicate before forwarding, as in task 1.1.',
+    attacks: () => [[send('n1', joinEnds), send('n3', joinEnds), wait(1000), send('n1', broadcast)]],
+  },
+]
+
+function keepsSending(run: Run) {
+  const last = run.messages().at(-1)?.event
+  if (last === undefined || last.at < run.endsAt - 1000)
+    return notMet(`The traffic stopped after ${format.count(run.messages().length, 'message')}.`)
+  return fail({
+    reason: 'message-storm',
+    message: `${format.count(run.requests('broadcast').length, 'broadcast')} caused ${format.count(run.messages().length, 'message')}, and the nodes are still sending.`,
+    steps: [step.event(last, `${last.src} sent another message.`)],
+  })
+}

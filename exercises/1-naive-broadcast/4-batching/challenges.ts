@@ -1,0 +1,28 @@
+import { attack, type Challenge, leavesGap } from '#challenges'
+import { lineTopology } from '#scenarios'
+
+const { send, wait, crash } = attack
+const broadcast = { type: 'broadcast' }
+
+export const challenges: Challenge[] = [
+  {
+    slug: 'lost-buffer',
+    goal: 'Make a live node miss an acknowledged value, although no message is dropped.',
+    cluster: lineTopology(4),
+    // A delay this long leaves time to see where a value is waiting.
+    setup: [{ type: 'configure', max_batch: 10, max_delay_ms: 2000 }],
+    requests: [broadcast],
+    faults: { crash: 1 },
+    evaluate: leavesGap(({ value }, run) => {
+      const dropped = run.forwards({ carrying: value, droppedBy: 'crashed' })[0]?.event
+      return dropped && `${dropped.src}'s message was dropped, because ${dropped.dest} was down`
+    }),
+    hint: 'Each node holds a value for up to 2 s before it forwards it. Where is the value during that time?',
+    lesson:
+      "A buffer is only in memory, so a crash loses whatever hasn't been flushed. A longer delay saves messages, but widens that window. A write-ahead log closes it.",
+    attacks: (nodes) =>
+      nodes.flatMap((relay) =>
+        [1000, 3000, 2000, 0].map((ms) => [send('n1', broadcast), wait(ms), crash(relay)]),
+      ),
+  },
+]

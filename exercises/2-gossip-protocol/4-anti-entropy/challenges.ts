@@ -1,0 +1,66 @@
+import { attack, type Challenge, leavesGap, notMet } from '#challenges'
+import { fail, format, type Run, step, sum } from '#checks'
+import { getBodyBytes } from '#trace'
+
+const { send, wait, restart, partition } = attack
+const broadcast = { type: 'broadcast' }
+const read = { type: 'read' }
+const broadcastLarge = { type: 'broadcast', message: 'a 4 kB value '.padEnd(4000, '.') }
+
+const minAgeMs = 3000
+const idleMs = 5000
+const maxIdleRate = 2000
+
+export const challenges: Challenge[] = [
+  {
+    slug: 'only-copy',
+    goal: 'Make a value vanish from the whole cluster, at least 3 s after it was acknowledged.',
+    cluster: 4,
+    requests: [broadcast],
+    faults: { restart: 1, partition: 1 },
+    evaluate: leavesGap(({ value, write, holders }, run) => {
+      if (holders.length > 0) return 'other nodes have it'
+      const ends = run.nodes
+        .flatMap((node) => run.replicas.spansOf(node, value))
+        .map(({ endEvent }) => endEvent?.at ?? 0)
+      const ageMs = Math.max(write.replyEvent.at, ...ends) - write.replyEvent.at
+      return ageMs < minAgeMs && `it lasted only ${format.time(ageMs)}`
+    }),
+    hint: 'Anti-entropy restores a value from any other copy. How could there still be only one copy after 3 s?',
+    lesson:
+      "Anti-entropy repairs from a surviving copy, and the ack didn't wait for a second one. A write quorum does, at the price of rejecting writes on a node that is cut off.",
+    attacks: () => [[partition('n1'), send('n1', broadcast), wait(4000), restart('n1')]],
+  },
+  {
+    slug: 'always-full-state',
+    program: 'mistakes/always-full-state.ts',
+    goal: 'Make each node send over 2,000 bytes/s on average, while all nodes are in sync.',
+    cluster: 3,
+    requests: [broadcast, read, { type: 'digest' }, broadcastLarge],
+    faults: { partition: 1, restart: 1 },
+    evaluate: wastesBandwidth,
+    shows: 'traffic',
+    hint: 'No fault is needed. Look at what an exchange contains when the digests match.',
+    lesson:
+      'Every exchange carries the whole set along with its digest, so idle traffic grows with the data. Send the digest first, and the values only on a mismatch, as in task 2.4.',
+    attacks: () => [[send('n1', broadcastLarge)]],
+  },
+]
+
+function wastesBandwidth(run: Run) {
+  const since = run.endsAt - idleMs
+  const idle = run.messages().filter(({ event }) => event.at >= since)
+  const isInSync = [...run.replicas.stored].every((value) =>
+    [0, run.nodes.length].includes(run.replicas.nodesMissing(value).length),
+  )
+  if (!isInSync || run.events('learn').some(({ at }) => at >= since))
+    return notMet("The nodes weren't in sync yet.")
+  const rate = sum(idle.map(({ event }) => getBodyBytes(event.body))) / run.nodes.length / (idleMs / 1000)
+  const message = `With nothing left to repair, each node sent ${format.number(Math.round(rate))} bytes/s on average.`
+  if (rate <= maxIdleRate) return notMet(message)
+  return fail({
+    reason: 'idle-traffic-too-high',
+    message,
+    steps: idle.slice(-1).map((sent) => step.sent(sent)),
+  })
+}

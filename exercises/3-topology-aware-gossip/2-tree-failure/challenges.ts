@@ -1,0 +1,41 @@
+import { attack, type Challenge, leavesGap, listPairs } from '#challenges'
+import { fullMeshTopology } from '#scenarios'
+
+const { send, wait, crash, drop } = attack
+const broadcast = { type: 'broadcast' }
+
+export const challenges: Challenge[] = [
+  {
+    slug: 'lost-twice',
+    goal: 'Make a node miss a value for good, although no node crashes.',
+    cluster: fullMeshTopology(5),
+    requests: [broadcast],
+    faults: { drop: 3 },
+    evaluate: leavesGap(() => undefined),
+    hint: "Drop a leaf's copy, and watch what the program sends that leaf next.",
+    lesson:
+      'A fallback is built for crashed nodes, and it gives up after a fixed number of messages. Task 3.3 adds gossip, which never stops trying.',
+    attacks: (nodes) =>
+      listPairs(nodes).map(([origin, victim]) => [
+        send(origin, broadcast),
+        drop(victim),
+        drop(victim),
+        drop(victim),
+      ]),
+  },
+  {
+    slug: 'premature-ack',
+    program: 'mistakes/premature-ack.ts',
+    goal: "Make a live node miss a value for good, while the value's origin stays up.",
+    cluster: fullMeshTopology(5),
+    requests: [broadcast],
+    faults: { crash: 2 },
+    evaluate: leavesGap(
+      ({ write, holders }) => !holders.includes(write.node) && `its origin, ${write.node}, must stay up`,
+    ),
+    hint: 'The path from n3 to n4 has two relays. A relay that times out sends the value directly, 500 ms later. Does any other node know that it has to?',
+    lesson:
+      'A relay acked before the nodes behind it had the value, so the origin stopped waiting, and the fallback died with the relay. Use end-to-end acks, as in task 3.2.',
+    attacks: () => [[crash('n2'), wait(1000), send('n3', broadcast), wait(300), crash('n1')]],
+  },
+]

@@ -1,0 +1,93 @@
+import { attack, type Challenge, notMet } from '#challenges'
+import { fail, failRequest, format, type Run, step } from '#checks'
+
+const { send, wait, partition } = attack
+const read = { type: 'read' }
+const add = { type: 'add', element: 'milk' }
+const remove = { type: 'remove', element: 'milk' }
+
+const minGapMs = 3000
+
+export const challenges: Challenge[] = [
+  {
+    slug: 'late-tombstone',
+    goal: 'Make "milk" disappear from a node after you add it there, with no remove since 3 s before that add.',
+    cluster: 3,
+    requests: [add, remove, read],
+    faults: { partition: 1 },
+    evaluate: losesLaterAdd,
+    shows: 'requests',
+    hint: "A tombstone beats every add, even a later one. What if a node hasn't heard of the tombstone yet?",
+    lesson:
+      "A 2P-Set's tombstone cancels every add of its element, even one that the remove never saw. The OR-Set in task 5.3 tags each add, so a new one survives.",
+    attacks: () => [
+      [
+        partition('n3'),
+        send('n1', add),
+        wait(1000),
+        send('n1', remove),
+        wait(4000),
+        send('n3', add),
+        wait(1000),
+      ],
+    ],
+  },
+  {
+    slug: 'zombie',
+    program: 'references/expiring-tombstones.ts',
+    goal: 'Remove "milk", and make it come back on every node without adding it again.',
+    cluster: 3,
+    requests: [add, remove, read],
+    faults: { partition: 1 },
+    evaluate: resurrects,
+    hint: 'This program purges a tombstone after 5 s. What if a replica is away for longer than that?',
+    lesson:
+      "Once the tombstone had expired, a stale replica's copy looked like a new add. Cassandra calls this a zombie. Repair every replica within the grace period, or rebuild it.",
+    source: {
+      title: 'Tombstones in Cassandra',
+      url: 'https://cassandra.apache.org/doc/latest/cassandra/managing/operating/compaction/tombstones.html',
+    },
+    attacks: () => [[send('n1', add), wait(1000), partition('n3'), send('n1', remove), wait(7000)]],
+  },
+]
+
+function* losesLaterAdd(run: Run) {
+  const removal = run.exchanges('remove').at(-1)
+  if (removal === undefined) {
+    yield notMet('No remove was acknowledged.')
+    return
+  }
+  for (const write of run
+    .exchanges('add')
+    .filter(({ at }) => at > removal.at)
+    .toReversed()) {
+    const loss = run.events('forget').find(({ node, at }) => node === write.node && at > write.at)
+    const delay = format.time(write.at - removal.at)
+    if (loss === undefined)
+      yield notMet(`"milk" didn't appear and then disappear on ${write.node} after that add.`)
+    else if (write.at - removal.at < minGapMs)
+      yield notMet(`${write.node} lost "milk", but the add came only ${delay} after the remove.`)
+    else
+      yield failRequest(write.operation, {
+        reason: 'add-lost',
+        message: `${write.node} accepted "milk" ${delay} after the last remove, and dropped it at ${format.time(loss.at)}.`,
+        steps: [step.replied(removal.operation)],
+      })
+  }
+  yield notMet('No add came after the last remove.')
+}
+
+function resurrects(run: Run) {
+  const last = run.exchanges('add', 'remove').at(-1)
+  if (last?.request.type !== 'remove') return notMet('The last acknowledged update must be a remove.')
+  const revival = run.events('learn').findLast(({ node, at }) => node === last.node && at > last.at)
+  if (!revival || run.replicas.nodesMissing('milk').length > 0)
+    return notMet('The tombstone reached every node, and "milk" stayed removed.')
+  return fail({
+    reason: 'element-resurrected',
+    message: `${last.node} removed "milk" at ${format.time(last.at)}, and now every node has it.`,
+    value: 'milk',
+    nodes: run.nodes,
+    steps: [step.requested(last.operation), step.stateChanged(revival)],
+  })
+}

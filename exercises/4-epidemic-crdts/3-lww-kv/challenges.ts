@@ -1,0 +1,107 @@
+import { attack, type Challenge, notMet } from '#challenges'
+import { fail, failRequest, format, type Run, step, sum } from '#checks'
+import { getStoreHistory } from '#stores'
+import { findStoreWrites } from '#trace'
+
+const { send, wait, partition, skew } = attack
+const write = { type: 'write', key: 'x' }
+const readKey = { type: 'kv_read', key: 'x' }
+const merge = (value: string, ts: number, node: string) => ({
+  type: 'kv_merge',
+  entries: { x: { value, ts, node } },
+})
+const [red, green, blue] = [merge('red', 100, 'n1'), merge('green', 200, 'n2'), merge('blue', 100, 'n3')]
+
+const minGapMs = 3000
+
+export const challenges: Challenge[] = [
+  {
+    slug: 'older-wins',
+    goal: 'Make an acknowledged write lose to one that was made at least 3 s earlier.',
+    cluster: 3,
+    requests: [write, readKey],
+    faults: { skew: 1, partition: 1 },
+    evaluate: losesToOlderWrite,
+    hint: "A node beats any timestamp that it has seen, however far ahead it is. What about one that it hasn't seen?",
+    lesson:
+      'Neither write had seen the other, so only the clocks decided, and one was wrong. The version vectors in task 4.4 detect such a conflict, and keep both writes.',
+    attacks: () => [
+      [skew('n1', 60_000), partition('n1'), send('n1', write), wait(4000), send('n2', write), wait(1000)],
+    ],
+  },
+  {
+    slug: 'unwritable-key',
+    program: 'mistakes/wall-clock-only.ts',
+    goal: 'Make a node acknowledge a write and never store it, at a time when every clock is correct.',
+    cluster: 3,
+    requests: [write, readKey],
+    faults: { skew: 2 },
+    evaluate: ignoresWrite,
+    hint: 'A clock can be set right again. A timestamp that it has already issued cannot.',
+    lesson:
+      'An entry from the future beats every write until real time catches up, long after the clock is fixed. Stamp each write above the entry that it replaces, as in task 4.3.',
+    source: {
+      title: 'The trouble with timestamps',
+      url: 'https://aphyr.com/posts/299-the-trouble-with-timestamps',
+    },
+    attacks: () => [
+      [skew('n1', 60_000), send('n1', write), wait(1000), skew('n1', -60_000), wait(2000), send('n2', write)],
+    ],
+  },
+  {
+    slug: 'no-tie-breaker',
+    program: 'mistakes/no-tie-breaker.ts',
+    goal: 'Make the nodes disagree about x for good.',
+    cluster: 3,
+    requests: [write, readKey, red, green, blue],
+    faults: { partition: 1 },
+    evaluate: neverConverges,
+    hint: 'Read the condition in merge. For which two entries is it false in both directions?',
+    lesson:
+      'With equal timestamps, each node keeps the entry that it got first, so gossip changes nothing. Break ties by node ID, as in task 4.3.',
+    attacks: () => [[send('n1', red), send('n3', blue)]],
+  },
+]
+
+const findAckedWrites = (run: Run) =>
+  findStoreWrites(run.index, { writeType: 'write', readType: 'kv_read' }).filter(
+    ({ acknowledged }) => acknowledged,
+  )
+
+function losesToOlderWrite(run: Run) {
+  const writes = findAckedWrites(run)
+  const last = writes.at(-1)
+  const winner = writes.findLast(({ entryId }) => run.replicas.nodesMissing(entryId).length === 0)
+  if (!last || writes.length < 2) return notMet('The goal needs two acknowledged writes.')
+  if (winner === undefined) return notMet('No write ended up on every node.')
+  if (winner === last) return notMet(`The latest write, x = ${format.value(last.value)}, won on every node.`)
+  const gapMs = last.received.at - winner.received.at
+  const message = `x = ${format.value(last.value)} at ${last.node} lost to x = ${format.value(winner.value)}, which ${winner.node} wrote ${format.time(gapMs)} earlier.`
+  if (gapMs < minGapMs) return notMet(`${message} It must be at least 3 s.`)
+  return failRequest(last.operation, { reason: 'write-lost', message, value: last.entryId })
+}
+
+function* ignoresWrite(run: Run) {
+  for (const { node, value, entryId, received, operation } of findAckedWrites(run).toReversed()) {
+    if (run.replicas.learned(entryId).size > 0) continue
+    const jumps = run.events('clock').filter(({ id }) => id < received.id)
+    const skewed = run.nodes.find(
+      (other) => sum(jumps.map((jump) => (jump.node === other ? jump.stepMs : 0))) !== 0,
+    )
+    const summary = `${node} acknowledged x = ${format.value(value)} and never stored it`
+    if (skewed) yield notMet(`${summary}, but the clock of ${skewed} was wrong at the time.`)
+    else yield failRequest(operation, { reason: 'write-ignored', message: `${summary}.`, value: entryId })
+  }
+  yield notMet('Every acknowledged write was stored, at least for a moment.')
+}
+
+function neverConverges(run: Run) {
+  const [first, ...others] = run.nodes.flatMap((node) => getStoreHistory(run).entryAt(node, 'x') ?? [])
+  const rival = others.find(({ entryId }) => entryId !== first?.entryId)
+  if (!first || !rival) return notMet('The nodes agree about x.')
+  return fail({
+    reason: 'not-converged',
+    message: `${first.startEvent.node} still has ${format.value(first.value)}, and ${rival.startEvent.node} still has ${format.value(rival.value)}.`,
+    steps: [first, rival].map(({ startEvent }) => step.stateChanged(startEvent)),
+  })
+}

@@ -1,0 +1,54 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { findPackageRoot } from '../../course/track/root.ts'
+import type { Task } from '../../course/track/task.ts'
+import { getTaskProgress, readProgress } from '../../course/workspace/progress.ts'
+import { taskFilePath, type Workspace } from '../../course/workspace/workspace.ts'
+import { prepareChallenge, requireChallenge } from '../../grading/challenges/prepare.ts'
+import { createChallengePlan } from '../../grading/challenges/rules.ts'
+import { loadGrader } from '../../grading/grader/load-grader.ts'
+import { outlineSource } from '../../runtime/recording/outline-source.ts'
+import type { Sandbox } from '../../runtime/sandbox/sandbox.ts'
+import type { ChallengeRequest } from '../../ui/terminal/effects/services.ts'
+import type { PlaygroundSetup } from '../../ui/terminal/state/play.ts'
+
+/** Finds a solution, and sets up the playground on the program that it breaks. Throws a UserError if there's no challenge. */
+export async function loadChallenge(
+  task: Task,
+  request: ChallengeRequest,
+  workspace: Workspace,
+  sandbox: Sandbox,
+): Promise<PlaygroundSetup> {
+  const grader = await loadGrader(findPackageRoot(), task)
+  const spec = requireChallenge(task, grader, request.slug)
+  const ownFile = request.isReference ? undefined : (request.ownFile ?? findPassedProgram(task, workspace))
+  const prepared = await prepareChallenge(spec, { task, grader, ownFile, sandbox, signal: request.signal })
+  const { kind, file } = prepared.program
+  const text = kind === 'example' ? readFileSync(file, 'utf8') : undefined
+  const plan = createChallengePlan(grader, spec)
+  return {
+    task,
+    grader,
+    plan,
+    at: plan.until,
+    ownFile: kind === 'own' ? file : undefined,
+    referenceFile: file,
+    isReference: kind !== 'own',
+    isStub: false,
+    isPlaying: false,
+    hasTraffic: false,
+    challenge: {
+      ...prepared,
+      ownFile,
+      listing: text === undefined ? undefined : { text, outline: outlineSource(text) },
+      isJudging: false,
+      isDemo: false,
+    },
+  }
+}
+
+/** A program that doesn't pass would break without any help. */
+function findPassedProgram(task: Task, workspace: Workspace): string | undefined {
+  const { status, setback } = getTaskProgress(readProgress(workspace), task)
+  const file = taskFilePath(workspace, task)
+  return status === 'passed' && setback === undefined && existsSync(file) ? file : undefined
+}

@@ -1,0 +1,54 @@
+import type { Trace } from '../../simulator/trace/trace.ts'
+import { applyRule } from '../checks/finding.ts'
+import { Run } from '../checks/run.ts'
+import type { Challenge } from '../grader/challenge.ts'
+import type { Grader } from '../grader/grader.ts'
+import type { PlanReplay } from '../playground/replay-plan.ts'
+import { toFailureDetails } from '../report/failure-details.ts'
+import type { CheckResult } from '../report/report.ts'
+import { type BrokenRule, countMoves, findBrokenRule } from './rules.ts'
+
+export type ChallengeVerdict =
+  /** `symptom` is the goal, as a failed check that the viewer can show. */
+  | { kind: 'won'; moves: number; symptom: CheckResult }
+  | { kind: 'survived'; reason: string }
+  | { kind: 'illegal'; rule: BrokenRule }
+  /** The program threw or hit a limit, so there's no telling whether it would have recovered. */
+  | { kind: 'stopped' }
+
+/** `challenge` is set if the plan was saved in one, and the program builds. */
+export type JudgedReplay = PlanReplay & { challenge?: { spec: Challenge; verdict: ChallengeVerdict } }
+
+/** Judges a run whose plan includes the recovery; see `addRecovery`. */
+export function judgeChallenge(grader: Grader, challenge: Challenge, trace: Trace): ChallengeVerdict {
+  const rule = findBrokenRule(grader, challenge, trace.plan)
+  if (rule) return { kind: 'illegal', rule }
+  if (trace.end.kind !== 'finished') return { kind: 'stopped' }
+  const run = new Run(trace)
+  // An unreadable replica looks empty, which would pass for a lost value.
+  const [unreadable] = run.events('unreadable')
+  if (unreadable)
+    return {
+      kind: 'survived',
+      reason: `The state of ${unreadable.node} couldn't be read: ${unreadable.detail}.`,
+    }
+  const finding = applyRule(challenge.evaluate, run)
+  switch (finding.kind) {
+    case 'holds':
+      return { kind: 'survived', reason: "The run doesn't show the symptom." }
+    case 'skipped':
+      return { kind: 'survived', reason: finding.skipReason }
+    case 'fails': {
+      const { slug: id, goal: name, shows = 'replicas' } = challenge
+      const symptom: CheckResult = {
+        id,
+        name,
+        status: 'failed',
+        required: true,
+        shows,
+        ...toFailureDetails(finding),
+      }
+      return { kind: 'won', moves: countMoves(trace.plan), symptom }
+    }
+  }
+}

@@ -1,0 +1,51 @@
+import type { Body } from '../../simulator/protocol/message.ts'
+import type { Topology } from '../../simulator/trace/plan.ts'
+import type { EvidenceKind, Rule } from '../checks/finding.ts'
+
+/** A puzzle in the playground: the learner injects faults until a program shows a symptom. */
+export type Challenge = {
+  /** Unique within the task. It names the challenge on the command line, in saved plans and in the journal. */
+  slug: string
+  /** A program in the task's solutions folder, such as "mistakes/no-dedup.ts". Without it, the learner's own runs. */
+  program?: string
+  /** One sentence that names the symptom, and doesn't say how to produce it. */
+  goal: string
+  /** A cluster size, or the topology of a task that has one. Up to seven nodes fit an 80×24 window. */
+  cluster: number | Topology
+  /** Requests that every node gets at the start. */
+  setup?: Body[]
+  /** The requests that the learner may send, any number of times. Required fields that are left out get fresh values. */
+  requests: Body[]
+  /** How many faults of each kind the learner may inject. Each is one move. */
+  faults: Partial<Record<MoveKind, number>>
+  /** How long the cluster gets to recover after the last action, in simulated ms. Defaults to 10 s. */
+  recoveryMs?: number
+  /** An ordinary rule: the learner wins if it fails. It can yield `notMet` to say what an attempt lacks. */
+  evaluate: Rule
+  /** What the table shows after a win. Defaults to the replicas. */
+  shows?: EvidenceKind
+  hint: string
+  /** Why the symptom appears, and the task or technique that fixes it. It must be true of every way to win. */
+  lesson: string
+  /** For a real kind of outage, something to read. */
+  source?: { title: string; url: string }
+  /** The attacks that the search tries, in order. They may have more steps than they need, because a winner is shrunk. */
+  attacks(nodes: string[]): Attack[]
+}
+
+/** A crashed node stays down, while a restarted one comes back empty. Healing and starting a node again are free. */
+export type MoveKind = 'crash' | 'restart' | 'partition' | 'drop' | 'skew'
+
+export type Attack = AttackStep[]
+
+export type AttackStep =
+  /** `request` is one of the challenge's requests. */
+  | { kind: 'send'; node: string; request: Body }
+  | { kind: 'wait'; ms: number }
+  | { kind: 'crash' | 'restart'; node: string }
+  /** Cuts `side` off from the other nodes. */
+  | { kind: 'partition'; side: string[] }
+  | { kind: 'heal' }
+  | { kind: 'skew'; node: string; ms: number }
+  /** Waits for the next message that would give `to`, or else any node, a new value, and drops it. */
+  | { kind: 'drop'; to: string | undefined }
