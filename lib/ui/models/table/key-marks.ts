@@ -35,7 +35,11 @@ export function judgeKey(
 ): KeyJudgment {
   const current = writes.filter((write) => listHolders(write, at).length > 0)
   const blamed = writes.find((write) => write === failure?.missing)
-  const expected = narrowCandidates(expectKey(network, key, at), current, blamed)
+  // This goal expects the write that came last in real time, whatever the timestamps say.
+  const expected: ExpectedKey =
+    blamed && failure?.result.reason === 'newest-write-lost'
+      ? { kind: 'all-of', entries: [blamed] }
+      : narrowCandidates(expectKey(network, key, at), current, blamed)
   const getChangedAt = () => writes.reduce((last, write) => Math.max(last, getLastChange(write, at)), 0)
   const isOverdue = at >= createDeadline(network, at)(getChangedAt)
 

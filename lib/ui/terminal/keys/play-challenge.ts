@@ -45,7 +45,7 @@ export function listChallengeBindings({ isScreenReader }: AppState, play: PlaySt
       label: hasWon ? '' : 'check',
       enabled: () => listActions(play.plan).length > 0 || 'Nothing has happened yet. Send a request first.',
     }),
-    bind('hint', 'play-hint', 'Show the hint', { label: hasWon ? '' : 'hint' }),
+    ...(hasWon ? [] : [bind('hint', 'play-hint', 'Show the hint', { label: 'hint' })]),
     bind('challenge', 'challenge', "Start this task's next challenge", {
       label: hasWon ? 'next challenge' : '',
       enabled: () => hasOthers || 'This task has no other challenge.',

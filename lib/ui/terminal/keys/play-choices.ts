@@ -80,7 +80,10 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
           .flatMap(({ message, src, dest, body }) => {
             const text = `${src} to ${dest}  ${formatBody(body)}`
             return [
-              { label: `Drop       ${text}`, intent: toIntent({ kind: 'drop-message', message }) },
+              {
+                label: `${challenge ? 'Drop' : 'Drop      '} ${text}`,
+                intent: toIntent({ kind: 'drop-message', message }),
+              },
               ...unlessChallenge({
                 label: `Duplicate  ${text}`,
                 intent: toIntent({ kind: 'duplicate-message', message }),

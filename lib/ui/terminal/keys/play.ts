@@ -13,6 +13,7 @@ import {
 } from './keymap.ts'
 import { listChallengeBindings, restrictToChallenge } from './play-challenge.ts'
 import { getPickerContent, toIntent } from './play-choices.ts'
+import { nextTask } from './run.ts'
 import { appKeys, back, bindSelection, scrollPages, scrollRows } from './shared-bindings.ts'
 
 const openPicker = (picker: Picker | undefined): Intent => ({ kind: 'play-picker', picker })
@@ -38,6 +39,7 @@ export function getPlayKeymap(state: AppState): Keymap {
   const bindings = [
     // The screen lists these above the footer.
     ...listUpperBindings(state, play).map(hideLabel),
+    ...(hasWon && play.from === 'run' ? [nextTask] : []),
     ...(hasWon ? listChallengeBindings(state, play) : []),
     ...listClockBindings(state, play).map((binding) => (hasWon ? hideLabel(binding) : binding)),
     bindPair('tab', 'play-tab', { label: 'view' }),

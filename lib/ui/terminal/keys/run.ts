@@ -28,7 +28,7 @@ import {
 } from './shared-bindings.ts'
 import { edit, grade, hint, playground, watch } from './task.ts'
 
-const nextTask = bind('nextTask', 'next-task', 'Open the next task', {
+export const nextTask = bind('nextTask', 'next-task', 'Open the next task', {
   label: 'next task',
   enabled: (state) => {
     const debrief = getDebrief(state.run)

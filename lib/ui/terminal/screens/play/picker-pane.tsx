@@ -16,8 +16,11 @@ type PickerPaneProps = { state: AppState; play: PlayState; picker: Picker }
 export function PickerPane({ state, play, picker }: PickerPaneProps) {
   if (picker.kind === 'editor') return <EditorPane editor={picker} node={getSelectedNode(play)} />
   const { title, caption, choices } = getPickerContent(play, picker)
-  const isCut = picker.kind === 'link' || picker.kind === 'partition'
-  const showsNetwork = isCut && state.size.columns >= minSideBySideColumns && !state.isScreenReader
+  const isAboutLinks =
+    picker.kind === 'link' ||
+    picker.kind === 'partition' ||
+    (picker.kind === 'message' && play.challenge !== undefined)
+  const showsNetwork = isAboutLinks && state.size.columns >= minSideBySideColumns && !state.isScreenReader
   return (
     <>
       <Pane title={title} isFocused>
