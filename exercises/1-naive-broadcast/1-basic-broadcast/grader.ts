@@ -15,7 +15,8 @@ import {
   trafficStopsAfterLastRequest,
 } from '../../shared/checks.ts'
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
-import { challenge } from '../challenge.ts'
+import { original } from '../original.ts'
+import { challenges } from './challenges.ts'
 import { limitsForwards, skipsSender } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -47,9 +48,10 @@ export default defineGrader({
     }),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
+  challenges,
   schedules,
   playground: { topology: lineTopology },
 })

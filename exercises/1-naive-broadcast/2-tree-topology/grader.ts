@@ -10,7 +10,8 @@ import {
   sendsOnlyToNeighbors,
 } from '../../shared/checks.ts'
 import { floodSchedules as schedules } from '../../shared/schedules.ts'
-import { challenge } from '../challenge.ts'
+import { original } from '../original.ts'
+import { challenges } from './challenges.ts'
 import { limitsForwards, limitsHops } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
@@ -41,8 +42,9 @@ export default defineGrader({
     star('hops', 'Every value arrives within 2 × radius hops', limitsHops, { shows: 'tree' }),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
+  challenges,
   schedules,
 })

@@ -10,9 +10,10 @@ import {
   readsOnlyWrittenValues,
   repliesAsDocumented,
 } from '../../shared/checks.ts'
+import { challenges } from './challenges.ts'
 import { healWithinMs, limitsPartitionTraffic, limitsRetryRate, replyWithinMs } from './checks.ts'
 import { debrief } from './debrief.ts'
-import { challenge, mistakes } from './mistakes.ts'
+import { mistakes, original } from './mistakes.ts'
 import { problem, scenarios, schedules } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
@@ -54,9 +55,10 @@ export default defineGrader({
     ),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
+  challenges,
   schedules,
   searchesWhileGrading: true,
   playground: { topology: lineTopology },

@@ -1,7 +1,7 @@
 import { check, checkAvailability, defineGrader, type Run } from '#checks'
 import { findUnreadableStore } from '#stores'
 import { prerequisite, protocolCheck, repliesAsDocumented } from '../../shared/checks.ts'
-import { challenge } from './challenge.ts'
+import { challenges } from './challenges.ts'
 import {
   catchesUpCheaply,
   convergesToTotal,
@@ -11,6 +11,7 @@ import {
 } from './checks.ts'
 import { debrief } from './debrief.ts'
 import { mistakes } from './mistakes.ts'
+import { original } from './original.ts'
 import { contract, problem, replySchemas, scenarios } from './scenarios.ts'
 
 const repliesInTime = (run: Run) => checkAvailability(run, replySchemas, replyWithinMs)
@@ -43,7 +44,8 @@ export default defineGrader({
     }),
   ],
   mistakes,
-  challenge,
+  original,
   problem,
   debrief,
+  challenges,
 })

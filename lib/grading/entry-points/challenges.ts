@@ -1,15 +1,5 @@
-// `#challenges`, an entry point for tasks that are based on a Maelstrom workload but have more rules.
+// `#challenges`, the entry point for a task's challenges.ts. CONTRIBUTING.md has an example.
 
-export type { Challenge } from '../challenges/challenge.ts'
-export {
-  broadcastDifferences,
-  createDifference,
-  extraRequests,
-  localReads,
-  nodeNumbering,
-  noServices,
-  oneWayAcks,
-  periodicGossip,
-  renamedReadField,
-  replyDeadline,
-} from '../challenges/differences.ts'
+export { attack, listPairs } from '../challenges/attack-steps.ts'
+export { leavesGap, notMet } from '../challenges/goals.ts'
+export type { Challenge } from '../grader/challenge.ts'

@@ -3,13 +3,14 @@ import type { Contract } from '../../simulator/protocol/contract.ts'
 import type { Body, Json } from '../../simulator/protocol/message.ts'
 import type { Rng } from '../../simulator/random.ts'
 import type { Latency, Plan, PlanDraft, ReplicaRules, Topology } from '../../simulator/trace/plan.ts'
-import type { Challenge } from '../challenges/challenge.ts'
 import type { EvidenceKind, Finding } from '../checks/finding.ts'
 import type { Mistake } from '../checks/mistakes/mistake.ts'
 import type { ReplySchemas } from '../checks/requests/replies.ts'
 import type { Run } from '../checks/run.ts'
+import type { OriginalChallenge } from '../original/challenge.ts'
 import type { ClientRequest } from '../scenarios/define-plans.ts'
 import type { FaultModel } from '../scenarios/fault-model.ts'
+import type { Challenge } from './challenge.ts'
 import type { DebriefSpec, Problem } from './lesson.ts'
 
 /** Defines how a task is graded, using only data and pure functions. */
@@ -25,9 +26,11 @@ export type Grader = {
   checks: Check[]
   /** Only the first mistake with evidence is reported, so list the most specific ones first. */
   mistakes: Mistake[]
-  challenge?: Challenge
+  original?: OriginalChallenge
   problem?: Problem
   debrief?: DebriefSpec
+  /** The first one is offered after a pass. */
+  challenges?: Challenge[]
   schedules?: ScheduleSpace
   /** Set if a program that passes every scenario must also pass a short search of `schedules`. */
   searchesWhileGrading?: true
