@@ -72,7 +72,8 @@ export function findJournalDamage(workspace: Workspace): JournalDamage | undefin
 function isDamaged(line: string): boolean {
   if (line.trim() === '') return false
   const { kind } = parseFields(line)
-  const isFromNewerVersion = typeof kind === 'string' && !['attempt', 'hint', 'solution'].includes(kind)
+  const isFromNewerVersion =
+    typeof kind === 'string' && !['attempt', 'hint', 'solution', 'challenge'].includes(kind)
   return !isFromNewerVersion && parseEntry(line) === undefined
 }
 

@@ -58,7 +58,7 @@ export class ReportFolder {
         if (owned.has(name) || lstatSync(file, { throwIfNoEntry: false }) === undefined) continue
         throw new UserError(
           'foreign-file',
-          `Can't write the report: ${file} exists and isn't part of a class report. Move it, or choose another folder with --report.`,
+          `Can't write the report: ${file} exists, and isn't part of a class report that this version can read. Move it, or choose another folder with --report.`,
         )
       }
       ensureFolder(join(this.path, recordsFolder))

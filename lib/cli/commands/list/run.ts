@@ -22,7 +22,7 @@ export async function run({ options, context }: ListInvocation): Promise<number>
 
 /** `file` is null outside of a workspace. `setback` is null unless the latest attempt failed or was inconclusive. */
 function toJson(track: Track, learner: Learner | undefined) {
-  return buildTrackEntries(track.tasks, learner).map(({ task, status, setback, stars }) => ({
+  return buildTrackEntries(track.tasks, learner).map(({ task, status, setback, stars, challenges = [] }) => ({
     task: task.number,
     slug: task.slug,
     title: task.title,
@@ -31,6 +31,7 @@ function toJson(track: Track, learner: Learner | undefined) {
     status,
     setback: setback ?? null,
     stars,
+    solvedChallenges: challenges,
     file: learner === undefined ? null : taskFilePath(learner.workspace, task),
   }))
 }

@@ -187,6 +187,9 @@ it('saves an attack that `replay` judges, and shows the win in the task list', a
   const fixed = await replay('--file', 'gossip-workspace/1-naive-broadcast/5-partition-healing.ts')
   expect(fixed).toMatchObject({ code: 0, stdout: expect.stringContaining("doesn't meet the goal") })
   await perform('g')
+  expect(JSON.parse((await runWorkbench(['list', '--json'], { cwd })).stdout)).toContainEqual(
+    expect.objectContaining({ task: '1.5', solvedChallenges: ['fire-and-forget'] }),
+  )
   expect((await runWorkbench(['list'], { cwd })).stdout).toMatch(/1\.5 .*\n?.*passed ⚑/)
 })
 
