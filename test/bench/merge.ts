@@ -17,7 +17,7 @@ import { formatMs, formatTarget, print } from './measure.ts'
 
 const shardCount = 50
 const maxMemoryBytes = 1e9
-const diskBytesPerLearner = 2e6
+const diskBytesPerLearner = 3e6
 
 /** Merges a synthetic class whose records are copies of real ones, and opens its overview in Chromium. */
 export async function benchMerge(root: string, classSize: number): Promise<void> {

@@ -31,7 +31,7 @@ export function parseExportName(name: string): ExportName | undefined {
 
 /** Returns undefined if the name has no ID. It also does if the name has two, since one may imitate a classmate's. */
 export function findAccount({ learner, platform, userId }: ExportName): ClassLearner['account'] {
-  if (platform === undefined || userId === undefined || /_\d+(_|$)/.test(learner)) return undefined
+  if (platform === undefined || userId === undefined || /_\d+_/.test(learner)) return undefined
   return { platform, id: userId }
 }
 
