@@ -1,4 +1,5 @@
 import { join, resolve } from 'node:path'
+import { setFlagsFromString } from 'node:v8'
 import { UserError } from '../../../common/user-error.ts'
 import { loadTrack } from '../../../course/track/load.ts'
 import { requireTask } from '../../../course/track/resolve-task.ts'
@@ -58,6 +59,8 @@ function openReport(cwd: string, name = 'class-report'): ReportFolder {
 
 /** Writes and prints the report, and returns the exit code. */
 async function publish(report: ReportFolder, manifest: ClassManifest, context: CliContext): Promise<number> {
+  // Each learner's pages become garbage at once, and V8 would let the heap grow to four times the live data.
+  setFlagsFromString('--heap-growing-percent=50')
   const overview = await writeClassReport(report, manifest, context.signal)
   // A large class can have more lines than a call can have arguments.
   for (const line of renderClassOverview(overview, context.style)) context.print(line)
