@@ -25,6 +25,7 @@ export const challenges: Challenge[] = [
     slug: 'no-dedup',
     program: 'mistakes/no-dedup.ts',
     goal: 'Make the nodes keep sending messages long after the last request.',
+    note: 'The topology request on offer links all three nodes to each other.',
     cluster: lineTopology(3),
     requests: [broadcast, read, joinEnds],
     faults: {},
@@ -32,7 +33,7 @@ export const challenges: Challenge[] = [
     shows: 'traffic',
     hint: "On a line, a value stops at the ends. A topology request changes a node's neighbors.",
     lesson:
-      'The program forwards every copy, even of a value that it has seen, so a value circles a cycle forever. Deduplicate before forwarding, as in task 1.1.',
+      'The program forwards every copy, even of a value that it has seen, so a value circles a cycle forever. Deduplicate before forwarding.',
     attacks: () => [[send('n1', joinEnds), send('n3', joinEnds), wait(1000), send('n1', broadcast)]],
   },
 ]

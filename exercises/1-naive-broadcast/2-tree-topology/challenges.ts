@@ -8,6 +8,7 @@ export const challenges: Challenge[] = [
   {
     slug: 'split-tree',
     goal: 'Make a value reach at least two live nodes, and miss at least two for good.',
+    note: 'To see the tree, broadcast a value and press space.',
     cluster: rectangularGridTopology(6, 3),
     requests: [broadcast],
     faults: { crash: 1 },

@@ -7,7 +7,7 @@ const broadcast = { type: 'broadcast' }
 export const challenges: Challenge[] = [
   {
     slug: 'no-neighbors',
-    goal: 'Make one live node miss a value for good, while another live node has it.',
+    goal: 'Make at least one live node miss a value for good, while another one has it.',
     cluster: rectangularGridTopology(6, 3),
     requests: [broadcast],
     faults: { crash: 2, drop: 3 },

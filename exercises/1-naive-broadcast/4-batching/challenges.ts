@@ -7,22 +7,24 @@ const broadcast = { type: 'broadcast' }
 export const challenges: Challenge[] = [
   {
     slug: 'lost-buffer',
-    goal: 'Make a live node miss an acknowledged value, although no message is dropped.',
+    goal: 'Make a live node miss a value for good, although its origin stays up and every message that carries it arrives.',
+    note: 'Every node was configured with a batch delay of 2 s.',
     cluster: lineTopology(4),
     // A delay this long leaves time to see where a value is waiting.
     setup: [{ type: 'configure', max_batch: 10, max_delay_ms: 2000 }],
     requests: [broadcast],
     faults: { crash: 1 },
-    evaluate: leavesGap(({ value }, run) => {
+    evaluate: leavesGap(({ value, write, holders }, run) => {
+      if (!holders.includes(write.node)) return `its origin, ${write.node}, must stay up`
       const dropped = run.forwards({ carrying: value, droppedBy: 'crashed' })[0]?.event
-      return dropped && `${dropped.src}'s message was dropped, because ${dropped.dest} was down`
+      return dropped && `${dropped.src}'s message didn't arrive, because ${dropped.dest} was down`
     }),
     hint: 'Each node holds a value for up to 2 s before it forwards it. Where is the value during that time?',
     lesson:
       "A buffer is only in memory, so a crash loses whatever hasn't been flushed. A longer delay saves messages, but widens that window. A write-ahead log closes it.",
     attacks: (nodes) =>
-      nodes.flatMap((relay) =>
-        [1000, 3000, 2000, 0].map((ms) => [send('n1', broadcast), wait(ms), crash(relay)]),
-      ),
+      nodes
+        .slice(1)
+        .flatMap((relay) => [1000, 3000, 2000].map((ms) => [send('n1', broadcast), wait(ms), crash(relay)])),
   },
 ]

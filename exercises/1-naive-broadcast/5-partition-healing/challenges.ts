@@ -49,7 +49,7 @@ export const challenges: Challenge[] = [
     }),
     hint: 'Count how many times the program sends each value. Does a later message make up for an earlier one?',
     lesson:
-      "The program sends each value once, so a working link doesn't mean that a node has caught up. Retry until the peer acks, or run anti-entropy, as in task 1.5.",
+      "A later value did arrive. The program sends each value once, so a working link doesn't mean that a node has caught up. Retry until the peer acks, or run anti-entropy.",
     attacks: () => [
       [partition('n3'), send('n1', broadcast), wait(1000), heal(), wait(1000), send('n1', broadcast)],
     ],

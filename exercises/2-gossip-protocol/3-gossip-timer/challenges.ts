@@ -9,12 +9,13 @@ export const challenges: Challenge[] = [
   {
     slug: 'read-goes-back',
     goal: "Make a value appear in one node's reads, then vanish, and then appear again.",
+    note: 'A node restarts with empty memory.',
     cluster: 4,
     requests: [broadcast, read],
     faults: { restart: 1, partition: 1 },
     evaluate: readsGoBack,
     shows: 'requests',
-    hint: 'A node comes back from a crash empty, and gossip needs a moment to refill it. No time passes while the clock is paused.',
+    hint: 'A node comes back from a crash empty, and gossip needs a moment to refill it. While the clock is paused, an action takes only 1 ms.',
     lesson:
       'A restarted node serves reads before it has caught up, which breaks the guarantee of monotonic reads. Keep the state on disk, or finish a sync with a peer before serving.',
     attacks: () => [
@@ -40,12 +41,12 @@ function* readsGoBack(run: Run) {
       const others = reads.filter((other) => other.node === gap.node && hasValue(other))
       const [before, after] = [others.findLast(({ at }) => at < gap.at), others.find(({ at }) => at > gap.at)]
       if (before === undefined) continue
-      const summary = `${gap.node} returned ${format.value(value)} at ${format.time(before.at)}, and not at ${format.time(gap.at)}`
+      const summary = `${gap.node} returned value ${format.value(value)}, and left it out of a read ${format.time(gap.at - before.at)} later`
       if (after === undefined) yield notMet(`${summary}, but no later read at ${gap.node} has it again.`)
       else
         yield failRequest(gap.operation, {
           reason: 'read-went-back',
-          message: `${summary}. By ${format.time(after.at)}, it was back.`,
+          message: `${summary}. After another ${format.time(after.at - gap.at)}, it was back.`,
         })
     }
   }

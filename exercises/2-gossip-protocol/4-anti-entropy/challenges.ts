@@ -5,7 +5,10 @@ import { getBodyBytes } from '#trace'
 const { send, wait, restart, partition } = attack
 const broadcast = { type: 'broadcast' }
 const read = { type: 'read' }
-const broadcastLarge = { type: 'broadcast', message: 'a 4 kB value '.padEnd(4000, '.') }
+const documents = ['A', 'B', 'C', 'D'].map((name) => ({
+  type: 'broadcast',
+  message: `document ${name} `.padEnd(350, '.'),
+}))
 
 const minAgeMs = 3000
 const idleMs = 5000
@@ -15,6 +18,7 @@ export const challenges: Challenge[] = [
   {
     slug: 'only-copy',
     goal: 'Make a value vanish from the whole cluster, at least 3 s after it was acknowledged.',
+    note: 'A node restarts with empty memory.',
     cluster: 4,
     requests: [broadcast],
     faults: { restart: 1, partition: 1 },
@@ -28,22 +32,23 @@ export const challenges: Challenge[] = [
     }),
     hint: 'Anti-entropy restores a value from any other copy. How could there still be only one copy after 3 s?',
     lesson:
-      "Anti-entropy repairs from a surviving copy, and the ack didn't wait for a second one. A write quorum does, at the price of rejecting writes on a node that is cut off.",
+      "It still had only one copy after 3 s, so anti-entropy had nothing to repair from. The ack didn't wait for a second copy. A write quorum does, at the price of rejecting writes on a node that is cut off.",
     attacks: () => [[partition('n1'), send('n1', broadcast), wait(4000), restart('n1')]],
   },
   {
     slug: 'always-full-state',
     program: 'mistakes/always-full-state.ts',
     goal: 'Make each node send over 2,000 bytes/s on average, while all nodes are in sync.',
+    note: 'Each document takes 350 bytes.',
     cluster: 3,
-    requests: [broadcast, read, { type: 'digest' }, broadcastLarge],
+    requests: [...documents, read, { type: 'digest' }],
     faults: { partition: 1, restart: 1 },
     evaluate: wastesBandwidth,
     shows: 'traffic',
     hint: 'No fault is needed. Look at what an exchange contains when the digests match.',
     lesson:
-      'Every exchange carries the whole set along with its digest, so idle traffic grows with the data. Send the digest first, and the values only on a mismatch, as in task 2.4.',
-    attacks: () => [[send('n1', broadcastLarge)]],
+      'Every exchange carries the whole set along with its digest, so idle traffic grows with the data. Send the digest first, and the values only on a mismatch.',
+    attacks: () => [documents.map((document) => send('n1', document))],
   },
 ]
 

@@ -8,6 +8,7 @@ export const challenges: Challenge[] = [
   {
     slug: 'one-message',
     goal: 'Make six of the seven nodes miss a value for good.',
+    note: 'To see the tree, broadcast a value and press space.',
     cluster: fullMeshTopology(7),
     requests: [broadcast, { type: 'tree_info' }],
     faults: { drop: 1 },

@@ -8,6 +8,7 @@ export const challenges: Challenge[] = [
   {
     slug: 'lost-twice',
     goal: 'Make a node miss a value for good, although no node crashes.',
+    note: 'To see the tree, broadcast a value and press space.',
     cluster: fullMeshTopology(5),
     requests: [broadcast],
     faults: { drop: 3 },
@@ -27,6 +28,7 @@ export const challenges: Challenge[] = [
     slug: 'premature-ack',
     program: 'mistakes/premature-ack.ts',
     goal: "Make a live node miss a value for good, while the value's origin stays up.",
+    note: 'To see the tree, broadcast a value and press space.',
     cluster: fullMeshTopology(5),
     requests: [broadcast],
     faults: { crash: 2 },
@@ -35,7 +37,7 @@ export const challenges: Challenge[] = [
     ),
     hint: 'The path from n3 to n4 has two relays. A relay that times out sends the value directly, 500 ms later. Does any other node know that it has to?',
     lesson:
-      'A relay acked before the nodes behind it had the value, so the origin stopped waiting, and the fallback died with the relay. Use end-to-end acks, as in task 3.2.',
+      'A relay acked before the nodes behind it had the value, so the origin stopped waiting, and the fallback died with the relay. With end-to-end acks, the origin keeps waiting.',
     attacks: () => [[crash('n2'), wait(1000), send('n3', broadcast), wait(300), crash('n1')]],
   },
 ]

@@ -8,6 +8,7 @@ export const challenges: Challenge[] = [
   {
     slug: 'beyond-repair',
     goal: 'Make every live node miss an acknowledged value for good.',
+    note: 'To see the tree, broadcast a value and press space.',
     cluster: fullMeshTopology(7),
     requests: [broadcast],
     faults: { crash: 1, drop: 2 },

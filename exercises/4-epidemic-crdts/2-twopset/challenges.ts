@@ -11,7 +11,7 @@ const minGapMs = 3000
 export const challenges: Challenge[] = [
   {
     slug: 'late-tombstone',
-    goal: 'Make "milk" disappear from a node after you add it there, with no remove since 3 s before that add.',
+    goal: 'Make an add of "milk" take effect and then vanish, although it comes at least 3 s after the last remove.',
     cluster: 3,
     requests: [add, remove, read],
     faults: { partition: 1 },

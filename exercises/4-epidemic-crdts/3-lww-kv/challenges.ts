@@ -39,7 +39,7 @@ export const challenges: Challenge[] = [
     evaluate: ignoresWrite,
     hint: 'A clock can be set right again. A timestamp that it has already issued cannot.',
     lesson:
-      'An entry from the future beats every write until real time catches up, long after the clock is fixed. Stamp each write above the entry that it replaces, as in task 4.3.',
+      'An entry from the future beats every write until real time catches up, long after the clock is fixed. Stamp each write above the entry that it replaces.',
     source: {
       title: 'The trouble with timestamps',
       url: 'https://aphyr.com/posts/299-the-trouble-with-timestamps',
@@ -53,12 +53,12 @@ export const challenges: Challenge[] = [
     program: 'mistakes/no-tie-breaker.ts',
     goal: 'Make the nodes disagree about x for good.',
     cluster: 3,
-    requests: [write, readKey, red, green, blue],
+    requests: [red, green, blue, readKey],
     faults: { partition: 1 },
     evaluate: neverConverges,
     hint: 'Read the condition in merge. For which two entries is it false in both directions?',
     lesson:
-      'With equal timestamps, each node keeps the entry that it got first, so gossip changes nothing. Break ties by node ID, as in task 4.3.',
+      'With equal timestamps, each node keeps the entry that it got first, so gossip changes nothing. Break ties by node ID.',
     attacks: () => [[send('n1', red), send('n3', blue)]],
   },
 ]

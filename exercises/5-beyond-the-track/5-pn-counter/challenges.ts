@@ -11,11 +11,12 @@ export const challenges: Challenge[] = [
   {
     slug: 'reused-identity',
     goal: 'Make the cluster lose an add, although no crash destroys its only copy.',
+    note: 'Each node counts its adds under its own ID, and restarts with empty memory.',
     cluster: 3,
     requests: [addTen, addThree, read],
     faults: { restart: 1, partition: 1 },
     evaluate: losesAdd,
-    hint: 'A restarted node counts from zero under its old name, until gossip reminds it. No time passes while the clock is paused.',
+    hint: 'A restarted node counts from zero under its old name, until gossip reminds it. While the clock is paused, an action takes only 1 ms.',
     lesson:
       'The node reused its ID with a fresh count, so a merge took its new entry for a copy of the old one. Riak lost writes this way. Give each incarnation its own ID.',
     source: { title: "Riak's issue 679", url: 'https://github.com/basho/riak_kv/issues/679' },
@@ -25,19 +26,16 @@ export const challenges: Challenge[] = [
 
 function losesAdd(run: Run) {
   const adds = run.exchanges('add')
-  const sumDeltas = (some: Exchange[]) => sum(some.map(({ request }) => Number(request.delta)))
-  const readAt = (node: string, eventId?: number) =>
-    Number(getStoreHistory(run).entryAt(node, 'sum', eventId)?.value ?? 0)
-  const total = sumDeltas(adds)
+  const readAt = (node: string) => Number(getStoreHistory(run).entryAt(node, 'sum')?.value ?? 0)
+  const total = sum(adds.map(({ request }) => Number(request.delta)))
   const node = run.nodes.find((other) => readAt(other) < total)
   if (node === undefined) return notMet(`No add was lost. They total ${total}.`)
   const summary = `The adds total ${total}, but ${node} reads ${readAt(node)}.`
   for (const outage of run.events('crash')) {
-    // Every delta is positive, so a peer that reads the sum so far has all of those adds.
-    const earlier = sumDeltas(adds.filter(({ arrival }) => arrival.id < outage.id))
-    if (!run.nodes.some((peer) => peer !== outage.node && readAt(peer, outage.id) === earlier))
+    const last = adds.findLast((add) => add.node === outage.node && add.arrival.id < outage.id)
+    if (last && !wasReplicated(run, last, outage.id))
       return notMet(
-        `${summary} That doesn't count, because no other node had all the adds when ${outage.node} crashed.`,
+        `${summary} That doesn't count, because ${outage.node} crashed with the only copy of an add.`,
       )
   }
   return fail({
@@ -45,5 +43,14 @@ function losesAdd(run: Run) {
     message: summary,
     nodes: [node],
     steps: [step.missing(run.endsAt, summary, { node })],
+  })
+}
+
+/** Whether a message that the node sent between the add and its crash changed another node's count. */
+function wasReplicated(run: Run, add: Exchange, crashId: number): boolean {
+  return run.events('learn').some((learn) => {
+    const { arrival } = run.triggerOf(learn)
+    const sent = arrival && run.index.sent[arrival.message]?.event
+    return sent?.src === add.node && sent.id > add.arrival.id && sent.id < crashId
   })
 }

@@ -40,6 +40,7 @@ export async function loadChallenge(
       ...prepared,
       ownFile,
       listing: text === undefined ? undefined : { text, outline: outlineSource(text) },
+      solved: getTaskProgress(readProgress(workspace), task).challenges ?? [],
       isJudging: false,
       isDemo: false,
     },

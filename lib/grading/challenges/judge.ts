@@ -39,10 +39,10 @@ export function judgeChallenge(grader: Grader, challenge: Challenge, trace: Trac
     case 'skipped':
       return { kind: 'survived', reason: finding.skipReason }
     case 'fails': {
-      const { slug: id, goal: name, shows = 'replicas' } = challenge
+      const { slug: id, shows = 'replicas' } = challenge
       const symptom: CheckResult = {
         id,
-        name,
+        name: finding.message,
         status: 'failed',
         required: true,
         shows,

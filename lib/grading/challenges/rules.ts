@@ -52,6 +52,15 @@ export function completeRequest(grader: Grader, plan: Plan, node: string, reques
 
 export const countMoves = ({ faults }: Plan) => faults.length
 
+/** The kinds of fault that the plan hasn't used up. */
+export function listMovesLeft(challenge: Challenge, { faults }: Plan): MoveKind[] {
+  const used = faults.map((fault) => classifyFault(challenge, fault))
+  const limits = Object.entries(challenge.faults) as [MoveKind, number][]
+  return limits
+    .filter(([move, limit]) => used.filter((other) => other === move).length < limit)
+    .map(([move]) => move)
+}
+
 export type BrokenRule =
   | { kind: 'too-many'; move: MoveKind; limit: number }
   | { kind: 'forbidden-fault' | 'forbidden-request' | 'changed-cluster' }

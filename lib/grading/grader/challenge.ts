@@ -10,6 +10,8 @@ export type Challenge = {
   program?: string
   /** One sentence that names the symptom, and doesn't say how to produce it. */
   goal: string
+  /** What the learner needs to know about the setup, and can't see. It's shown until the first action. */
+  note?: string
   /** A cluster size, or the topology of a task that has one. Up to seven nodes fit an 80×24 window. */
   cluster: number | Topology
   /** Requests that every node gets at the start. */

@@ -41,8 +41,11 @@ export function describeAction(action: LiveAction, nodes: string[]): string {
     case 'latency':
       return `Set the latency to ${formatLatency(action.latency)}`
     case 'drop-message':
-      return `Drop message ${action.message}`
+      return `Drop ${describeMessage(action.message)}`
     case 'duplicate-message':
-      return `Duplicate message ${action.message}`
+      return `Duplicate ${describeMessage(action.message)}`
   }
 }
+
+/** A plan identifies a message as "n1>n2#3". */
+const describeMessage = (id: string) => id.replace(/^(.+)>(.+)#(\d+)$/, 'message #$3 from $1 to $2')

@@ -68,8 +68,11 @@ export function listLinkStates(
         flow.links.get(`${from} ${to}`)?.filter(({ sentAt, endsAt }) => sentAt <= at && at < endsAt) ?? [],
     )
     const duplicated = directions.filter(({ from, to }) => duplicateKeys.has(`${from} ${to}`))
-    const dropped = latest.filter(({ endsAt, outcome }) => endsAt <= at && outcome !== 'arrives')
     const delivered = directions.filter(({ from, to }) => arrivalKeys.has(`${from} ${to}`))
+    // A copy that went back to a crashed sender would make that sender's delivery look dropped.
+    const dropped = latest
+      .filter(({ endsAt, outcome }) => endsAt <= at && outcome !== 'arrives')
+      .filter(({ to, outcome }) => outcome !== 'crashed' || !delivered.some(({ from }) => from === to))
     const cuts = directions.filter(isCut)
     const strays = latest.filter((sent) => isOutsideTopology(network, sent))
     const applies: Record<LinkRole, boolean> = {

@@ -139,7 +139,7 @@ function getCircleHeight(nodes: number, { height }: LayoutBounds): number {
 }
 
 function getCenterX({ width }: LayoutBounds): number {
-  return Math.floor(Math.min(width, maxCircleWidth) / 2)
+  return Math.floor(Math.min(width - 1, maxCircleWidth) / 2)
 }
 
 /** Puts the root on top and centers each node above its children. */

@@ -83,11 +83,14 @@ const indexDuplicates = memoizeFold(({ trace, index }) => {
     }
     if (event.kind !== 'deliver' || isClient(event.src) || isClient(event.dest)) return
     const message = index.sent[event.message]
-    if (message && !message.isReply && isDuplicate(message.event.body as Json, event.dest))
+    if (message && !isAck(message) && isDuplicate(message.event.body as Json, event.dest))
       byNode.get(event.dest)?.push(event)
   }
   return { append, read: () => byNode }
 })
+
+/** An ack names a value without being a copy of it. One that isn't a reply can only be recognized by its type. */
+const isAck = ({ isReply, event }: SentMessage) => isReply || /(^|_)(ack|ok)$/.test(event.body.type)
 
 function containsAny(json: Json | undefined, matches: (value: Value) => boolean): boolean {
   if (typeof json === 'string' || typeof json === 'number') return matches(json)

@@ -147,7 +147,11 @@ export function isOutsideTopology(
   { trace: { plan } }: NetworkView,
   { from, to }: { from: string; to: string },
 ): boolean {
-  return plan.topology !== undefined && !plan.allowsAnyLink && !areNeighbors(plan.topology, from, to)
+  if (plan.topology === undefined || plan.allowsAnyLink || areNeighbors(plan.topology, from, to)) return false
+  // A client may have given the sender other neighbors.
+  return !plan.operations.some(
+    ({ isSetup, node, body }) => !isSetup && node === from && body.type === 'topology',
+  )
 }
 
 /** Whether `from` has the value but never sends it to `to`, which never learns it. */

@@ -34,12 +34,15 @@ export function judgeKey(
   { at, failure }: TableCursor,
 ): KeyJudgment {
   const current = writes.filter((write) => listHolders(write, at).length > 0)
-  const blamed = writes.find((write) => write === failure?.missing)
-  // This goal expects the write that came last in real time, whatever the timestamps say.
-  const expected: ExpectedKey =
-    blamed && failure?.result.reason === 'newest-write-lost'
-      ? { kind: 'all-of', entries: [blamed] }
-      : narrowCandidates(expectKey(network, key, at), current, blamed)
+  // A challenge may expect the write that came last in real time, whatever the timestamps say.
+  const newest =
+    failure?.result.reason === 'newest-write-lost'
+      ? writes.find(({ value }) => value === failure.result.value)
+      : undefined
+  const blamed = newest ?? writes.find((write) => write === failure?.missing)
+  const expected: ExpectedKey = newest
+    ? { kind: 'all-of', entries: [newest] }
+    : narrowCandidates(expectKey(network, key, at), current, blamed)
   const getChangedAt = () => writes.reduce((last, write) => Math.max(last, getLastChange(write, at)), 0)
   const isOverdue = at >= createDeadline(network, at)(getChangedAt)
 

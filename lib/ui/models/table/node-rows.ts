@@ -44,3 +44,10 @@ export function listNodeRows(network: NetworkView, at: number, formatTime = form
     cuts && listCutLinks(network, at).some(({ isOneWay }) => isOneWay) ? cuts : `partitioned ${since}`
   return sides.flatMap((side) => [{ divider }, ...side]).slice(1)
 }
+
+/** A small cluster's rows are grouped by the sides of a partition, and the selection moves in that order. */
+export function listNodesAsShown(network: NetworkView, at: number): string[] {
+  return hasValueRows(network)
+    ? network.propagation.nodes
+    : listNodeRows(network, at).filter((row) => typeof row === 'string')
+}

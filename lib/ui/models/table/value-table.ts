@@ -68,7 +68,7 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
     }
     const removal = findRemoval(network, value, node, at)
     if (removal) return { state: removal.state, isCorrect: isUpToDate(node, column), changedAt: removal.at }
-    if (getJudgment(column).outcome === 'absent') return { state: 'removed', text: 'absent', isCorrect: true }
+    if (getJudgment(column).outcome === 'absent') return { state: 'absent', text: 'absent', isCorrect: true }
     const attempt = listUndelivered(node, value.written?.at).findLast((message) =>
       carriesValue(network, message, value),
     )

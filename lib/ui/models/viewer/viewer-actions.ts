@@ -1,5 +1,6 @@
 import { createRunChart } from '../chart/create-chart.ts'
 import { findAdjacentKeyframe, positionToTime, timeToPosition } from '../playback/timeline.ts'
+import { listNodesAsShown } from '../table/node-rows.ts'
 import {
   getSelectedRow,
   getStepIndex,
@@ -40,7 +41,7 @@ export function reduceViewer(viewer: RunViewerState, action: RunViewerAction): R
         ...viewer,
         step: undefined,
         code: undefined,
-        node: cycle(network.propagation.nodes, viewer.node, action.by) ?? viewer.node,
+        node: cycle(listNodesAsShown(network, viewer.at), viewer.node, action.by) ?? viewer.node,
       }
     case 'message':
       return stepMessage(viewer, action.by)

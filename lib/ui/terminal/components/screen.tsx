@@ -17,7 +17,13 @@ export function Screen({ title, status, children }: { title: string; status?: st
 /** One row with text at both ends. The left side is shortened first. */
 export function StatusLine({ left, right = '' }: { left: string; right?: string | undefined }) {
   return (
-    <Box height={1} flexShrink={0} paddingX={1} columnGap={right ? 2 : 0}>
+    <Box
+      height={1}
+      flexShrink={0}
+      paddingX={1}
+      columnGap={right ? 2 : 0}
+      aria-label={[left, right].filter(Boolean).join('; ')}
+    >
       <Box flexGrow={1} flexBasis={0} minWidth={8}>
         <Text wrap="truncate">{left}</Text>
       </Box>

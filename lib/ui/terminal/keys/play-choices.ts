@@ -2,12 +2,18 @@ import { isDeepStrictEqual } from 'node:util'
 import { formatDuration } from '../../../common/format.ts'
 import type { LiveAction } from '../../../grading/scenarios/live-plan.ts'
 import type { Latency } from '../../../simulator/trace/plan.ts'
-import { describeAction, formatBody, formatLatency, formatPercent } from '../../format/actions.ts'
+import {
+  describeAction,
+  formatBody,
+  formatLatency,
+  formatOffset,
+  formatPercent,
+} from '../../format/actions.ts'
 import { describeFailedSearch } from '../../models/report/challenge-wording.ts'
 import { getSelectedNode, type PlayState } from '../state/play.ts'
 import { listMessages } from '../state/play-clock.ts'
 import { type ListPicker, openEditor } from '../state/play-picker.ts'
-import { listDefaultRequests } from '../state/play-reduce.ts'
+import { getFaults, listDefaultRequests } from '../state/play-reduce.ts'
 import type { Intent } from './keymap.ts'
 
 type PickerChoice = { label: string; intent: Intent }
@@ -55,7 +61,7 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
       }
     case 'leave':
       return {
-        title: 'Leave the playground?',
+        title: `Leave the ${challenge ? 'challenge' : 'playground'}?`,
         caption: "Your actions aren't saved.",
         choices: [
           { label: 'Leave', intent: { kind: 'back' } },
@@ -150,11 +156,17 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
       return {
         title: `Skew the clock of ${node}`,
         choices: clockStepsMs.map((stepMs) => ({
-          label: `${formatDuration(Math.abs(stepMs))} ${stepMs > 0 ? 'ahead' : 'behind'}`,
+          label: describeClockStep(stepMs, getFaults(play).clockOffsets[node] ?? 0),
           intent: toIntent({ kind: 'clock-step', node, stepMs }),
         })),
       }
   }
+}
+
+function describeClockStep(stepMs: number, offsetMs: number): string {
+  const step = `${stepMs > 0 ? 'Forward' : 'Back'} by ${formatDuration(Math.abs(stepMs))}`
+  if (offsetMs === 0) return step
+  return `${step}, to ${offsetMs + stepMs === 0 ? 'the correct time' : formatOffset(offsetMs + stepMs)}`
 }
 
 /** Both ways first, then each single direction. */

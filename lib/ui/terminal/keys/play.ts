@@ -35,7 +35,7 @@ export function getPlayKeymap(state: AppState): Keymap {
     { kind: 'play-value', by: 1 },
     'Follow the next value, or member in a chart',
   )
-  const hasUnsavedActions = play.history.length > 0 && play.feedback?.kind !== 'saved' && !hasWon
+  const hasUnsavedActions = play.history.length > 0 && play.history !== play.savedHistory && !hasWon
   const bindings = [
     // The screen lists these above the footer.
     ...listUpperBindings(state, play).map(hideLabel),
@@ -81,7 +81,9 @@ function listClusterBindings(play: PlayState): KeyBinding[] {
     label: 'heal',
   })
   return [
-    bindPair('move', 'play-node', { label: node }),
+    bindPair('move', 'play-node', {
+      label: ({ isScreenReader }) => (isScreenReader ? `select a node (now ${node})` : node),
+    }),
     bind('open', openPicker({ kind: 'request', index: 0 }), `Send a request to ${node}`, {
       label: 'request',
     }),
@@ -144,7 +146,9 @@ function listPlanBindings({ editorError }: AppState, play: PlayState): KeyBindin
       'Undo the last action or branch',
       enableIf(history.length > 0, 'Nothing to undo.'),
     ),
-    bindAction('playground-save', 'Save the plan to a file'),
+    bindAction('playground-save', 'Save the plan to a file', {
+      label: getVerdict(play)?.kind === 'won' ? 'save' : '',
+    }),
   ]
   // A challenge's par holds only for the program that was searched.
   if (challenge) return planBindings

@@ -17,17 +17,20 @@ export const trackKeys: Keymap = {
   bindings: [
     open,
     {
+      ...startChallenge,
+      label({ track }) {
+        const entry = getSelectedEntry(track)
+        return entry?.status === 'passed' && entry.hasChallenge ? 'challenge' : ''
+      },
+      enabled: hasSelection,
+    },
+    {
       ...showEnding,
       enabled: (state) => hasPassedAny(state) || 'Pass a task first. This compares your own programs.',
     },
     bind('compare', 'compare', 'Compare designs', { label: 'compare' }),
     bind('study', 'study', 'Study interview questions, mistakes and concepts', { label: 'study' }),
     { ...playground, enabled: hasSelection },
-    {
-      ...startChallenge,
-      label: ({ track }) => (getSelectedEntry(track)?.status === 'passed' ? 'challenge' : ''),
-      enabled: hasSelection,
-    },
     bind('fanout', 'fanout', 'Open the fanout calculator', { label: 'fanout' }),
     showLostWrite,
     { ...edit, label: 'edit', enabled: (state) => state.editorError ?? hasSelection(state) },

@@ -36,7 +36,15 @@ export function reduceChallenge(play: PlayState, action: ChallengeAction): PlayS
       return { ...play, feedback: { kind: 'hint', text: spec.hint } }
     case 'play-retry': {
       const fresh = { ...challenge, result: undefined, isJudging: false, isDemo: false }
-      return { ...paused, challenge: fresh, plan: start, at: start.until, reached: start.until, history: [] }
+      return {
+        ...paused,
+        tab: 'Cluster',
+        challenge: fresh,
+        plan: start,
+        at: start.until,
+        reached: start.until,
+        history: [],
+      }
     }
     case 'play-judge': {
       const plan = addRecovery(spec, play.plan)
@@ -86,9 +94,11 @@ export function settleChallenge(play: PlayState): PlayState {
   const verdict = judgeChallenge(grader, challenge.spec, viewer.network.trace)
   // A learner who is only letting time pass shouldn't be interrupted by a miss.
   const stops = challenge.isJudging || verdict.kind === 'won'
+  const counts = verdict.kind === 'won' && !challenge.isDemo
+  const solved = counts ? [...challenge.solved, challenge.spec.slug] : challenge.solved
   return {
     ...play,
-    challenge: { ...challenge, result: { at, verdict }, isJudging: false },
+    challenge: { ...challenge, solved, result: { at, verdict }, isJudging: false },
     isPlaying: play.isPlaying && !stops,
     tab: verdict.kind === 'won' ? 'Table' : play.tab,
     feedback: undefined,

@@ -1,8 +1,10 @@
-import { listInFlight } from '../../../grading/playground/messages.ts'
+import { listInFlight, type MessageInFlight } from '../../../grading/playground/messages.ts'
 import { advanceWithTraffic } from '../../../grading/playground/requests.ts'
 import { advancePlan } from '../../../grading/scenarios/live-plan.ts'
 import { harnessClientId, isClient } from '../../../simulator/protocol/message.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
+import { containsValue } from '../../../simulator/trace/trace-index.ts'
+import { toPayloadValue } from '../../models/cluster/value-flow.ts'
 import {
   getAbnormalEnd,
   getActionTime,
@@ -69,9 +71,16 @@ export function stepForward(play: PlayState, target: StepTarget): PlayState {
     : { ...play, pendingStep: undefined, feedback: { kind: 'nothing-in-flight' } }
 }
 
-/** The messages that an action could drop or duplicate. */
+/** The messages that an action could drop or duplicate. Those with the selected value come before the idle gossip. */
 export function listMessages(play: PlayState) {
-  return play.viewer ? listInFlight(play.viewer.network.trace, getActionTime(play)) : []
+  if (play.viewer === undefined) return []
+  const {
+    network,
+    flow: { value },
+  } = play.viewer
+  const rank = ({ body }: MessageInFlight) =>
+    Number(value !== undefined && containsValue(body, toPayloadValue(value)))
+  return listInFlight(network.trace, getActionTime(play)).sort((a, b) => rank(b) - rank(a))
 }
 
 function extendPlan(play: PlayState, until: number): PlayState {

@@ -64,7 +64,12 @@ function applyPlayAction(play: PlayState, action: PlayAction): PlayState {
     case 'play-error':
       return { ...paused, error: action.error }
     case 'play-feedback':
-      return { ...play, feedback: action.feedback, picker: undefined }
+      return {
+        ...play,
+        savedHistory: action.feedback.kind === 'saved' ? play.history : play.savedHistory,
+        feedback: action.feedback,
+        picker: undefined,
+      }
     case 'play-act': {
       const next = act(play, (plan) => applyAction(plan, action.action))
       const showsActions = play.tab === 'Cluster' || play.tab === 'Actions'

@@ -37,6 +37,8 @@ export type ChallengeState = PreparedChallenge & {
   ownFile: string | undefined
   /** Set for an example program, which the learner should read. */
   listing: ProgramListing | undefined
+  /** The slugs of the task's solved challenges. */
+  solved: string[]
   /** The learner has asked for a verdict, so the clock stops there. */
   isJudging: boolean
   /** The plan started as our solution, so a win doesn't count. */
@@ -69,6 +71,8 @@ export type PlayState = PlaygroundSetup & {
   /** The state before each action, oldest first. */
   history: Pick<PlayState, 'plan' | 'at' | 'reached'>[]
   /** The result of the last command. It stays until the next one. */
+  /** The value of `history` when the plan was last saved. */
+  savedHistory?: PlayState['history'] | undefined
   feedback?: PlayFeedback | undefined
 }
 

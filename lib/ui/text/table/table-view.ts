@@ -93,7 +93,8 @@ export function buildPropagationView(
   const overflow = [join(named, hiddenCounters), join(arrows, hiddenCounters), arrows || hiddenCounters].find(
     (text) => text === '' || measureWidth(join(summary, text)) <= width,
   )
-  const columns = `Columns: ${layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption}`
+  const described = `Columns: ${layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption}`
+  const columns = described.length > width && model.noun !== 'counter' ? `Columns: ${model.noun}s` : described
   const caption = paint('quiet', overflow === undefined ? join(named, hiddenCounters) : columns)
   return {
     summary,

@@ -35,7 +35,7 @@ export function listStatusGlyphs({ paint, symbols }: Omit<RenderOptions, 'width'
     { label: `${paint('good', symbols.passed)} ${paint('bad', symbols.failed)}`, text: 'Passed, failed' },
     {
       label: paint('star', `${symbols.star} ${symbols.noStar} ${symbols.challenge}`),
-      text: 'Star earned, missed; challenge won',
+      text: 'Star earned, missed; challenge',
     },
     { label: `${symbols.empty} ${symbols.skipped}`, text: 'Nothing yet, skipped' },
   ]

@@ -69,7 +69,7 @@ describe.each<[string, Plan['faults']]>([
 })
 
 it("explains each of the run screen's glyphs once", () => {
-  const labels = listRunGlyphs(plainStyle(80)).map(({ label }) => label)
+  const labels = listRunGlyphs(plainStyle(80)).flatMap(({ label }) => label.split(' '))
   expect(labels).toEqual(expect.arrayContaining([...'◆×!∅']))
   expect(new Set(labels).size).toBe(labels.length)
 })

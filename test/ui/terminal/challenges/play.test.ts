@@ -1,4 +1,4 @@
-import { copyFileSync } from 'node:fs'
+import { copyFileSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, assert, describe, expect, it, vi } from 'vitest'
 import { createPlaygroundServices } from '../../../../lib/cli/terminal-ui/playground.ts'
@@ -42,16 +42,16 @@ const solutions: Record<string, string> = {
   '1.5 fire-and-forget': 'tab b enter send:0 b send:0',
   '2.3 read-goes-back': 'send:0 wait:1 send:1 x x send:1 wait:3 send:1',
   '2.4 only-copy': 'b enter send:0 wait:4 x',
-  '2.4 always-full-state': 'tab send:3',
+  '2.4 always-full-state': 'tab send:0 send:1 send:2',
   '3.1 one-message': 'n7 send:0 m enter',
   '3.2 lost-twice': 'send:0 drop:n3 drop:n3',
   '3.2 premature-ack': 'tab n2 x n3 send:0 right n1 x',
-  '3.3 beyond-repair': 'n7 send:0 m end up enter x',
+  '3.3 beyond-repair': 'n7 send:0 m enter x',
   '4.2 late-tombstone': 'b enter send:0 send:1 wait:4 n2 send:0',
   '4.2 zombie': 'tab send:0 wait:1 b enter send:1 wait:6',
   '4.3 older-wins': 'clock:0 b enter send:0 wait:4 n2 send:0',
   '4.3 unwritable-key': 'tab clock:0 send:0 clock:7 send:0',
-  '4.3 no-tie-breaker': 'tab send:2 n2 send:4',
+  '4.3 no-tie-breaker': 'tab send:0 n2 send:2',
   '5.5 reused-identity': 'send:0 wait:1 x x send:1',
 }
 
@@ -151,9 +151,34 @@ it('offers only the allowed faults, and only as many', async () => {
   })
 })
 
+it.each([
+  ['1.4 lost-buffer', 'send:0 x', 'survived'],
+  ['2.4 always-full-state', 'tab send:0 send:0 send:0', 'survived'],
+  ['5.5 reused-identity', 'send:0 x x', 'survived'],
+  ['5.5 reused-identity', 'send:0 wait:1 n2 send:1 n3 send:1 n1 x x send:0', 'won'],
+])('judges %s after "%s" as %s', async (name, script, kind) => {
+  const { getPlay, perform } = await openChallenge(name)
+  await perform(`${script} g`)
+  expect(getVerdict(getPlay())?.kind).toBe(kind)
+})
+
+it('marks the write that lost, although its timestamp was older', async () => {
+  const { perform } = await openChallenge('4.3 older-wins')
+  expect(await perform(`${solutions['4.3 older-wins']} g`)).toContain('"x" = 2 was lost on every node')
+})
+
+it('shows every line of the example in the README', async () => {
+  const [, example] =
+    /```txt\n(.+?)\n```/s.exec(readFileSync(path.join(findPackageRoot(), 'README.md'), 'utf8')) ?? []
+  assert(example)
+  const { perform } = await openChallenge('3.1 one-message')
+  const screens = [await perform('n5 send:0'), await perform('m enter'), await perform('g')].join()
+  for (const line of example.split('\n')) expect(screens).toContain(collapseWhitespace(line).trim())
+})
+
 it('shows a program healing, and lets the learner go on', async () => {
   const { getPlay, perform } = await openChallenge('3.2 lost-twice')
-  expect(await perform('send:0 drop:n3 g')).toMatch(/1 of 1 value on all nodes.*Not broken/)
+  expect(await perform('send:0 drop:n3 g')).toMatch(/1 of 1 value on all nodes.*Goal not met/)
   await perform('send:0 drop:n3 drop:n3 g')
   expect(getVerdict(getPlay())).toMatchObject({ kind: 'won', moves: 3 })
 })

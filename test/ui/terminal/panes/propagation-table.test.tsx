@@ -66,7 +66,7 @@ it('keeps labeled, timed cells when 25 nodes and 20 values need to scroll', asyn
 it('gives each of 25 nodes one character, and shows which were past the latency limit', async () => {
   const trace = floodTrace(line(25), [broadcast(100, 'n1', 7)], { expects: { latency: { maxMs: 180 } } })
   const text = await renderTable(buildNetworkView(trace), 900, 'n1', 0, 'overview')
-  expect(text).toContain('✗ 7 is late on 6 nodes')
+  expect(text).toContain('✗ Value 7 is late on 6 nodes')
   expect(text).toMatch(/◆1122 33445 56677 8899L LLLLL +25\/25 +240 ms +━+┼━+/)
 })
 

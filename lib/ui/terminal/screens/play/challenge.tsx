@@ -1,6 +1,11 @@
-import { Box } from 'ink'
+import { Box, useIsScreenReaderEnabled } from 'ink'
 import { formatDuration, formatExactTime } from '../../../../common/format.ts'
-import { countMoves, getRecoveryMs, listRepairs } from '../../../../grading/challenges/rules.ts'
+import {
+  countMoves,
+  getRecoveryMs,
+  listMovesLeft,
+  listRepairs,
+} from '../../../../grading/challenges/rules.ts'
 import { pluralize, sanitize } from '../../../format/text.ts'
 import { describeAllowedFaults, describeChallengeVerdict } from '../../../models/report/challenge-wording.ts'
 import { Lines, Paragraph } from '../../components/text.tsx'
@@ -19,11 +24,19 @@ import { listActionLines, listUserActions } from './action-log.ts'
 type ChallengeProps = { play: PlayState; challenge: ChallengeState }
 
 export function formatChallengeTitle(
-  { play: { task }, challenge: { program, spec } }: ChallengeProps,
+  {
+    play: {
+      task,
+      grader: { challenges = [] },
+    },
+    challenge: { program, spec, solved },
+  }: ChallengeProps,
   { symbols }: Theme,
 ): string {
   const owner = { own: 'your', solution: 'our', example: 'a flawed' }[program.kind]
-  return `${spec.source ? 'Outage' : 'Challenge'}${symbols.separator}break ${owner} ${task.number}`
+  const position = challenges.length > 1 ? ` ${challenges.indexOf(spec) + 1}/${challenges.length}` : ''
+  const flag = solved.includes(spec.slug) ? ` ${symbols.challenge}` : ''
+  return `Challenge${position}${flag}${symbols.separator}break ${owner} ${task.number}`
 }
 
 export function formatScore({ play, challenge }: ChallengeProps, { symbols }: Theme): string {
@@ -33,12 +46,13 @@ export function formatScore({ play, challenge }: ChallengeProps, { symbols }: Th
 /** The goal and the rules or, after a win, what happened and why. */
 export function ChallengeBrief({ play, challenge }: ChallengeProps) {
   const { paint, symbols } = useTheme()
+  const isScreenReader = useIsScreenReaderEnabled()
   const { spec, isDemo } = challenge
   const verdict = getVerdict(play)
   const renderWin = (moves: number, message: string) => {
     const score = moves === 0 ? 'without a fault' : `in ${pluralize(moves, 'move')}`
     const title = isDemo
-      ? paint('strong', `Our solution wins ${score}.`)
+      ? paint('strong', `Our solution${play.history.length > 0 ? ', with your changes,' : ''} wins ${score}.`)
       : paint('fresh', `${symbols.passed} Broken ${score}.`)
     const source = spec.source ? [`${spec.source.title}: ${paint('accent', spec.source.url)}`] : []
     return [`${title} ${sanitize(message)}`, spec.lesson, ...source]
@@ -52,6 +66,7 @@ export function ChallengeBrief({ play, challenge }: ChallengeProps) {
       {paragraphs.map((text) => (
         <Paragraph key={text}>{text}</Paragraph>
       ))}
+      {isScreenReader && <Paragraph>{`The cluster has ${play.plan.nodes.length} nodes.`}</Paragraph>}
     </Box>
   )
 }
@@ -79,18 +94,24 @@ export function suggestChallengeStep({ play, challenge }: ChallengeProps): strin
   const recovery = formatDuration(getRecoveryMs(spec))
   if (verdict?.kind === 'won')
     return isDemo ? 'The Actions tab lists the steps. Type :retry to try it yourself.' : ''
-  if (verdict) return `Not broken. ${sanitize(describeChallengeVerdict(verdict))} Keep going, or type :retry.`
+  if (verdict) {
+    const isSpent = countMoves(play.plan) > 0 && listMovesLeft(spec, play.plan).length === 0
+    const advice = isSpent
+      ? 'You have only requests left, so you may need :retry.'
+      : 'Add to this run, or type :retry.'
+    return `Goal not met. ${sanitize(describeChallengeVerdict(verdict))} ${advice}`
+  }
   if (isDemo) return 'Playing a solution. Space pauses, and :retry starts over.'
   if (isJudging) return `The cluster gets ${recovery} to recover.`
   if (play.tab === 'Program') return 'Read the program, and then press tab to attack it.'
   if (getClock(play) < play.reached - 1) return 'Rewound. A new action replaces the later ones.'
   const last = listUserActions(play).at(-1)
   if (last === undefined)
-    return `Each fault is a move, and requests are free. Enter sends one to ${getSelectedNode(play)}.`
+    return `Each fault is a move, and requests are free. Enter sends one to ${getSelectedNode(play)}. ${spec.note ?? ''}`.trim()
   const elapsedMs = getClock(play) - last.at
   const clock =
     isClockRunning(play) || elapsedMs > 1
       ? `Last action ${formatExactTime(elapsedMs)} ago.`
-      : 'The clock is paused.'
+      : 'Space lets time pass.'
   return `${clock} g ${listRepairs(spec, play.plan).length > 0 ? 'ends the faults, ' : ''}waits ${recovery} and checks the goal.`
 }

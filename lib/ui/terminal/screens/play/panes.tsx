@@ -17,6 +17,8 @@ import { listActionLines } from './action-log.ts'
 
 export const minSideBySideColumns = 72
 
+export const measureSideNetwork = (columns: number) => Math.round(columns * 0.4)
+
 export function TabPanes({ play }: { play: PlayState }) {
   const { columns } = useWindowSize()
   const isScreenReader = useIsScreenReaderEnabled()
@@ -77,7 +79,7 @@ export function SideNetwork({ viewer }: { viewer: RunViewerState }) {
   return (
     <Pane
       title={value ? `Network: ${value.record ? '' : 'value '}${formatValueLabel(value)}` : 'Network'}
-      width={Math.round(columns * 0.4)}
+      width={measureSideNetwork(columns)}
     >
       <RunPlot viewer={viewer.chart ? { ...viewer, chart: undefined } : viewer} />
     </Pane>

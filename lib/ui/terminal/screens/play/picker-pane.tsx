@@ -1,5 +1,5 @@
 import { Text } from 'ink'
-import { sanitize } from '../../../format/text.ts'
+import { measureWidth, sanitize, truncate } from '../../../format/text.ts'
 import { Pane } from '../../components/pane.tsx'
 import { ScrollView } from '../../components/scroll-view.tsx'
 import { ChoiceList } from '../../components/select-list.tsx'
@@ -9,11 +9,16 @@ import { getPickerContent } from '../../keys/play-choices.ts'
 import type { AppState } from '../../state/app.ts'
 import { getSelectedNode, type PlayState } from '../../state/play.ts'
 import type { Picker, RequestEditor } from '../../state/play-picker.ts'
-import { minSideBySideColumns, SideNetwork } from './panes.tsx'
+import { measureSideNetwork, minSideBySideColumns, SideNetwork } from './panes.tsx'
 
 type PickerPaneProps = { state: AppState; play: PlayState; picker: Picker }
 
+/** The pane's border and padding, and the pointer. */
+const listMargin = 6
+
+/** If the list clips the selected choice, it's repeated below, because two messages may differ only at the end. */
 export function PickerPane({ state, play, picker }: PickerPaneProps) {
+  const { symbols } = useTheme()
   if (picker.kind === 'editor') return <EditorPane editor={picker} node={getSelectedNode(play)} />
   const { title, caption, choices } = getPickerContent(play, picker)
   const isAboutLinks =
@@ -21,11 +26,16 @@ export function PickerPane({ state, play, picker }: PickerPaneProps) {
     picker.kind === 'partition' ||
     (picker.kind === 'message' && play.challenge !== undefined)
   const showsNetwork = isAboutLinks && state.size.columns >= minSideBySideColumns && !state.isScreenReader
+  const selected = sanitize(choices[picker.index]?.label ?? '')
+  const labelWidth =
+    state.size.columns - (showsNetwork ? measureSideNetwork(state.size.columns) : 0) - listMargin
+  const isClipped = measureWidth(selected) > labelWidth && !state.isScreenReader
   return (
     <>
       <Pane title={title} isFocused>
         {caption && <Paragraph>{caption}</Paragraph>}
         <ChoiceList items={choices.map(({ label }) => sanitize(label))} selected={picker.index} />
+        {isClipped && <Paragraph>{truncate(selected, 3 * labelWidth, symbols.ellipsis)}</Paragraph>}
       </Pane>
       {showsNetwork && play.viewer && <SideNetwork viewer={play.viewer} />}
     </>

@@ -41,6 +41,7 @@ export function PlayScreen({ state }: { state: AppState }) {
   const score = challenge ? formatScore({ play, challenge }, theme) + symbols.separator : ''
   const hasWon = getVerdict(play)?.kind === 'won'
   const faults = listFaultLabels(play)
+  const noFaults = challenge ? 'No active faults' : 'No faults'
   const clusterStatus = viewer ? formatClusterStatus(viewer, theme, columns < 70) : ''
   // The status line's padding and gap take 4 columns.
   const faultList = formatFaultList(faults, columns - 4 - measureWidth(clusterStatus), symbols.separator)
@@ -67,10 +68,7 @@ export function PlayScreen({ state }: { state: AppState }) {
       {!picker && <ErrorPane play={play} />}
       {showsActions && (isRoomy ? <RecentActions play={play} /> : challenge && <ChallengeLog play={play} />)}
       {viewer && (!challenge || isRoomy || isScreenReader) && (
-        <StatusLine
-          left={faults.length === 0 ? 'No faults' : paint('warn', faultList)}
-          right={clusterStatus}
-        />
+        <StatusLine left={faults.length === 0 ? noFaults : paint('warn', faultList)} right={clusterStatus} />
       )}
       {viewer && isRoomy && <TimeAxis viewer={{ ...viewer, timeline: buildTimeline([0, play.reached]) }} />}
       {state.notice === '' && <Feedback play={play} isScreenReader={isScreenReader} />}

@@ -173,7 +173,7 @@ describe('the Code tab', () => {
   })
 
   it('says why it moved the clock', async () => {
-    expect(await (await render()).press('tab', 'tab', 'tab', 'tab')).toContain('Jumped to n3 at')
+    expect(await (await render()).press('tab', 'tab', 'tab', 'tab')).toContain('Jumped to n1 at 100 ms')
   })
 
   it('is cited by the Why tab', async () => {
