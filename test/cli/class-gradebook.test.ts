@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { failing, passing, readCsv } from './class-fixtures.ts'
@@ -76,4 +76,23 @@ it.each([
   const cwd = createTempDir({ 'week1/ada/0.1.ts': '', 'week2/bob/0.1.ts': '', 'week2/bob/1.1.ts': '' })
   await runClass(cwd, 'week1')
   await expectUsageError(['class', ...args.split(' ')], errorCode, cwd)
+})
+
+it('loses no grade to late work, a forgotten seed, or a leftover file in an export of the same name', async () => {
+  const cwd = createTempDir({
+    'in/ada_1_9_0.1.ts': passing,
+    'in/cy_3_9_0.1.ts.txt': '',
+    'late/bob_LATE_2_9_0.1.ts': passing,
+  })
+  await runClass(cwd, 'in --task 0.1 --seed 7')
+  await expectUsageError(['class', 'in', '--task', '0.1'], 'seed-required', cwd)
+  renameSync(join(cwd, 'in/ada_1_9_0.1.ts'), join(cwd, 'in/ada_1_9_1.1.ts'))
+  writeFileSync(join(cwd, 'in/cy_3_9_0.1.ts'), '')
+  await expectUsageError(['class', 'in', '--seed', '7'], 'task-already-graded', cwd)
+  await runClass(cwd, 'late --task 0.1 --seed 7')
+  expect(readGradebook(cwd)).toEqual(['ada,1,,1,1,no,', 'bob,2,,1,1,yes,0.1', 'cy,3,,,,no,'])
+  for (const folder of ['late', 'in']) {
+    await runClass(cwd, `${folder} --task 0.1 --seed 7`)
+    expect(readGradebook(cwd)).toHaveLength(3)
+  }
 })

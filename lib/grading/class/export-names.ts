@@ -1,4 +1,5 @@
 import { isUtf8 } from 'node:buffer'
+import { sum } from '../../common/collections.ts'
 import type { ClassLearner } from './records.ts'
 
 /** The parsed name of a top-level file or folder in a class export. */
@@ -15,13 +16,19 @@ export type ExportName = {
   isLate?: true
 }
 
-/** Recognizes Moodle and Canvas names. */
-export function parseExportName(name: string): ExportName | undefined {
-  const { learner, userId, upload, attachment, late } = (moodle.exec(name) ?? canvas.exec(name))?.groups ?? {}
+/** Whether most of the names that fit only one platform are Canvas's. */
+export function isCanvasExport(names: string[]): boolean {
+  return sum(names.map((name) => Number(canvas.test(name)) - Number(moodle.test(name)))) > 0
+}
+
+/** Recognizes Moodle and Canvas names. A learner can make a name fit both, and `prefersCanvas` then decides. */
+export function parseExportName(name: string, prefersCanvas = false): ExportName | undefined {
+  const platform = moodle.test(name) && !(prefersCanvas && canvas.test(name)) ? 'moodle' : 'canvas'
+  const { learner, userId, upload, attachment, late } = { moodle, canvas }[platform].exec(name)?.groups ?? {}
   if (learner === undefined || userId === undefined) return undefined
   return {
     learner,
-    platform: moodle.test(name) ? 'moodle' : 'canvas',
+    platform,
     userId,
     uploadName: upload || name,
     ...(attachment && { attachmentId: Number(attachment) }),
@@ -33,6 +40,14 @@ export function parseExportName(name: string): ExportName | undefined {
 export function findAccount({ learner, platform, userId }: ExportName): ClassLearner['account'] {
   if (platform === undefined || userId === undefined || /_\d+_/.test(learner)) return undefined
   return { platform, id: userId }
+}
+
+/**
+ * If a name has more than one ID, returns its start, through the first ID. An uploader can vary the rest from file to file,
+ * and must not become a new learner, with new limits, each time.
+ */
+export function findAmbiguousPrefix({ learner }: ExportName): string | undefined {
+  return /^.+?_\d+_(?=assignsubmission|\d)/.exec(learner)?.[0]
 }
 
 /** Canvas renames a second upload of `1.1.ts` to `1.1-1.ts`. */

@@ -1,6 +1,6 @@
 import { UserError } from '../../common/user-error.ts'
 import { compareNaturally } from './overview.ts'
-import type { ClassLearner, ClassManifest } from './records.ts'
+import type { ClassLearner, ClassManifest, ClassTask } from './records.ts'
 import { formatShard } from './shard.ts'
 
 export type ExtendedManifest = {
@@ -10,9 +10,10 @@ export type ExtendedManifest = {
 }
 
 /**
- * Adds a run to the report that `previous` describes. The run replaces all results for its own tasks, and the other tasks
- * are kept. A shard keeps nothing, because it's merged into such a report later. Throws a UserError if the run would
- * overwrite another shard, or if a shard would overwrite a whole report.
+ * Adds a run to the report that `previous` describes. For its own tasks, the run replaces its learners' results. If it's
+ * from a task's original folder, it also drops the learners who have left that folder. All other results are kept. A shard
+ * keeps nothing, because it's merged into such a report later. Throws a UserError if the run would overwrite another
+ * shard, or if a shard would overwrite a whole report.
  */
 export function extendManifest(previous: ClassManifest | undefined, run: ClassManifest): ExtendedManifest {
   if (previous !== undefined && previous.shard?.part !== run.shard?.part) {
@@ -25,34 +26,55 @@ export function extendManifest(previous: ClassManifest | undefined, run: ClassMa
   if (previous === undefined || run.shard !== undefined) return { manifest: run, names: new Map() }
 
   const isKept = (number: string) => !run.tasks.some(({ task }) => task === number)
-  const kept = previous.learners
-    .map((learner) => ({
-      ...learner,
-      tasks: learner.tasks.filter(isKept),
-      lateTasks: learner.lateTasks.filter(isKept),
-    }))
+  const findEarlier = (number: string) => previous.tasks.find(({ task }) => task === number)
+  const supplements = run.tasks
+    .filter(({ task, source }) => source !== (findEarlier(task)?.source ?? source))
+    .map(({ task }) => task)
+  const names = matchLearners(previous.learners, run.learners)
+  const present = new Set(names.values())
+  const absent = previous.learners
+    .filter(({ name }) => !present.has(name))
+    .map((learner) =>
+      keepTasks(
+        learner,
+        (task) => isKept(task) || [...supplements, ...(learner.addedTasks ?? [])].includes(task),
+      ),
+    )
     .filter(({ tasks }) => tasks.length > 0)
-  const names = matchLearners(kept, run.learners)
-  const learners = new Map(kept.map((learner) => [learner.name, learner]))
-  for (const learner of run.learners) {
+  const kept = new Map(previous.learners.map((learner) => [learner.name, keepTasks(learner, isKept)]))
+  const graded = run.learners.map((learner): ClassLearner => {
     const name = names.get(learner.name) ?? learner.name
-    const { tasks = [], lateTasks = [], account } = learners.get(name) ?? {}
-    learners.set(name, {
+    const { tasks = [], lateTasks = [], addedTasks = [], account } = kept.get(name) ?? {}
+    const added = [...addedTasks, ...supplements]
+    return {
       name,
       account: learner.account ?? account,
       tasks: [...tasks, ...learner.tasks].sort(compareNaturally),
       lateTasks: [...lateTasks, ...learner.lateTasks].sort(compareNaturally),
-    })
-  }
-  const tasks = [
-    ...previous.tasks.filter(({ task }) => isKept(task)),
-    ...run.tasks.map((entry) => ({
-      ...entry,
-      points: entry.points ?? previous.tasks.find(({ task }) => task === entry.task)?.points,
-    })),
-  ].sort((a, b) => compareNaturally(a.task, b.task))
+      addedTasks: added.length > 0 ? added : undefined,
+    }
+  })
+  const updated = run.tasks.map((entry): ClassTask => {
+    const earlier = findEarlier(entry.task) ?? entry
+    const keepsResults = absent.some(({ tasks }) => tasks.includes(entry.task))
+    const isolation = keepsResults && earlier.isolation === 'processes' ? 'processes' : entry.isolation
+    return { ...entry, isolation, source: earlier.source, points: entry.points ?? earlier.points }
+  })
+  const tasks = [...previous.tasks.filter(({ task }) => isKept(task)), ...updated].sort((a, b) =>
+    compareNaturally(a.task, b.task),
+  )
   const files = run.files.map((file) => ({ ...file, learner: file.learner && names.get(file.learner) }))
-  return { manifest: { ...run, tasks, files, learners: sortLearners([...learners.values()]) }, names }
+  return { manifest: { ...run, tasks, files, learners: sortLearners([...absent, ...graded]) }, names }
+}
+
+function keepTasks(learner: ClassLearner, isKept: (task: string) => boolean): ClassLearner {
+  const { tasks, lateTasks, addedTasks } = learner
+  return {
+    ...learner,
+    tasks: tasks.filter(isKept),
+    lateTasks: lateTasks.filter(isKept),
+    addedTasks: addedTasks?.filter(isKept),
+  }
 }
 
 export function sortLearners(learners: ClassLearner[]): ClassLearner[] {

@@ -1,9 +1,9 @@
-import { createWriteStream, mkdirSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { pipeline } from 'node:stream/promises'
+import { buffer } from 'node:stream/consumers'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import { createDiskFullError, getErrorCode } from '../../course/workspace/disk-error.ts'
-import { maxPathLength } from '../../runtime/isolation/files.ts'
+import { isPathTooLong } from '../../runtime/isolation/files.ts'
 import type { SkippedFile } from './skipped.ts'
 
 /** The remaining quota. Shared by all of a learner's archives, and decremented as they are extracted. `files` includes folders. */
@@ -48,7 +48,9 @@ export async function extractZip(
         for (const name of folders) createdFolders.add(name)
         const target = join(folder, path)
         mkdirSync(dirname(target), { recursive: true })
-        await pipeline(await zip.openReadStreamPromise(entry), createWriteStream(target, { flags: 'wx' }))
+        // Reading finishes first, because an error on an abandoned stream would end the process.
+        const contents = await buffer(await zip.openReadStreamPromise(entry))
+        writeFileSync(target, contents, { flag: 'wx' })
       } else if (!isGenerated(entry)) skipped.push({ path, reason: fits ? 'symlink' : 'too-large' })
     }
     return skipped
@@ -70,7 +72,7 @@ async function listEntries(zip: ZipFile, budget: ExtractionBudget): Promise<Entr
     budget.headerBytes -= entry.fileNameLength + entry.extraFieldLength + entry.fileCommentLength
     // An extra field takes four bytes in the archive, but far more once it's parsed.
     if (budget.headerBytes < 0 || entry.extraFields.length > maxExtraFields) return undefined
-    if (path.length > maxPathLength || path.split('/').length > maxDepth) return undefined
+    if (isPathTooLong(path)) return undefined
     if (!path.endsWith('/')) entries.push(entry)
   }
   return entries
@@ -84,7 +86,6 @@ function listFolders(path: string): string[] {
 /** A folder takes one disk block. */
 const folderBytes = 4096
 const maxExtraFields = 16
-const maxDepth = 32
 const isGenerated = ({ fileName }: Entry) => /(^|\/)(node_modules|\.git|__MACOSX)\//.test(fileName)
 /** The top four bits hold the Unix file type. */
 const isSymlink = (entry: Entry) => entry.externalFileAttributes >>> 28 === 0o12

@@ -3,9 +3,9 @@ import { lstatSync, mkdirSync, mkdtempSync, readdirSync, writeFileSync } from 'n
 import { dirname, join, sep } from 'node:path'
 import { createDiskFullError, getErrorCode, withDiskErrors } from '../../course/workspace/disk-error.ts'
 import {
+  isPathTooLong,
   listBounded,
   maxListedNames,
-  maxPathLength,
   readBounded,
   submissionLimits,
 } from '../../runtime/isolation/files.ts'
@@ -115,7 +115,7 @@ export class Inventory {
       try {
         const stats = lstatSync(entry.location)
         const maxBytes = isZip(entry.name) ? submissionLimits.totalBytes : submissionLimits.fileBytes
-        if (entry.name.length - start.name.length > maxPathLength) this.#skip(entry.path, 'too-large')
+        if (isPathTooLong(entry.name.slice(start.name.length + 1))) this.#skip(entry.path, 'too-large')
         else if (stats.isDirectory())
           queue.push(...this.#listChildren(entry, submissionLimits.files - queue.length))
         else if (!stats.isFile()) this.#skip(entry.path, stats.isSymbolicLink() ? 'symlink' : 'special-file')

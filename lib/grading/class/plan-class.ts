@@ -26,6 +26,8 @@ export type ClassOptions = Pick<ClassManifest, 'version' | 'seed' | 'isolation'>
   /** Defaults to the tasks that files are named after. */
   tasks: Task[] | undefined
   mapping: MappingRow[]
+  /** Whether the teacher left out `--seed`. */
+  isDefaultSeed?: boolean
   points?: TaskPoints
   shard?: Shard | undefined
   /** Recorded so that `class merge` can compare the shards' limits. */
@@ -54,7 +56,8 @@ export async function planClass(
       'no-learners',
       `${folder} has no submissions. Expected a folder, a program or a zip archive for each learner.`,
     )
-  const requested = options.tasks ?? (await inferTasks(roster, opener, track))
+  const submitted = options.tasks ? undefined : await inferTasks(roster, opener, track)
+  const requested = options.tasks ?? [...(submitted?.values() ?? [])].flat()
   const tasks = allTasks(track).filter((task) => requested.includes(task))
   if (tasks.length === 0)
     throw new UserError('no-task', "Can't infer the task from the file names. Specify it, as in --task 1.1.")
@@ -62,6 +65,13 @@ export async function planClass(
   if (options.tasks === undefined) checkInferredTasks(tasks, previous, folder)
   const learners = roster.learners.filter(({ name }) => shard === undefined || isInShard(shard, name))
   const { manifest, names } = extendManifest(previous, describeRun(roster, learners, tasks, options))
+  for (const [name, own] of submitted ?? [])
+    checkNothingErased(
+      report,
+      names.get(name) ?? name,
+      tasks.filter((task) => !own.includes(task)),
+    )
+  if (options.isDefaultSeed) checkSeed(tasks, previous, options.seed)
   // Inferred tasks depend on classmates' files, so they must not decide which program is graded.
   const acceptsAnyName = options.tasks !== undefined && tasks.length === 1
   return {
@@ -83,14 +93,19 @@ function addMappedLearners({ learners }: Roster, mapping: MappingRow[]): void {
     if (!known.has(name)) learners.push({ name, uploads: [] })
 }
 
-async function inferTasks({ learners }: Roster, opener: LearnerOpener, track: Track): Promise<Task[]> {
-  const tasks = new Set<Task>()
+/** The tasks that each learner has a file for, by name. */
+async function inferTasks(
+  { learners }: Roster,
+  opener: LearnerOpener,
+  track: Track,
+): Promise<Map<string, Task[]>> {
+  const submitted = new Map<string, Task[]>()
   for (const learner of learners) {
     const files = await opener.open(learner)
-    for (const task of findSubmittedTasks(files, track)) tasks.add(task)
+    submitted.set(learner.name, [...findSubmittedTasks(files, track)])
     await files.close()
   }
-  return [...tasks]
+  return submitted
 }
 
 /** `learners` are the part of the roster that this run grades. */
@@ -116,7 +131,13 @@ function describeRun(
       classHash: hashClass(roster, mapping),
       cpuSeconds,
     },
-    tasks: tasks.map(({ number, title }) => ({ task: number, title, isolation, source: basename(folder) })),
+    tasks: tasks.map(({ number, title }) => ({
+      task: number,
+      title,
+      isolation,
+      source: basename(folder),
+      seed,
+    })),
     learners: sortLearners(
       learners.map(({ name, account, isLate }) => ({
         name,
@@ -158,6 +179,26 @@ function checkInferredTasks(tasks: Task[], previous: ClassManifest | undefined, 
       throw new UserError(
         'task-already-graded',
         `${basename(folder)} has a file for task ${task}, but the report's grades for that task came from ${source}. Specify the tasks with --task. If you include ${task}, its grades are replaced.`,
+      )
+}
+
+/** Every week's export may have the same folder name, so `checkInferredTasks` isn't enough. */
+function checkNothingErased(report: ReportFolder, learner: string, unsubmitted: Task[]): void {
+  for (const { number: task } of unsubmitted)
+    if (report.readRecord({ learner, task })?.outcome.kind === 'graded')
+      throw new UserError(
+        'task-already-graded',
+        `This run would erase grades for task ${task}, because a learner who has one now has no file for it. Specify the tasks with --task. If you include ${task}, its grades are replaced.`,
+      )
+}
+
+/** Forgetting `--seed`, as when changing weights, must not regrade a task with the seed that learners practice with. */
+function checkSeed(tasks: Task[], previous: ClassManifest | undefined, defaultSeed: number): void {
+  for (const { task, seed = defaultSeed } of previous?.tasks ?? [])
+    if (seed !== defaultSeed && tasks.some(({ number }) => number === task))
+      throw new UserError(
+        'seed-required',
+        `Task ${task} was graded with seed ${seed}. Pass --seed ${seed} to keep those results, or another seed to grade it again.`,
       )
 }
 

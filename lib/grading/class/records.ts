@@ -39,14 +39,18 @@ const learnerSchema = z.object({
   tasks: z.array(taskNumberSchema),
   /** The tasks whose export marked the learner's submission as late. */
   lateTasks: z.array(taskNumberSchema),
+  /** The tasks that were graded from a folder other than their `source`, such as one for late work. */
+  addedTasks: z.array(taskNumberSchema).optional(),
 })
 
 const taskSchema = z.object({
   task: taskNumberSchema,
   title: z.string(),
   isolation: isolationSchema,
-  /** The name of the class folder that the task was graded from. */
+  /** The name of the class folder that the task was first graded from. */
   source: z.string(),
+  /** The seed of the task's latest run. */
+  seed: z.int().optional(),
   /** The points for a pass, if the teacher set them. */
   points: z.number().min(0).optional(),
 })

@@ -6,7 +6,9 @@ import { withDiskErrors } from '../../course/workspace/disk-error.ts'
 import {
   type ExportName,
   findAccount,
+  findAmbiguousPrefix,
   findClassroomPrefix,
+  isCanvasExport,
   parseExportName,
   stripResubmissionSuffix,
 } from './export-names.ts'
@@ -57,11 +59,12 @@ export function readRoster(folder: string, reportFolder: string, layout: FolderL
   )
   const folderNames = entries.filter(({ stats }) => stats.isDirectory()).map(({ path }) => path)
   const prefix = findClassroomPrefix(basename(folder), folderNames)
+  const prefersCanvas = isCanvasExport(entries.map(({ path }) => path))
 
   const uploadsByLearner = new Map<string, Upload[]>()
   for (const { path, location, stats } of entries) {
     const isFolder = stats.isDirectory()
-    const exported = parseExportName(path)
+    const exported = parseExportName(path, prefersCanvas)
     if (
       exported === undefined &&
       stats.isFile() &&
@@ -76,12 +79,14 @@ export function readRoster(folder: string, reportFolder: string, layout: FolderL
     // A percent-encoded name could equal another learner's literal name.
     const isEncoded = !isUtf8(location) || basename(location.toString()) !== path
     // The user ID alone isn't enough, because a file name can imitate one.
-    const key = JSON.stringify([
-      exported?.learner ?? learner,
-      exported?.platform,
-      exported?.userId,
-      !exported && isEncoded,
-    ])
+    const key =
+      (exported && findAmbiguousPrefix(exported)) ??
+      JSON.stringify([
+        exported?.learner ?? learner,
+        exported?.platform,
+        exported?.userId,
+        !exported && isEncoded,
+      ])
     const upload = { learner, uploadName: path, ...exported, path, location, isFolder }
     const uploads = uploadsByLearner.get(key) ?? []
     uploads.push(upload)

@@ -59,7 +59,7 @@ export function selectSubmissions(
     const isStub = () => selection.kind === 'program' && isUntouchedStub(reader.read(selection.program))
     if (otherWork && (!candidates || isStub())) return { learner, task, ...refuseUnsupported(otherWork) }
     if (!candidates && unassigned) {
-      const why = `${shortenPath(unassigned.path)} isn't named after a task. Grade a single task with --task, or use --map.`
+      const why = `${shortenPath(unassigned.path)} isn't named after a task. Name it like ${task.number}.ts. In a class, the teacher can also grade a single task with --task, or use --map.`
       return { learner, task, kind: 'refused', why }
     }
     return { learner, task, ...selection }

@@ -39,6 +39,9 @@ export function describeUnsupported(name: string): string | undefined {
   const extension = posix.extname(name).slice(1).toLowerCase()
   if (archiveExtensions.includes(extension))
     return "wasn't unpacked. Only zip archives are, and not if they're inside another archive."
+  if (/\.([cm]?[jt]s|go)\.txt$/i.test(name)) return 'has an extra .txt at the end of its name.'
+  if (/(_\d+_(text|link)|onlinetext)\.html$/i.test(name))
+    return 'is a text or link submission. Programs must be uploaded as files.'
   const language = languages.get(extension)
   return language && `is written in ${language}. Submissions must be in TypeScript, JavaScript or Go.`
 }

@@ -4,8 +4,13 @@ import path from 'node:path'
 /** Limits on one learner's submission. */
 export const submissionLimits = { fileBytes: 4 * 2 ** 20, totalBytes: 64 * 2 ** 20, files: 10_000 }
 
-/** The longest path inside a submission, in characters. */
-export const maxPathLength = 512
+const maxPathLength = 512
+const maxPathDepth = 32
+
+/** For a path inside a submission. Every operation on a file takes longer with each folder above it. */
+export function isPathTooLong(relativePath: string): boolean {
+  return relativePath.length > maxPathLength || relativePath.split(/[\\/]/).length > maxPathDepth
+}
 
 /** How many names one pass over a submission may read, including those that it then leaves out. */
 export const maxListedNames = 50_000

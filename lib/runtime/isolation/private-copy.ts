@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { lstat, mkdir, readFile, writeFile } from 'node:fs/promises'
 import path from 'node:path'
-import { listBounded, maxListedNames, maxPathLength, submissionLimits } from './files.ts'
+import { isPathTooLong, listBounded, maxListedNames, submissionLimits } from './files.ts'
 
 /**
  * Copies the regular files under `root` into the empty folder `copy`, and returns a hash of their names and contents.
@@ -27,7 +27,7 @@ export async function copySubmission(root: string, copy: string): Promise<string
     for (const folder of folders)
       for (const child of listChildren(folder)) {
         const name = path.join(folder, child)
-        if (excluded.test(name) || name.length > maxPathLength || entriesLeft-- <= 0) continue
+        if (excluded.test(name) || isPathTooLong(name) || entriesLeft-- <= 0) continue
         const stats = await lstat(path.join(root, name)).catch(() => undefined)
         if (stats?.isDirectory()) (child === 'node_modules' ? packages : folders).push(name)
         if (!stats?.isFile() || stats.size > Math.min(submissionLimits.fileBytes, bytesLeft)) continue

@@ -56,3 +56,29 @@ it.each([{ entries: 3 }, { headerBytes: 3 }])(
     expect(await extractZip(archive, createTempDir(), budget)).toBeUndefined()
   },
 )
+
+it('rejects an entry that can be neither written nor inflated, without an unhandled error', async () => {
+  const name = 'a\0é.ts'
+  const bytes = Buffer.from(zipSync({ [name]: new Uint8Array(50) }))
+  bytes[bytes.indexOf(name) + Buffer.byteLength(name)] = 0xff
+  const archive = join(createTempDir(), 'ada.zip')
+  writeFileSync(archive, bytes)
+  const budget = { fileBytes: 99, totalBytes: 99, files: 99, entries: 99, headerBytes: 99 }
+  expect(await extractZip(archive, createTempDir(), budget)).toBeUndefined()
+})
+
+it.each([
+  ['Canvas', 'ada_1_9_a.ts', (id: number) => `eve_3_${id}_x_${id}_assignsubmission_file_a.ts`, '3'],
+  [
+    'Moodle',
+    'Ada_1_assignsubmission_file_a.ts',
+    (id: number) => `Eve_3_assignsubmission_file_x_${id}_assignsubmission_file_a.ts`,
+    undefined,
+  ],
+])("doesn't let file names turn a %s learner into several", (_, honest, toName, id) => {
+  const folder = createTempDir({ [honest]: '', [toName(7)]: '', [toName(8)]: '' })
+  expect(readRoster(folder, join(folder, 'out')).learners.map(({ account }) => account?.id)).toEqual([
+    '1',
+    id,
+  ])
+})

@@ -40,6 +40,7 @@ export async function gradeIntoReport(
     shard: shard === undefined ? undefined : parseShard(shard),
     cpuSeconds: cpuLimit,
     seed: seed ?? defaultSeed,
+    isDefaultSeed: seed === undefined,
     isolation: isolation.kind,
     layout,
     report,

@@ -3,9 +3,12 @@ import { withDefaultLauncher } from '../../../course/launcher.ts'
 import type { GradebookRow } from '../../../grading/class/gradebook.ts'
 import type { ClassLearner, ClassRecord, ClassTask } from '../../../grading/class/records.ts'
 import type { SkippedFile } from '../../../grading/class/skipped.ts'
-import { sanitize } from '../../format/text.ts'
+import { sanitize, truncate } from '../../format/text.ts'
 import { describeMatch, skipReasonText } from '../../models/report/class-wording.ts'
 import { buildJunitSuite, type JunitSuite } from './junit.ts'
+
+/** An error can quote any amount of a learner's text. */
+const maxNoteLength = 1000
 
 export const gradesCsvHeader = 'learner,task,verdict,stars,failed,mistakes,note,match,match_percent\n'
 
@@ -17,7 +20,16 @@ export function renderGradesRows(records: ClassRecord[]): string {
     const failed = checks.filter((check) => check.required && check.status === 'failed').map(({ id }) => id)
     const slugs = mistakes.map(({ slug }) => slug)
     const match = outcome.match ? [describeMatch(outcome.match), String(outcome.match.percent)] : ['', '']
-    return [learner, task, verdict, String(stars), failed.join(' '), slugs.join(' '), fatalError, ...match]
+    return [
+      learner,
+      task,
+      verdict,
+      String(stars),
+      failed.join(' '),
+      slugs.join(' '),
+      truncate(sanitize(fatalError), maxNoteLength, '...'),
+      ...match,
+    ]
   })
   return renderCsv(rows)
 }
