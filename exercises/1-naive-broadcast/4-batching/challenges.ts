@@ -21,7 +21,7 @@ export const challenges: Challenge[] = [
     }),
     hint: 'Each node holds a value for up to 2 s before it forwards it. Where is the value during that time?',
     lesson:
-      "A buffer is only in memory, so a crash loses whatever hasn't been flushed. A longer delay saves messages, but widens that window. A write-ahead log closes it.",
+      "A buffer is only in memory, so a crash loses whatever hasn't been flushed. With a write-ahead log, the node could still send it after a restart.",
     attacks: (nodes) =>
       nodes
         .slice(1)

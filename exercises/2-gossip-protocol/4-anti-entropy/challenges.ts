@@ -7,7 +7,7 @@ const broadcast = { type: 'broadcast' }
 const read = { type: 'read' }
 const documents = ['A', 'B', 'C', 'D'].map((name) => ({
   type: 'broadcast',
-  message: `document ${name} `.padEnd(350, '.'),
+  message: `${name}: 350 bytes `.padEnd(350, '.'),
 }))
 
 const minAgeMs = 3000
@@ -39,7 +39,6 @@ export const challenges: Challenge[] = [
     slug: 'always-full-state',
     program: 'mistakes/always-full-state.ts',
     goal: 'Make each node send over 2,000 bytes/s on average, while all nodes are in sync.',
-    note: 'Each document takes 350 bytes.',
     cluster: 3,
     requests: [...documents, read, { type: 'digest' }],
     faults: { partition: 1, restart: 1 },

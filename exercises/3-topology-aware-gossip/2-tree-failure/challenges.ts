@@ -15,7 +15,7 @@ export const challenges: Challenge[] = [
     evaluate: leavesGap(() => undefined),
     hint: "Drop a leaf's copy, and watch what the program sends that leaf next.",
     lesson:
-      'A fallback is built for crashed nodes, and it gives up after a fixed number of messages. Task 3.3 adds gossip, which never stops trying.',
+      'This fallback is built for crashed nodes, and it gives up after a fixed number of messages. Task 3.3 adds gossip, which never stops trying.',
     attacks: (nodes) =>
       listPairs(nodes).map(([origin, victim]) => [
         send(origin, broadcast),

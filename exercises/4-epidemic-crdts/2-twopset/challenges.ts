@@ -11,7 +11,7 @@ const minGapMs = 3000
 export const challenges: Challenge[] = [
   {
     slug: 'late-tombstone',
-    goal: 'Make an add of "milk" take effect and then vanish, although it comes at least 3 s after the last remove.',
+    goal: 'Make a node hold "milk" after an add and then lose it, although that add came at least 3 s after the last remove.',
     cluster: 3,
     requests: [add, remove, read],
     faults: { partition: 1 },
@@ -63,8 +63,7 @@ function* losesLaterAdd(run: Run) {
     .toReversed()) {
     const loss = run.events('forget').find(({ node, at }) => node === write.node && at > write.at)
     const delay = format.time(write.at - removal.at)
-    if (loss === undefined)
-      yield notMet(`"milk" didn't appear and then disappear on ${write.node} after that add.`)
+    if (loss === undefined) yield notMet(`${write.node} didn't hold "milk" after that add, or never lost it.`)
     else if (write.at - removal.at < minGapMs)
       yield notMet(`${write.node} lost "milk", but the add came only ${delay} after the remove.`)
     else

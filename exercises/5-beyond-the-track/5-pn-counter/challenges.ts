@@ -18,7 +18,7 @@ export const challenges: Challenge[] = [
     evaluate: losesAdd,
     hint: 'A restarted node counts from zero under its old name, until gossip reminds it. While the clock is paused, an action takes only 1 ms.',
     lesson:
-      'The node reused its ID with a fresh count, so a merge took its new entry for a copy of the old one. Riak lost writes this way. Give each incarnation its own ID.',
+      'The node reused its ID with a fresh count, so merges kept only one of its two counts. Riak lost writes this way. Give each incarnation its own ID.',
     source: { title: "Riak's issue 679", url: 'https://github.com/basho/riak_kv/issues/679' },
     attacks: () => [[send('n1', addTen), wait(2000), restart('n1'), send('n1', addThree)]],
   },
@@ -27,13 +27,16 @@ export const challenges: Challenge[] = [
 function losesAdd(run: Run) {
   const adds = run.exchanges('add')
   const readAt = (node: string) => Number(getStoreHistory(run).entryAt(node, 'sum')?.value ?? 0)
-  const total = sum(adds.map(({ request }) => Number(request.delta)))
+  const sumDeltas = (some: Exchange[]) => sum(some.map(({ request }) => Number(request.delta)))
+  const total = sumDeltas(adds)
   const node = run.nodes.find((other) => readAt(other) < total)
   if (node === undefined) return notMet(`No add was lost. They total ${total}.`)
   const summary = `The adds total ${total}, but ${node} reads ${readAt(node)}.`
   for (const outage of run.events('crash')) {
-    const last = adds.findLast((add) => add.node === outage.node && add.arrival.id < outage.id)
-    if (last && !wasReplicated(run, last, outage.id))
+    const destroyed = adds.filter(
+      (add) => add.node === outage.node && add.arrival.id < outage.id && !wasReplicated(run, add, outage.id),
+    )
+    if (total - readAt(node) <= sumDeltas(destroyed))
       return notMet(
         `${summary} That doesn't count, because ${outage.node} crashed with the only copy of an add.`,
       )

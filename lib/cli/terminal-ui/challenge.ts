@@ -23,7 +23,9 @@ export async function loadChallenge(
   const ownFile = request.isReference ? undefined : (request.ownFile ?? findPassedProgram(task, workspace))
   const prepared = await prepareChallenge(spec, { task, grader, ownFile, sandbox, signal: request.signal })
   const { kind, file } = prepared.program
-  const text = kind === 'example' ? readFileSync(file, 'utf8') : undefined
+  // Our solution would spoil a task that the learner has yet to solve.
+  const text =
+    kind === 'example' || prepared.ownResult?.kind === 'not-found' ? readFileSync(file, 'utf8') : undefined
   const plan = createChallengePlan(grader, spec)
   return {
     task,

@@ -40,8 +40,11 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
   })
   const getColumn = (column: number) => keys[column] as (typeof keys)[number]
   const written = keys.filter(({ writes: [first] }) => getOriginTime(first) <= at)
-  const formatVersion = (write: PropagatedValue) =>
-    `${formatStored(write)} ${formatDecidingFields(network, write)}`.trimEnd()
+
+  function formatVersion(write: PropagatedValue): string {
+    const fields = formatDecidingFields(network, write)
+    return fields === '' ? formatStored(write) : `${formatStored(write)} with ${fields}`
+  }
 
   function getCell(node: string, column: number): PropagationCell {
     const { replicas, expected, discarded } = getColumn(column)

@@ -51,11 +51,14 @@ export function getPickerContent(play: PlayState, picker: ListPicker): PickerCon
       return {
         title:
           challenge?.ownResult?.kind === 'not-found'
-            ? 'No solution was found'
+            ? 'We found no way to break your program'
             : "The challenge can't use your program",
         caption: challenge?.ownResult ? describeFailedSearch(challenge.ownResult) : '',
         choices: [
-          { label: 'Play the challenge on our solution', intent: { kind: 'play-picker', picker: undefined } },
+          {
+            label: 'Play the challenge on the reference solution',
+            intent: { kind: 'play-picker', picker: undefined },
+          },
           { label: 'Leave', intent: { kind: play.from ? 'back' : 'quit' } },
         ],
       }

@@ -107,7 +107,11 @@ export function settleChallenge(play: PlayState): PlayState {
 
 /** Call it when the actions change, because the verdict was about the old ones. */
 export function discardVerdict(play: PlayState): PlayState {
-  return { ...play, challenge: play.challenge && { ...play.challenge, result: undefined, isJudging: false } }
+  return {
+    ...play,
+    isPlaying: play.isPlaying && !play.challenge?.isJudging,
+    challenge: play.challenge && { ...play.challenge, result: undefined, isJudging: false },
+  }
 }
 
 /** After a win, the panes show the symptom as they would a failed check. */

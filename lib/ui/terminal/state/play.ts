@@ -35,7 +35,7 @@ export type PlaygroundSetup = {
 export type ChallengeState = PreparedChallenge & {
   /** The learner's program, for the task's other challenges. */
   ownFile: string | undefined
-  /** Set for an example program, which the learner should read. */
+  /** Set for one of our programs, if the learner may read it. */
   listing: ProgramListing | undefined
   /** The slugs of the task's solved challenges. */
   solved: string[]
@@ -103,7 +103,7 @@ export function openPlayground(setup: PlaygroundSetup, from: PlayState['from']):
     speed: 1,
     now: 0,
     isBehind: false,
-    tab: setup.challenge?.listing ? 'Program' : 'Cluster',
+    tab: setup.challenge?.program.kind === 'example' ? 'Program' : 'Cluster',
     picker: getOpeningPicker(setup),
     history: [],
   }

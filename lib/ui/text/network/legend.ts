@@ -38,7 +38,8 @@ export function renderNetworkLegend(
     ...order.filter((marker) => used.has(marker)).map((marker) => styleMarker(marker, symbols)),
   ]
   const entries = new Set(styles.map(({ glyph, tone, label }) => `${paint(tone, glyph)} ${label}`))
-  const note = omission ? paint('quiet', truncate(`(${omission})`, width, symbols.ellipsis)) : ''
+  const fitting = `(${omission})`.length > width ? '(not everything is drawn)' : `(${omission})`
+  const note = omission ? paint('quiet', truncate(fitting, width, symbols.ellipsis)) : ''
   const addNote = (line: string, row: number) => (row === rows - 1 ? `${line}  ${note}` : line).trim()
   const lines = Array<string>(rows).fill('')
   for (const entry of entries) {

@@ -61,6 +61,9 @@ export function styleCell(
   const { glyph } = appearances[getAppearanceName(cell, since)]
   const tone = getTone(cell, since)
   if (density === 'glyph') return { glyph: glyph(symbols), label: '', tone }
+  // The legend names the state, and half of that name would only confuse.
+  if (density === 'text' && cell.text === undefined && text.length > width - 2)
+    return { glyph: glyph(symbols), label: '', tone }
   // Stored values tend to differ at the end. Wide characters can make that too long as well.
   const ending = truncateStart(density === 'text' ? text : shortText, width - 2, symbols.ellipsis)
   return { glyph: glyph(symbols), label: truncate(ending, width - 2, symbols.ellipsis), tone }

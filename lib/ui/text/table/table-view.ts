@@ -101,8 +101,15 @@ export function buildPropagationView(
     overflow: overflow ?? (hasCaption ? '' : arrows),
     caption: hasCaption ? [truncate(caption, width, symbols.ellipsis)] : [],
     table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
+    // A challenge is judged at the end, so its verdict has no place in the history.
     notes: hasNotes
-      ? [...legend, ...appendHistory(selection, model, cursor, { ...canvas, height: freeRows })]
+      ? [
+          ...legend,
+          ...appendHistory(selection, model, network.isLive ? { ...cursor, failure: undefined } : cursor, {
+            ...canvas,
+            height: freeRows,
+          }),
+        ]
       : [],
   }
 }

@@ -154,6 +154,7 @@ it('offers only the allowed faults, and only as many', async () => {
 it.each([
   ['1.4 lost-buffer', 'send:0 x', 'survived'],
   ['2.4 always-full-state', 'tab send:0 send:0 send:0', 'survived'],
+  ['5.5 reused-identity', 'send:0 wait:1 send:1 x x send:0', 'won'],
   ['5.5 reused-identity', 'send:0 x x', 'survived'],
   ['5.5 reused-identity', 'send:0 wait:1 n2 send:1 n3 send:1 n1 x x send:0', 'won'],
 ])('judges %s after "%s" as %s', async (name, script, kind) => {
@@ -195,7 +196,7 @@ it("says that it can't break a program, and offers our solution", async () => {
   const { getPlay, press, perform } = await openChallenge('3.1 one-message', {
     program: 'variants/async-rpc.ts',
   })
-  expect(await press()).toContain('No solution was found')
+  expect(await press()).toContain('We found no way')
   await perform('enter n7 send:0 m enter g')
   expect([getPlay().isReference, getVerdict(getPlay())?.kind]).toEqual([true, 'won'])
 })

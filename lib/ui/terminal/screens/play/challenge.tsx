@@ -1,11 +1,6 @@
 import { Box, useIsScreenReaderEnabled } from 'ink'
 import { formatDuration, formatExactTime } from '../../../../common/format.ts'
-import {
-  countMoves,
-  getRecoveryMs,
-  listMovesLeft,
-  listRepairs,
-} from '../../../../grading/challenges/rules.ts'
+import { countMoves, getRecoveryMs, listRepairs } from '../../../../grading/challenges/rules.ts'
 import { pluralize, sanitize } from '../../../format/text.ts'
 import { describeAllowedFaults, describeChallengeVerdict } from '../../../models/report/challenge-wording.ts'
 import { Lines, Paragraph } from '../../components/text.tsx'
@@ -14,7 +9,6 @@ import { useWindowSize } from '../../hooks/use-window-size.ts'
 import {
   type ChallengeState,
   getClock,
-  getSelectedNode,
   getVerdict,
   isClockRunning,
   type PlayState,
@@ -94,20 +88,15 @@ export function suggestChallengeStep({ play, challenge }: ChallengeProps): strin
   const recovery = formatDuration(getRecoveryMs(spec))
   if (verdict?.kind === 'won')
     return isDemo ? 'The Actions tab lists the steps. Type :retry to try it yourself.' : ''
-  if (verdict) {
-    const isSpent = countMoves(play.plan) > 0 && listMovesLeft(spec, play.plan).length === 0
-    const advice = isSpent
-      ? 'You have only requests left, so you may need :retry.'
-      : 'Add to this run, or type :retry.'
-    return `Goal not met. ${sanitize(describeChallengeVerdict(verdict))} ${advice}`
-  }
+  if (verdict)
+    return `Goal not met. ${sanitize(describeChallengeVerdict(verdict))} Type :retry for a fresh start.`
   if (isDemo) return 'Playing a solution. Space pauses, and :retry starts over.'
   if (isJudging) return `The cluster gets ${recovery} to recover.`
   if (play.tab === 'Program') return 'Read the program, and then press tab to attack it.'
   if (getClock(play) < play.reached - 1) return 'Rewound. A new action replaces the later ones.'
   const last = listUserActions(play).at(-1)
   if (last === undefined)
-    return `Each fault is a move, and requests are free. Enter sends one to ${getSelectedNode(play)}. ${spec.note ?? ''}`.trim()
+    return `Each fault is a move, and par is our best score. Requests are free. ${spec.note ?? ''}`.trim()
   const elapsedMs = getClock(play) - last.at
   const clock =
     isClockRunning(play) || elapsedMs > 1
