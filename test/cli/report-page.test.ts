@@ -58,12 +58,12 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const { page } = await open(failure)
     const slider = page.getByRole('slider', { name: 'Time' })
     await slider.press('Home')
-    expect([await readStep(page), await readCells(page)]).toEqual([[], ['· ', '· ']])
+    expect([await readStep(page), await readCells(page)]).toEqual([[], ['', '· ', '· ']])
 
     const step = page.locator('.steps button').nth(1)
     await step.press('Enter')
     expect(await readClock(page)).toBe(await step.locator('.time').textContent())
-    expect(await readCells(page)).toEqual(['◆ origin', '✗ dropped'])
+    expect(await readCells(page)).toEqual(['present', '◆ origin', '× dropped'])
     expect(await page.locator('.source [aria-current]').textContent()).toContain('node.send(')
     expect(await page.locator('.network .packet.bad').count()).toBe(1)
 
@@ -112,7 +112,10 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
 
   it('the failure is readable without JavaScript, and in print', async () => {
     const { page } = await open(failure, { javaScriptEnabled: false })
-    expect([await readStep(page), await readCells(page)]).toEqual([['3'], ['◆ origin', '✗ dropped']])
+    expect([await readStep(page), await readCells(page)]).toEqual([
+      ['3'],
+      ['present', '◆ origin', '! missing'],
+    ])
     expect(await page.getByRole('heading', { name: 'Likely cause: No retries' }).isVisible()).toBe(true)
     await page.emulateMedia({ media: 'print' })
     const [box, code] = await Promise.all(
@@ -128,7 +131,9 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
     const { page, problems } = await open(join(cwd, 'hostile.html'))
     for (const panel of ['.verdict', '.events', '.source'])
       expect(await page.locator(panel).textContent()).toContain(attack)
-    expect(await page.locator('.propagation thead').textContent()).toContain('</script><!--')
+    expect(
+      await page.getByRole('group', { name: 'Propagation table' }).locator('thead').textContent(),
+    ).toContain('</script><!--')
     expect(await page.locator('.source .panel-head p').textContent()).toBe(hostileName)
     expect(await page.locator('.source [aria-current]').textContent()).toContain('throw new Error')
     await page.getByRole('slider').press('Home')

@@ -61,13 +61,10 @@ function loadLearner(workspace: Workspace): Learner {
 export function buildTrackEntries(tasks: Task[], learner: Learner | undefined) {
   return tasks.map((task) => {
     const { status, setback, challenges } = getTaskProgress(learner?.progress, task)
-    // Loading every grader to find out would delay the task list.
-    const hasChallenge = existsSync(join(task.folder, 'challenges.ts'))
     return {
       task,
       status,
       setback,
-      hasChallenge,
       challenges,
       stars: countEarnedStars(learner?.progress, task),
     }

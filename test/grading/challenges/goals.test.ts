@@ -118,7 +118,7 @@ describe('the first challenge', () => {
 
   it("falls back on our solution if the learner's program can't finish a run", async () => {
     const source = "export default (node) => node.on('broadcast', () => { throw new Error('oops') })"
-const ownFile = path.join(createTempDir({ 'throws.js': source }), 'throws.js')
+    const ownFile = path.join(createTempDir({ 'throws.js': source }), 'throws.js')
     expect(await prepareChallenge(challenge, { task, grader, ownFile, sandbox })).toMatchObject({
       program: { kind: 'solution' },
       ownResult: { kind: 'stopped' },

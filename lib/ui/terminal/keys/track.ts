@@ -18,10 +18,7 @@ export const trackKeys: Keymap = {
     open,
     {
       ...startChallenge,
-      label({ track }) {
-        const entry = getSelectedEntry(track)
-        return entry?.status === 'passed' && entry.hasChallenge ? 'challenge' : ''
-      },
+      label: ({ track }) => (getSelectedEntry(track)?.status === 'passed' ? 'challenge' : ''),
       enabled: hasSelection,
     },
     {

@@ -13,7 +13,6 @@ export type TrackEntry = {
   status: TaskStatus
   setback?: Setback | undefined
   stars: number
-  hasChallenge?: boolean
   /** The slugs of the solved challenges. */
   challenges?: string[] | undefined
 }

@@ -8,9 +8,7 @@ import { getLatencyScale, getMedian, type SpreadTime } from '../../models/table/
 export function formatBarHeading(network: NetworkView, width: number): string {
   const limitMs = network.trace.plan.expects?.latency?.maxMs
   if (limitMs !== undefined) return `limit ${formatShortTime(limitMs)}`
-  const end = formatShortTime(getLatencyScale(network).maxMs)
-  const start = ['0  (no limit in this run) ', '0  (no limit) '].find((text) => (text + end).length <= width)
-  return (start ?? '0').padEnd(width - end.length) + end
+  return `0${formatShortTime(getLatencyScale(network).maxMs).padStart(width - 1)}`
 }
 
 /** A bar on the run's scale. If latency is limited, a line marks the limit, and the part beyond it is red. */
