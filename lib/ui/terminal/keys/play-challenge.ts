@@ -13,7 +13,7 @@ import {
 import { getFaults } from '../state/play-reduce.ts'
 import { bind, bindAction, type KeyBinding } from './keymap.ts'
 
-export const startChallenge = bind('challenge', 'challenge', 'Start a challenge: break the program', {
+export const startChallenge = bind('challenge', 'challenge', 'Try a challenge: make the program fail', {
   label: 'challenge',
 })
 
@@ -68,11 +68,11 @@ export function listChallengeBindings({ isScreenReader }: AppState, play: PlaySt
       enabled: () => listActions(play.plan).length > 0 || 'Nothing has happened yet. Send a request first.',
     }),
     ...(hasWon ? [] : [bind('hint', 'play-hint', 'Show the hint', { label: 'hint' })]),
-    bind('challenge', 'challenge', "Start this task's next challenge", {
+    bind('challenge', 'challenge', "Try this task's next challenge", {
       label: suggestsNext ? 'next challenge' : '',
       enabled: () => hasOthers || 'This task has no other challenge.',
     }),
-    bindAction('play-retry', 'Retry the challenge from the start', { label: hasWon ? 'retry' : '' }),
+    bindAction('play-retry', 'Retry the challenge', { label: hasWon ? 'retry' : '' }),
     bindAction({ kind: 'play-solution', isAnimated }, 'Show me a solution'),
   ]
 }
