@@ -77,9 +77,7 @@ export function* removalsConverge(run: Run) {
     const removal = requests.find(isAcknowledged)
     if (!removal?.reply) return []
     const deadline = Math.max(faultFreeAt, removal.reply.at) + convergeWithinMs
-    const holders = run.nodes.filter((node) =>
-      run.replicas.spansOf(node, value).some(({ endEvent }) => !endEvent || endEvent.at > deadline),
-    )
+    const holders = run.nodes.filter((node) => findSpansAfter(run, node, value, deadline).length > 0)
     return { value, removal, ackAt: removal.reply.at, deadline, holders }
   })
   if (removals.length === 0) yield skip('no removal was acknowledged')
@@ -89,10 +87,18 @@ export function* removalsConverge(run: Run) {
   const heal = run.events('heal').at(-1)
   for (const element of stale) {
     const { value, removal, ackAt, deadline, holders } = element
+    // A node that never got the tombstone may accept an add long after the deadline.
+    const storedAt = Math.min(
+      ...holders
+        .flatMap((node) => findSpansAfter(run, node, value, deadline))
+        .map(({ startEvent }) => startEvent.at),
+    )
+    const detail =
+      storedAt > deadline ? `stored it after that, starting at ${format.time(storedAt)}` : 'had it after that'
     yield fail({
       reason: 'removal-not-propagated',
-      message: `${format.value(value)} should be gone from every node by ${format.time(deadline)}, but ${format.list(holders)} had it after that.${others}`,
-      at: deadline,
+      message: `${format.value(value)} should be gone from every node by ${format.time(deadline)}, but ${format.list(holders)} ${detail}.${others}`,
+      at: Math.max(deadline, storedAt),
       value,
       nodes: holders,
       actual: { nodes: holders, affectedValues: stale.length },
@@ -104,6 +110,9 @@ export function* removalsConverge(run: Run) {
     })
   }
 }
+
+const findSpansAfter = (run: Run, node: string, value: Value, time: number) =>
+  run.replicas.spansOf(node, value).filter(({ endEvent }) => !endEvent || endEvent.at > time)
 
 /** The tombstones that clients merged, each with the delivery of its ack. */
 export const findMergedTombstones = (run: Run) =>

@@ -78,7 +78,12 @@ function losesToOlderWrite(run: Run) {
   const gapMs = last.received.at - winner.received.at
   const message = `x = ${format.value(last.value)} at ${last.node} lost to x = ${format.value(winner.value)}, which ${winner.node} wrote ${format.time(gapMs)} earlier.`
   if (gapMs < minGapMs) return notMet(`${message} It must be at least 3 s.`)
-  return failRequest(last.operation, { reason: 'newest-write-lost', message, value: last.entryId })
+  return failRequest(last.operation, {
+    reason: 'newest-write-lost',
+    message,
+    value: last.entryId,
+    winners: [last.entryId],
+  })
 }
 
 function* ignoresWrite(run: Run) {

@@ -280,11 +280,17 @@ export function* converges(run: Run) {
       missing ?? earlierWrites.find((write) => returnsWrite(read, write) && !expected.includes(write))
     const deviation = culprit && explainDeviation(run, culprit, node, received.at)
     const cause = deviation ?? (missing ? explainMissingWrite(run, missing, node, received.at) : [])
+    const winners = isLwwMode(run) ? findPossibleWinners(run, earlierWrites) : []
+    const rival = missing && winners.find((write) => returnsWrite(read, write))
+    const detail = rival
+      ? `${node} returned ${format.value(rival.value)}, but another read returned ${format.value(missing.value)}. Either write may win, but every node must pick the same one.`
+      : `${node} should return ${formatVersions(expected)}. ${explainSurvivors(run, expected, read)}`
     yield fail({
       reason: missing ? 'missing-version' : 'extra-version',
-      message: `After ${format.time(quietMs)} without writes to ${format.value(key)} or faults, ${node} should return ${formatVersions(expected)}. ${explainSurvivors(run, expected, read)}`,
+      message: `After ${format.time(quietMs)} without writes to ${format.value(key)} or faults, ${detail}`,
       at: received.at,
       value: missing?.entryId,
+      winners: rival && winners.map(({ entryId }) => entryId),
       expected: expected.map(({ value, vc }) => ({ value, vc })),
       actual: versions,
       steps: [...describeWrites(run, key, received, missing), ...cause, describeRead(read)],

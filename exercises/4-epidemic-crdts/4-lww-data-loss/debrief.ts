@@ -10,7 +10,7 @@ export const debrief: DebriefSpec = {
     const vv = summarize(await run(() => planCartRace('vv')))
     const siblings = vv.versions.map(({ value, vc }) => `${value} ${formatVector(vc)}`)
     return {
-      summary: `Two clients wrote to one cart on opposite sides of a partition. On the same race, your store ${describeLoss(lww)} in lww mode, and ${describeLoss(vv)} in vv mode. Neither write had seen the other, so neither vector dominates.`,
+      summary: `In an extra run, two clients wrote to one cart on opposite sides of a partition. On the same race, your store ${describeLoss(lww)} in lww mode, and ${describeLoss(vv)} in vv mode. Neither write had seen the other, so neither vector dominates.`,
       demo: 'lost-write',
       table: {
         columns: ['mode', 'acknowledged', 'read after healing', 'lost'].map((heading) => ({ heading })),

@@ -99,7 +99,7 @@ export function* keepsLiveNodes(run: Run) {
     yield fail({
       reason: 'live-member-dropped',
       nodes: [observer],
-      message: `${observer} dropped ${member}, which hadn't crashed. ${describeStateBefore(drop, suspicion)}`,
+      message: `${observer} dropped ${member} from its list, but ${member} hadn't crashed. ${describeStateBefore(drop, suspicion)}`,
       value: member,
       steps: [
         ...pauses.filter((pause) => since <= pause.at && pause.at <= at).map(step.fault),

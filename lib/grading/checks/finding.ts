@@ -23,6 +23,8 @@ export type Violation = {
   value?: Value | undefined
   /** The nodes that are wrong about `value` or, without one, at fault. The table marks them. */
   nodes?: string[] | undefined
+  /** For a store whose timestamps don't decide: the entries that may win. Every replica must pick the same one. */
+  winners?: Value[] | undefined
   /** The required result or limit, and the observed one, for checks that compare the two. */
   expected?: Json | Body | undefined
   actual?: Json | Body | undefined

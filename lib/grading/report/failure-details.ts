@@ -3,10 +3,21 @@ import type { Violation } from '../checks/finding.ts'
 import type { Step } from '../checks/steps.ts'
 
 /** The fields of a violation that appear in `--json` output. */
-export type FailureDetails = Pick<Violation, 'reason' | 'message' | 'at' | 'value' | 'nodes' | 'steps'>
+export type FailureDetails = Pick<
+  Violation,
+  'reason' | 'message' | 'at' | 'value' | 'nodes' | 'winners' | 'steps'
+>
 
-export function toFailureDetails({ reason, message, at, value, nodes, steps }: Violation): FailureDetails {
-  return { reason, message, at, value, ...(nodes && { nodes }), steps }
+export function toFailureDetails({
+  reason,
+  message,
+  at,
+  value,
+  nodes,
+  winners,
+  steps,
+}: Violation): FailureDetails {
+  return { reason, message, at, value, ...(nodes && { nodes }), ...(winners && { winners }), steps }
 }
 
 /** "1.20 s  n2 sent 7 to n3." */

@@ -1,6 +1,6 @@
 import { hasPropagation } from '../../models/cluster/network-view.ts'
 import type { EvidenceTable } from '../../models/evidence/evidence-table.ts'
-import { buildPropagationModel } from '../../models/table/build-table.ts'
+import { buildPropagationModel, describeCells } from '../../models/table/build-table.ts'
 import type { PropagationModel } from '../../models/table/table-model.ts'
 import { getEvidence, getEvidenceKind } from '../../models/viewer/table-subject.ts'
 import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'
@@ -73,7 +73,7 @@ export function buildPageTable(
       }
   }
   return {
-    caption: initial.caption,
+    caption: describeCells(network),
     columns: columns.map((column) => clip(initial.columns[column]?.label ?? '', 24)),
     focusColumn: flow.value || chart ? columns.indexOf(initial.focusColumn) : -1,
     totalHeading: initial.totals.column,

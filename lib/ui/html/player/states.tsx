@@ -9,6 +9,7 @@ const wrong = { glyph: '✗', tone: 'bad' }
 export const appearances: Record<State, { glyph: string; tone: string; label?: string }> = {
   origin: { glyph: '◆', tone: 'accent' },
   present: { glyph: '●', tone: 'good' },
+  'up to date': { glyph: '●', tone: 'good' },
   alive: { glyph: '●', tone: 'good' },
   siblings: { glyph: '&', tone: 'accent' },
   'in flight': { glyph: '»', tone: 'warn' },
@@ -23,6 +24,7 @@ export const appearances: Record<State, { glyph: string; tone: string; label?: s
   'wrongly removed': wrong,
   'wrongly suspected': wrong,
   wrong,
+  diverged: wrong,
   duplicated: wrong,
   late: { glyph: 'L', tone: 'bad' },
   dropped: { glyph: '×', tone: 'bad' },

@@ -76,7 +76,7 @@ export function PropagationTable({ run, table, at, node: selected }: TableProps)
           </tfoot>
         </table>
       </Scroller>
-      <p className="caption">{`Columns: ${table.caption}`}</p>
+      <p className="caption">{`Cells: ${table.caption}`}</p>
       <Legend states={table.rows.flatMap(({ cells }) => cells.flat().map(([, [state]]) => state))} />
     </Panel>
   )

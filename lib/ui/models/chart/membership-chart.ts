@@ -86,6 +86,6 @@ function describeMembers(network: NetworkView, node: string, at: number): string
         `${member} ${formatMemberState(state)} (incarnation ${incarnation})`,
     )
   const rest = entries.length - changed.length
-  const noun = changed.length > 0 ? 'other member' : 'member'
-  return [...changed, ...(rest > 0 ? [`${pluralize(rest, noun)} alive`] : [])].join(', ')
+  const alive = changed.length > 0 ? `${rest} more alive` : `${pluralize(rest, 'member')} alive`
+  return [...changed, ...(rest > 0 ? [alive] : [])].join(', ')
 }

@@ -1,3 +1,4 @@
+import { maxBy } from '../../../common/collections.ts'
 import { formatExactTime, formatFixedSeconds } from '../../../common/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { DropReason } from '../../../simulator/trace/event.ts'
@@ -34,6 +35,8 @@ export function findRemoval(network: NetworkView, value: PropagatedValue, node: 
   } as const
 }
 
+const maxPathNodes = 7
+
 /** Explains how a value reached a node, or why it hasn't. */
 export function describeDelivery(
   network: NetworkView,
@@ -44,9 +47,12 @@ export function describeDelivery(
   if (interval?.hops === 0)
     return `${interval.source ?? node} wrote it here at ${formatExactTime(interval.from)}.`
   if (interval) {
-    const path = tracePath(value, node, interval).join(` ${arrow} `)
+    const nodes = tracePath(value, node, interval)
+    const path = (
+      nodes.length > maxPathNodes ? [...nodes.slice(0, 2), '...', ...nodes.slice(-2)] : nodes
+    ).join(` ${arrow} `)
     if (supportsRemoval(network)) return `stored at ${formatExactTime(interval.from)}, ${path}.`
-    return `${pluralize(interval.hops, 'hop')} in ${formatShortTime(interval.from - getOriginTime(value))}, ${path}.`
+    return `${pluralize(interval.hops, 'hop')} in ${formatShortTime(interval.from - getOriginTime(value))}, ${path}.${describeDelay(network, value, nodes, interval)}`
   }
   const removal = findRemoval(network, value, node, at)
   if (removal?.state === 'removed' && value.record) return `overwritten at ${formatExactTime(removal.at)}.`
@@ -59,10 +65,15 @@ export function describeDelivery(
   )
   const last = attempts.at(-1)
   if (last === undefined) {
-    return value.written?.node === node
-      ? `${value.written.client} sent it at ${formatExactTime(value.written.at)}. ${node} hasn't stored it.`
-      : `no node has sent it to ${node}.`
+    if (value.written?.node === node)
+      return `${value.written.client} sent it at ${formatExactTime(value.written.at)}. ${node} hasn't stored it.`
+    const others = listInbound(network, node, at, getOriginTime(value)).length
+    return others <= 1
+      ? `no node has sent it to ${node}.`
+      : `not in any of the ${pluralize(others, 'message')} sent to it since the write.`
   }
+  if (attempts.length > 1 && attempts.every((attempt) => deliveryStatusAt(attempt, at) === 'dropped'))
+    return `${attempts.length} of ${attempts.length} copies were dropped. ${last.event.src} sent the last at ${formatExactTime(last.event.at)}. ${dropExplanations[last.drops[0]?.reason ?? 'loss']}`
   const outcomes = {
     'in flight': "It's in flight.",
     delivered: `It arrived, but ${node} hasn't stored it.`,
@@ -71,6 +82,46 @@ export function describeDelivery(
   const count = attempts.filter(({ event }) => event.src === last.event.src).length
   const attempt = count > 1 ? ` (attempt ${count})` : ''
   return `${last.event.src} sent it at ${formatExactTime(last.event.at)}${attempt}. ${outcomes[deliveryStatusAt(last, at)]}`
+}
+
+/** Names the node on the path that held the value the longest, if that explains at least a third of its latency. */
+function describeDelay(
+  network: NetworkView,
+  value: PropagatedValue,
+  path: string[],
+  arrival: PresenceInterval,
+): string {
+  const findInterval = (node: string) =>
+    value.presence.get(node)?.findLast(({ from }) => from <= arrival.from)
+  const hops = path.slice(1).flatMap((to, index) => {
+    const from = path[index] as string
+    const [held, received] = [findInterval(from), findInterval(to)]
+    if (!held || !received) return []
+    const messages = listInbound(network, to, received.from, held.from).filter(
+      ({ event }) => event.src === from,
+    )
+    const carrier = messages.find(({ deliveries }) => deliveries.some(({ at }) => at === received.from))
+    if (!carrier) return []
+    const earlier = messages
+      .slice(0, messages.indexOf(carrier))
+      .filter((message) => carriesValue(network, message, value))
+    return { from, to, waitMs: carrier.event.at - held.from, attempt: earlier.length + 1 }
+  })
+  const slowest = maxBy(hops, ({ waitMs }) => waitMs)
+  if (!slowest || slowest.waitMs <= (arrival.from - getOriginTime(value)) / 3) return ''
+  const { from, to, waitMs, attempt } = slowest
+  return attempt > 1
+    ? ` ${from} needed ${attempt} attempts over ${formatShortTime(waitMs)} to reach ${to}.`
+    : ` It waited ${formatShortTime(waitMs)} at ${from}.`
+}
+
+/** A clause about what became of the messages that peers sent to `node` from time `from` through `at`. */
+export function describeInbound(network: NetworkView, node: string, from: number, at: number): string {
+  const messages = listInbound(network, node, at, from)
+  const last = messages.at(-1)
+  if (last === undefined) return `no peer has sent ${node} a message`
+  const delivered = messages.filter((message) => deliveryStatusAt(message, at) === 'delivered')
+  return `${delivered.length} of ${pluralize(messages.length, 'message')} reached ${node}. The last was sent at ${formatExactTime(last.event.at)}`
 }
 
 /** The nodes from the origin to `node`. The path starts later if a relay never stored the value. */

@@ -42,7 +42,6 @@ export type PresenceInterval = {
 /** `missing` is a value that `node` should have by `at`, and `unexpected` is a set element that it shouldn't have. */
 export type ValueFailure = {
   at: number
-  check: string
   node: string
   missing: PropagatedValue | undefined
   unexpected?: PropagatedValue | undefined

@@ -35,7 +35,10 @@ export function describeEarlyVerdict({ verdict, isStub, overBudget }: EarlyVerdi
 } {
   if (isStub) return { label: 'not started', tone: 'strong' }
   if (overBudget) return { label: formatBudgetLabel(overBudget), tone: 'warn' }
-  return { label: labels[verdict], tone: getVerdictBadge(verdict, unicodeSymbols).tone }
+  return {
+    label: verdict === 'violated' ? 'failed' : labels[verdict],
+    tone: getVerdictBadge(verdict, unicodeSymbols).tone,
+  }
 }
 
 export const stageLabels: Record<GradingStage, string> = {

@@ -1,6 +1,7 @@
 import { formatList, pluralize } from '../../../common/format.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { listRunningNodes } from '../cluster/propagation.ts'
+import { supportsRemoval } from '../cluster/traffic.ts'
 import { buildCounterModel } from './counter-table.ts'
 import { buildMemberModel } from './member-table.ts'
 import { buildStoreModel } from './store-table.ts'
@@ -15,7 +16,7 @@ import { buildValueModel } from './value-table.ts'
 
 /** Compares every running replica with what the task expects. If any is wrong, the headline says where. */
 export function buildPropagationModel(network: NetworkView, cursor: TableCursor): PropagationModel {
-  const table = buildReplicaTable(network, cursor)
+  const table = builders[getNoun(network)](network, cursor)
   const running = listRunningNodes(network.propagation, cursor.at)
   const rank = ({ column, mark }: MarkedColumn) =>
     column === table.focusColumn ? -1 : cellMarks.indexOf(mark)
@@ -35,11 +36,34 @@ export function buildPropagationModel(network: NetworkView, cursor: TableCursor)
   return { ...table, marked, summary: table.describeMark(worst, where) + others }
 }
 
-function buildReplicaTable(network: NetworkView, cursor: TableCursor): ReplicaTable {
-  const { chart, observe } = network.trace.plan
-  if (chart?.kind === 'members') return buildMemberModel(network, cursor)
-  if (!observe || !('keys' in observe)) return buildValueModel(network, cursor)
-  return observe.isSingle ? buildCounterModel(network, cursor) : buildStoreModel(network, cursor)
+const builders = {
+  member: buildMemberModel,
+  value: buildValueModel,
+  counter: buildCounterModel,
+  key: buildStoreModel,
+}
+
+function getNoun({ trace }: NetworkView): ReplicaTable['noun'] {
+  const { chart, observe } = trace.plan
+  if (chart?.kind === 'members') return 'member'
+  if (!observe || !('keys' in observe)) return 'value'
+  return observe.isSingle ? 'counter' : 'key'
+}
+
+/** Says what the table's cells stand for. */
+export function describeCells(network: NetworkView): string {
+  switch (getNoun(network)) {
+    case 'member':
+      return "each node's view (state and incarnation)"
+    case 'value':
+      return supportsRemoval(network)
+        ? 'when each node stored each value'
+        : "each value's time to reach each node"
+    case 'counter':
+      return 'the value that each node reads'
+    case 'key':
+      return "each node's value for each key"
+  }
 }
 
 function findMarks(table: ReplicaTable, column: number, running: string[]): MarkedColumn | undefined {

@@ -17,7 +17,7 @@ import { reasonLabels } from '../report/state-comparison.ts'
 import type { ColumnEvent } from './table-model.ts'
 
 /** Leaves room for the fields that follow a value. */
-const maxStoredWidth = 13
+const maxStoredWidth = 20
 
 type Moment = Pick<ColumnEvent, 'at' | 'eventId'>
 
@@ -32,12 +32,15 @@ export function listEventsUntil(events: ColumnEvent[], at: number): ColumnEvent[
 
 const compareMoments = (a: Moment, b: Moment) => a.at - b.at || (a.eventId ?? 0) - (b.eventId ?? 0)
 
-/** The value's arrivals and removals, the faults, and the last dropped attempt for each node that lacks the value. */
-export function listValueEvents(network: NetworkView, value: PropagatedValue, at: number): ColumnEvent[] {
-  const partitions = network.partitions.flatMap(({ name, from, to }) => [
+export function listPartitionEvents({ partitions }: NetworkView): ColumnEvent[] {
+  return partitions.flatMap(({ name, from, to }) => [
     createEvent({ at: from }, 'warn', 'partition', `"${name}" began`),
     createEvent({ at: to }, 'warn', 'partition', `"${name}" healed`),
   ])
+}
+
+/** The value's arrivals and removals, the faults, and the last dropped attempt for each node that lacks the value. */
+export function listValueEvents(network: NetworkView, value: PropagatedValue, at: number): ColumnEvent[] {
   const changes = [...value.presence].flatMap(([node, intervals]) =>
     intervals.flatMap(({ from, to, startId, endId, hops, source }) => {
       const start = { at: from, eventId: startId }
@@ -88,7 +91,7 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
       )
     },
   )
-  return [...partitions, ...faults, ...requests, ...changes, ...drops]
+  return [...listPartitionEvents(network), ...faults, ...requests, ...changes, ...drops]
 }
 
 /** Writes of equal values share one entry, so there can be several. */

@@ -1,9 +1,11 @@
-import { groupBy, sum } from '../../../common/collections.ts'
+import { sum } from '../../../common/collections.ts'
 import { formatExactTime, formatList } from '../../../common/format.ts'
 import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import { describeInbound } from '../cluster/delivery.ts'
 import { hasHappened, type NetworkView } from '../cluster/network-view.ts'
 import { formatStored, listRunningNodes } from '../cluster/propagation.ts'
 import { createDeadline } from '../expected/deadline.ts'
+import { listPartitionEvents } from './column-history.ts'
 import type { ColumnEvent, PropagationCell, ReplicaTable, TableCursor } from './table-model.ts'
 
 /** For a counter, which must converge to the sum of the adds. Its per-node entries are private to the program. */
@@ -46,7 +48,7 @@ export function buildCounterModel(network: NetworkView, { at, failure }: TableCu
     const change = current.get(node)
     if (change === undefined) return { state: running.includes(node) ? 'absent' : 'down' }
     const { text, reading, from: changedAt } = change
-    if (reading === total) return { state: 'present', isCorrect: true, text, shortText: text, changedAt }
+    if (reading === total) return { state: 'up to date', isCorrect: true, text, shortText: text, changedAt }
     const error =
       typeof reading === 'number'
         ? ` (${Math.abs(reading - total)} too ${reading > total ? 'high' : 'low'})`
@@ -69,7 +71,6 @@ export function buildCounterModel(network: NetworkView, { at, failure }: TableCu
       details: [`add ${request.delta}`],
     }
   })
-  const shares = [...groupBy(adds, ({ node }) => node)].map(([node, own]) => `${sumDeltas(own)} at ${node}`)
   const textWidth = changes.reduce((widest, { text }) => Math.max(widest, text.length), 1)
   return {
     noun: 'counter',
@@ -77,15 +78,16 @@ export function buildCounterModel(network: NetworkView, { at, failure }: TableCu
     writtenColumns: [0],
     focusColumn: 0,
     summary: summarize(),
-    caption: `the value that each node reads${shares.length > 0 ? `. Added: ${formatList(shares)}` : ''}`,
     totals: { row: 'correct', column: 'correct' },
     describeExpected: () => String(total),
     findMark,
     describeMark: ({ nodes }, where) =>
       `The adds total ${total}, but the counter reads ${formatList(listReadings(nodes))} on ${where}`,
     isUpToDate,
+    sumAdds: (node) => sumDeltas(adds.filter((add) => add.node === node)),
     getCell,
     listEvents: () => [
+      ...listPartitionEvents(network),
       ...addEvents,
       ...changes.map(
         ({ node, from, startId, source, text }): ColumnEvent => ({
@@ -99,7 +101,11 @@ export function buildCounterModel(network: NetworkView, { at, failure }: TableCu
     ],
     describeCell(node) {
       const change = current.get(node)
-      return change ? `${change.text}, since ${formatExactTime(change.from)}.` : 'no value.'
+      if (change === undefined) return 'no value.'
+      const reading = `${change.text}, since ${formatExactTime(change.from)}.`
+      const lastAdd = adds.at(-1)
+      if (isUpToDate(node) || lastAdd === undefined) return reading
+      return `${reading} Since the last add, ${describeInbound(network, node, lastAdd.invokedAt, at)}.`
     },
   }
 }

@@ -34,15 +34,12 @@ export function judgeKey(
   { at, failure }: TableCursor,
 ): KeyJudgment {
   const current = writes.filter((write) => listHolders(write, at).length > 0)
-  // A challenge may expect the write that came last in real time, whatever the timestamps say.
-  const newest =
-    failure?.result.reason === 'newest-write-lost'
-      ? writes.find(({ value }) => value === failure.result.value)
-      : undefined
-  const blamed = newest ?? writes.find((write) => write === failure?.missing)
-  const expected: ExpectedKey = newest
-    ? { kind: 'all-of', entries: [newest] }
-    : narrowCandidates(expectKey(network, key, at), current, blamed)
+  const winners = listNamedWinners(writes, at, failure)
+  const blamed =
+    winners.length > 1 ? undefined : (winners[0] ?? writes.find((write) => write === failure?.missing))
+  const candidates: ExpectedKey =
+    winners.length > 0 ? { kind: 'one-of', entries: winners } : expectKey(network, key, at)
+  const expected = narrowCandidates(candidates, current, blamed)
   const getChangedAt = () => writes.reduce((last, write) => Math.max(last, getLastChange(write, at)), 0)
   const isOverdue = at >= createDeadline(network, at)(getChangedAt)
 
@@ -63,6 +60,7 @@ export function judgeKey(
     const isGone = (write: PropagatedValue) => !current.includes(write)
     const isDue =
       isOverdue ||
+      winners.length > 1 ||
       (blamed && (node === failure?.node || !blamed.presence.has(node))) ||
       contradictsCheck(node, key, held, failure)
     const lost = lacking.find(
@@ -74,11 +72,10 @@ export function judgeKey(
     const resurrected = extras.find(wasDiscarded)
     if (resurrected) return { mark: 'resurrected', entry: resurrected }
     if (lacking[0]) return { mark: 'missing', entry: lacking[0] }
+    if (extras[0]) return { mark: 'wrong', entry: extras[0] }
     // If replicas picked different winners, no single one is at fault, but none of them has converged.
-    const [wrong] = [...extras, ...held]
-    return wrong
-      ? { mark: 'wrong', entry: wrong }
-      : expected.entries[0] && { mark: 'missing', entry: expected.entries[0] }
+    if (held[0]) return { mark: 'diverged', entry: held[0] }
+    return expected.entries[0] && { mark: 'missing', entry: expected.entries[0] }
   }
 
   const replicas = listRunningNodes(network.propagation, at).map((node): [string, KeyReplica] => {
@@ -91,6 +88,20 @@ export function judgeKey(
     return [node, { ...replica, error: findError(node, replica) }]
   })
   return { expected, replicas: new Map(replicas) }
+}
+
+/** The writes that the failed check allows to win. That holds only while the key has the writes that the check saw. */
+function listNamedWinners(
+  writes: PropagatedValue[],
+  at: number,
+  failure: TableFailure | undefined,
+): PropagatedValue[] {
+  const winners = writes.filter(({ value }) => failure?.result.winners?.includes(value))
+  const isWrittenBy = (write: PropagatedValue, time: number) => (write.written?.at ?? 0) <= time
+  const isOutdated = writes.some(
+    (write) => isWrittenBy(write, at) !== (winners.includes(write) || isWrittenBy(write, failure?.at ?? at)),
+  )
+  return isOutdated ? [] : winners
 }
 
 /** Of several writes that may win, the failed check knows the right one. Otherwise, one that no node holds has lost. */

@@ -8,7 +8,8 @@ import { hasLatencies } from './latency.ts'
 export type NodeRow = string | { divider: string }
 
 const maxNodeRows = 9
-const maxValueColumns = 12
+/** As many as fit side by side in 80 columns. */
+const maxValueColumns = 5
 
 export const hasManyNodes = ({ propagation }: NetworkView) => propagation.nodes.length > maxNodeRows
 

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../common/collections.ts'
+import { groupBy, maxBy, sum } from '../../../common/collections.ts'
 import { measureWidth, pluralize, sanitize, truncateStart } from '../../format/text.ts'
 import { describeDelivery, getOriginTime } from '../cluster/delivery.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
@@ -16,7 +16,7 @@ import { describeLostWrite, findLostWrite } from './lost-write.ts'
 import type { MarkedColumn, PropagationCell, ReplicaTable, TableCursor } from './table-model.ts'
 
 const maxValueWidth = 13
-const maxSiblingsWidth = 18
+const maxCellWidth = 24
 
 /** For key-value stores: one column per key. A cell is correct if it has exactly the writes that must survive. */
 export function buildStoreModel(network: NetworkView, cursor: TableCursor): ReplicaTable {
@@ -40,6 +40,9 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
   })
   const getColumn = (column: number) => keys[column] as (typeof keys)[number]
   const written = keys.filter(({ writes: [first] }) => getOriginTime(first) <= at)
+  const focus = selected
+    ? keys.find(({ key }) => key === getKey(selected))
+    : maxBy(written, ({ writes }) => Math.max(...writes.map(getOriginTime).filter((time) => time <= at)))
 
   function formatVersion(write: PropagatedValue): string {
     const fields = formatDecidingFields(network, write)
@@ -84,7 +87,7 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
       return `${contents}. It lacks ${isConcurrent ? 'the concurrent ' : ''}${formatVersion(missing)}: ${describe(missing)}`
     const shown = held.find((write) => write === selected) ?? held.at(-1)
     if (shown === undefined) return 'no value.'
-    if (held.length === 1) return `${contents}, ${describe(shown)}`
+    if (held.length === 1) return `${contents}. ${describe(shown)}`
     return `${isConcurrent ? 'siblings ' : ''}${contents}. ${formatStored(shown)}: ${describe(shown)}`
   }
 
@@ -92,6 +95,7 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
     const { replicas, label } = getColumn(column)
     const [entry, ...others] = new Set(nodes.flatMap((node) => replicas.get(node)?.error?.entry ?? []))
     const subject = entry && others.length === 0 ? `${label} = ${formatShort(entry)}` : `A write to ${label}`
+    if (mark === 'diverged') return `Nodes picked different winners for ${label}`
     if (mark === 'wrong' && others.length > 0) return `The replicas of ${label} didn't converge on ${where}`
     return `${subject} ${mark === 'lost' || mark === 'resurrected' ? 'was' : 'is'} ${mark} on ${where}`
   }
@@ -106,28 +110,22 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
     const correct = accepted.filter(
       ({ replicas }) => replicas.size > 0 && [...replicas.values()].every(({ isUpToDate }) => isUpToDate),
     )
-    const progress = correct.length < accepted.length ? ' so far' : ''
-    return `${correct.length} of ${pluralize(accepted.length, 'key')} as expected on every node${progress}`
+    const count = `${correct.length} of ${pluralize(accepted.length, 'key')}`
+    return correct.length < accepted.length
+      ? `${count} converged so far`
+      : `${count} as expected on every node`
   }
 
   return {
     noun: 'key',
     columns: keys.map(({ label, writes, discarded }) => {
-      const widest = Math.min(
-        maxValueWidth,
-        Math.max(...writes.map((write) => measureWidth(formatStored(write)))),
-      )
-      const heldWidth = hasSiblings ? Math.min(maxSiblingsWidth, writes.length * (widest + 3) - 3) : widest
+      const heldWidth = Math.min(maxCellWidth, measureWidestReplica(writes, hasSiblings))
       const width = Math.max(heldWidth, discarded ? measureWidth(formatLoss(discarded)) : 0)
       return { label, textWidth: width, shortTextWidth: width }
     }),
     writtenColumns: written.map((key) => keys.indexOf(key)),
-    focusColumn: Math.max(
-      0,
-      keys.findIndex(({ key }) => selected && key === getKey(selected)),
-    ),
+    focusColumn: focus ? keys.indexOf(focus) : 0,
     summary: summarize(),
-    caption: 'keys, and the value that each node holds',
     listEvents: (column) =>
       keys[column]?.writes.flatMap((write) => [
         ...listWrites(network, write, at),
@@ -145,12 +143,34 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
       const replica = getColumn(column).replicas.get(node)
       return replica?.isUpToDate === true && replica.held.length > 0 && !replica.error
     },
+    isUndecided(column) {
+      const { expected, replicas } = getColumn(column)
+      return expected.kind === 'one-of' && [...replicas.values()].every(({ error }) => !error)
+    },
     getCell,
     describeCell,
   }
 }
 
 const getKey = ({ record }: PropagatedValue) => String(record?.key)
+
+/** The widest text that any replica of the key has during the run, so that its column keeps its size. */
+function measureWidestReplica(writes: PropagatedValue[], hasSiblings: boolean): number {
+  const widths = writes.map((write) => measureWidth(formatStored(write)))
+  if (!hasSiblings || writes.length === 1) return Math.max(...widths)
+  // The expected row may have to list candidates.
+  let widest = '1111 or 2222'.length
+  for (const [node, intervals] of writes.flatMap(({ presence }) => [...presence])) {
+    for (const { from } of intervals) {
+      const held = writes.flatMap((write, index) =>
+        presenceAt(write, node, from) ? (widths[index] ?? 0) : [],
+      )
+      widest = Math.max(widest, sum(held) + ', '.length * (held.length - 1))
+    }
+    if (widest >= maxCellWidth) break
+  }
+  return widest
+}
 
 const formatShort = (write: PropagatedValue) => truncateStart(formatStored(write), maxValueWidth, '...')
 

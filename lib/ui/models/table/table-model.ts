@@ -26,6 +26,7 @@ export const cellMarks = [
   'wrongly removed',
   'wrongly suspected',
   'wrong',
+  'diverged',
   'duplicated',
   'missing',
   'late',
@@ -39,6 +40,7 @@ export type CellState =
   | CellMark
   | 'origin'
   | 'present'
+  | 'up to date'
   | 'absent'
   | 'in flight'
   | 'dropped'
@@ -81,8 +83,6 @@ export type ReplicaTable = {
   focusColumn: number
   /** The headline above the table. */
   summary: string
-  /** Says what the columns and the text in the cells stand for. */
-  caption: string
   /** Headings for the number of up-to-date cells in each row and in each column. */
   totals: { row: string; column: string }
   /** The state that replicas must converge to. Empty before the first write. */
@@ -93,6 +93,10 @@ export type ReplicaTable = {
   describeMark(marked: MarkedColumn, where: string): string
   /** Whether the node holds the expected state, even if it was late. */
   isUpToDate(node: string, column: number): boolean
+  /** Whether several concurrent writes may still win, so that no replica is right or wrong yet. */
+  isUndecided?(column: number): boolean
+  /** For a counter: the sum of the adds that clients sent to this node. */
+  sumAdds?(node: string): number
   getCell(node: string, column: number): PropagationCell
   /** In any order. May include events after the clock. */
   listEvents(column: number): ColumnEvent[]

@@ -68,10 +68,11 @@ export function createValueJudge(network: NetworkView, { at, failure }: TableCur
           other.event.at <= at,
       )
       if (isImpossible || (removal && !removal.isCrash && !hasRemoves)) return 'lost'
-      const staysAbsent = () =>
-        !value.presence.get(node)?.some(({ from }) => from > at) && network.index.liveNodes.has(node)
-      if (at >= deadline || isBlamed || (foreseesDeadline && staysAbsent()))
-        return removal ? 'lost' : 'missing'
+      const arrival = value.presence.get(node)?.find(({ from }) => from > at)
+      const staysAbsent = arrival === undefined && network.index.liveNodes.has(node)
+      const arrivesLate = !removal && arrival !== undefined && markPresent(node, arrival) === 'late'
+      if (arrivesLate && (at >= deadline || isBlamed)) return 'late'
+      if (at >= deadline || isBlamed || (foreseesDeadline && staysAbsent)) return removal ? 'lost' : 'missing'
       return at > lateAt ? 'late' : undefined
     }
 

@@ -1,3 +1,4 @@
+import { formatExactTime } from '../../../common/format.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { pluralize, truncateStart } from '../../format/text.ts'
 import { describeDelivery, findRemoval, formatShortTime, getOriginTime } from '../cluster/delivery.ts'
@@ -115,15 +116,23 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
       : `${label} was removed, but is on ${where}`
   }
 
+  function describeCell(node: string, column: number, arrow: string): string {
+    const value = getValue(column)
+    const delivery = describeDelivery(network, value, { node, at, arrow })
+    const arrival = value.presence.get(node)?.[0]
+    const isOverdue = arrival && arrival.from > at && getJudgment(column).findMark(node) === 'late'
+    return isOverdue ? `arrives only at ${formatExactTime(arrival.from)}. So far, ${delivery}` : delivery
+  }
+
   function summarize(): string {
     if (written.length === 0) return 'No values written yet'
     if (written.every((column) => getJudgment(column).outcome === 'rejected'))
       return 'Every write was rejected'
     // This counts values, because in steady traffic every node lacks the newest one.
     const complete = written.filter((column) => running.every((node) => isUpToDate(node, column)))
-    const total = `${pluralize(written.length, 'value')}${written.length < values.length ? ' so far' : ''}`
+    const total = pluralize(written.length, 'value')
     const count = `${running.length === 0 ? 0 : complete.length} of ${total}${hasRemoves ? ' as expected' : ''}`
-    return `${count} on ${running.length < nodes.length ? 'all running' : 'all'} nodes`
+    return `${count} on ${running.length < nodes.length ? 'all running' : 'all'} nodes${written.length < values.length ? ' so far' : ''}`
   }
 
   return {
@@ -136,9 +145,6 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
     writtenColumns: written,
     focusColumn: Math.max(0, selected ? values.indexOf(selected) : (written.at(-1) ?? 0)),
     summary: summarize(),
-    caption: hasRemoves
-      ? 'values, and when each node stored them'
-      : 'values, and their time to reach each node',
     listEvents: (column) => listValueEvents(network, getValue(column), at),
     totals: hasRemoves ? { row: 'correct', column: 'correct' } : { row: 'has', column: 'reach' },
     describeExpected,
@@ -146,6 +152,6 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
     describeMark,
     isUpToDate,
     getCell,
-    describeCell: (node, column, arrow) => describeDelivery(network, getValue(column), { node, at, arrow }),
+    describeCell,
   }
 }

@@ -2,16 +2,17 @@ import type { CheckResult } from '../../../grading/report/report.ts'
 import { createCutoffEnd } from '../../../simulator/trace/event.ts'
 import { observesReplicas } from '../../../simulator/trace/plan.ts'
 import type { Trace } from '../../../simulator/trace/trace.ts'
+import { buildValueFlow } from '../cluster/value-flow.ts'
 import { positionToTime, type Timeline } from '../playback/timeline.ts'
 import { getLatencyScale, hasLatencies } from '../table/latency.ts'
 import { createViewer, type RunViewerState } from './viewer-state.ts'
 
 /** A short playback of a run's table while grading continues. `source` is the whole run, and `elapsedMs` is real time. */
-export type RunPreview = { source: Trace; viewer: RunViewerState; elapsedMs: number }
+export type RunPreview = { source: Trace; viewer: RunViewerState; elapsedMs: number; isRepeat?: boolean }
 
 const playMs = 1600
 /** The last frame stays for a moment, so that it can be read. */
-const holdMs = 400
+const holdMs = { passing: 600, failing: 1200 }
 /** Indexing a longer trace during grading would delay key presses. */
 export const maxLiveEvents = 20_000
 /** About as many values as the table has rows. */
@@ -41,7 +42,9 @@ export function createPreview(source: Trace, check?: CheckResult): RunPreview {
 
 export function toPreview(viewer: RunViewerState, source = viewer.network.trace): RunPreview {
   const timeline = buildPreviewTimeline(viewer)
-  return advancePreview({ source, viewer: { ...viewer, timeline, step: undefined }, elapsedMs: 0 }, 0)
+  // A passing run isn't about any one value.
+  const flow = viewer.explanation ? viewer.flow : buildValueFlow(viewer.network, undefined)
+  return advancePreview({ source, viewer: { ...viewer, flow, timeline, step: undefined }, elapsedMs: 0 }, 0)
 }
 
 export function advancePreview(preview: RunPreview, ms: number): RunPreview {
@@ -50,7 +53,8 @@ export function advancePreview(preview: RunPreview, ms: number): RunPreview {
   return { ...preview, elapsedMs, viewer: { ...preview.viewer, at, isPlaying: true } }
 }
 
-export const hasPreviewEnded = ({ elapsedMs }: RunPreview) => elapsedMs >= playMs + holdMs
+export const hasPreviewEnded = ({ elapsedMs, viewer }: RunPreview) =>
+  elapsedMs >= playMs + (viewer.explanation ? holdMs.failing : holdMs.passing)
 
 function truncateTrace(trace: Trace): Trace {
   const cutAt = trace.events[maxLiveEvents]?.at
@@ -60,21 +64,27 @@ function truncateTrace(trace: Trace): Trace {
   return { ...trace, events, end: createCutoffEnd('work', maxLiveEvents, events.at(-1)?.at ?? 0) }
 }
 
-/** Spaces the changes evenly, so that every frame shows one. Under load, it stops after a screenful or two of values. */
+/**
+ * Spaces the changes evenly, so that every frame shows one. Under load, it covers a screenful or two of values: the first
+ * ones, or those around the value that failed.
+ */
 function buildPreviewTimeline({ network, explanation }: RunViewerState): Timeline {
   const { changeTimes, values, end } = network.propagation
   const valueCount = hasLatencies(network)
     ? Math.ceil(2 * (shownValues + getLatencyScale(network).concurrency))
     : Infinity
   const failureTimes = explanation ? [explanation.violation.at, ...explanation.steps.map(({ at }) => at)] : []
+  const failed = explanation?.value ? values.indexOf(explanation.value) : 0
+  const first = failed < valueCount ? 0 : failed - Math.floor(valueCount / 3)
+  const from = first === 0 ? 0 : (values[first]?.written?.at ?? 0)
   // The replicas may recover later, and the last frame should show the failure.
   const until = Math.min(
-    values[valueCount]?.written?.at ?? end,
+    values[first + valueCount]?.written?.at ?? end,
     explanation ? Math.max(...failureTimes) : end,
   )
-  const times = [...new Set([...changeTimes.filter((at) => at <= until), ...failureTimes])].sort(
-    (a, b) => a - b,
-  )
+  const times = [
+    ...new Set([...changeTimes.filter((at) => from <= at && at <= until), ...failureTimes]),
+  ].sort((a, b) => a - b)
   if (times.length <= 1) return [{ at: times[0] ?? end, position: 1 }]
   return times.map((at, index) => ({ at, position: index / (times.length - 1) }))
 }

@@ -178,7 +178,7 @@ export function getTableFailure({ explanation, network, at }: RunViewerState): T
     ({ role }) => role === 'expected',
   )
   const node = findUnreachedNode(explanation) ?? violation.node ?? ''
-  const failure = { at: violation.at, check: check.name, result: check, node, missing: undefined }
+  const failure = { at: violation.at, result: check, node, missing: undefined }
   if (expected?.element === 'absent') return { ...failure, unexpected: value }
   if (supportsRemoval(network) && expected === undefined) {
     const overdue = check.steps?.findLast(({ kind }) => kind === 'missing')

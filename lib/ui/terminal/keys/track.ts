@@ -18,7 +18,8 @@ export const trackKeys: Keymap = {
     open,
     {
       ...startChallenge,
-      label: ({ track }) => (getSelectedEntry(track)?.status === 'passed' ? 'challenge' : ''),
+      // Only a task's grader knows whether it has a challenge, so the debrief is what offers the first one.
+      label: ({ track }) => (getSelectedEntry(track)?.challenges?.length ? 'challenge' : ''),
       enabled: hasSelection,
     },
     {

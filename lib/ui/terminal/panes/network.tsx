@@ -4,6 +4,9 @@ import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { hardWrap } from '../../format/text.ts'
 import { buildNetworkScene } from '../../models/cluster/network-scene.ts'
 import { hasReplicaState } from '../../models/cluster/network-view.ts'
+import { describeCells } from '../../models/table/build-table.ts'
+import { hasLatencies } from '../../models/table/latency.ts'
+import { hasValueRows } from '../../models/table/node-rows.ts'
 import { getNetworkSubject } from '../../models/viewer/network-subject.ts'
 import { getEvidenceKind } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
@@ -37,12 +40,17 @@ const tableTitles: Record<EvidenceKind, string> = {
 
 /** If the run has neither a failure nor replica state, shows the task's chart or the messages instead. */
 export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tableMode'] }) {
+  const { symbols } = useTheme()
   const { network, chart } = viewer
   const kind = mode === 'overview' || !hasReplicaState(network) ? getEvidenceKind(viewer) : 'replicas'
   if (kind === 'replicas' && !hasReplicaState(network))
     return chart ? <NetworkPane viewer={viewer} isFocused /> : <MessagesPane viewer={viewer} isFocused />
+  const name = kind === 'replicas' && chart ? 'Membership table' : tableTitles[kind]
+  // One character can stand for a latency, but not for a stored value or an incarnation.
+  const hasCellText = mode === 'nodes' || !hasValueRows(network) || hasLatencies(network)
+  const hasCaption = kind === 'replicas' && mode !== 'rounds' && hasCellText
   return (
-    <Pane title={kind === 'replicas' && chart ? 'Membership table' : tableTitles[kind]} isFocused>
+    <Pane title={hasCaption ? name + symbols.separator + describeCells(network) : name} isFocused>
       <PropagationTable viewer={viewer} mode={mode} hasBanner={!network.isLive} />
     </Pane>
   )

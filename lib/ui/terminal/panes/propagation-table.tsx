@@ -1,31 +1,22 @@
 import { Box, Text, useIsScreenReaderEnabled } from 'ink'
-import type { Canvas } from '../../format/render-options.ts'
 import type { TableMode } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
-import { describeRunTable, renderFailureBanner, renderRunTable } from '../../text/table/run-table.ts'
+import { describeRunTable, renderRunTable, renderTableWithFailure } from '../../text/table/run-table.ts'
 import { Lines } from '../components/text.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 
 type PropagationTableProps = { viewer: RunViewerState; mode?: TableMode; hasBanner?: boolean }
 
-/** The failure's message may take one row in this many. */
-const rowsPerBannerRow = 5
-
 /** Fills its parent with the run's failure, if it has one, and its table at the viewer's clock. */
 export function PropagationTable({ viewer, mode = 'overview', hasBanner = true }: PropagationTableProps) {
   const theme = useTheme()
   const [ref, size] = useBoxSize()
   if (useIsScreenReaderEnabled() && mode !== 'rounds') return <Text>{describeRunTable(viewer, mode)}</Text>
-  const draw = (canvas: Canvas) => {
-    const banner = hasBanner
-      ? renderFailureBanner(viewer, Math.floor(canvas.height / rowsPerBannerRow), canvas)
-      : []
-    return [...banner, ...renderRunTable(viewer, mode, { ...canvas, height: canvas.height - banner.length })]
-  }
+  const render = hasBanner ? renderTableWithFailure : renderRunTable
   return (
     <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden">
-      {size.width > 0 && <Lines lines={draw({ ...theme, ...size })} />}
+      {size.width > 0 && <Lines lines={render(viewer, mode, { ...theme, ...size })} />}
     </Box>
   )
 }

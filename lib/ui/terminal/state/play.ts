@@ -70,9 +70,9 @@ export type PlayState = PlaygroundSetup & {
   picker?: Picker | undefined
   /** The state before each action, oldest first. */
   history: Pick<PlayState, 'plan' | 'at' | 'reached'>[]
-  /** The result of the last command. It stays until the next one. */
   /** The value of `history` when the plan was last saved. */
   savedHistory?: PlayState['history'] | undefined
+  /** The result of the last command. It stays until the next one. */
   feedback?: PlayFeedback | undefined
 }
 

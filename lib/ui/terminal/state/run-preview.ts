@@ -27,7 +27,9 @@ export function previewRun(run: RunState, trace: Trace): RunState {
     return isFirstFailure && (preview || ratePreview(trace) > 0) ? show(run, toPreview(viewer)) : run
   }
   const showsFix = preview !== undefined && preview.source === rerun?.network.trace
-  return !showsFix && trace.end.kind === 'finished' && isWorthPlaying(trace, preview)
+  return !showsFix &&
+    trace.end.kind === 'finished' &&
+    isWorthPlaying(trace, preview?.isRepeat ? undefined : preview)
     ? show(run, createPreview(trace))
     : run
 }
@@ -36,11 +38,13 @@ export function previewRun(run: RunState, trace: Trace): RunState {
 export function tickPreview(run: RunState, elapsedMs: number): RunState {
   if (run.preview === undefined) return run
   const preview = advancePreview(run.preview, elapsedMs)
+  // The learner has already seen how a repeat ends.
+  if (preview.isRepeat && run.outcome.kind !== 'running') return { ...run, preview: undefined }
   if (!hasPreviewEnded(preview)) return { ...run, preview }
   if (run.outcome.kind !== 'running') return { ...run, preview: undefined }
   const next = pickNextRun(run)
   if (next?.trace) return show(run, createPreview(next.trace, findRequired(next.failed)))
-  return { ...run, preview: toPreview(preview.viewer, preview.source) }
+  return { ...run, preview: { ...toPreview(preview.viewer, preview.source), isRepeat: true } }
 }
 
 /** Shows the result or, until there is one, lets the learner explore the run that was playing. */

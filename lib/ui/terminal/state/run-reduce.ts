@@ -168,7 +168,15 @@ function applyGradeEvent(run: RunState, event: GradeEvent, autoplay: boolean): R
       return { ...run, smallest: { trace: event.trace, check: event.failed } }
     case 'done':
       // Grading skips the remaining runs after a failure.
-      return showReport({ ...run, plannedRuns: run.completed.length }, event, autoplay)
+      return showReport(
+        {
+          ...run,
+          plannedRuns: run.completed.length,
+          hasStoppedEarly: run.completed.length < run.plannedRuns,
+        },
+        event,
+        autoplay,
+      )
   }
 }
 

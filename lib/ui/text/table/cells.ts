@@ -19,11 +19,13 @@ const appearances: Record<CellState | 'new', Appearance> = {
   'wrongly removed': wrong,
   'wrongly suspected': wrong,
   wrong,
+  diverged: wrong,
   duplicated: wrong,
   missing: { tone: 'alarm', glyph: ({ network }) => network.never },
   late: { tone: 'bad', glyph: ({ network }) => network.late },
   origin: { tone: 'accent', glyph: ({ network }) => network.origin },
   present: { tone: 'accent', glyph: ({ network }) => network.present },
+  'up to date': { tone: 'accent', glyph: ({ network }) => network.present },
   new: { tone: 'accent', glyph: ({ network }) => network.fresh },
   absent: { tone: 'quiet', glyph: ({ empty }) => empty },
   'in flight': { tone: 'warn', glyph: ({ network }) => network.arrowheads.right },
@@ -41,7 +43,8 @@ const appearances: Record<CellState | 'new', Appearance> = {
 
 /** A cell that changed after `since` flashes as new. */
 function getAppearanceName({ state, changedAt }: PropagationCell, since: number): CellState | 'new' {
-  const isNew = (state === 'present' || state === 'alive') && changedAt !== undefined && changedAt > since
+  const isNew =
+    ['present', 'up to date', 'alive'].includes(state) && changedAt !== undefined && changedAt > since
   return isNew ? 'new' : state
 }
 

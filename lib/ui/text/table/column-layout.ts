@@ -10,7 +10,7 @@ export type PropagationLayout = {
   labelWidth: number
   /** The visible columns of the model. */
   columns: VisibleColumn[]
-  /** The per-node counters that fit: the row total, messages sent and duplicates, in that order. */
+  /** The per-node counters that fit: the row total, messages sent, and duplicates or a counter's adds, in that order. */
   counters: Required<TableColumn>[]
 }
 
@@ -101,8 +101,9 @@ function listCounters(
     { heading: 'sent', width: 6, align: 'right' },
     { heading: duplicatesHeading, width: duplicatesHeading.length + 2, align: 'right' },
   ]
-  // SWIM's probes are useful even when they carry no news, and a counter's messages can't be matched with its values.
-  return noun === 'member' || noun === 'counter' ? counters.slice(0, 2) : counters
+  // A counter's messages can't be matched with its values, and SWIM's probes are useful even when they carry no news.
+  if (noun === 'counter') return counters.with(2, { heading: 'added here', width: 12, align: 'right' })
+  return noun === 'member' ? counters.slice(0, 2) : counters
 }
 
 /** Drops the columns farthest from `focus` until the table fits. */

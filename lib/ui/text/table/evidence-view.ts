@@ -10,7 +10,7 @@ const gap = 2
 const barWidth = 14
 const minWidthForBars = 60
 /** A marked row wraps, because its end may be the part that's wrong. */
-const maxWrappedRows = 3
+const maxWrappedRows = 4
 const maxPrintedRows = 25
 
 /** The part of an evidence table that fits the canvas. */
@@ -39,19 +39,32 @@ export function buildEvidenceView(evidence: EvidenceTable, canvas: Canvas): Prop
   const candidates = sliceAround(evidence.rows, focus, capacity).visible
   const columns = fitColumns(headings, candidates.map(toCells), width)
 
-  function renderRow(row: EvidenceRow): string[][] {
+  function renderRow(row: EvidenceRow, maxLines: number): string[][] {
     const cells = toCells(row).map((cell, index) => {
       const cellWidth = columns[index]?.width ?? 0
-      const lines = row.isWrong && row.depth === undefined ? hardWrap(cell, cellWidth) : [cell]
-      const last = lines.splice(Math.min(maxWrappedRows, capacity) - 1).join(' ')
+      const lines = maxLines > 1 && row.depth === undefined ? hardWrap(cell, cellWidth) : [cell]
+      const last = lines.splice(Math.min(maxLines, capacity) - 1).join(' ')
       return [...lines, ...(last ? [last] : [])].map((line) => truncate(line, cellWidth, symbols.ellipsis))
     })
     return Array.from({ length: Math.max(...cells.map(({ length }) => length)) }, (_, line) =>
       cells.map((lines) => (row.isWrong ? paint('bad', lines[line] ?? '') : (lines[line] ?? ''))),
     )
   }
-  const wrappedRows = sum(candidates.filter(({ isWrong }) => isWrong).map((row) => renderRow(row).length - 1))
+  const wrappedRows = sum(
+    candidates.filter(({ isWrong }) => isWrong).map((row) => renderRow(row, maxWrappedRows).length - 1),
+  )
   const { before, visible, after } = sliceAround(evidence.rows, focus, Math.max(1, capacity - wrappedRows))
+  // The other rows wrap into the space that's left, latest first, because those tend to explain the marked one.
+  let freeRows = capacity - wrappedRows - visible.length
+  const rows: string[][] = []
+  for (const row of visible.toReversed()) {
+    const lines = renderRow(
+      row,
+      row.isWrong ? maxWrappedRows : Math.min(maxWrappedRows, 1 + Math.max(0, freeRows)),
+    )
+    if (!row.isWrong) freeRows -= lines.length - 1
+    rows.unshift(...lines)
+  }
   const hasNodeRows = evidence.kind === 'traffic' || evidence.kind === 'tree'
   return {
     summary: evidence.caption,
@@ -60,7 +73,7 @@ export function buildEvidenceView(evidence: EvidenceTable, canvas: Canvas): Prop
       ? formatOverflow('node', [symbols.arrows.up, before.length], [symbols.arrows.down, after.length])
       : '',
     caption: [],
-    table: { columns, rows: visible.flatMap(renderRow), gap },
+    table: { columns, rows, gap },
     notes: [...notes, ...gauge],
   }
 }

@@ -7,9 +7,13 @@ import { getLatencyScale, getMedian, type SpreadTime } from '../../models/table/
 /** The heading of the bars, which labels their scale. */
 export function formatBarHeading(network: NetworkView, width: number): string {
   const limitMs = network.trace.plan.expects?.latency?.maxMs
-  if (limitMs !== undefined) return `limit ${formatShortTime(limitMs)}`
+  if (limitMs !== undefined)
+    return `limit ${formatShortTime(limitMs)}`.padStart(countBarCells(network, limitMs, width) + 1)
   return `0${formatShortTime(getLatencyScale(network).maxMs).padStart(width - 1)}`
 }
+
+const countBarCells = (network: NetworkView, ms: number, width: number) =>
+  Math.ceil(Math.min(1, Math.max(0, ms) / getLatencyScale(network).maxMs) * (width - 1))
 
 /** A bar on the run's scale. If latency is limited, a line marks the limit, and the part beyond it is red. */
 export function renderLatencyBar(
@@ -19,11 +23,9 @@ export function renderLatencyBar(
   { width, paint, symbols }: RenderOptions,
 ): string {
   const limitMs = network.trace.plan.expects?.latency?.maxMs
-  const toCells = (time: number) =>
-    Math.ceil(Math.min(1, Math.max(0, time) / getLatencyScale(network).maxMs) * (width - 1))
-  const length = toCells(ms)
+  const length = countBarCells(network, ms, width)
   if (limitMs === undefined) return paint('accent', symbols.span.repeat(length))
-  const limit = toCells(limitMs)
+  const limit = countBarCells(network, limitMs, width)
   const within = paint('accent', symbols.span.repeat(Math.min(length, limit)).padEnd(limit))
   if (ms <= limitMs) return within + symbols.axis.vertical
   return within + paint(isLate ? 'bad' : 'accent', symbols.axis.cross + symbols.span.repeat(length - limit))
@@ -53,9 +55,11 @@ export function renderLatencySummary(
     (_, bin) =>
       times.filter((ms) => Math.max(1, Math.ceil((ms / scaleMs) * histogramBins)) === bin + 1).length,
   )
-  const histogram = counts.map((count) => formatLevel(count / Math.max(...counts), symbols.levels)).join('')
-  const title = paint('strong', `${times.length} ${times.length < spreads.length ? 'done so far' : 'done'}:`)
-  const full = `${title} ${figures}  0 ${paint('accent', histogram)} ${formatShortTime(scaleMs)}`
+  const histogram = counts
+    .map((count) => (count === 0 ? symbols.empty : formatLevel(count / Math.max(...counts), symbols.levels)))
+    .join('')
+  const title = paint('strong', `${times.length} complete:`)
+  const full = `${title} ${figures}   histogram 0 ${paint('accent', histogram)} ${formatShortTime(scaleMs)}`
   return times.length >= histogramBins && measureWidth(full) <= width ? full : `${title} ${figures}`
 }
 

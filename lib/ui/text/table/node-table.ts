@@ -97,16 +97,27 @@ function formatCells(
   node: string,
   { model, layout: { columns, density }, cursor, paint, symbols }: TableContext,
 ): string[] {
-  const cells = columns.map(({ index, width }) => ({
-    ...styleCell(model.getCell(node, index), { density, since: cursor.since, width: width - 2, symbols }),
-    isSelected: node === cursor.node && index === model.focusColumn,
-  }))
+  const cells = columns.map(({ index, width }) => {
+    const cell = model.getCell(node, index)
+    return {
+      ...styleCell(cell, { density, since: cursor.since, width: width - 2, symbols }),
+      isCorrect: cell.isCorrect,
+      isSelected: node === cursor.node && index === model.focusColumn,
+    }
+  })
   if (density !== 'glyph')
-    return cells.map(({ glyph, label, tone, isSelected }) => {
+    return cells.map(({ glyph, label, tone, isCorrect, isSelected }) => {
       const isWrong = tone === 'alarm' || tone === 'bad'
       const suffix = label && ` ${label}`
       if (isSelected) return paint(isWrong ? 'alarm' : 'selected', `[${glyph}${suffix}]`)
-      return isWrong ? ` ${paint('bad', glyph + suffix)}` : ` ${paint(tone, glyph)}${suffix}`
+      if (isWrong) return ` ${paint('bad', glyph + suffix)}`
+      return ` ${paintSpans(
+        [
+          { tone, text: glyph },
+          { tone: isCorrect ? 'good' : undefined, text: suffix },
+        ],
+        paint,
+      )}`
     })
 
   return [
@@ -122,14 +133,13 @@ function formatCells(
 
 function formatCounters(node: string, { network, model, layout, cursor }: TableContext): string[] {
   const count = model.writtenColumns.filter((column) => model.isUpToDate(node, column)).length
-  const total = `${count}/${model.writtenColumns.length}`
+  const decided = model.writtenColumns.filter((column) => !model.isUndecided?.(column))
+  const total = decided.length === 0 ? '' : `${count}/${decided.length}`
   if (layout.counters.length <= 1) return [total]
   const { sent, duplicates } = countTraffic(network, node, cursor.at)
   // Six digits would run into the previous column.
-  return [
-    total,
-    ...[sent, duplicates].map((count) => (count < 100_000 ? `${count}` : `${Math.round(count / 1000)}k`)),
-  ]
+  const abbreviate = (count: number) => (count < 100_000 ? `${count}` : `${Math.round(count / 1000)}k`)
+  return [total, abbreviate(sent), model.sumAdds?.(node).toString() ?? abbreviate(duplicates)]
 }
 
 function formatColumnTotals({ network, model, layout, cursor, paint, symbols }: TableContext): string[] {
@@ -141,6 +151,7 @@ function formatColumnTotals({ network, model, layout, cursor, paint, symbols }: 
       return (count === 0 ? '' : bar).padEnd(width)
     }
     if (!model.writtenColumns.includes(index)) return ''
+    if (model.isUndecided?.(index)) return paint('quiet', width > ' undecided'.length ? ' undecided' : '')
     const hasSpace = ` ${nodes.length}/${nodes.length}`.length <= width
     return paint('strong', hasSpace ? ` ${count}/${nodes.length}` : ` ${count}`)
   })

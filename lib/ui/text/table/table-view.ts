@@ -1,12 +1,11 @@
 import { formatExactTime } from '../../../common/format.ts'
-import type { Canvas } from '../../format/render-options.ts'
+import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { formatTable, type TableData } from '../../format/table.ts'
-import { justify, measureWidth, pluralize, sanitize, truncate, wrap } from '../../format/text.ts'
+import { justify, measureWidth, pluralize, truncate, wrap } from '../../format/text.ts'
 import { formatClockSkew } from '../../models/cluster/active-faults.ts'
 import type { NetworkView } from '../../models/cluster/network-view.ts'
-import { buildPropagationModel } from '../../models/table/build-table.ts'
+import { buildPropagationModel, describeCells } from '../../models/table/build-table.ts'
 import { listEventsUntil } from '../../models/table/column-history.ts'
-import { hasLatencies } from '../../models/table/latency.ts'
 import { listNodeRows } from '../../models/table/node-rows.ts'
 import type { ColumnEvent, PropagationModel, TableCursor } from '../../models/table/table-model.ts'
 import { renderLegend } from './cells.ts'
@@ -39,8 +38,10 @@ export function buildPropagationView(
   canvas: Canvas,
 ): PropagationView {
   // A playground's viewer follows the newest value by itself.
-  const followsNewest = selected.isFollowing && !selected.failure && !network.isLive && hasLatencies(network)
-  const cursor = followsNewest ? { ...selected, value: undefined } : selected
+  const isPlaying = selected.isFollowing && !network.isLive
+  const cursor = isPlaying
+    ? { ...selected, node: undefined, value: selected.failure && selected.value }
+    : selected
   const { width, height, paint, symbols } = canvas
   const model = buildPropagationModel(network, cursor)
   const measureLabel = (node: string) =>
@@ -54,13 +55,22 @@ export function buildPropagationView(
   })
   const rows = listNodeRows(network, cursor.at)
   const legendRows = width < maxLegendWidth ? 2 : 1
+  const summary = formatSummary(model, canvas)
+  // A live table shares its row with the network, and has a tab of its own for the counters.
+  const hiddenCounters = network.isLive || isPlaying ? '' : formatHidden(listHiddenCounters(model, layout))
+  const join = (...parts: string[]) => parts.filter(Boolean).join('  ')
+  // A pane's title says what the cells are, so it needs a caption only for the counts of hidden parts.
+  const isPrinted = !Number.isFinite(height)
+  const hasHiddenParts =
+    layout.columns.length < model.columns.length ||
+    rows.length > maxPrioritizedRows ||
+    (hiddenCounters !== '' && measureWidth(join(summary, hiddenCounters)) > width)
   // Nodes come first. Spare rows go to the legend, then to the selected cell, and then to the caption.
   const spareRows = height - fixedRows - Math.min(rows.length, maxPrioritizedRows)
   const hasNotes = spareRows >= legendRows
   const selection = spareRows >= legendRows + 2 ? renderSelection(model, cursor, canvas) : []
-  const hasCaption = spareRows > legendRows + selection.length
+  const hasCaption = (isPrinted || hasHiddenParts) && spareRows > legendRows + selection.length
   const bodyHeight = height - fixedRows - (hasNotes ? legendRows : 0) - selection.length - Number(hasCaption)
-  const summary = formatSummary(model, canvas)
 
   const { before, visible, after } = sliceAround(
     rows,
@@ -84,32 +94,24 @@ export function buildPropagationView(
     [up, countNodes(before)],
     [down, countNodes(after)],
   ]
-  // A live table shares its row with the network, and has a tab of its own for the counters.
-  const hiddenCounters = network.isLive ? '' : formatHidden(listHiddenCounters(model, layout))
-  const join = (...parts: string[]) => parts.filter(Boolean).join('  ')
   const arrows = formatOverflow(undefined, ...hiddenColumns, ...hiddenNodes)
   const named = join(formatOverflow('column', ...hiddenColumns), formatOverflow('node', ...hiddenNodes))
   // The summary matters more than the names. If even the arrows would cut it off, the counts replace the caption.
   const overflow = [join(named, hiddenCounters), join(arrows, hiddenCounters), arrows || hiddenCounters].find(
     (text) => text === '' || measureWidth(join(summary, text)) <= width,
   )
-  const described = `Columns: ${layout.density === 'glyph' ? `${model.noun}s, in order` : model.caption}`
-  const columns = described.length > width && model.noun !== 'counter' ? `Columns: ${model.noun}s` : described
+  const columns =
+    isPrinted && layout.density !== 'glyph'
+      ? `Cells: ${describeCells(network)}`
+      : `Columns: ${model.noun}s, in order`
   const caption = paint('quiet', overflow === undefined ? join(named, hiddenCounters) : columns)
   return {
     summary,
     overflow: overflow ?? (hasCaption ? '' : arrows),
     caption: hasCaption ? [truncate(caption, width, symbols.ellipsis)] : [],
     table: buildNodeTable(visible, { ...canvas, network, model, layout, cursor }),
-    // A challenge is judged at the end, so its verdict has no place in the history.
     notes: hasNotes
-      ? [
-          ...legend,
-          ...appendHistory(selection, model, network.isLive ? { ...cursor, failure: undefined } : cursor, {
-            ...canvas,
-            height: freeRows,
-          }),
-        ]
+      ? [...legend, ...appendHistory(selection, model, cursor, { ...canvas, height: freeRows })]
       : [],
   }
 }
@@ -136,17 +138,17 @@ export function renderView(
 export function appendHistory(
   selection: string[],
   model: PropagationModel,
-  { at, failure }: TableCursor,
+  { at, isFollowing }: TableCursor,
   canvas: Canvas,
 ): string[] {
   const { width, height, paint, symbols } = canvas
   const hasSpace = height >= minHistoryRows
   const canAbbreviate = model.noun === 'member' && selection[0] === ''
-  if (selection.length === 0 || !(hasSpace || canAbbreviate)) return selection
+  const hasSubject = model.columns.length > 0 && (selection.length > 0 || isFollowing)
+  if (!hasSubject || !(hasSpace || canAbbreviate)) return selection
   const label = model.columns[model.focusColumn]?.label
   const events = listEventsUntil(model.listEvents(model.focusColumn), at)
-  const verdict = failure && failure.at <= at ? failure : undefined
-  if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas, verdict)]
+  if (hasSpace) return [...selection, ...renderHistory(`${model.noun} ${label}`, events, canvas)]
   if (events.length === 0) return selection
   const steps = events.map((event) => `${paint(event.tone, event.label)} ${formatExactTime(event.at)}`)
   const join = (parts: string[]) =>
@@ -201,9 +203,12 @@ const titles = { value: 'Value', key: 'Key', counter: 'Counter', member: 'Member
 /** Always the same height, so that the table doesn't move when the selection does. */
 export function renderSelection(
   model: PropagationModel,
-  { node }: TableCursor,
+  cursor: TableCursor,
   { width, paint, symbols }: Canvas,
 ): string[] {
+  const victims = model.marked.find((marked) => marked.column === model.focusColumn)?.nodes
+  const victim = victims?.find((other) => other === cursor.failure?.node) ?? victims?.[0]
+  const node = cursor.node ?? (cursor.isFollowing ? victim : undefined)
   const column = model.columns[model.focusColumn]
   if (node === undefined || column === undefined) return []
   const describe = (other: string, tone: 'title' | 'bad') => {
@@ -211,7 +216,6 @@ export function renderSelection(
     return `${paint(tone, title)} ${model.describeCell(other, model.focusColumn, symbols.arrows.right)}`
   }
   // A failure often selects the sender, whose own cell is fine.
-  const victim = model.marked.find((marked) => marked.column === model.focusColumn)?.nodes[0]
   const showsVictim = victim !== undefined && model.findMark(node, model.focusColumn) === undefined
   const own = wrap(describe(node, 'title'), width)
   const other = showsVictim ? wrap(describe(victim, 'bad'), width) : []
@@ -223,38 +227,27 @@ export function renderSelection(
 }
 
 /** A title and the latest events that fit. */
-export function renderHistory(
-  subject: string,
-  events: ColumnEvent[],
-  canvas: Canvas,
-  failure?: { at: number; check: string },
-): string[] {
+export function renderHistory(subject: string, events: ColumnEvent[], canvas: Canvas): string[] {
   const { width, height, paint, symbols } = canvas
   if (height < 2 || events.length === 0) return []
-  const verdict = failure
-    ? [
-        paint(
-          'bad',
-          `${formatExactTime(failure.at).padStart(8)}  ${symbols.failed} ${sanitize(failure.check)}`,
-        ),
-      ]
-    : []
   const rows = events
-    .slice(1 + verdict.length - height)
+    .slice(1 - height)
     .map(({ at, label, tone, details }) => [formatExactTime(at).padStart(8), paint(tone, label), ...details])
   const columns = Array.from({ length: Math.max(0, ...rows.map(({ length }) => length)) }, () => ({
     heading: '',
   }))
-  const laterCount = events
-    .slice(events.length - rows.length)
-    .filter(({ at }) => failure && at > failure.at).length
   const count = rows.length < events.length ? ` (${events.length - rows.length} earlier hidden)` : ''
-  const title = `${paint('strong', `History of ${subject}`)}${count} `
   return [
-    ...(rows.length + verdict.length + 1 < height ? [''] : []),
-    title + paint('quiet', symbols.axis.horizontal.repeat(Math.max(0, width - measureWidth(title)))),
-    ...formatTable({ columns, rows }, canvas)
-      .slice(1)
-      .toSpliced(rows.length - laterCount, 0, ...verdict),
+    ...(rows.length + 1 < height ? [''] : []),
+    renderRule(paint('strong', `History of ${subject}`) + count, canvas),
+    ...formatTable({ columns, rows }, canvas).slice(1),
   ].map((line) => truncate(line.trimEnd(), width, symbols.ellipsis))
+}
+
+/** A section's title, followed by a line to the right edge. */
+export function renderRule(title: string, { width, paint, symbols }: RenderOptions): string {
+  const length = width - measureWidth(title) - 1
+  return length > 0
+    ? `${title} ${paint('quiet', symbols.axis.horizontal.repeat(length))}`
+    : truncate(title, width, symbols.ellipsis)
 }

@@ -1,5 +1,5 @@
 import { maxBy, sum } from '../../../common/collections.ts'
-import { formatNumber } from '../../../common/format.ts'
+import { formatDuration, formatNumber } from '../../../common/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
 import type { TableColumn } from '../../format/table.ts'
 import { measureWidth, padEnd, pluralize, truncate } from '../../format/text.ts'
@@ -70,7 +70,7 @@ export function buildValueRowsView(
   const legendRows = keepIfItFits(width < 70 ? ['', ''] : ['']).length
   const partition = keepIfItFits(renderPartition(context))
   const latency = keepIfItFits(
-    spreads ? [renderLatencySummary(network, listLimitedSpreads(context), canvas)] : [],
+    spreads && spreads.length > 1 ? [renderLatencySummary(network, listLimitedSpreads(context), canvas)] : [],
   )
   const selection = keepIfItFits(hasSelection ? renderSelection(model, cursor, canvas) : [])
   const traffic = keepIfItFits([renderTraffic(context)])
@@ -107,19 +107,24 @@ export function buildValueRowsView(
     canvas,
     [
       ...(allCells.some(showsDigit)
-        ? [1, 2].map(
-            (digit) =>
-              `${paint('good', String(digit))} within ${formatShortTime(digit * getLatencyScale(network).unitMs)}`,
-          )
+        ? [`${paint('good', '1-9')} latency (1 = ${formatDuration(getLatencyScale(network).unitMs)})`]
         : []),
       ...(picked.pinned === undefined ? [] : [`${pinGlyph} worst`]),
     ],
   )
+  // A long legend takes the row of the traffic, rather than leave a glyph unexplained.
+  const isLegendWrapped = legend.length > legendRows && traffic.length > 0
   const history = appendHistory(selection, model, cursor, {
     ...canvas,
     height: neededRows + freeRows - count,
   })
-  const notes = [...partition, ...traffic, ...latency, ...legend.slice(0, legendRows), ...history]
+  const notes = [
+    ...partition,
+    ...(isLegendWrapped ? [] : traffic),
+    ...latency,
+    ...legend.slice(0, legendRows + Number(isLegendWrapped)),
+    ...history,
+  ]
   return {
     summary: formatSummary(model, canvas),
     overflow: formatHiddenParts(picked, shown.length, context),
@@ -265,15 +270,19 @@ function renderTraffic(context: Context): string {
   const { network, cursor, strip, symbols } = context
   const counts = new Map(network.propagation.nodes.map((node) => [node, countSent(network, node, cursor.at)]))
   const [busiest, most] = maxBy(counts, ([, count]) => count) ?? ['', 0]
+  // Full-height bars would run into the row above.
+  const trafficLevels = symbols.levels.slice(0, 5)
   const drawCell = (node: string) => ({
-    text: formatLevel((counts.get(node) ?? 0) / most, symbols.levels),
+    text: formatLevel((counts.get(node) ?? 0) / most, trafficLevels),
     tone: 'quiet' as const,
   })
   const total = pluralize(sum([...counts.values()]), 'message')
+  const isTied = [...counts.values()].filter((count) => count === most).length > 1
+  const peak = isTied ? `up to ${formatNumber(most)} per node` : `${formatNumber(most)} by ${busiest}`
   return renderFooterRow(
     'sent',
     renderStrip(strip, drawCell, context),
-    most === 0 ? total : `${total}, max ${formatNumber(most)} (${busiest})`,
+    most === 0 ? total : `${total}, ${peak}`,
     context,
   )
 }
@@ -298,7 +307,7 @@ function formatHiddenParts(
   const hidden = model.writtenColumns.length - shownCount
   const values =
     stride > 1
-      ? `1 in ${stride} shown`
+      ? 'sample of the newest'
       : `${symbols.arrows.up}${symbols.arrows.down} ${formatNumber(hidden)} more`
   const nodes = formatOverflow(
     'node',

@@ -32,7 +32,10 @@ export default function (node: Node) {
 
   node.every(200, () => {
     for (const [element, removedAt] of tombstones)
-      if (node.now() - removedAt > gracePeriodMs) tombstones.delete(element)
+      if (node.now() - removedAt > gracePeriodMs) {
+        tombstones.delete(element)
+        node.log('purged the tombstone of', element)
+      }
     for (const peer of node.peers)
       node.send(peer, { type: 'state', elements: [...elements], tombstones: [...tombstones] })
   })

@@ -9,8 +9,9 @@ import { pickValueRows } from '../../../../lib/ui/models/table/value-rows.ts'
 import { createLiveViewer, getConvergence } from '../../../../lib/ui/models/viewer/live-viewer.ts'
 import { runPlan } from '../../../support/run.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
+import { createCheck } from '../../reports.ts'
 
-// No check has failed in these runs, so every mark comes from the task's rules alone.
+// Unless a test passes in a failure, every mark comes from the task's rules alone.
 
 const load = async (file: string) =>
   (await import(new URL(`../../../../${file}.ts`, import.meta.url).href)).default
@@ -120,4 +121,27 @@ it('follows the newest values, and pins the worst one', () => {
   assert(model.marked.length === 1)
   const rows = pickValueRows(model, { count: 4, isFollowing: true, concurrency: 1, getLatency: undefined })
   expect(rows).toEqual({ pinned: 2, listed: [13, 14, 15], stride: 1 })
+})
+
+it('calls an overdue value late, and not missing, if it arrives later in the run', () => {
+  const trace = floodTrace(line(9), [broadcast(100, 'n1', 7)], { expects: { convergeWithinMs: 45 } })
+  const model = buildPropagationModel(buildNetworkView(trace), { at: 170, since: 170 })
+  expect(model.findMark('n9', 0)).toBe('late')
+})
+
+it('takes no side while either of two writes may win', async () => {
+  const requests = ['n1', 'n2'].flatMap((node): Request[] => [
+    [10, node, { type: 'set_mode', mode: 'lww' }],
+    [100, node, { type: 'vv_write', key: 'x', value: node, context: {} }],
+  ])
+  const network = buildNetworkView(await play('4-epidemic-crdts/4-lww-data-loss', 'solution', requests))
+  const { values } = network.propagation
+  const cursor = { at: 101, since: 101 }
+  expect(buildPropagationModel(network, cursor).isUndecided?.(0)).toBe(true)
+
+  const result = createCheck('convergence', 'Converges', { winners: values.map(({ value }) => value) })
+  const failure = { at: 101, node: 'n2', missing: values[0], result }
+  expect(buildPropagationModel(network, { ...cursor, failure }).marked).toMatchObject([
+    { mark: 'diverged', nodes: ['n1', 'n2'] },
+  ])
 })

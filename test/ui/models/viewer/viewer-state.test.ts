@@ -96,7 +96,7 @@ describe('the table of a broadcast', () => {
 
   it('counts the values written so far, in the summary and in each row', () => {
     expect(modelAt(601, [])).toMatchObject({
-      summary: '1 of 2 values so far on all nodes',
+      summary: '1 of 2 values on all nodes so far',
       writtenColumns: [0, 1],
     })
   })

@@ -80,3 +80,8 @@ it('counts the nodes that are too many even for one character each', async () =>
   )
   expect(text).toMatch(/← \d+ → \d+ nodes.*100\/100/s)
 })
+
+it('shortens a long route in the middle, so that no node ID is clipped', async () => {
+  const network = buildNetworkView(floodTrace(line(25), [broadcast(100, 'n1', 7)]))
+  expect(await renderTable(network, 900, 'n25', 0, 'overview')).toContain('n1 → n2 → ... → n24 → n25.')
+})

@@ -21,7 +21,7 @@ const getScenario = ({ preview }: RunState) => preview?.source.plan.scenario
 
 it('plays one run after another, and keeps playing while grading lasts', () => {
   const run = start(finishRun(1), finishRun(4), finishRun(5), finishRun(6))
-  expect([0, 2000, 4000].map((ms) => getScenario(wait(run, ms)))).toEqual(['line-4', 'line-6', 'line-5'])
+  expect([0, 2200, 4400].map((ms) => getScenario(wait(run, ms)))).toEqual(['line-4', 'line-6', 'line-5'])
   const [before = 0, after] = [20_100, 20_500].map((ms) => wait(run, ms).preview?.viewer.at)
   expect(after).toBeGreaterThan(before)
 })
@@ -37,7 +37,7 @@ it('switches at once to a much larger cluster, and to the first failure', () => 
 it('has the verdict while the table is still playing, and then uncovers the explanation', () => {
   const run = start(finishRun(4, failedChecks(violatedReport)), { kind: 'done', report: violatedReport })
   expect([getReport(run), getScenario(run)]).toEqual([violatedReport, 'line-4'])
-  for (const after of [wait(run, 2000), reduceRun(run, { kind: 'skip-preview' })])
+  for (const after of [wait(run, 2800), reduceRun(run, { kind: 'skip-preview' })])
     expect([after.preview, getActiveTab(after)]).toEqual([undefined, 'Why'])
 })
 
@@ -48,4 +48,10 @@ it("doesn't come back once it's skipped, and never starts for a screen reader", 
   expect(
     reduceRun(startRun('1.1', 0), { kind: 'event', event: finishRun(3), autoplay: false }).preview,
   ).toBeUndefined()
+})
+
+it("doesn't cover the result with a run that has already played once", () => {
+  const repeating = wait(start(finishRun(4, failedChecks(violatedReport))), 3000)
+  expect(getScenario(repeating)).toBe('line-4')
+  expect(wait(apply(repeating, { kind: 'done', report: violatedReport }), 100).preview).toBeUndefined()
 })

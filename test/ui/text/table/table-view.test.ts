@@ -138,5 +138,5 @@ it("shows each node's value of a counter, and compares it with the sum of the ad
   expect(listCells(network.propagation.end)).toEqual(Array(5).fill([total, true]))
   // During the partition, the nodes of each side agree, but none has the total.
   expect(listCells(11_000).map(([, agrees]) => agrees)).toEqual(Array(5).fill(false))
-  expect(new Set(listStates(network))).toEqual(new Set(['present', 'stale']))
+  expect(new Set(listStates(network))).toEqual(new Set(['up to date', 'stale']))
 })

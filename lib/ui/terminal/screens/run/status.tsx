@@ -26,12 +26,7 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
   if (outcome.kind === 'error') return paint('bad', `${symbols.failed} not graded`)
   if (outcome.kind === 'running') {
     const spinner = symbols.spinner[Math.floor(run.now / spinnerFrameMs) % symbols.spinner.length]
-    const work = run.stage
-      ? `${stageLabels[run.stage]}${run.stage === 'debriefing' && columns >= minLongStatusColumns ? ' (esc skips)' : ''}`
-      : isShrinking(run)
-        ? 'shrinking (any key skips)'
-        : 'grading'
-    const progress = paint('accent', `${spinner} ${work}`)
+    const progress = paint('accent', `${spinner} ${describeWork(run, columns)}`)
     if (run.earlyVerdict === undefined) return progress
     const { label, tone } = describeEarlyVerdict(run.earlyVerdict)
     return `${paint(tone, label)}${symbols.separator}${progress}`
@@ -49,8 +44,21 @@ export function formatStatus(run: RunState, { paint, symbols }: Theme, columns: 
   return paint('strong', paint(tone, `${glyph} ${label}`))
 }
 
+function describeWork(run: RunState, columns: number): string {
+  if (run.stage === 'debriefing' && columns >= minLongStatusColumns)
+    return `${stageLabels.debriefing} (esc skips)`
+  if (run.stage) return stageLabels[run.stage]
+  if (!isShrinking(run)) return 'grading'
+  // During a preview, the footer names the key.
+  return run.preview ? 'shrinking' : 'shrinking (any key skips)'
+}
+
 /** One glyph per run. If they don't all fit, each glyph stands for several runs and shows the worst result. */
-export function RunStrip({ run: { completed, plannedRuns, viewer, preview, outcome } }: { run: RunState }) {
+export function RunStrip({
+  run: { completed, plannedRuns, hasStoppedEarly, viewer, preview, outcome },
+}: {
+  run: RunState
+}) {
   const { paint, symbols } = useTheme()
   const [ref, { width }] = useBoxSize()
   const shown = completed.findIndex((run) => isSameRun(run, viewer?.network.trace.plan))
@@ -69,6 +77,7 @@ export function RunStrip({ run: { completed, plannedRuns, viewer, preview, outco
   if (plannedRuns === 0) return null
   const describe = () => {
     if (preview && outcome.kind === 'running') return `${completed.length}/${plannedRuns} done`
+    if (preview && hasStoppedEarly) return `stopped after ${pluralize(plannedRuns, 'run')}`
     if (preview || shown === -1) return pluralize(plannedRuns, 'run')
     return `run ${shown + 1}/${plannedRuns}${viewer?.network.trace.plan.shrunkFrom ? ', shrunk' : ''}`
   }

@@ -48,8 +48,12 @@ export function WhyPane({ run, isFocused, isSidebar, baseFolder }: WhyPaneProps)
   if (!isStepping && viewer?.step !== viewer?.explanation?.violation.step) setSteppedCheck(check)
   // A comparison explains more than the advice does, and a small window can't show both.
   const isStateFirst = check?.steps?.some(({ comparison }) => comparison)
+  // Shrinking renames the nodes and values of the run that the learner has just watched.
+  const title = check?.shrunkFrom
+    ? `Why${theme.symbols.separator}a smaller run that fails the same way`
+    : 'Why'
   return (
-    <Pane title={check ? 'Why' : 'Result'} isFocused={isFocused}>
+    <Pane title={check ? title : 'Result'} isFocused={isFocused}>
       <ScrollView
         key={`${check?.id} ${check?.scenario} ${check?.seed}`}
         isActive={isFocused}

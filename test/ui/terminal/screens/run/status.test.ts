@@ -6,7 +6,7 @@ const passed: GradeEvent = { kind: 'verdict', verdict: 'passed' }
 
 it.each<[RegExp, GradeEvent[]]>([
   [
-    /not yet · . grading$/m,
+    /failed · . grading$/m,
     [
       { kind: 'stage', stage: 'searching' },
       { kind: 'verdict', verdict: 'violated' },
