@@ -1,4 +1,5 @@
 import { pairwise } from '../../../common/collections.ts'
+import { formatExactTime } from '../../../common/format.ts'
 import { getMemberHistory, membershipEntryAt } from '../../../grading/checks/membership.ts'
 import { isCounter, type NetworkView } from '../../models/cluster/network-view.ts'
 import { layoutNodes } from '../../models/cluster/node-layout.ts'
@@ -8,16 +9,20 @@ import { findPath, listFirstDeliveries } from '../../models/cluster/route.ts'
 import { describeReporters, isFullMesh, type TopologyShape } from '../../models/cluster/topology-shape.ts'
 import { listRivals } from '../../models/cluster/write-order.ts'
 import { createDeadline } from '../../models/expected/deadline.ts'
+import { buildLinkHistory } from '../../models/network/link-history.ts'
+import { describeLinkHistory, formatHistoryTitle } from '../../models/network/link-wording.ts'
 import { judgeNodes, type NodeStatus } from '../../models/network/node-status.ts'
 import { getNetworkSubject } from '../../models/viewer/network-subject.ts'
 import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import type { PageNetwork, PageNodeState, TimeSeries } from '../player/run-data.ts'
-import { downsample, formatValueName, sampleSeries } from './sampling.ts'
+import { clip, downsample, formatValueName, sampleSeries } from './sampling.ts'
 
 type Point = { id: string; x: number; y: number }
 
 const width = 440
 const margin = 32
+const maxHistoryRows = 6
+const maxHistoryText = 120
 const maxSamples = 500
 
 export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefined {
@@ -49,6 +54,19 @@ export function buildPageNetwork(viewer: RunViewerState): PageNetwork | undefine
     edges: isFullMesh(shape) ? [] : edges,
     isFullMesh: isFullMesh(shape),
     deliveries: listFirstDeliveries(value),
+    history: buildPageHistory(viewer),
+  }
+}
+
+function buildPageHistory(viewer: RunViewerState): PageNetwork['history'] {
+  const { network, flow, cursor } = getNetworkSubject(viewer)
+  const history = buildLinkHistory(network, flow, cursor, judgeNodes(network, flow, cursor))
+  if (history === undefined || history.events.length === 0) return undefined
+  const rows = describeLinkHistory(history).slice(-maxHistoryRows)
+  const extent = rows.length < history.events.length ? `, last ${rows.length} events` : ''
+  return {
+    title: `${formatHistoryTitle(history)}${extent}, as of ${formatExactTime(cursor.at)}`,
+    rows: rows.map((row) => ({ ...row, text: clip(row.text, maxHistoryText) })),
   }
 }
 

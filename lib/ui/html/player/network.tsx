@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { Fragment, useMemo } from 'react'
 import { timeToPosition } from '../../models/playback/timeline.ts'
 import type { NodeRow } from '../../models/table/node-rows.ts'
 import { Panel } from './panel.tsx'
@@ -126,6 +126,17 @@ export function Network({ run, network, at, node: selected, focus }: NetworkProp
         <div className="route">{path.length > 1 && `Route to ${target}: ${path.join(' → ')}`}</div>
       )}
       <Legend states={nodes.flatMap((node) => node.states.map(([, state]) => state))} extra={symbols} />
+      {network.history && (
+        <div className="link-history">
+          <strong>{network.history.title}</strong>
+          {network.history.rows.map(({ time, text, isProblem }, index) => (
+            <Fragment key={index}>
+              <span>{time}</span>
+              <span className={isProblem ? 'bad' : undefined}>{text}</span>
+            </Fragment>
+          ))}
+        </div>
+      )}
     </Panel>
   )
 }

@@ -1,6 +1,7 @@
 import type { ChartPlot } from '../../models/chart/chart-model.ts'
 import type { FocusedLink, NodeMarker } from '../../models/cluster/node-marker.ts'
 import type { EvidenceTable } from '../../models/evidence/evidence-table.ts'
+import type { LinkHistoryRow } from '../../models/network/link-wording.ts'
 import type { DiagramEvent } from '../../models/playback/message-events.ts'
 import type { Timeline } from '../../models/playback/timeline.ts'
 import type { ComparisonTable } from '../../models/report/state-comparison.ts'
@@ -76,6 +77,8 @@ export type PageNetwork = {
   edges: [string, string][]
   /** The link on which each node first got the followed value, and when. */
   deliveries: { from: string; to: string; at: number }[]
+  /** One link's latest events, up to the time that the page opens on. */
+  history?: { title: string; rows: LinkHistoryRow[] } | undefined
 }
 
 export type PageCell = [state: CellState, text: string, isUpToDate: boolean]

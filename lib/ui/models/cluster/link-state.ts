@@ -17,9 +17,21 @@ import {
 export const linkRoles = ['idle', 'carried', 'broken', 'sending', 'delivered', 'path'] as const
 export type LinkRole = (typeof linkRoles)[number]
 
-/** `stray` is a message between nodes that aren't neighbors. `position` runs from 0 at `from` to 1 at the other node. */
+/**
+ * `stray` is a message between nodes that aren't neighbors, and `notResent` is `unsent` after earlier attempts.
+ * `position` runs from 0 at `from` to 1 at the other node.
+ */
 export type LinkMark = {
-  kind: 'unsent' | 'partition' | 'oneWay' | 'arrival' | 'lost' | 'inFlight' | 'stray' | 'duplicate'
+  kind:
+    | 'unsent'
+    | 'notResent'
+    | 'partition'
+    | 'oneWay'
+    | 'arrival'
+    | 'lost'
+    | 'inFlight'
+    | 'stray'
+    | 'duplicate'
   from: string
   position: number
 }
@@ -84,7 +96,10 @@ export function listLinkStates(
       path: pathKeys.has(getPairKey(link)),
     }
     const marks = [
-      ...createMarks('unsent', directions.filter(isMissing), 0.5),
+      ...directions.filter(isMissing).flatMap((direction) => {
+        const wasSent = latest.some(({ from }) => from === direction.from)
+        return createMarks(wasSent ? 'notResent' : 'unsent', [direction], 0.5)
+      }),
       ...createMarks('partition', cuts.slice(0, 1), 0.5),
       ...createMarks('arrival', delivered, 1),
       ...createMarks('oneWay', cuts.length === 1 ? cuts : [], 0.5),

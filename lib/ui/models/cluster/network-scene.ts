@@ -20,6 +20,7 @@ import type { NetworkCursor } from './node-marker.ts'
 import { findPartitionSides, maxDrawnSides } from './partition-sides.ts'
 import { type DirectedLink, findRouteParents, getPairKey, listFirstDeliveries } from './route.ts'
 import { isFullMesh } from './topology-shape.ts'
+import { supportsRemoval } from './traffic.ts'
 import { maxExtraEdges, type ValueFlow } from './value-flow.ts'
 
 /** Where a picture of the network puts its nodes and links, in character cells. */
@@ -33,12 +34,16 @@ export type NetworkScene = {
   walls: number[]
   /** `noted` leaves `noteWidth` columns free below each node, and `tight` has no space after a node's glyph. */
   labels: 'noted' | 'plain' | 'tight'
+  /** Whether there's room for a latency after each node's name. */
+  isTimed: boolean
   drawsIdleLinks: boolean
 }
 
 export const noteWidth = 12
 /** Up to this size, lines between any of the nodes stay readable. */
 const maxSmallCluster = 6
+/** A space and a time such as "+880ms". */
+export const latencyWidth = 7
 const maxSceneNodes = 64
 
 /**
@@ -58,6 +63,8 @@ export function buildNetworkScene(
   const isSmall = nodes.length <= maxSmallCluster
   const allSides = findPartitionSides(network, cursor.at)
   const sides = allSides.length <= maxDrawnSides ? allSides : [nodes]
+  const prefersTimes =
+    !isSmall && !isLive && value?.written !== undefined && !value.record && !supportsRemoval(network)
   const buildGraph = () => buildGraphScene(network, flow, cursor, sides, bounds)
 
   function buildRoute(): NetworkScene | undefined {
@@ -68,10 +75,12 @@ export function buildNetworkScene(
       { nodes, parents: findRouteParents(nodes, flow, cursor.focus) },
       originFirst,
       bounds,
+      prefersTimes,
     )
   }
 
-  if (shape.reportedBy && shape.kind === 'circle' && !isSmall) return buildSpanningScene(network, bounds)
+  if (shape.reportedBy && shape.kind === 'circle' && !isSmall)
+    return buildSpanningScene(network, bounds, false)
   if (shape.kind === 'circle' || isFullMesh(shape)) {
     // A tree can't show the messages that removed or duplicated a value, and would rearrange the nodes for each
     // new live value.
@@ -84,13 +93,14 @@ export function buildNetworkScene(
   if (!isSmall && listFirstDeliveries(value).some(isExtra)) return buildRoute()
   const needsExtraLinks = isSmall && listUsedLinks(flow, Infinity).some(isExtra)
   if ((shape.kind !== 'tree' && shape.kind !== 'star') || needsExtraLinks) return buildGraph() ?? buildRoute()
-  return buildSpanningScene(network, bounds)
+  return buildSpanningScene(network, bounds, prefersTimes)
 }
 
 /** Draws a breadth-first spanning forest of the topology, which has every edge unless there's a cycle. */
 function buildSpanningScene(
   { shape, propagation: { nodes } }: NetworkView,
   bounds: LayoutBounds,
+  prefersTimes: boolean,
 ): NetworkScene | undefined {
   const adjacency = buildAdjacency(nodes, shape.edges)
   const parents = new Map<string, string>()
@@ -102,7 +112,7 @@ function buildSpanningScene(
       if (parent !== undefined) parents.set(node, parent)
     }
   }
-  const tree = getForestScene({ nodes, parents }, [nodes], bounds)
+  const tree = getForestScene({ nodes, parents }, [nodes], bounds, prefersTimes)
   return tree && { ...tree, drawsIdleLinks: true }
 }
 
@@ -152,6 +162,7 @@ function buildGraphScene(
     wires: new Map(),
     walls: facing ? [facing.wall] : [],
     labels: 'plain',
+    isTimed: false,
     drawsIdleLinks,
   }
 }
@@ -172,6 +183,7 @@ const densities = [
   { labels: 'plain', padding: 3, stub: 2, rowHeight: 2 },
   { labels: 'plain', padding: 4, stub: 4, rowHeight: 1 },
   { labels: 'plain', padding: 3, stub: 2, rowHeight: 1 },
+  { labels: 'plain', padding: 3, stub: 1, rowHeight: 1 },
   { labels: 'tight', padding: 1, stub: 2, rowHeight: 1 },
   { labels: 'tight', padding: 1, stub: 1, rowHeight: 1 },
 ] as const
@@ -183,9 +195,20 @@ function getForestScene(
   forest: NodeForest,
   sides: string[][],
   bounds: LayoutBounds,
+  prefersTimes: boolean,
 ): NetworkScene | undefined {
-  const key = JSON.stringify([forest.nodes, [...forest.parents], sides, bounds.width, bounds.height])
-  if (lastForestScene?.key !== key) lastForestScene = { key, scene: buildForestScene(forest, sides, bounds) }
+  const key = JSON.stringify([
+    forest.nodes,
+    [...forest.parents],
+    sides,
+    bounds.width,
+    bounds.height,
+    prefersTimes,
+  ])
+  if (lastForestScene?.key !== key) {
+    const timed = prefersTimes ? buildForestScene(forest, sides, bounds, true) : undefined
+    lastForestScene = { key, scene: timed ?? buildForestScene(forest, sides, bounds, false) }
+  }
   return lastForestScene.scene
 }
 
@@ -193,8 +216,9 @@ function buildForestScene(
   forest: NodeForest,
   sides: string[][],
   bounds: LayoutBounds,
+  isTimed: boolean,
 ): NetworkScene | undefined {
-  const nameWidth = Math.max(...forest.nodes.map((node) => node.length))
+  const nameWidth = Math.max(...forest.nodes.map((node) => node.length)) + (isTimed ? latencyWidth : 0)
   const isSplit = sides.length > 1
   const height = bounds.height - (isSplit ? 1 : 0)
   const spacings = densities
@@ -205,11 +229,13 @@ function buildForestScene(
     for (const spacing of spacings) {
       const layout = createLayout(spacing)
       if (layout && layout.width <= bounds.width && layout.height <= height)
-        return toScene(forest, layout, spacing.labels)
+        return toScene(forest, layout, spacing.labels, isTimed)
     }
     return undefined
   }
 
+  // Times aren't worth losing the links between the sides.
+  if (isSplit && isTimed) return findFit((spacing) => layoutAcrossSides(forest, sides, spacing))
   if (isSplit)
     return (
       findFit((spacing) => layoutAcrossSides(forest, sides, spacing)) ??
@@ -226,6 +252,7 @@ function toScene(
   { parents }: NodeForest,
   { placed, walls }: ForestLayout,
   labels: NetworkScene['labels'],
+  isTimed: boolean,
 ): NetworkScene {
   const scene: NetworkScene = {
     positions: new Map(),
@@ -233,6 +260,7 @@ function toScene(
     wires: new Map(),
     walls,
     labels,
+    isTimed,
     drawsIdleLinks: false,
   }
   const top = walls.length > 0 ? 1 : 0
@@ -241,9 +269,13 @@ function toScene(
     if (wire.length === 0) continue
     const link = { from: parents.get(node) ?? '', to: node }
     scene.links.push(link)
+    // Marks go on a wire's last segment, so a straight wire that no sibling shares is a single segment.
+    const isShared = [...parents].some(([child, parent]) => parent === link.from && child !== node)
+    const isStraight = wire.every((corner) => corner.y === y)
+    const corners = isStraight && !isShared ? wire.toSpliced(1, wire.length - 2) : wire
     scene.wires.set(
       getPairKey(link),
-      wire.map((corner) => ({ x: corner.x, y: corner.y + top })),
+      corners.map((corner) => ({ x: corner.x, y: corner.y + top })),
     )
   }
   return scene

@@ -125,7 +125,9 @@ function layoutCircle(order: string[], labelWidth: number, bounds: LayoutBounds)
   const positions = new Map(
     order.map((node, index) => {
       const angle = (2 * Math.PI * index) / order.length
-      const [x, y] = [centerX + Math.sin(angle) * radiusX, radiusY - Math.cos(angle) * radiusY]
+      // Mirrored nodes use the same angle for their row, or rounding errors could put them on different ones.
+      const angleFromTop = (2 * Math.PI * Math.min(index, order.length - index)) / order.length
+      const [x, y] = [centerX + Math.sin(angle) * radiusX, radiusY - Math.cos(angleFromTop) * radiusY]
       const labelSide = Math.sin(angle) < -0.01 ? ('left' as const) : ('right' as const)
       return [node, { x: Math.round(x), y: Math.round(y), labelSide }]
     }),

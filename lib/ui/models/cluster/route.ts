@@ -1,3 +1,4 @@
+import { maxBy, pairwise } from '../../../common/collections.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import { tracePath } from './delivery.ts'
 import type { FocusedLink } from './node-marker.ts'
@@ -22,6 +23,22 @@ export function findPath(value: PropagatedValue | undefined, node: string | unde
   if (value === undefined || node === undefined) return []
   const presence = presenceAt(value, node, at)
   return presence ? tracePath(value, node, presence) : []
+}
+
+/** The node on `path` that had the value longest before it sent the copy that the next node stored, and for how many ms. */
+export function findLongestWait(
+  { value, links }: ValueFlow,
+  path: string[],
+): { node: string; ms: number } | undefined {
+  const waits = pairwise(path).flatMap(([node, next]) => {
+    const storedAt = value?.presence.get(next)?.[0]?.from
+    const sent = links.get(`${node} ${next}`)?.[0]
+    // After a drop, the delay isn't the sender's alone.
+    if (!value || sent?.outcome !== 'arrives' || sent.endsAt !== storedAt) return []
+    const presence = presenceAt(value, node, sent.sentAt)
+    return presence && sent.sentAt > presence.from ? { node, ms: sent.sentAt - presence.from } : []
+  })
+  return maxBy(waits, ({ ms }) => ms)
 }
 
 /**

@@ -22,7 +22,10 @@ export type ValueTransmission = {
   sentAt: number
   endsAt: number
   outcome: 'arrives' | DropReason
+  type: string
   isReply: boolean
+  /** The message made its receiver drop the value, but doesn't contain it. */
+  isEviction?: true
 }
 
 type FlowMessages = {
@@ -49,6 +52,7 @@ function foldFlowMessages(value: PropagatedValue | undefined, from: number): Tra
       sentAt: at,
       endsAt: Infinity,
       outcome: 'arrives',
+      type: body.type,
       isReply: body.in_reply_to !== undefined,
     }
     const onLink = flow.links.get(`${src} ${dest}`) ?? []
@@ -76,7 +80,9 @@ function foldFlowMessages(value: PropagatedValue | undefined, from: number): Tra
       const send = events[delivery?.cause ?? -1]
       if (delivery?.kind !== 'deliver' || send?.kind !== 'send' || flow.messages?.has(send.message)) return
       const transmission = addMessage(send)
-      if (transmission) transmission.endsAt = delivery.at
+      if (transmission === undefined) return
+      transmission.endsAt = delivery.at
+      transmission.isEviction = true
     }
   }
   return { append, read: () => flow }

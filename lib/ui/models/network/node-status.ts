@@ -1,7 +1,7 @@
 import { formatExactTime } from '../../../common/format.ts'
 import { isCounter, type NetworkView } from '../cluster/network-view.ts'
 import { getNodeMarker, type NetworkCursor, type NodeMarker } from '../cluster/node-marker.ts'
-import { formatStored, presenceAt } from '../cluster/propagation.ts'
+import { formatStored, formatValueLabel, presenceAt } from '../cluster/propagation.ts'
 import type { ValueFlow } from '../cluster/value-flow.ts'
 import { buildCounterModel } from '../table/counter-table.ts'
 import { judgeKey } from '../table/key-marks.ts'
@@ -18,6 +18,8 @@ export type NodeStatus = {
   markedValue?: string | undefined
   /** What the node holds, or when it got the selected value. May be empty. */
   note: string
+  /** The time from the client's write until the node stored the value. Unset for the origin. */
+  latencyMs?: number | undefined
 }
 
 /** The status of every node. It uses the table's rules, but only for the selected value, its key or the counter. */
@@ -53,7 +55,17 @@ function createNodeJudge(network: NetworkView, { value }: ValueFlow, cursor: Pic
   const { observe } = network.trace.plan
   if (!observe || !('keys' in observe)) {
     const { findMark } = createValueJudge(network, cursor)(value)
-    return (node, status) => ({ ...status, mark: findMark(node) })
+    return (node, { marker, note }) => {
+      const mark = findMark(node)
+      const presence = presenceAt(value, node, at)
+      const isUnexpected = mark === 'wrong' || mark === 'resurrected'
+      return {
+        marker,
+        mark,
+        note: isUnexpected ? `has ${formatValueLabel(value)}` : note,
+        latencyMs: presence?.hops && value.written ? presence.from - value.written.at : undefined,
+      }
+    }
   }
   const key = String(value.record?.key)
   const writes = network.propagation.values.filter(({ record }) => String(record?.key) === key)

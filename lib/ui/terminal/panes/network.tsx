@@ -13,6 +13,7 @@ import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
 import { Paragraph } from '../components/text.tsx'
+import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
 import type { RunState } from '../state/run.ts'
@@ -48,26 +49,39 @@ export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tabl
   )
 }
 
+/** The border, padding and spaces around a title, in columns. */
+const titleMargin = 6
+
 export function NetworkPane({ viewer, isFocused }: ViewerProps & { isFocused: boolean }) {
   const { symbols } = useTheme()
-  const headline = formatHeadline(viewer, symbols.separator)
+  const { columns } = useWindowSize()
+  const [ref, { width }] = useBoxSize({ width: columns, height: 0 })
   const name = viewer.chart ? 'Chart' : 'Network'
   // The border saves a line, but can't wrap a chart's summary or a playground's list of faults.
   const isInBorder = !viewer.chart && !viewer.network.isLive
+  const headline = formatHeadline(
+    viewer,
+    symbols.separator,
+    isInBorder ? { prefix: `${name} `, width: width - titleMargin } : {},
+  )
   return (
-    <Pane title={isInBorder ? `${name} ${headline}` : name} isFocused={isFocused}>
+    <Pane ref={ref} title={isInBorder ? headline : name} isFocused={isFocused}>
       {!isInBorder && <Paragraph>{headline}</Paragraph>}
-      <RunPlot viewer={viewer} />
+      <RunPlot viewer={viewer} showsHistory={isFocused} />
     </Pane>
   )
 }
 
 /** An optional plot only uses leftover space, and is omitted if that's too small. */
-export function RunPlot({ viewer, isOptional = false }: ViewerProps & { isOptional?: boolean }) {
+export function RunPlot({
+  viewer,
+  isOptional = false,
+  showsHistory = false,
+}: ViewerProps & { isOptional?: boolean; showsHistory?: boolean }) {
   const draw = isOptional ? drawPlotIfItFits : renderCenteredPlot
   return (
     <Box flexGrow={1} flexBasis={0} aria-hidden>
-      <Plot draw={(canvas) => draw(viewer, canvas)} />
+      <Plot draw={(canvas) => draw(viewer, canvas, showsHistory)} />
     </Box>
   )
 }
@@ -79,8 +93,7 @@ export function drawPlotIfItFits(viewer: RunViewerState, canvas: Canvas): string
   return fits ? renderCenteredPlot(viewer, canvas) : []
 }
 
-/** A larger cluster needs most of a short window for its links. */
-const maxNodesWithTallPane = 3
+/** In a shorter window, the network needs most of the lines. */
 const minTallPaneRows = 32
 
 export function NodePane({ viewer, isFullHeight = false }: ViewerProps & { isFullHeight?: boolean }) {
@@ -88,7 +101,6 @@ export function NodePane({ viewer, isFullHeight = false }: ViewerProps & { isFul
   const theme = useTheme()
   const isBelowPlot = hasPlot(viewer) && !isFullHeight
   const isShort = isBelowPlot && rows < minTallPaneRows
-  const isLargeNetwork = !viewer.chart && viewer.network.shape.order.length > maxNodesWithTallPane
   const title = hasPlot(viewer) ? 'Node' : 'Node (no network in this run)'
   // A short pane has its heading in the border.
   const render = (style: RenderOptions) =>
@@ -98,7 +110,7 @@ export function NodePane({ viewer, isFullHeight = false }: ViewerProps & { isFul
   return (
     <Pane
       title={isShort ? `${title} ${formatNodeHeading(viewer, theme.paint)}` : title}
-      {...(isBelowPlot ? { height: isShort && isLargeNetwork ? 4 : '30%' } : { isFocused: true })}
+      {...(isBelowPlot ? { height: isShort && !viewer.chart ? 4 : '30%' } : { isFocused: true })}
     >
       <ScrollText render={render} hasMarkerInBorder={isShort} />
     </Pane>

@@ -18,7 +18,8 @@ export function PlaybackBar({ viewer }: { viewer: RunViewerState }) {
   const clock = `${isPlaying ? symbols.play : 'at'} ${formatExactTime(at)}`
   const shrunk =
     shrunkFrom?.nodes === nodes.length ? 'shrunk' : `shrunk to ${pluralize(nodes.length, 'node')}`
-  const name = `${scenario}, ${shrunkFrom ? shrunk : `seed ${seed}`}`
+  // Shrinking can change the topology and faults that the scenario is named for.
+  const name = shrunkFrom ? `${shrunk} from ${scenario}` : `${scenario}, seed ${seed}`
   return (
     <>
       <TimeAxis viewer={viewer} />

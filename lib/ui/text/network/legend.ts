@@ -9,9 +9,10 @@ import type { ValueFlow } from '../../models/cluster/value-flow.ts'
 import type { NodeStatus } from '../../models/network/node-status.ts'
 import { styleCell } from '../table/cells.ts'
 
-/** `stray` marks a message between nodes that aren't neighbors. */
+/** `stray` marks a message between nodes that aren't neighbors, and `latency` is the time after a node's name. */
 export type EdgeMarker =
   | 'unsent'
+  | 'notResent'
   | 'lost'
   | 'partition'
   | 'stray'
@@ -21,6 +22,7 @@ export type EdgeMarker =
   | 'path'
   | 'carried'
   | 'idle'
+  | 'latency'
 
 /** Explains as many of the markers in use as fit in `rows` lines, most important first. `omission` always gets room. */
 export function renderNetworkLegend(
@@ -65,6 +67,8 @@ export function styleNode({ marker, mark, markedValue = '' }: NodeStatus, symbol
 function styleMarker(marker: NodeMarker | EdgeMarker, { network }: Symbols): MarkerStyle {
   const glyphs = {
     ...network,
+    notResent: network.unsent,
+    latency: '+time',
     total: network.present,
     stale: network.replaced,
     inFlight: network.arrowheads.right,
@@ -94,6 +98,7 @@ export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: strin
   never: { label: 'never learns it', tone: 'warn' },
   duplicate: { label: 'duplicate', tone: 'bad' },
   unsent: { label: 'needed, not sent', tone: 'bad' },
+  notResent: { label: 'not resent', tone: 'bad' },
   stray: { label: 'not a neighbor', tone: 'accent' },
   lost: { label: 'dropped', tone: 'bad' },
   partition: { label: 'partition', tone: 'warn' },
@@ -104,6 +109,7 @@ export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: strin
   stale: { label: 'not the total', tone: 'warn' },
   total: { label: 'has the total', tone: 'accent' },
   paused: { label: 'paused', tone: 'warn' },
+  latency: { label: 'since the write', tone: 'quiet' },
   inFlight: { label: 'in flight', tone: 'warn' },
   fresh: { label: 'new', tone: 'title' },
   origin: { label: 'origin', tone: 'accent' },

@@ -30,7 +30,7 @@ export function drawLinks(
     scene.wires.size === 0 &&
     role === 'broken' &&
     marks.some(({ kind }) => kind === 'partition') &&
-    !marks.some(({ kind }) => kind === 'unsent')
+    !marks.some(({ kind }) => kind === 'unsent' || kind === 'notResent')
   for (const { kind, from } of links.filter(endsAtWall).flatMap(({ marks }) => marks)) {
     if (kind !== 'lost') continue
     drawDropAtWall(plotter, scene, from, symbols)
@@ -111,6 +111,8 @@ function getGlyph({ kind }: LinkMark, heading: Heading, { network, arrows }: Sym
     case 'oneWay':
       // Screen-reader mode spells arrows out.
       return arrows[heading].length === 1 ? arrows[heading] : network.partition
+    case 'notResent':
+      return network.unsent
     case 'unsent':
     case 'partition':
     case 'lost':

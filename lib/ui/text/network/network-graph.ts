@@ -1,56 +1,74 @@
 import type { Canvas } from '../../format/render-options.ts'
-import { padEnd, pluralize, truncate } from '../../format/text.ts'
+import { measureWidth, padEnd, pluralize } from '../../format/text.ts'
 import { type LinkState, listLinkStates } from '../../models/cluster/link-state.ts'
 import {
   buildNetworkScene,
+  latencyWidth,
   listUsedLinks,
   type NetworkScene,
-  noteWidth,
 } from '../../models/cluster/network-scene.ts'
-import { isCounter, type NetworkView } from '../../models/cluster/network-view.ts'
+import type { NetworkView } from '../../models/cluster/network-view.ts'
 import { formatSideName } from '../../models/cluster/partition-sides.ts'
+import type { PropagatedValue } from '../../models/cluster/propagation.ts'
 import { getPairKey } from '../../models/cluster/route.ts'
 import { isFullMesh } from '../../models/cluster/topology-shape.ts'
 import { countInFlight, type ValueFlow } from '../../models/cluster/value-flow.ts'
-import { judgeNodes, type NodeStatus, type PictureCursor } from '../../models/network/node-status.ts'
+import { judgeNodes, type PictureCursor } from '../../models/network/node-status.ts'
 import { renderHopChart } from './hop-chart.ts'
 import { renderHopGroups } from './hop-groups.ts'
-import { countLegendRows, listExplainedStatuses, renderNetworkLegend, styleNode } from './legend.ts'
+import { countLegendRows, listExplainedStatuses, renderNetworkLegend } from './legend.ts'
 import { drawLinks } from './links.ts'
+import { drawNodes, drawNotesInGaps } from './nodes.ts'
 import { Plotter } from './plotter.ts'
 import { renderRowAnnotations } from './row-annotations.ts'
 
 const minAnnotatedHeight = 7
+const minCompactHeight = 7
 const annotationWidth = 19
 const minChartNodes = 9
 const chartGap = 5
 
+/** `span` is the columns to center. It ignores notes, so that the picture doesn't move when one appears. */
+export type NetworkPicture = { graph: string[]; legend: string[]; span: [left: number, right: number] }
+
+/** `historyRows` is how many lines a small cluster should leave for a link's history, if one follows the picture. */
+type PictureOptions = Canvas & { isAnnotated?: boolean; historyRows?: number }
+
 /**
  * Draws the nodes, and the route of the selected value by the cursor's time. Falls back to groups of nodes without
- * links if that doesn't fit. The last lines are the legend, which also says what the picture omits.
+ * links if that doesn't fit. The legend also says what the picture omits.
  */
 export function renderNetwork(
   network: NetworkView,
   flow: ValueFlow,
   cursor: PictureCursor,
-  { isAnnotated = false, ...canvas }: Canvas & { isAnnotated?: boolean },
-): string[] {
+  { isAnnotated = false, historyRows = 0, ...canvas }: PictureOptions,
+): NetworkPicture {
   const legendRows = isAnnotated ? countLegendRows(network, cursor.at, canvas) : 1
   const bounds = { width: canvas.width, height: canvas.height - legendRows }
-  const scene = buildNetworkScene(network, flow, cursor, bounds)
-  if (scene === undefined) return renderHopGroups(network, flow, cursor, canvas, legendRows)
+  const isSmall = network.propagation.nodes.length < minChartNodes
+  const compactHeight = Math.min(bounds.height, Math.max(minCompactHeight, bounds.height - historyRows))
+  const compact = isSmall
+    ? buildNetworkScene(network, flow, cursor, { ...bounds, height: compactHeight })
+    : undefined
+  const scene = compact ?? buildNetworkScene(network, flow, cursor, bounds)
+  if (scene === undefined) {
+    const lines = renderHopGroups(network, flow, cursor, canvas, legendRows)
+    const graph = lines.slice(0, -legendRows)
+    return { graph, legend: lines.slice(-legendRows), span: [0, Math.max(0, ...graph.map(measureWidth))] }
+  }
   const { positions } = scene
   const nodeRows = Math.max(...[...positions.values()].map(({ y }) => y)) + 1
   // The extra line is for notes and detours. It's always there, so the layout doesn't shift when one appears.
   const height = Math.min(bounds.height, nodeRows + 1)
   const plotter = new Plotter(bounds.width, height, canvas.symbols)
   const statuses = judgeNodes(network, flow, cursor)
-  drawNodes(plotter, scene, statuses, cursor, canvas)
+  drawNodes(plotter, scene, statuses, cursor.node, canvas.symbols)
   drawWalls(plotter, scene, { ...canvas, height })
   const links = listLinkStates(network, flow, cursor, scene.links).filter((link) => isVisible(link, scene))
   const markers = drawLinks(plotter, scene, links, canvas.symbols)
   if (scene.walls.length > 0) markers.push('partition')
-  const graph = plotter.render(canvas.paint)
+  if (scene.isTimed) markers.push('latency')
   const hiddenMessages =
     countInFlight(flow, cursor.at) - markers.filter((marker) => marker === 'inFlight').length
   const omitted = [
@@ -65,21 +83,57 @@ export function renderNetwork(
     legendRows,
     omission,
   )
-  if (!isAnnotated) return [...graph, ...legend]
+  const span = measureSpan(scene)
+  if (!isAnnotated) return { graph: plotter.render(canvas.paint), legend, span }
   const isSingleRow = nodeRows === 1 && positions.size > 1 && scene.wires.size === 0
   const hasSpace = canvas.height >= minAnnotatedHeight && canvas.width >= positions.size * annotationWidth
-  if (!isSingleRow || !hasSpace) {
-    const left = Math.max(...[...positions].map(([node, { x }]) => x + `* ${node}`.length)) + chartGap
-    const margin = { ...canvas, width: bounds.width - left, height: bounds.height }
-    let sidebar: string[] = []
-    if (flow.value && positions.size >= minChartNodes) sidebar = renderHopChart(flow.value, cursor.at, margin)
-    else if (scene.labels !== 'noted' && (flow.value || isCounter(network)))
-      sidebar = renderNodeNotes(statuses, margin)
-    for (const [row, line] of sidebar.entries()) graph[row] = padEnd(graph[row] ?? '', left) + line
-    return [...graph, ...legend]
+  if (isSingleRow && hasSpace) {
+    const { partitions, above, below } = renderRowAnnotations(
+      network,
+      flow,
+      statuses,
+      positions,
+      cursor,
+      canvas,
+    )
+    const row = plotter.render(canvas.paint).filter((line) => line !== '')
+    // A history has the partition's times.
+    return {
+      graph: [...(historyRows > 0 ? [] : partitions), ...above, ...row, ...below].slice(-bounds.height),
+      legend,
+      span,
+    }
   }
-  const { above, below } = renderRowAnnotations(network, flow, statuses, positions, cursor, canvas)
-  return [...above, ...graph, ...below, ...legend]
+  const hasNotes = scene.labels === 'noted' || scene.isTimed
+  const isLate = [...statuses.values()].some(({ mark }) => mark === 'late')
+  if (!hasNotes && (isSmall || isLate)) drawNotesInGaps(plotter, scene, statuses, canvas.symbols)
+  const picture = { graph: plotter.render(canvas.paint), legend, span }
+  return flow.value && !isSmall
+    ? addHopChart(picture, flow.value, cursor.at, { ...canvas, ...bounds })
+    : picture
+}
+
+function measureSpan({ positions, isTimed }: NetworkScene): NetworkPicture['span'] {
+  const columns = [...positions].flatMap(([node, { x, labelSide }]) => {
+    const width = `* ${node}`.length + (isTimed ? latencyWidth : 0)
+    return labelSide === 'left' ? [x + 1 - width, x] : [x, x + width]
+  })
+  return [Math.min(...columns), Math.max(...columns)]
+}
+
+/** Returns the same picture if there's no room to its right. */
+function addHopChart(
+  picture: NetworkPicture,
+  value: PropagatedValue,
+  at: number,
+  canvas: Canvas,
+): NetworkPicture {
+  const left = Math.max(picture.span[1] + chartGap, ...picture.graph.map(measureWidth))
+  const chart = renderHopChart(value, at, { ...canvas, width: canvas.width - left })
+  if (chart.length === 0) return picture
+  const graph = [...picture.graph]
+  for (const [row, line] of chart.entries()) graph[row] = padEnd(graph[row] ?? '', left) + line
+  return { ...picture, graph, span: [picture.span[0], Math.max(...graph.map(measureWidth))] }
 }
 
 function isVisible({ role, marks }: LinkState, { drawsIdleLinks, walls }: NetworkScene): boolean {
@@ -87,43 +141,6 @@ function isVisible({ role, marks }: LinkState, { drawsIdleLinks, walls }: Networ
   return (
     drawsIdleLinks || role !== 'idle' || marks.some(({ kind }) => kind === 'unsent' || walls.length === 0)
   )
-}
-
-function drawNodes(
-  plotter: Plotter,
-  { positions, labels }: NetworkScene,
-  statuses: Map<string, NodeStatus>,
-  cursor: PictureCursor,
-  { symbols }: Canvas,
-): void {
-  const gap = labels === 'tight' ? '' : ' '
-  for (const [node, { x, y, labelSide }] of positions) {
-    const status = statuses.get(node) as NodeStatus
-    const { glyph, tone } = styleNode(status, symbols)
-    const left = labelSide === 'left' ? x - node.length - 2 * gap.length : x + 1
-    plotter.reserve({ x: left, y }, gap + node + gap, status.mark && 'bad')
-    if (node === cursor.node) plotter.reserve({ x: left + gap.length, y }, node, 'selected')
-    plotter.reserve({ x, y }, glyph, tone)
-    if (labels === 'noted')
-      plotter.write(
-        { x, y: y + 1 },
-        truncate(status.note, noteWidth, symbols.ellipsis),
-        status.mark ? 'bad' : 'quiet',
-      )
-  }
-}
-
-/** For a small cluster whose links leave no room below the nodes. The padding keeps a centered picture still. */
-function renderNodeNotes(
-  statuses: Map<string, NodeStatus>,
-  { width, height, paint, symbols }: Canvas,
-): string[] {
-  if (statuses.size > height || width < noteWidth) return []
-  const lineWidth = Math.min(width, annotationWidth)
-  return [...statuses].map(([node, { note, mark }]) => {
-    const text = note === '' ? '' : truncate(`${node} ${note}`, lineWidth, symbols.ellipsis)
-    return padEnd(paint(mark ? 'bad' : 'quiet', text), lineWidth)
-  })
 }
 
 function drawWalls(plotter: Plotter, { walls }: NetworkScene, { height, symbols }: Canvas): void {

@@ -39,6 +39,13 @@ export class Plotter {
     return this.#contains(x, y) && !this.#reserved.has(y * this.#width + x)
   }
 
+  /** Whether the `length` cells from this one to the right are on the grid, and nothing is drawn in them. */
+  isBlank({ x, y }: GridPoint, length: number): boolean {
+    for (let column = x; column < x + length; column++)
+      if (!this.#contains(column, y) || this.#cells.has(y * this.#width + column)) return false
+    return true
+  }
+
   /**
    * Draws segments that run right or down through `corners`, and joins them to earlier wires. Returns the cells
    * inside the last segment.

@@ -14,7 +14,8 @@ import {
   presenceAt,
   valuesAt,
 } from '../../models/cluster/propagation.ts'
-import { findPath } from '../../models/cluster/route.ts'
+import { findLongestWait, findPath } from '../../models/cluster/route.ts'
+import type { ValueFlow } from '../../models/cluster/value-flow.ts'
 import { listLogs } from '../../models/playback/message-events.ts'
 import { buildCounterModel } from '../../models/table/counter-table.ts'
 import { hasLatencies } from '../../models/table/latency.ts'
@@ -66,7 +67,7 @@ export function renderSelectedNode(
     title,
     // The selected value comes first, because a short pane shows only a few lines.
     ...renderField('lacks', reason),
-    ...renderField('route', formatRoute(selected, node, at, hasLatencies(network), style)),
+    ...renderField('route', formatRoute(flow, node, at, hasLatencies(network), style)),
     // Skip this field if the run tracks no values.
     ...(propagation.values.length === 0
       ? []
@@ -92,18 +93,21 @@ export function formatNodeHeading(
 
 /** For example, "n1 → n2 → n5 · 2 hops". Empty unless the node got the value from another node. */
 function formatRoute(
-  value: PropagatedValue | undefined,
+  flow: ValueFlow,
   node: string,
   at: number,
   isTimed: boolean,
   { symbols }: RenderOptions,
 ): string {
+  const { value } = flow
   const presence = value && presenceAt(value, node, at)
   if (!presence?.hops) return ''
-  const path = findPath(value, node, at).join(` ${symbols.arrows.right} `)
-  const parts = [path, pluralize(presence.hops, 'hop')]
+  const path = findPath(value, node, at)
+  const parts = [path.join(` ${symbols.arrows.right} `), pluralize(presence.hops, 'hop')]
   if (isTimed && value?.written)
     parts.push(`${formatExactTime(presence.from - value.written.at)} after the write`)
+  const wait = isTimed && findLongestWait(flow, path)
+  if (wait) parts.push(`waited ${formatExactTime(wait.ms)} at ${wait.node}`)
   return parts.join(symbols.separator)
 }
 

@@ -1,12 +1,14 @@
 import { formatExactTime } from '../../../common/format.ts'
 import type { Canvas } from '../../format/render-options.ts'
-import { measureWidth, sanitize } from '../../format/text.ts'
+import { measureWidth } from '../../format/text.ts'
 import { describeActiveFaults } from '../../models/cluster/active-faults.ts'
+import { buildLinkHistory } from '../../models/network/link-history.ts'
+import { judgeNodes } from '../../models/network/node-status.ts'
 import { getNetworkSubject } from '../../models/viewer/network-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { renderRunChart } from '../chart/task-chart.ts'
 import { summarizeNetwork } from '../network/headline.ts'
-import { countLegendRows } from '../network/legend.ts'
+import { renderLinkHistory } from '../network/link-history.ts'
 import { renderNetwork } from '../network/network-graph.ts'
 
 /** Draws the task's chart if it has one, and otherwise the network. */
@@ -14,33 +16,70 @@ export function renderRunPlot(viewer: RunViewerState, canvas: Canvas, isAnnotate
   const { chart, node, at } = viewer
   if (chart) return renderRunChart(chart, at, node, canvas)
   const { network, flow, cursor } = getNetworkSubject(viewer)
-  return renderNetwork(network, flow, cursor, { ...canvas, isAnnotated })
+  const { graph, legend } = renderNetwork(network, flow, cursor, { ...canvas, isAnnotated })
+  return [...graph, ...legend]
 }
 
-/** Centers the network in the canvas, with its legend at the bottom. */
-export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas): string[] {
-  const lines = renderRunPlot(viewer, canvas, true)
-  if (viewer.chart) return lines.length > 0 ? lines : ['Enlarge the window to see the chart.']
-  const legendRows = countLegendRows(viewer.network, viewer.at, canvas)
-  const graph = lines.slice(0, -legendRows)
-  const left = Math.min(...graph.map((line) => sanitize(line).search(/\S/)).filter((column) => column >= 0))
-  const right = Math.max(...graph.map((line) => measureWidth(line)))
-  const indent = ' '.repeat(Math.max(0, (canvas.width - left - right) / 2))
-  const top = Math.ceil((canvas.height - lines.length) / 2)
-  const rows = Array.from({ length: canvas.height }, (_, row) => indent + (graph[row - top] ?? ''))
-  return [...rows.slice(0, -legendRows), ...lines.slice(-legendRows)]
+const minHistoryWidth = 50
+const maxHistoryRows = 11
+
+/** Centers the network in the canvas, above its legend. A link's history can fill the spare lines. */
+export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas, showsHistory = false): string[] {
+  if (viewer.chart) {
+    const lines = renderRunPlot(viewer, canvas)
+    return lines.length > 0 ? lines : ['Enlarge the window to see the chart.']
+  }
+  const { width, height } = canvas
+  const { network, flow, cursor } = getNetworkSubject(viewer)
+  const history =
+    showsHistory && width >= minHistoryWidth
+      ? buildLinkHistory(network, flow, cursor, judgeNodes(network, flow, cursor))
+      : undefined
+  const historyRows = history ? maxHistoryRows : 0
+  const { graph, legend, span } = renderNetwork(network, flow, cursor, {
+    ...canvas,
+    isAnnotated: true,
+    historyRows,
+  })
+  const maxIndent = width - Math.max(0, ...graph.map(measureWidth))
+  const indent = ' '.repeat(Math.max(0, Math.min(maxIndent, (width - span[0] - span[1]) / 2)))
+  const margin = Math.max(0, height - graph.length - legend.length - historyRows)
+  const lines = [...createBlankLines(Math.ceil(margin / 2)), ...graph.map((line) => indent + line)]
+  const footer = legend.filter((line) => line !== '')
+  const countSpareRows = () => Math.max(0, height - lines.length - footer.length)
+  if (history) {
+    while (lines.at(-1)?.trim() === '') lines.pop()
+    const events = renderLinkHistory(history, { ...canvas, height: countSpareRows() })
+    if (events.length > 0) {
+      // The legend explains the picture, so it goes above the history.
+      const gaps = countSpareRows() - events.length
+      if (gaps >= 1) lines.push('')
+      if (gaps >= 2) footer.push('')
+      return [...lines, ...footer, ...events]
+    }
+  }
+  return [...lines, ...createBlankLines(countSpareRows()), ...footer]
 }
 
-/** For example, "at 120 ms · 3 of 5 know 42 · 2 in flight". */
-export function formatHeadline(viewer: RunViewerState, separator: string): string {
+const createBlankLines = (count: number) => Array<string>(count).fill('')
+
+/** For example, "at 120 ms · 3 of 5 nodes have 42 · 2 in flight". Drops minor clauses to fit in `width` columns. */
+export function formatHeadline(
+  viewer: RunViewerState,
+  separator: string,
+  { prefix = '', width = Infinity } = {},
+): string {
   const { network, chart, node, at } = viewer
   const partitions = network.partitions.filter(({ from, to }) => from <= at && at < to)
   const parts = [
-    `at ${formatExactTime(at)}`,
+    `${prefix}at ${formatExactTime(at)}`,
     ...(chart ? [chart.summary(at, node)] : summarizeNetwork(getNetworkSubject(viewer))),
     ...(network.isLive
       ? describeActiveFaults(network, at)
       : partitions.map(({ name }) => `partition: ${name}`)),
-  ]
-  return parts.filter(Boolean).join(separator)
+  ].filter(Boolean)
+  while (parts.length > 2 && measureWidth(parts.join(separator)) > width) parts.pop()
+  // The tabs and the playback bar already show the pane's name and the time.
+  if (parts.length > 1 && measureWidth(parts.join(separator)) > width) parts.shift()
+  return parts.join(separator)
 }

@@ -17,7 +17,7 @@ type DrawOptions = {
   drawnAs?: Topology
   hasValue?: boolean
   cursor?: Partial<NetworkCursor>
-  canvas?: Partial<Canvas>
+  canvas?: Partial<Canvas> & { isAnnotated?: boolean }
 }
 
 function draw(topology: Topology, at: number, options: DrawOptions = {}): string[] {
@@ -26,7 +26,12 @@ function draw(topology: Topology, at: number, options: DrawOptions = {}): string
   const network = buildNetworkView({ ...trace, plan: { ...trace.plan, topology: drawnAs } })
   const flow = buildValueFlow(network, hasValue ? network.propagation.values[0] : undefined)
   const fullCursor = { at, since: at - 8, node: undefined, focus: undefined, ...cursor }
-  return renderNetwork(network, flow, fullCursor, { ...plainStyle(60), height: 16, ...canvas })
+  const { graph, legend } = renderNetwork(network, flow, fullCursor, {
+    ...plainStyle(60),
+    height: 16,
+    ...canvas,
+  })
+  return [...graph, ...legend]
 }
 
 describe('renderNetwork', () => {
@@ -104,7 +109,7 @@ describe('renderNetwork', () => {
       expect(lines.length).toBeLessThanOrEqual(canvas.height)
       expect(Math.max(...lines.map((text) => stringWidth(text)))).toBeLessThanOrEqual(canvas.width)
       const graph = lines.slice(0, -1).join('')
-      expect(graph.match(/[◆+●○]/g)).toHaveLength(Object.keys(topology).length)
+      expect(graph.match(/[◆+●○](?!\d+ms)/g)).toHaveLength(Object.keys(topology).length)
     }
   })
 
@@ -160,6 +165,23 @@ describe('renderNetwork', () => {
     expect(countMarks(ring(5), true)).toBe(2)
     expect(countMarks(ring(5), false)).toBe(0)
     expect(countMarks(line(5), true)).toBe(0)
+  })
+
+  it("puts each node's time next to its own name", () => {
+    const canvas = { width: 76, isAnnotated: true }
+    const tree = draw(treeTopology(15, 2), 900, { canvas }).join('\n')
+    expect(tree).toMatch(/n2 \+10ms .*n4 \+20ms .*n8 \+30ms/)
+    expect(draw(ring(4), 900, { canvas }).join('\n')).toContain('n3 at 120 ms')
+  })
+
+  it("counts a link's messages, and doesn't call a dropped message unsent", () => {
+    const text = draw(line(2), 900, {
+      plan: { faults: [{ kind: 'crash', node: 'n2', at: 0 }] },
+      cursor: { focus: { from: 'n1', to: 'n2', unsent: true } },
+      canvas: { isAnnotated: true },
+    }).join('\n')
+    expect(text).toContain('1 sent, 1 dropped →')
+    expect(text).toContain('∅ not resent')
   })
 
   it('supports ASCII-only output', () => {

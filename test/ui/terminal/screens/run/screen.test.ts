@@ -77,7 +77,7 @@ describe('a failure', () => {
       checks: violatedReport.checks.map((check) => ({ ...check, shrunkFrom })),
     }
     const { text } = await renderGraded([[{ kind: 'done', report, featuredRun: { ...triangle, plan } }]])
-    expect(text()).toContain('ring-of-6, shrunk to 3 nodes')
+    expect(text()).toContain('shrunk to 3 nodes from ring-of-6')
   })
 
   it.each([triangle, undefined])(
