@@ -1,6 +1,13 @@
 /** `file` is an absolute path, and `line` counts from 1. */
 export type CodeLine = { file: string; line: number }
 
+export type ExecutedLine = CodeLine & {
+  /** How often the line's most frequent statement ran. */
+  count: number
+  /** The line's statements and arrow function bodies, by first column. Absent if the step started all of them. */
+  statements?: { column: number; hasStarted: boolean }[]
+}
+
 /** One call into one node's code. A timer that sends nothing has a step, although it has no trace event. */
 export type CodeStep = {
   node: string
@@ -10,8 +17,8 @@ export type CodeStep = {
   activity: string
   /** The `start`, `deliver` or `timer` event that triggered the step, if the trace has one. */
   eventId?: number
-  /** The lines that ran, in order of first execution, and how often each one's most frequent statement ran. */
-  lines: (CodeLine & { count: number })[]
+  /** The lines that ran, in order of first execution. */
+  lines: ExecutedLine[]
   /** The step's `send` events. A reply that the runtime sent on its own has no line. */
   sends: { eventId: number; line?: CodeLine }[]
   /** Applying a node's changes in order gives its variables after any step. A restart removes them all. */
@@ -49,13 +56,17 @@ export function dropImpliedChanges(changes: VariableChange[]): VariableChange[] 
   )
 }
 
-/** `from` and `to` are columns, counted from 0. `to` is exclusive, and Infinity if the token continues on the next line. */
-export type SyntaxToken = { kind: 'keyword' | 'literal' | 'comment'; from: number; to: number }
+/** `from` and `to` are columns, counted from 0. `to` is exclusive, and Infinity if the range continues on the next line. */
+export type ColumnRange = { from: number; to: number }
+
+export type SyntaxToken = ColumnRange & { kind: 'keyword' | 'literal' | 'comment' }
 
 /** The syntax of one file. Lines count from 1. `reusedNames` are declared more than once. */
 export type SourceOutline = {
   tokens: { [line: number]: SyntaxToken[] }
   functions: { first: number; last: number }[]
+  /** Statements and arrow function bodies, each on its first line. One that `canResume` has an `await` or a `yield`. */
+  statements: (ColumnRange & { line: number; canResume: boolean })[]
   reusedNames: string[]
 }
 

@@ -8,20 +8,32 @@ import { nodeJsHeader } from '../program/script.ts'
 import type { Bundle } from '../program/source-location.ts'
 import { findEffect } from './effects.ts'
 
-/** `sites` gives each probe's line. A line can have several entries, because each `ran` call has its own counter. */
-export type InstrumentedProgram = { code: string; sites: CodeLine[]; sources: { [file: string]: string } }
+export type InstrumentedProgram = {
+  code: string
+  /** Each probe's line. A line can have several entries, because each `ran` call has its own counter. */
+  sites: CodeLine[]
+  /** For each site that is a counter, the column where its statement starts. */
+  counters: { site: number; column: number }[]
+  sources: { [file: string]: string }
+}
 
 /** Inserts calls to the `Probe` into the learner's own files. Packages and the bundler's helpers are left alone. */
 export function instrument(bundle: Bundle, { auditsWrites = false } = {}): InstrumentedProgram {
   const header = bundle.code.startsWith(nodeJsHeader) ? nodeJsHeader : ''
   const code = bundle.code.slice(header.length)
-  const { sites, sources, findSite, findName } = createSiteTable(bundle)
+  const { sites, sources, findOrigin, findSite, findName } = createSiteTable(bundle)
   /** At one position, inner nodes close first and outer nodes open first. */
   const insertions: { at: number; rank: number; text: string }[] = []
   const tree = parse(code, { ecmaVersion: 'latest', locations: true, allowAwaitOutsideFunction: true })
 
   let writeCount = 0
-  const countRun = (site: number) => `${probe}.ran(${sites.push(sites[site] as CodeLine) - 1})`
+  const counters: InstrumentedProgram['counters'] = []
+  const countRun = (lineSite: number, part: AnyNode) => {
+    const site = sites.push(sites[lineSite] as CodeLine) - 1
+    const origin = findOrigin(part)
+    if (origin) counters.push({ site, column: origin.originalColumn })
+    return `${probe}.ran(${site})`
+  }
 
   fullAncestor(tree, (node, _state, ancestors) => {
     if (ancestors.some(isModuleGlue)) return
@@ -35,16 +47,12 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
     const wrapValue = (part: AnyNode, method: string, site = findSite(node)) =>
       wrap(part, () => ` ${probe}.${method}(${site},(`, '))', site)
     const wrapBody = (part: AnyNode | null | undefined) => {
-      if (part && part.type !== 'BlockStatement') wrap(part, (site) => `{${countRun(site)};`, '}')
+      if (part && part.type !== 'BlockStatement') wrap(part, (site) => `{${countRun(site, part)};`, '}')
     }
     const markStatements = (parts: AnyNode[]) => {
-      let previousSite =
-        ancestors.at(-2)?.type === 'IfStatement' ? findSite(ancestors.at(-2) as AnyNode) : undefined
       for (const part of parts.filter(isExecutable)) {
         const site = findSite(part)
-        // Consecutive statements on one line need only one counter.
-        if (site !== undefined && site !== previousSite) insert(part.start, `${countRun(site)};`)
-        previousSite = site
+        if (site !== undefined) insert(part.start, `${countRun(site, part)};`)
       }
     }
     const effect = auditsWrites ? findEffect(node, ancestors) : undefined
@@ -80,8 +88,8 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
         for (const branch of [node.consequent, node.alternate]) {
           // The source map has no entry for the `if` of an `else if`, but it has one for the condition.
           if (branch?.type === 'IfStatement' && branch === node.alternate)
-            wrap(branch, (site) => `{${countRun(site)};`, '}', findSite(branch.test))
-          else if (branch && findSite(branch) !== findSite(node)) wrapBody(branch)
+            wrap(branch, (site) => `{${countRun(site, branch.test)};`, '}', findSite(branch.test))
+          else wrapBody(branch)
         }
         return
       case 'ForStatement':
@@ -95,7 +103,8 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
       case 'ThrowStatement':
         return wrapValue(node.argument, 'threw')
       case 'ArrowFunctionExpression':
-        if (node.expression) wrap(node.body, (site) => `(${countRun(site)},${probe}.passed(${site},(`, ')))')
+        if (node.expression)
+          wrap(node.body, (site) => `(${countRun(site, node.body)},${probe}.passed(${site},(`, ')))')
         return
       case 'CallExpression': {
         const { name, site } = describeCallee(node, findSite)
@@ -136,7 +145,7 @@ export function instrument(bundle: Bundle, { auditsWrites = false } = {}): Instr
 
   insertions.sort((a, b) => a.at - b.at || a.rank - b.rank)
   const pieces = insertions.map(({ at, text }, index) => text + code.slice(at, insertions[index + 1]?.at))
-  return { code: header + code.slice(0, insertions[0]?.at) + pieces.join(''), sites, sources }
+  return { code: header + code.slice(0, insertions[0]?.at) + pieces.join(''), sites, counters, sources }
 }
 
 function createSiteTable({ file: entryFile, sourceMap }: Bundle) {
@@ -177,7 +186,7 @@ function createSiteTable({ file: entryFile, sourceMap }: Bundle) {
     return name !== undefined && id.name.includes(name) ? name : id.name
   }
 
-  return { sites, sources, findSite, findName }
+  return { sites, sources, findOrigin, findSite, findName }
 }
 
 function isExecutable(statement: AnyNode): boolean {

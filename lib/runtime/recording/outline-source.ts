@@ -9,7 +9,7 @@ type BabelToken = Located & {
 }
 type BabelNode = Located & { type: string; start: number; [field: string]: unknown }
 
-/** Finds the tokens and functions of a TypeScript or JavaScript file. Returns undefined if it doesn't parse. */
+/** Finds the tokens, statements and functions of a TypeScript or JavaScript file. Returns undefined if it doesn't parse. */
 export function outlineSource(text: string): SourceOutline | undefined {
   try {
     const file = parse(text, {
@@ -47,7 +47,27 @@ function buildOutline(nodes: BabelNode[], babelTokens: BabelToken[]): SourceOutl
     return [...new Set(names.map(({ name }) => String(name)))]
   })
   const reusedNames = declared.filter((name, index) => declared.indexOf(name) !== index)
-  return { tokens, functions, reusedNames }
+  return { tokens, functions, statements: listStatements(nodes), reusedNames }
+}
+
+function listStatements(nodes: BabelNode[]): SourceOutline['statements'] {
+  const arrowBodies = nodes
+    .filter(({ type }) => type === 'ArrowFunctionExpression')
+    .map(({ body }) => body as BabelNode)
+  const statements = nodes.filter(({ type }) => /(Statement|Declaration)$/.test(type))
+  return [...statements, ...arrowBodies]
+    .filter(({ type }) => type !== 'BlockStatement')
+    .map((node) => {
+      const { start, end } = node.loc
+      return {
+        line: start.line,
+        from: start.column,
+        to: end.line === start.line ? end.column : Infinity,
+        canResume: listNodes(node).some(
+          ({ type }) => type === 'AwaitExpression' || type === 'YieldExpression',
+        ),
+      }
+    })
 }
 
 const isIdentifier = ({ type }: BabelNode) => type === 'Identifier'

@@ -1,7 +1,14 @@
 import { isDeepStrictEqual } from 'node:util'
+import { groupBy } from '../../common/collections.ts'
 import { startupLabel, type TraceEvent } from '../../simulator/trace/event.ts'
 import type { Trace } from '../../simulator/trace/trace.ts'
-import type { CodeLine, CodeRecording, CodeStep, VariableChange } from '../program/code-recording.ts'
+import type {
+  CodeLine,
+  CodeRecording,
+  CodeStep,
+  ExecutedLine,
+  VariableChange,
+} from '../program/code-recording.ts'
 import { isGoProgram } from '../program/go-code.ts'
 import type { ProbedStep } from '../program/probe-api.ts'
 import type { Bundle } from '../program/source-location.ts'
@@ -30,7 +37,7 @@ export async function recordCode(
     return { kind: 'unavailable', reason: 'too-large' }
   const instrumented = tryInstrument(bundle, auditsWrites)
   if (instrumented === undefined) return { kind: 'unavailable', reason: 'unsupported-language' }
-  const { code, sites, sources } = instrumented
+  const { code, sources } = instrumented
   const attempt = await sandbox.record(code, trace.plan)
   if (attempt.kind !== 'ended')
     return { kind: 'unavailable', reason: attempt.kind === 'out-of-memory' ? 'too-large' : 'did-not-finish' }
@@ -40,7 +47,7 @@ export async function recordCode(
     events.length === trace.events.length &&
     trace.events.every((event, id) => isSameEvent(event, events[id] as TraceEvent))
   if (!isSameRun) return { kind: 'unavailable', reason: 'program-changed' }
-  return { kind: 'recorded', sources, steps: resolveSteps(attempt.codeSteps, sites, auditsWrites) }
+  return { kind: 'recorded', sources, steps: resolveSteps(attempt.codeSteps, instrumented, auditsWrites) }
 }
 
 /** V8 accepts some programs that acorn doesn't, because their syntax is newer or nested too deeply. */
@@ -59,24 +66,20 @@ function isSameEvent(a: TraceEvent, b: TraceEvent): boolean {
   return a.node === b.node && a.at === b.at && a.text.split('\n', 1)[0] === b.text.split('\n', 1)[0]
 }
 
-function resolveSteps(steps: ProbedStep[], sites: CodeLine[], auditsWrites: boolean): CodeStep[] {
+function resolveSteps(steps: ProbedStep[], program: InstrumentedProgram, auditsWrites: boolean): CodeStep[] {
+  const { sites } = program
+  const resolveLines = createLineResolver(program)
   const valuesByNode = new Map<string, Map<string, string>>()
   return steps.map(({ end, ...step }) => {
     const values = valuesByNode.get(step.node) ?? new Map<string, string>()
     valuesByNode.set(step.node, values)
     const lost = step.activity === startupLabel ? [...values.keys()].reverse() : []
     const changes = [...lost.map((path) => [path, null, -1] as const), ...step.changes]
-    // The sites of one line share a `CodeLine` object.
-    const counts = new Map<CodeLine, number>()
-    for (let index = 0; index < step.lines.length; index += 2) {
-      const site = sites[step.lines[index] as number]
-      if (site) counts.set(site, Math.max(counts.get(site) ?? 0, step.lines[index + 1] as number))
-    }
     const lastLine = auditsWrites && end && sites[end.site]
     return {
       ...step,
       ...(lastLine && { end: { line: lastLine, accuracy: end.accuracy } }),
-      lines: Array.from(counts, ([{ file, line }, count]) => ({ file, line, count })),
+      lines: resolveLines(step.lines),
       sends: step.sends.map(([eventId, site]) =>
         sites[site] ? { eventId, line: sites[site] } : { eventId },
       ),
@@ -88,6 +91,29 @@ function resolveSteps(steps: ProbedStep[], sites: CodeLine[], auditsWrites: bool
       caught: step.caught.flatMap(([site, error]) => (sites[site] ? [{ error, line: sites[site] }] : [])),
     }
   })
+}
+
+/** Returns a function that turns a step's counters, as alternating sites and counts, into its lines. */
+function createLineResolver({ sites, counters }: InstrumentedProgram) {
+  // The sites of one line share a `CodeLine` object.
+  const countersByLine = groupBy(counters, ({ site }) => sites[site])
+  return (probed: ProbedStep['lines']): ExecutedLine[] => {
+    const counts = new Map<CodeLine, number>()
+    const ranSites = new Set<number>()
+    for (let index = 0; index < probed.length; index += 2) {
+      const site = probed[index] as number
+      const line = sites[site]
+      if (line) counts.set(line, Math.max(counts.get(line) ?? 0, probed[index + 1] as number))
+      ranSites.add(site)
+    }
+    return Array.from(counts, ([place, count]) => {
+      const { file, line } = place
+      const own = countersByLine.get(place) ?? []
+      if (own.every(({ site }) => ranSites.has(site))) return { file, line, count }
+      const statements = own.map(({ site, column }) => ({ column, hasStarted: ranSites.has(site) }))
+      return { file, line, count, statements }
+    })
+  }
 }
 
 function applyChange(values: Map<string, string>, path: string, to: string | null): VariableChange {

@@ -13,6 +13,7 @@ export type Symbols = {
   bullet: string
   /** Marks a source line that ran. */
   executed: string
+  partlyExecuted: string
   /** Includes the surrounding spaces. */
   separator: string
   rule: string
@@ -98,6 +99,7 @@ export const unicodeSymbols: Symbols = {
   pointer: '▸',
   bullet: '•',
   executed: '▌',
+  partlyExecuted: '╎',
   separator: ' · ',
   rule: '─',
   shades: ['·', '░', '▒', '▓', '█'],
@@ -153,6 +155,7 @@ export const asciiSymbols: Symbols = {
   pointer: '>',
   bullet: '*',
   executed: '|',
+  partlyExecuted: ':',
   separator: ' - ',
   rule: '-',
   shades: ['.', ':', '=', '%', '#'],
@@ -208,6 +211,7 @@ export const screenReaderSymbols: Symbols = {
   pointer: '',
   bullet: '-',
   executed: ' ran',
+  partlyExecuted: ' partly ran',
   separator: ', ',
   rule: '',
   empty: '-',

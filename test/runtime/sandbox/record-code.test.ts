@@ -5,10 +5,12 @@ import type { Verdict } from '../../../lib/grading/report/report.ts'
 import type { CodeStep } from '../../../lib/runtime/program/code-recording.ts'
 import { probeName } from '../../../lib/runtime/program/probe-api.ts'
 import { instrument } from '../../../lib/runtime/recording/instrument.ts'
+import { outlineSource } from '../../../lib/runtime/recording/outline-source.ts'
 import { recordCode } from '../../../lib/runtime/recording/record-code.ts'
 import { getHandlerLabel, timerLabel } from '../../../lib/simulator/trace/event.ts'
 import type { Plan } from '../../../lib/simulator/trace/plan.ts'
 import type { Trace } from '../../../lib/simulator/trace/trace.ts'
+import { listSkippedRanges } from '../../../lib/ui/models/code/skipped-code.ts'
 import { broadcast, createPlan, request } from '../../support/run.ts'
 import { attacksByVerdict, inHandler } from './attacks.ts'
 import { setUpHarness } from './harness.ts'
@@ -62,6 +64,24 @@ describe('lines', () => {
   ])('leave out `%s` at startup', async (first) => {
     const { steps } = await record(`${first}\n${inHandler('if (message < 0) createHash("md5")')}`)
     expect(listLines(steps[0] as CodeStep)).toEqual([3, 4, 5, 6])
+  })
+
+  it.each([
+    ['if (message < 0) return', ['return']],
+    ['if (message > 0) seen.has(1)', []],
+    ['if (message < 0) { seen.has(1) } else seen.has(2)', ['seen.has(1)']],
+    ['if (message > 0) return; seen.has(1)', ['seen.has(1)']],
+    ['seen.has(1); node.after(1, () => seen.has(2))', ['seen.has(1);']],
+    [
+      'void (async () => { await new Promise((go) => node.after(1, go)); seen.has(2) })()',
+      ['node.after(1, go)'],
+    ],
+  ])('know which statements of `%s` were skipped when it last ran', async (snippet, expected) => {
+    const program = inHandler(snippet)
+    const { steps } = await record(program)
+    const ran = steps.flatMap(({ lines }) => lines).findLast(({ line }) => line === 7)
+    const ranges = ran && listSkippedRanges(ran, outlineSource(program))
+    expect(ranges?.map(({ from, to }) => program.split('\n')[6]?.slice(from, to))).toEqual(expected)
   })
 
   it('include an `else if` only if its condition ran', async () => {

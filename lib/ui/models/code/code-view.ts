@@ -1,5 +1,6 @@
 import { basename } from 'node:path'
 import { groupBy } from '../../../common/collections.ts'
+import type { RecordedEdit } from '../../../grading/explain/variable-edits.ts'
 import type {
   CodeLine,
   CodeRecording,
@@ -8,11 +9,13 @@ import type {
 } from '../../../runtime/program/code-recording.ts'
 import type { TraceEvent } from '../../../simulator/trace/event.ts'
 import { findTrigger } from '../playback/explanation.ts'
+import type { OpeningReason } from '../viewer/opening-reason.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { getFollowedValue, involvesValue, listEdits } from './edits.ts'
 import { type CodeFinding, getFinding } from './finding.ts'
 import { locateFinding } from './finding-line.ts'
-import { findChangingLine } from './mentions.ts'
+import { findChangingLine, splitSources } from './mentions.ts'
+import { findDecliningLine } from './skipped-code.ts'
 
 /** The selected node's code at the clock. */
 export type CodeView = {
@@ -48,21 +51,20 @@ export function buildCodeView(viewer: RunViewerState, recording: RecordedCode): 
   const target = steps.findIndex((step) => isTarget(step) || step.sends.some(isTarget))
   const index = code?.index ?? (target === -1 ? steps.findLastIndex((step) => step.at <= at) : target)
   const step = steps[index]
-  const sources = Object.fromEntries(
-    Object.entries(recording.sources).map(([file, text]) => [file, text.trimEnd().split('\n')]),
-  )
+  const sources = splitSources(recording)
   const source = viewer.explanation?.check.steps?.[viewer.step ?? -1]?.source
   const edits = listEdits(steps).filter((recorded) => recorded.step === step)
   const findEditedLine = (candidates: typeof edits) =>
     (candidates.findLast(({ edit }) => involvesValue(edit, getFollowedValue(viewer))) ?? candidates[0])?.line
   const changed = step?.changes.find(({ path }) => path[0] === code?.changed)?.path[0]
-  const found = getFinding(viewer, recording.steps)
+  const found = getFinding(viewer, recording)
   const finding =
     found && found.step === step
       ? { ...found, line: locateFinding(viewer, found, { sources, outlines: recording.outlines, steps }) }
       : undefined
   const line =
     code?.line ??
+    (step && code?.reason && locateReason(code.reason, step, edits)) ??
     (changed === undefined && code?.index !== undefined ? finding?.line : undefined) ??
     findEditedLine(edits.filter(({ edit }) => edit.path[0] === changed)) ??
     (step && changed !== undefined ? findChangingLine(sources, step, changed) : undefined) ??
@@ -80,6 +82,14 @@ export function buildCodeView(viewer: RunViewerState, recording: RecordedCode): 
     finding,
     line: line && { file: line.file, line: line.line },
   }
+}
+
+/** For an event that is shown because of its message, the line that stored the message's contents or declined to. */
+function locateReason(reason: OpeningReason, step: CodeStep, edits: RecordedEdit[]): CodeLine | undefined {
+  if (reason.kind === 'ignored') return findDecliningLine(step) ?? step.end?.line
+  if (reason.kind !== 'write-arrived') return undefined
+  const stored = edits.findLast(({ edit }) => edit.path.includes(reason.key))
+  return stored ? stored.line : findDecliningLine(step)
 }
 
 /**

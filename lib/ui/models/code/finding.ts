@@ -1,7 +1,7 @@
 import { maxBy } from '../../../common/collections.ts'
 import type { StateComparison } from '../../../grading/checks/state-comparison.ts'
 import type { Step } from '../../../grading/checks/steps.ts'
-import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
+import type { CodeLine, CodeRecording, CodeStep } from '../../../runtime/program/code-recording.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import { type EventOf, timerLabel } from '../../../simulator/trace/event.ts'
 import { containsValue } from '../../../simulator/trace/trace-index.ts'
@@ -10,6 +10,7 @@ import { type PropagatedValue, presenceAt } from '../cluster/propagation.ts'
 import { toPayloadValue } from '../cluster/value-flow.ts'
 import { type FailureExplanation, findTrigger } from '../playback/explanation.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
+import { findTimerLine, splitSources } from './mentions.ts'
 
 /** A fact from the trace that ties the failure to one call into the code. It doesn't claim that `line` is the bug. */
 export type CodeFinding = { step: CodeStep; line?: CodeLine | undefined } & (
@@ -18,24 +19,25 @@ export type CodeFinding = { step: CodeStep; line?: CodeLine | undefined } & (
   | { kind: 'not-resent'; to: string; value: PropagatedValue | undefined }
   | { kind: 'not-sent'; to: string; value: PropagatedValue }
   | { kind: 'not-stored'; value: PropagatedValue }
-  /** The longest wait on a late value's route. */
+  /** The longest wait on a late value's route. The step set a timer when the value arrived, or else ended the wait. */
   | { kind: 'held'; to: string; value: PropagatedValue; waitMs: number }
 )
 
-type Evidence = { network: NetworkView; explanation: FailureExplanation; cause: Step; steps: CodeStep[] }
+type Recorded = Pick<Extract<CodeRecording, { kind: 'recorded' }>, 'steps' | 'sources'>
+type Evidence = Recorded & { network: NetworkView; explanation: FailureExplanation; cause: Step }
 
 const findings = new WeakMap<FailureExplanation, { steps: CodeStep[]; finding: CodeFinding | undefined }>()
 
-/** `steps` are those of every node. The result is cached, because finding it scans the run. */
+/** The result is cached, because finding it scans the run. */
 export function getFinding(
   { network, explanation }: RunViewerState,
-  steps: CodeStep[],
+  { steps, sources }: Recorded,
 ): CodeFinding | undefined {
   const cause = explanation?.check.steps?.[explanation.violation.step ?? -1]
   if (!explanation || !cause) return undefined
   const cached = findings.get(explanation)
   if (cached?.steps === steps) return cached.finding
-  const evidence = { network, explanation, cause, steps }
+  const evidence = { network, explanation, cause, steps, sources }
   const finding =
     findWrongState(evidence) ??
     findLongestWait(evidence) ??
@@ -57,18 +59,22 @@ function findLongestWait(evidence: Evidence): CodeFinding | undefined {
   const { value, violation } = evidence.explanation
   let arrival = value?.presence.get(cause.node ?? '')?.[0]
   if (!value || arrival?.from !== cause.at || arrival.from <= violation.at) return undefined
-  const hops: { send: EventOf<'send'>; waitMs: number }[] = []
+  const hops: { send: EventOf<'send'>; arrivalId: number; waitMs: number }[] = []
   while (arrival) {
     const send = findDeliveredMessage(network, arrival.startId)
     const previous: ReturnType<typeof presenceAt> = send && presenceAt(value, send.src, send.at)
     if (!send || !previous || previous.startId >= arrival.startId) break
-    hops.push({ send, waitMs: send.at - previous.from })
+    hops.push({ send, arrivalId: previous.startId, waitMs: send.at - previous.from })
     arrival = previous
   }
   const longest = maxBy(hops, ({ waitMs }) => waitMs)
   if (!longest?.waitMs) return undefined
   const sender = findSender(evidence, longest.send)
-  return sender && { ...sender, kind: 'held', to: longest.send.dest, value, waitMs: longest.waitMs }
+  const receipt = findHandler(evidence, longest.arrivalId)
+  const line = receipt && findTimerLine(splitSources(evidence), receipt)
+  // The timer's delay decides how long the value waits, and the send doesn't.
+  const place = line && sender?.step.activity === timerLabel ? { step: receipt, line } : sender
+  return place && { ...place, kind: 'held', to: longest.send.dest, value, waitMs: longest.waitMs }
 }
 
 function findFinalDrop(evidence: Evidence): CodeFinding | undefined {
@@ -124,7 +130,7 @@ function findUnstoredValue(evidence: Evidence): CodeFinding | undefined {
 const carries = ({ body }: EventOf<'send'>, value: PropagatedValue) =>
   containsValue(body, toPayloadValue(value))
 
-function findDeliveredMessage(
+export function findDeliveredMessage(
   network: NetworkView,
   eventId: number | undefined,
 ): EventOf<'send'> | undefined {

@@ -1,7 +1,7 @@
 import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
 
 // The recording doesn't always say which line touched a variable, so this searches the text. A match only orders the
-// variables, and places their values and the cursor.
+// variables, places their values and the cursor, and helps to choose the first event to show.
 
 type Sources = { [file: string]: string[] }
 
@@ -9,6 +9,16 @@ const stringsAndComments = /'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|\/\/.*|\/\*.*?\*
 const accessors = String.raw`(?:!?\??\.#?[\w$]+|!?\[[^\]]*\]|\([^()]*\))*!?`
 const assignment = String.raw`\s*(?:\+\+|--|(?:[-+*/%|&^]|\*\*|\|\||&&|\?\?)?=(?![=>]))`
 const mutatingCall = String.raw`\??\.(?:add|set|delete|clear|push|pop|shift|unshift|splice|sort|reverse|fill)\(`
+
+export function splitSources({ sources }: { sources: { [file: string]: string } }): Sources {
+  return Object.fromEntries(Object.entries(sources).map(([file, text]) => [file, text.trimEnd().split('\n')]))
+}
+
+/** The line of `step` that has a one-time timer, unless several do. */
+export function findTimerLine(sources: Sources, step: CodeStep): CodeLine | undefined {
+  const lines = step.lines.filter((line) => /(\.after|\bsetTimeout)\(/.test(readCode(sources, line)))
+  return lines.length === 1 ? lines[0] : undefined
+}
 
 /** Returns a test for whether the lines that ran in `step` mention a variable. */
 export function createMentionTest(sources: Sources, step: CodeStep | undefined): (name: string) => boolean {

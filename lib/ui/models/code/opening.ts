@@ -6,20 +6,26 @@ import { startupLabel } from '../../../simulator/trace/event.ts'
 import { type RunViewerState, selectStep } from '../viewer/viewer-state.ts'
 import { goToStep } from './code-actions.ts'
 import { buildCodeView, listNodeSteps, type RecordedCode } from './code-view.ts'
+import {
+  findExpiry,
+  findIgnoredMessage,
+  findSilencingChange,
+  findWriteArrival,
+  type OpeningTarget,
+} from './earlier-cause.ts'
 import { getFollowedValue, involvesValue, listEdits, removesValue } from './edits.ts'
 import { getFinding } from './finding.ts'
 import { isIdleTimer } from './idle-timers.ts'
-
-type OpeningTarget = { step: CodeStep; variable?: string | undefined; isCited?: true }
 
 /** Moves the selection to the code that best explains it. An event that the learner picked stays selected. */
 export function openCode(viewer: RunViewerState, recording: RecordedCode): RunViewerState {
   const target = findTarget(viewer, recording)
   if (target === undefined) return viewer
-  const { step, variable, isCited } = target
+  const { step, reason } = target
+  const variable = 'variable' in reason ? reason.variable : undefined
   const steps = listNodeSteps(recording, step.node)
   const moved = goToStep({ ...viewer, node: step.node }, steps, steps.indexOf(step), variable)
-  return { ...moved, code: { ...moved.code, openedFrom: viewer, isCited } }
+  return { ...moved, code: { ...moved.code, openedFrom: viewer, reason } }
 }
 
 /** Undoes `openCode` unless the learner has moved since, so that passing through the tab doesn't lose the failure. */
@@ -35,49 +41,76 @@ function findTarget(viewer: RunViewerState, recording: RecordedCode): OpeningTar
   if (viewer.code && (viewer.code.index !== undefined || !isIdle)) return undefined
   // The last code of a run that threw is the code that threw.
   if (network.trace.end.kind === 'threw' && shown === recording.steps.at(-1)) return undefined
-  const isAtCause = viewer.step !== undefined && viewer.step === explanation?.violation.step
   const isAtEnd = !explanation && at === viewer.timeline.at(-1)?.at
-  const cited = explanation?.check.steps?.[viewer.step ?? -1]
-  const finding = isAtCause ? getFinding(viewer, recording.steps) : undefined
-  // The explanation of a late value ends at its receiver, which did nothing wrong.
-  if (finding?.kind === 'held') return { step: finding.step }
-  if (finding?.kind === 'wrong-state' || finding?.kind === 'not-stored') return { step: finding.step }
-  if (shown && shown.at >= at && !isIdle && !isAtEnd) {
-    if (!isAtCause || cited?.comparison) return undefined
-    if (cited?.eventId !== undefined && !isRead(viewer, shown)) return undefined
-  }
+  const current = shown && shown.at >= at && !isIdle && !isAtEnd ? shown : undefined
+  if (viewer.step !== undefined && viewer.step === explanation?.violation.step)
+    return findCauseTarget(viewer, recording, current)
+  if (current) return undefined
+  const { edits, ofValue, lastActive } = summarizePast(viewer, steps)
+  if (isAtEnd) return toTarget(ofValue[0], 'first-mention') ?? toTarget(edits.at(-1)) ?? lastActive
+  return toTarget(ofValue.at(-1), 'latest-mention') ?? lastActive
+}
 
-  const value = getFollowedValue(viewer)
-  const edits = listEdits(steps).filter(({ step }) => step.at <= at && step.activity !== startupLabel)
-  const ofValue = edits.filter(({ edit }) => involvesValue(edit, value))
-  const lastActive = steps.findLast((step) => step.at <= at && !isIdleTimer(step) && step.lines.length > 0)
-  const fallback = lastActive && { step: lastActive }
-  if (isAtEnd) return toTarget(ofValue[0] ?? edits.at(-1)) ?? fallback
-  if (!isAtCause) return toTarget(ofValue.at(-1)) ?? fallback
+/** `current` is the code that ran at the failure's cause, if any did. Returns undefined to stay there. */
+function findCauseTarget(
+  viewer: RunViewerState,
+  recording: RecordedCode,
+  current: CodeStep | undefined,
+): OpeningTarget | undefined {
+  const check = viewer.explanation?.check
+  const cause = check?.steps?.[viewer.step ?? -1]
+  const finding = getFinding(viewer, recording)
+  const found: OpeningTarget | undefined = finding && { step: finding.step, reason: { kind: 'finding' } }
+  if (finding?.kind === 'wrong-state') return findExpiry(viewer, recording, finding.step) ?? found
+  // The explanation of a late value ends at its receiver, which did nothing wrong.
+  if (finding?.kind === 'held' || finding?.kind === 'not-stored') return found
+  if (current && cause?.comparison) return undefined
+  const isAtRead = current !== undefined && isRead(viewer, current)
+  if (current && cause?.eventId !== undefined && !isAtRead) return findIgnoredMessage(viewer, recording)
+
+  const steps = listNodeSteps(recording, viewer.node)
+  const { value, edits, ofValue, lastActive } = summarizePast(viewer, steps)
   const citedCode = findCitedCode(viewer, recording)
   // A traffic rule is about what the nodes sent, not about their state.
-  if (explanation?.check.traffic) return citedCode ?? fallback
-  // The node's last attempt to send a value says more than the line that stored it.
-  const stored = toTarget(ofValue.at(-1))
+  if (check?.traffic) return citedCode ?? lastActive
+  const removal = ofValue.findLast(({ edit }) => removesValue(edit, value))
+  // Discarding a value explains why its sender gave up, but only if the sender discarded it.
+  if (removal && (!finding || finding.step.node === viewer.node)) return toTarget(removal, 'removed')
+  // A later exchange that the explanation cites says more than the line that stored the value.
+  const stored = toTarget(ofValue.at(-1), 'latest-mention')
   const isCitedLater =
-    stored && citedCode?.step.sends[0] && steps.indexOf(citedCode.step) > steps.indexOf(stored.step)
-  const removal = toTarget(ofValue.findLast(({ edit }) => removesValue(edit, value)))
-  if (finding) {
-    // Discarding a value explains why its sender gave up, but only if the sender discarded it.
-    return removal?.step.node === finding.step.node ? removal : { step: finding.step }
-  }
+    stored &&
+    citedCode &&
+    citedCode.step.sends.length + citedCode.step.changes.length > 0 &&
+    recording.steps.indexOf(citedCode.step) > recording.steps.indexOf(stored.step)
   return (
-    removal ??
+    findSilencingChange(viewer, recording) ??
+    found ??
+    (isAtRead ? findWriteArrival(viewer, recording) : undefined) ??
     findReportedChange(viewer, recording) ??
     (isCitedLater ? citedCode : stored) ??
     citedCode ??
     toTarget(edits.at(-1)) ??
-    fallback
+    lastActive
   )
 }
 
-function toTarget(recorded: RecordedEdit | undefined): OpeningTarget | undefined {
-  return recorded && { step: recorded.step, variable: recorded.edit.path[0] }
+/** What a node did up to the clock. `ofValue` are the edits that involve the selected value. */
+function summarizePast(viewer: RunViewerState, steps: CodeStep[]) {
+  const { at } = viewer
+  const value = getFollowedValue(viewer)
+  const edits = listEdits(steps).filter(({ step }) => step.at <= at && step.activity !== startupLabel)
+  const ofValue = edits.filter(({ edit }) => involvesValue(edit, value))
+  const step = steps.findLast((step) => step.at <= at && !isIdleTimer(step) && step.lines.length > 0)
+  const lastActive: OpeningTarget | undefined = step && { step, reason: { kind: 'last-active' } }
+  return { value, edits, ofValue, lastActive }
+}
+
+function toTarget(
+  recorded: RecordedEdit | undefined,
+  kind: 'changed' | 'first-mention' | 'latest-mention' | 'removed' = 'changed',
+): OpeningTarget | undefined {
+  return recorded && { step: recorded.step, reason: { kind, variable: recorded.edit.path[0] ?? '' } }
 }
 
 /** A read shows that the state is wrong, but not how it got that way. */
@@ -111,7 +144,7 @@ function findCitedCode(viewer: RunViewerState, recording: RecordedCode): Opening
     const { steps, index } = buildCodeView(selection, recording)
     const step = steps[index]
     if (step && step.at >= selection.at && !isIdleTimer(step) && !isRead(viewer, step))
-      return { step, isCited: true }
+      return { step, reason: { kind: 'cited', step: cited } }
   }
   return undefined
 }

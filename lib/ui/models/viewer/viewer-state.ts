@@ -27,6 +27,7 @@ import {
   timeToPosition,
 } from '../playback/timeline.ts'
 import type { TableCursor } from '../table/table-model.ts'
+import type { OpeningReason } from './opening-reason.ts'
 
 /** One run with a clock, a selected node and a selected value. The terminal UI and the HTML report both render it. */
 export type RunViewerState = {
@@ -59,8 +60,7 @@ export type RunViewerState = {
         line?: CodeLine | undefined
         /** The selection before the tab moved it; see `openCode`. */
         openedFrom?: RunViewerState
-        /** The tab moved here because the explanation cites this event. */
-        isCited?: true | undefined
+        reason?: OpeningReason
       }
     | undefined
   /** The selected variable in the Code tab. */

@@ -1,6 +1,8 @@
 import { Box, type DOMElement, Text } from 'ink'
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useState } from 'react'
+import { sum } from '../../../common/collections.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
+import { pluralize } from '../../format/text.ts'
 import { type BoxSize, useBoxSize } from '../hooks/use-box-size.ts'
 import { type ScrollOptions, useScroll } from '../hooks/use-scroll.ts'
 import { useTheme } from '../hooks/use-theme.ts'
@@ -70,6 +72,8 @@ type ScrollTextProps = ScrollOptions & {
   scrollKeys?: ScrollKeys | undefined
   /** Saves a row by drawing the overflow marker over the bottom border of the surrounding pane. */
   hasMarkerInBorder?: boolean
+  /** For numbered text, how many lines start on each row. The marker then counts lines instead of rows. */
+  lineCounts?: number[]
 }
 
 /** A `ScrollView` for long text and lists, which lays out only the visible rows. Memoize `render` if it's slow. */
@@ -78,6 +82,7 @@ export function ScrollText({
   estimatedSize,
   scrollKeys,
   hasMarkerInBorder = false,
+  lineCounts,
   ...options
 }: ScrollTextProps) {
   const theme = useTheme()
@@ -85,6 +90,10 @@ export function ScrollText({
   const lines = useMemo(() => (width > 0 ? render({ ...theme, width }) : []), [render, theme, width])
   const visibleRows = hasMarkerInBorder ? Math.max(0, height - 1) : countVisibleRows(lines.length, height)
   const first = useScroll(lines.length, visibleRows, options)
+  const hiddenLines = lineCounts && {
+    above: sum(lineCounts.slice(0, first)),
+    below: sum(lineCounts.slice(first + visibleRows)),
+  }
   return (
     <Box
       ref={ref}
@@ -95,7 +104,12 @@ export function ScrollText({
       marginBottom={hasMarkerInBorder ? -1 : 0}
     >
       <Lines lines={lines.slice(first, first + visibleRows)} />
-      <OverflowMarker above={first} below={lines.length - first - visibleRows} keys={scrollKeys} />
+      <OverflowMarker
+        above={first}
+        below={lines.length - first - visibleRows}
+        keys={scrollKeys}
+        hiddenLines={hiddenLines}
+      />
     </Box>
   )
 }
@@ -105,18 +119,27 @@ function OverflowMarker({
   below,
   keys,
   label,
+  hiddenLines,
 }: {
   above: number
   below: number
   keys?: ScrollKeys | undefined
   label?: string | undefined
+  hiddenLines?: { above: number; below: number } | undefined
 }) {
   const { paint, symbols } = useTheme()
   const parts = [
-    above > 0 && (keys ? `${above} above (${keys.up})` : `${symbols.arrows.up} ${above} more`),
-    below > 0 && (keys ? `${below} more (${keys.down})` : `${symbols.arrows.down} ${below} more`),
+    above > 0 &&
+      (keys
+        ? `${above} above (${keys.up})`
+        : `${symbols.arrows.up} ${describeHidden(above, hiddenLines?.above)}`),
+    below > 0 &&
+      (keys
+        ? `${below} more (${keys.down})`
+        : `${symbols.arrows.down} ${describeHidden(below, hiddenLines?.below)}`),
   ].filter(Boolean)
   if (parts.length === 0) return null
+  const marker = parts.join('  ')
   return (
     <Box justifyContent="flex-end" flexShrink={0}>
       {label && (
@@ -124,9 +147,14 @@ function OverflowMarker({
           <Text wrap="truncate">{label}</Text>
         </Box>
       )}
-      <Text wrap="truncate">{paint('accent', parts.join('  '))}</Text>
+      <Text wrap="truncate">{paint('accent', hiddenLines ? ` ${marker} ` : marker)}</Text>
     </Box>
   )
+}
+
+function describeHidden(rows: number, lines: number | undefined): string {
+  if (lines === undefined) return `${rows} more`
+  return lines === 0 ? 'more' : pluralize(lines, 'line')
 }
 
 /** The overflow marker takes one row. */

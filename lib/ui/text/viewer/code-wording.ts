@@ -68,11 +68,13 @@ export function describeEdit(edit: VariableEdit, viewer: RunViewerState, symbols
   return toOneLine(describeChange({ ...edit, members }, symbols))
 }
 
-/** One note for each distinct message, with all of its receivers. */
+const namedReceivers = 3
+
+/** One note for each distinct message. If it has more than `maxReceivers`, the note names only the first few. */
 export function describeSends(
   sends: CodeStep['sends'],
   { trace, index }: NetworkView,
-  summarize = summarizeBody,
+  { summarize = summarizeBody, maxReceivers = 6 } = {},
 ): string[] {
   const receivers = new Map<string, string[]>()
   for (const { eventId } of sends) {
@@ -83,5 +85,9 @@ export function describeSends(
     const summary = summarize(event.body)
     receivers.set(summary, [...(receivers.get(summary) ?? []), event.dest + (isDropped ? ' (dropped)' : '')])
   }
-  return Array.from(receivers, ([summary, names]) => toOneLine(`sent ${summary} to ${names.join(', ')}`))
+  const listReceivers = (names: string[]) =>
+    names.length > maxReceivers
+      ? `${names.slice(0, namedReceivers).join(', ')} and ${names.length - namedReceivers} more`
+      : names.join(', ')
+  return Array.from(receivers, ([summary, names]) => toOneLine(`sent ${summary} to ${listReceivers(names)}`))
 }

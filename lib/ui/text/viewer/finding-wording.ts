@@ -1,6 +1,7 @@
 import { formatExactTime, formatTime, formatValue } from '../../../common/format.ts'
 import type { StateComparison, StateRow } from '../../../grading/checks/state-comparison.ts'
 import { formatValueLabel } from '../../models/cluster/propagation.ts'
+import { toPayloadValue } from '../../models/cluster/value-flow.ts'
 import type { CodeView } from '../../models/code/code-view.ts'
 import type { CodeFinding } from '../../models/code/finding.ts'
 import { tabulateComparison } from '../../models/report/state-comparison.ts'
@@ -18,7 +19,7 @@ export function describeFinding(finding: CodeFinding): string {
     case 'not-stored':
       return `${node} received ${formatValueLabel(finding.value)}, but its reads never include it`
     case 'held':
-      return `${node} had ${formatValueLabel(finding.value)} for ${formatTime(finding.waitMs)} before this message to ${finding.to}`
+      return `${node} had ${formatValueLabel(finding.value)} for ${formatTime(finding.waitMs)} before the message that took it to ${finding.to}`
   }
 }
 
@@ -43,14 +44,41 @@ function describeComparison(comparison: StateComparison): string {
   return `${formatValue(comparison.subject)} ${clauses.filter(Boolean).join('; ')}`
 }
 
-/** Says why opening the tab moved the clock or the node. Undefined if it didn't, or the learner has stepped since. */
-export function describeMove({ code, at, node }: RunViewerState, { finding }: CodeView): string | undefined {
-  const from = code?.openedFrom
-  if (!from || (from.at === at && from.node === node)) return undefined
-  const start = `Jumped to ${node} at ${formatExactTime(at)}:`
-  if (finding?.kind === 'held') return `${start} the longest wait on the value's route.`
-  if (finding?.kind === 'not-resent') return `${start} the dropped message that it never resent.`
-  if (code.changed !== undefined) return `${start} a change to ${code.changed}.`
-  if (finding || code.isCited) return `${start} the code behind the explanation.`
-  return `${start} its last active event before ${formatExactTime(from.at)}.`
+/** Says why the event is on display. Undefined if a note in the source says so, or if the learner stepped to it. */
+export function describeOpening(viewer: RunViewerState, view: CodeView): string | undefined {
+  const { code, node, explanation } = viewer
+  const { reason, openedFrom = viewer } = code ?? {}
+  const { flow, chart } = openedFrom
+  const value = flow.value ? formatValue(toPayloadValue(flow.value)) : chart?.subject
+  const quoteStep = (index = -1) => {
+    const step = explanation?.steps[index]
+    return step && `Step ${index + 1} of the failure: ${step.text}`
+  }
+  switch (reason?.kind) {
+    case undefined:
+      // Several events can share the time of a step, so the one that the learner stepped to may be another.
+      return view.finding || code?.index !== undefined ? undefined : quoteStep(viewer.step)
+    case 'finding':
+      return view.finding?.kind === 'held' ? "This is the longest wait on the late value's route." : undefined
+    case 'cited':
+      return quoteStep(reason.step)
+    case 'changed':
+      return explanation
+        ? `This change to \`${reason.variable}\` may be related to the failure at ${formatExactTime(explanation.violation.at)}.`
+        : `This is ${node}'s last change to a variable by ${formatExactTime(openedFrom.at)}.`
+    case 'first-mention':
+      return `This is ${node}'s first change involving ${value}.`
+    case 'latest-mention':
+      return `This is ${node}'s last change involving ${value} by ${formatExactTime(openedFrom.at)}.`
+    case 'removed':
+      return `This is where ${node} dropped ${value} from \`${reason.variable}\`.`
+    case 'went-silent':
+      return `After this change to \`${reason.variable}\`, ${node} sent ${reason.peer} nothing through ${formatExactTime(reason.until)}.`
+    case 'ignored':
+      return `This message has ${value}, but ${node}'s handler changed no variable.`
+    case 'write-arrived':
+      return `A write to ${formatValue(reason.key)} reached ${node} here, before the failing read at ${formatExactTime(openedFrom.at)}.`
+    case 'last-active':
+      return `This is ${node}'s last activity by ${formatExactTime(openedFrom.at)}.`
+  }
 }

@@ -59,7 +59,7 @@ const runGlyphs = {
 /** The glyphs of the run screen's table, diagrams and timeline. */
 export function listRunGlyphs({
   paint,
-  symbols: { network, executed },
+  symbols: { network, executed, partlyExecuted },
 }: Omit<RenderOptions, 'width'>): HelpRow[] {
   const names = Object.keys(runGlyphs) as (keyof typeof runGlyphs)[]
   return [
@@ -69,6 +69,6 @@ export function listRunGlyphs({
     { label: paint('warn', network.arrowheads.right), text: 'The message is in flight' },
     { label: paint('warn', network.suspect), text: 'The member is suspected' },
     { label: paint('accent', `& ${network.concurrent}`), text: 'All concurrent values, only some' },
-    { label: paint('accent', executed), text: 'The line ran in this step' },
+    { label: paint('accent', `${executed} ${partlyExecuted}`), text: 'The line ran, partly ran' },
   ]
 }

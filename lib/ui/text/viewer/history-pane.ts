@@ -33,7 +33,7 @@ function describeRow(row: CodeHistoryRow, viewer: RunViewerState, { symbols }: R
       return { line: row.line?.line, text: describeEdit(row.edit, viewer, symbols) }
     case 'sends': {
       const [line, ...others] = new Set(row.sends.map((send) => send.line?.line))
-      const text = describeSends(row.sends, viewer.network, ({ type }) => type).join('; ')
+      const text = describeSends(row.sends, viewer.network, { summarize: ({ type }) => type }).join('; ')
       return { line: others.length === 0 ? line : undefined, text }
     }
     case 'idle':

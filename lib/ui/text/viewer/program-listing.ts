@@ -17,6 +17,7 @@ export function renderListing({ text, outline }: ProgramListing, style: RenderOp
       count: 0,
       isActive: true,
       isCursor: false,
+      skipped: [],
       notes: [],
     }
     return renderSourceLine(annotated, { number: 2, count: 0 }, style)

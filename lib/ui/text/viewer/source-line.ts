@@ -1,4 +1,4 @@
-import type { SyntaxToken } from '../../../runtime/program/code-recording.ts'
+import type { ColumnRange, SyntaxToken } from '../../../runtime/program/code-recording.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { measureWidth, padEnd, sanitize, wrapPlain } from '../../format/text.ts'
@@ -10,6 +10,8 @@ export type AnnotatedLine = {
   text: string
   tokens: SyntaxToken[]
   count: number
+  /** The parts that didn't run, of a line that did. */
+  skipped: ColumnRange[]
   isActive: boolean
   isCursor: boolean
   notes: SourceNote[]
@@ -37,7 +39,8 @@ export function renderSourceLine(line: AnnotatedLine, gutter: GutterWidths, styl
   const label =
     paint(line.isCursor ? 'selected' : 'quiet', number) +
     paint('accent', formatCount(line.count).padStart(gutter.count))
-  const mark = line.count > 0 ? paint('accent', symbols.executed) : ' '
+  const glyph = line.skipped.length > 0 ? symbols.partlyExecuted : symbols.executed
+  const mark = line.count > 0 ? paint('accent', glyph) : ' '
   let end = 0
   const rows = wrapHanging(text.trim(), available).map((part, row) => {
     const start = text.indexOf(part, end)
@@ -74,16 +77,26 @@ function wrapHanging(text: string, width: number): string[] {
 }
 
 /** `start` and `end` are offsets in the sanitized line, in which a tab is wider than in the source. */
-function paintSyntax({ text, tokens }: AnnotatedLine, start: number, end: number, { paint }: RenderOptions) {
+function paintSyntax(
+  { text, tokens, skipped }: AnnotatedLine,
+  start: number,
+  end: number,
+  { paint }: RenderOptions,
+) {
   const clean = sanitize(text)
   const toOffset = (column: number) => (clean === text ? column : sanitize(text.slice(0, column)).length)
   let painted = ''
   let position = start
-  for (const token of tokens) {
-    const from = Math.max(position, toOffset(token.from))
-    const to = Math.min(end, toOffset(token.to))
+  // A skipped range comes before the tokens in it, so its tone replaces theirs.
+  const spans: (ColumnRange & { tone: Tone })[] = [
+    ...skipped.map((range) => ({ ...range, tone: 'quiet' as const })),
+    ...tokens.map((token) => ({ ...token, tone: syntaxTones[token.kind] })),
+  ]
+  for (const span of spans.sort((a, b) => a.from - b.from)) {
+    const from = Math.max(position, toOffset(span.from))
+    const to = Math.min(end, toOffset(span.to))
     if (from >= to) continue
-    painted += clean.slice(position, from) + paint(syntaxTones[token.kind], clean.slice(from, to))
+    painted += clean.slice(position, from) + paint(span.tone, clean.slice(from, to))
     position = to
   }
   return painted + clean.slice(position, end)

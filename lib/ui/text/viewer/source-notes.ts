@@ -59,8 +59,9 @@ export function listSourceNotes(viewer: RunViewerState, view: CodeView, symbols:
 
 /** A long list would push the code off the screen, so it unfolds only when the learner moves the cursor. */
 function summarizeSends(sends: CodeStep['sends'], viewer: RunViewerState): string[] {
+  if (viewer.code?.line) return describeSends(sends, viewer.network, { maxReceivers: Infinity })
   const texts = describeSends(sends, viewer.network)
-  if (texts.length <= maxSendsPerLine || viewer.code?.line) return texts
+  if (texts.length <= maxSendsPerLine) return texts
   const ofValue = sends.filter(({ eventId }) => isSendOfValue(viewer, eventId))
   const [first = ''] = ofValue.length > 0 ? describeSends(ofValue, viewer.network) : texts
   return [first, `${pluralize(sends.length, 'message')} in all`]

@@ -1,13 +1,14 @@
 import { basename } from 'node:path'
 import { Box, Text } from 'ink'
 import { formatExactTime } from '../../../../common/format.ts'
+import { paintCodeSpans } from '../../../format/paint.ts'
 import { sanitize, truncate } from '../../../format/text.ts'
 import { type CodeView, findLastChange } from '../../../models/code/code-view.ts'
 import { buildCodeHistory, type CodeHistory } from '../../../models/code/history.ts'
 import { listVariables } from '../../../models/code/variables.ts'
 import type { RunViewerState } from '../../../models/viewer/viewer-state.ts'
 import { describeCodeStep, describeTrigger, toOneLine } from '../../../text/viewer/code-wording.ts'
-import { describeMove } from '../../../text/viewer/finding-wording.ts'
+import { describeOpening } from '../../../text/viewer/finding-wording.ts'
 import { renderCodeHistory } from '../../../text/viewer/history-pane.ts'
 import { layoutSource } from '../../../text/viewer/source-pane.ts'
 import { layoutVariables } from '../../../text/viewer/variables-pane.ts'
@@ -27,19 +28,13 @@ const minStackedRows = 20
 /** A shorter window shows the variables in place of the history, while one is selected. */
 const minThreePaneRows = 32
 const shortHistoryRows = 3
+/** The history's title shares its row with the source's overflow marker. */
+const markerColumns = 28
 
 export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
   const { rows } = useWindowSize()
   const view = getCodeView(run)
-  if (view === undefined)
-    return (
-      <Pane title="Code" isFocused>
-        <ScrollView>
-          <Paragraph>{sanitize(describeMissingCode(run))}</Paragraph>
-          <SourcePreview run={run} />
-        </ScrollView>
-      </Pane>
-    )
+  if (view === undefined) return <MissingCodePane run={run} />
   if (rows < minStackedRows)
     return viewer.variable === undefined ? (
       <SourcePane viewer={viewer} view={view} />
@@ -50,11 +45,17 @@ export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerSta
   const history = hasThreePanes || viewer.variable === undefined ? buildCodeHistory(viewer, view) : undefined
   const height = Math.floor(rows / 6)
   const historyHeight = hasThreePanes ? height : shortHistoryRows
+  // The notes in the source already show this event's rows.
+  const showsHistory =
+    history?.rows.some(({ step }) => hasThreePanes || step !== view.steps[view.index]) ?? false
+  const showsVariables = hasThreePanes || viewer.variable !== undefined || view.line === undefined
   return (
     <>
-      <SourcePane viewer={viewer} view={view} />
-      {history && <HistoryPane viewer={viewer} view={view} history={history} height={historyHeight} />}
-      {(hasThreePanes || !history) && (
+      <SourcePane viewer={viewer} view={view} joinsNext={showsHistory} />
+      {history && showsHistory && (
+        <HistoryPane viewer={viewer} view={view} history={history} height={historyHeight} />
+      )}
+      {showsVariables && (
         <Box height={height + 2} flexShrink={0}>
           <VariablesPane viewer={viewer} view={view} />
         </Box>
@@ -63,27 +64,35 @@ export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerSta
   )
 }
 
-/** Something to read while a large run is recorded. */
-function SourcePreview({ run }: { run: RunState }) {
-  const { paint } = useTheme()
+/** While a run is recorded, the source is there to read. It's dimmed so that it doesn't pass for the result. */
+function MissingCodePane({ run }: { run: RunState }) {
+  const { paint, symbols } = useTheme()
   const recording = getRecording(run)
-  if (recording?.kind !== 'loading' || !recording.source) return null
-  const lines = recording.source.trimEnd().split('\n')
+  const isLoading = recording === undefined || recording.kind === 'loading'
+  const source = recording?.kind === 'loading' ? recording.source : undefined
+  const lines = source ? source.trimEnd().split('\n') : []
+  const message = sanitize(describeMissingCode(run))
+  const loadingTitle = `${symbols.spinner[0]} Loading${symbols.ellipsis}`.trim()
   return (
-    <Lines
-      lines={lines.map(
-        (text, index) => `${paint('quiet', String(index + 1).padStart(4))}  ${sanitize(text)}`,
-      )}
-    />
+    <Pane title={isLoading ? loadingTitle : 'Code'} isFocused>
+      <ScrollView>
+        <Paragraph>{isLoading ? paint('strong', message) : message}</Paragraph>
+        <Lines
+          lines={lines.map((text, index) =>
+            paint('quiet', `${String(index + 1).padStart(4)}  ${sanitize(text)}`),
+          )}
+        />
+      </ScrollView>
+    </Pane>
   )
 }
 
-function SourcePane({ viewer, view }: CodeProps) {
+function SourcePane({ viewer, view, joinsNext = false }: CodeProps & { joinsNext?: boolean }) {
   const theme = useTheme()
   const { separator, ellipsis } = theme.symbols
   const [ref, size] = useBoxSize()
   const width = size.width || 80
-  const { rows, focusRow } = layoutSource(viewer, view, { ...theme, ...size, width })
+  const { rows, lineCounts, focusRow } = layoutSource(viewer, view, { ...theme, ...size, width })
   const step = view.steps[view.index]
   const title = [viewer.node]
   if (step) title.push(formatExactTime(step.at), describeTrigger(viewer.network, step))
@@ -93,13 +102,15 @@ function SourcePane({ viewer, view }: CodeProps) {
   const { rows: windowRows } = useWindowSize()
   const rowWidth = windowRows < minThreePaneRows ? width : undefined
   const description = describeCodeStep(viewer, view, theme.symbols, rowWidth)
-  const move = windowRows >= minStackedRows && describeMove(viewer, view)
+  const opening = windowRows >= minStackedRows && describeOpening(viewer, view)
   const isFocused = viewer.variable === undefined
   return (
-    <Pane title={title.join(separator)} isFocused={isFocused}>
-      {move && (
+    <Pane title={title.join(separator)} isFocused={isFocused} joinsNext={joinsNext}>
+      {opening && (
         <Box flexShrink={0}>
-          <Text wrap="truncate">{theme.paint('quiet', toOneLine(move))}</Text>
+          <Paragraph>
+            {paintCodeSpans(truncate(toOneLine(opening), 2 * width - 10, ellipsis), theme.paint, 'strong')}
+          </Paragraph>
         </Box>
       )}
       {description && (
@@ -113,6 +124,8 @@ function SourcePane({ viewer, view }: CodeProps) {
           render={() => rows}
           isActive={isFocused}
           focusRow={focusRow}
+          lineCounts={lineCounts}
+          hasMarkerInBorder
           resetKey={`${viewer.node} ${view.index}`}
         />
       </Box>
@@ -120,7 +133,7 @@ function SourcePane({ viewer, view }: CodeProps) {
   )
 }
 
-/** Shows `height` rows around the step on display. Stepping scrolls them, so the title counts the hidden ones. */
+/** Shows `height` rows around the step on display. Stepping scrolls them, so the title says which they are. */
 function HistoryPane({
   viewer,
   view,
@@ -132,15 +145,16 @@ function HistoryPane({
   const { variable, rows, current } = history
   const first = Math.max(0, Math.min(current - Math.floor(height / 2), rows.length - height))
   const visible = rows.slice(first, first + height)
-  const later = rows.length - first - visible.length
-  const title = [
-    `History of ${toOneLine(variable)} at ${viewer.node}${rows.some(({ kind }) => kind === 'sends') ? ', and related sends' : ''}`,
-    first > 0 && `${first} earlier`,
-    later > 0 && `${later} later`,
-  ]
+  const name = `History of ${toOneLine(variable)} at ${viewer.node}`
+  const position = `${theme.symbols.separator}${first + 1}-${first + visible.length} of ${rows.length}`
+  const title = truncate(
+    visible.length < rows.length ? name + position : name,
+    (width || 80) - markerColumns,
+    theme.symbols.ellipsis,
+  )
   const lines = renderCodeHistory(visible, view.steps[view.index], viewer, { ...theme, width: width || 80 })
   return (
-    <Pane title={title.filter(Boolean).join(theme.symbols.separator)} fitsContent>
+    <Pane title={title} borderTop={false} isFocused={viewer.variable === undefined} fitsContent>
       <Box ref={ref} flexDirection="column">
         <Lines lines={lines} />
       </Box>

@@ -69,7 +69,7 @@ describe('recording', () => {
 
   it('shows the source while it is in progress', async () => {
     const { press } = await render(undefined, () => new Promise(() => {}))
-    expect(await press(':code')).toMatch(/\d+ events.*1 {2}const draft/s)
+    expect(await press(':code')).toMatch(/Loading.*\d+ events.*1 {2}const draft/s)
   })
 
   it('shows an error', async () => {
@@ -173,7 +173,9 @@ describe('the Code tab', () => {
   })
 
   it('says why it moved the clock', async () => {
-    expect(await (await render()).press('tab', 'tab', 'tab', 'tab')).toContain('Jumped to n1 at 100 ms')
+    expect(await (await render()).press('tab', 'tab', 'tab', 'tab')).toContain(
+      'Step 1 of the failure: n1 sent 42 to n2.',
+    )
   })
 
   it('is cited by the Why tab', async () => {
@@ -198,7 +200,7 @@ describe('the Code tab', () => {
 
   it('unfolds the source when the cursor moves', async () => {
     const { press } = await render()
-    expect(await press(':code', ...Array(10).fill('up'))).toMatch(/▸ 33 {2}\/\/ filler 32.*↑ \d+ more/s)
+    expect(await press(':code', ...Array(10).fill('up'))).toMatch(/▸ 33 {2}\/\/ filler 32.*↑ \d+ lines/s)
   })
 
   it('shows caught exceptions and what changed', async () => {

@@ -109,7 +109,8 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
       expect(lines.at(-1)).toMatch(/e edit.*tab view.*: actions/)
       const hasSidebar = tab !== 'Why' && frame.includes('╭─ Why')
       const pane = readPanes(frame)[hasSidebar ? 1 : 0] ?? ''
-      if (!/[↑↓]\d+(more|node)/.test(pane))
+      const hasHiddenCode = tab === 'Code' && /─ [↑↓] (\d+ line|more)/.test(frame)
+      if (!hasHiddenCode && !/[↑↓]\d+(more|node)/.test(pane))
         for (const content of listContents(tab, viewer, report, getCodeView(session.state.run)))
           expect(pane, frame).toContain(compact(content))
       await press('tab')
@@ -156,11 +157,12 @@ function readPanes(frame: string): string[] {
     .map((line) => [...line].flatMap((char) => [char, ''].slice(0, stringWidth(char))))
   return lines.flatMap((line, top) =>
     line.flatMap((char, left) => {
-      if (char !== '╭') return []
-      const right = line.indexOf('╮', left)
+      const isHistory = line.slice(left).join('').startsWith('├─ History')
+      if (char !== '╭' && !isHistory) return []
+      const right = line.indexOf(isHistory ? '┤' : '╮', left)
       const bottom = lines.findIndex((other, row) => row > top && other[left] !== '│')
       const rows = lines.slice(top + 1, bottom + 1).map((row) => row.slice(left, right + 1).join(''))
-      expect(rows.pop(), frame).toMatch(/^╰─+(↓ \d+ more─)?╯$/)
+      expect(rows.pop(), frame).toMatch(/^╰─+(↓ \d+ more─|( [↑↓] (\d+ lines?|more) )+─)?╯$|^├─ History .*─┤$/)
       for (const row of rows) expect(row, frame).toMatch(/^│ .* │$/)
       return compact(rows.map((row) => row.slice(1, -1)).join(''))
     }),
@@ -168,4 +170,4 @@ function readPanes(frame: string): string[] {
 }
 
 /** Also drops the Code tab's gutter mark, which repeats on each row of a wrapped line. */
-const compact = (text: string) => text.replace(/[\s\p{M}▌]/gu, '')
+const compact = (text: string) => text.replace(/[\s\p{M}▌╎]/gu, '')

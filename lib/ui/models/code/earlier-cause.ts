@@ -1,0 +1,127 @@
+import type { CodeStep } from '../../../runtime/program/code-recording.ts'
+import { isClient } from '../../../simulator/protocol/message.ts'
+import { timerLabel } from '../../../simulator/trace/event.ts'
+import { containsValue } from '../../../simulator/trace/trace-index.ts'
+import { toPayloadValue } from '../cluster/value-flow.ts'
+import { findTrigger } from '../playback/explanation.ts'
+import type { OpeningReason } from '../viewer/opening-reason.ts'
+import type { RunViewerState } from '../viewer/viewer-state.ts'
+import { listNodeSteps, type RecordedCode } from './code-view.ts'
+import { getFollowedValue, involvesValue, listEdits, removesValue } from './edits.ts'
+import { findDeliveredMessage } from './finding.ts'
+import { createMentionTest, splitSources } from './mentions.ts'
+
+// A check fails where a bug shows, which is often in correct code. Each rule here looks back from the selected step of
+// the explanation for an event that led to it.
+
+export type OpeningTarget = { step: CodeStep; reason: OpeningReason }
+
+/** A timer discarded the value, and nothing else touched it before `failing` went wrong. */
+export function findExpiry(
+  viewer: RunViewerState,
+  recording: RecordedCode,
+  failing: CodeStep,
+): OpeningTarget | undefined {
+  const value = getFollowedValue(viewer)
+  const edits = listEdits(listNodeSteps(recording, failing.node)).filter(
+    ({ step, edit }) => step.at < failing.at && involvesValue(edit, value),
+  )
+  const last = edits.at(-1)
+  // A timer that also sends is emptying an outbox.
+  if (last?.step.activity !== timerLabel || last.step.sends.length > 0) return undefined
+  if (edits.some(({ step, edit }) => step === last.step && !removesValue(edit, value))) return undefined
+  return { step: last.step, reason: { kind: 'removed', variable: last.edit.path[0] ?? '' } }
+}
+
+/** A sender stopped sending to a peer after it changed its entry for that peer, in a variable that its timer reads. */
+export function findSilencingChange(
+  viewer: RunViewerState,
+  recording: RecordedCode,
+): OpeningTarget | undefined {
+  const cited = listCitedSteps(viewer)
+  const cause = cited.at(-1)
+  if (cause?.kind !== 'missing') return undefined
+  const link = cause.link ?? cited.findLast((step) => step.link?.to === cause.node)?.link
+  if (link === undefined) return undefined
+  const lastSend = viewer.network.index.serverMessages.findLast(
+    ({ event }) => event.src === link.from && event.dest === link.to && event.at <= cause.at,
+  )
+  const steps = listNodeSteps(recording, link.from)
+  const timer = steps.findLast(({ at, activity }) => at <= cause.at && activity === timerLabel)
+  if (!lastSend || !timer) return undefined
+  const isReadByTimer = createMentionTest(splitSources(recording), timer)
+  const change = listEdits(steps).findLast(
+    ({ step, edit }) =>
+      lastSend.event.at < step.at &&
+      step.at < timer.at &&
+      involvesValue(edit, link.to) &&
+      // Queuing the value for the peer is no reason to stay silent.
+      !involvesValue(edit, getFollowedValue(viewer)) &&
+      isReadByTimer(edit.path[0] ?? ''),
+  )
+  if (change === undefined) return undefined
+  const variable = change.edit.path[0] ?? ''
+  return { step: change.step, reason: { kind: 'went-silent', variable, peer: link.to, until: cause.at } }
+}
+
+/** The explanation cites a peer's message with a value that was new to the node, and the handler did nothing. */
+export function findIgnoredMessage(
+  viewer: RunViewerState,
+  recording: RecordedCode,
+): OpeningTarget | undefined {
+  const { network, explanation, node } = viewer
+  if (!explanation?.value || explanation.check.traffic) return undefined
+  const payload = toPayloadValue(explanation.value)
+  const value = String(payload)
+  const steps = listNodeSteps(recording, node)
+  const storedAt = listEdits(steps).find(({ edit }) => involvesValue(edit, value))?.step.at ?? Infinity
+  for (const { eventId } of listCitedSteps(viewer)) {
+    const message = findDeliveredMessage(network, eventId)
+    if (!message || isClient(message.src) || !containsValue(message.body, payload)) continue
+    const step = steps.find((other) => other.eventId === eventId)
+    if (
+      step?.end?.accuracy === 'complete' &&
+      step.at < storedAt &&
+      step.changes.length + step.sends.length === 0
+    )
+      return { step, reason: { kind: 'ignored' } }
+  }
+  return undefined
+}
+
+/** Where the last write that the explanation cites reached the selected node, from the client or from its replica. */
+export function findWriteArrival(viewer: RunViewerState, recording: RecordedCode): OpeningTarget | undefined {
+  const { network, flow, node, at } = viewer
+  const key = flow.value?.record?.key
+  if (typeof key !== 'string') return undefined
+  const steps = listNodeSteps(recording, node).filter((step) => step.at <= at)
+  for (const { eventId, value } of listCitedSteps(viewer).toReversed()) {
+    const write = network.propagation.values.find(
+      (other) => other.record?.key === key && (other.value === value || other.written?.eventId === eventId),
+    )
+    const request = findTrigger(network, eventId)
+    if (!write || request?.kind !== 'deliver' || !isClient(request.src)) continue
+    const step = steps.find((other) => {
+      if (other.eventId === request.id) return true
+      const message = findDeliveredMessage(network, other.eventId)
+      return (
+        message?.src === request.dest &&
+        message.id > request.id &&
+        containsKey(message.body, key) &&
+        containsValue(message.body, toPayloadValue(write))
+      )
+    })
+    return step && { step, reason: { kind: 'write-arrived', key } }
+  }
+  return undefined
+}
+
+/** A program may send a store's key as a field name or as a value. */
+function containsKey(json: unknown, key: string): boolean {
+  if (typeof json !== 'object' || json === null) return json === key
+  return Object.entries(json).some(([field, part]) => field === key || containsKey(part, key))
+}
+
+function listCitedSteps({ explanation, step = -1 }: RunViewerState) {
+  return explanation?.check.steps?.slice(0, step + 1) ?? []
+}

@@ -1,0 +1,18 @@
+/** Why the Code tab opened on an event. Each is a fact about the run, and none claims that the event has the bug. */
+export type OpeningReason =
+  /** See `CodeFinding`. */
+  | { kind: 'finding' }
+  /** `step` is the index of the explanation's step that cites the event. */
+  | { kind: 'cited'; step: number }
+  | { kind: 'changed'; variable: string }
+  /** The node's first change that mentions the selected value, or its latest one by the clock. */
+  | { kind: 'first-mention' | 'latest-mention'; variable: string }
+  /** After this change, an entry of `variable` no longer mentions the selected value. */
+  | { kind: 'removed'; variable: string }
+  /** After this change, the node sent nothing to `peer` until at least `until`, in simulated ms. */
+  | { kind: 'went-silent'; variable: string; peer: string; until: number }
+  /** The message carried the selected value, and its handler changed no variable. */
+  | { kind: 'ignored' }
+  /** The event brought the node a write to `key`, before the reply that failed the check. */
+  | { kind: 'write-arrived'; key: string }
+  | { kind: 'last-active' }
