@@ -53,7 +53,8 @@ export function buildCodeHistory(viewer: RunViewerState, view: CodeView): CodeHi
     current = Math.min(first + Math.max(0, offset), rows.length - 1)
   }
   const timers = view.steps.slice(lastListed + 1).filter(({ activity }) => activity === timerLabel)
-  if (timers[0] && timers.every(({ sends }) => sends.length === 0))
+  const hasPeers = viewer.network.trace.plan.nodes.length > 1
+  if (hasPeers && timers[0] && timers.every(({ sends }) => sends.length === 0))
     rows.push({ kind: 'idle', step: timers[0], count: timers.length })
   return { variable, rows, current }
 }

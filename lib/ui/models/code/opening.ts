@@ -83,10 +83,13 @@ function findCauseTarget(
     citedCode &&
     citedCode.step.sends.length + citedCode.step.changes.length > 0 &&
     recording.steps.indexOf(citedCode.step) > recording.steps.indexOf(stored.step)
+  // No change leads to a write that the node declined, but the explanation cites it.
+  const declined =
+    citedCode?.step.node === viewer.node && citedCode.step.changes.length === 0 ? citedCode : undefined
   return (
     findSilencingChange(viewer, recording) ??
     found ??
-    (isAtRead ? findWriteArrival(viewer, recording) : undefined) ??
+    (isAtRead ? (findWriteArrival(viewer, recording) ?? declined) : undefined) ??
     findReportedChange(viewer, recording) ??
     (isCitedLater ? citedCode : stored) ??
     citedCode ??

@@ -71,7 +71,7 @@ export function describeOpening(viewer: RunViewerState, view: CodeView): string 
     case 'latest-mention':
       return `This is ${node}'s last change involving ${value} by ${formatExactTime(openedFrom.at)}.`
     case 'removed':
-      return `This is where ${node} dropped ${value} from \`${reason.variable}\`.`
+      return `This is where ${node} removed ${value} from \`${reason.variable}\`.`
     case 'went-silent':
       return `After this change to \`${reason.variable}\`, ${node} sent ${reason.peer} nothing through ${formatExactTime(reason.until)}.`
     case 'ignored':

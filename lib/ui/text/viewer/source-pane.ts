@@ -131,15 +131,19 @@ function renderFile(file: string, view: CodeView, allNotes: SourceNote[], canvas
       notes: notes.filter((note) => note.line?.line === number),
     }
     const rows = renderSourceLine(line, gutter, canvas)
-    const isEntry = number === executed[0]?.line || number === cursorFunction?.first
-    const weight = weighLine(line, isEntry)
+    const weight = weighLine(line, executed[0]?.line, cursorFunction?.first)
     return { rows, distance, isCursor: line.isCursor, weight }
   })
 }
 
-/** `isEntry` is set where the event or the cursor's function began, which tells the reader how the code got here. */
-function weighLine({ text, count, isActive }: AnnotatedLine, isEntry: boolean): number {
-  if (isEntry) return 12
+/** The lines where the event and the cursor's function began weigh most, because they show how the code got here. */
+function weighLine(
+  { number, text, count, isActive }: AnnotatedLine,
+  eventStart: number | undefined,
+  functionStart: number | undefined,
+): number {
+  if (number === eventStart) return 20
+  if (number === functionStart) return 12
   if (count > 0) return 6
   if (!/\w/.test(text)) return 0
   return isActive ? 2 : 1
