@@ -1,9 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
+import { inflateRawSync } from 'node:zlib'
 import yauzl, { type Entry, type ZipFile } from 'yauzl'
 import { createDiskFullError, getErrorCode } from '../../course/workspace/disk-error.ts'
-import { isPathTooLong } from '../../runtime/isolation/files.ts'
+import { isPathTooLong, readBounded } from '../../runtime/isolation/files.ts'
 import type { SkippedFile } from './skipped.ts'
 
 /** The remaining quota. Shared by all of a learner's archives, and decremented as they are extracted. `files` includes folders. */
@@ -11,6 +12,8 @@ export type ExtractionBudget = {
   fileBytes: number
   totalBytes: number
   files: number
+  /** The size of the archives themselves. */
+  archiveBytes: number
   /** How many entries may still be listed, and the total size of their headers. */
   entries: number
   headerBytes: number
@@ -18,7 +21,7 @@ export type ExtractionBudget = {
 
 /**
  * Extracts the regular files of a zip archive into `folder`, and returns the entries it left out. Returns undefined if
- * the archive is corrupt or encrypted, misstates a size, or has too many entries or a duplicate, absolute or `..` path.
+ * the archive is corrupt, encrypted or too large, misstates a size, or has too many entries or a duplicate, absolute or `..` path.
  * Throws a UserError if the disk is full.
  */
 export async function extractZip(
@@ -26,9 +29,11 @@ export async function extractZip(
   folder: string,
   budget: ExtractionBudget,
 ): Promise<SkippedFile[] | undefined> {
-  const zip = await yauzl.openPromise(archive, { autoClose: false }).catch(() => undefined)
-  if (zip === undefined) return undefined
   try {
+    // Reading from a file, yauzl passes an archive's offsets to `fs.read` in callbacks, where an error ends the process.
+    const archiveBytes = readBounded(archive, budget.archiveBytes)
+    budget.archiveBytes -= archiveBytes.length
+    const zip = await yauzl.fromBufferPromise(archiveBytes)
     const entries = await listEntries(zip, budget)
     if (entries === undefined) return undefined
     const skipped: SkippedFile[] = []
@@ -48,18 +53,24 @@ export async function extractZip(
         for (const name of folders) createdFolders.add(name)
         const target = join(folder, path)
         mkdirSync(dirname(target), { recursive: true })
-        // Reading finishes first, because an error on an abandoned stream would end the process.
-        const contents = await buffer(await zip.openReadStreamPromise(entry))
-        writeFileSync(target, contents, { flag: 'wx' })
+        writeFileSync(target, await readEntry(zip, entry), { flag: 'wx' })
       } else if (!isGenerated(entry)) skipped.push({ path, reason: fits ? 'symlink' : 'too-large' })
     }
     return skipped
   } catch (error) {
     if (getErrorCode(error) === 'ENOSPC') throw createDiskFullError(folder)
     return undefined
-  } finally {
-    zip.close()
   }
+}
+
+/** Inflates in one step, because a stream can fail after its reader has left. Throws if the entry is invalid. */
+async function readEntry(zip: ZipFile, entry: Entry): Promise<Buffer> {
+  if (!entry.canDecodeFileData()) throw new Error('unsupported encryption or compression')
+  const raw = await buffer(await zip.openReadStreamPromise(entry, { decodeFileData: false }))
+  const isStored = entry.compressionMethod === 0 || raw.length === 0
+  const contents = isStored ? raw : inflateRawSync(raw, { maxOutputLength: entry.uncompressedSize + 1 })
+  if (contents.length !== entry.uncompressedSize) throw new Error('wrong size')
+  return contents
 }
 
 /** Lists the files, or returns undefined at the first entry that exceeds a limit. */

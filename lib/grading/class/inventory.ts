@@ -38,7 +38,12 @@ export type DiskEntry = Pick<SubmittedFile, 'path' | 'name' | 'isAlias'> & { loc
 export class Inventory {
   readonly files: SubmittedFile[] = []
   readonly skipped: SkippedFile[] = []
-  readonly #budget = { ...submissionLimits, entries: 50_000, headerBytes: 16 * 2 ** 20 }
+  readonly #budget = {
+    ...submissionLimits,
+    archiveBytes: 4 * submissionLimits.totalBytes,
+    entries: 50_000,
+    headerBytes: 16 * 2 ** 20,
+  }
   #namesLeft = maxListedNames
   #archivesLeft = 100
   readonly #tempFolder: string

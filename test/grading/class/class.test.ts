@@ -25,6 +25,7 @@ it.each([
   writeFileSync(archive, zipSync({ 'a/b/c/1.ts': empty, 'a/b/c/2.ts': empty, 'd/e/3.ts': empty }))
   const skipped = await extractZip(archive, folder, {
     fileBytes: 100,
+    archiveBytes: 9999,
     entries: 3,
     headerBytes: 100,
     ...limits,
@@ -46,12 +47,20 @@ it.each([
   expect(learners.find(({ name }) => name === 'Ada (12)')?.uploads).toMatchObject([{ path: dirname(own) }])
 })
 
-it.each([{ entries: 3 }, { headerBytes: 3 }])(
+it.each([{ entries: 3 }, { headerBytes: 3 }, { archiveBytes: 250 }])(
   "shares the limit %o between a learner's zips",
   async (limit) => {
     const archive = join(createTempDir(), 'ada.zip')
     writeFileSync(archive, zipSync({ a: new Uint8Array(), b: new Uint8Array() }))
-    const budget = { fileBytes: 99, totalBytes: 99, files: 99, entries: 99, headerBytes: 99, ...limit }
+    const budget = {
+      fileBytes: 99,
+      totalBytes: 99,
+      files: 99,
+      archiveBytes: 999,
+      entries: 99,
+      headerBytes: 99,
+      ...limit,
+    }
     expect(await extractZip(archive, createTempDir(), budget)).toEqual([])
     expect(await extractZip(archive, createTempDir(), budget)).toBeUndefined()
   },
@@ -63,7 +72,7 @@ it('rejects an entry that can be neither written nor inflated, without an unhand
   bytes[bytes.indexOf(name) + Buffer.byteLength(name)] = 0xff
   const archive = join(createTempDir(), 'ada.zip')
   writeFileSync(archive, bytes)
-  const budget = { fileBytes: 99, totalBytes: 99, files: 99, entries: 99, headerBytes: 99 }
+  const budget = { fileBytes: 99, totalBytes: 99, files: 99, archiveBytes: 999, entries: 99, headerBytes: 99 }
   expect(await extractZip(archive, createTempDir(), budget)).toBeUndefined()
 })
 
@@ -81,4 +90,13 @@ it.each([
     '1',
     id,
   ])
+})
+
+it('rejects a zip64 offset that is too large for a file read, without an unhandled error', async () => {
+  const locator = `504b0607${'00'.repeat(4)}${'7f'.repeat(8)}01000000`
+  const end = `504b0506${'00'.repeat(4)}${'ff'.repeat(12)}0000`
+  const archive = join(createTempDir(), 'ada.zip')
+  writeFileSync(archive, Buffer.from(locator + end, 'hex'))
+  const budget = { fileBytes: 99, totalBytes: 99, files: 99, archiveBytes: 999, entries: 99, headerBytes: 99 }
+  expect(await extractZip(archive, createTempDir(), budget)).toBeUndefined()
 })
