@@ -1,4 +1,3 @@
-import { maxBy } from '../../../common/collections.ts'
 import { formatExactTime, formatFixedSeconds } from '../../../common/format.ts'
 import { isClient } from '../../../simulator/protocol/message.ts'
 import type { DropReason } from '../../../simulator/trace/event.ts'
@@ -6,6 +5,7 @@ import { pluralize } from '../../format/text.ts'
 import type { NetworkView } from './network-view.ts'
 import { type PresenceInterval, type PropagatedValue, presenceAt } from './propagation.ts'
 import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from './traffic.ts'
+import { toPayloadValue } from './value-flow.ts'
 
 /** At most six characters for times under 100 s. */
 export function formatShortTime(ms: number): string {
@@ -52,7 +52,7 @@ export function describeDelivery(
       nodes.length > maxPathNodes ? [...nodes.slice(0, 2), '...', ...nodes.slice(-2)] : nodes
     ).join(` ${arrow} `)
     if (supportsRemoval(network)) return `stored at ${formatExactTime(interval.from)}, ${path}.`
-    return `${pluralize(interval.hops, 'hop')} in ${formatShortTime(interval.from - getOriginTime(value))}, ${path}.${describeDelay(network, value, nodes, interval)}`
+    return `${pluralize(interval.hops, 'hop')} in ${formatShortTime(interval.from - getOriginTime(value))}, ${path}.`
   }
   const removal = findRemoval(network, value, node, at)
   if (removal?.state === 'removed' && value.record) return `overwritten at ${formatExactTime(removal.at)}.`
@@ -67,10 +67,13 @@ export function describeDelivery(
   if (last === undefined) {
     if (value.written?.node === node)
       return `${value.written.client} sent it at ${formatExactTime(value.written.at)}. ${node} hasn't stored it.`
-    const others = listInbound(network, node, at, getOriginTime(value)).length
-    return others <= 1
+    const others = listInbound(network, node, at, getOriginTime(value))
+    // `carriesValue` misses a value that a program sends as an object's key or inside a string.
+    const mayBeEncoded = JSON.stringify(others.at(-1)?.event.body)?.includes(String(toPayloadValue(value)))
+    if (mayBeEncoded) return `${node} hasn't stored it.`
+    return others.length <= 1
       ? `no node has sent it to ${node}.`
-      : `not in any of the ${pluralize(others, 'message')} sent to it since the write.`
+      : `no copy in the ${pluralize(others.length, 'message')} sent to ${node} since the write.`
   }
   if (attempts.length > 1 && attempts.every((attempt) => deliveryStatusAt(attempt, at) === 'dropped'))
     return `${attempts.length} of ${attempts.length} copies were dropped. ${last.event.src} sent the last at ${formatExactTime(last.event.at)}. ${dropExplanations[last.drops[0]?.reason ?? 'loss']}`
@@ -82,37 +85,6 @@ export function describeDelivery(
   const count = attempts.filter(({ event }) => event.src === last.event.src).length
   const attempt = count > 1 ? ` (attempt ${count})` : ''
   return `${last.event.src} sent it at ${formatExactTime(last.event.at)}${attempt}. ${outcomes[deliveryStatusAt(last, at)]}`
-}
-
-/** Names the node on the path that held the value the longest, if that explains at least a third of its latency. */
-function describeDelay(
-  network: NetworkView,
-  value: PropagatedValue,
-  path: string[],
-  arrival: PresenceInterval,
-): string {
-  const findInterval = (node: string) =>
-    value.presence.get(node)?.findLast(({ from }) => from <= arrival.from)
-  const hops = path.slice(1).flatMap((to, index) => {
-    const from = path[index] as string
-    const [held, received] = [findInterval(from), findInterval(to)]
-    if (!held || !received) return []
-    const messages = listInbound(network, to, received.from, held.from).filter(
-      ({ event }) => event.src === from,
-    )
-    const carrier = messages.find(({ deliveries }) => deliveries.some(({ at }) => at === received.from))
-    if (!carrier) return []
-    const earlier = messages
-      .slice(0, messages.indexOf(carrier))
-      .filter((message) => carriesValue(network, message, value))
-    return { from, to, waitMs: carrier.event.at - held.from, attempt: earlier.length + 1 }
-  })
-  const slowest = maxBy(hops, ({ waitMs }) => waitMs)
-  if (!slowest || slowest.waitMs <= (arrival.from - getOriginTime(value)) / 3) return ''
-  const { from, to, waitMs, attempt } = slowest
-  return attempt > 1
-    ? ` ${from} needed ${attempt} attempts over ${formatShortTime(waitMs)} to reach ${to}.`
-    : ` It waited ${formatShortTime(waitMs)} at ${from}.`
 }
 
 /** A clause about what became of the messages that peers sent to `node` from time `from` through `at`. */

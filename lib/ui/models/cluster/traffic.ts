@@ -42,9 +42,15 @@ export function carriesValue(
 ): boolean {
   if (event.at < (value.written?.at ?? 0)) return false
   // A tombstone names a value without spreading it, and a count in an ack can equal one by coincidence.
-  const isAmbiguous = isReply || supportsRemoval(network)
+  const isAmbiguous = isReply || supportsRemoval(network) || isSmallNumber(value)
   if (isAmbiguous && !presenceAt(value, event.src, event.at)) return false
   return containsValue(event.body, toPayloadValue(value))
+}
+
+/** Such a value can equal a message's count or cursor. */
+export function isSmallNumber(value: PropagatedValue): boolean {
+  const payload = toPayloadValue(value)
+  return typeof payload === 'number' && Math.abs(payload) < 1000
 }
 
 export const supportsRemoval = ({ trace }: NetworkView) => 'remove' in trace.plan.contract

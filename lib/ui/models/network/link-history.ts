@@ -10,7 +10,7 @@ import {
   presenceAt,
 } from '../cluster/propagation.ts'
 import type { DirectedLink } from '../cluster/route.ts'
-import { listInbound, supportsRemoval } from '../cluster/traffic.ts'
+import { isSmallNumber, listInbound, supportsRemoval } from '../cluster/traffic.ts'
 import { toPayloadValue, type ValueFlow, type ValueTransmission } from '../cluster/value-flow.ts'
 import { expectElement } from '../expected/elements.ts'
 import { pickFeaturedLink } from './featured-link.ts'
@@ -84,13 +84,9 @@ export function buildLinkHistory(
 
 const byTime = (a: LinkEvent, b: LinkEvent) => a.at - b.at
 
-const maxAmbiguousNumber = 999
-
 /** A small number can also be a message's count or cursor. It probably is, if a node sent it without having the value. */
 export function isAmbiguous({ value, transmissions, removedAt }: ValueFlow): boolean {
-  if (value === undefined) return false
-  const payload = toPayloadValue(value)
-  if (typeof payload !== 'number' || Math.abs(payload) > maxAmbiguousNumber) return false
+  if (value === undefined || !isSmallNumber(value)) return false
   return transmissions.some(
     ({ from, sentAt, isEviction }) => sentAt < removedAt && !isEviction && !presenceAt(value, from, sentAt),
   )

@@ -12,7 +12,9 @@ import {
   presenceAt,
   valuesAt,
 } from '../cluster/propagation.ts'
+import { findLongestWait, findPath } from '../cluster/route.ts'
 import { carriesValue, deliveryStatusAt, listInbound, supportsRemoval } from '../cluster/traffic.ts'
+import { buildValueFlow } from '../cluster/value-flow.ts'
 import { listValueEvents } from './column-history.ts'
 import type { MarkedColumn, PropagationCell, ReplicaTable, TableCursor } from './table-model.ts'
 import { createValueJudge, type ValueJudgment } from './value-marks.ts'
@@ -119,6 +121,8 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
   function describeCell(node: string, column: number, arrow: string): string {
     const value = getValue(column)
     const delivery = describeDelivery(network, value, { node, at, arrow })
+    const wait = !hasRemoves && findLongestWait(buildValueFlow(network, value), findPath(value, node, at))
+    if (wait) return `${delivery} It waited ${formatShortTime(wait.ms)} at ${wait.node}.`
     const arrival = value.presence.get(node)?.[0]
     const isOverdue = arrival && arrival.from > at && getJudgment(column).findMark(node) === 'late'
     return isOverdue ? `arrives only at ${formatExactTime(arrival.from)}. So far, ${delivery}` : delivery
