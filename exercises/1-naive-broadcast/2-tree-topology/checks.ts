@@ -42,7 +42,7 @@ function explainSecondCopy(copies: SentMessage[], value: Value) {
   for (const { event } of copies) {
     const first = copies.find((copy) => copy.event.dest === event.dest) as SentMessage
     if (first.event === event) continue
-    const text = `${event.src} sent ${event.dest} a second copy in ${format.type(event.body.type)}.`
+    const text = `${event.src} sent ${event.dest} a redundant copy in ${format.type(event.body.type)}.`
     return [step.sent(first, value), step.event(event, text, value)]
   }
   return undefined

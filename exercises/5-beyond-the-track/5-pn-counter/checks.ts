@@ -66,7 +66,7 @@ export function* convergesToTotal(run: Run) {
     yield fail({
       reason: 'wrong-total',
       nodes: [node],
-      message: `${node}'s value was ${after} at ${format.time(at)}, but the adds (${listDeltas(adds)}) sum to ${total}.`,
+      message: `${node}'s value was ${after} at ${format.time(at)}, but ${adds.length === 1 ? 'the only add was' : `the adds (${listDeltas(adds)}) sum to`} ${total}.`,
       expected: total,
       actual: after,
       steps: [

@@ -29,8 +29,12 @@ export function buildMessageEvidence(
     if (event.kind === 'send') return event.src === node && !isClient(event.dest)
     return event.kind === 'deliver' && event.dest === node && event.src !== harnessClientId
   }
-  const entries = trace.events
-    .filter(isListed)
+  const events = trace.events.filter(isListed)
+  const describeGap = (send: TraceEvent) => {
+    const previous = events.findLast(({ kind, id }) => kind === 'send' && id < send.id)
+    return previous && previous.at < send.at ? `+${formatExactTime(send.at - previous.at)}` : ''
+  }
+  const entries = events
     .slice(-maxListedRows)
     .filter((event) => event.kind === 'send' || event.kind === 'deliver')
     .map((event) => {
@@ -42,13 +46,13 @@ export function buildMessageEvidence(
           : `got from ${event.src}`
       return {
         at: event.at,
-        cells: [link, formatBody(message.event.body)],
+        cells: [event.kind === 'send' ? describeGap(event) : '', link, formatBody(message.event.body)],
         isWrong: message === wrongMessage,
       }
     })
   // The rule may have been broken by a message that was never sent, or by a change of state.
   if (wrong && (wrong.node ?? node) === node && !entries.some(({ isWrong }) => isWrong))
-    entries.push({ at: wrong.at, cells: ['', sanitize(wrong.text)], isWrong: true })
+    entries.push({ at: wrong.at, cells: ['', '', sanitize(wrong.text)], isWrong: true })
   const rows = entries
     .sort((a, b) => a.at - b.at)
     .map(
@@ -57,7 +61,12 @@ export function buildMessageEvidence(
   return {
     kind: 'messages',
     caption: `The latest messages at ${node}`,
-    columns: [{ heading: 'time', align: 'right' }, { heading: node ?? '' }, { heading: 'message' }],
+    columns: [
+      { heading: 'time', align: 'right' },
+      { heading: 'send gap', align: 'right' },
+      { heading: node ?? '' },
+      { heading: 'message' },
+    ],
     rows,
     focusRow: wrong?.at === at ? rows.findLastIndex(({ isWrong }) => isWrong) : rows.length - 1,
   }

@@ -65,7 +65,7 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
           { at: drop.at, eventId: Number.MAX_SAFE_INTEGER },
           'bad',
           'dropped',
-          `from ${dropped.event.src} to ${node} (${node}'s latest drop)`,
+          `from ${dropped.event.src} to ${node} (the latest drop)`,
         ),
       ) ?? []
     )
@@ -83,11 +83,12 @@ export function listValueEvents(network: NetworkView, value: PropagatedValue, at
         request.element === value.value &&
         !value.presence.get(node)?.some(({ source }) => source === client)
       if (!isRemoval && !isIgnoredAdd) return []
+      const contents = request.type === 'merge' ? ', with its tombstone' : ''
       return createEvent(
         { at, eventId: id },
         'accent',
-        isRemoval ? 'remove' : 'add',
-        `sent to ${node} by ${client}`,
+        request.type,
+        `sent to ${node} by ${client}${contents}`,
       )
     },
   )

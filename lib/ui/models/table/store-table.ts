@@ -46,7 +46,7 @@ export function buildStoreModel(network: NetworkView, cursor: TableCursor): Repl
 
   function formatVersion(write: PropagatedValue): string {
     const fields = formatDecidingFields(network, write)
-    return fields === '' ? formatStored(write) : `${formatStored(write)} with ${fields}`
+    return fields === '' ? formatStored(write) : `${formatStored(write)} (written with ${fields})`
   }
 
   function getCell(node: string, column: number): PropagationCell {

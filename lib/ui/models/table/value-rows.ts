@@ -23,10 +23,8 @@ export function pickValueRows(
   const selected = followsNewest || columns.length === 0 ? [] : [focusColumn]
   const all = [...new Set([...writtenColumns, ...selected])].sort((a, b) => a - b)
   // Under load, the newest few values have barely left their origin. A sample of them shows every stage of the spread.
-  const stride =
-    followsNewest && columns.length > 2 * count
-      ? Math.max(1, Math.round(concurrency / Math.max(1, count - 3)))
-      : 1
+  const sampling = Math.min(Math.round(concurrency / Math.max(1, count - 3)), Math.floor(all.length / count))
+  const stride = followsNewest ? Math.max(1, sampling) : 1
   const candidates = all.filter((column) => column % stride === 0)
   const focus = followsNewest ? candidates.length : candidates.indexOf(focusColumn)
   const pick = (size: number) => {

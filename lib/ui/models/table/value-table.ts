@@ -1,4 +1,4 @@
-import { formatExactTime } from '../../../common/format.ts'
+import { formatExactTime, formatNumber } from '../../../common/format.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { pluralize, truncateStart } from '../../format/text.ts'
 import { describeDelivery, findRemoval, formatShortTime, getOriginTime } from '../cluster/delivery.ts'
@@ -58,6 +58,11 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
       : isPresent
   }
 
+  /** Before the deadline, a value is missing only because the rest of the run is known. */
+  function isForeseen(node: string, column: number): boolean {
+    return at < (cursor.failure?.at ?? 0) && !network.rewoundTo && !getValue(column).presence.has(node)
+  }
+
   function getCell(node: string, column: number): PropagationCell {
     if (!running.includes(node)) return { state: 'down', shortText: 'down' }
     const value = getValue(column)
@@ -65,6 +70,8 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
     const mark = getJudgment(column).findMark(node)
     if (interval && (mark === undefined || mark === 'late'))
       return getPresentCell(value, interval, mark, isUpToDate(node, column))
+    if (mark === 'missing' && isForeseen(node, column))
+      return { state: mark, text: 'never gets it', shortText: 'never' }
     if (mark) {
       const text = mark === 'wrong' ? 'present' : mark
       return { state: mark, text, shortText: text }
@@ -109,8 +116,10 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
     return outcome
   }
 
-  function describeMark({ column, mark }: MarkedColumn, where: string): string {
+  function describeMark({ column, mark, nodes: marked }: MarkedColumn, where: string): string {
     const label = `Value ${truncateStart(formatValueLabel(getValue(column)), maxLabelWidth, '...')}`
+    if (mark === 'missing' && marked.every((node) => isForeseen(node, column)))
+      return `${label} never reaches ${where}`
     if (mark !== 'wrong')
       return `${label} ${mark === 'lost' || mark === 'resurrected' ? 'was' : 'is'} ${mark} on ${where}`
     return getJudgment(column).outcome === 'unwritten'
@@ -121,7 +130,8 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
   function describeCell(node: string, column: number, arrow: string): string {
     const value = getValue(column)
     const delivery = describeDelivery(network, value, { node, at, arrow })
-    const wait = !hasRemoves && findLongestWait(buildValueFlow(network, value), findPath(value, node, at))
+    const isAboutTime = !hasRemoves && (!cursor.failure || getJudgment(column).findMark(node) === 'late')
+    const wait = isAboutTime && findLongestWait(buildValueFlow(network, value), findPath(value, node, at))
     if (wait) return `${delivery} It waited ${formatShortTime(wait.ms)} at ${wait.node}.`
     const arrival = value.presence.get(node)?.[0]
     const isOverdue = arrival && arrival.from > at && getJudgment(column).findMark(node) === 'late'
@@ -134,9 +144,10 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
       return 'Every write was rejected'
     // This counts values, because in steady traffic every node lacks the newest one.
     const complete = written.filter((column) => running.every((node) => isUpToDate(node, column)))
+    const isSpreading = complete.length < values.length && at < (network.propagation.changeTimes.at(-1) ?? 0)
     const total = pluralize(written.length, 'value')
-    const count = `${running.length === 0 ? 0 : complete.length} of ${total}${hasRemoves ? ' as expected' : ''}`
-    return `${count} on ${running.length < nodes.length ? 'all running' : 'all'} nodes${written.length < values.length ? ' so far' : ''}`
+    const count = `${running.length === 0 ? 0 : formatNumber(complete.length)} of ${total}${hasRemoves ? ' as expected' : ''}`
+    return `${count} on ${running.length < nodes.length ? 'all running' : 'all'} nodes${isSpreading ? ' so far' : ''}`
   }
 
   return {

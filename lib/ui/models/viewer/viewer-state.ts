@@ -165,7 +165,8 @@ export function getTableCursor(viewer: RunViewerState): TableCursor {
     value: flow.value,
     member: chart?.subject,
     isFollowing,
-    failure: getTableFailure(viewer),
+    // During playback, a cell that turned red before its deadline would look like a false alarm.
+    failure: isPlaying && at < (viewer.explanation?.violation.at ?? 0) ? undefined : getTableFailure(viewer),
   }
 }
 

@@ -84,7 +84,8 @@ export function renderLegend(
   )
   const entries = Object.entries(appearances).flatMap(([name, { glyph }]) => {
     const cell = examples.get(name)
-    return cell ? `${paint(getTone(cell, since), glyph(symbols))} ${name}` : []
+    const label = name === 'absent' && !cell?.isCorrect ? 'not yet' : name
+    return cell ? `${paint(getTone(cell, since), glyph(symbols))} ${label}` : []
   })
   return wrap([...entries, ...extra].map(makeNonBreaking).join('  '), width)
 }

@@ -29,7 +29,7 @@ export function buildNodeTable(rows: NodeRow[], context: TableContext): TableDat
   )
   return {
     columns: [
-      { heading: model.noun === 'member' ? 'seen by' : 'node', width: layout.labelWidth },
+      { heading: model.noun === 'member' ? 'observer' : 'node', width: layout.labelWidth },
       ...buildHeadings(context),
       ...layout.counters,
     ],

@@ -107,7 +107,7 @@ export function buildValueRowsView(
     canvas,
     [
       ...(allCells.some(showsDigit)
-        ? [`${paint('good', '1-9')} latency (1 = ${formatDuration(getLatencyScale(network).unitMs)})`]
+        ? [`${paint('good', '1-9')} latency (1: 0-${formatDuration(getLatencyScale(network).unitMs)})`]
         : []),
       ...(picked.pinned === undefined ? [] : [`${pinGlyph} worst`]),
     ],
@@ -306,9 +306,7 @@ function formatHiddenParts(
 ): string {
   const hidden = model.writtenColumns.length - shownCount
   const values =
-    stride > 1
-      ? 'sample of the newest'
-      : `${symbols.arrows.up}${symbols.arrows.down} ${formatNumber(hidden)} more`
+    stride > 1 ? 'sampled' : `${symbols.arrows.up}${symbols.arrows.down} ${formatNumber(hidden)} more`
   const nodes = formatOverflow(
     'node',
     [symbols.arrows.left, strip.hiddenBefore],

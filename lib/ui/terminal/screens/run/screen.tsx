@@ -62,7 +62,7 @@ export function RunScreen({ state }: { state: AppState }) {
         {tabBar}
         <RerunLine run={run} />
         <TablePane viewer={preview.viewer} mode="overview" />
-        {rows >= minTimelineRows && <PlaybackBar viewer={preview.viewer} />}
+        {rows >= minTimelineRows && <PlaybackBar viewer={preview.viewer} isPreview />}
       </Screen>
     )
   const report = getReport(run)
