@@ -23,6 +23,7 @@ export type LinkRole = (typeof linkRoles)[number]
  */
 export type LinkMark = {
   kind:
+    | 'invalid'
     | 'unsent'
     | 'notResent'
     | 'partition'
@@ -85,17 +86,19 @@ export function listLinkStates(
     const dropped = latest
       .filter(({ endsAt, outcome }) => endsAt <= at && outcome !== 'arrives')
       .filter(({ to, outcome }) => outcome !== 'crashed' || !delivered.some(({ from }) => from === to))
+    const invalid = network.shape.invalidEdges?.filter((edge) => getPairKey(edge) === getPairKey(link)) ?? []
     const cuts = directions.filter(isCut)
     const strays = latest.filter((sent) => isOutsideTopology(network, sent))
     const applies: Record<LinkRole, boolean> = {
       idle: true,
       carried: latest.length > 0,
-      broken: dropped.some(isStillBroken),
+      broken: invalid.length > 0 || dropped.some(isStillBroken),
       sending: inFlight.length > 0,
       delivered: delivered.length > 0,
       path: pathKeys.has(getPairKey(link)),
     }
     const marks = [
+      ...createMarks('invalid', invalid, 0.5),
       ...directions.filter(isMissing).flatMap((direction) => {
         const wasSent = latest.some(({ from }) => from === direction.from)
         return createMarks(wasSent ? 'notResent' : 'unsent', [direction], 0.5)

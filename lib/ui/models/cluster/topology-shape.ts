@@ -1,5 +1,6 @@
 import { buildAdjacency, distancesFrom } from '../../../grading/checks/network/graph.ts'
 import type { Topology } from '../../../simulator/trace/plan.ts'
+import { findInvalidEdges, type InvalidEdge } from './invalid-edges.ts'
 
 /**
  * `order` is the drawing order: along a line, ring or circle, or row by row in a grid. A star starts with its hub
@@ -14,6 +15,8 @@ export type TopologyShape = {
   columns?: number
   /** Set if the edges aren't the plan's topology, but the overlay as these nodes report it. */
   reportedBy?: string[]
+  /** Set with `reportedBy`. */
+  invalidEdges?: InvalidEdge[]
 }
 
 export function detectShape(nodes: string[], topology: Topology | undefined): TopologyShape {
@@ -46,6 +49,7 @@ export function detectReportedShape(nodes: string[], neighbors: Topology): Topol
     ...detectShape(nodes, neighbors),
     edges: listEdges(nodes, neighbors),
     reportedBy: Object.keys(neighbors),
+    invalidEdges: findInvalidEdges(new Map(Object.entries(neighbors))),
   }
 }
 

@@ -1,7 +1,9 @@
+import { groupBy } from '../../../common/collections.ts'
 import { getReportedNeighbors } from '../../../grading/checks/overlay/tree-info.ts'
 import { Run } from '../../../grading/checks/run.ts'
 import type { CheckResult } from '../../../grading/report/report.ts'
 import { sanitize } from '../../format/text.ts'
+import { findInvalidEdges, type InvalidEdge } from '../cluster/invalid-edges.ts'
 import type { NetworkView } from '../cluster/network-view.ts'
 import { formatValueLabel, type PropagatedValue } from '../cluster/propagation.ts'
 import type { TableCursor } from '../table/table-model.ts'
@@ -18,7 +20,8 @@ export function buildTreeEvidence(
   const neighbors = value
     ? findReceivers(value, at)
     : getReportedNeighbors(new Run(network.trace, network.index))
-  const wrong = failure ? (check.nodes ?? [failure.node]) : []
+  const invalid = failure && check.value === undefined ? findInvalidEdges(neighbors) : []
+  const wrong = failure ? listWrongTreeNodes(failure, invalid) : []
   // Starting at the first node that the failure mentions makes each depth a distance from it.
   const root = value?.written?.node ?? check.steps?.[0]?.node ?? nodes[0] ?? ''
   // A shrunk run may ask only some of the nodes, and the others could connect the tree.
@@ -34,6 +37,7 @@ export function buildTreeEvidence(
         isConnected ? String(depth) : unconnected,
         String(own?.length ?? ''),
         sanitize(own?.join(' ') ?? (value ? '' : 'not reported in this run')),
+        ...(invalid.length > 0 ? [describeInvalidEdges(node, invalid)] : []),
       ],
       depth,
       isWrong: wrong.includes(node),
@@ -53,10 +57,29 @@ export function buildTreeEvidence(
       { heading: `hops from ${root}`, align: 'right' },
       { heading: 'count', align: 'right' },
       { heading: value ? 'receivers' : 'neighbors' },
+      ...(invalid.length > 0 ? [{ heading: 'problem' }] : []),
     ],
     rows: [...rows.values()],
     focusRow: [...rows.keys()].indexOf(selected ?? wrong[0] ?? root),
   }
+}
+
+/** The nodes that the failure names, followed by those that list an invalid edge. */
+export function listWrongTreeNodes(
+  { result, node }: NonNullable<TableCursor['failure']>,
+  invalid: InvalidEdge[],
+): string[] {
+  return [...(result.nodes ?? [node]), ...invalid.map(({ from }) => from)]
+}
+
+function describeInvalidEdges(node: string, invalid: InvalidEdge[]): string {
+  const labels = { 'one-sided': 'not listed by', cycle: 'cycle through' }
+  const byKind = groupBy(
+    invalid.filter(({ from }) => from === node),
+    ({ kind }) => kind,
+  )
+  const clauses = [...byKind].map(([kind, edges]) => `${labels[kind]} ${edges.map(({ to }) => to).join(' ')}`)
+  return sanitize(clauses.join(', '))
 }
 
 function findReceivers({ presence }: PropagatedValue, at: number): Map<string, string[]> {

@@ -1,6 +1,6 @@
 import { countPrefix, groupBy } from '../../../common/collections.ts'
 import type { Json } from '../../../simulator/protocol/message.ts'
-import type { Operation } from '../../../simulator/trace/trace-index.ts'
+import type { Operation, SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { hasHappened, isCounter, type NetworkView } from '../cluster/network-view.ts'
 import type { NetworkCursor } from '../cluster/node-marker.ts'
 import {
@@ -30,6 +30,8 @@ export type LinkEvent = { at: number } & (
   | { kind: 'cut' | 'healed' }
   /** Messages with the same outcome, sent from `at` through `lastAt`. */
   | { kind: 'sends'; lastAt: number; count: number; types: string[]; outcome: SendOutcome }
+  /** One message, in either direction, and the request that it answers. `at` is when it arrived. */
+  | { kind: 'received'; message: SentMessage; request: SentMessage | undefined }
   /** No message on the link names the value between `at` and `until`, which is Infinity if none ever does again. */
   | { kind: 'silence'; until: number; otherMessages: number }
 )
@@ -77,7 +79,8 @@ export function buildLinkHistory(
   }
 
   const sent = listCopies(flow, link).filter(({ sentAt, endsAt }) => (endsAtDelivery ? endsAt : sentAt) <= at)
-  const events = [...context, ...groupSends(sent, context, getOutcome)].sort(byTime)
+  const quoted = isBlamed || mark ? listFirstArrivals(network, link, context, at) : []
+  const events = [...context, ...groupSends(sent, context, getOutcome), ...quoted].sort(byTime)
   if (isBlamed || mark) events.push(...findSilence(network, flow, link, context, at))
   return { ...link, value, events, endsAtDelivery }
 }
@@ -188,6 +191,40 @@ function groupSends(
         types,
         outcome: getOutcome(first),
       },
+    ]
+  })
+}
+
+/**
+ * The messages that are most likely to have undone the sender's last update: the first reply that it got afterward,
+ * which it may have taken for an ack. For a counter, they're the first message in each direction after an add.
+ */
+function listFirstArrivals(
+  network: NetworkView,
+  { from, to }: DirectedLink,
+  context: LinkEvent[],
+  at: number,
+): LinkEvent[] {
+  const update = context.findLast(
+    (event) => isUpdateAt(from, event) || (isCounter(network) && isUpdateAt(to, event)),
+  )
+  if (update === undefined) return []
+  const listDelivered = (sender: string, receiver: string) =>
+    listInbound(network, receiver, at).filter(
+      ({ event, deliveries }) => event.src === sender && deliveries.length > 0,
+    )
+  const forward = listDelivered(from, to)
+  const backward = listDelivered(to, from).filter(
+    ({ deliveries: [arrival] }) => arrival && arrival.at > update.at,
+  )
+  const messages = isCounter(network)
+    ? [forward.find(({ event }) => event.at >= update.at), backward[0]]
+    : [backward.find(({ isReply }) => isReply)]
+  return messages.flatMap((message): LinkEvent[] => {
+    const arrival = message?.deliveries[0]
+    if (!message || !arrival || !hasHappened(network, arrival, at)) return []
+    return [
+      { kind: 'received', at: arrival.at, message, request: forward.find(({ reply }) => reply === message) },
     ]
   })
 }

@@ -1,13 +1,17 @@
 import { formatExactTime, formatValue, pluralize } from '../../../common/format.ts'
-import { sanitize } from '../../format/text.ts'
+import type { Body } from '../../../simulator/protocol/message.ts'
+import { sanitize, truncate } from '../../format/text.ts'
 import { formatStored, formatValueLabel, type NodeHealth, presenceAt } from '../cluster/propagation.ts'
+import { formatBody } from '../evidence/messages.ts'
 import type { LinkEvent, LinkHistory, SendOutcome } from './link-history.ts'
 
 /** `isProblem` is set if the value failed to cross the link. */
 export type LinkHistoryRow = { time: string; text: string; isProblem: boolean }
 
-export function formatHistoryTitle({ from, to, endsAtDelivery }: LinkHistory): string {
-  return endsAtDelivery ? `How ${to} got it` : `Link from ${from} to ${to}`
+export function formatHistoryTitle({ from, to, endsAtDelivery, events }: LinkHistory): string {
+  if (endsAtDelivery) return `How ${to} got it`
+  const isLocal = events.every(({ kind }) => ['request', 'stored', 'discarded', 'health'].includes(kind))
+  return isLocal ? `Events at ${from} and ${to}` : `Link from ${from} to ${to}`
 }
 
 /** One sentence for each event. */
@@ -59,6 +63,11 @@ function describeEvent(event: LinkEvent, { from, to, value }: LinkHistory): stri
       const verb = presenceAt(value, from, event.at) ? 'sent' : 'mentioned'
       return `${from} ${verb} ${label} in ${messages}: ${outcome}`
     }
+    case 'received': {
+      const { src, dest, body } = event.message.event
+      const answered = event.request ? `, a reply to ${quoteBody(event.request.event.body)}` : ''
+      return `${dest} got ${quoteBody(body)} from ${src}${answered}`
+    }
     case 'silence':
       if (Number.isFinite(event.until))
         return `${from} doesn't send ${label ?? 'anything'} to ${to} until ${formatExactTime(event.until)}`
@@ -66,6 +75,9 @@ function describeEvent(event: LinkEvent, { from, to, value }: LinkHistory): stri
       return `${from} sends ${to} ${pluralize(event.otherMessages, 'more message')}, but never ${label}`
   }
 }
+
+const maxBodyWidth = 44
+const quoteBody = (body: Body) => truncate(formatBody(body), maxBodyWidth, '...')
 
 const healthChanges: Record<NodeHealth, string> = {
   up: 'is running again',

@@ -3,17 +3,24 @@ import { isCounter, type NetworkView } from '../cluster/network-view.ts'
 import { getNodeMarker, type NetworkCursor, type NodeMarker } from '../cluster/node-marker.ts'
 import { formatStored, formatValueLabel, presenceAt } from '../cluster/propagation.ts'
 import type { ValueFlow } from '../cluster/value-flow.ts'
+import { listWrongTreeNodes } from '../evidence/tree.ts'
 import { buildCounterModel } from '../table/counter-table.ts'
 import { judgeKey } from '../table/key-marks.ts'
 import type { CellMark, TableCursor } from '../table/table-model.ts'
 import { createValueJudge } from '../table/value-marks.ts'
 
-export type PictureCursor = NetworkCursor & Pick<TableCursor, 'failure'>
+export type PictureCursor = NetworkCursor &
+  Pick<TableCursor, 'failure'> & {
+    /** The node whose reply or message failed the check. */
+    blamedNode?: string | undefined
+  }
 
 export type NodeStatus = {
   marker: NodeMarker
   /** What the table says is wrong with the node. It's drawn instead of `marker`. */
   mark?: CellMark | undefined
+  /** The node's state has no mark, but its reply or message failed the check. */
+  isBlamed?: boolean
   /** For a key, the stored value that `mark` is about, which needn't be the selected one. */
   markedValue?: string | undefined
   /** What the node holds, or when it got the selected value. May be empty. */
@@ -39,6 +46,8 @@ export function judgeNodes(
   // `never` and `missing` share a glyph, so without color, a node that still has time would look like one that failed.
   if ([...statuses.values()].some(({ mark }) => mark === 'missing'))
     for (const status of statuses.values()) if (status.marker === 'never') status.marker = 'pending'
+  const blamed = statuses.get(cursor.blamedNode ?? '')
+  if (blamed && blamed.mark === undefined && blamed.marker !== 'down') blamed.isBlamed = true
   return statuses
 }
 
@@ -47,7 +56,7 @@ type NodeJudge = (node: string, status: NodeStatus) => NodeStatus
 function createNodeJudge(network: NetworkView, { value }: ValueFlow, cursor: PictureCursor): NodeJudge {
   const { at, failure } = cursor
   if (failure?.result.shows === 'tree') {
-    const wrong = failure.result.nodes ?? [failure.node]
+    const wrong = listWrongTreeNodes(failure, network.shape.invalidEdges ?? [])
     return (node, status) => (wrong.includes(node) ? { ...status, mark: 'wrong' } : status)
   }
   if (isCounter(network)) return createCounterJudge(network, cursor)

@@ -1,4 +1,4 @@
-import { formatExactTime } from '../../../common/format.ts'
+import { formatExactTime, formatNumber } from '../../../common/format.ts'
 import type { SentMessage } from '../../../simulator/trace/trace-index.ts'
 import { pluralize, truncateStart } from '../../format/text.ts'
 import { describeDelivery, findRemoval, formatShortTime, getOriginTime } from '../cluster/delivery.ts'
@@ -135,7 +135,7 @@ export function buildValueModel(network: NetworkView, cursor: TableCursor): Repl
     // This counts values, because in steady traffic every node lacks the newest one.
     const complete = written.filter((column) => running.every((node) => isUpToDate(node, column)))
     const total = pluralize(written.length, 'value')
-    const count = `${running.length === 0 ? 0 : complete.length} of ${total}${hasRemoves ? ' as expected' : ''}`
+    const count = `${running.length === 0 ? 0 : formatNumber(complete.length)} of ${total}${hasRemoves ? ' as expected' : ''}`
     return `${count} on ${running.length < nodes.length ? 'all running' : 'all'} nodes${written.length < values.length ? ' so far' : ''}`
   }
 

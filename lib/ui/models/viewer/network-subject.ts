@@ -1,9 +1,12 @@
 import { memoizePerRun } from '../../../grading/checks/memoize-per-run.ts'
 import { getReportedNeighbors } from '../../../grading/checks/overlay/tree-info.ts'
 import { Run } from '../../../grading/checks/run.ts'
+import { findCauseStep } from '../../../grading/checks/steps.ts'
+import type { CheckResult } from '../../../grading/report/report.ts'
 import { isCounter, type NetworkView } from '../cluster/network-view.ts'
 import { detectReportedShape } from '../cluster/topology-shape.ts'
 import { buildValueFlow, emptyFlow, type ValueFlow } from '../cluster/value-flow.ts'
+import { findFailedRequest } from '../evidence/requests.ts'
 import type { PictureCursor } from '../network/node-status.ts'
 import { getEvidenceKind } from './table-subject.ts'
 import { getHighlightStart, getStepIndex, getTableFailure, type RunViewerState } from './viewer-state.ts'
@@ -18,18 +21,27 @@ export function getNetworkSubject(viewer: RunViewerState): NetworkSubject {
   const { network, flow, explanation, node, at } = viewer
   const check = explanation?.check
   const step = explanation?.steps[getStepIndex(viewer) ?? -1]
+  const failure = getTableFailure(viewer)
   const cursor = {
     at,
     since: getHighlightStart(viewer),
     node,
     // "Never sent" is true only of the step's own value.
     focus: (step?.value ?? flow.value) === flow.value ? step?.focus : undefined,
-    failure: getTableFailure(viewer),
+    failure,
+    blamedNode: failure && findBlamedNode(viewer, failure.result),
     marksDuplicates: getEvidenceKind(viewer) === 'traffic',
   }
   if (check?.shows === 'tree' && check.value === undefined)
     return { network: { ...network, shape: getReportedShape(network) }, flow: emptyFlow, cursor }
   return { network, flow: isCounter(network) ? buildValueFlow(network, undefined) : flow, cursor }
+}
+
+/** The node of the row that a table of requests or messages marks. */
+function findBlamedNode(viewer: RunViewerState, check: CheckResult): string | undefined {
+  const kind = getEvidenceKind(viewer)
+  if (kind === 'requests') return findFailedRequest(viewer.network, check)?.node
+  return kind === 'messages' ? findCauseStep(check.steps ?? [])?.node : undefined
 }
 
 const getReportedShape = memoizePerRun(({ trace, index }: NetworkView) => {

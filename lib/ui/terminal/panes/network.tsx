@@ -1,4 +1,5 @@
 import { Box } from 'ink'
+import type { PropsWithChildren } from 'react'
 import type { EvidenceKind } from '../../../grading/checks/finding.ts'
 import type { Canvas, RenderOptions } from '../../format/render-options.ts'
 import { hardWrap } from '../../format/text.ts'
@@ -15,7 +16,7 @@ import { formatHeadline, renderCenteredPlot } from '../../text/viewer/plot-pane.
 import { Pane } from '../components/pane.tsx'
 import { Plot } from '../components/plot.tsx'
 import { ScrollText } from '../components/scroll-view.tsx'
-import { Paragraph } from '../components/text.tsx'
+import { Lines, Paragraph } from '../components/text.tsx'
 import { useBoxSize } from '../hooks/use-box-size.ts'
 import { useTheme } from '../hooks/use-theme.ts'
 import { useWindowSize } from '../hooks/use-window-size.ts'
@@ -26,8 +27,9 @@ import { PropagationTable } from './propagation-table.tsx'
 type ViewerProps = { viewer: RunViewerState }
 
 /** Nodes without links or messages between them aren't worth drawing, unless the playground can still add some. */
-export function hasPlot({ chart, network: { shape, index, isLive } }: RunViewerState): boolean {
-  const hasEdges = isLive || shape.edges.length > 0 || index.serverMessages.length > 0
+export function hasPlot({ chart, explanation, network: { shape, index, isLive } }: RunViewerState): boolean {
+  const hasOverlay = explanation?.check.shows === 'tree'
+  const hasEdges = isLive || hasOverlay || shape.edges.length > 0 || index.serverMessages.length > 0
   return chart !== undefined || (shape.order.length > 1 && hasEdges)
 }
 
@@ -60,7 +62,12 @@ export function TablePane({ viewer, mode }: ViewerProps & { mode: RunState['tabl
 /** The border, padding and spaces around a title, in columns. */
 const titleMargin = 6
 
-export function NetworkPane({ viewer, isFocused }: ViewerProps & { isFocused: boolean }) {
+/** `children` replace the plot. */
+export function NetworkPane({
+  viewer,
+  isFocused,
+  children,
+}: PropsWithChildren<ViewerProps & { isFocused: boolean }>) {
   const { symbols } = useTheme()
   const { columns } = useWindowSize()
   const [ref, { width }] = useBoxSize({ width: columns, height: 0 })
@@ -75,7 +82,7 @@ export function NetworkPane({ viewer, isFocused }: ViewerProps & { isFocused: bo
   return (
     <Pane ref={ref} title={isInBorder ? headline : name} isFocused={isFocused}>
       {!isInBorder && <Paragraph>{headline}</Paragraph>}
-      <RunPlot viewer={viewer} showsHistory={isFocused} />
+      {children ?? <RunPlot viewer={viewer} showsHistory={isFocused} />}
     </Pane>
   )
 }
@@ -104,23 +111,61 @@ export function drawPlotIfItFits(viewer: RunViewerState, canvas: Canvas): string
 /** In a shorter window, the network needs most of the lines. */
 const minTallPaneRows = 32
 
-export function NodePane({ viewer, isFullHeight = false }: ViewerProps & { isFullHeight?: boolean }) {
-  const { rows } = useWindowSize()
+/** The rows and columns that a pane's border and padding take. */
+const frame = { height: 2, width: 4 }
+
+/** The network above the selected node, whose pane grows into the rows that the picture doesn't need. */
+export function NetworkAndNodePanes({ viewer }: ViewerProps) {
   const theme = useTheme()
-  const isBelowPlot = hasPlot(viewer) && !isFullHeight
-  const isShort = isBelowPlot && rows < minTallPaneRows
-  const title = hasPlot(viewer) ? 'Node' : 'Node (no network in this run)'
-  // A short pane has its heading in the border.
-  const render = (style: RenderOptions) =>
-    renderSelectedNode(viewer, style)
-      .slice(isShort ? 1 : 0)
-      .flatMap((line) => hardWrap(line, style.width))
+  const { rows } = useWindowSize()
+  const [ref, size] = useBoxSize()
+  const minNodeHeight = rows < minTallPaneRows ? 4 : 8
+  const canvas = {
+    ...theme,
+    width: size.width - frame.width,
+    height: size.height - frame.height - minNodeHeight,
+  }
+  if (canvas.width <= 0 || canvas.height <= 0) return <Box ref={ref} flexGrow={1} flexBasis={0} />
+  // The picture's canvas doesn't depend on the node, so that it stays still during playback.
+  const plot = hasPlot(viewer) ? renderCenteredPlot(viewer, canvas, true) : undefined
+  const spareRows = plot ? canvas.height - plot.length : Math.floor(canvas.height / 4)
+  const neededHeight = renderNodeFields(viewer, canvas).length + frame.height
+  return (
+    <Box ref={ref} flexDirection="column" flexGrow={1} flexBasis={0}>
+      {plot ? (
+        <NetworkPane viewer={viewer} isFocused>
+          <Box flexDirection="column" flexGrow={1} flexBasis={0} overflowY="hidden" aria-hidden>
+            <Lines lines={plot} />
+          </Box>
+        </NetworkPane>
+      ) : (
+        <MessagesPane viewer={viewer} isFocused />
+      )}
+      <NodePane
+        viewer={viewer}
+        height={Math.max(minNodeHeight, Math.min(neededHeight, minNodeHeight + spareRows))}
+      />
+    </Box>
+  )
+}
+
+/** Omits the heading, which goes in the pane's border. */
+function renderNodeFields(viewer: RunViewerState, style: RenderOptions): string[] {
+  return renderSelectedNode(viewer, style)
+    .slice(1)
+    .flatMap((line) => hardWrap(line, style.width))
+}
+
+/** Without a `height`, the pane takes the free space and the focus. */
+export function NodePane({ viewer, height }: ViewerProps & { height?: number | string }) {
+  const { paint } = useTheme()
+  const note = hasPlot(viewer) ? '' : ' (no network in this run)'
   return (
     <Pane
-      title={isShort ? `${title} ${formatNodeHeading(viewer, theme.paint)}` : title}
-      {...(isBelowPlot ? { height: isShort && !viewer.chart ? 4 : '30%' } : { isFocused: true })}
+      title={`Node ${formatNodeHeading(viewer, paint)}${note}`}
+      {...(height ? { height } : { isFocused: true })}
     >
-      <ScrollText render={render} hasMarkerInBorder={isShort} />
+      <ScrollText render={(style) => renderNodeFields(viewer, style)} hasMarkerInBorder />
     </Pane>
   )
 }

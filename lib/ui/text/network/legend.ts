@@ -11,6 +11,7 @@ import { styleCell } from '../table/cells.ts'
 
 /** `stray` marks a message between nodes that aren't neighbors, and `latency` is the time after a node's name. */
 export type EdgeMarker =
+  | 'invalid'
   | 'unsent'
   | 'notResent'
   | 'lost'
@@ -33,10 +34,10 @@ export function renderNetworkLegend(
   omission: string | undefined,
 ): string[] {
   const order = Object.keys(markerStyles) as (NodeMarker | EdgeMarker)[]
-  const unmarked = statuses.filter(({ mark }) => mark === undefined)
+  const unmarked = statuses.filter((status) => !isMarked(status))
   const used = new Set([...unmarked.map(({ marker }) => marker), ...edgeMarkers])
   const styles = [
-    ...statuses.filter(({ mark }) => mark !== undefined).map((status) => styleNode(status, symbols)),
+    ...statuses.filter(isMarked).map((status) => styleNode(status, symbols)),
     ...order.filter((marker) => used.has(marker)).map((marker) => styleMarker(marker, symbols)),
   ]
   const entries = new Set(styles.map(({ glyph, tone, label }) => `${paint(tone, glyph)} ${label}`))
@@ -53,20 +54,27 @@ export function renderNetworkLegend(
   return [...Array<string>(rows - filled.length).fill(''), ...filled]
 }
 
+const isMarked = ({ mark, isBlamed }: NodeStatus) => mark !== undefined || isBlamed
+
 type MarkerStyle = { glyph: string; tone: Tone; label: string }
 
 const maxValueWidth = 13
 
 /** A node that is wrong looks like its cell in the table. */
-export function styleNode({ marker, mark, markedValue = '' }: NodeStatus, symbols: Symbols): MarkerStyle {
+export function styleNode(
+  { marker, mark, markedValue = '', isBlamed }: NodeStatus,
+  symbols: Symbols,
+): MarkerStyle {
+  if (isBlamed) return { glyph: symbols.failed, tone: 'alarm', label: 'check failed here' }
   if (mark === undefined) return styleMarker(marker, symbols)
   const { glyph, tone } = styleCell({ state: mark }, { density: 'glyph', since: 0, width: 1, symbols })
   return { glyph, tone, label: `${mark} ${truncate(markedValue, maxValueWidth, symbols.ellipsis)}`.trimEnd() }
 }
 
-function styleMarker(marker: NodeMarker | EdgeMarker, { network }: Symbols): MarkerStyle {
+function styleMarker(marker: NodeMarker | EdgeMarker, { network, failed }: Symbols): MarkerStyle {
   const glyphs = {
     ...network,
+    invalid: failed,
     notResent: network.unsent,
     latency: '+time',
     total: network.present,
@@ -82,7 +90,7 @@ function styleMarker(marker: NodeMarker | EdgeMarker, { network }: Symbols): Mar
 
 /** With no value selected, "not yet" would be meaningless in the legend. */
 export function listExplainedStatuses(statuses: Map<string, NodeStatus>, { value }: ValueFlow): NodeStatus[] {
-  return [...statuses.values()].filter(({ marker, mark }) => value || mark || marker !== 'pending')
+  return [...statuses.values()].filter((status) => value || isMarked(status) || status.marker !== 'pending')
 }
 
 /** Doesn't depend on the markers in use, so that the graph doesn't move when one appears. */
@@ -95,6 +103,7 @@ export const countLegendRows = (network: NetworkView, at: number, { width, heigh
 
 /** In the order of the legend. No node marker is red, because only the table's marks say that a node is wrong. */
 export const markerStyles: { [marker in NodeMarker | EdgeMarker]: { label: string; tone: Tone } } = {
+  invalid: { label: 'invalid edge', tone: 'bad' },
   never: { label: 'never learns it', tone: 'warn' },
   duplicate: { label: 'duplicate', tone: 'bad' },
   unsent: { label: 'needed, not sent', tone: 'bad' },

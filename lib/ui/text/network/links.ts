@@ -102,7 +102,7 @@ function getHeading(start: GridPoint, end: GridPoint): Heading {
   return dy > 0 ? 'down' : 'up'
 }
 
-function getGlyph({ kind }: LinkMark, heading: Heading, { network, arrows }: Symbols): string {
+function getGlyph({ kind }: LinkMark, heading: Heading, { network, arrows, failed }: Symbols): string {
   switch (kind) {
     case 'arrival':
       return network.arrivals[heading]
@@ -111,6 +111,8 @@ function getGlyph({ kind }: LinkMark, heading: Heading, { network, arrows }: Sym
     case 'oneWay':
       // Screen-reader mode spells arrows out.
       return arrows[heading].length === 1 ? arrows[heading] : network.partition
+    case 'invalid':
+      return failed
     case 'notResent':
       return network.unsent
     case 'unsent':

@@ -27,6 +27,7 @@ const minCompactHeight = 7
 const annotationWidth = 19
 const minChartNodes = 9
 const chartGap = 5
+const maxNamedEdges = 3
 
 /** `span` is the columns to center. It ignores notes, so that the picture doesn't move when one appears. */
 export type NetworkPicture = { graph: string[]; legend: string[]; span: [left: number, right: number] }
@@ -162,9 +163,10 @@ function describeOmittedLinks(
   const hidden = [...used].filter((key) => !drawn.has(key)).length
   if (hidden > 0) return `${hidden} of ${pluralize(used.size, 'used link')}`
   const size = shape.order.length
-  const isComplete = isFullMesh(shape)
-    ? drawn.size === (size * (size - 1)) / 2
-    : shape.edges.every(([from, to]) => drawn.has(getPairKey({ from, to })))
-  if (isComplete) return undefined
-  return shape.reportedBy ? 'some links' : 'unused links'
+  const undrawn = shape.edges.filter(([from, to]) => !drawn.has(getPairKey({ from, to })))
+  const count = isFullMesh(shape) ? (size * (size - 1)) / 2 - drawn.size : undrawn.length
+  if (count === 0) return undefined
+  if (!shape.reportedBy)
+    return pluralize(count, links.some(({ role }) => role === 'idle') ? 'other link' : 'unused link')
+  return count <= maxNamedEdges ? undrawn.map((edge) => edge.join('-')).join(', ') : pluralize(count, 'edge')
 }

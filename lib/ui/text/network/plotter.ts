@@ -2,6 +2,7 @@ import { pairwise } from '../../../common/collections.ts'
 import type { Paint, Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import type { GridPoint } from '../../models/cluster/node-layout.ts'
+import { paintSpans } from '../table/cells.ts'
 
 export type Stroke = 'idle' | 'used' | 'heavy' | 'missing'
 
@@ -97,18 +98,11 @@ export class Plotter {
 
   render(paint: Paint): string[] {
     return Array.from({ length: this.#height }, (_, y) => {
-      // Painting whole runs keeps the escape sequences few, and Ink parses every one of them on each frame.
-      const runs: { text: string; tone: Tone | undefined }[] = []
-      for (let x = 0; x < this.#width; x++) {
-        const { text = ' ', tone } = this.#cells.get(y * this.#width + x) ?? {}
-        const last = runs.at(-1)
-        if (last && last.tone === tone) last.text += text
-        else runs.push({ text, tone })
-      }
-      return runs
-        .map(({ text, tone }) => (tone ? paint(tone, text) : text))
-        .join('')
-        .trimEnd()
+      const cells = Array.from(
+        { length: this.#width },
+        (_, x) => this.#cells.get(y * this.#width + x) ?? blank,
+      )
+      return paintSpans(cells, paint).trimEnd()
     })
   }
 
@@ -159,6 +153,7 @@ export class Plotter {
   }
 }
 
+const blank = { text: ' ', tone: undefined }
 const arm = { up: 0, right: 1, down: 2, left: 3 }
 
 /** The bit for each braille dot, by row and column. */

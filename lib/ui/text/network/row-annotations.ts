@@ -39,7 +39,12 @@ export function renderRowAnnotations(
     const status = statuses.get(node)
     if (status && (flow.value || status.note)) {
       const { label, tone } = styleNode(status, symbols)
-      writeCentered(x + 2, 3, truncate(label, maxTextWidth, symbols.ellipsis), status.mark ? 'bad' : tone)
+      writeCentered(
+        x + 2,
+        3,
+        truncate(label, maxTextWidth, symbols.ellipsis),
+        status.mark || status.isBlamed ? 'bad' : tone,
+      )
       writeCentered(x + 2, 4, truncate(status.note, maxTextWidth, symbols.ellipsis))
     }
   }

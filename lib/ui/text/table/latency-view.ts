@@ -1,3 +1,4 @@
+import { formatNumber } from '../../../common/format.ts'
 import type { RenderOptions } from '../../format/render-options.ts'
 import { measureWidth } from '../../format/text.ts'
 import { formatShortTime } from '../../models/cluster/delivery.ts'
@@ -58,7 +59,7 @@ export function renderLatencySummary(
   const histogram = counts
     .map((count) => (count === 0 ? symbols.empty : formatLevel(count / Math.max(...counts), symbols.levels)))
     .join('')
-  const title = paint('strong', `${times.length} complete:`)
+  const title = paint('strong', `${formatNumber(times.length)} complete:`)
   const full = `${title} ${figures}   histogram 0 ${paint('accent', histogram)} ${formatShortTime(scaleMs)}`
   return times.length >= histogramBins && measureWidth(full) <= width ? full : `${title} ${figures}`
 }

@@ -4,9 +4,11 @@ import { measureWidth } from '../../format/text.ts'
 import { describeActiveFaults } from '../../models/cluster/active-faults.ts'
 import { buildLinkHistory } from '../../models/network/link-history.ts'
 import { judgeNodes } from '../../models/network/node-status.ts'
-import { getNetworkSubject } from '../../models/viewer/network-subject.ts'
+import { getNetworkSubject, type NetworkSubject } from '../../models/viewer/network-subject.ts'
+import { getEvidence, getEvidenceKind } from '../../models/viewer/table-subject.ts'
 import type { RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { renderRunChart } from '../chart/task-chart.ts'
+import { renderFailureEvidence, renderInvalidEdges } from '../network/failure.ts'
 import { summarizeNetwork } from '../network/headline.ts'
 import { renderLinkHistory } from '../network/link-history.ts'
 import { renderNetwork } from '../network/network-graph.ts'
@@ -23,42 +25,54 @@ export function renderRunPlot(viewer: RunViewerState, canvas: Canvas, isAnnotate
 const minHistoryWidth = 50
 const maxHistoryRows = 11
 
-/** Centers the network in the canvas, above its legend. A link's history can fill the spare lines. */
+/** Centers the network in the canvas, above its legend. With `showsHistory`, details fill the spare lines. */
 export function renderCenteredPlot(viewer: RunViewerState, canvas: Canvas, showsHistory = false): string[] {
   if (viewer.chart) {
     const lines = renderRunPlot(viewer, canvas)
     return lines.length > 0 ? lines : ['Enlarge the window to see the chart.']
   }
   const { width, height } = canvas
-  const { network, flow, cursor } = getNetworkSubject(viewer)
-  const history =
-    showsHistory && width >= minHistoryWidth
-      ? buildLinkHistory(network, flow, cursor, judgeNodes(network, flow, cursor))
-      : undefined
-  const historyRows = history ? maxHistoryRows : 0
+  const subject = getNetworkSubject(viewer)
+  const { network, flow, cursor } = subject
+  const invalidEdges = renderInvalidEdges(network.shape.invalidEdges ?? [], canvas)
+  const hasDetails = showsHistory && width >= minHistoryWidth && invalidEdges.length === 0
+  const renderDetails = hasDetails ? chooseDetails(viewer, subject) : undefined
+  const historyRows = renderDetails ? maxHistoryRows : 0
   const { graph, legend, span } = renderNetwork(network, flow, cursor, {
     ...canvas,
+    height: height - invalidEdges.length,
     isAnnotated: true,
     historyRows,
   })
   const maxIndent = width - Math.max(0, ...graph.map(measureWidth))
   const indent = ' '.repeat(Math.max(0, Math.min(maxIndent, (width - span[0] - span[1]) / 2)))
-  const margin = Math.max(0, height - graph.length - legend.length - historyRows)
+  const margin = Math.max(0, height - graph.length - legend.length - invalidEdges.length - historyRows)
   const lines = [...createBlankLines(Math.ceil(margin / 2)), ...graph.map((line) => indent + line)]
-  const footer = legend.filter((line) => line !== '')
+  const footer = [...legend.filter((line) => line !== ''), ...invalidEdges]
   const countSpareRows = () => Math.max(0, height - lines.length - footer.length)
-  if (history) {
+  if (renderDetails) {
     while (lines.at(-1)?.trim() === '') lines.pop()
-    const events = renderLinkHistory(history, { ...canvas, height: countSpareRows() })
-    if (events.length > 0) {
-      // The legend explains the picture, so it goes above the history.
-      const gaps = countSpareRows() - events.length
-      if (gaps >= 1) lines.push('')
-      if (gaps >= 2) footer.push('')
-      return [...lines, ...footer, ...events]
-    }
+    const details = renderDetails({ ...canvas, height: countSpareRows() })
+    // The legend explains the picture, so it goes above the details.
+    const gaps = countSpareRows() - details.length
+    if (gaps >= 1) lines.push('')
+    if (gaps >= 2 && details.length > 0) footer.push('')
+    return [...lines, ...footer, ...details]
   }
   return [...lines, ...createBlankLines(countSpareRows()), ...footer]
+}
+
+/** What goes below the picture: a link's history, unless the failure isn't about how a value traveled. */
+function chooseDetails(
+  viewer: RunViewerState,
+  { network, flow, cursor }: NetworkSubject,
+): ((canvas: Canvas) => string[]) | undefined {
+  const kind = getEvidenceKind(viewer)
+  const showsEvidence = kind === 'requests' || kind === 'messages' || network.shape.reportedBy
+  const evidence = showsEvidence && getEvidence(viewer)
+  if (evidence) return (canvas) => renderFailureEvidence(evidence, cursor.failure?.result, canvas)
+  const history = buildLinkHistory(network, flow, cursor, judgeNodes(network, flow, cursor))
+  return history && ((canvas) => renderLinkHistory(history, canvas))
 }
 
 const createBlankLines = (count: number) => Array<string>(count).fill('')

@@ -1,15 +1,17 @@
 import { expect, it } from 'vitest'
+import type { Json } from '../../../../lib/simulator/protocol/message.ts'
 import type { Trace } from '../../../../lib/simulator/trace/trace.ts'
 import { buildNetworkView } from '../../../../lib/ui/models/cluster/network-view.ts'
 import type { FocusedLink } from '../../../../lib/ui/models/cluster/node-marker.ts'
 import { buildValueFlow } from '../../../../lib/ui/models/cluster/value-flow.ts'
 import { buildLinkHistory } from '../../../../lib/ui/models/network/link-history.ts'
 import { judgeNodes } from '../../../../lib/ui/models/network/node-status.ts'
+import { simulateProgram } from '../../../support/run.ts'
 import { broadcast, floodTrace, line } from '../../flood.ts'
 
-function getHistory(trace: Trace, node: string, at: number, focus?: FocusedLink) {
+function getHistory(trace: Trace, node: string, at: number, focus?: FocusedLink, valueIndex = 0) {
   const network = buildNetworkView(trace)
-  const flow = buildValueFlow(network, network.propagation.values[0])
+  const flow = buildValueFlow(network, network.propagation.values[valueIndex])
   const cursor = { at, since: at, node, focus }
   return buildLinkHistory(network, flow, cursor, judgeNodes(network, flow, cursor))
 }
@@ -42,6 +44,29 @@ it('reports a drop, the heal, and later messages without the value', () => {
     { kind: 'healed', at: 500 },
     { kind: 'silence', at: 100, until: Infinity, otherMessages: 1 },
   ])
+})
+
+it('quotes an ack for an earlier value, once it has arrived', () => {
+  const { trace } = simulateProgram(
+    (node) => {
+      const messages: Json[] = []
+      node.on('topology', () => ({ type: 'topology_ok' }))
+      node.on('read', () => ({ type: 'read_ok', messages }))
+      node.on('push', () => ({ type: 'push_ok' }))
+      node.on('broadcast', ({ message }) => {
+        messages.push(message)
+        if (message === 42) void node.rpc('n2', { type: 'push', message })
+        return { type: 'broadcast_ok' }
+      })
+    },
+    { topology: line(2), operations: [broadcast(100, 'n1', 42), broadcast(105, 'n1', 43)] },
+  )
+  const findQuote = (at: number) =>
+    getHistory(trace, 'n1', at, { from: 'n1', to: 'n2', unsent: true }, 1)?.events.find(
+      ({ kind }) => kind === 'received',
+    )
+  expect(findQuote(115)).toBeUndefined()
+  expect(findQuote(900)).toMatchObject({ at: 120, request: { event: { body: { message: 42 } } } })
 })
 
 it('has no history for a number that a node sent without having stored it', () => {

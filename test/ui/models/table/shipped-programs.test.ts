@@ -68,6 +68,11 @@ function expectNetworkToAgree(viewer: RunViewerState): void {
   const { network, flow, cursor } = getNetworkSubject(viewer)
   const statuses = [...judgeNodes(network, flow, cursor)].filter(([, { marker }]) => marker !== 'down')
   const evidence = getEvidence(viewer)
+  if (evidence?.kind === 'requests') {
+    const node = evidence.rows.find(({ isWrong }) => isWrong)?.cells[1]
+    for (const [name, { mark, isBlamed = false }] of statuses)
+      expect(isBlamed, name).toBe(name === node && !mark)
+  }
   if (evidence?.kind === 'tree') {
     expect(statuses.filter(([, { mark }]) => mark)).toHaveLength(
       evidence.rows.filter(({ isWrong }) => isWrong).length,

@@ -47,7 +47,7 @@ export function TabPanes({ play }: { play: PlayState }) {
         <>
           {hasPlot(viewer) && <NetworkPane viewer={viewer} isFocused />}
           <Box width={hasPlot(viewer) ? '40%' : '100%'}>
-            <NodePane viewer={viewer} isFullHeight />
+            <NodePane viewer={viewer} />
           </Box>
         </>
       )

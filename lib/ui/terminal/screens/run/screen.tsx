@@ -7,7 +7,7 @@ import { Screen, Tabs } from '../../components/screen.tsx'
 import { useTheme } from '../../hooks/use-theme.ts'
 import { useWindowSize } from '../../hooks/use-window-size.ts'
 import { LogsPane, MessagesPane } from '../../panes/messages.tsx'
-import { hasPlot, NetworkPane, NodePane, TablePane } from '../../panes/network.tsx'
+import { hasPlot, NetworkAndNodePanes, NetworkPane, NodePane, TablePane } from '../../panes/network.tsx'
 import { PlaybackBar } from '../../panes/playback-bar.tsx'
 import type { AppState } from '../../state/app.ts'
 import { getActiveTab, getReport, isProblemRun, listTabs, type RunState } from '../../state/run.ts'
@@ -129,10 +129,12 @@ function TabPanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
       )
     }
     case 'Network':
+      if (rows < minTimelineRows) return network || <NodePane viewer={viewer} />
+      if (!viewer.chart) return <NetworkAndNodePanes viewer={viewer} />
       return (
         <>
           {network}
-          {(!network || rows >= minTimelineRows) && <NodePane viewer={viewer} />}
+          <NodePane viewer={viewer} height="30%" />
         </>
       )
     case 'Messages':
