@@ -29,6 +29,7 @@ export function* reportsStats(run: Run) {
       if (typeof actual === 'number' && Math.min(...errors) <= roundingError) continue
       yield failRequest(operation, {
         reason: 'wrong-stats',
+        replyField: field,
         message: `${node} reported ${field}: ${format.value(actual)}, expected ${format.number(before[field])} (${meaning}).`,
         at,
         expected: { [field]: before[field] },

@@ -25,6 +25,8 @@ export type Violation = {
   nodes?: string[] | undefined
   /** For a store whose timestamps don't decide: the entries that may win. Every replica must pick the same one. */
   winners?: Value[] | undefined
+  /** The wrong field, if the check rejects a reply that has several. */
+  replyField?: string | undefined
   /** The required result or limit, and the observed one, for checks that compare the two. */
   expected?: Json | Body | undefined
   actual?: Json | Body | undefined

@@ -5,7 +5,7 @@ import type { Step } from '../checks/steps.ts'
 /** The fields of a violation that appear in `--json` output. */
 export type FailureDetails = Pick<
   Violation,
-  'reason' | 'message' | 'at' | 'value' | 'nodes' | 'winners' | 'steps'
+  'reason' | 'message' | 'at' | 'value' | 'nodes' | 'winners' | 'replyField' | 'steps'
 >
 
 export function toFailureDetails({
@@ -15,9 +15,19 @@ export function toFailureDetails({
   value,
   nodes,
   winners,
+  replyField,
   steps,
 }: Violation): FailureDetails {
-  return { reason, message, at, value, ...(nodes && { nodes }), ...(winners && { winners }), steps }
+  return {
+    reason,
+    message,
+    at,
+    value,
+    ...(nodes && { nodes }),
+    ...(winners && { winners }),
+    ...(replyField && { replyField }),
+    steps,
+  }
 }
 
 /** "1.20 s  n2 sent 7 to n3." */

@@ -104,6 +104,7 @@ const check = z.object({
   reason: string.optional(),
   value: value.optional(),
   nodes: z.array(string).optional(),
+  replyField: string.optional(),
   winners: z.array(value).optional(),
   steps: z.array(step).optional(),
   shows: z.enum(evidenceKinds).optional(),

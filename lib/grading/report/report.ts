@@ -114,6 +114,7 @@ export type CheckResult = {
   reason?: string | undefined
   value?: Value | undefined
   nodes?: string[] | undefined
+  replyField?: string | undefined
   winners?: Value[] | undefined
   steps?: Step[]
   /** From a failed check's definition. */

@@ -11,6 +11,7 @@ import {
 import { type CodeView, findLastChange, getTriggerEvent } from './code-view.ts'
 import { getFollowedVariable } from './history.ts'
 import { findAdjacentStep } from './idle-timers.ts'
+import { listAllLines } from './mentions.ts'
 import { listVariables } from './variables.ts'
 
 export type CodeAction =
@@ -33,9 +34,7 @@ export function reduceCode(viewer: RunViewerState, view: CodeView, action: CodeA
     case 'code-sender':
       return goToSender(viewer, getTriggerEvent(viewer, view))
     case 'code-line': {
-      const lines = Object.entries(view.sources).flatMap(([file, source]) =>
-        source.map((_, index) => ({ file, line: index + 1 })),
-      )
+      const lines = listAllLines(view.sources)
       const current = lines.findIndex(({ file, line }) => file === view.line?.file && line === view.line.line)
       const line = lines[current + action.by] ?? view.line
       return { ...viewer, isPlaying: false, code: { ...viewer.code, line } }

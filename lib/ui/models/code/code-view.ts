@@ -86,7 +86,8 @@ export function buildCodeView(viewer: RunViewerState, recording: RecordedCode): 
 
 /** For an event that is shown because of its message, the line that stored the message's contents or declined to. */
 function locateReason(reason: OpeningReason, step: CodeStep, edits: RecordedEdit[]): CodeLine | undefined {
-  if (reason.kind === 'ignored') return findDecliningLine(step) ?? step.end?.line
+  // A line that stored the message's other values is the one that passed over this value.
+  if (reason.kind === 'ignored') return edits.at(-1)?.line ?? findDecliningLine(step) ?? step.end?.line
   if (reason.kind !== 'write-arrived') return undefined
   const stored = edits.findLast(({ edit }) => edit.path.includes(reason.key))
   return stored ? stored.line : findDecliningLine(step)
@@ -114,7 +115,10 @@ export function getTriggerEvent({ network }: RunViewerState, view: CodeView): Tr
 }
 
 /** The latest step before the one on display that changed the variable, or -1. */
-export function findLastChange({ steps, index }: CodeView, name: string | undefined): number {
+export function findLastChange(
+  { steps, index }: Pick<CodeView, 'steps' | 'index'>,
+  name: string | undefined,
+): number {
   return steps.findLastIndex(
     ({ changes }, other) => other < index && changes.some(({ path }) => path[0] === name),
   )

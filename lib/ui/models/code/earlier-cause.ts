@@ -8,7 +8,7 @@ import type { OpeningReason } from '../viewer/opening-reason.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { listNodeSteps, type RecordedCode } from './code-view.ts'
 import { getFollowedValue, involvesValue, listEdits, removesValue } from './edits.ts'
-import { findDeliveredMessage } from './finding.ts'
+import { findDeliveredMessage, listCitedHandlers } from './finding.ts'
 import { createMentionTest, splitSources } from './mentions.ts'
 
 // A check fails where a bug shows, which is often in correct code. Each rule here looks back from the selected step of
@@ -64,29 +64,31 @@ export function findSilencingChange(
   return { step: change.step, reason: { kind: 'went-silent', variable, peer: link.to, until: cause.at } }
 }
 
-/** The explanation cites a peer's message with a value that was new to the node, and the handler did nothing. */
+/**
+ * The explanation cites a message with a value that was new to the node, and the handler didn't record the value. If the
+ * node's state later went wrong in `failing`, any earlier message counts. Otherwise, only a peer's that had no effect does.
+ */
 export function findIgnoredMessage(
   viewer: RunViewerState,
   recording: RecordedCode,
+  failing?: CodeStep,
 ): OpeningTarget | undefined {
   const { network, explanation, node } = viewer
-  if (!explanation?.value || explanation.check.traffic) return undefined
+  // A store may be right to ignore a write.
+  if (!explanation?.value || explanation.check.traffic || (failing && explanation.value.record))
+    return undefined
   const payload = toPayloadValue(explanation.value)
-  const value = String(payload)
   const steps = listNodeSteps(recording, node)
-  const storedAt = listEdits(steps).find(({ edit }) => involvesValue(edit, value))?.step.at ?? Infinity
-  for (const { eventId } of listCitedSteps(viewer)) {
-    const message = findDeliveredMessage(network, eventId)
-    if (!message || isClient(message.src) || !containsValue(message.body, payload)) continue
-    const step = steps.find((other) => other.eventId === eventId)
-    if (
-      step?.end?.accuracy === 'complete' &&
-      step.at < storedAt &&
-      step.changes.length + step.sends.length === 0
-    )
-      return { step, reason: { kind: 'ignored' } }
-  }
-  return undefined
+  const stored = listEdits(steps).find(({ edit }) => involvesValue(edit, String(payload)))?.step
+  const end = steps.findIndex((step) => step === stored || step === failing || step.at > viewer.at)
+  const ignored = listCitedHandlers(viewer, end === -1 ? steps : steps.slice(0, end)).find((step) => {
+    const message = findDeliveredMessage(network, step.eventId)
+    if (!message || !containsValue(message.body, payload) || step.end?.accuracy !== 'complete') return false
+    // Unless some change mentions the value, the program may store it in a form that can't be recognized.
+    if (failing) return stored !== undefined
+    return !isClient(message.src) && step.changes.length + step.sends.length === 0
+  })
+  return ignored && { step: ignored, reason: { kind: 'ignored' } }
 }
 
 /** Where the last write that the explanation cites reached the selected node, from the client or from its replica. */

@@ -2,8 +2,9 @@ import { maxBy } from '../../../common/collections.ts'
 import type { CodeLine, CodeStep, SourceOutlines } from '../../../runtime/program/code-recording.ts'
 import type { RunViewerState } from '../viewer/viewer-state.ts'
 import { findStateVariable, getFollowedValue, involvesValue, listEdits } from './edits.ts'
+import { findFunction } from './enclosing-function.ts'
 import type { CodeFinding } from './finding.ts'
-import { findChangingLine } from './mentions.ts'
+import { findChangingLine, listMutatingLines } from './mentions.ts'
 
 type NodeCode = {
   sources: { [file: string]: string[] }
@@ -26,16 +27,33 @@ export function locateFinding(
   const ofValue = edits.findLast(({ edit }) => involvesValue(edit, getFollowedValue(viewer)))
   if (finding.kind === 'wrong-state' && ofValue?.line) return ofValue.line
   const variable = findStateVariable(viewer, steps)
+  if (variable !== undefined && !step.changes.some(({ path }) => path[0] === variable)) {
+    const refusal = findRefusal({ sources, outlines, steps }, step, variable)
+    if (refusal) return refusal
+  }
   const anchor = variable === undefined ? ofValue?.line : findChangingLine(sources, step, variable)
   if (anchor === undefined) return step.end?.line ?? step.lines.at(-1)
-  const around = outlines?.[anchor.file]?.functions.filter(
-    ({ first, last }) => first < anchor.line && anchor.line <= last,
-  )
-  const body = maxBy(around ?? [], ({ first }) => first)
+  const body = findBody(outlines, anchor)
   if (body === undefined) return anchor
   return (
     step.lines.findLast(
       ({ file, line }) => file === anchor.file && anchor.line <= line && line <= body.last,
     ) ?? anchor
   )
+}
+
+/** The last line that ran on the way to a write to `variable`, in a function that the step entered. */
+export function findRefusal(code: NodeCode, step: CodeStep, variable: string): CodeLine | undefined {
+  const writes = listMutatingLines(code.sources, variable)
+  const findStart = ({ file, line }: CodeLine) => findFunction(code, file, line).first
+  return step.lines.findLast((ran) =>
+    writes.some(
+      (write) => write.file === ran.file && ran.line <= write.line && findStart(write) === findStart(ran),
+    ),
+  )
+}
+
+function findBody(outlines: SourceOutlines | undefined, { file, line }: CodeLine) {
+  const around = outlines?.[file]?.functions.filter(({ first, last }) => first < line && line <= last)
+  return maxBy(around ?? [], ({ first }) => first)
 }

@@ -138,6 +138,13 @@ export function findDeliveredMessage(
   return trigger?.kind === 'deliver' ? network.index.sent[trigger.message]?.event : undefined
 }
 
+/** Those of `steps` that handled a message that the explanation cites. */
+export function listCitedHandlers({ network, explanation }: RunViewerState, steps: CodeStep[]): CodeStep[] {
+  const triggers = explanation?.check.steps?.map(({ eventId }) => findTrigger(network, eventId)) ?? []
+  const deliveries = new Set(triggers.flatMap((event) => (event?.kind === 'deliver' ? event.id : [])))
+  return steps.filter(({ eventId = -1 }) => deliveries.has(eventId))
+}
+
 function findHandler({ network, steps }: Evidence, eventId: number | undefined): CodeStep | undefined {
   const trigger = findTrigger(network, eventId)
   return trigger && steps.find((step) => [step, ...step.sends].some((event) => event.eventId === trigger.id))

@@ -1,4 +1,4 @@
-import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
+import type { CodeLine, CodeStep, SourceOutlines } from '../../../runtime/program/code-recording.ts'
 
 // The recording doesn't always say which line touched a variable, so this searches the text. A match only orders the
 // variables, places their values and the cursor, and helps to choose the first event to show.
@@ -20,9 +20,43 @@ export function findTimerLine(sources: Sources, step: CodeStep): CodeLine | unde
   return lines.length === 1 ? lines[0] : undefined
 }
 
-/** Returns a test for whether the lines that ran in `step` mention a variable. */
-export function createMentionTest(sources: Sources, step: CodeStep | undefined): (name: string) => boolean {
-  const text = step?.lines.map((line) => readCode(sources, line)).join('\n') ?? ''
+export function startsTimer(sources: Sources, step: CodeStep): boolean {
+  return step.lines.some((line) =>
+    /(\.after|\.every|\bsetTimeout|\bsetInterval)\(/.test(readCode(sources, line)),
+  )
+}
+
+/** Whether a line has a condition or a loop. */
+export function isDecision(sources: Sources, line: CodeLine): boolean {
+  return /\b(if|for|while|switch)\s*\(|\s(\?|[<>]=?|[!=]==?)\s/.test(readCode(sources, line))
+}
+
+/** The lines that may change a variable, whether or not they ran. */
+export function listMutatingLines(sources: Sources, name: string): CodeLine[] {
+  const pattern = new RegExp(matchMutation(matchVariable(name)))
+  return listAllLines(sources).filter((line) => pattern.test(readCode(sources, line)))
+}
+
+/**
+ * Returns a test for whether the lines that ran in `step` mention a variable. A statement that spans lines is recorded
+ * only on its first, so pass `outlines` to search the rest of it too.
+ */
+export function createMentionTest(
+  sources: Sources,
+  step: Pick<CodeStep, 'lines'> | undefined,
+  outlines?: SourceOutlines,
+): (name: string) => boolean {
+  const readStatement = ({ file, line }: CodeLine) => {
+    const statements = outlines?.[file]?.statements ?? []
+    if (!statements.some((other) => other.line === line && other.to === Infinity))
+      return readCode(sources, { file, line })
+    const next = Math.min(...statements.map((other) => other.line).filter((start) => start > line))
+    return sources[file]
+      ?.slice(line - 1, next - 1)
+      .join('\n')
+      .replace(stringsAndComments, '')
+  }
+  const text = step?.lines.map(readStatement).join('\n') ?? ''
   return (name) => new RegExp(matchVariable(name)).test(text)
 }
 
@@ -43,13 +77,10 @@ export function findChangingLine(sources: Sources, step: CodeStep, name: string)
   if (changes.some(({ path, from }) => path.length === 1 && from === undefined)) {
     const declaration = String.raw`(?:\b(?:const|let|var)\s+(?:[[{][^=]*)?|,\s*|^\s*)${variable}\s*(?:[:,;}\]]|=(?![=>])|$)`
     // A declaration that spans lines is recorded only on its first.
-    const allLines = Object.entries(sources).flatMap(([file, lines]) =>
-      lines.map((_, index) => ({ file, line: index + 1 })),
-    )
     const line =
       find(step.lines, String.raw`(?=.*\b(?:const|let|var)\s).*?${declaration}`) ??
       find(step.lines, String.raw`\bnew\s+${variable}`) ??
-      find(allLines, declaration)
+      find(listAllLines(sources), declaration)
     if (line) return line
   }
   // Methods reach an instance's fields through `this`, without naming the variable.
@@ -60,6 +91,12 @@ export function findChangingLine(sources: Sources, step: CodeStep, name: string)
     find(step.lines, matchMutation(field)) ??
     find(step.lines, variable) ??
     find(step.lines, field)
+  )
+}
+
+export function listAllLines(sources: Sources): CodeLine[] {
+  return Object.entries(sources).flatMap(([file, lines]) =>
+    lines.map((_, index) => ({ file, line: index + 1 })),
   )
 }
 

@@ -6,6 +6,7 @@ import { startupLabel } from '../../../simulator/trace/event.ts'
 import { type RunViewerState, selectStep } from '../viewer/viewer-state.ts'
 import { goToStep } from './code-actions.ts'
 import { buildCodeView, listNodeSteps, type RecordedCode } from './code-view.ts'
+import { findReplySource, findUndoneChange } from './data-flow.ts'
 import {
   findExpiry,
   findIgnoredMessage,
@@ -61,11 +62,22 @@ function findCauseTarget(
   const cause = check?.steps?.[viewer.step ?? -1]
   const finding = getFinding(viewer, recording)
   const found: OpeningTarget | undefined = finding && { step: finding.step, reason: { kind: 'finding' } }
-  if (finding?.kind === 'wrong-state') return findExpiry(viewer, recording, finding.step) ?? found
+  if (finding?.kind === 'wrong-state')
+    return (
+      findExpiry(viewer, recording, finding.step) ??
+      findIgnoredMessage(viewer, recording, finding.step) ??
+      found
+    )
   // The explanation of a late value ends at its receiver, which did nothing wrong.
   if (finding?.kind === 'held' || finding?.kind === 'not-stored') return found
   if (current && cause?.comparison) return undefined
   const isAtRead = current !== undefined && isRead(viewer, current)
+  const replySource =
+    current && !isAtRead && cause?.kind !== 'missing' && findReplySource(viewer, recording, current)
+  if (replySource) return replySource
+  // Another node's code says less than what this node did at the cause.
+  if (current && !isAtRead && cause?.kind === 'note' && cause.node === current.node && !finding)
+    return undefined
   if (current && cause?.eventId !== undefined && !isAtRead) return findIgnoredMessage(viewer, recording)
 
   const steps = listNodeSteps(recording, viewer.node)
@@ -90,6 +102,7 @@ function findCauseTarget(
     findSilencingChange(viewer, recording) ??
     found ??
     (isAtRead ? (findWriteArrival(viewer, recording) ?? declined) : undefined) ??
+    (citedCode && findUndoneChange(viewer, recording, citedCode.step)) ??
     findReportedChange(viewer, recording) ??
     (isCitedLater ? citedCode : stored) ??
     citedCode ??

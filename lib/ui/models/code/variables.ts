@@ -14,7 +14,11 @@ export type CodeVariable = {
 }
 
 /** The node's variables after the step on display. Those that it changed come first, then those that it mentions. */
-export function listVariables({ sources, steps, index }: CodeView): CodeVariable[] {
+export function listVariables({
+  sources,
+  steps,
+  index,
+}: Pick<CodeView, 'sources' | 'steps' | 'index'>): CodeVariable[] {
   const root = replayChanges(steps, index)
   const changes = dropImpliedChanges(steps[index]?.changes ?? [])
   const before: VariableTree = { parts: new Map() }

@@ -11,8 +11,12 @@ export type OpeningReason =
   | { kind: 'removed'; variable: string }
   /** After this change, the node sent nothing to `peer` until at least `until`, in simulated ms. */
   | { kind: 'went-silent'; variable: string; peer: string; until: number }
-  /** The message carried the selected value, and its handler changed no variable. */
+  /** The message carried the selected value, and none of its handler's changes mention the value. */
   | { kind: 'ignored' }
   /** The event brought the node a write to `key`, before the reply that failed the check. */
   | { kind: 'write-arrived'; key: string }
+  /** The last change to `variable` before the node put it in a reply. Times are in simulated ms. */
+  | { kind: 'reply-source'; variable: string; repliedAt: number }
+  /** Restores what a part of `variable` held before a client's request changed it. */
+  | { kind: 'undone'; variable: string; changedAt: number }
   | { kind: 'last-active' }

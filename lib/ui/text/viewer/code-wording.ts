@@ -73,7 +73,7 @@ const namedReceivers = 3
 /** One note for each distinct message. If it has more than `maxReceivers`, the note names only the first few. */
 export function describeSends(
   sends: CodeStep['sends'],
-  { trace, index }: NetworkView,
+  { network: { trace, index }, at }: RunViewerState,
   { summarize = summarizeBody, maxReceivers = 6 } = {},
 ): string[] {
   const receivers = new Map<string, string[]>()
@@ -81,9 +81,10 @@ export function describeSends(
     const event = trace.events[eventId]
     if (event?.kind !== 'send') continue
     const sent = index.sent[event.message]
-    const isDropped = sent?.deliveries.length === 0 && sent.drops.length > 0
+    const drop = sent?.deliveries.length === 0 ? sent.drops[0] : undefined
+    const outcome = drop && drop.at > Math.max(at, event.at) ? ' (dropped later)' : ' (dropped)'
     const summary = summarize(event.body)
-    receivers.set(summary, [...(receivers.get(summary) ?? []), event.dest + (isDropped ? ' (dropped)' : '')])
+    receivers.set(summary, [...(receivers.get(summary) ?? []), event.dest + (drop ? outcome : '')])
   }
   const listReceivers = (names: string[]) =>
     names.length > maxReceivers

@@ -25,15 +25,18 @@ export function describeFinding(finding: CodeFinding): string {
 
 function describeComparison(comparison: StateComparison): string {
   const { head, rows } = tabulateComparison(comparison)
-  const describeVersion = ([, value, ...cells]: string[]) => {
+  const describeVersion = ([, value, ...cells]: string[], role: StateRow['role']) => {
     const fields = cells.flatMap((cell, index) => (cell ? `${head[index + 2]} ${cell}` : []))
-    return fields.length > 0 ? `${value} (${fields.join(', ')})` : value
+    // The fields are the original write's. The program's own copy of them may differ.
+    const prefix = role === 'has' && !isSet ? 'written with ' : ''
+    return fields.length > 0 ? `${value} (${prefix}${fields.join(', ')})` : value
   }
   const isSet = comparison.rows.some(({ element }) => element)
   const describeRole = (role: StateRow['role'], label: string) => {
     const versions = rows.filter((_, index) => comparison.rows[index]?.role === role)
     return (
-      versions.length > 0 && `${label} ${versions.map(({ cells }) => describeVersion(cells)).join(' and ')}`
+      versions.length > 0 &&
+      `${label} ${versions.map(({ cells }) => describeVersion(cells, role)).join(' and ')}`
     )
   }
   const clauses = [
@@ -75,7 +78,13 @@ export function describeOpening(viewer: RunViewerState, view: CodeView): string 
     case 'went-silent':
       return `After this change to \`${reason.variable}\`, ${node} sent ${reason.peer} nothing through ${formatExactTime(reason.until)}.`
     case 'ignored':
-      return `This message has ${value}, but ${node}'s handler changed no variable.`
+      return view.steps[view.index]?.changes.length
+        ? `This message has ${value}, but none of ${node}'s changes here mention it.`
+        : `This message has ${value}, but ${node}'s handler changed no variable.`
+    case 'reply-source':
+      return `This is where \`${reason.variable}\` got the value that ${node} reported at ${formatExactTime(reason.repliedAt)}.`
+    case 'undone':
+      return `This undoes a change that the request at ${formatExactTime(reason.changedAt)} made to \`${reason.variable}\`.`
     case 'write-arrived':
       return `A write to ${formatValue(reason.key)} reached ${node} here, before the failing read at ${formatExactTime(openedFrom.at)}.`
     case 'last-active':

@@ -33,8 +33,11 @@ function describeRow(row: CodeHistoryRow, viewer: RunViewerState, { symbols }: R
       return { line: row.line?.line, text: describeEdit(row.edit, viewer, symbols) }
     case 'sends': {
       const [line, ...others] = new Set(row.sends.map((send) => send.line?.line))
-      const text = describeSends(row.sends, viewer.network, { summarize: ({ type }) => type }).join('; ')
-      return { line: others.length === 0 ? line : undefined, text }
+      const text = describeSends(row.sends, viewer, { summarize: ({ type }) => type }).join('; ')
+      return {
+        line: others.length === 0 ? line : undefined,
+        text: row.count > 1 ? `${text} (+${pluralize(row.count - 1, 'event')})` : text,
+      }
     }
     case 'idle':
       return { text: `then ${pluralize(row.count, 'timer')} sent nothing` }

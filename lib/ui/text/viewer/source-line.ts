@@ -51,12 +51,13 @@ export function renderSourceLine(line: AnnotatedLine, gutter: GutterWidths, styl
 
   const last = rows.pop() ?? ''
   let values = ''
+  const effects: SourceNote[] = []
   for (const note of line.notes)
-    if (note.kind === 'value' && measureWidth(last + values + note.text) + 2 <= width)
+    if (note.kind !== 'effect' && measureWidth(last + values + note.text) + 2 <= width)
       values += `  ${paint(note.tone, note.text)}`
+    else if (note.kind !== 'value') effects.push(note)
   rows.push(values ? padEnd(last, width - measureWidth(values)) + values : last)
 
-  const effects = line.notes.filter(({ kind }) => kind === 'effect')
   return [...rows, ...renderEffects(effects, available, style).map((row) => `${margin}  ${indent}${row}`)]
 }
 

@@ -1,5 +1,6 @@
 import { groupBy } from '../../../common/collections.ts'
 import type { CodeLine, CodeStep } from '../../../runtime/program/code-recording.ts'
+import { startupLabel } from '../../../simulator/trace/event.ts'
 import type { Tone } from '../../format/paint.ts'
 import type { Symbols } from '../../format/symbols.ts'
 import { pluralize } from '../../format/text.ts'
@@ -13,15 +14,23 @@ import {
   removesValue,
 } from '../../models/code/edits.ts'
 import { getFollowedVariable, isSendOfValue } from '../../models/code/history.ts'
-import { findMention } from '../../models/code/mentions.ts'
+import { findChangingLine, findMention, isDecision } from '../../models/code/mentions.ts'
 import { listVariables } from '../../models/code/variables.ts'
 import { getTableFailure, type RunViewerState } from '../../models/viewer/viewer-state.ts'
 import { describeEdit, describeSends, toOneLine } from './code-wording.ts'
 import { describeFinding } from './finding-wording.ts'
 import { formatTree } from './variables-pane.ts'
 
-/** An `effect` goes below its line. A `value` is shown only if there's room beside the line. */
-export type SourceNote = { kind: 'effect' | 'value'; line: CodeLine | undefined; tone: Tone; text: string }
+/**
+ * An `effect` goes below its line. A `value` is shown only if there's room beside the line. An `input` is a value that a
+ * condition or a loop read, and goes below if there isn't.
+ */
+export type SourceNote = {
+  kind: 'effect' | 'value' | 'input'
+  line: CodeLine | undefined
+  tone: Tone
+  text: string
+}
 
 const maxEditsPerLine = 2
 const maxSendsPerLine = 2
@@ -59,11 +68,11 @@ export function listSourceNotes(viewer: RunViewerState, view: CodeView, symbols:
 
 /** A long list would push the code off the screen, so it unfolds only when the learner moves the cursor. */
 function summarizeSends(sends: CodeStep['sends'], viewer: RunViewerState): string[] {
-  if (viewer.code?.line) return describeSends(sends, viewer.network, { maxReceivers: Infinity })
-  const texts = describeSends(sends, viewer.network)
+  if (viewer.code?.line) return describeSends(sends, viewer, { maxReceivers: Infinity })
+  const texts = describeSends(sends, viewer)
   if (texts.length <= maxSendsPerLine) return texts
   const ofValue = sends.filter(({ eventId }) => isSendOfValue(viewer, eventId))
-  const [first = ''] = ofValue.length > 0 ? describeSends(ofValue, viewer.network) : texts
+  const [first = ''] = ofValue.length > 0 ? describeSends(ofValue, viewer) : texts
   return [first, `${pluralize(sends.length, 'message')} in all`]
 }
 
@@ -86,20 +95,33 @@ function listValues(viewer: RunViewerState, view: CodeView, step: CodeStep): Sou
   return listVariables(view).flatMap(({ name, tree, changes }): SourceNote | [] => {
     const hasChanged = ({ file, line }: CodeLine) =>
       changes.some((change) => change.line?.file === file && change.line.line === line)
-    const line = changes.length > 0 ? step.lines.findLast(hasChanged) : findMention(view.sources, step, name)
+    const changingLine =
+      step.activity === startupLabel
+        ? findChangingLine(view.sources, step, name)
+        : step.lines.findLast(hasChanged)
+    const line = changes.length > 0 ? changingLine : findMention(view.sources, step, name)
     // A reused name may mean a local variable on this line.
     if (!tree || !line || view.outlines?.[line.file]?.reusedNames.includes(name)) return []
     const contents = tree.parts.size < maxValueLength ? formatTree(tree) : undefined
     const text = contents && contents.length <= maxValueLength ? contents : tree.value
     // A size such as Map(1) hides the fields that decided a conflict, so the entry at stake gets a row of its own.
-    const key = getFollowedKey(viewer) ?? changes[0]?.path[1] ?? ''
-    const entry = name === followed && text !== contents ? tree.parts.get(key) : undefined
+    const key = getFollowedKey(viewer) ?? changes[0]?.path[1] ?? getFollowedValue(viewer) ?? ''
+    const isInput =
+      viewer.explanation !== undefined &&
+      (changes.length === 0 || step.activity === startupLabel) &&
+      isDecision(view.sources, line)
+    const entry = (name === followed || isInput) && text !== contents ? tree.parts.get(key) : undefined
     const isInEdit = changes.some(({ path }) => path.length === 2 && path[1] === key)
     if (entry?.parts.size && !isInEdit) {
       const entryText = toOneLine(`${name}.${key} = ${formatTree(entry)}`)
       if (entryText.length <= maxEntryLength) return { kind: 'effect', line, tone: 'quiet', text: entryText }
     }
     if (text === undefined || text === 'Object') return []
-    return { kind: 'value', line, tone: 'quiet', text: toOneLine(`${name} = ${text}`) }
+    return {
+      kind: isInput && text === contents ? 'input' : 'value',
+      line,
+      tone: 'quiet',
+      text: toOneLine(`${name} = ${text}`),
+    }
   })
 }

@@ -67,7 +67,7 @@ it('keeps a function whole, and folds only as much as it must', () => {
 
 it('counts each source line once, whether it is folded or has notes', () => {
   const { lineCounts } = layoutSource(opened, view, { ...plainStyle(80), height: 4 })
-  expect(lineCounts).toEqual([20, 1, 1, 1, 1, 0, 1])
+  expect(lineCounts).toEqual([20, 1, 2, 1, 0, 1])
 })
 
 it("doesn't color a method that is named like a keyword", () => {

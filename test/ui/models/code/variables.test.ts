@@ -27,7 +27,7 @@ const toStep = (changes: VariableChange[]) => ({
   changes,
 })
 const listAt = (index: number, changesByStep = history) =>
-  listVariables({ sources: {}, line: undefined, steps: changesByStep.map(toStep), index })
+  listVariables({ sources: {}, steps: changesByStep.map(toStep), index })
 
 it('has no variables before the first step', () => {
   expect(listAt(-1)).toEqual([])
@@ -44,7 +44,7 @@ it('lists the variables that the executed lines mention before the others', () =
   const setup = toStep(['a', 'b', 'c', 'd'].map((name) => ({ path: [name], to: '0' })))
   const step = { ...toStep([{ path: ['d'], from: '0', to: '1' }]), lines: [{ file: 'f', line: 1, count: 1 }] }
   const sources = { f: ["d = send('a', body.b, ...c) // a", 'b++'] }
-  const variables = listVariables({ sources, line: undefined, steps: [setup, step], index: 1 })
+  const variables = listVariables({ sources, steps: [setup, step], index: 1 })
   expect(variables.map(({ name }) => name)).toEqual(['d', 'c', 'a', 'b'])
 })
 

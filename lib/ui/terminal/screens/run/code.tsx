@@ -27,9 +27,7 @@ type CodeProps = { viewer: RunViewerState; view: CodeView }
 const minStackedRows = 20
 /** A shorter window shows the variables in place of the history, while one is selected. */
 const minThreePaneRows = 32
-const shortHistoryRows = 3
-/** The history's title shares its row with the source's overflow marker. */
-const markerColumns = 28
+const shortHistoryRows = 2
 
 export function CodePanes({ run, viewer }: { run: RunState; viewer: RunViewerState }) {
   const { rows } = useWindowSize()
@@ -92,7 +90,9 @@ function SourcePane({ viewer, view, joinsNext = false }: CodeProps & { joinsNext
   const { separator, ellipsis } = theme.symbols
   const [ref, size] = useBoxSize()
   const width = size.width || 80
-  const { rows, lineCounts, focusRow } = layoutSource(viewer, view, { ...theme, ...size, width })
+  // A divider has the history's title, so the overflow marker needs a row of its own.
+  const height = joinsNext ? size.height - 1 : size.height
+  const { rows, lineCounts, focusRow } = layoutSource(viewer, view, { ...theme, height, width })
   const step = view.steps[view.index]
   const title = [viewer.node]
   if (step) title.push(formatExactTime(step.at), describeTrigger(viewer.network, step))
@@ -125,7 +125,7 @@ function SourcePane({ viewer, view, joinsNext = false }: CodeProps & { joinsNext
           isActive={isFocused}
           focusRow={focusRow}
           lineCounts={lineCounts}
-          hasMarkerInBorder
+          hasMarkerInBorder={!joinsNext}
           resetKey={`${viewer.node} ${view.index}`}
         />
       </Box>
@@ -142,14 +142,14 @@ function HistoryPane({
 }: CodeProps & { history: CodeHistory; height: number }) {
   const theme = useTheme()
   const [ref, { width }] = useBoxSize()
-  const { variable, rows, current } = history
+  const { variable, key, rows, current } = history
   const first = Math.max(0, Math.min(current - Math.floor(height / 2), rows.length - height))
   const visible = rows.slice(first, first + height)
-  const name = `History of ${toOneLine(variable)} at ${viewer.node}`
+  const name = `History of ${toOneLine(key === undefined ? variable : `${variable}.${key}`)} at ${viewer.node}`
   const position = `${theme.symbols.separator}${first + 1}-${first + visible.length} of ${rows.length}`
   const title = truncate(
     visible.length < rows.length ? name + position : name,
-    (width || 80) - markerColumns,
+    (width || 80) - 2,
     theme.symbols.ellipsis,
   )
   const lines = renderCodeHistory(visible, view.steps[view.index], viewer, { ...theme, width: width || 80 })

@@ -109,7 +109,7 @@ it.each(mistakes)('$name: every tab stays inside its pane and marks overflow', a
       expect(lines.at(-1)).toMatch(/e edit.*tab view.*: actions/)
       const hasSidebar = tab !== 'Why' && frame.includes('╭─ Why')
       const pane = readPanes(frame)[hasSidebar ? 1 : 0] ?? ''
-      const hasHiddenCode = tab === 'Code' && /─ [↑↓] (\d+ line|more)/.test(frame)
+      const hasHiddenCode = tab === 'Code' && /[─ ] [↑↓] (\d+ line|more)/.test(frame)
       if (!hasHiddenCode && !/[↑↓]\d+(more|node)/.test(pane))
         for (const content of listContents(tab, viewer, report, getCodeView(session.state.run)))
           expect(pane, frame).toContain(compact(content))

@@ -1,0 +1,91 @@
+import { groupBy } from '../../../common/collections.ts'
+import type { CodeLine, ExecutedLine } from '../../../runtime/program/code-recording.ts'
+import { startupLabel, timerLabel } from '../../../simulator/trace/event.ts'
+import type { RunViewerState } from '../viewer/viewer-state.ts'
+import { type CodeView, findLastChange } from './code-view.ts'
+import { findFunction } from './enclosing-function.ts'
+import { listCitedHandlers } from './finding.ts'
+import { createMentionTest, findChangingLine, isDecision, startsTimer } from './mentions.ts'
+import { listVariables } from './variables.ts'
+
+/** A helper that ran no more lines than this is usually a comparison, and so part of its caller's decision. */
+const maxPredicateLines = 2
+/** How many of the executed lines just above the cursor come before all others. */
+const leadUpLines = 2
+
+/**
+ * The lines that explain the step on display, most important first. Each group reads well only as a whole. A line may
+ * be in several groups.
+ */
+export function rankLines(viewer: RunViewerState, view: CodeView): CodeLine[][] {
+  const { line: cursor, sources } = view
+  const step = view.steps[view.index]
+  // Startup runs lines all over the file, so the cursor's surroundings say more.
+  if (!step || !cursor || step.activity === startupLabel) return []
+  const position = step.lines.findIndex((line) => isSameLine(line, cursor))
+  const measureDistance = (line: ExecutedLine) => Math.abs(step.lines.indexOf(line) - position)
+  const executed = step.lines.toSorted((a, b) => measureDistance(a) - measureDistance(b))
+  const getHeader = ({ file, line }: CodeLine) => ({ file, line: findFunction(view, file, line).first })
+  const names = listVariables(view).map(({ name }) => name)
+  const effects = [...step.changes, ...step.sends, ...step.caught].flatMap(({ line }) => line ?? [])
+  const anchors = [cursor, ...step.lines.slice(0, 1), ...effects]
+  const helpers = [...groupBy(executed, (line) => `${line.file}:${getHeader(line).line}`).values()].filter(
+    (lines) =>
+      lines.length > maxPredicateLines &&
+      !lines.some((line) => anchors.some((anchor) => isSameLine(line, anchor))) &&
+      !names.some(createMentionTest(sources, { lines })),
+  )
+  const main = executed.filter((line) => !helpers.some((lines) => lines.includes(line)))
+  const { line: start } = getHeader(cursor)
+  const leadUp = step.lines.filter(
+    ({ file, line }) => file === cursor.file && start <= line && line < cursor.line,
+  )
+  const decisions = main.filter((line) => isDecision(sources, line))
+  const entry = getHeader(step.lines[0] ?? cursor)
+  const handler = step.lines.filter((line) => isSameLine(getHeader(line), entry))
+  const isMisassigned =
+    view.finding?.kind === 'wrong-state' &&
+    view.finding.comparison.rows.some(({ role }) => role === 'assigned')
+  const singles = [
+    cursor,
+    // A write's timestamp or vector comes from its handler, not from the comparison that follows.
+    ...(isMisassigned ? handler : []),
+    ...leadUp.slice(-leadUpLines).reverse(),
+    // The event's own function decides whether the rest runs at all.
+    ...decisions.filter((line) => handler.includes(line)),
+    ...leadUp.toReversed(),
+    ...decisions,
+    getHeader(cursor),
+    ...main,
+    ...main.map(getHeader),
+  ]
+  return [
+    ...singles.map((line) => [line]),
+    listTimerSetup(viewer, view).flatMap((line) => [getHeader(line), line]),
+    ...helpers.map((lines) => lines.flatMap((line) => [getHeader(line), line])),
+  ]
+}
+
+/** For a timer, the lines of the last cited handler, if it started a timer. */
+function listTimerSetup(viewer: RunViewerState, { sources, steps, index }: CodeView): CodeLine[] {
+  if (steps[index]?.activity !== timerLabel) return []
+  const handler = listCitedHandlers(viewer, steps.slice(0, index)).at(-1)
+  return handler && startsTimer(sources, handler) ? handler.lines : []
+}
+
+/** The lines that last changed the variables that the step's conditions and loops read. */
+export function listInputLines({ sources, steps, index }: CodeView): CodeLine[] {
+  const step = steps[index]
+  if (step === undefined) return []
+  const isRead = createMentionTest(sources, { lines: step.lines.filter((line) => isDecision(sources, line)) })
+  return listVariables({ sources, steps, index })
+    .filter(({ name, changes }) => changes.length === 0 && isRead(name))
+    .flatMap(({ name }) => {
+      const writer = steps[findLastChange({ steps, index }, name)]
+      if (writer === undefined) return []
+      const recorded = writer.changes.find(({ path, line }) => path[0] === name && line)
+      return recorded?.line ?? findChangingLine(sources, writer, name) ?? []
+    })
+}
+
+const isSameLine = (a: CodeLine, b: CodeLine) => a.file === b.file && a.line === b.line
