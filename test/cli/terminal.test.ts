@@ -83,7 +83,7 @@ describe.concurrent('in a terminal', () => {
   it('grade shows the first failure and its table, then replaces them with the report', async () => {
     const { before, screen } = await gradeBuggyProgram({ columns: 80, rows: 80 })
     expect(collapseWhitespace(before)).toMatch(/✗ Every value reaches every node .+ node .+ n1 .+ reach /)
-    expect(before).toContain('Verdict: not yet. Shrinking: ')
+    expect(before).toContain('Verdict: failed. Shrinking: ')
     expect(screen[0]).toMatch(/^✗ 1\.1 /)
   })
 
