@@ -40,6 +40,6 @@ it('a pipe gets progress on stderr only while a long grading lasts', async () =>
   vi.advanceTimersByTime(60_000)
   expect(output).toEqual({
     stdout: '',
-    stderr: 'Still grading after 5 s. 8 runs queued.\nStill grading after 10 s. Verdict: not yet.\n',
+    stderr: 'Still grading after 5 s. 8 runs queued.\nStill grading after 10 s. Verdict: failed.\n',
   })
 })
